@@ -1,5 +1,5 @@
 // Draws the page's first picture: runs the very program that was built, with a document but without a
-// window that shows it, and writes down what it draws. src/ui/first.js puts that on the screen.
+// window that shows it, and writes down what it draws. src/web/ui/src/first.js puts that on the screen.
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -159,7 +159,7 @@ async function pictureIn(language, dist, glue) {
   return { page: { tags: first, shapes, views }, drawings };
 }
 
-/** The pictures in every language, as src/ui/first.js takes them. */
+/** The pictures in every language, as src/web/ui/src/first.js takes them. */
 export async function pictures(dist, glue) {
   const pages = {};
   const drawings = [];

@@ -14,7 +14,7 @@ import { gzipSync } from "node:zlib";
 import { zip } from "./zip.mjs";
 
 const HERE = fileURLToPath(new URL("..", import.meta.url));
-const AROUND = join(HERE, "src/ui/around");
+const AROUND = join(HERE, "src/web/ui/src/around");
 /** Bytes that a post is made to wait for. */
 const ELEMENT_MAX = 3000;
 const ZIP = "etcdscope.zip";
@@ -100,7 +100,7 @@ function alone() {
 
 /** Only files whose names change with the build can be kept: those of the plain page don't. */
 function offline() {
-  // These are asked for with the mark behind them (src/ui/boot.js).
+  // These are asked for with the mark behind them (src/web/ui/src/boot.js).
   const asked = /^(fetch|frame|gorun|judge|view|viewer|worker)(\.js|_bg\.wasm)$/;
   const address = (it) => (asked.test(it) ? `${it}?${glue.replace(/\.js$/, "")}` : it);
   const wanted = files().filter((it) => !/^((errors|paper)\/.*\.html|etcdscope\.html|sw\.js|.*\.mjs|.*\.zip|package\.json|LICENSE|NOTICE)$/.test(it));

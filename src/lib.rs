@@ -86,7 +86,7 @@
 //!     it, who writes, and its objects as Kubernetes' API server prints them. [`viewer`] shows that
 //!     over the page: a program of its own, fetched when there is a file. [`bbolt`] is the
 //!     format of the file, for them and for [`etcd::backend`].
-//! 21. [`ports`], [`serve`](../../../src/serve/main.rs): the members at the ports that etcd has:
+//! 21. [`ports`], [`serve`](../../../src/serve/src/main.rs): the members at the ports that etcd has:
 //!     what programs outside the page ask a visit, wherever that is, and a program of its own that
 //!     listens, native only.
 //!
@@ -133,70 +133,70 @@
 //! # Where to add
 //!
 //! * **A default of etcd**, such as how long a follower waits before it asks for votes:
-//!   `src/etcd/flags.rs`. Raft counts it in ticks, in `src/raft/follower.rs` and `leader.rs`.
-//! * **A flag or a command of etcdctl**: its line in `src/ctl/table/` (`kv.txt` has `get`), which
-//!   gives parser, help and completion; what it does in `src/ctl/verbs/`, what it prints in
-//!   `src/ctl/print/`; then a recorded case in `tests/conformance`.
-//! * **A message of etcd**: its description in `src/api/proto/`, in protobuf's own language;
+//!   `src/engine/etcd/src/flags.rs`. Raft counts it in ticks, in `src/engine/raft/src/follower.rs` and `leader.rs`.
+//! * **A flag or a command of etcdctl**: its line in `src/commands/ctl/src/table/` (`kv.txt` has `get`), which
+//!   gives parser, help and completion; what it does in `src/commands/ctl/src/verbs/`, what it prints in
+//!   `src/commands/ctl/src/print/`; then a recorded case in `tests/conformance`.
+//! * **A message of etcd**: its description in `src/engine/api/proto/`, in protobuf's own language;
 //!   its structure, JSON, text and Go follow from that. A call besides: the compiler asks for a
-//!   variant in `src/api/calls.rs`, and then for what a member does.
+//!   variant in `src/engine/api/src/calls.rs`, and then for what a member does.
 //! * **A known difference from etcd**: `tests/conformance/differences.txt`, with its reason.
-//! * **A program of the shell**: its row in `src/programs/table.rs`, which names its file, then a
-//!   recorded script in `tests/shell`. What bash itself can do is in `src/shell/grammar/` and
-//!   `src/shell/interpreter/`.
-//! * **A fault**: a variant in `src/sim/fault.rs`; the compiler then asks for its effect in
-//!   [`sim`], its command in `src/session/commands/` and its words in both languages; its place in
+//! * **A program of the shell**: its row in `src/commands/programs/src/table.rs`, which names its file, then a
+//!   recorded script in `tests/shell`. What bash itself can do is in `src/terminal/shell/src/grammar/` and
+//!   `src/terminal/shell/src/interpreter/`.
+//! * **A fault**: a variant in `src/engine/sim/src/fault.rs`; the compiler then asks for its effect in
+//!   [`sim`], its command in `src/app/session/src/commands/` and its words in both languages; its place in
 //!   the menus is in [`ui::stage`], and [`proof::search`] should throw it too.
-//! * **A tab of the inspector**: a variant of `Instrument` in `src/ui/inspector.rs`; the compiler
+//! * **A tab of the inspector**: a variant of `Instrument` in `src/web/ui/src/inspector.rs`; the compiler
 //!   asks for its title and its component, a folder in [`ui`] that keeps the contract at the head
-//!   of that module. What it draws is a plain value in `src/session/view/`, read from the world in
-//!   `src/session/build_view/`; its style `style/NAME.css` is named in `scripts/style`.
-//! * **What becomes of a pasted text**: `src/paste/pieces.rs` takes off its prompts, which
-//!   `src/paste/prompt/` finds, and `src/paste/peel.rs` what leads to etcd's machine.
+//!   of that module. What it draws is a plain value in `src/app/session/src/view/`, read from the world in
+//!   `src/app/session/src/build_view/`; its style `style/NAME.css` is named in `scripts/style`.
+//! * **What becomes of a pasted text**: `src/terminal/paste/src/pieces.rs` takes off its prompts, which
+//!   `src/terminal/paste/src/prompt/` finds, and `src/terminal/paste/src/peel.rs` what leads to etcd's machine.
 //! * **What the page loads, and when**: `scripts/publish.mjs` orders the files of the published
-//!   page, `src/ui/first.js` shows a picture of it, `src/ui/boot.js` starts it,
+//!   page, `src/web/ui/src/first.js` shows a picture of it, `src/web/ui/src/boot.js` starts it,
 //!   `scripts/page/src/later.rs` names what comes later.
-//! * **A function of `window.etcdscope`**: `src/ui/bridge/mod.rs`.
-//! * **What others' pages embed**: `src/ui/around/etcd-scope.js` draws a block of code with its
+//! * **A function of `window.etcdscope`**: `src/web/ui/src/bridge/mod.rs`.
+//! * **What others' pages embed**: `src/web/ui/src/around/etcd-scope.js` draws a block of code with its
 //!   button, `blocks.js` there runs it.
 //! * **A sentence that visitors read, or its translation**: both languages stand in one row. What a
 //!   value says (why a line was refused, what a member decided) is a row of [`units::sentences!`]
-//!   at that value, the words of a panel have a file in `src/ui/i18n/`, the lessons theirs in
-//!   `src/session/lesson/`.
+//!   at that value, the words of a panel have a file in `src/web/ui/src/i18n/`, the lessons theirs in
+//!   `src/app/session/src/lesson/`.
 //! * **Something said aloud** to those who can't see the page: `ui::voice`, which alone decides
 //!   what, how politely and how much; a panel gives it an `ui::voice::Aloud`.
 //! * **A term that explains itself**: a variant of [`ui::terms::FieldTerm`]; the compiler then asks
 //!   for its sentence in both languages. Where it stands, `data-explains` names it.
 //! * **A refusal**: a row of [`session::Refusal`] for an action, of [`sim::FaultRefusal`] for a
 //!   fault. For a typed line that is none: [`session::commands::Mistake`]; what to type instead of
-//!   a program that isn't here: `src/session/commands/instead.rs`; a script that can't be read:
+//!   a program that isn't here: `src/app/session/src/commands/instead.rs`; a script that can't be read:
 //!   [`shell::grammar::Snag`].
 //! * **A hint under a command that went wrong**: a row of [`session::view::Slip`]; what proves it
-//!   in a family of `src/session/hints/`.
-//! * **The id of a lease, request or member**: `src/etcd/ids.rs`.
-//! * **A package or function that Go programs can use**: Go text in `src/gocompiler/library/`; what
-//!   Go cannot say by itself is a native function in `src/gomachine/native.rs`. `scripts/go-names`
+//!   in a family of `src/app/session/src/hints/`.
+//! * **The id of a lease, request or member**: `src/engine/etcd/src/ids.rs`.
+//! * **A package or function that Go programs can use**: Go text in `src/go/gocompiler/src/library/`; what
+//!   Go cannot say by itself is a native function in `src/go/gomachine/src/native.rs`. `scripts/go-names`
 //!   knows what else Go has in a package, `scripts/go-modules` where others' packages come from.
 //!   Then a program in `tests/goprograms`, recorded with compiled Go.
-//! * **A lesson**: a file in `src/session/lesson/course/`, in the language of `docs/lessons.md`,
-//!   and its name in `src/session/lesson/course.rs`; [`proof::lessons`] walks it.
-//! * **An error and its cause**: an entry of `src/session/errors/errors.txt`, whose head says what
+//! * **A lesson**: a file in `src/app/session/src/lesson/course/`, in the language of `docs/lessons.md`,
+//!   and its name in `src/app/session/src/lesson/course.rs`; [`proof::lessons`] walks it.
+//! * **An error and its cause**: an entry of `src/app/session/src/errors/errors.txt`, whose head says what
 //!   each has. Tests hold its text against the recordings, `scripts/check-errors` against sources.
 //! * **A task without help**: a variant of [`session::task::Kind`]; the compiler then asks for its
 //!   cluster, its sentence, its verdict and a way that solves it; `tests/native/session/tasks.rs`
 //!   holds that 50 of them can be solved.
 //! * **A lab sheet**: a variant of [`session::sheet::Sheet`]; the compiler then asks for its world,
-//!   in `src/session/sheet/worlds.rs`. What it says stands in `src/ui/i18n/sheet.rs`.
+//!   in `src/app/session/src/sheet/worlds.rs`. What it says stands in `src/web/ui/src/i18n/sheet.rs`.
 //! * **A decision that the page explains**: a variant of [`raft::Decision`], or of
 //!   [`etcd::Decision`] where the server decides; the compiler then asks for its name, etcd's place
 //!   and its sentence, beside it.
 //! * **Something that a visitor does**: a variant of [`session::Action`]; the compiler then asks
 //!   for its word in scripts, [`session::script::Keyword`], for its reading, and for
 //!   [`proof::visits`] to draw it.
-//! * **What a link carries**: a link is a packed script: `src/session/link.rs` the envelope,
-//!   `src/session/script/` the content, the world's settings in its `config.rs`.
-//! * **How much of the past is kept**: scenes in `src/session/time/keyframes.rs`, inputs in
-//!   `src/session/time/branch.rs`.
+//! * **What a link carries**: a link is a packed script: `src/app/session/src/link.rs` the envelope,
+//!   `src/app/session/src/script/` the content, the world's settings in its `config.rs`.
+//! * **How much of the past is kept**: scenes in `src/app/session/src/time/keyframes.rs`, inputs in
+//!   `src/app/session/src/time/branch.rs`.
 //! * **Work beside the page**: an order and its answer in [`judge`].
 //! * **A rule that must never break**: [`proof::judges`], with what breaks it as a row of
 //!   [`proof::judges::Breach`]; and a way to break it, as a value of [`raft::Rules`], that shows

@@ -76,7 +76,7 @@ pub fn written(
         cases.push((case.area, outcomes));
     }
     let report = Report::new(&cases, &read(&folder.join("differences.txt"))?)?;
-    let page = report.page(&read(&root.join("src/ui/faithful/skeleton.html"))?);
+    let page = report.page(&read(&root.join("src/web/ui/src/faithful/skeleton.html"))?);
     let readme = root.join("README.md");
     let old = read(&readme)?;
     let (before, rest) = old
@@ -88,7 +88,7 @@ pub fn written(
     let line = report.line();
     let new = format!("{before}<!-- faithful -->\n{line}<!-- end -->{after}");
     Ok(vec![
-        (root.join("src/ui/faithful/faithful.html"), page),
+        (root.join("src/web/ui/src/faithful/faithful.html"), page),
         (readme, new),
     ])
 }

@@ -12,7 +12,7 @@ use crate::session::{
 };
 
 /// What the control planes of tasks begin with.
-const DATABASE: &[u8] = include_bytes!("../session/lesson/course/shop.db.gz");
+const DATABASE: &[u8] = include_bytes!("../app/session/src/lesson/course/shop.db.gz");
 
 /// A line for each file, and for each `.sheet` of a folder; fails if one cannot be read or does not
 /// hold.

@@ -11,7 +11,7 @@ const packages = createRequire(new URL("scripts/package.json", ROOT));
 const SPARED = {
   "accent-color": "a checkbox has the browser's own colour",
   "animation-timeline": "behind @supports: the tabs' end does not fade",
-  "field-sizing": "src/ui/terminal/field.rs counts the rows",
+  "field-sizing": "src/web/ui/src/terminal/field.rs counts the rows",
   "forced-color-adjust": "there are no forced colours where it is missing",
   "overflow-anchor": "nothing is anchored where it is missing",
   "scrollbar-color": "behind @supports, for Firefox alone",
@@ -26,7 +26,7 @@ const SPARED = {
 const SPARED_IN_SCRIPTS = {
   ".capture": "of listeners' options, which the table does not list by name",
   ".memory": "what a program exports",
-  ".contentEditable = plaintext-only": "src/ui/around/etcd-scope.js keeps the text plain by itself",
+  ".contentEditable = plaintext-only": "src/web/ui/src/around/etcd-scope.js keeps the text plain by itself",
 };
 
 /** The versions that index.html names to whoever comes with an older one. */
@@ -76,7 +76,7 @@ export function unknown(css) {
 
 /** The scripts as they are written, and what the compiler makes for the page's program. */
 export function scripts() {
-  const all = ["src/ui", "dist"].flatMap((it) => {
+  const all = ["src/web/ui", "dist"].flatMap((it) => {
     const folder = new URL(`${it}/`, ROOT);
     const files = readdirSync(folder, { recursive: true }).filter((file) => file.endsWith(".js"));
     return files.map((file) => readFileSync(new URL(file, folder), "utf8"));

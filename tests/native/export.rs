@@ -101,7 +101,7 @@ fn holds(name: &str, session: &Session) {
 fn lessons_can_be_taken_away() {
     for name in ["article", "leases", "lock", "txn", "partition", "queue"] {
         let path = format!(
-            "{}/src/session/lesson/course/{name}.story",
+            "{}/src/app/session/src/lesson/course/{name}.story",
             env!("CARGO_MANIFEST_DIR")
         );
         let text = std::fs::read_to_string(path).expect("it is in the course");

@@ -179,7 +179,7 @@ fn a_real_cluster_is_read_as_kubectl_printed_it() {
         metadata.remove("managedFields");
         Some(yaml(&object))
     };
-    let printed: Vec<String> = changes("../../src/session/lesson/course/shop.db")
+    let printed: Vec<String> = changes("../../src/app/session/src/lesson/course/shop.db")
         .iter()
         .filter_map(printed)
         .collect();

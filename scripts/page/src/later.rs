@@ -1,6 +1,10 @@
 //! What of the page's program can come after its first answers: whole crates and modules.
 
-use std::{fs, path::Path};
+use std::{
+    collections::BTreeMap,
+    fs,
+    path::{Path, PathBuf},
+};
 
 use crate::Done;
 
@@ -122,20 +126,21 @@ pub(crate) struct Later {
 }
 
 impl Later {
-    /// Reads the crates' names, and fails where one of the list above leads nowhere.
+    /// Finds the workspace's crates below `source`. Fails if a list above names a missing module.
     pub(crate) fn read(source: &Path) -> Done<Self> {
+        let directories = crate_directories(source)?;
         for name in LATER.iter().chain(SOON) {
-            let path = source.join(name.replace("::", "/"));
-            if !path.join("mod.rs").exists() && !path.with_extension("rs").exists() {
+            let (package, module) = name.split_once("::").unwrap_or((name, "lib"));
+            let exists = directories.get(package).is_some_and(|directory| {
+                let path = directory.join("src").join(module.replace("::", "/"));
+                path.join("mod.rs").exists() || path.with_extension("rs").exists()
+            });
+            if !exists {
                 return Err(format!("scripts/page/src/later.rs: there is no {name} in src").into());
             }
         }
-        let mut crates: Vec<String> = LIBRARIES.iter().map(|&name| name.to_owned()).collect();
-        for entry in fs::read_dir(source)? {
-            if let Ok(name) = entry?.file_name().into_string() {
-                crates.push(name);
-            }
-        }
+        let libraries = LIBRARIES.iter().map(|&name| name.to_owned());
+        let crates = libraries.chain(directories.into_keys()).collect();
         Ok(Self { crates })
     }
 
@@ -166,6 +171,21 @@ impl Later {
                 (on(LATER, candidate) && !on(SOON, candidate)) || on(LIBRARIES, candidate)
             })
     }
+}
+
+/// Maps the name of each crate below `parent` to its directory, which has the same name.
+fn crate_directories(parent: &Path) -> Done<BTreeMap<String, PathBuf>> {
+    let mut found = BTreeMap::new();
+    for entry in fs::read_dir(parent)? {
+        let entry = entry?;
+        let path = entry.path();
+        if path.join("Cargo.toml").exists() {
+            found.insert(entry.file_name().to_string_lossy().into_owned(), path);
+        } else if path.is_dir() {
+            found.append(&mut crate_directories(&path)?);
+        }
+    }
+    Ok(found)
 }
 
 /// A name without what changes with lines elsewhere: `ui[3ae7ceee7cbb8e79]::app::{closure#2}`

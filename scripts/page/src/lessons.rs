@@ -7,7 +7,7 @@
 use std::{env, fs, path::Path, process::ExitCode};
 
 /// What the page reads the same lessons by.
-#[path = "../../../src/session/lesson"]
+#[path = "../../../src/app/session/src/lesson"]
 #[allow(
     dead_code,
     unused_imports,
@@ -21,7 +21,7 @@ mod lesson {
 }
 
 /// The same for errors.
-#[path = "../../../src/session/errors/mod.rs"]
+#[path = "../../../src/app/session/src/errors/mod.rs"]
 #[allow(dead_code, unused_imports, reason = "the page uses more of it")]
 mod errors;
 

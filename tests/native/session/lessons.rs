@@ -25,7 +25,7 @@ fn article() -> Lesson {
 fn all() -> Vec<Lesson> {
     let read = |(file, _): &(&str, &str)| {
         let path = format!(
-            "{}/src/session/lesson/course/{file}",
+            "{}/src/app/session/src/lesson/course/{file}",
             env!("CARGO_MANIFEST_DIR")
         );
         whole(&path).unwrap_or_else(|mistake| panic!("{mistake}"))

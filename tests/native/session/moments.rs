@@ -13,7 +13,7 @@ use etcdscope::{
 
 fn lesson(file: &str) -> Lesson {
     let folder = env!("CARGO_MANIFEST_DIR");
-    let path = format!("{folder}/src/session/lesson/course/{file}");
+    let path = format!("{folder}/src/app/session/src/lesson/course/{file}");
     whole(&path).unwrap_or_else(|mistake| panic!("{mistake}"))
 }
 

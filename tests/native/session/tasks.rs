@@ -61,7 +61,7 @@ fn ask_all(session: &mut Session) {
 
 /// A file beside the course's lessons.
 pub(super) fn database(name: &str) -> Bytes {
-    let path = format!("src/session/lesson/course/{name}.gz");
+    let path = format!("src/app/session/src/lesson/course/{name}.gz");
     let packed = std::fs::File::open(path).expect("it is there");
     let mut bytes = Vec::new();
     let read = flate2::read::GzDecoder::new(packed).read_to_end(&mut bytes);

@@ -106,9 +106,9 @@ fn the_owners_six_packages_are_used() {
     let read = |path: &str| fs::read_to_string(root().join(path)).expect("there is a manifest");
     assert!(read("Cargo.toml").contains("\nim = { package = \"imbl\""));
     let used = [
-        "src/ui/Cargo.toml",
-        "src/etcd/Cargo.toml",
-        "src/session/Cargo.toml",
+        "src/web/ui/Cargo.toml",
+        "src/engine/etcd/Cargo.toml",
+        "src/app/session/Cargo.toml",
     ]
     .map(read);
     for name in ["wasm-bindgen", "yew", "gloo", "serde", "im", "web-sys"] {

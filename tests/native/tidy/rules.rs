@@ -70,7 +70,7 @@ pub(super) fn complaints(path: &str, text: &str) -> Vec<String> {
         }
         let is_live = ["status", "alert"].map(|role| format!("role=\"{role}\""));
         let is_live = is_live.iter().any(|role| code.contains(role));
-        if is_live && path.starts_with("src/ui/") && !code.contains("aria-live=\"off\"") {
+        if is_live && path.starts_with("src/web/ui/src/") && !code.contains("aria-live=\"off\"") {
             found.push(format!(
                 "{path}:{at}: `ui::voice` alone says something aloud"
             ));
@@ -137,7 +137,7 @@ fn file(body: &str) -> String {
 }
 
 fn count(text: &str) -> usize {
-    complaints("src/ui/a.rs", text).len()
+    complaints("src/web/ui/src/a.rs", text).len()
 }
 
 #[test]

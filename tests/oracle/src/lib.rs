@@ -1,4 +1,4 @@
-//! Two Raft cores behind one trait: ours, `src/raft`, and the `raft` crate 0.7.
+//! Two Raft cores behind one trait: ours, `src/engine/raft`, and the `raft` crate 0.7.
 //!
 //! A [`schedule`] is a list of choices from outside. [`cluster`] carries it out on either core;
 //! [`compare`] says where they part at a quiet moment; [`allowed`] is the list of differences that

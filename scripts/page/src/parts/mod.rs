@@ -13,7 +13,7 @@ use std::collections::BTreeSet;
 use crate::{Done, later};
 use program::Program;
 
-/// The function that waits for the rest (src/ui/rest.rs).
+/// The function that waits for the rest (src/web/ui/src/rest.rs).
 const NEED: &str = "ui::rest::need";
 
 /// A program in two parts.

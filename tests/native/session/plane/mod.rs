@@ -16,7 +16,7 @@ fn plane(release: Release) -> Session {
     config.members = vec![Config::control_plane()];
     config.kubeadm = true;
     config.flags.release = release;
-    let file = include_bytes!("../../../../src/session/lesson/course/shop.db.gz");
+    let file = include_bytes!("../../../../src/app/session/src/lesson/course/shop.db.gz");
     let mut database = Vec::new();
     let mut unpacked = flate2::read::GzDecoder::new(&file[..]);
     std::io::Read::read_to_end(&mut unpacked, &mut database).expect("it is whole");

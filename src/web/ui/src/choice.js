@@ -1,0 +1,22 @@
+// Gives a page the language and the theme that the visitor chose, or else the browser's, and panels
+// their sizes, before anything is drawn. The program reads the same choices once it stands.
+{
+  const chosen = (parameter, key) => {
+    try {
+      return new URLSearchParams(location.search).get(parameter) ?? localStorage.getItem(key);
+    } catch {
+      return null; // A frame without storage: what the browser says will do.
+    }
+  };
+  const root = document.documentElement;
+  const tags = [chosen("lang", "etcdscope.language"), ...navigator.languages];
+  const known = tags.map((it) => /^(en|zh)\b/i.exec(it ?? "")).find((it) => it);
+  root.lang = known ? known[1].toLowerCase() : "en";
+  const dark = matchMedia("(prefers-color-scheme: dark)").matches;
+  const theme = chosen("theme", "etcdscope.theme");
+  root.dataset.theme = ["light", "dark"].includes(theme) ? theme : dark ? "dark" : "light";
+  // Shares of a panel's room, in thousandths (src/web/ui/src/seams.rs).
+  for (const [, name, size] of chosen("", "etcdscope.sizes")?.matchAll(/(--[\w-]+)=(\d+)/g) ?? []) {
+    root.style.setProperty(name, `${size / 10}%`);
+  }
+}
