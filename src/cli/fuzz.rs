@@ -92,18 +92,19 @@ fn nodes(value: &str) -> Result<u32, String> {
     count.ok_or_else(|| format!("--nodes needs a number from 1 to {MEMBERS_MAX}"))
 }
 
-/// One search to its end; seeds that panic are named.
-fn run(options: Options) -> (Progress, Vec<u64>) {
+/// Runs one search to its end. Reports and skips each seed that panics, and returns their number.
+fn run(options: Options) -> (Progress, u64) {
     let mut search = Search::new(options);
-    let mut panics = Vec::new();
+    let mut panics = 0;
     loop {
-        // An assertion inside the cluster is a finding like any other, and the seed is its
-        // address.
+        // A failed assertion inside the cluster is a finding like any other. Catching it needs a
+        // build that unwinds, such as `--profile fuzz`; the release profile aborts.
         match catch_unwind(AssertUnwindSafe(|| search.step(EVENTS))) {
             Ok(true) => return (search.progress().clone(), panics),
             Ok(false) => {}
             Err(_) => {
-                panics.push(search.seed());
+                println!("# seed {} panics", search.seed());
+                panics += 1;
                 search.skip();
             }
         }
@@ -113,9 +114,6 @@ fn run(options: Options) -> (Progress, Vec<u64>) {
 fn one(asked: &FuzzOptions) -> ExitCode {
     let started = Instant::now();
     let (progress, panics) = run(asked.options.clone());
-    for seed in &panics {
-        println!("# seed {seed} panics");
-    }
     if let Some(Found {
         seed,
         events,
@@ -147,7 +145,7 @@ fn one(asked: &FuzzOptions) -> ExitCode {
         simulated.as_secs(),
         started.elapsed().as_millis()
     );
-    exit(progress.found.is_none() && panics.is_empty())
+    exit(progress.found.is_none() && panics == 0)
 }
 
 /// Judges the script in a file.

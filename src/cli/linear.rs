@@ -36,9 +36,17 @@ fn histories(count: &str, from: &str) -> ExitCode {
     let started = Instant::now();
     let (mut right, mut wrong, mut differ) = (0_u64, 0_u64, 0_u64);
     for seed in from..from.saturating_add(count) {
-        let history = linear::short(seed);
-        let truth = linear::is_linearizable(&history);
-        let verdict = history.verdict(SHORT_BUDGET);
+        let checked = std::panic::catch_unwind(|| {
+            let history = linear::short(seed);
+            let truth = linear::is_linearizable(&history);
+            let verdict = history.verdict(SHORT_BUDGET);
+            (history, truth, verdict)
+        });
+        let Ok((history, truth, verdict)) = checked else {
+            differ += 1;
+            println!("# seed {seed} panics");
+            continue;
+        };
         if truth {
             right += 1;
         } else {

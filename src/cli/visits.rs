@@ -1,7 +1,7 @@
 //! `etcdscope visits`: random visits, one per seed, compared in every way; `--json` tells them to
 //! whoever compares the page.
 
-use std::{process::ExitCode, time::Instant};
+use std::{panic::catch_unwind, process::ExitCode, time::Instant};
 
 use super::exit;
 use crate::{
@@ -50,7 +50,8 @@ pub(super) fn main(words: &[&str]) -> ExitCode {
     let started = Instant::now();
     let (mut moments, mut branches, mut failed) = (0, 0, 0_u64);
     for seed in from..from.saturating_add(seeds) {
-        match check(seed, nodes) {
+        let outcome = catch_unwind(|| check(seed, nodes));
+        match outcome.unwrap_or_else(|_| Err("panics".to_owned())) {
             Ok(told) => {
                 moments += told.moments.len();
                 branches += told.branches;
