@@ -234,7 +234,8 @@ fn damage(bytes: &[u8], rng: &mut Rng) -> Vec<u8> {
 
 #[test]
 fn damaged_copies_end_in_an_answer() {
-    let copies = option_env!("DAMAGED_COPIES").and_then(|copies| copies.parse().ok());
+    let copies = std::env::var("DAMAGED_COPIES").ok();
+    let copies = copies.map(|copies| copies.parse().expect("DAMAGED_COPIES is a number"));
     let names = [
         "kubernetes-full-3.7.db",
         "plain-3.7.db",

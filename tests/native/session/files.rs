@@ -46,17 +46,33 @@ fn a_cluster_starts_from_restored_data() {
 }
 
 #[test]
-fn every_picture_can_be_drawn_of_it() {
+fn views_show_the_restored_cluster() {
     let session = booted();
-    let _cluster = session.cluster();
-    let _log = session.log(40);
-    let (_leases, _shells) = (session.leases(), session.shells());
-    let _state = session.state();
+    let cluster = session.cluster();
+    let names: Vec<&str> = cluster.members.iter().map(|member| &*member.name).collect();
+    // The restored members take over the first two machines. The third is not in the new cluster.
+    assert_eq!(names, ["m1", "m2", "infra3"]);
+    assert_eq!(cluster.voters, 2);
+    // The snapshot was taken after one put.
+    assert_eq!((cluster.voters_up, cluster.revision), (2, 2));
+    assert_eq!(session.leases().count, 1);
+    assert!(session.shells().iter().any(|shell| shell.name == SHELL));
+    let keys = session.state().revisions.keys;
+    assert_eq!(
+        keys.iter().map(|key| key.mod_revision).collect::<Vec<_>>(),
+        [2]
+    );
+    assert_ne!(session.log(40), view::Log::default());
+    // Member 2 is left over from the old cluster and member 3 does not exist; neither may panic.
     for member in 0..4 {
-        let _lanes = session.revisions(member);
-        let _decisions = session.decisions(Some(member), 9);
+        let has_keys = session.revisions(member) != view::Revisions::default();
+        let has_decisions = !session.decisions(Some(member), 9).is_empty();
+        assert!(
+            member >= 2 || (has_keys && has_decisions),
+            "member {member}"
+        );
     }
-    let _timeline = session.timeline(view::Span::default());
+    assert_eq!(session.timeline(view::Span::default()).at, session.now());
 }
 
 #[test]

@@ -105,6 +105,8 @@ impl Regex {
 
 #[cfg(test)]
 mod tests {
+    use std::{sync::mpsc, thread, time::Duration};
+
     use super::captures;
 
     fn told(pattern: &str, text: &str) -> String {
@@ -144,18 +146,32 @@ mod tests {
         }
     }
 
-    /// Whatever others double their time at.
+    /// A backtracking matcher needs about 2^3000 steps for each of these patterns.
     #[test]
-    fn no_pattern_takes_long() {
-        let text = "a".repeat(3_000);
-        for pattern in [
-            "(a*)*b",
-            "(a|a)*b",
-            "(a|aa)+$",
-            "(a?){50}(a){50}",
-            r"(a*)*\1b",
-        ] {
-            assert!(captures(pattern.as_bytes(), text.as_bytes()).is_ok());
-        }
+    #[expect(
+        clippy::disallowed_methods,
+        reason = "a watchdog thread turns a hang into a failure"
+    )]
+    fn patterns_with_catastrophic_backtracking_finish() {
+        let (sender, receiver) = mpsc::channel();
+        thread::spawn(move || {
+            let text = "a".repeat(3_000);
+            let patterns = [
+                "(a*)*b",
+                "(a|a)*b",
+                "(a|aa)+$",
+                "(a?){50}(a){50}",
+                r"(a*)*\1b",
+            ];
+            sender.send(patterns.map(|pattern| {
+                let groups = captures(pattern.as_bytes(), text.as_bytes());
+                groups.expect("the pattern is valid")?.swap_remove(0)
+            }))
+        });
+        let matches = receiver.recv_timeout(Duration::from_secs(60));
+        assert_eq!(
+            matches,
+            Ok([None, None, Some(0..3_000), Some(0..100), None])
+        );
     }
 }

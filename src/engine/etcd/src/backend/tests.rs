@@ -216,10 +216,11 @@ fn bbolts_own_complaints_are_made() {
 }
 
 #[test]
-fn no_file_does_harm() {
+fn damaged_files_are_restored_or_rejected_without_a_panic() {
     let mut rng = Rng::new(1);
     let small = image_of(&some(&mut Rng::new(3)), 2, 0);
     let plan = plan();
+    let (mut rejected, mut booted, mut bad_logs) = (0, 0, 0);
     for round in 0..1_500 {
         let real = REAL[round % 2].0;
         let mut bytes = if round % 3 == 0 {
@@ -236,13 +237,23 @@ fn no_file_does_harm() {
                 _ => bytes.truncate(at / 4096 * 4096 + 4096),
             }
         }
-        if let Ok(files) = restore(bytes.into(), &plan) {
-            let mut log = files.log;
-            let at = rng.below(log.len() as u64) as usize;
-            log[at] ^= rng.below(256) as u8;
-            let _boot = Boot::read(files.database.into(), &log, 2);
+        let Ok(files) = restore(bytes.into(), &plan) else {
+            rejected += 1;
+            continue;
+        };
+        let mut log = files.log;
+        let at = rng.below(log.len() as u64) as usize;
+        log[at] ^= rng.below(256) as u8;
+        match Boot::read(files.database.into(), &log, 2) {
+            Ok(_) => booted += 1,
+            Err(_) => bad_logs += 1,
         }
     }
+    // Each stage must see many inputs, or the damage never reached its parser.
+    assert!(
+        rejected >= 100 && bad_logs >= 100 && booted > 0,
+        "{rejected} rejected, {bad_logs} with a bad log, {booted} booted"
+    );
 }
 
 #[test]

@@ -216,8 +216,9 @@ fn of_a_torn_archive_stays_what_came() {
 }
 
 #[test]
-fn no_archive_does_harm() {
+fn damaged_archives_are_unpacked_or_rejected_without_a_panic() {
     let mut rng = units::Rng::new(1);
+    let (mut unpacked, mut rejected) = (0, 0);
     for round in 0..500 {
         let mut bytes = ARCHIVES[round % ARCHIVES.len()].0.to_vec();
         for _ in 0..=rng.below(4) {
@@ -232,9 +233,17 @@ fn no_archive_does_harm() {
             }
         }
         if matches!(kind_of(&bytes).0, Kind::Archive(_)) {
-            let _read = unpack(&bytes, 1 + rng.below(5_000) as usize);
+            match unpack(&bytes, 1 + rng.below(5_000) as usize) {
+                Ok(_) => unpacked += 1,
+                Err(_) => rejected += 1,
+            }
         }
     }
+    // Both outcomes must be common, or the damaged inputs never reached the parser.
+    assert!(
+        unpacked >= 50 && rejected >= 50,
+        "{unpacked} unpacked, {rejected} rejected"
+    );
 }
 
 #[test]
