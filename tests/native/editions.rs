@@ -1,7 +1,7 @@
 //! What earlier editions of the engine wrote opens with the same keys, leases and members, and ends
 //! with the hash that is written down for the edition of today.
 
-use std::{fmt::Write, fs, path::Path};
+use std::{env, fmt::Write, fs, path::Path};
 
 use etcdscope::{
     session::{Session, link, script::Playback},
@@ -9,8 +9,7 @@ use etcdscope::{
 };
 use miniz_oxide::inflate::decompress_to_vec;
 
-use crate::kept;
-
+/// Not an insta snapshot: the engine's edition number is a hash of this file's exact bytes.
 const RECORD: &str = "tests/scripts/editions.txt";
 
 /// What earlier editions wrote, with the hash that it had then; none of it is ever changed. The
@@ -95,8 +94,11 @@ fn today() -> String {
 }
 
 #[test]
-fn what_old_visits_leave_is_kept() {
+fn old_sessions_end_in_their_recorded_state() {
     let (record, today) = (fs::read_to_string(RECORD).expect("it is kept"), today());
+    if env::var_os("NEW_EDITION").is_some() {
+        fs::write(RECORD, &today).expect("the record can be written");
+    }
     let others: Vec<_> = record
         .lines()
         .zip(today.lines())
@@ -107,11 +109,11 @@ fn what_old_visits_leave_is_kept() {
         left(old) != left(new)
     });
     assert!(
-        kept::holds(RECORD, &today),
-        "{} old visits end with another hash, {} of them with other keys, leases or members.\n\
-         If they met no fault that was corrected, the engine must not change them: mend that.\n\
-         If they did, take it over with scripts/accept. The edition follows from it, so that links \
-         of the engine before open without an alarm.",
+        record == today,
+        "{} old sessions end with a different hash, {} of them with different keys, leases or \
+         members.\nUnless they hit a bug that this change fixes, the change itself is wrong.\n\
+         To accept the new results, run this test once with NEW_EDITION=1 and review the diff of \
+         {RECORD}. That starts a new engine edition, so older links open without a warning.",
         others.len(),
         keys.count(),
     );

@@ -1,6 +1,8 @@
-//! One binary for every native test.
+//! The integration tests that need no browser, in one binary so that they link only once.
 
 mod articles;
+#[path = "../common/mod.rs"]
+mod common;
 mod console;
 mod counterfactual;
 mod database;
@@ -10,7 +12,6 @@ mod export;
 mod gofmt;
 mod hostile;
 mod instruments;
-mod kept;
 mod linear;
 mod mistakes;
 mod mutants;
@@ -18,7 +19,6 @@ mod objects;
 mod page;
 mod programs;
 mod raft;
-mod recorded;
 mod redis;
 mod released;
 mod saved;
@@ -27,7 +27,6 @@ mod session;
 mod shell;
 mod simulation;
 mod snapshots;
-mod threads;
 mod tidy;
 mod told;
 mod visits;

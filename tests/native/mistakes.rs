@@ -6,7 +6,7 @@ use etcdscope::{
     units::Release,
 };
 
-use crate::programs::{read, run};
+use crate::common::go::{read, run};
 
 const TYPES: &str = "type S struct{ a int; Name string }
 func (s *S) Set(x int) {}

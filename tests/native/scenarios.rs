@@ -1,4 +1,4 @@
-//! Raft's scenarios in our own words, and the reasons that they must bring to light.
+//! Properties of the Raft scenarios as a whole. `tests/recorded` runs each one as its own test.
 
 use std::{collections::BTreeSet, fs, path::PathBuf};
 
@@ -30,17 +30,6 @@ fn well_told(name: &str, text: &str) -> ScenarioOutcome {
     let told = tell(text);
     assert!(told.failures.is_empty(), "{name}: {:#?}", told.failures);
     told
-}
-
-/// The scenarios of etcd-io/raft's interaction tests: as many as there are, and as many facts.
-#[test]
-fn all_twenty_eight_stories_come_true() {
-    let scenarios = folder("scenarios");
-    assert_eq!(scenarios.len(), 28);
-    let told = scenarios
-        .iter()
-        .map(|(name, text)| well_told(name, text).met);
-    assert_eq!(told.sum::<usize>(), 362);
 }
 
 /// A scenario that says something wrong is not believed: each expectation in turn, its number

@@ -30,23 +30,42 @@ fn typed(line: &str) -> String {
 }
 
 #[test]
-fn databases_are_told_as_the_transcript_has_it() {
-    const PROMPT: &str = "$ etcdscope db ";
-    let transcript = read("told.txt");
-    let lines = transcript
-        .lines()
-        .filter_map(|line| line.strip_prefix(PROMPT));
-    let now: String = lines
-        .map(|line| format!("{PROMPT}{line}\n{}\n", typed(line)))
-        .collect();
-    if now != transcript {
-        let path = std::env::temp_dir().join("told.txt");
-        fs::write(&path, now).expect("there is room");
-        panic!(
-            "it says something else now: diff {FOLDER}told.txt {}",
-            path.display()
-        );
-    }
+fn db_command_output_matches_the_snapshot() {
+    let commands = [
+        "kubernetes-full-3.7.db.gz",
+        "plain-3.7.db.gz",
+        "torn.db.gz",
+        "foreign-bbolt.db.gz",
+        "kubernetes-full-3.7.db.gz configmap/settings -n shop",
+        "kubernetes-full-3.7.db.gz deploy/payments -n shop --diff --most 2",
+        "kubernetes-before-3.5.db.gz secrets/registry",
+        "kubernetes-before-3.5.db.gz secret/registry --apply",
+        "kubernetes-before-3.5.db.gz secrets/shop/registry --revision 270",
+        "kubernetes-full-3.7.db.gz order/stuk",
+        "kubernetes-full-3.7.db.gz deploy/payment-service",
+        "kubernetes-full-3.7.db.gz pod/payments",
+        "kubernetes-full-3.7.db.gz orders --most 3",
+        "kubernetes-full-3.7.db.gz /registry/deployments/",
+        "kubernetes-full-3.7.db.gz pdos",
+        "kubernetes-before-3.5.db.gz secret",
+        "plain-3.7.db.gz /config/binary",
+        "plain-3.7.db.gz /config/empty --json",
+        "plain-3.7.db.gz /nothing",
+        "kubernetes-full-3.7.db.gz --keys pods -n shop --sort pace --most 3",
+        "kubernetes-full-3.7.db.gz --tree /registry/ --most 3",
+        "kubernetes-full-3.7.db.gz --latest --most 3",
+        "kubernetes-full-3.7.db.gz --leases --most 3",
+        "kubernetes-new-3.5.db.gz kubernetes-before-3.5.db.gz",
+        "plain-3.5.db.gz plain-3.5.db.gz",
+        "plain-3.5.db.gz --sort size",
+        "kubernetes-full-3.7.db.gz orders --diff",
+        "kubernetes-full-3.7.db.gz deploy/payments -n shop --sort bytes",
+        "kubernetes-full-3.7.db.gz --leases --most 1 --json",
+    ];
+    let transcript = commands
+        .map(|arguments| format!("$ etcdscope db {arguments}\n{}\n", typed(arguments)))
+        .concat();
+    insta::assert_snapshot!("db_command", transcript);
 }
 
 /// Whether a number is that of real etcd, give or take a twentieth.

@@ -1,4 +1,5 @@
-//! Short scripts print what Debian's bash printed, with its coreutils, gawk and jq.
+//! Randomly generated scripts print what Debian's bash printed. `tests/recorded` has the
+//! scripts of `tests/shell`.
 
 mod draw;
 
@@ -10,90 +11,12 @@ use std::{
     process::{self, Command, Stdio},
 };
 
-use etcdscope::{
-    session::{Action, Refusal, Session},
-    shell::grammar::is_open,
-    sim::Config,
-    units::Micros,
-};
+use etcdscope::{session::Session, sim::Config};
+
+use crate::common::bash::run;
 
 fn folder() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/shell")
-}
-
-const SHELL: &str = "shell 1";
-
-/// Types one command and waits for its end; what it printed, and its status.
-fn typed(session: &mut Session, text: &str) -> Result<(Vec<u8>, i32), Refusal> {
-    let ticket = session.exec(SHELL, text, None)?;
-    for _ in 0..300 {
-        let report = session.exec_poll(&ticket);
-        if let Some(code) = report.exit {
-            return Ok((report.stdout, code));
-        }
-        let step = Action::Advance(Micros::from_ms(10));
-        session.apply(step).expect("time is never refused");
-    }
-    let report = session.exec_poll(&ticket);
-    let said = [report.stdout, b"it does not end\n".to_vec()];
-    Ok((said.concat(), 1))
-}
-
-/// What a script prints line by line, and how it ends, as the recordings have it.
-fn run(session: &mut Session, script: &str) -> String {
-    let (mut open, mut said, mut status) = (String::new(), Vec::new(), 0);
-    for line in script.lines() {
-        open.push_str(line);
-        if is_open(&open) {
-            open.push('\n');
-            continue;
-        }
-        let done = typed(session, &open);
-        let (out, code) = done.unwrap_or_else(|why| panic!("{open}: {why}"));
-        said.extend(out);
-        status = code;
-        open.clear();
-        if session.has_quit(SHELL) {
-            break;
-        }
-    }
-    if !session.has_quit(SHELL)
-        && let Ok((out, code)) = typed(session, "exit")
-    {
-        // The end of the script: what was trapped for it has its turn.
-        said.extend(out);
-        status = code;
-    }
-    let mut said = String::from_utf8_lossy(&said).into_owned();
-    if status != 0 {
-        said.push_str(&format!("= {status}\n"));
-    }
-    said
-}
-
-#[test]
-fn scripts_print_what_bash_printed() {
-    let entries = fs::read_dir(folder()).expect("the scripts are part of the project");
-    let paths = entries.map(|entry| entry.expect("a folder can be read").path());
-    let mut paths: Vec<PathBuf> = paths
-        .filter(|path| path.extension().is_some_and(|extension| extension == "sh"))
-        .filter(|path| !path.to_string_lossy().contains("/record"))
-        .collect();
-    paths.sort();
-    assert!(paths.len() >= 100, "only {} scripts", paths.len());
-    let ready = Session::ready(Config::default_node());
-    let mut otherwise = Vec::new();
-    for path in paths {
-        let script = fs::read_to_string(&path).expect("it can be read");
-        let wanted = fs::read_to_string(path.with_extension("out")).expect("it was recorded");
-        let said = run(&mut ready.clone(), &script);
-        if said != wanted {
-            let name = path.file_stem().unwrap_or_default().to_string_lossy();
-            otherwise.push(format!("== {name}\n{said}-- bash:\n{wanted}"));
-        }
-    }
-    let count = otherwise.len();
-    assert!(count == 0, "{count} differ:\n{}", otherwise.join("\n"));
 }
 
 #[test]

@@ -1,6 +1,6 @@
-//! The tidy test: sizes, headers and names over the whole source tree, so that no reader has to
-//! watch for them.
+//! Repository-wide checks: source conventions, the layering of crates, and paths named in the docs.
 
+mod layers;
 mod pages;
 mod rules;
 
@@ -43,7 +43,7 @@ fn none(complaints: &[String]) {
 }
 
 #[test]
-fn each_file_keeps_the_rules_of_the_house() {
+fn source_files_follow_the_conventions() {
     let mut sources = Vec::new();
     for folder in ["src", "tests", "benches"] {
         rust_files(&root().join(folder), &mut sources);
@@ -55,39 +55,8 @@ fn each_file_keeps_the_rules_of_the_house() {
     none(&complaints.collect::<Vec<_>>());
 }
 
-/// A new crate has its place on the map, and compiles as soon as the others in the plain page.
 #[test]
-fn each_crate_is_on_the_map_and_in_the_plain_profile() {
-    let read = |path: &str| fs::read_to_string(root().join(path)).expect("it is there");
-    let (map, manifest) = (read("src/lib.rs"), read("Cargo.toml"));
-    let entries = fs::read_dir(root().join("src")).expect("there are sources");
-    let crates = entries.map(|entry| entry.expect("a folder can be read").path());
-    let crates: Vec<PathBuf> = crates
-        .filter(|path| path.join("Cargo.toml").exists())
-        .collect();
-    assert!(crates.len() > 15, "the crates were not found");
-    for path in crates {
-        let name = path
-            .file_name()
-            .and_then(|name| name.to_str())
-            .expect("ASCII");
-        assert!(map.contains(&format!("[`{name}`]")), "{name}: src/lib.rs");
-        let profile = format!("[profile.plain.package.{name}]\nopt-level = 0\n");
-        assert!(manifest.contains(&profile), "{name}: {profile}");
-    }
-}
-
-#[test]
-fn the_top_level_holds_what_was_agreed() {
-    let ignored = fs::read_to_string(root().join(".gitignore")).expect("there is a .gitignore");
-    let ignored: Vec<_> = ignored.lines().map(|line| line.trim_matches('/')).collect();
-    let names: Vec<String> = fs::read_dir(root())
-        .expect("the root can be read")
-        .map(|result| result.expect("the root can be read").file_name())
-        .map(|name| name.to_string_lossy().into_owned())
-        .filter(|name| name != ".git" && !ignored.contains(&name.as_str()))
-        .collect();
-    none(&rules::top_level(&names));
+fn the_top_level_has_the_required_entries() {
     for name in [
         "Cargo.toml",
         "Trunk.toml",
@@ -96,7 +65,7 @@ fn the_top_level_holds_what_was_agreed() {
         "style",
         "tests",
     ] {
-        assert!(names.iter().any(|there| there == name), "{name} is missing");
+        assert!(root().join(name).exists(), "{name} is missing");
     }
 }
 

@@ -100,7 +100,7 @@ impl Report {
         };
         let totals: Vec<String> = self.totals().map(total).collect();
         format!(
-            "Recorded cases that come out byte for byte: {}.\n",
+            "Recorded cases that match real etcd after masking: {}.\n",
             totals.join("; ")
         )
     }

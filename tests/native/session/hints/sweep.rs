@@ -8,7 +8,6 @@ use etcdscope::{
 };
 
 use super::*;
-use crate::kept;
 
 /// A stage that looks under each command once it has ended.
 struct Looked<'a>(CaseRun, &'a mut String);
@@ -71,10 +70,9 @@ impl Player for Looked<'_> {
     }
 }
 
-/// Goal: no hint that nobody has read. Method: all that stand under the commands of the recorded
-/// cases are kept in a file; one that is new or gone is looked at before it is taken over.
+/// Snapshots every hint that the recorded cases trigger, so that a new or lost hint gets reviewed.
 #[test]
-fn every_hint_under_a_recorded_command_is_kept() {
+fn hints_for_recorded_commands_match_the_snapshot() {
     let root = PathBuf::from(env!("CARGO_MANIFEST_DIR"));
     let folder = root.join("tests/conformance");
     let entries = fs::read_dir(&folder).expect("the recorded cases are part of the project");
@@ -107,6 +105,5 @@ fn every_hint_under_a_recorded_command_is_kept() {
             write!(all, "== {name}\n{hints}").expect("a String takes all");
         }
     }
-    let held = kept::holds("tests/native/session/hints/read.txt", &all);
-    assert!(held, "hints are new or gone: scripts/accept shows them");
+    insta::assert_snapshot!("hints", all);
 }

@@ -1,0 +1,62 @@
+//! Crates depend only on their own layer and on lower ones, and `docs/architecture.md` describes
+//! every crate.
+
+use std::{collections::BTreeMap, fs};
+
+use super::root;
+
+/// The directories under `src/` that hold crates, bottom layer first.
+const LAYERS: [&str; 7] = [
+    "engine", "commands", "go", "snapshot", "terminal", "app", "web",
+];
+
+/// Each crate's name, with the index of its layer and its manifest.
+fn crates() -> BTreeMap<String, (usize, String)> {
+    let mut crates = BTreeMap::new();
+    for (layer, directory) in LAYERS.iter().enumerate() {
+        for entry in fs::read_dir(root().join("src").join(directory)).expect("the layer exists") {
+            let entry = entry.expect("the layer can be read");
+            // Skips stray files such as .DS_Store.
+            if let Ok(manifest) = fs::read_to_string(entry.path().join("Cargo.toml")) {
+                let name = entry.file_name().to_string_lossy().into_owned();
+                crates.insert(name, (layer, manifest));
+            }
+        }
+    }
+    assert!(!crates.is_empty(), "no crates were found");
+    crates
+}
+
+#[test]
+fn crates_do_not_depend_on_higher_layers() {
+    let crates = crates();
+    for (name, (layer, manifest)) in &crates {
+        // A dependency is a line `NAME.workspace = true` or `NAME = { … }`.
+        let keys = manifest
+            .lines()
+            .filter_map(|line| line.split(['.', ' ']).next());
+        for (dependency, (its_layer, _)) in keys.filter_map(|key| crates.get_key_value(key)) {
+            assert!(
+                its_layer <= layer,
+                "{name} ({}) depends on {dependency} ({})",
+                LAYERS[*layer],
+                LAYERS[*its_layer]
+            );
+        }
+    }
+}
+
+#[test]
+fn every_crate_is_described() {
+    let page = fs::read_to_string(root().join("docs/architecture.md")).expect("the page exists");
+    for (name, (_, manifest)) in crates() {
+        assert!(
+            page.contains(&format!("`{name}`")),
+            "docs/architecture.md does not mention `{name}`"
+        );
+        assert!(
+            manifest.contains("\ndescription = "),
+            "{name} has no description in its Cargo.toml"
+        );
+    }
+}

@@ -1,0 +1,84 @@
+//! The simulated cluster answers as real etcd did, in every case of `tests/conformance`.
+
+use std::{
+    path::Path,
+    sync::{Arc, OnceLock},
+};
+
+use etcdscope::{
+    cli::{faithful, goldens},
+    proof::recorded::{Case, CaseRun, check},
+    units::Release,
+};
+use libtest_mimic::Trial;
+
+use crate::{files, read, root, stem, trial};
+
+/// One case with its recording from one release.
+pub(crate) struct Recording {
+    case: String,
+    golden: String,
+    release: Release,
+    /// Cached, because the test of the published totals needs every result again.
+    outcome: OnceLock<Result<(), String>>,
+}
+
+impl Recording {
+    /// Reads a case and its golden. Returns `None` if the case is for another release only.
+    pub(crate) fn load(path: &Path, release: Release) -> Option<Self> {
+        let case = read(path);
+        // A case that does not parse is kept, so that its test fails with the parse error.
+        let applies = Case::parse(&case).map_or(true, |case| case.is_of(release));
+        applies.then(|| Self {
+            case,
+            golden: read(&goldens::golden(path, release)),
+            release,
+            outcome: OnceLock::new(),
+        })
+    }
+
+    /// Replays the case. The error shows how the output differs from the recording.
+    pub(crate) fn outcome(&self) -> &Result<(), String> {
+        self.outcome
+            .get_or_init(|| check(&self.case, &self.golden, self.release, CaseRun::new))
+    }
+}
+
+/// One test for each case and release, and one for the totals in the README and the app.
+pub(crate) fn trials() -> Vec<Trial> {
+    let (mut trials, mut recordings) = (Vec::new(), Vec::new());
+    for release in Release::ALL {
+        for prefix in ["", "sessions/"] {
+            for path in files(&format!("conformance/{prefix}"), "case") {
+                let Some(recording) = Recording::load(&path, release).map(Arc::new) else {
+                    continue;
+                };
+                recordings.push(recording.clone());
+                let name = format!("conformance::{}::{prefix}{}", release.name(), stem(&path));
+                trials.push(Trial::test(name, move || {
+                    Ok(recording.outcome().clone()?)
+                }));
+            }
+        }
+    }
+    let name = "conformance::published_totals_are_current".to_owned();
+    trials.push(trial(name, move || check_published_totals(&recordings)));
+    trials
+}
+
+/// Regenerates the README's totals and the fidelity page from the actual results, and compares.
+fn check_published_totals(recordings: &[Arc<Recording>]) {
+    let passes = |case: &str, golden: &str, release: Release| {
+        let recording = recordings.iter().find(|recording| {
+            recording.release == release && recording.case == case && recording.golden == golden
+        });
+        recording.is_some_and(|recording| recording.outcome().is_ok())
+    };
+    for (path, expected) in faithful::written(root(), passes).expect("the inputs can be read") {
+        assert!(
+            read(&path) == expected,
+            "{} is out of date. Fix any failing case, then run `cargo run -- faithful`.",
+            path.display()
+        );
+    }
+}
