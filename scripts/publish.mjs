@@ -3,10 +3,12 @@
 // the folder a package of npm's, and all of it as etcdscope.zip. Before that it puts the
 // first picture into index.html, and says there what is loaded first.
 //
-//   node scripts/publish.mjs dist      with PICTURES=1 the plain page has its first picture, too
+//   node scripts/publish.mjs dist [--test]
+//
+// With --test a plain build gets all of that too, so that the default test tier can cover it.
 
 import { createHash } from "node:crypto";
-import { copyFileSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { copyFileSync, readFileSync, readdirSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
@@ -19,6 +21,7 @@ const AROUND = join(HERE, "src/web/ui/src/around");
 const ELEMENT_MAX = 3000;
 const ZIP = "etcdscope.zip";
 const dist = process.argv[2];
+const isForTests = process.argv[3] === "--test";
 
 const read = (file) => readFileSync(join(dist, file), "utf8");
 const digest = (data) => `sha256-${createHash("sha256").update(data).digest("base64")}`;
@@ -50,7 +53,16 @@ function withLessons(page) {
   });
 }
 
-const before = ordered(withLessons(read("index.html")));
+/** Names a plain build's files after their content, as Trunk does. */
+function withHashedNames(page) {
+  const hash = createHash("sha256").update(readFileSync(join(dist, "etcdscope_bg.wasm"))).digest("hex").slice(0, 16);
+  return [".js", "_bg.wasm", "_rest.wasm"].reduce((text, end) => {
+    renameSync(join(dist, `etcdscope${end}`), join(dist, `etcdscope-${hash}${end}`));
+    return text.replaceAll(`./etcdscope${end}"`, `./etcdscope-${hash}${end}"`);
+  }, page);
+}
+
+const before = ordered(withLessons(isForTests ? withHashedNames(read("index.html")) : read("index.html")));
 /** The address in the tag that a pattern finds; trunk leaves out quotes, the plain build doesn't. */
 const named = (pattern) => {
   const tag = before.match(pattern)?.[0];
@@ -70,14 +82,14 @@ async function withPictures() {
   return before.replace(/(?=<\/body>)/, () => `<script type="application/json" id="pictures">${drawn}</script>`);
 }
 
-const page = isPublished() || process.env.PICTURES ? await withPictures() : before;
+const page = isPublished() ? await withPictures() : before;
 writeFileSync(join(dist, "index.html"), page);
 
 function alone() {
   const [choice, around] = [read("choice.js"), readFileSync(join(AROUND, "alone.js"), "utf8")];
   const texts = Object.fromEntries([glue, "fetch.js", "frame.js", "gorun.js", "judge.js", "view.js", "viewer.js"].map((it) => [it, read(it)]));
   const heavy = files().filter((it) => /\.(wasm|story|script|gz|txt)$/.test(it));
-  const pack = (file) => gzipSync(readFileSync(join(dist, file)), { level: isPublished() ? 9 : 1 }).toString("base64");
+  const pack = (file) => gzipSync(readFileSync(join(dist, file)), { level: isPublished() && !isForTests ? 9 : 1 }).toString("base64");
   const packed = Object.fromEntries(heavy.map((it) => [it, pack(it)]));
   const given = { TEXTS: texts, PACKED: packed, GLUE: glue, ENGINE: engine };
   const lines = Object.entries(given).map(([name, it]) => `const ${name} = ${quoted(it)};\n`);
@@ -156,5 +168,5 @@ alone();
 packaged();
 if (isPublished()) {
   offline();
-  packed();
+  if (!isForTests) packed();
 }

@@ -204,10 +204,8 @@ async function main(count, first, engines) {
     const seeds = Array.from({ length: count }, (_, at) => first + at);
     const workers = engine === "webkit" ? 1 : 2;
     const all = Array.from({ length: workers }, () => work(engine, server.url, seeds));
-    const again = (await Promise.all(all)).flat();
-    // As other visits, what fails beside another is judged once more alone.
-    if (again.length) console.log(`alone once more: ${again.length}`);
-    failed += again.length && (await work(engine, server.url, again)).length;
+    // No retries: an intermittent difference is exactly the bug that this test looks for.
+    failed += (await Promise.all(all)).flat().length;
   }
   server.close();
   console.log(`${count * engines.length - failed} passed, ${failed} failed`);

@@ -1,51 +1,36 @@
-// Runs every visit against dist/ in a headless Chromium and ends with `N passed, M failed`.
+// Runs the tests in visits/ against dist/ in headless Chromium. `scripts/test browser` builds what
+// they need.
 //
-//   node tests/browser/run.mjs [PART-OF-A-NAME...]     (scripts/test browser sets everything up)
+//   node tests/browser/run.mjs                      the default tier; with TEST_TIER=full, all tests
+//   node tests/browser/run.mjs PART-OF-A-NAME...    the matching tests of both tiers
+//   node tests/browser/run.mjs --list               the name and tier of every test
 
 import { readdirSync } from "node:fs";
 
 import { launch, serveDist } from "./browser.mjs";
+import { report, runTests } from "./runner.mjs";
+
+// Playwright handles SIGTERM by closing the browser, and would let the run continue.
+process.once("SIGTERM", () => process.exit(143));
 
 const wanted = process.argv.slice(2);
 const all = [];
 for (const file of readdirSync(new URL("visits", import.meta.url)).sort()) {
-  all.push(...(await import(`./visits/${file}`)).visits);
-}
-const chosen = all.filter(([name]) => !wanted.length || wanted.some((it) => name.includes(it)));
-
-const server = await serveDist();
-let passed = 0;
-
-/** Takes visits until none is left, and returns those that failed. Each worker has a browser of its
-    own, so that no visit takes another's focus. */
-async function work(visits) {
-  const failed = [];
-  const browser = await launch();
-  for (let next = visits.shift(); next; next = visits.shift()) {
-    const [name, visit] = next;
-    const start = Date.now();
-    const took = () => `(${((Date.now() - start) / 1000).toFixed(1)} s)`;
-    try {
-      await visit(browser, server.url);
-      passed += 1;
-      console.log(`ok      ${name} ${took()}`);
-    } catch (error) {
-      failed.push(next);
-      console.log(`FAILED  ${name} ${took()}\n${error.stack}\n`);
-      // A page left behind would go on playing and slow down all that follow.
-      for (const context of browser.contexts()) await context.close();
-    }
-  }
-  await browser.close();
-  return failed;
+  if (!file.endsWith(".mjs")) continue;
+  const { visits } = await import(`./visits/${file}`);
+  // Each file covers one feature, and the default tier tests every feature.
+  if (visits.every(([, , options]) => options?.full)) throw new Error(`${file} has no test in the default tier`);
+  all.push(...visits);
 }
 
-// Pages wait for their clocks half of the time: two share a machine well. What fails beside another
-// is run once more alone, for a visitor has a machine to themselves.
-const again = (await Promise.all([work(chosen), work(chosen)])).flat();
-if (again.length) console.log(`\nalone once more: ${again.length}`);
-const failed = (again.length ? await work(again) : []).map(([name]) => name);
-server.close();
-for (const name of failed) console.log(`failed: ${name}`);
-console.log(`${passed} passed, ${failed.length} failed`);
-process.exitCode = failed.length || !passed ? 1 : 0;
+if (wanted[0] === "--list") {
+  for (const [name, , options] of all) console.log(`${options?.full ? "full   " : "default"} ${name}`);
+} else {
+  const isChosen = ([name, , options]) =>
+    wanted.length ? wanted.some((it) => name.includes(it)) : process.env.TEST_TIER === "full" || !options?.full;
+  const server = await serveDist();
+  const { text, ok } = report(await runTests(all.filter(isChosen), { launch, url: server.url }));
+  server.close();
+  console.log(text);
+  process.exitCode = ok ? 0 : 1;
+}

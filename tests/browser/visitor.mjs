@@ -5,6 +5,7 @@
 import assert from "node:assert/strict";
 
 import { watchedPage } from "./browser.mjs";
+import { assertReplayTest } from "./runner.mjs";
 
 export const NAMES = {
   en: {
@@ -220,6 +221,7 @@ export class Visitor {
   }
 
   hash() {
+    assertReplayTest();
     return this.page.evaluate(() => window.etcdscope.hash());
   }
 
@@ -235,6 +237,18 @@ export class Visitor {
     }));
     if (await this.button(this.names.pause).count()) await this.button(this.names.pause).click();
     await this.button(this.names.play).waitFor();
+  }
+
+  /** Lets the page draw frames for `ms` milliseconds, before a check that something did not happen.
+   *  A slow frame counts as 50 ms at most, so a stalled page cannot make the check pass vacuously. */
+  keepDrawing(ms) {
+    return this.page.evaluate(async (left) => {
+      for (let last = await new Promise(requestAnimationFrame); left > 0; ) {
+        const now = await new Promise(requestAnimationFrame);
+        left -= Math.min(now - last, 50);
+        last = now;
+      }
+    }, ms);
   }
 
   /** Ends the visit: nothing may have gone wrong on the way. */

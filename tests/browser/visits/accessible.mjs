@@ -113,5 +113,6 @@ export const visits = ["en", "zh"].flatMap((lang) =>
   ["dark", "light"].map((theme) => [
     `axe finds nothing: ${theme}, ${lang}`,
     (browser, base) => judge(browser, base, theme, lang),
+    { full: lang !== "en" || theme !== "dark" },
   ]),
 ).concat([["from the top of the page by keys", fromTheTop]]);

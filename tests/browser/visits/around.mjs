@@ -8,6 +8,7 @@ import { pathToFileURL } from "node:url";
 
 import { ROOT, serveDist, watchedPage } from "../browser.mjs";
 import { PRINTED, STRICT, build, folder, hasHugo, host } from "../post.mjs";
+import { skip } from "../runner.mjs";
 
 const stands = (page) => page.waitForFunction(() => window.etcdscope?.run);
 const put = (page) => page.evaluate(() => window.etcdscope.exec("etcdctl put hello world"));
@@ -63,7 +64,7 @@ async function frames(browser, base) {
 /** After the first visit the page opens without a network, whole. */
 async function offline(browser) {
   // The plain page has no names that belong to one build, and isn't kept.
-  if (!existsSync(join(ROOT, "dist/sw.js"))) return;
+  if (!existsSync(join(ROOT, "dist/sw.js"))) skip("this build has no service worker");
   const server = await serveDist();
   const context = await browser.newContext({ serviceWorkers: "allow" });
   const page = await context.newPage();
@@ -134,7 +135,7 @@ async function blocks(browser) {
 
 /** Hugo makes the same six blocks of the post's sources, and its feed has their text. */
 async function hugo() {
-  if (!hasHugo()) return console.log("skipped: hugo is not installed");
+  if (!hasHugo()) skip("hugo is not installed");
   const blog = build();
   const read = (file) => readFileSync(join(blog, file), "utf8").replaceAll("&#34;", '"').replaceAll("&#39;", "'");
   const codes = (text) => [...text.matchAll(/<etcd-scope[^>]*><pre><code>([^<]*)/g)].map((it) => it[1]);
@@ -179,6 +180,6 @@ export const visits = [
   ["around: in each kind of frame", frames],
   ["around: without a network", offline],
   ["around: blocks of a post", blocks],
-  ["around: a post by Hugo", hugo],
+  ["around: a post by Hugo", hugo, { full: true }],
   ["around: what an address asks for", address],
 ];

@@ -104,6 +104,6 @@ async function long(browser, base) {
 
 export const visits = [
   ["an article pasted, in English", paste("en")],
-  ["an article pasted, in Chinese", paste("zh")],
-  ["an article of 5,000 lines", long],
+  ["an article pasted, in Chinese", paste("zh"), { full: true }],
+  ["an article of 5,000 lines", long, { full: true }],
 ];

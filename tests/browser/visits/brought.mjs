@@ -155,9 +155,9 @@ async function damaged(browser, base) {
 
 export const visits = [
   ["viewer: a member's folder is dropped", folder],
-  ["viewer: the example, and another file beside it", example],
-  ["viewer: without a network the page says what to do", offline],
-  ["viewer: archives are torn, or stopped", archives],
-  ["viewer: members play on a part, in the page's language", part],
-  ["viewer: a hundred damaged copies end soon", damaged],
+  ["viewer: the example, and another file beside it", example, { full: true }],
+  ["viewer: without a network the page says what to do", offline, { full: true }],
+  ["viewer: archives are torn, or stopped", archives, { full: true }],
+  ["viewer: members play on a part, in the page's language", part, { full: true }],
+  ["viewer: a hundred damaged copies end soon", damaged, { full: true }],
 ];

@@ -11,7 +11,7 @@ async function paused(browser, base) {
   await visitor.pause();
   const { time } = await visitor.state();
   const hash = await visitor.hash();
-  await visitor.page.waitForTimeout(200);
+  await visitor.keepDrawing(200);
   assert.deepEqual([(await visitor.state()).time, await visitor.hash()], [time, hash]);
   await visitor.button(visitor.names.step).click();
   await visitor.until(async () => (await visitor.state()).time > time, "a step moved nothing");
@@ -30,7 +30,7 @@ async function running(browser, base) {
 /** Time stands for as long as a visitor would notice. */
 async function stands(visitor, complaint) {
   const { time } = await visitor.state();
-  await visitor.page.waitForTimeout(400);
+  await visitor.keepDrawing(400);
   assert.equal((await visitor.state()).time, time, complaint);
 }
 
@@ -150,7 +150,7 @@ async function figure8(visitor, span) {
   for (let at = 1; at <= 4; at += 1) {
     const step = visitor.byTestId(`step-${at}`);
     await step.getByRole("button").first().click();
-    await visitor.page.waitForTimeout(span);
+    await visitor.keepDrawing(span);
     if (at % 2) await visitor.button("Show me").click();
     else await step.locator(".chip").click();
     await visitor.until(async () => (await step.getAttribute("data-state")) === "done",
@@ -214,7 +214,7 @@ async function noTls(browser, base) {
   for (let line = 0; line < 3; line += 1) await enter(visitor, "etcdctl get a");
   const { time } = await visitor.state();
   // So long that the lines behind it made hours pass.
-  await visitor.page.waitForTimeout(3_000);
+  await visitor.keepDrawing(3_000);
   const passed = (await visitor.state()).time - time;
   assert.ok(passed < 70_000_000, `${passed / 1e6} s passed`);
   await mended.last().click();
@@ -262,21 +262,21 @@ async function pastedBehind(browser, base) {
 }
 
 export const visits = [
-  ["paused, nothing moves; a step and a line do", paused],
-  ["the page opens running", running],
-  ["clock: a fork starts no clock", forkStands],
-  ["clock: back at the end it is as it was", backToNow],
+  ["paused, nothing moves; a step and a line do", paused, { replay: true }],
+  ["the page opens running", running, { full: true }],
+  ["clock: a fork starts no clock", forkStands, { full: true }],
+  ["clock: back at the end it is as it was", backToNow, { full: true }],
   ["clock: a lesson has its own, in English", ownClock("en", {
     leave: "Leave the lesson", waits: "Time waits while you read.",
-  })],
+  }), { full: true }],
   ["clock: a lesson has its own, in Chinese", ownClock("zh", {
     leave: "离开这一课", waits: "你阅读时，时间会等着。",
-  })],
+  }), { full: true }],
   ["clock: a button does what it says", says],
-  ["clock: a lesson waits for who thinks", thinks],
-  ["clock: a lesson's notice moves nothing", noticeKeepsItsPlace],
-  ["clock: one press too many in a room", clicker],
-  ["clock: https where http is spoken", noTls],
-  ["clock: a line pasted behind one that waits", pastedBehind],
-  ["clock: Enter goes on for a minute at most", minute],
+  ["clock: a lesson waits for who thinks", thinks, { full: true, replay: true }],
+  ["clock: a lesson's notice moves nothing", noticeKeepsItsPlace, { full: true }],
+  ["clock: one press too many in a room", clicker, { full: true }],
+  ["clock: https where http is spoken", noTls, { full: true }],
+  ["clock: a line pasted behind one that waits", pastedBehind, { full: true }],
+  ["clock: Enter goes on for a minute at most", minute, { full: true }],
 ];

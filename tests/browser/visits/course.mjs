@@ -198,7 +198,7 @@ async function absent(browser, base) {
   const alert = visitor.byTestId("story").getByRole("alert");
   assert.match(await alert.innerText(), /did not come/);
   await visitor.exec("etcdctl put more 1");
-  await visitor.page.waitForTimeout(500);
+  await visitor.keepDrawing(500);
   assert.equal(asked, 1, "it is asked for again and again");
   await visitor.page.unroute("**/lessons/*.story");
   await visitor.byTestId("lesson-txn").click();
@@ -245,13 +245,13 @@ export const visits = [
   ["course: a question, and what the cluster says, in Chinese", asked("zh", {
     question: /infra3 怎么回答/, wrong: /^7/, now: "现在试一试。",
     differs: "猜错了，答案是：", right: /^8/, then: /三个磁盘中有两个/,
-  })],
+  }), { full: true }],
   ["course: a lesson of one's own travels with its link", own],
-  ["course: files as Windows saves them are dropped", dropped],
+  ["course: files as Windows saves them are dropped", dropped, { full: true }],
   ["course: what was done is kept, and goes to another browser", kept],
-  ["course: a text that does not come", absent],
-  ["course: a lesson begins with a database", database],
-  ["course: a pasted lesson shows itself", shownToOne],
-  ["course: one cut, and what each side has of what it acknowledged", redis],
-  ["course: on a telephone a step stands above the prompt", telephone],
+  ["course: a text that does not come", absent, { full: true }],
+  ["course: a lesson begins with a database", database, { full: true }],
+  ["course: a pasted lesson shows itself", shownToOne, { full: true }],
+  ["course: one cut, and what each side has of what it acknowledged", redis, { full: true }],
+  ["course: on a telephone a step stands above the prompt", telephone, { full: true }],
 ];

@@ -113,12 +113,12 @@ async function printed(browser, base) {
 
 export const visits = [
   ["doors: the course by need, in English", doors("en")],
-  ["doors: the course by need, in Chinese on a telephone", doors("zh", { width: 390, height: 844 })],
-  ["doors: more than lessons for Go and for a class", besides],
+  ["doors: the course by need, in Chinese on a telephone", doors("zh", { width: 390, height: 844 }), { full: true }],
+  ["doors: more than lessons for Go and for a class", besides, { full: true }],
   ["errors: a pasted log, half an error, none, in English",
     errors("en", { quota: /quota/, lessons: "Lessons", clear: "Clear the field", nothing: /isn't in the list/ })],
   ["errors: a pasted log, half an error, none, in Chinese",
-    errors("zh", { quota: /配额/, lessons: "课程", clear: "清空输入框", nothing: /列表里没有/ })],
-  ["errors: what fails in the terminal offers its cause", failed],
-  ["errors: by address and as a page", printed],
+    errors("zh", { quota: /配额/, lessons: "课程", clear: "清空输入框", nothing: /列表里没有/ }), { full: true }],
+  ["errors: what fails in the terminal offers its cause", failed, { full: true }],
+  ["errors: by address and as a page", printed, { full: true }],
 ];

@@ -71,7 +71,7 @@ const changes = (ms) => new Promise((done) => {
 async function calm(browser, base) {
   const visitor = await Visitor.open(browser, base);
   await visitor.types("etcdctl put hello world", "OK");
-  await visitor.page.waitForTimeout(1_000);
+  await visitor.keepDrawing(1_000);
   const count = await visitor.page.evaluate(changes, 3_000);
   assert.ok(count < 60, `${count} changes in 3 seconds`);
   await visitor.pause();
@@ -81,9 +81,9 @@ async function calm(browser, base) {
 
 export const visits = [
   ...scripts().flatMap((name) =>
-    ["en", "zh"].map((lang) => [`by ear: ${name}, ${lang}`, hears(name, lang)]),
+    ["en", "zh"].map((lang) => [`by ear: ${name}, ${lang}`, hears(name, lang), { full: lang !== "en" || !/^[13]-/.test(name) }]),
   ),
   ["by ear: a link is played in two sentences", opens],
-  ["by ear: a running clock floods no screen reader", calm],
-  ["by ear: the page's own words are marked as its language", parts],
+  ["by ear: a running clock floods no screen reader", calm, { full: true }],
+  ["by ear: the page's own words are marked as its language", parts, { full: true }],
 ];

@@ -74,6 +74,6 @@ const handed = (lang, viewport) => async (browser, base) => {
 };
 
 export const visits = [
-  ["exercise: a task in a sheet is solved, handed in and judged again", handed("en")],
-  ["exercise: the same in Chinese on a telephone", handed("zh", { width: 390, height: 844 })],
+  ["exercise: a task in a sheet is solved, handed in and judged again", handed("en"), { replay: true }],
+  ["exercise: the same in Chinese on a telephone", handed("zh", { width: 390, height: 844 }), { full: true, replay: true }],
 ];

@@ -165,12 +165,12 @@ async function noAnswerExplained(browser, base) {
 }
 
 export const visits = [
-  ["fate: a lost write, on a phone that opens a link", (b, u) => lostOnAPhone(b, u, "en")],
-  ["fate: 丢失的写入，在手机上打开链接", (b, u) => lostOnAPhone(b, u, "zh")],
-  ["fate: only the entry that is followed is lit", onlyTheOneFollowed],
+  ["fate: a lost write, on a phone that opens a link", (b, u) => lostOnAPhone(b, u, "en"), { full: true }],
+  ["fate: 丢失的写入，在手机上打开链接", (b, u) => lostOnAPhone(b, u, "zh"), { full: true }],
+  ["fate: only the entry that is followed is lit", onlyTheOneFollowed, { full: true }],
   ["fate: the request tab tells it", requestTells],
-  ["fate: revisions follow a living member", revisionsFollowALivingMember],
-  ["fate: the address list shows the shell's own member", addressOfEachShell],
-  ["fate: a dead member's silence, and one key to the next", aDeadMember],
-  ["fate: no deadline stands alone", noAnswerExplained],
+  ["fate: revisions follow a living member", revisionsFollowALivingMember, { full: true }],
+  ["fate: the address list shows the shell's own member", addressOfEachShell, { full: true }],
+  ["fate: a dead member's silence, and one key to the next", aDeadMember, { full: true }],
+  ["fate: no deadline stands alone", noAnswerExplained, { full: true }],
 ];

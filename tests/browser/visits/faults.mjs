@@ -12,7 +12,9 @@ async function endpointOf(visitor, member) {
 async function anotherLeader(visitor, dead) {
   const others = ["infra1", "infra2", "infra3"].filter((it) => it !== dead);
   const leader = await visitor.health("leader", new RegExp(`^(${others.join("|")})$`));
-  assert.notEqual(leader, dead);
+  // The status bar must name the member that really leads.
+  const { members } = await visitor.state();
+  assert.deepEqual(members.filter((it) => /leader/i.test(it.role)).map((it) => it.name), [leader]);
   await visitor.chooseEndpoint(await endpointOf(visitor, leader));
   await visitor.types("etcdctl put after election", "OK");
   return leader;
@@ -67,6 +69,6 @@ async function withoutQuorum(browser, base) {
 
 export const visits = [
   ["the leader killed by its menu: another leads, and the dead one catches up", byMenu],
-  ["the leader killed by a word, in Chinese", byWords],
+  ["the leader killed by a word, in Chinese", byWords, { full: true }],
   ["without a quorum a put fails as etcd's does", withoutQuorum],
 ];

@@ -8,6 +8,7 @@ import { join } from "node:path";
 import { ROOT, watchedPage } from "../browser.mjs";
 import { heldDist, standsStill } from "../still.mjs";
 import { Visitor } from "../visitor.mjs";
+import { skip } from "../runner.mjs";
 
 /** A page as the engines' tests have it. */
 const opens = (browser, base) => async ({ width, height }) => {
@@ -103,13 +104,13 @@ async function read(browser, base) {
 }
 
 const all = [
-  ["first picture: nothing jumps when the program takes over", (browser, base) => standsStill(opens(browser, base))],
+  ["first picture: nothing jumps when the program takes over", (browser, base) => standsStill(opens(browser, base)), { full: true }],
   ["first picture: a press is answered later", pressed],
-  ["first picture: what is typed meanwhile arrives", typed],
-  ["first picture: panels stand as they were left", folded],
-  ["first picture: never another's cluster", own],
+  ["first picture: what is typed meanwhile arrives", typed, { full: true }],
+  ["first picture: panels stand as they were left", folded, { full: true }],
+  ["first picture: never another's cluster", own, { full: true }],
   ["first picture: readable without scripts", read],
 ];
 /** The plain page has none. */
 const isDrawn = readFileSync(join(ROOT, "dist/index.html"), "utf8").includes("pictures");
-export const visits = isDrawn ? all : [];
+export const visits = isDrawn ? all : all.map(([name, , options]) => [name, () => skip("this build has no first picture"), options]);

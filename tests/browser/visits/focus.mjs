@@ -302,7 +302,7 @@ async function touch(browser, base) {
   const { page } = visitor;
   const tap = async (target, name) => {
     await target.tap();
-    await page.waitForTimeout(100);
+    await visitor.keepDrawing(100);
     assert.equal(await writes(), false, `${name} raises the keyboard`);
   };
   assert.equal(await writes(), false, "the page opens with the keyboard up");
@@ -393,17 +393,17 @@ async function offered(browser, base) {
 
 export const visits = [
   ["typing after Run comes to the prompt, in English", (...it) => run(...it, "en")],
-  ["typing after Run comes to the prompt, in Chinese", (...it) => run(...it, "zh")],
-  ["typing after a lesson's command comes to the prompt", lesson],
-  ["typing after a new shell comes to that shell", shells],
-  ["typing after any click comes to the prompt", clicks],
+  ["typing after Run comes to the prompt, in Chinese", (...it) => run(...it, "zh"), { full: true }],
+  ["typing after a lesson's command comes to the prompt", lesson, { full: true }],
+  ["typing after a new shell comes to that shell", shells, { full: true }],
+  ["typing after any click comes to the prompt", clicks, { full: true }],
   ["a menu has the keyboard while it is open and gives it back", menus],
-  ["the keyboard is the prompt's after a button that vanishes", vanishing],
-  ["single letters act in a panel that has the keyboard", letters],
-  ["F6 and arrows reach everything that a pointer reaches", reach],
-  ["every member's menu opens by keys", members],
-  ["a finger raises no keyboard by itself", touch],
-  ["typing while the terminal is out of sight brings it back", unseen],
-  ["a frame leaves the keyboard to the page around it", frame],
-  ["the line that an empty instrument offers runs", offered],
+  ["the keyboard is the prompt's after a button that vanishes", vanishing, { full: true }],
+  ["single letters act in a panel that has the keyboard", letters, { full: true }],
+  ["F6 and arrows reach everything that a pointer reaches", reach, { full: true }],
+  ["every member's menu opens by keys", members, { full: true }],
+  ["a finger raises no keyboard by itself", touch, { full: true }],
+  ["typing while the terminal is out of sight brings it back", unseen, { full: true }],
+  ["a frame leaves the keyboard to the page around it", frame, { full: true }],
+  ["the line that an empty instrument offers runs", offered, { full: true }],
 ];

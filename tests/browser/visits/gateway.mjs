@@ -107,5 +107,5 @@ async function streams(browser, base) {
 export const visits = [
   ["gateway: curl at the prompt", curl],
   ["gateway: the page's fetch", fetches],
-  ["gateway: a watch as a stream", streams],
+  ["gateway: a watch as a stream", streams, { full: true }],
 ];

@@ -175,23 +175,28 @@ async function heap(browser, base) {
   const visitor = await Visitor.open(browser, base, LAPTOP);
   const { page } = visitor;
   await page.getByRole("tab", { name: /^租约/ }).click();
-  let told = 0;
-  const same = async (when) => {
-    await visitor.pause();
-    const count = Number(/有 (\d+) 个/.exec(await page.locator(".lease-head").innerText())?.[1]);
-    const [gone, all] = [page.locator(".heap-node[data-gone]"), page.locator(".heap-node")];
-    assert.equal(await all.count() - await gone.count(), count, when);
-    const said = /另有 (\d+) 个已结束的租约/.exec(await page.locator(".lease-head").innerText());
-    assert.equal(Number(said?.[1] ?? 0), await gone.count(), "what has ended is told");
-    told += await gone.count();
-    await visitor.button("播放").click();
+  // With the clock running, the 2 s lease could expire at any point of the test.
+  await visitor.pause();
+  // Reads the heading and the heap together, because the panel may redraw between two reads.
+  const read = () => page.evaluate(() => {
+    const heading = document.querySelector(".lease-head")?.innerText ?? "";
+    const nodes = (selector) => document.querySelectorAll(selector).length;
+    return JSON.stringify({
+      heading: [/有 (\d+) 个/, /另有 (\d+) 个已结束的租约/].map((it) => Number(it.exec(heading)?.[1] ?? 0)),
+      heap: [nodes(".heap-node:not([data-gone])"), nodes(".heap-node[data-gone]")],
+    });
+  });
+  const shows = async (living, ended) => {
+    const wanted = JSON.stringify({ heading: [living, ended], heap: [living, ended] });
+    let shown;
+    await visitor.until(async () => (shown = await read()) === wanted, () => `${shown}, not ${wanted}`);
   };
   for (const ttl of [60, 2, 50]) await visitor.type(`etcdctl lease grant ${ttl}`);
   await visitor.type("etcdctl lease revoke $LEASE");
-  await same("after a revoke");
-  await visitor.type("sleep 3");
-  await same("after an expiry");
-  assert.ok(told > 0, "the revoked one was never seen");
+  await shows(2, 1);
+  // The expired lease stays in the heap too, as etcd's reminder to retry its revocation.
+  await visitor.advance(3_000);
+  await shows(1, 2);
   await visitor.leave();
 }
 
@@ -224,11 +229,11 @@ EOF`);
 }
 
 export const visits = [
-  ["gopher: an example speaks the page's language until it ran", speaks],
-  ["gopher: what is missing here is said in Chinese", missing],
-  ["gopher: of two runs one is stepped and stopped", stepsOne],
-  ["gopher: small panes keep their buttons, tabs and news", smallPanes],
-  ["gopher: a narrow cluster cuts nothing off", narrowCluster],
+  ["gopher: an example speaks the page's language until it ran", speaks, { full: true }],
+  ["gopher: what is missing here is said in Chinese", missing, { full: true }],
+  ["gopher: of two runs one is stepped and stopped", stepsOne, { full: true }],
+  ["gopher: small panes keep their buttons, tabs and news", smallPanes, { full: true }],
+  ["gopher: a narrow cluster cuts nothing off", narrowCluster, { full: true }],
   ["gopher: the heap is as large as its heading says", heap],
-  ["gopher: a lesson's step is done by a program", lessonInGo],
+  ["gopher: a lesson's step is done by a program", lessonInGo, { full: true }],
 ];

@@ -64,8 +64,8 @@ async function goWatch(browser, base) {
 
 export const visits = [
   ["the Go shell and the five tongues, in English", (b, u) => goAndTongues(b, u, "en")],
-  ["the Go shell and the five tongues, in Chinese", (b, u) => goAndTongues(b, u, "zh")],
+  ["the Go shell and the five tongues, in Chinese", (b, u) => goAndTongues(b, u, "zh"), { full: true }],
   ["the Go shell and the five tongues, on a phone", (b, u) =>
-    goAndTongues(b, u, "en", { viewport: { width: 390, height: 844 } })],
-  ["a watch in the Go shell", goWatch],
+    goAndTongues(b, u, "en", { viewport: { width: 390, height: 844 } }), { full: true }],
+  ["a watch in the Go shell", goWatch, { full: true }],
 ];

@@ -48,5 +48,5 @@ async function takenOver(browser, base, lang) {
 
 export const visits = [
   ["hints: a line of an old recipe is taken over by keyboard", (b, u) => takenOver(b, u, "en")],
-  ["hints: 旧教程里的命令可以用键盘换成现在的写法", (b, u) => takenOver(b, u, "zh")],
+  ["hints: 旧教程里的命令可以用键盘换成现在的写法", (b, u) => takenOver(b, u, "zh"), { full: true }],
 ];

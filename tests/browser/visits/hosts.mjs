@@ -130,8 +130,8 @@ async function plain(browser) {
 }
 
 export const visits = [
-  ["hosts: one that leads from x.html to x", leads],
+  ["hosts: one that leads from x.html to x", leads, { full: true }],
   ["hosts: one that doesn't know what wasm is", wasm],
-  ["hosts: a block of a post, from such a host", block],
-  ["hosts: a block in a browser without plain editing", plain],
+  ["hosts: a block of a post, from such a host", block, { full: true }],
+  ["hosts: a block in a browser without plain editing", plain, { full: true }],
 ];

@@ -111,7 +111,7 @@ async function inputMethod(browser, base) {
   await enter({ isComposing: true, keyCode: 229 });
   await client.send("Input.insertText", { text: "你好" });
   await enter({ isComposing: false, keyCode: 229 });
-  await visitor.page.waitForTimeout(100);
+  await visitor.keepDrawing(100);
   assert.equal(await visitor.commands(), 0, "an input method's Enter ran a line");
   assert.equal(await visitor.prompt().inputValue(), "etcdctl put 你好");
   await visitor.types(" 世界", "OK");
@@ -134,9 +134,9 @@ async function historyAndInterrupt(browser, base) {
 }
 
 export const visits = [
-  [`${LINES} pasted lines`, tenThousandLines],
-  ["odd characters get plain answers", oddCharacters],
-  ["a value of two megabytes", megabytes],
+  [`${LINES} pasted lines`, tenThousandLines, { full: true }],
+  ["odd characters get plain answers", oddCharacters, { full: true }],
+  ["a value of two megabytes", megabytes, { full: true }],
   ["an input method's text arrives whole and its Enter runs nothing", inputMethod],
   ["history and Ctrl-C", historyAndInterrupt],
 ];

@@ -84,5 +84,5 @@ async function field(browser, base) {
 export const visits = [
   ["instruments: each by the keyboard alone", keys],
   ["request: shows itself at the first put", first],
-  ["request: a field lights in every form", field],
+  ["request: a field lights in every form", field, { full: true }],
 ];

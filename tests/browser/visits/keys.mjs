@@ -129,7 +129,7 @@ async function tree(browser, base) {
 
 export const visits = [
   ["many keys are a tree, a list or what a filter lets through", tree],
-  ["a deleted key is found, read and made ready to come back", deletedKey],
+  ["a deleted key is found, read and made ready to come back", deletedKey, { full: true }],
   ["lanes and card are read at any revision", readCursor],
-  ["one thread leads from a command to its watch event", thread],
+  ["one thread leads from a command to its watch event", thread, { full: true }],
 ];

@@ -35,7 +35,7 @@ async function dropByKeyboard(browser, base) {
   await menu.waitFor();
   await menu.getByText("LogTerm").waitFor();
   const time = (await visitor.state()).time;
-  await page.waitForTimeout(300);
+  await visitor.keepDrawing(300);
   assert.equal((await visitor.state()).time, time, "the clock stands while the menu is open");
   // An Enter too many harms nothing; what drops it has a key of its own.
   assert.equal(await page.evaluate(() => document.activeElement.dataset.deed), "hold");
@@ -136,7 +136,7 @@ async function slowLink(browser, base) {
 
 export const visits = [
   ["an append dropped by keyboard is sent again and the put succeeds", dropByKeyboard],
-  ["a partition drawn with the mouse is previewed, cut, and healed by a press", drawPartition],
+  ["a partition drawn with the mouse is previewed, cut, and healed by a press", drawPartition, { full: true }],
   ["a partition chosen with checkboxes", choosePartition],
-  ["a link is slowed by its menu, and impossible faults are refused in sentences", slowLink],
+  ["a link is slowed by its menu, and impossible faults are refused in sentences", slowLink, { full: true }],
 ];

@@ -126,7 +126,7 @@ async function sharedInAFrame(browser, base) {
 
 export const visits = [
   ["media: on paper nothing lies over anything", paper],
-  ["media: the chosen tab, in the system's colours", colours],
-  ["media: signs differ by more than their colours", fewerColours],
-  ["media: a link that is shared in a frame", sharedInAFrame],
+  ["media: the chosen tab, in the system's colours", colours, { full: true }],
+  ["media: signs differ by more than their colours", fewerColours, { full: true }],
+  ["media: a link that is shared in a frame", sharedInAFrame, { full: true }],
 ];

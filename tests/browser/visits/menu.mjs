@@ -75,5 +75,5 @@ async function closes(browser, base) {
 
 export const visits = [
   ["menu: a new cluster is as large as its line, and asks where one pressed", members],
-  ["menu: it closes behind what it opened", closes],
+  ["menu: it closes behind what it opened", closes, { full: true }],
 ];

@@ -64,6 +64,6 @@ async function pastes(browser, base) {
 
 export const visits = [
   ["on call: a line is pasted while another waits", pastes],
-  ["on call: a lesson's watch stays in sight", watches],
-  ["on call: a dead member is replaced by etcd's own line", replaces],
+  ["on call: a lesson's watch stays in sight", watches, { full: true }],
+  ["on call: a dead member is replaced by etcd's own line", replaces, { full: true }],
 ];

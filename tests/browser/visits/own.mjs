@@ -109,8 +109,8 @@ async function missing(browser, base) {
 
 export const visits = [
   ["own lesson: a mistake is told with its line, in the tool's words", refused("en", ["form", "member", "event"])],
-  ["own lesson: the same in Chinese", refused("zh", ["answer"])],
-  ["own lesson: a question about understanding", understood("en")],
+  ["own lesson: the same in Chinese", refused("zh", ["answer"]), { full: true }],
+  ["own lesson: a question about understanding", understood("en"), { full: true }],
   ["offline: the page is saved as one file", offline],
-  ["offline: a missing file is told", missing],
+  ["offline: a missing file is told", missing, { full: true }],
 ];

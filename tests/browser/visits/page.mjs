@@ -82,7 +82,7 @@ async function sizes(browser, base) {
     const visitor = await Visitor.open(browser, base, { lang });
     for (const [width, height] of [[1440, 900], [1366, 768], [1024, 768], [820, 1180], [390, 844], [320, 640]]) {
       await visitor.page.setViewportSize({ width, height });
-      await visitor.page.waitForTimeout(100);
+      await visitor.keepDrawing(100);
       const wide = await visitor.page.evaluate(() => document.documentElement.scrollWidth);
       assert.ok(wide <= width, `${lang} ${width}×${height}: the page is ${wide} px wide`);
       assert.ok(await visitor.prompt().isVisible(), `${lang} ${width}×${height}: no prompt`);
@@ -94,7 +94,7 @@ async function sizes(browser, base) {
 export const visits = [
   ["first sight: a leader, one action, its revision and its entry", first],
   ["another language, kept, and nothing lost", languages],
-  ["the browser's language", browsersLanguage],
-  ["a browser without scripts is told", withoutScripts],
+  ["the browser's language", browsersLanguage, { full: true }],
+  ["a browser without scripts is told", withoutScripts, { full: true }],
   ["no size makes the page wider than its window", sizes],
 ];

@@ -178,14 +178,14 @@ async function later(browser, base) {
 }
 
 export const visits = [
-  ["lesson: what lectures show is three presses away, and turned over like pages", lecture(false)],
-  ["lesson: the same in the view for a room", lecture(true)],
-  ["lesson: a later step goes on from those before it", later],
-  ["paper: three presses lead to a figure, and a later step has what it speaks of", presses],
+  ["lesson: what lectures show is three presses away, and turned over like pages", lecture(false), { full: true }],
+  ["lesson: the same in the view for a room", lecture(true), { full: true }],
+  ["lesson: a later step goes on from those before it", later, { full: true }],
+  ["paper: three presses lead to a figure, and a later step has what it speaks of", presses, { full: true }],
   ["paper: a moment opens by its link, and a step is done once more", moments("en")],
-  ["paper: a moment opens by its link, in Chinese", moments("zh")],
-  ["paper: the index leads to each moment", index("en")],
-  ["paper: the index in Chinese", index("zh")],
-  ["paper: a later step plays those before it, and the rule's switch begins anew", leap],
-  ["paper: without its rule one reads what is lost", lost],
+  ["paper: a moment opens by its link, in Chinese", moments("zh"), { full: true }],
+  ["paper: the index leads to each moment", index("en"), { full: true }],
+  ["paper: the index in Chinese", index("zh"), { full: true }],
+  ["paper: a later step plays those before it, and the rule's switch begins anew", leap, { full: true }],
+  ["paper: without its rule one reads what is lost", lost, { full: true }],
 ];

@@ -182,8 +182,8 @@ async function twoThousandLines(browser, base) {
 
 export const visits = [
   ["paste: a task page in English", english],
-  ["paste: an article in Chinese", chinese],
-  ["paste: a lab sheet in a fresh cluster", sheet],
-  ["paste: 2000 lines", twoThousandLines],
-  ["paste: one line, as proposed, as copied, and to a program", oneLineAndItsWays],
+  ["paste: an article in Chinese", chinese, { full: true }],
+  ["paste: a lab sheet in a fresh cluster", sheet, { full: true }],
+  ["paste: 2000 lines", twoThousandLines, { full: true }],
+  ["paste: one line, as proposed, as copied, and to a program", oneLineAndItsWays, { full: true }],
 ];

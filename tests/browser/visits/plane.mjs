@@ -105,13 +105,13 @@ const variant = (text, pasted, lang, options) => async (browser, base) => {
 const variants = TASKS.flatMap(([name, text], at) => {
   const [one, other] = at % 2 ? ["zh", "en"] : ["en", "zh"];
   return [
-    [`plane: typed: ${name}`, variant(text, false, one, at % 4 < 2 ? {} : PHONE)],
-    [`plane: pasted: ${name}`, variant(text, true, other, at % 4 < 2 ? PHONE : {})],
+    [`plane: typed: ${name}`, variant(text, false, one, at % 4 < 2 ? {} : PHONE), { full: true }],
+    [`plane: pasted: ${name}`, variant(text, true, other, at % 4 < 2 ? PHONE : {}), { full: true }],
   ];
 });
 
 export const visits = [
   ...variants,
   ["plane: save, restore and the manifest", exam("en")],
-  ["plane: the same in Chinese, on a telephone", exam("zh", PHONE)],
+  ["plane: the same in Chinese, on a telephone", exam("zh", PHONE), { full: true }],
 ];

@@ -73,6 +73,6 @@ async function elsewhere(browser, base) {
 }
 
 export const visits = [
-  ["play: a copy goes on after a reload, once its file is dropped again", reload],
-  ["play: a link names the file and does not hold it", elsewhere],
+  ["play: a copy goes on after a reload, once its file is dropped again", reload, { full: true, replay: true }],
+  ["play: a link names the file and does not hold it", elsewhere, { replay: true }],
 ];

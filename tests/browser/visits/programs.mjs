@@ -267,11 +267,11 @@ async function instances(browser, base) {
 }
 
 export const visits = [
-  ["a pasted Go program opens in the editor, which shows what runs", pasted("en")],
-  ["a pasted Go program opens in the editor, in Chinese", pasted("zh")],
-  ["one program runs three times, and each is stopped by itself", instances],
-  ["a Go program prints what compiled Go printed, here and behind a link", runs],
+  ["a pasted Go program opens in the editor, which shows what runs", pasted("en"), { full: true }],
+  ["a pasted Go program opens in the editor, in Chinese", pasted("zh"), { full: true }],
+  ["one program runs three times, and each is stopped by itself", instances, { full: true }],
+  ["a Go program prints what compiled Go printed, here and behind a link", runs, { replay: true }],
   ["a Go program is stepped line by line", steps],
   ["a listing goes home as a program for a real etcd", goesHome],
-  ["a listing gets a main, its mistakes stand at their lines, and it is kept", edits],
+  ["a listing gets a main, its mistakes stand at their lines, and it is kept", edits, { full: true }],
 ];

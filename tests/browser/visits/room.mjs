@@ -222,11 +222,11 @@ async function own(browser, base) {
 }
 
 export const visits = [
-  ["room: one's own link asks its question, and nothing else is said of visits", own],
+  ["room: one's own link asks its question, and nothing else is said of visits", own, { full: true }],
   ["room: large names, and a clicker's keys", view],
-  ["room: all stands apart with 3, 5 and 7 members", apart],
-  ["room: Show me shows a moment", showMe],
-  ["room: back to the election", election],
-  ["room: a press too many takes nothing away", presses],
-  ["room: a question goes with the link, which is a picture too", question],
+  ["room: all stands apart with 3, 5 and 7 members", apart, { full: true }],
+  ["room: Show me shows a moment", showMe, { full: true }],
+  ["room: back to the election", election, { full: true }],
+  ["room: a press too many takes nothing away", presses, { full: true }],
+  ["room: a question goes with the link, which is a picture too", question, { full: true }],
 ];

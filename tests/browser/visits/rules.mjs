@@ -202,10 +202,10 @@ async function told(browser, base) {
 
 export const visits = [
   ["checks: one order explains what clients were told", told],
-  ["rules: a forgotten rule is said everywhere, and goes with links", forgotten],
-  ["rules: the judge says what broke and when", judged],
-  ["rules: a cluster with other settings opens beside one's own", settings],
-  ["rules: what breaks without one is a press away", counterexample],
-  ["rules: a search finds a counterexample beside the page, which goes on drawing", hunted],
+  ["rules: a forgotten rule is said everywhere, and goes with links", forgotten, { replay: true }],
+  ["rules: the judge says what broke and when", judged, { full: true }],
+  ["rules: a cluster with other settings opens beside one's own", settings, { full: true, replay: true }],
+  ["rules: what breaks without one is a press away", counterexample, { full: true }],
+  ["rules: a search finds a counterexample beside the page, which goes on drawing", hunted, { full: true, replay: true }],
   ["why: a member's decisions, from its menu to the moment", decisions],
 ];

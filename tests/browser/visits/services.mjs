@@ -139,7 +139,7 @@ async function values(browser, base) {
   const now = page.locator("#program-now");
   await visitor.until(async () => {
     await line.click();
-    await page.waitForTimeout(100);
+    await visitor.keepDrawing(100);
     return (await now.count()) > 0 && /cli\.Put/.test(await now.innerText());
   }, "it does not come to its long line");
   const value = now.locator(".code-value");
@@ -158,7 +158,7 @@ async function values(browser, base) {
 
 export const visits = [
   ["a program's arguments are read whole, on a telephone too", words],
-  ["a long program gets room beside its cluster", room],
-  ["three runs of a program look well, say who they are, and are there after a reload", three],
-  ["a program's values don't cover its code", values],
+  ["a long program gets room beside its cluster", room, { full: true }],
+  ["three runs of a program look well, say who they are, and are there after a reload", three, { full: true }],
+  ["a program's values don't cover its code", values, { full: true }],
 ];

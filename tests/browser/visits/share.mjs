@@ -159,10 +159,10 @@ async function random(browser, base) {
 }
 
 export const visits = [
-  ["share: a link opens beside one's own visit", linkAndBack],
-  ["share: the moment stands, typing stays, and one press draws the code", frozen],
+  ["share: a link opens beside one's own visit", linkAndBack, { replay: true }],
+  ["share: the moment stands, typing stays, and one press draws the code", frozen, { full: true }],
   ["share: a visit is taken away in four forms", takenAway],
-  ["share: damaged links say so and change nothing", damaged],
-  ["share: a link of an earlier day opens in a fresh page", fresh],
-  [`share: ${SEEDS} random visits, in the page as natively`, random],
+  ["share: damaged links say so and change nothing", damaged, { replay: true }],
+  ["share: a link of an earlier day opens in a fresh page", fresh, { replay: true }],
+  [`share: ${SEEDS} random visits, in the page as natively`, random, { full: true, replay: true }],
 ];

@@ -115,13 +115,13 @@ async function linked(browser, base) {
   assert.match(await rows.innerText(), /Ada Lovelace\s+No leader\s+100\sms\s+1\d{3}\sms/);
   // The same sheet is no second one.
   await teacher.page.getByLabel("Or paste links").fill(`see ${link}`);
-  await teacher.page.waitForTimeout(300);
+  await teacher.keepDrawing(300);
   assert.equal(await rows.count(), 1);
   await teacher.leave();
 }
 
 export const visits = [
-  ["sheet: predicted, measured, handed in and measured again, in English", handed("en")],
-  ["sheet: the same in Chinese on a telephone", handed("zh", { width: 390, height: 844 })],
-  ["sheet: a link hands in the same", linked],
+  ["sheet: predicted, measured, handed in and measured again, in English", handed("en"), { replay: true }],
+  ["sheet: the same in Chinese on a telephone", handed("zh", { width: 390, height: 844 }), { full: true, replay: true }],
+  ["sheet: a link hands in the same", linked, { full: true, replay: true }],
 ];

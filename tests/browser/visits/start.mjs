@@ -115,8 +115,8 @@ async function stopped(browser, base) {
 
 export const visits = [
   ["start: each cause has its sentence", causes],
-  ["start: a network that drops later ends no page", dropped],
-  ["start: the first answers don't wait for the rest", light],
-  ["start: a network that drops between the program's parts", halved],
-  ["start: a program that stopped says why", stopped],
+  ["start: a network that drops later ends no page", dropped, { full: true }],
+  ["start: the first answers don't wait for the rest", light, { full: true }],
+  ["start: a network that drops between the program's parts", halved, { full: true }],
+  ["start: a program that stopped says why", stopped, { full: true }],
 ];

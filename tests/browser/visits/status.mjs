@@ -42,7 +42,7 @@ async function isolated(browser, base) {
     "nobody asks for votes");
   const { time, members } = await visitor.state();
   assert.ok(members.every((it) => it.name === leader || !/leader/i.test(it.role)), "before the vote");
-  await visitor.page.waitForTimeout(200);
+  await visitor.keepDrawing(200);
   assert.equal((await visitor.state()).time, time, "and time stands there");
   await jump.click();
   const others = ["infra1", "infra2", "infra3"].filter((it) => it !== leader).join("|");
@@ -62,7 +62,7 @@ async function pauseMeansPause(browser, base) {
   await visitor.prompt().focus();
   await visitor.page.keyboard.type("etcdctl put k v\n");
   await visitor.until(async () => (await visitor.commands()) === 1, "the line was not taken");
-  await visitor.page.waitForTimeout(300);
+  await visitor.keepDrawing(300);
   assert.equal((await visitor.state()).time, time, "time moved");
   await visitor.page.getByText("Time stands still.").waitFor();
   await visitor.button("One step").click();
@@ -73,7 +73,7 @@ async function pauseMeansPause(browser, base) {
   await visitor.until(async () => (await visitor.lastAnswer()).out.join() === "OK", "no answer");
   await visitor.button(visitor.names.play).waitFor();
   const answered = (await visitor.state()).time;
-  await visitor.page.waitForTimeout(200);
+  await visitor.keepDrawing(200);
   assert.equal((await visitor.state()).time, answered, "it stands again");
   await says(visitor, /^NOW, PAUSED at/);
   await visitor.leave();
@@ -89,7 +89,7 @@ async function noElectionUnasked(browser, base) {
   await visitor.prompt().focus();
   await visitor.page.keyboard.type("etcdctl put k v\n");
   // So long that an election would be over.
-  await visitor.page.waitForTimeout(3_000);
+  await visitor.keepDrawing(3_000);
   const state = await visitor.state();
   assert.deepEqual(state.members.map((it) => it.term), [2, 2, 2]);
   assert.equal(state.time, time);
@@ -290,15 +290,15 @@ async function down(browser, base) {
 
 export const visits = [
   ["status: the leader cut off while paused: no quorum, and an election to jump to", isolated],
-  ["status: pause means pause", pauseMeansPause],
-  ["status: no election goes by unasked", noElectionUnasked],
-  ["status: a lesson says that time stands still", lessonStands],
-  ["status: what is hidden stays hidden", hide],
-  ["status: thin lines on a telephone", thin],
-  ["status: nothing jumps while time flows", standsStill],
-  ["status: the sentence fits", fits],
-  ["status: in the past, in the view for a room", room],
+  ["status: pause means pause", pauseMeansPause, { full: true }],
+  ["status: no election goes by unasked", noElectionUnasked, { full: true }],
+  ["status: a lesson says that time stands still", lessonStands, { full: true }],
+  ["status: what is hidden stays hidden", hide, { full: true }],
+  ["status: thin lines on a telephone", thin, { full: true }],
+  ["status: nothing jumps while time flows", standsStill, { full: true }],
+  ["status: the sentence fits", fits, { full: true }],
+  ["status: in the past, in the view for a room", room, { full: true }],
   ["status: an alarm is red and names the way out", alarm],
-  ["status: all members down are no new cluster", down],
-  ["status: why a vote was given", vote],
+  ["status: all members down are no new cluster", down, { full: true }],
+  ["status: why a vote was given", vote, { full: true }],
 ];

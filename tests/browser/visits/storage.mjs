@@ -97,7 +97,7 @@ const phone = { viewport: { width: 390, height: 844 } };
 
 export const visits = [
   ["storage: bytes, index and a killed member, in English", disk("en")],
-  ["storage: bytes, index and a killed member, in Chinese on a telephone", disk("zh", phone)],
+  ["storage: bytes, index and a killed member, in Chinese on a telephone", disk("zh", phone), { full: true }],
   ["the way of a request, in English", way("en")],
-  ["the way of a request, in Chinese on a telephone", way("zh", phone)],
+  ["the way of a request, in Chinese on a telephone", way("zh", phone), { full: true }],
 ];

@@ -143,8 +143,8 @@ const twice = async (browser, base) => {
 };
 
 export const visits = [
-  ["the lesson by keyboard, in English", walk("en")],
-  ["the lesson by keyboard, in Chinese", walk("zh")],
+  ["the lesson by keyboard, in English", walk("en"), { full: true }],
+  ["the lesson by keyboard, in Chinese", walk("zh"), { full: true }],
   ["the lesson in the past", past],
-  ["the lesson: lines that are alike are run one by one", twice],
+  ["the lesson: lines that are alike are run one by one", twice, { full: true }],
 ];

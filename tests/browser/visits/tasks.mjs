@@ -104,6 +104,6 @@ export const visits = [
   ["tasks: drawn, judged, solved and shared, in Chinese on a telephone", solved("zh", {
     wanted: /一个 key 也不能丢/, handIn: "交卷", missing: /还缺少/, giveUp: "放弃，看一种做法", shown: /已经看过/, open: /还没有完成/,
     result: "复制你的结果的链接", share: "复制题目的链接", again: "换一种做法", leave: "离开这道题", list: "课程",
-  }, { width: 390, height: 844 })],
-  ["tasks: an address names one", named],
+  }, { width: 390, height: 844 }), { full: true }],
+  ["tasks: an address names one", named, { full: true }],
 ];

@@ -376,18 +376,18 @@ async function longLine(browser, base) {
 }
 
 export const visits = [
-  ["history lasts over a reload and keeps the draft", historyOverReload],
-  ["history without storage", historyWithoutStorage],
+  ["history lasts over a reload and keeps the draft", historyOverReload, { full: true }],
+  ["history without storage", historyWithoutStorage, { full: true }],
   ["Ctrl-R searches the history", reverseSearch],
   ["completion by the keyboard alone", completionByKeyboard],
-  ["Tab never holds anyone", tabLeaves],
-  ["a composition is left alone", compositionIsLeftAlone],
-  ["pasted lines are shown before they run", pasteIsShownFirst],
+  ["Tab never holds anyone", tabLeaves, { full: true }],
+  ["a composition is left alone", compositionIsLeftAlone, { full: true }],
+  ["pasted lines are shown before they run", pasteIsShownFirst, { full: true }],
   ["two shells side by side", sideBySide],
-  ["the output is searched and copied without notes", searchAndCopy],
-  ["the prompt in the past forks first", promptInThePast],
-  ["the last lease is a variable and a button", leaseIsAVariable],
+  ["the output is searched and copied without notes", searchAndCopy, { full: true }],
+  ["the prompt in the past forks first", promptInThePast, { full: true }],
+  ["the last lease is a variable and a button", leaseIsAVariable, { full: true }],
   ["the other release's answer is a mark away", otherRelease],
-  ["a long line is seen whole in every browser", longLine],
-  ["a block that cannot be read comes back to the prompt", refusedBlock],
+  ["a long line is seen whole in every browser", longLine, { full: true }],
+  ["a block that cannot be read comes back to the prompt", refusedBlock, { full: true }],
 ];

@@ -76,7 +76,7 @@ const mouse = (lang) => async (browser, base) => {
   await explains(visitor, "quorum", words.quorum);
   // The pointer can go into it, and it closes behind who leaves.
   await explanation(visitor).getByText(words.quorum).hover();
-  await page.waitForTimeout(700);
+  await visitor.keepDrawing(700);
   assert.equal(await explanation(visitor).count(), 1, "it closed under the pointer");
   await visitor.prompt().hover();
   await closed(visitor);
@@ -198,13 +198,13 @@ const early = (press, options) => async (browser, base) => {
 };
 
 export const visits = [
-  ["terms: in Request and the legend, in English", request("en")],
-  ["terms: in Request and the legend, in Chinese", request("zh")],
-  ["terms: pressed before they can answer", early("click", {})],
-  ["terms: touched before they can answer", early("tap", phone)],
-  ["terms: explained to a mouse, in English", mouse("en")],
-  ["terms: explained to a mouse, in Chinese", mouse("zh")],
+  ["terms: in Request and the legend, in English", request("en"), { full: true }],
+  ["terms: in Request and the legend, in Chinese", request("zh"), { full: true }],
+  ["terms: pressed before they can answer", early("click", {}), { full: true }],
+  ["terms: touched before they can answer", early("tap", phone), { full: true }],
+  ["terms: explained to a mouse, in English", mouse("en"), { full: true }],
+  ["terms: explained to a mouse, in Chinese", mouse("zh"), { full: true }],
   ["terms: explained to keys", keys],
-  ["terms: explained to a finger, in English", touch("en")],
-  ["terms: explained to a finger, in Chinese", touch("zh")],
+  ["terms: explained to a finger, in English", touch("en"), { full: true }],
+  ["terms: explained to a finger, in Chinese", touch("zh"), { full: true }],
 ];

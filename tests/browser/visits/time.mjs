@@ -213,9 +213,9 @@ async function letters(browser, base) {
 
 export const visits = [
   ["the playhead by keys, and its words", (browser, base) => keys(browser, base, "en")],
-  ["the playhead by keys, in Chinese", (browser, base) => keys(browser, base, "zh")],
-  ["the axis by mouse, and by buttons", hands],
-  ["acting in the past forks; both futures stay", (browser, base) => forks(browser, base, "en")],
-  ["a fork, in Chinese", (browser, base) => forks(browser, base, "zh")],
-  ["single keys act outside text fields, and can be turned off", letters],
+  ["the playhead by keys, in Chinese", (browser, base) => keys(browser, base, "zh"), { full: true }],
+  ["the axis by mouse, and by buttons", hands, { full: true }],
+  ["acting in the past forks; both futures stay", (browser, base) => forks(browser, base, "en"), { replay: true }],
+  ["a fork, in Chinese", (browser, base) => forks(browser, base, "zh"), { full: true, replay: true }],
+  ["single keys act outside text fields, and can be turned off", letters, { full: true }],
 ];

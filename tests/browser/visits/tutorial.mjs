@@ -58,5 +58,5 @@ const tutorial = (lang) => async (browser, base) => {
 
 export const visits = [
   ["the tutorial, in English", tutorial("en")],
-  ["the tutorial, in Chinese", tutorial("zh")],
+  ["the tutorial, in Chinese", tutorial("zh"), { full: true }],
 ];

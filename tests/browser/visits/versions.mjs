@@ -9,6 +9,7 @@ import { join } from "node:path";
 
 import { ROOT } from "../browser.mjs";
 import { host } from "../post.mjs";
+import { skip } from "../runner.mjs";
 
 const DIST = join(ROOT, "dist");
 const digest = (data) => `sha256-${createHash("sha256").update(data).digest("base64")}`;
@@ -42,7 +43,7 @@ const marks = (page) => page.evaluate(() => {
 
 async function versions(browser) {
   // The plain page isn't kept by a browser.
-  if (!existsSync(join(DIST, "sw.js"))) return;
+  if (!existsSync(join(DIST, "sw.js"))) skip("this build has no service worker");
   const [a, b, c] = ["a", "b", "c"].map((it) => it.repeat(16));
   const good = version(a);
   const folders = { "/x/": good };

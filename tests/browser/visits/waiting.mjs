@@ -35,5 +35,5 @@ async function still(browser, base) {
 
 export const visits = [
   ["waiting: one types beside a command in a shell that is free", beside],
-  ["waiting: what goes moves nothing that is about to be pressed", still],
+  ["waiting: what goes moves nothing that is about to be pressed", still, { full: true }],
 ];

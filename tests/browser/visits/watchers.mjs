@@ -50,5 +50,5 @@ const shown = (lang, options = {}) => async (browser, base) => {
 
 export const visits = [
   ["watchers: near and far, in English", shown("en")],
-  ["watchers: near and far, in Chinese on a telephone", shown("zh", { viewport: { width: 390, height: 844 } })],
+  ["watchers: near and far, in Chinese on a telephone", shown("zh", { viewport: { width: 390, height: 844 } }), { full: true }],
 ];
