@@ -65,7 +65,11 @@ pub(crate) fn write(
 ) -> Result<(), String> {
     put(folder, "errors.txt", TABLE)?;
     for words in &ALL {
-        put(folder, &format!("{}.html", words.lang), &list(words, errors))?;
+        put(
+            folder,
+            &format!("{}.html", words.lang),
+            &list(words, errors),
+        )?;
         for error in errors {
             let lesson = lessons.iter().find(|lesson| lesson.name == error.lesson);
             let lesson = lesson.ok_or_else(|| format!("{}: no such lesson", error.lesson))?;
@@ -148,7 +152,11 @@ fn page(words: &crate::Words, error: &KnownError, lesson: &Lesson) -> String {
     ));
     let others = error.texts.iter().skip(1).filter(|text| text.is_ascii());
     for other in others {
-        body.push_str(&format!("<p>{}: <code>{}</code></p>\n", own.also, escaped(other)));
+        body.push_str(&format!(
+            "<p>{}: <code>{}</code></p>\n",
+            own.also,
+            escaped(other)
+        ));
     }
     body.push_str(&format!("<p>{}</p>\n", source(own, &error.source)));
     let frame = Frame {

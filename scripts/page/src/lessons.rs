@@ -12,6 +12,7 @@ use std::{env, fs, path::Path, process::ExitCode};
     dead_code,
     unused_imports,
     unreachable_pub,
+    clippy::enum_variant_names,
     reason = "the page uses more of it"
 )]
 mod lesson {
@@ -103,7 +104,9 @@ fn put(folder: &Path, name: &str, text: &str) -> Result<(), String> {
 
 fn write(folder: &Path, errors: &Path, paper: &Path) -> Result<(), String> {
     let put = |name: &str, text: &str| put(folder, name, text);
-    let read = |(file, text): &(&str, &str)| parse(file, text).map_err(|mistake| format!("{file}: {mistake:?}"));
+    let read = |(file, text): &(&str, &str)| {
+        parse(file, text).map_err(|mistake| format!("{file}: {mistake:?}"))
+    };
     let lessons: Vec<Lesson> = FILES.iter().map(read).collect::<Result<_, _>>()?;
     for (file, text) in FILES {
         put(file, text)?;

@@ -63,7 +63,10 @@ pub(crate) fn write(folder: &Path, lessons: &[Lesson]) -> Result<(), String> {
 
 /// The address of a moment.
 fn moment(words: &crate::Words, lesson: &str, step: usize) -> String {
-    format!("../?lesson={lesson}&amp;step={step}&amp;lang={}", words.lang)
+    format!(
+        "../?lesson={lesson}&amp;step={step}&amp;lang={}",
+        words.lang
+    )
 }
 
 fn figure(words: &crate::Words, lesson: &Lesson, figure: &Figure) -> String {
@@ -86,7 +89,11 @@ fn figure(words: &crate::Words, lesson: &Lesson, figure: &Figure) -> String {
     let loses = lesson.steps.iter().position(|step| !step.lost.is_empty());
     if let Some(last) = loses {
         let address = moment(words, &format!("{}-without", lesson.name), 1);
-        let lost: Vec<String> = lesson.steps[last].lost.iter().map(|text| prose(words, text)).collect();
+        let lost: Vec<String> = lesson.steps[last]
+            .lost
+            .iter()
+            .map(|text| prose(words, text))
+            .collect();
         body.push_str(&format!(
             "<p><a href=\"{address}\">{}</a>. {}</p>\n",
             own.without,

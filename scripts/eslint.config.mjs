@@ -1,0 +1,14 @@
+// ESLint's recommended rules. scripts/lint.mjs chooses the files; patterns are relative to the
+// repository's root.
+
+import js from "@eslint/js";
+import globals from "globals";
+
+/** @type {import("eslint").Linter.Config[]} */
+export default [
+  js.configs.recommended,
+  { linterOptions: { reportUnusedDisableDirectives: "error" } },
+  // Browser tests run in Node.js and send functions to the page, so they see both sets of globals.
+  { files: ["src/**", "tests/**"], languageOptions: { globals: globals.browser } },
+  { ignores: ["src/**"], languageOptions: { globals: globals.node } },
+];

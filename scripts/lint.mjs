@@ -1,0 +1,122 @@
+// Lints the JavaScript and shell files that lint-exempt.txt does not list: ESLint and ShellCheck on
+// all of them, and the TypeScript checker on the JavaScript outside tests/.
+//
+//   node scripts/lint.mjs [ROOT]      ROOT defaults to this repository
+
+import { spawnSync } from "node:child_process";
+import { existsSync, readFileSync, readdirSync } from "node:fs";
+import { extname, join, resolve } from "node:path";
+import { fileURLToPath } from "node:url";
+
+import { ESLint } from "eslint";
+import ts from "typescript";
+
+const SCRIPTS = fileURLToPath(new URL(".", import.meta.url));
+const ROOT = resolve(process.argv[2] ?? join(SCRIPTS, ".."));
+const EXEMPT_LIST = "scripts/lint-exempt.txt";
+/** Build output and dependencies. */
+const GENERATED = /^(\.git|\.trunk|dist|dist\.part|(.*\/)?(target|node_modules))$/;
+
+/**
+ * Lists the files below a directory, relative to ROOT.
+ * @param {string} directory Empty, or a relative path that ends in a slash.
+ * @returns {string[]}
+ */
+function listFiles(directory) {
+  // Cargo marks its target directory with this file, wherever CARGO_TARGET_DIR puts it.
+  if (existsSync(join(ROOT, directory, "CACHEDIR.TAG"))) return [];
+  return readdirSync(join(ROOT, directory), { withFileTypes: true }).flatMap((entry) => {
+    const path = directory + entry.name;
+    if (entry.isDirectory()) return GENERATED.test(path) ? [] : listFiles(`${path}/`);
+    return entry.isFile() ? [path] : [];
+  });
+}
+
+/**
+ * Detects a file's language from its extension or, without one, from its first line.
+ * @param {string} path
+ * @returns {"javascript" | "shell" | "node-without-extension" | undefined}
+ */
+function languageOf(path) {
+  if (/\.[cm]?js$/.test(path)) return "javascript";
+  if (/\.(ba)?sh$/.test(path)) return "shell";
+  if (extname(path)) return undefined;
+  const [firstLine] = readFileSync(join(ROOT, path), "utf8").split("\n", 1);
+  if (/^#!.*\b(ba)?sh\b|^# shellcheck shell=/.test(firstLine)) return "shell";
+  return /^#!.*\bnode\b/.test(firstLine) ? "node-without-extension" : undefined;
+}
+
+/**
+ * @param {string[]} files
+ * @returns {Promise<string>} The findings, or an empty string.
+ */
+async function runEslint(files) {
+  if (!files.length) return "";
+  const eslint = new ESLint({ cwd: ROOT, overrideConfigFile: join(SCRIPTS, "eslint.config.mjs") });
+  const formatter = await eslint.loadFormatter("stylish");
+  return formatter.format(await eslint.lintFiles(files));
+}
+
+/**
+ * The equivalent of `tsc --checkJs --strict`, without the errors in exempt files that these import.
+ * @param {string[]} files
+ * @returns {string} The findings, or an empty string.
+ */
+function runTypeChecker(files) {
+  if (!files.length) return "";
+  const paths = files.map((file) => join(ROOT, file));
+  const program = ts.createProgram(paths, {
+    allowJs: true,
+    checkJs: true,
+    strict: true,
+    noEmit: true,
+    skipLibCheck: true,
+    target: ts.ScriptTarget.ES2023,
+    module: ts.ModuleKind.ESNext,
+    moduleResolution: ts.ModuleResolutionKind.Bundler,
+    typeRoots: [join(SCRIPTS, "node_modules/@types")],
+    types: ["node"],
+  });
+  const diagnostics = paths.flatMap((path) => ts.getPreEmitDiagnostics(program, program.getSourceFile(path)));
+  return ts.formatDiagnostics(diagnostics, {
+    getCurrentDirectory: () => ROOT,
+    getCanonicalFileName: (name) => name,
+    getNewLine: () => "\n",
+  });
+}
+
+/**
+ * @param {string[]} files
+ * @returns {string} The findings, or an empty string.
+ */
+function runShellCheck(files) {
+  if (!files.length) return "";
+  const options = ["--shell=bash", "--external-sources", "--source-path=SCRIPTDIR", "--format=gcc"];
+  const { status, stdout, stderr, error } = spawnSync("shellcheck", [...options, ...files], {
+    cwd: ROOT,
+    encoding: "utf8",
+  });
+  return status === 0 ? "" : `ShellCheck failed:\n${error?.message ?? stdout + stderr}`;
+}
+
+const listed = readFileSync(join(ROOT, EXEMPT_LIST), "utf8").split("\n");
+const exempt = new Set(listed.filter((line) => line && !line.startsWith("#")));
+const files = listFiles("").filter((path) => !exempt.has(path));
+/** @param {ReturnType<typeof languageOf>} language */
+const filesIn = (language) => files.filter((path) => languageOf(path) === language);
+const javascript = filesIn("javascript");
+const shell = filesIn("shell");
+
+const findings = [
+  ...[...exempt]
+    .filter((path) => !existsSync(join(ROOT, path)))
+    .map((path) => `${EXEMPT_LIST}: ${path} does not exist. Remove the line, or update it if the file moved.`),
+  ...filesIn("node-without-extension").map((path) => `${path}: add the extension .mjs, so that it can be checked.`),
+  await runEslint(javascript),
+  runTypeChecker(javascript.filter((path) => !path.startsWith("tests/"))),
+  runShellCheck(shell),
+].filter(Boolean);
+
+for (const finding of findings) console.error(finding);
+console.log(`checked ${javascript.length} JavaScript and ${shell.length} shell files; ${exempt.size} are exempt`);
+process.exitCode = findings.length ? 1 : 0;

@@ -1,0 +1,50 @@
+// scripts/lint.mjs checks every new JavaScript and shell file, and no exempt one.
+
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { join } from "node:path";
+import { test } from "node:test";
+
+import { ROOT, sandbox } from "./sandbox.mjs";
+
+const UNDEFINED_NAME = "export const value = missing;\n";
+const UNTYPED = "export const double = (number) => number * 2;\n";
+const UNQUOTED = "#!/usr/bin/env bash\nrm $1\n";
+
+function lint(context, files, exempt = []) {
+  const root = sandbox(context, { ...files, "scripts/lint-exempt.txt": exempt.join("\n") });
+  const { status, stderr } = spawnSync(process.execPath, [join(ROOT, "scripts/lint.mjs"), root], { encoding: "utf8" });
+  return { status, stderr };
+}
+
+test("findings in new files are reported, in tests too", (context) => {
+  const { status, stderr } = lint(context, {
+    "tests/new.mjs": UNDEFINED_NAME,
+    "src/untyped.js": UNTYPED,
+    "scripts/tool": UNQUOTED,
+    "tests/case.sh": "rm $1\n",
+    "scripts/node-tool": "#!/usr/bin/env node\n",
+  });
+  assert.equal(status, 1);
+  assert.match(stderr, /tests\/new\.mjs\S*\n.*no-undef/);
+  assert.match(stderr, /src\/untyped\.js.*TS7006/);
+  assert.match(stderr, /scripts\/tool:2.*SC2086/);
+  assert.match(stderr, /tests\/case\.sh:1.*SC2086/);
+  assert.match(stderr, /scripts\/node-tool: add the extension/);
+});
+
+test("exempt files are not checked, even when a new file imports them, and tests need no types", (context) => {
+  const files = {
+    "src/old.js": UNDEFINED_NAME,
+    "scripts/old": UNQUOTED,
+    "src/new.js": 'export { value } from "./old.js";\n',
+    "tests/untyped.mjs": UNTYPED,
+  };
+  assert.deepEqual(lint(context, files, ["src/old.js", "scripts/old"]), { status: 0, stderr: "" });
+});
+
+test("an exemption for a file that does not exist is an error", (context) => {
+  const { status, stderr } = lint(context, {}, ["src/gone.js"]);
+  assert.equal(status, 1);
+  assert.match(stderr, /src\/gone\.js does not exist/);
+});

@@ -1,0 +1,107 @@
+// scripts/test cannot report success by accident. These tests run it with stand-in steps.
+// Set TEST_BASH to run it with another bash, such as macOS's 3.2.
+
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { join } from "node:path";
+import { test } from "node:test";
+
+import { readProjectFile, sandbox } from "./sandbox.mjs";
+
+const STEPS = `
+LINT_STEPS="fmt clippy" TEST_STEPS="unit build browser" EXTRA_STEPS=long
+setup_wasm() { cd "$HERE"; }
+rustc() { echo "rustc $RUST (stand-in)"; }
+step_fmt() { true; }
+step_clippy() { true; }
+step_unit() { echo "test result: ok. 3 passed; 0 failed; 0 ignored; 0 measured; 0 filtered out"; }
+step_build() { echo "plain build"; }
+step_browser() { echo "2 passed, 0 failed, 0 flaky, 0 skipped"; }
+`;
+
+/** Runs scripts/test. `steps` overrides stand-in steps, and `edit` changes the script itself. */
+function run(context, { steps = "", args = [], env = {}, edit = (script) => script } = {}) {
+  const root = sandbox(context, {
+    "Cargo.toml": 'rust-version = "1.95"\n',
+    "scripts/setup": readProjectFile("scripts/setup"),
+    "scripts/test": edit(readProjectFile("scripts/test")),
+    "scripts/test-steps": STEPS + steps,
+    "scripts/build": '#!/bin/sh\necho "published build"\nexit "${BUILD_STATUS:-0}"\n',
+  });
+  const { status, stdout, stderr } = spawnSync(process.env.TEST_BASH ?? "bash", [join(root, "scripts/test"), ...args], {
+    encoding: "utf8",
+    env: { PATH: process.env.PATH, HOME: root, RUST: "1.95.0", ...env },
+  });
+  return { status, output: stderr + stdout, lastLine: stdout.trimEnd().split("\n").at(-1) };
+}
+
+test("a green run adds up the tests of all steps", (context) => {
+  const { status, lastLine } = run(context);
+  assert.deepEqual([status, lastLine], [0, "5 passed, 0 failed"]);
+});
+
+test("in CI, a lint finding fails and stops the run on any Rust release", (context) => {
+  for (const step of ["fmt", "clippy"]) {
+    for (const RUST of ["1.95.0", "1.120.0"]) {
+      const { status, lastLine } = run(context, { steps: `step_${step}() { false; }`, env: { CI: "true", RUST } });
+      assert.deepEqual([status, lastLine], [1, "0 passed, 1 failed"], `${step} on ${RUST}`);
+    }
+  }
+});
+
+test("outside CI, a lint finding is only a warning on a Rust release that CI does not use", (context) => {
+  const steps = "step_clippy() { false; }";
+  assert.equal(run(context, { steps }).status, 1);
+  const { status, output } = run(context, { steps, env: { RUST: "1.120.0" } });
+  assert.equal(status, 0);
+  assert.match(output, /^clippy +warned/m);
+});
+
+test("a step that runs no tests fails", (context) => {
+  for (const body of ["true", 'echo "test result: ok. 0 passed; 0 failed; 0 ignored; 9 filtered out"']) {
+    const { status, output } = run(context, { steps: `step_unit() { ${body}; }` });
+    assert.equal(status, 1);
+    assert.match(output, /unit failed: it ran no tests/);
+  }
+});
+
+test("a failed test fails the run even if its runner exits with 0", (context) => {
+  const { status, output, lastLine } = run(context, {
+    steps: 'step_browser() { echo "failed: a test"; echo "1 passed, 1 failed"; }',
+  });
+  assert.deepEqual([status, lastLine], [1, "4 passed, 1 failed"]);
+  assert.match(output, /To repeat: node tests\/browser\/run.mjs "a test"/);
+});
+
+test("flaky tests are named and counted in the summary", (context) => {
+  const { status, output } = run(context, {
+    steps: 'step_browser() { echo "flaky: a test"; echo "1 passed, 0 failed, 1 flaky, 0 skipped"; }',
+  });
+  assert.equal(status, 0);
+  assert.match(output, /^flaky: a test\ndefault tier: .*, 1 flaky\n4 passed, 0 failed\n$/m);
+});
+
+test("a syntax error in the script fails the run", (context) => {
+  const edit = (script) => script.replace("\nsetup_wasm\n", "\nesac\n");
+  assert.notEqual(run(context, { edit }).status, 0);
+});
+
+test("the full tier uses the published build, and stops if it fails", (context) => {
+  const green = run(context, { args: ["full"] });
+  assert.equal(green.status, 0);
+  assert.match(green.output, /published build/);
+  const red = run(context, { args: ["full"], env: { BUILD_STATUS: "1" } });
+  assert.deepEqual([red.status, red.lastLine], [1, "3 passed, 1 failed"]);
+});
+
+test("an unknown step is rejected before anything runs", (context) => {
+  const { status, output } = run(context, { args: ["unit", "nativ"] });
+  assert.equal(status, 1);
+  assert.match(output, /^test: unknown step 'nativ'[^\n]*\n$/);
+});
+
+test("the GitHub workflow pins the Rust release that Cargo.toml names", () => {
+  const [, required] = readProjectFile("Cargo.toml").match(/^rust-version = "(.*)"/m);
+  const [, pinned] = readProjectFile(".github/workflows/test.yml").match(/RUSTUP_TOOLCHAIN: (\d+\.\d+)\.\d+$/m);
+  assert.equal(pinned, required);
+});
