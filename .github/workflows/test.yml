@@ -1,35 +1,54 @@
-# Tests every push and pull request; publishes main's page to GitHub Pages.
+# Runs the default test tier on pull requests and branches. On main it runs the full tier, and then
+# publishes the build that was tested to GitHub Pages.
 name: test
 on:
   push:
   pull_request:
+  workflow_dispatch:
 permissions:
   contents: read
+# One run per branch at a time, so that an older commit is never published after a newer one.
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.ref != 'refs/heads/main' }}
+env:
+  # Keep this equal to rust-version in Cargo.toml. tests/tooling checks that.
+  RUSTUP_TOOLCHAIN: 1.95.0
+  TEST_TIER: ${{ github.ref == 'refs/heads/main' && 'full' || 'default' }}
 jobs:
   test:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
         with:
           node-version: 22
-      - uses: actions/cache@v4
+          cache: npm
+          cache-dependency-path: scripts/package-lock.json
+      - name: Install Rust
+        run: >-
+          rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
+          --component clippy,rustfmt --target wasm32-unknown-unknown
+      - uses: Swatinem/rust-cache@v2
         with:
-          path: |
-            ~/.cargo/registry
-            ~/.cache/etcdscope
-          key: ${{ runner.os }}-${{ hashFiles('Cargo.lock', 'scripts/setup') }}
-      - run: rustup update stable && rustup default stable
-      - run: bash .ci/run
+          # The build tools and the Raft oracle are packages outside the workspace.
+          workspaces: |
+            . -> target
+            scripts/page -> ../../target/page
+            tests/oracle -> ../../target/oracle
+          cache-directories: ~/.cache/etcdscope
+          cache-on-failure: true
+      - name: Test
+        run: bash .ci/run
       - if: github.ref == 'refs/heads/main'
-        uses: actions/upload-pages-artifact@v3
+        uses: actions/upload-pages-artifact@v5
         with:
           path: dist
   publish:
     needs: test
     if: github.ref == 'refs/heads/main'
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     permissions:
       pages: write
       id-token: write
@@ -38,4 +57,4 @@ jobs:
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
       - id: deployment
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5
