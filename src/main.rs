@@ -1,4 +1,4 @@
-//! Starts the shell that fits: the page in a browser, the command line elsewhere.
+//! The entry point: the web app when built for wasm, the command-line tool otherwise.
 
 #[cfg(target_arch = "wasm32")]
 fn main() {

@@ -1,5 +1,6 @@
 //! Which etcd a cluster runs. What follows from it stands where it shows: beside a command in
-//! `src/commands/ctl/src/table`, and as a named rule in [`etcd::Manner`] and `src/commands/ctl/src/manner.rs`.
+//! `src/commands/ctl/src/table`, and as a named rule in [`etcd::Manner`] and
+//! `src/commands/ctl/src/manner.rs`.
 
 /// A release line of etcd, held to recordings of one release of it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -42,8 +42,8 @@ pub fn dropped(of: &JsValue) -> Option<JsValue> {
     }
 }
 
-/// Hands files to the program that reads databases (`src/web/viewer`); without any it says how to get
-/// one. Where the program doesn't come, the page says so.
+/// Hands files to the program that reads databases (`src/web/viewer`); without any it says how to
+/// get one. Where the program doesn't come, the page says so.
 pub(crate) fn view(host: &Host, files: &JsValue) {
     let begun = browser::call(&js_sys::global(), "etcdscopeView", files);
     let host = host.clone();

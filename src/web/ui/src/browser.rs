@@ -483,7 +483,8 @@ pub fn put_attribute(element: &web_sys::Element, name: &str, value: &str) {
     }
 }
 
-/// What a panic says is kept for `src/web/ui/src/boot.js`, which shows it once the program has stopped.
+/// What a panic says is kept for `src/web/ui/src/boot.js`, which shows it once the program has
+/// stopped.
 pub fn tell_panics() {
     yew::set_custom_panic_hook(Box::new(|panic| {
         let text = panic.to_string();
