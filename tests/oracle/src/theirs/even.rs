@@ -43,8 +43,10 @@ impl Theirs {
             if !self.evens(Evened::EarlyRead) {
                 continue;
             }
-            let mut entry = Entry::default();
-            entry.data = context.to_le_bytes().to_vec().into();
+            let entry = Entry {
+                data: context.to_le_bytes().to_vec().into(),
+                ..Entry::default()
+            };
             let mut message = Message::default();
             message.set_msg_type(MessageType::MsgReadIndex);
             message.from = from;

@@ -47,13 +47,14 @@ pub(super) fn conf(state: &ConfState) -> Conf {
 }
 
 pub(super) fn to_conf(conf: &Conf) -> ConfState {
-    let mut state = ConfState::default();
-    state.voters = conf.voters.clone();
-    state.voters_outgoing = conf.outgoing.clone();
-    state.learners = conf.learners.clone();
-    state.learners_next = conf.learners_next.clone();
-    state.auto_leave = conf.auto_leave;
-    state
+    ConfState {
+        voters: conf.voters.clone(),
+        voters_outgoing: conf.outgoing.clone(),
+        learners: conf.learners.clone(),
+        learners_next: conf.learners_next.clone(),
+        auto_leave: conf.auto_leave,
+        ..ConfState::default()
+    }
 }
 
 pub(super) fn to_change(change: &Change) -> ConfChangeV2 {
