@@ -11,6 +11,7 @@ use bytes::Bytes;
 use oracle::{
     raft::{
         Body, Config, Configuration, EntryKind, HardState, Input, Log, Message, Proposal, Raft,
+        Recovered,
     },
     units::{Index, NodeId},
 };
@@ -56,7 +57,11 @@ impl Peer for Ours {
 
     fn start(id: u64, _: bool) -> Self {
         let configuration = Configuration::of((1..=MEMBERS).map(NodeId));
-        let state = (HardState::default(), Log::default(), configuration);
+        let state = Recovered {
+            hard_state: HardState::default(),
+            log: Log::default(),
+            configuration,
+        };
         let config = Config {
             pre_vote: false,
             ..Config::default()

@@ -22,8 +22,11 @@ const MUTANT_SEEDS: u64 = 10_000;
 /// Seeds that `--find` tries.
 const FIND_SEEDS: u64 = 400_000;
 
+/// A rule's name, and the function that switches it off.
+type Mutant = (&'static str, fn(&mut Rules));
+
 /// Rules whose breaking a comparison at quiet moments can see.
-const MUTANTS: [(&str, fn(&mut Rules)); 3] = [
+const MUTANTS: [Mutant; 3] = [
     ("commit_own_term_only", |rules| {
         rules.commit_own_term_only = false
     }),
