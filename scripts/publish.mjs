@@ -26,7 +26,7 @@ const isForTests = process.argv[3] === "--test";
 const read = (file) => readFileSync(join(dist, file), "utf8");
 const digest = (data) => `sha256-${createHash("sha256").update(data).digest("base64")}`;
 /** Only the published page's files are named after what is in them. */
-const isPublished = () => /-[0-9a-f]{16}\.js$/.test(glue);
+const isPublished = () => /-[0-9a-f]{8,16}\.js$/.test(glue);
 /** Text between <script> tags must not end them. */
 const quoted = (value) => JSON.stringify(value).replaceAll("</", "<\\/");
 
@@ -53,9 +53,10 @@ function withLessons(page) {
   });
 }
 
-/** Names a plain build's files after their content, as Trunk does. */
+/** Names a plain build's files after their content, as Trunk does. Trunk drops leading zeros from its
+    16-digit hashes, so the tests use a shorter one. */
 function withHashedNames(page) {
-  const hash = createHash("sha256").update(readFileSync(join(dist, "etcdscope_bg.wasm"))).digest("hex").slice(0, 16);
+  const hash = createHash("sha256").update(readFileSync(join(dist, "etcdscope_bg.wasm"))).digest("hex").slice(0, 15);
   return [".js", "_bg.wasm", "_rest.wasm"].reduce((text, end) => {
     renameSync(join(dist, `etcdscope${end}`), join(dist, `etcdscope-${hash}${end}`));
     return text.replaceAll(`./etcdscope${end}"`, `./etcdscope-${hash}${end}"`);

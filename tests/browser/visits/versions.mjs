@@ -18,8 +18,8 @@ const digest = (data) => `sha256-${createHash("sha256").update(data).digest("bas
 function version(mark, change = (text) => text) {
   const folder = mkdtempSync(join(tmpdir(), "etcdscope-version-"));
   cpSync(DIST, folder, { recursive: true });
-  const glue = readdirSync(folder).find((it) => /^etcdscope-[0-9a-f]{16}\.js$/.test(it));
-  const old = glue.slice(10, 26);
+  const glue = readdirSync(folder).find((it) => /^etcdscope-[0-9a-f]{8,16}\.js$/.test(it));
+  const old = glue.slice("etcdscope-".length, -".js".length);
   for (const file of readdirSync(folder).filter((it) => it.includes(old))) {
     renameSync(join(folder, file), join(folder, file.replace(old, mark)));
   }
@@ -38,7 +38,7 @@ function version(mark, change = (text) => text) {
 /** Which builds the files of this load belong to. */
 const marks = (page) => page.evaluate(() => {
   const names = performance.getEntriesByType("resource").map((it) => it.name);
-  return [...new Set(names.flatMap((it) => it.match(/(?<=etcdscope-)[0-9a-f]{16}/) ?? []))];
+  return [...new Set(names.flatMap((it) => it.match(/(?<=etcdscope-)[0-9a-f]{8,16}/) ?? []))];
 });
 
 async function versions(browser) {
