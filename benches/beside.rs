@@ -159,10 +159,9 @@ impl Peer for Theirs {
     }
 
     fn propose(&mut self, count: usize) {
-        let entry = |_| {
-            let mut entry = eraftpb::Entry::default();
-            entry.data = self.1.clone();
-            entry
+        let entry = |_| eraftpb::Entry {
+            data: self.1.clone(),
+            ..eraftpb::Entry::default()
         };
         let mut message = eraftpb::Message::default();
         message.set_msg_type(eraftpb::MessageType::MsgPropose);

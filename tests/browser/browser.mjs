@@ -9,6 +9,7 @@ import { fileURLToPath } from "node:url";
 import { brotliCompressSync, gzipSync } from "node:zlib";
 
 import { serve } from "../../scripts/server.mjs";
+import { findChromium } from "./chromium.mjs";
 
 export const ROOT = join(dirname(fileURLToPath(import.meta.url)), "..", "..");
 // npm's packages are kept beside scripts/package.json, not here.
@@ -20,7 +21,7 @@ export function serveDist() {
 }
 
 const OPTIONS = {
-  executablePath: process.env.CHROMIUM || "/usr/bin/chromium",
+  executablePath: findChromium(),
   args: [
     "--no-sandbox",
     "--disable-gpu",

@@ -31,6 +31,6 @@ if (wanted[0] === "--list") {
   const server = await serveDist();
   const { text, ok } = report(await runTests(all.filter(isChosen), { launch, url: server.url }));
   server.close();
-  console.log(text);
-  process.exitCode = ok ? 0 : 1;
+  // A failed test may have left a server open, which would keep Node.js running.
+  process.stdout.write(`${text}\n`, () => process.exit(ok ? 0 : 1));
 }

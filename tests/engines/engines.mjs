@@ -13,6 +13,7 @@
 
 import { existsSync } from "node:fs";
 
+import { findChromium } from "../browser/chromium.mjs";
 import { startPlaywright } from "./playwright.mjs";
 import { startWebKit } from "./webkit.mjs";
 
@@ -21,7 +22,7 @@ const PATIENCE = 40_000;
 const pause = () => new Promise((done) => setTimeout(done, 30));
 
 const PROGRAMS = {
-  chromium: process.env.CHROMIUM || "/usr/bin/chromium",
+  chromium: findChromium(),
   firefox: process.env.FIREFOX || "/usr/bin/firefox-esr",
   webkit: process.env.WEBKIT || "/usr/bin/WebKitWebDriver",
 };

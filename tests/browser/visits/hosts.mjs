@@ -121,7 +121,7 @@ async function plain(browser) {
     getSelection().selectAllChildren(code);
     getSelection().collapseToEnd();
   });
-  await page.keyboard.press("Control+v");
+  await page.keyboard.press("ControlOrMeta+v");
   assert.equal(await code.textContent(), "etcdctl put a 1\netcdctl get a");
   assert.equal(await code.locator("*").count(), 0, "it brought its looks along");
   await page.getByRole("button", { name: "Run" }).click();

@@ -14,6 +14,7 @@ const TOOL = join(process.env.CARGO_TARGET_DIR ?? join(ROOT, "target"), "debug/e
 async function served() {
   const free = ["--ports=0,0,0", "--control=0", "--page=0"];
   const child = spawn(TOOL, [...free, `--files=${join(ROOT, "dist")}`]);
+  process.once("exit", () => child.kill());
   const addresses = [];
   for await (const line of createInterface(child.stdout)) {
     if (line === "ready") break;
@@ -37,7 +38,8 @@ async function outside(browser) {
   const put = await post(members[1], "kv/put", { key: "YQ==", value: "MQ==" });
   assert.equal(put.header.revision, "2");
   // It is drawn where it asks, under its program's name, and so is its request.
-  await visitor.page.locator(".client", { hasText: /^node$/ }).first().waitFor();
+  // The server reads that name from /proc.
+  if (process.platform === "linux") await visitor.page.locator(".client", { hasText: /^node$/ }).first().waitFor();
 
   // Time stands: a call waits, and the page says so.
   await visitor.button(visitor.names.pause).click();

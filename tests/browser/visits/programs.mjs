@@ -102,7 +102,7 @@ func PutKey(key string, value string) {
 `;
   // By mouse and keys, as one does.
   await visitor.byTestId("program-code").click({ position: { x: 200, y: 60 } });
-  await page.keyboard.press("Control+a");
+  await page.keyboard.press("ControlOrMeta+a");
   await page.keyboard.insertText(listing);
   await visitor.button("Run").click();
   const answered = async () => (await visitor.lastAnswer()).out.includes("2 <nil>");

@@ -275,7 +275,7 @@ async function searchAndCopy(browser, base) {
   // What is selected by hand: no gutter, no ruled lines.
   await visitor.page.getByRole("log").evaluate((log) =>
     getSelection().selectAllChildren(log));
-  await keys(visitor, "Control+c");
+  await keys(visitor, "ControlOrMeta+c");
   const selected = (await clipboard()).split("\n").map((it) => it.trim()).filter(Boolean);
   assert.deepEqual(selected, [
     "etcdctl put apple 1", "OK", "sim kill infra3", "etcdctl put pear 2", "OK",
