@@ -46,6 +46,20 @@ fn crates_do_not_depend_on_higher_layers() {
     }
 }
 
+/// Commands reach the cluster only through requests that the session passes on.
+#[test]
+fn crates_below_the_app_layer_do_not_depend_on_the_simulator() {
+    for (name, (layer, manifest)) in crates() {
+        let uses_sim = manifest
+            .lines()
+            .any(|line| line.split(['.', ' ']).next() == Some("sim"));
+        assert!(
+            !uses_sim || ["app", "web"].contains(&LAYERS[layer]),
+            "{name} depends on sim"
+        );
+    }
+}
+
 #[test]
 fn every_crate_is_described() {
     let page = fs::read_to_string(root().join("docs/architecture.md")).expect("the page exists");
