@@ -15,7 +15,7 @@ rustc() { echo "rustc $RUST (stand-in)"; }
 step_fmt() { true; }
 step_clippy() { true; }
 step_unit() { echo "test result: ok. 3 passed; 0 failed; 0 ignored; 0 measured; 0 filtered out"; }
-step_build() { echo "plain build"; }
+step_build() { echo "built for the $TEST_TIER tier"; }
 step_browser() { echo "2 passed, 0 failed, 0 flaky, 0 skipped"; }
 `;
 
@@ -26,7 +26,6 @@ function run(context, { steps = "", args = [], env = {}, edit = (script) => scri
     "scripts/setup": readProjectFile("scripts/setup"),
     "scripts/test": edit(readProjectFile("scripts/test")),
     "scripts/test-steps": STEPS + steps,
-    "scripts/build": '#!/bin/sh\necho "published build"\nexit "${BUILD_STATUS:-0}"\n',
   });
   const { status, stdout, stderr } = spawnSync(process.env.TEST_BASH ?? "bash", [join(root, "scripts/test"), ...args], {
     encoding: "utf8",
@@ -86,11 +85,11 @@ test("a syntax error in the script fails the run", (context) => {
   assert.notEqual(run(context, { edit }).status, 0);
 });
 
-test("the full tier uses the published build, and stops if it fails", (context) => {
+test("the background build sees the tier, and the run stops if it fails", (context) => {
   const green = run(context, { args: ["full"] });
   assert.equal(green.status, 0);
-  assert.match(green.output, /published build/);
-  const red = run(context, { args: ["full"], env: { BUILD_STATUS: "1" } });
+  assert.match(green.output, /built for the full tier/);
+  const red = run(context, { steps: "step_build() { false; }" });
   assert.deepEqual([red.status, red.lastLine], [1, "3 passed, 1 failed"]);
 });
 

@@ -181,5 +181,5 @@ export const visits = [
   ["around: without a network", offline],
   ["around: blocks of a post", blocks],
   ["around: a post by Hugo", hugo, { full: true }],
-  ["around: what an address asks for", address],
+  ["around: what an address asks for", address, { full: true }],
 ];

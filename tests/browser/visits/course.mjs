@@ -248,7 +248,7 @@ export const visits = [
   }), { full: true }],
   ["course: a lesson of one's own travels with its link", own],
   ["course: files as Windows saves them are dropped", dropped, { full: true }],
-  ["course: what was done is kept, and goes to another browser", kept],
+  ["course: what was done is kept, and goes to another browser", kept, { full: true }],
   ["course: a text that does not come", absent, { full: true }],
   ["course: a lesson begins with a database", database, { full: true }],
   ["course: a pasted lesson shows itself", shownToOne, { full: true }],

@@ -83,7 +83,7 @@ export const visits = [
   ...scripts().flatMap((name) =>
     ["en", "zh"].map((lang) => [`by ear: ${name}, ${lang}`, hears(name, lang), { full: lang !== "en" || !/^[13]-/.test(name) }]),
   ),
-  ["by ear: a link is played in two sentences", opens],
+  ["by ear: a link is played in two sentences", opens, { full: true }],
   ["by ear: a running clock floods no screen reader", calm, { full: true }],
   ["by ear: the page's own words are marked as its language", parts, { full: true }],
 ];

@@ -70,5 +70,5 @@ async function withoutQuorum(browser, base) {
 export const visits = [
   ["the leader killed by its menu: another leads, and the dead one catches up", byMenu],
   ["the leader killed by a word, in Chinese", byWords, { full: true }],
-  ["without a quorum a put fails as etcd's does", withoutQuorum],
+  ["without a quorum a put fails as etcd's does", withoutQuorum, { full: true }],
 ];

@@ -397,7 +397,7 @@ export const visits = [
   ["typing after a lesson's command comes to the prompt", lesson, { full: true }],
   ["typing after a new shell comes to that shell", shells, { full: true }],
   ["typing after any click comes to the prompt", clicks, { full: true }],
-  ["a menu has the keyboard while it is open and gives it back", menus],
+  ["a menu has the keyboard while it is open and gives it back", menus, { full: true }],
   ["the keyboard is the prompt's after a button that vanishes", vanishing, { full: true }],
   ["single letters act in a panel that has the keyboard", letters, { full: true }],
   ["F6 and arrows reach everything that a pointer reaches", reach, { full: true }],

@@ -105,7 +105,7 @@ async function streams(browser, base) {
 }
 
 export const visits = [
-  ["gateway: curl at the prompt", curl],
+  ["gateway: curl at the prompt", curl, { full: true }],
   ["gateway: the page's fetch", fetches],
   ["gateway: a watch as a stream", streams, { full: true }],
 ];

@@ -194,9 +194,9 @@ async function heap(browser, base) {
   for (const ttl of [60, 2, 50]) await visitor.type(`etcdctl lease grant ${ttl}`);
   await visitor.type("etcdctl lease revoke $LEASE");
   await shows(2, 1);
-  // The expired lease stays in the heap too, as etcd's reminder to retry its revocation.
+  // Once the 2 s lease has expired, etcd pops the ended leases from the top of the heap.
   await visitor.advance(3_000);
-  await shows(1, 2);
+  await shows(1, 0);
   await visitor.leave();
 }
 

@@ -324,7 +324,7 @@ export const visits = [
   ["kept: a link's visit and one's own", linked, { full: true }],
   ["kept: an address that asks for a world gets it", worlds, { full: true }],
   ["kept: the course and what waits for its end", lesson, { full: true }],
-  ["kept: damaged, full or no storage", badStorage],
+  ["kept: damaged, full or no storage", badStorage, { full: true }],
   ["kept: a Go shell comes back, and opens from a link", goShell, { full: true, replay: true }],
   ["kept: what cannot be read whole is opened in part and saved", (...it) => damaged(...it, "en"), { full: true }],
   ["kept: the same in Chinese", (...it) => damaged(...it, "zh"), { full: true }],

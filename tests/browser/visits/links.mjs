@@ -137,6 +137,6 @@ async function slowLink(browser, base) {
 export const visits = [
   ["an append dropped by keyboard is sent again and the put succeeds", dropByKeyboard],
   ["a partition drawn with the mouse is previewed, cut, and healed by a press", drawPartition, { full: true }],
-  ["a partition chosen with checkboxes", choosePartition],
+  ["a partition chosen with checkboxes", choosePartition, { full: true }],
   ["a link is slowed by its menu, and impossible faults are refused in sentences", slowLink, { full: true }],
 ];

@@ -185,7 +185,7 @@ async function once(browser, base) {
 export const visits = [
   ["next: each line by one key, until all was seen", byOneKey, { full: true }],
   ["next: never in the way", neverInTheWay, { full: true }],
-  ["next: words of Redis lead to etcd's", fromRedis],
+  ["next: words of Redis lead to etcd's", fromRedis, { full: true }],
   ["next: a missing key says so beside the output", missing],
   ["next: the course says what one gets", course, { full: true }],
   ["next: a double click runs one line", once, { full: true }],

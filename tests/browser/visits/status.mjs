@@ -298,7 +298,7 @@ export const visits = [
   ["status: nothing jumps while time flows", standsStill, { full: true }],
   ["status: the sentence fits", fits, { full: true }],
   ["status: in the past, in the view for a room", room, { full: true }],
-  ["status: an alarm is red and names the way out", alarm],
+  ["status: an alarm is red and names the way out", alarm, { full: true }],
   ["status: all members down are no new cluster", down, { full: true }],
   ["status: why a vote was given", vote, { full: true }],
 ];

@@ -378,7 +378,7 @@ async function longLine(browser, base) {
 export const visits = [
   ["history lasts over a reload and keeps the draft", historyOverReload, { full: true }],
   ["history without storage", historyWithoutStorage, { full: true }],
-  ["Ctrl-R searches the history", reverseSearch],
+  ["Ctrl-R searches the history", reverseSearch, { full: true }],
   ["completion by the keyboard alone", completionByKeyboard],
   ["Tab never holds anyone", tabLeaves, { full: true }],
   ["a composition is left alone", compositionIsLeftAlone, { full: true }],
