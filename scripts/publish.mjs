@@ -83,7 +83,7 @@ async function withPictures() {
   return before.replace(/(?=<\/body>)/, () => `<script type="application/json" id="pictures">${drawn}</script>`);
 }
 
-const page = isPublished() ? await withPictures() : before;
+const page = isPublished() || process.env.PICTURES ? await withPictures() : before;
 writeFileSync(join(dist, "index.html"), page);
 
 function alone() {
