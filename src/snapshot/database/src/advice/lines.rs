@@ -24,20 +24,28 @@ sentences! {
     Connect
         "this cluster wants certificates; kubeadm keeps them there",
         "这个集群需要证书，kubeadm 把证书放在这些位置";
+    /// Credentials, where authentication is enabled.
+    LogIn
+        "authentication is enabled, so these commands need the root user: replace PASSWORD",
+        "集群启用了认证，这些命令需要 root 用户：请替换 PASSWORD";
     /// `compaction`
     #[default]
     Compact
-        "forgets earlier values; their pages become free, the file stays as large as it is",
-        "丢弃旧值，腾出空闲页；文件大小不变";
+        "discards old values and deleted objects for good, so first copy what you want to recover, \
+         or keep this snapshot; `--physical` waits until their pages are free",
+        "永久丢弃旧值和已删除的对象，请先复制需要找回的内容，或者保留这份快照；`--physical` 会等到空间真正腾出";
     /// `defrag`
     Defragment
-        "gives free pages back to the disk; meanwhile the member answers nobody",
-        "把空闲页归还给磁盘；执行期间该成员不响应请求";
-    /// `defrag --cluster`
+        "shrinks the file; the member serves no requests meanwhile, and the long timeout lets \
+         etcdctl wait for it",
+        "缩小文件；执行期间该成员不响应请求，较长的超时让 etcdctl 等它完成";
+    /// `defrag` at each member.
     DefragmentAll
-        "gives free pages back to the disk, one member after the other, each of which answers \
-         nobody meanwhile; with `--endpoints` you choose the order, the leader last",
-        "逐个成员归还空闲页，被处理的成员期间不响应请求；用 `--endpoints` 可以自己安排顺序，leader 留到最后";
+        "shrinks the file of one member at a time, the leader last, after `compaction 0` has waited \
+         for that member's compaction; a member serves no requests meanwhile, so all must be up, \
+         and the long timeout lets each finish before the next begins",
+        "逐个成员缩小文件，Leader 放在最后，`compaction 0` 用来等待该成员完成压缩；执行期间该成员不响应请求，\
+         所以所有成员都要在线，较长的超时保证前一个完成后才开始下一个";
     /// `alarm disarm`
     Disarm
         "lets clients write again",
@@ -59,10 +67,13 @@ sentences! {
         "无需处理；压缩并整理碎片后为 {size}。";
     /// Full of what is in use.
     InUse
-        "No command frees anything: what fills it is in use. Delete what isn't needed, or start \
-         each member with a larger `--quota-backend-bytes`; then `etcdctl alarm disarm`.",
-        "没有命令能释放空间：占用空间的都是现有数据。请删除不需要的对象，或用更大的 \
-         `--quota-backend-bytes` 启动每个成员，然后执行 `etcdctl alarm disarm`。";
+        "Compaction frees nothing, because live data fills the file. Either delete what you don't \
+         need, then compact, defragment and disarm the alarm: deleting alone does not shrink the \
+         file, and the report of a new snapshot lists the commands. Or restart each member with a \
+         larger `--quota-backend-bytes`, then run `etcdctl alarm disarm`.",
+        "占满文件的是现有数据，压缩无法释放空间。可以删除不需要的数据，再压缩、整理碎片并解除告警：\
+         只删除不会让文件变小，新快照的报告会列出这些命令。也可以用更大的 `--quota-backend-bytes` \
+         重启每个成员，再执行 `etcdctl alarm disarm`。";
     /// Too little was read yet.
     Unknown "What helps is told once more of it is read.", "读取更多内容后会给出建议。";
     /// What is left of a damaged file tells nothing about the cluster.
@@ -90,6 +101,8 @@ pub struct Members {
     pub count: u64,
     /// Clients reach them by TLS.
     pub is_secure: bool,
+    /// Authentication is enabled.
+    pub has_auth: bool,
 }
 
 /// The lines that help; none if they would free next to nothing.
@@ -113,8 +126,12 @@ pub fn lines(report: &Report, members: Members, sizes: &Sizes) -> Vec<Advice> {
     if members.is_secure {
         lines.push(line(Step::Connect, CERTIFICATES.to_owned(), now));
     }
+    if members.has_auth {
+        lines.push(line(Step::LogIn, runbook::command("log-in", &[]), now));
+    }
     if report.revision > report.compacted && compacted.in_use_bytes < now.in_use_bytes {
-        let compaction = format!("etcdctl compaction {}", report.revision);
+        let revision = report.revision.to_string();
+        let compaction = runbook::command("reclaim-space/compact", &[("REVISION", &revision)]);
         lines.push(line(Step::Compact, compaction, compacted));
     }
     let step = match members.count {
@@ -122,10 +139,10 @@ pub fn lines(report: &Report, members: Members, sizes: &Sizes) -> Vec<Advice> {
         _ => Step::DefragmentAll,
     };
     // One that isn't defragmented raises the alarm again, and the cluster may have grown since.
-    let defrag = "etcdctl defrag --cluster".to_owned();
+    let defrag = runbook::command("reclaim-space/defragment", &[]);
     lines.push(line(step, defrag, defragmented));
     if is_full(report) {
-        let disarm = "etcdctl alarm disarm".to_owned();
+        let disarm = runbook::command("reclaim-space/disarm", &[]);
         lines.push(line(Step::Disarm, disarm, defragmented));
     }
     lines

@@ -285,10 +285,13 @@ impl Store {
             "lease" => self.leases = pairs.iter().filter_map(lease).collect(),
             "members" => {
                 let tls = |(_, member): &(Bytes, Bytes)| tells_tls(member);
-                self.members = Members {
-                    count: pairs.len() as u64,
-                    is_secure: pairs.iter().any(tls),
-                };
+                self.members.count = pairs.len() as u64;
+                self.members.is_secure = pairs.iter().any(tls);
+            }
+            "auth" => {
+                let enabled =
+                    |(key, value): &(Bytes, Bytes)| key == "authEnabled" && value[..] == [1];
+                self.members.has_auth = pairs.iter().any(enabled);
             }
             "cluster" if self.release.is_empty() => self.release = release(&[], pairs),
             "meta" => {

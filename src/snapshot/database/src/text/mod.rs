@@ -213,7 +213,7 @@ pub fn reason(advice: &Advice, exact: bool, speech: Speech<'_>) -> String {
                 [advice.leaves_bytes, advice.leaves_in_use_bytes].map(|bytes| about(bytes, exact));
             Word::Leaves(does, left, used).say(speech)
         }
-        Step::Connect | Step::Disarm => does,
+        Step::Connect | Step::LogIn | Step::Disarm => does,
     }
 }
 

@@ -86,7 +86,7 @@ pub(super) fn advice(report: &Report, language: Language) -> Html {
         html! {
             <li>
                 { line(language, &advice.line) }
-                <small>{ reason }</small>
+                <small>{ prose(&reason) }</small>
             </li>
         }
     };
