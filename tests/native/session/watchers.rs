@@ -149,3 +149,23 @@ fn a_busy_watcher_remembers_its_beginning() {
     );
     assert_eq!(printed(&session, "busy"), 100);
 }
+
+#[test]
+fn a_watch_from_a_future_revision_gets_nothing_from_before_its_start() {
+    let mut config = Config::tutorial();
+    config.flags.release = etcdscope::units::Release::V3_7;
+    config.flags.watch_progress = Micros::from_ms(200);
+    let mut session = Session::ready(config);
+    let endpoints = "--endpoints=127.0.0.1:22379,127.0.0.1:32379";
+    let watch = format!("etcdctl watch a --rev=4 --progress-notify {endpoints}");
+    submit(&mut session, SHELL, &watch);
+    stdout(
+        &mut session,
+        "sleep 1; sim kill infra2; put a early; put a early",
+    );
+    stdout(&mut session, "sleep 3; put a wanted; sleep 1");
+    let screen = screen(&session);
+    assert!(screen.contains("wanted"), "{screen}");
+    assert!(!screen.contains("early"), "{screen}");
+    assert!(!screen.contains("progress notify: 1"), "{screen}");
+}

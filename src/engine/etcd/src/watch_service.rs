@@ -168,7 +168,16 @@ impl Server {
 
     /// Tells idle watchers how far they are, and goes on doing so while there are any.
     pub(super) fn progress_due(&mut self, stream: StreamKey, out: &mut Vec<Output>) {
-        let deliveries = self.hub.progress_due(StreamId(stream.0), &self.state.store);
+        let store = &self.state.store;
+        let mut deliveries = self.hub.progress_due(StreamId(stream.0), store);
+        // A client resumes after the notified revision, so a watcher that starts in the future must
+        // get none (`progressIfSync`). etcd 3.5.1 lacks this check.
+        if self.flags.manner().waits_to_tell_progress {
+            deliveries.retain(|one| {
+                self.hub
+                    .has_started((one.stream, one.response.watch_id), store)
+            });
+        }
         self.deliver_all(deliveries, out);
         if self.hub.streams().contains(&StreamId(stream.0)) {
             out.push(Output::Progress(stream));

@@ -167,6 +167,9 @@ sentences! {
     ToldAfterProgress(event: Told, to: i64)
         "a watch tells {event} after progress to {to}",
         "watch 在到 {to} 为止的进度通知之后才推送 {event}";
+    BeforeStart(revision: i64, start: i64)
+        "a watch that starts at revision {start} sent a response for revision {revision}",
+        "从 revision {start} 开始的 watch 推送了 revision {revision} 的响应";
     ToldApart(event: Told)
         "a watch tells {event} in another message than its revision",
         "watch 把 {event} 与同一 revision 的事件分在不同的消息里";

@@ -63,6 +63,8 @@ pub enum Property {
     WatchResumable,
     /// After a progress notice no event up to its revision follows.
     WatchBookmarkable,
+    /// A watch sends no event and no progress notification from before its start revision.
+    WatchFromStart,
     /// After everything is repaired, and after the lead was moved, one member leads within ten
     /// election timeouts.
     Liveness,
@@ -103,6 +105,7 @@ impl Property {
         Self::WatchReliable,
         Self::WatchResumable,
         Self::WatchBookmarkable,
+        Self::WatchFromStart,
         Self::Liveness,
         Self::Convergence,
         Self::Recovery,
@@ -300,6 +303,12 @@ const ROWS: &[Row] = &[
         "watch-bookmarkable",
         "after a notice of progress no event up to its revision is still to come",
         "etcd, API guarantees, watch",
+    ),
+    (
+        Property::WatchFromStart,
+        "watch-from-start",
+        "a watch sends no event and no progress notification from before its start revision",
+        "etcd, watchable_store.go, progressIfSync",
     ),
     (
         Property::Liveness,

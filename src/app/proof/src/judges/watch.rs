@@ -42,9 +42,14 @@ impl Watched {
         }
     }
 
-    /// The newest revision it told of.
-    pub(crate) fn newest(&self) -> i64 {
-        self.events.last().map_or(self.from - 1, revision_of)
+    /// The revision of its latest event.
+    pub(crate) fn last_revision(&self) -> Option<i64> {
+        self.events.last().map(revision_of)
+    }
+
+    /// The revision up to which it needs no more events.
+    fn newest(&self) -> i64 {
+        self.last_revision().unwrap_or(self.from - 1)
     }
 
     /// Takes one message; what it tells must be newer than what was told.
@@ -56,6 +61,7 @@ impl Watched {
         let told = self.newest();
         for event in &response.events {
             let (revision, before) = (revision_of(event), self.newest());
+            self.check_start(revision)?;
             let again = self.events.iter().rev();
             let mut again = again.take_while(|event| revision_of(event) >= revision);
             ensure(
@@ -79,9 +85,17 @@ impl Watched {
         }
         let progress = response.events.is_empty() && !response.created && !response.canceled;
         if let Some(header) = response.header.filter(|_| progress) {
+            // The client resumes after this revision, so it would get events that it did not ask for.
+            self.check_start(header.revision)?;
             self.bookmark = self.bookmark.max(header.revision);
         }
         Ok(())
+    }
+
+    fn check_start(&self, revision: i64) -> Verdict {
+        ensure(revision >= self.from, Property::WatchFromStart, || {
+            Untruth::BeforeStart(revision, self.from)
+        })
     }
 
     /// Its member has no leader and tells no more.
@@ -215,6 +229,7 @@ mod tests {
         assert_eq!(broken(parted), Some(Property::WatchAtomic));
         let early = vec![message(&[one]), progress(3), message(&[two]), rest()];
         assert_eq!(broken(early), Some(Property::WatchBookmarkable));
+        assert_eq!(broken(vec![progress(1)]), Some(Property::WatchFromStart));
     }
 
     #[test]

@@ -85,6 +85,12 @@ pub enum Ask {
         /// From how many revisions back from the newest that a client has seen.
         back: u64,
     },
+    /// Watches from a future revision, with progress notifications where the release handles that.
+    WatchAhead {
+        key: Option<u64>,
+        /// How far beyond the newest revision that a client has seen.
+        ahead: u64,
+    },
     /// Adds a member; its process starts later.
     Add {
         /// Its number in the tutorial's series.

@@ -93,9 +93,12 @@ fn ask(kind: ActKind, value: u64, rng: &mut Rng) -> Ask {
         ActKind::Revoke => Ask::Revoke { lease },
         ActKind::Renew => Ask::Renew { lease },
         ActKind::KeepAlive => Ask::KeepAlive { lease },
-        ActKind::Watch => Ask::Watch {
-            key: one_or_all(rng, 2),
-            back: rng.below(20),
+        ActKind::Watch => match (one_or_all(rng, 2), rng.below(20)) {
+            (key, back @ ..15) => Ask::Watch { key, back },
+            (key, number) => Ask::WatchAhead {
+                key,
+                ahead: 3 * (number - 14),
+            },
         },
         ActKind::Add | ActKind::AddLearner => Ask::Add {
             number: 4 + u32::try_from(rng.below(4)).unwrap_or(0),
@@ -164,6 +167,13 @@ impl Ask {
             Self::Renew { lease: count } => format!("lease keep-alive --once {}", lease(count)?),
             Self::KeepAlive { lease: count } => format!("lease keep-alive {}", lease(count)?),
             Self::Watch { key, back } => format!("watch {} --rev={}", one(key), known.back(*back)),
+            Self::WatchAhead { key, ahead } => {
+                let start = known.back(0) + ahead.cast_signed();
+                // etcd 3.5.1 itself violates `Property::WatchFromStart` with this flag.
+                let is_safe = world.config().flags.manner().waits_to_tell_progress;
+                let progress = if is_safe { " --progress-notify" } else { "" };
+                format!("watch {} --rev={start}{progress}", one(key))
+            }
             Self::Add { .. }
             | Self::Remove { .. }
             | Self::Promote { .. }

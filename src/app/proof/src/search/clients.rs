@@ -70,7 +70,10 @@ impl Clients {
         must: bool,
     ) -> Option<(usize, String)> {
         let shell = self.free_shell()?;
-        let holds = matches!(ask, Ask::Watch { .. } | Ask::KeepAlive { .. });
+        let holds = matches!(
+            ask,
+            Ask::Watch { .. } | Ask::WatchAhead { .. } | Ask::KeepAlive { .. }
+        );
         if holds
             && self
                 .running
@@ -225,8 +228,9 @@ impl Clients {
                     if response.canceled {
                         watched.end();
                     }
-                    let newest = watched.newest();
-                    self.told.saw(newest);
+                    if let Some(revision) = watched.last_revision() {
+                        self.told.saw(revision);
+                    }
                 }
             }
             Notice::Closed { stream, .. } => {

@@ -115,6 +115,7 @@ fn config(seed: u64, options: &Options, rng: &mut Rng) -> Config {
     let (snapshot_count, catch_up) = [(0, 5_000), (40, 10), (12, 10)][place(rng.below(3))];
     config.flags.snapshot_count = snapshot_count;
     config.flags.catch_up_entries = catch_up;
+    config.flags.watch_progress = Micros::from_ms(500);
     if let Some(mutant) = options.mutant {
         mutant.set(&mut config, true);
     }

@@ -177,6 +177,12 @@ impl Hub {
         !names.is_empty() && !watchers.into_iter().any(late)
     }
 
+    /// Whether the store has reached a watcher's start revision.
+    pub fn has_started(&self, name: WatcherId, store: &Store) -> bool {
+        let watcher = self.watchers.get(&name);
+        watcher.is_some_and(|watcher| watcher.start <= store.revision().cast_signed())
+    }
+
     /// Tells progress to watchers of a stream that asked for it, are synced and got nothing in the
     /// last [`Flags::watch_progress`](crate::Flags::watch_progress).
     pub fn progress_due(&mut self, stream: StreamId, store: &Store) -> Vec<Delivery> {

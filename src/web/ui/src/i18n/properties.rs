@@ -84,6 +84,10 @@ const CHINESE: &[(&str, &str)] = &[
         "收到进度通知后，不会再收到该 revision 及更早的事件",
     ),
     (
+        "watch-from-start",
+        "watch 不会推送起始 revision 之前的事件或进度通知",
+    ),
+    (
         "liveness",
         "全部修复或移交 Leader 后十个选举超时之内，有一个 Leader，其余都是 Follower",
     ),
@@ -244,6 +248,11 @@ const BROKEN: &[(&str, &str, &str)] = &[
         "watch-bookmarkable",
         "After the notice “all up to r9” an event of r9 still comes.",
         "收到“已推送到 r9”的通知后，又来了 r9 的事件。",
+    ),
+    (
+        "watch-from-start",
+        "A watch from r100 is notified of progress to r9, and resumes there after a reconnect.",
+        "从 r100 开始的 watch 收到了 r9 的进度通知，重连后便从那里继续。",
     ),
     (
         "liveness",
