@@ -182,7 +182,7 @@ async function heap(browser, base) {
     const heading = document.querySelector(".lease-head")?.innerText ?? "";
     const nodes = (selector) => document.querySelectorAll(selector).length;
     return JSON.stringify({
-      heading: [/有 (\d+) 个/, /另有 (\d+) 个已结束的租约/].map((it) => Number(it.exec(heading)?.[1] ?? 0)),
+      heading: [/有 (\d+) 个/, /另有 (\d+) 个条目/].map((it) => Number(it.exec(heading)?.[1] ?? 0)),
       heap: [nodes(".heap-node:not([data-gone])"), nodes(".heap-node[data-gone]")],
     });
   });

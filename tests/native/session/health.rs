@@ -273,3 +273,22 @@ fn the_cluster_does_what_its_status_says() {
     }
     assert!(seen.iter().all(|times| *times > 10), "{seen:?}");
 }
+
+#[test]
+fn the_next_expiry_is_that_of_a_living_lease() {
+    let mut session = ready();
+    stdout(
+        &mut session,
+        "etcdctl lease grant 5; etcdctl lease grant 200",
+    );
+    while session.lease_count() == 2 {
+        advance(&mut session, Micros::from_ms(10));
+    }
+    let leases = session.leases();
+    let [retry, living] = leases.heap[..] else {
+        panic!("the expired lease is still the root: {leases:?}");
+    };
+    assert!(leases.is_retry(&retry) && !leases.is_retry(&living));
+    assert_eq!(leases.next_expiry(), Some(living));
+    assert_eq!(session.health().expires, Some(living.expires));
+}

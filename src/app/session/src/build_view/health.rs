@@ -84,8 +84,16 @@ fn alarm(scene: &Scene, helps: bool) -> Option<Alarm> {
 fn expires(scene: &Scene) -> Option<Micros> {
     let node = scene.world().node(informed(scene))?;
     let lessor = &node.state().lessor;
-    let next = lessor.queue().iter().next().filter(|_| lessor.primary())?;
-    Some(node.clock().when(next.time))
+    // The root of the heap may be a revoked lease, or the retry of a revocation.
+    let root = lessor.queue().peek().filter(|_| lessor.primary())?;
+    let next = match lessor.expiry(root.lease) {
+        Some(expiry) if expiry == root.time => expiry,
+        _ => lessor
+            .iter()
+            .filter_map(|(id, _)| lessor.expiry(id))
+            .min()?,
+    };
+    Some(node.clock().when(next))
 }
 
 /// The configuration as the leader has it; without one, as the member does that knows most.

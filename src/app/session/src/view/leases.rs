@@ -12,7 +12,7 @@ pub struct Leases {
     pub member: usize,
     /// Whether that member is the primary lessor: only there leases expire.
     pub primary: bool,
-    /// The heap's array, in its order: `[0]` is the next to run out, children of i are 2i+1, 2i+2.
+    /// The heap's array, in its order: `[0]` is the earliest entry, children of i are 2i+1, 2i+2.
     pub heap: Vec<HeapNode>,
     /// All leases of that member, by id.
     pub leases: Vec<Lease>,
@@ -62,8 +62,31 @@ pub struct Renewed {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct HeapNode {
     pub lease: LeaseId,
-    /// When it runs out.
+    /// When the leader next looks at this entry. For a living lease, that is its expiry.
     pub expires: Micros,
+}
+
+impl Leases {
+    /// Whether a heap entry outlived its lease. etcd moves an expired lease's entry 7 s ahead, to
+    /// retry if the revocation is lost, and drops the entry only once it is the root again.
+    pub fn is_retry(&self, node: &HeapNode) -> bool {
+        match self
+            .leases
+            .binary_search_by_key(&node.lease, |lease| lease.id)
+        {
+            Ok(index) => self.leases[index]
+                .expires
+                .is_some_and(|at| at < node.expires),
+            // Beyond the limit of this view, a missing lease may still be alive.
+            Err(_) => self.count == self.leases.len(),
+        }
+    }
+
+    /// The heap entry of the living lease that expires next.
+    pub fn next_expiry(&self) -> Option<HeapNode> {
+        let living = self.heap.iter().filter(|node| !self.is_retry(node));
+        living.min_by_key(|node| node.expires).copied()
+    }
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -114,7 +114,7 @@ fn jump(ahead: &Ahead<'_>, words: &'static Words, which: Landmark) -> Html {
 /// The group.
 pub(super) fn jumps(host: &Host, cluster: &Cluster, words: &'static Words) -> Html {
     let past = host.read(Session::past);
-    let first = || host.read(Session::leases).heap.first().copied();
+    let first = || host.read(Session::leases).next_expiry();
     let ahead = Ahead {
         host,
         cluster,

@@ -15,19 +15,29 @@ texts! {
         },
         |count, member| format!("{member} 的最小堆里有 {count} 个租约。");
 
-    /// Places of the heap whose leases have ended.
+    /// Heap entries whose leases have ended.
     gone_on_heap: fn(usize) -> String =
         |count| match count {
-            1 => "One more place is of a lease that has ended: it goes when its time comes."
+            1 => "One more entry belongs to a lease that has ended. etcd keeps it to retry the \
+                  revocation, and drops it once it is the root."
                 .to_owned(),
             _ => format!(
-                "{count} more places are of leases that have ended: each goes when its time comes."
+                "{count} more entries belong to leases that have ended. etcd keeps them to retry \
+                 the revocation, and drops each once it is the root."
             ),
         },
-        |count| format!("另有 {count} 个已结束的租约，原定时间到了才会移出堆。");
+        |count| format!("另有 {count} 个条目属于已结束的租约。etcd 保留它们以便重试撤销，到达堆顶时才移除。");
 
-    /// Beside such a place.
-    gone: &'static str = "ended", "已结束";
+    /// Beside such an entry.
+    gone: &'static str = "ended · retry", "已结束 · 重试";
+
+    /// Its accessible description: index in the array.
+    retry_detail: fn(usize) -> String =
+        |place| format!("place {place}, ended, kept only to retry the revocation"),
+        |place| format!("位置 {place}，已结束，仅为重试撤销而保留");
+
+    /// Beside the root, if it is such an entry.
+    root_retry: &'static str = "root: revocation retry", "堆顶：撤销重试";
 
     /// What the other members hold.
     followers: &'static str =

@@ -56,13 +56,18 @@ pub fn heap(heap: &Heap<'_>) -> Html {
     let (w, h) = (number(layout.size.w), number(layout.size.h));
     let words = &heap.panel.words.leases;
     let count = layout.places.len();
+    let view = &heap.panel.view;
+    let root_label = match view.heap.first() {
+        Some(root) if view.is_retry(root) => words.root_retry,
+        _ => words.root,
+    };
     html! {
         <svg class="heap" ref={heap.drawing.clone()} role="group" aria-label={words.title}
             width={w.clone()} height={h.clone()} viewBox={format!("0 0 {w} {h}")}>
             { for (1..count).filter_map(|place| edge(&layout, place)) }
             if let Some(root) = layout.places.first() {
                 <text class="heap-root" x={number(root.x - layout.radius - 26.0)}
-                    y={number(root.y + 4.0)} text-anchor="end">{ words.root }</text>
+                    y={number(root.y + 4.0)} text-anchor="end">{ root_label }</text>
             }
             { for (0..count).filter_map(|place| node(heap, &layout, place)) }
             if layout.hidden > 0 {

@@ -29,10 +29,16 @@ pub struct HeapPlace<'a> {
     pub deepest: bool,
 }
 
+impl HeapPlace<'_> {
+    fn is_retry(&self) -> bool {
+        self.heap.panel.view.is_retry(&self.node)
+    }
+}
+
 /// The keys of a lease in few characters.
 fn keys(spot: &HeapPlace<'_>, room: usize) -> String {
     let words = &spot.heap.panel.words.leases;
-    let Some(lease) = spot.lease else {
+    let Some(lease) = spot.lease.filter(|_| !spot.is_retry()) else {
         return words.gone.to_owned();
     };
     let Some(first) = lease.keys.first() else {
@@ -88,7 +94,9 @@ fn label(spot: &HeapPlace<'_>) -> Html {
 /// The seconds left: tenths where there is room.
 fn seconds(spot: &HeapPlace<'_>) -> String {
     let left = spot.node.expires.since(spot.heap.panel.now);
-    if spot.radius < 15.0 {
+    if spot.is_retry() {
+        "0".to_owned()
+    } else if spot.radius < 15.0 {
         left.as_secs().to_string()
     } else {
         countdown(left)
@@ -100,7 +108,7 @@ pub fn heap_place(spot: &HeapPlace<'_>) -> Html {
     let (id, place) = (spot.node.lease, spot.place);
     let panel = spot.heap.panel;
     let part = part(&spot.node, spot.lease, panel.now);
-    let soon = soon(&spot.node, spot.lease, panel.now);
+    let soon = !spot.is_retry() && soon(&spot.node, spot.lease, panel.now);
     let followed = (panel.followed == Some(id)).to_string();
     let onclick = panel.on_follow.reform(move |_: MouseEvent| id);
     let onkeydown = spot
@@ -109,11 +117,14 @@ pub fn heap_place(spot: &HeapPlace<'_>) -> Html {
         .reform(move |event: KeyboardEvent| (place, event));
     let beside = spot.radius + if spot.radius > 20.0 { 7.0 } else { 4.0 };
     let left = countdown(spot.node.expires.since(spot.heap.panel.now));
-    let detail = (panel.words.leases.node_detail)(place, &left);
+    let detail = match spot.is_retry() {
+        true => (panel.words.leases.retry_detail)(place),
+        false => (panel.words.leases.node_detail)(place, &left),
+    };
     html! {
         <g key={place} class="heap-node" data-soon={soon.to_string()}
             data-small={(spot.radius < 15.0).to_string()}
-            data-gone={spot.lease.is_none().then_some("true")}
+            data-gone={spot.is_retry().then_some("true")}
             data-followed={followed.clone()}
             transform={format!("translate({})", spot.at.words())} {onclick} {onkeydown}>
             <g aria-hidden="true">

@@ -19,10 +19,10 @@ const KEYS_MAX: usize = 3;
 /// Characters of a key in a sentence.
 const KEY_MAX: usize = 32;
 
-/// What the root's end will do.
+/// What the next expiry will do.
 fn next(panel: &LeasePanel) -> Option<String> {
     let words = &panel.words.leases;
-    let root = panel.view.heap.first()?;
+    let root = panel.view.next_expiry()?;
     let lease = find(&panel.view, root.lease)?;
     let what = (words.next)(&moment(root.expires), &tail(root.lease, 8), &panel.member);
     if lease.keys.is_empty() {
