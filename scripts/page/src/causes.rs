@@ -126,20 +126,14 @@ fn page(words: &crate::Words, error: &KnownError, lesson: &Lesson) -> String {
         prose(words, &error.why),
         own.helps
     );
-    let lines = |there: bool| -> Vec<&str> {
-        let lines = error.lines.iter().filter_map(|line| match line {
-            Mend::Here(text) => (!there).then_some(text.as_str()),
-            Mend::There(text) => there.then_some(text.as_str()),
-        });
-        lines.collect()
-    };
-    for (there, lines) in [(false, lines(false)), (true, lines(true))] {
-        if there && !lines.is_empty() {
+    let is_there = |line: &Mend| matches!(line, Mend::There(_));
+    for group in error.lines.chunk_by(|one, next| is_there(one) == is_there(next)) {
+        if group.iter().any(is_there) {
             body.push_str(&format!("<p>{}</p>\n", own.there));
         }
-        if !lines.is_empty() {
-            body.push_str(&format!("<pre>{}</pre>\n", escaped(&lines.join("\n"))));
-        }
+        let lines = group.iter().map(|(Mend::Here(text) | Mend::There(text))| text.as_str());
+        let lines: Vec<&str> = lines.collect();
+        body.push_str(&format!("<pre>{}</pre>\n", escaped(&lines.join("\n"))));
     }
     body.push_str(&format!(
         "<p>{}: <a href=\"../lessons/{}.{lang}.html\">{}</a></p>\n\

@@ -2,7 +2,7 @@
 
 use etcdscope::session::{
     errors::{KnownError, Mend, Source, TABLE, find, read},
-    lesson::FILES,
+    lesson::{FILES, parse},
 };
 use std::{collections::BTreeSet, fs};
 
@@ -85,5 +85,107 @@ fn what_helps_can_be_typed() {
             }
             assert_ne!(report.exit, Some(127), "{}: {line}\n{said}", error.name);
         }
+    }
+}
+
+#[test]
+fn a_log_line_finds_exactly_its_error() {
+    let table = all();
+    let rejected = |error: &str| {
+        format!(
+            r#"{{"level":"warn","msg":"rejected connection on client endpoint","remote-addr":"127.0.0.1:44042","server-name":"","error":"{error}"}}"#
+        )
+    };
+    for (line, name) in [
+        (
+            "2021-06-01 03:12:44.123456 W | etcdserver: failed to send out heartbeat on time \
+             (exceeded the 100ms timeout for 312.4ms, to 8211f1d0f64f3269)",
+            "late-heartbeat",
+        ),
+        (
+            "Jun 01 03:12:44 node-7 etcd[812]: W | rafthttp: peer 8211f1d0f64f3269 dropped \
+             internal raft message since sending buffer overflowed twice during the last minute",
+            "overloaded-network",
+        ),
+        (
+            r#"{"log":"first line\nwalpb: crc mismatch\n","stream":"stderr"}"#,
+            "log-damaged",
+        ),
+        (
+            "etcdserver: request timed out, possibly due to previous leader failure",
+            "timed-out-leader",
+        ),
+        (
+            "panic: freepages: failed to get all reachable pages (page 12: multiple references)",
+            "database-damaged",
+        ),
+        (
+            r#"{"level":"warn","msg":"lease keepalive response queue is full; dropping response send"}"#,
+            "keep-alive-queue-full",
+        ),
+        (
+            "balancer/resolver/endpoint/endpoint.go:114:78: undefined: resolver.BuildOption",
+            "old-go-client",
+        ),
+        (
+            "module declares its path as: go.etcd.io/bbolt\n\tbut was required as: github.com/coreos/bbolt",
+            "old-go-client",
+        ),
+        (
+            "rpc error: code = ResourceExhausted desc = grpc: received message larger than max (5242927 vs. 4194304)",
+            "message-too-large",
+        ),
+        ("too old resource version: 12 (345)", "version-too-old"),
+        (
+            "The resourceVersion for the provided watch is too old.",
+            "watch-compacted",
+        ),
+        (
+            "tls: first record does not look like a TLS handshake",
+            "not-tls",
+        ),
+        (
+            &rejected("tls: first record does not look like a TLS handshake"),
+            "client-without-tls",
+        ),
+        (
+            &rejected("remote error: tls: bad certificate"),
+            "client-distrusts-server",
+        ),
+        (
+            &rejected(
+                "tls: failed to verify certificate: x509: certificate signed by unknown authority",
+            ),
+            "client-certificate-rejected",
+        ),
+        (
+            r#"connection error: desc = \"error reading server preface: EOF\""#,
+            "not-http",
+        ),
+        (
+            "error reading server preface: remote error: tls: certificate required",
+            "certificate-missing",
+        ),
+    ] {
+        let found = find(&table, line).into_iter();
+        let names: Vec<&str> = found.map(|found| found.error.name.as_str()).collect();
+        assert_eq!(names, [name], "{line}");
+    }
+}
+
+/// Without these flags, the commands leave a large database full or stall several members at once.
+#[test]
+fn no_advice_compacts_or_defragments_with_the_defaults() {
+    let errors = all().into_iter().flat_map(|error| error.lines);
+    let errors = errors.map(|(Mend::Here(line) | Mend::There(line))| line);
+    let challenge = etcdscope::session::task::Task::named("full-1").expect("it exists");
+    let lessons = FILES.iter().filter(|(_, text)| text.contains("disarm"));
+    let lessons = lessons.flat_map(|(file, text)| parse(file, text).expect("it parses").steps);
+    let lessons = lessons.flat_map(|step| step.lines).map(|line| line.text);
+    for line in errors.chain(challenge.way()).chain(lessons) {
+        let compacts = line.contains("etcdctl compact");
+        assert!(!compacts || line.contains("--physical"), "{line}");
+        let is_slow = compacts || line.contains("etcdctl defrag");
+        assert!(!is_slow || line.contains("--command-timeout"), "{line}");
     }
 }

@@ -24,10 +24,17 @@ const PLAIN_LETTERS: usize = 6;
 /// Words that may stand between two of an error's own: names and addresses.
 const GAP: usize = 3;
 
+/// Words that `…` in an error's text may stand for.
+const ELLIPSIS_GAP: usize = 12;
+
+/// This many consecutive words of an error identify it, whatever surrounds them. Other releases
+/// often word the rest of a message differently.
+const PHRASE_WORDS: usize = 5;
+
 /// Words that are looked at; a log can be pasted whole.
 const WORDS_MAX: usize = 20_000;
 
-/// In longer texts only whole errors are found: everything is a little like something there.
+/// In longer texts only whole errors and phrases are found: everything is a little like something there.
 const NEAR_WORDS_MAX: usize = 120;
 
 /// Errors that are only like the text, at most.
@@ -36,34 +43,93 @@ const NEAR_MAX: usize = 5;
 /// Of what is sought or of an error, so much has to be alike, in hundredths.
 const NEAR_SHARE: u32 = 60;
 
-/// What a text is about, the most telling first.
+/// Finds the errors that a text contains, the most specific first. If it contains none in full,
+/// returns those that it resembles.
 pub fn find<'a>(table: &'a [KnownError], text: &str) -> Vec<Found<'a>> {
     let rarity = Rarity::of(table);
-    let sought: Vec<String> = words(text).take(WORDS_MAX).collect();
-    let best = |error: &KnownError, weight: &dyn Fn(&[String]) -> u32| {
-        let texts = error.texts.iter();
-        let texts = texts.map(|text| weight(&words(text).collect::<Vec<_>>()));
-        texts.max().unwrap_or_default()
-    };
-    let found = |weight: &dyn Fn(&[String]) -> u32, whole: bool| {
-        let all = table.iter().map(|error| (best(error, weight), error));
-        let mut all: Vec<_> = all.filter(|(weight, _)| *weight > 0).collect();
-        all.sort_by_key(|(weight, _)| Reverse(*weight));
-        let all = all.into_iter();
-        all.map(|(_, error)| Found { error, whole })
-            .collect::<Vec<_>>()
-    };
-    let whole = |own: &[String]| match stands(own, &sought) {
-        true => rarity.sum(own),
-        false => 0,
-    };
-    let whole = found(&whole, true);
-    if !whole.is_empty() || sought.len() > NEAR_WORDS_MAX {
-        return whole;
+    // In JSON logs, an escaped line break would otherwise join the next word.
+    let text = text.replace("\\n", " ").replace("\\t", " ");
+    let sought: Vec<String> = words(&text).take(WORDS_MAX).collect();
+    let whole = contained(table, &sought, &rarity);
+    if !whole.is_empty() {
+        return ranked(whole, true);
     }
-    let mut near = found(&|own: &[String]| rarity.likeness(own, &sought), false);
+    let likeness = |text: &String| {
+        let own: Vec<String> = words(text).collect();
+        let is_short = sought.len() <= NEAR_WORDS_MAX;
+        let alike = if is_short {
+            rarity.likeness(&own, &sought)
+        } else {
+            0
+        };
+        alike.max(rarity.shared_phrase(&own, &sought))
+    };
+    let best = |error: &KnownError| error.texts.iter().map(likeness).max().unwrap_or_default();
+    let mut near = ranked(
+        table.iter().map(|error| (best(error), error)).collect(),
+        false,
+    );
     near.truncate(NEAR_MAX);
     near
+}
+
+/// Orders errors by weight, and drops those that have none.
+fn ranked(mut weighted: Vec<(u32, &KnownError)>, whole: bool) -> Vec<Found<'_>> {
+    weighted.sort_by_key(|(weight, _)| Reverse(*weight));
+    let mut found: Vec<Found> = Vec::new();
+    for (weight, error) in weighted {
+        if weight > 0 && !found.iter().any(|known| known.error.name == error.name) {
+            found.push(Found { error, whole });
+        }
+    }
+    found
+}
+
+/// The errors that occur in a text, with their weights. An occurrence inside a longer one does not
+/// count: "request timed out, possibly due to connection lost" is not also "request timed out".
+fn contained<'a>(
+    table: &'a [KnownError],
+    text: &[String],
+    rarity: &Rarity,
+) -> Vec<(u32, &'a KnownError)> {
+    let mut spans = Vec::new();
+    for error in table {
+        for message in &error.texts {
+            let pattern = pattern(message);
+            let weight: u32 = pattern.iter().map(|(_, word)| rarity.weight(word)).sum();
+            let matches =
+                (0..text.len()).filter_map(|at| Some((at, match_end(&pattern, text, at)?)));
+            spans.extend(matches.map(|(start, end)| (start, Reverse(end), Reverse(weight), error)));
+        }
+    }
+    spans.sort_by_key(|&(start, end, weight, _)| (start, end, weight));
+    let (mut outermost, mut covered) = (Vec::new(), 0);
+    for (_, Reverse(end), Reverse(weight), error) in spans {
+        if end > covered {
+            covered = end;
+            outermost.push((weight, error));
+        }
+    }
+    outermost
+}
+
+/// The words of a message, each with the number of other words that may come before it.
+fn pattern(message: &str) -> Vec<(usize, String)> {
+    let parts = message.split('…').flat_map(|part| words(part).enumerate());
+    let gap = |(index, word)| (if index == 0 { ELLIPSIS_GAP } else { GAP }, word);
+    parts.map(gap).collect()
+}
+
+/// Where a pattern ends if its first word matches the text at `start`.
+fn match_end(pattern: &[(usize, String)], text: &[String], start: usize) -> Option<usize> {
+    let ((_, word), rest) = pattern.split_first()?;
+    if text.get(start) != Some(word) {
+        return None;
+    }
+    let Some((gap, _)) = rest.first() else {
+        return Some(start + 1);
+    };
+    (start + 1..=start + 1 + gap).find_map(|next| match_end(rest, text, next))
 }
 
 /// The telling words of a text, in small letters; a Chinese character is a word.
@@ -88,24 +154,6 @@ fn words(text: &str) -> impl Iterator<Item = String> {
         !is_id && !NOISE.contains(&word.as_str())
     };
     parts.map(str::to_lowercase).filter(tells)
-}
-
-/// Whether words stand in a text in their order, with little between them.
-fn stands(own: &[String], text: &[String]) -> bool {
-    let Some((first, others)) = own.split_first() else {
-        return false;
-    };
-    let begins = text.iter().enumerate().filter(|(_, word)| *word == first);
-    let mut begins = begins.map(|(at, _)| at + 1);
-    begins.any(|begin| {
-        let mut at = begin;
-        others.iter().all(|word| {
-            let near = text[at..].iter().take(GAP + 1);
-            let found = near.clone().position(|other| other == word);
-            at += found.map_or(0, |place| place + 1);
-            found.is_some()
-        })
-    })
 }
 
 /// How much each word of the table tells: the fewer errors have it, the more.
@@ -151,6 +199,17 @@ impl Rarity {
         let most = shares.into_iter().max().unwrap_or_default();
         let enough = most >= NEAR_SHARE && common > self.weight("");
         if enough { shares.iter().sum() } else { 0 }
+    }
+
+    /// The weight of the most specific phrase of an error that a text contains, or 0.
+    fn shared_phrase(&self, own: &[String], text: &[String]) -> u32 {
+        let is_in_text =
+            |phrase: &&[String]| text.windows(PHRASE_WORDS).any(|part| part == *phrase);
+        let shared = own.windows(PHRASE_WORDS).filter(is_in_text);
+        shared
+            .map(|phrase| self.sum(phrase))
+            .max()
+            .unwrap_or_default()
     }
 
     /// What the words tell that two rows have in common, in their order.

@@ -30,6 +30,11 @@ pub fn read(table: &str) -> Result<Vec<KnownError>, Mistake> {
     Ok(errors)
 }
 
+fn procedure(reference: &str) -> Result<impl Iterator<Item = String>, &'static str> {
+    let commands = runbook::expand(reference).ok_or("no such procedure or placeholder")?;
+    Ok(commands.into_iter())
+}
+
 /// What is known of an error so far.
 #[derive(Default)]
 struct Draft {
@@ -56,7 +61,11 @@ impl Draft {
                 _ => return Err("the language is missing: write why en …"),
             },
             "$" => self.lines.push(Mend::Here(text)),
-            "there" => self.lines.push(Mend::There(text)),
+            "there" => match rest.strip_prefix("procedure ") {
+                Some(reference) => self.lines.extend(procedure(reference)?.map(Mend::There)),
+                None => self.lines.push(Mend::There(text)),
+            },
+            "procedure" => self.lines.extend(procedure(rest)?.map(Mend::Here)),
             "lesson" => self.lesson = text,
             "recorded" => self.source = Some(Source::Recorded(text)),
             "source" => {
