@@ -6,8 +6,8 @@ import assert from "node:assert/strict";
 import { Visitor } from "../visitor.mjs";
 
 const DOORS = {
-  en: ["My cluster is broken", "I have an exam", "I write Go", "I teach", "I just want to see"],
-  zh: ["我的集群出故障了", "我在准备考试", "我用 Go 写程序", "我要讲课", "我只想看看"],
+  en: ["My cluster is broken", "I have an exam (CKA)", "I write Go", "I teach", "I just want to see"],
+  zh: ["我的集群出故障了", "我在准备考试（CKA）", "我用 Go 写程序", "我要讲课", "我只想看看"],
 };
 
 const behind = (visitor, door) => visitor.page.locator(`[data-testid^="${door}-"]`);

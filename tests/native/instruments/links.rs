@@ -49,6 +49,7 @@ fn opened(open: Open, draw: impl Fn(&Menu<'_>) -> Html) -> [String; 2] {
     [english(), chinese()].map(|words| {
         let (stage, on_act) = (NodeRef::default(), Callback::noop());
         show(draw(&Menu {
+            in_challenge: false,
             open,
             words,
             stage: &stage,

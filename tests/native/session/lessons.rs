@@ -463,3 +463,22 @@ fn a_line_that_fails_is_known() {
     run(&mut session, "etcdctl get --frob");
     assert_eq!(failed(&session, &other), Some(true));
 }
+
+#[test]
+fn the_backup_lesson_accepts_any_file_names() {
+    let lesson = all().into_iter().find(|lesson| lesson.name == "backup");
+    let lesson = lesson.expect("it is in the course");
+    let mut session = lesson.open().expect("it opens");
+    for line in [
+        "cd /etc/kubernetes/pki/etcd; export ETCDCTL_CACERT=ca.crt",
+        "export ETCDCTL_CERT=server.crt ETCDCTL_KEY=server.key",
+        "etcdctl snapshot save /opt/snapshot-pre-boot.db",
+        "etcdctl del /registry/deployments/shop/web",
+        "etcdutl snapshot restore /opt/snapshot-pre-boot.db --data-dir /var/lib/mine",
+        "sed -i 's#/var/lib/etcd#/var/lib/mine#' /etc/kubernetes/manifests/etcd.yaml",
+        "sleep 30; kubectl get deployments -n shop",
+    ] {
+        stdout(&mut session, line);
+    }
+    assert_eq!(session.progress(&lesson)[..3], [true; 3]);
+}

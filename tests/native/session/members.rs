@@ -180,15 +180,20 @@ fn etcd_starts_a_member_by_its_flags_or_variables() {
     for (name, start) in [
         (
             "infra4",
-            "etcd --name=infra4 -initial-cluster-state existing",
+            "etcd --name=infra4 -initial-cluster-state existing -initial-cluster $cluster \
+             --initial-advertise-peer-urls=$peer",
         ),
         (
             "infra5",
-            "ETCD_NAME=infra5 ETCD_INITIAL_CLUSTER_STATE=existing etcd",
+            "ETCD_NAME=infra5 ETCD_INITIAL_CLUSTER_STATE=existing ETCD_INITIAL_CLUSTER=$cluster \
+             ETCD_INITIAL_ADVERTISE_PEER_URLS=$peer etcd",
         ),
     ] {
         let port = if name == "infra4" { 42380 } else { 52380 };
-        let add = format!("member add {name} --peer-urls=http://127.0.0.1:{port}");
+        let add = format!(
+            "peer=http://127.0.0.1:{port}; cluster=$(etcdctl member add {name} --peer-urls=$peer \
+             | grep CLUSTER= | cut -d'\"' -f2)"
+        );
         stdout(&mut session, &add);
         assert_eq!(stdout(&mut session, start), "", "{start}");
         advance(&mut session, Micros::from_secs(8));

@@ -30,6 +30,7 @@ mod plane;
 mod play;
 mod program_faults;
 mod redis;
+mod rejoin;
 mod rules;
 mod script;
 mod sheets;
@@ -86,6 +87,12 @@ fn settle(session: &mut Session, ticket: &Ticket) -> Report {
 fn run(session: &mut Session, line: &str) -> Report {
     let ticket = session.exec("api", line, None).expect("a shell is opened");
     settle(session, &ticket)
+}
+
+/// The text in the first shell.
+fn screen(session: &Session) -> String {
+    let lines = session.lines(SHELL, 0);
+    lines.iter().flat_map(|line| [&line.text, "\n"]).collect()
 }
 
 fn stdout(session: &mut Session, line: &str) -> String {

@@ -134,6 +134,16 @@ fn what_was_saved_can_be_brought_back() {
     solvable(Kind::Backup);
 }
 
+/// The restore command of a backup challenge as courses teach it, without the cluster flags.
+fn short_restore(task: Task, directory: &str) -> String {
+    let way = task.way();
+    let full = way.iter().find(|line| line.starts_with("etcdutl"));
+    let (start, _) = full
+        .and_then(|line| line.split_once(" --"))
+        .expect("it has flags");
+    format!("{start} --data-dir={directory}")
+}
+
 /// Who restores and leaves the manifest as it is, or saves only then, is told; who takes the
 /// manifest away meanwhile and fills etcd's own folder does well.
 #[test]
@@ -141,9 +151,10 @@ fn the_order_on_a_control_plane_counts() {
     let manifest = "/etc/kubernetes/manifests/etcd.yaml";
     each(Kind::Backup, |task, mut session| {
         let way = task.way();
-        let [certificates, save, restore, change, wait] = way.as_slice() else {
-            panic!("{way:?}");
-        };
+        let (certificates, save) = (&way[0], &way[1]);
+        let restore = &short_restore(task, "/var/lib/etcd-from-backup");
+        let change = &format!("sed -i 's#path: /var/lib/etcd$#&-from-backup#' {manifest}");
+        let wait = &"sleep 40".to_owned();
         let mut late = session.clone();
         let half = lines(&mut session, &[certificates, save, restore]);
         expect(!half.solved && half.open.len() == 1, half)?;
@@ -396,4 +407,56 @@ fn time_without_a_leader_counts_and_a_rewind_takes_it_back() {
         early.harm.is_empty() && early.taken < Micros::from_secs(2),
         "{early:?}"
     );
+}
+
+#[test]
+fn a_challenge_prints_neither_its_diagnosis_nor_its_solution() {
+    each(Kind::Damaged, |_, mut session| {
+        let name = name_where(&session, |node| node.disk().is_damaged()).expect("one is damaged");
+        line(&mut session, &format!("sim restart {name}; sim status"));
+        let screen = super::screen(&session);
+        assert!(screen.contains("walpb: crc mismatch"), "{screen}");
+        for spoiler in ["is damaged", "log damaged", "wipe", "member remove"] {
+            assert!(!screen.contains(spoiler), "{spoiler}: {screen}");
+        }
+        Ok(())
+    });
+}
+
+#[test]
+fn the_result_of_a_failed_restore_names_the_setting_that_is_wrong() {
+    let task = Task {
+        kind: Kind::Backup,
+        seed: 1,
+    };
+    let mut session = task.open(task.database().map(database)).expect("it opens");
+    lines(&mut session, &task.way()[..2]);
+    line(&mut session, &short_restore(task, "/var/lib/mine"));
+    let manifest = "/etc/kubernetes/manifests/etcd.yaml";
+    let sed = |script: &str| format!("sed -i '{script}' {manifest}; sleep 30");
+    let flag = "s#data-dir=/var/lib/etcd#data-dir=/var/lib/mine#";
+    let volume = "s#path: /var/lib/etcd$#path: /var/lib/mine#";
+    for (edit, cause) in [
+        (sed(flag), "`mountPath`"),
+        (sed(&format!("{flag}; {volume}")), "`mountPath`"),
+        (sed(&volume.replace("mine", "typo")), "`/var/lib/typo`"),
+        (
+            format!("cp {manifest} {manifest}.bak; {}", sed(volume)),
+            "etcd.yaml.bak",
+        ),
+        (
+            sed("s/--data-dir/--datadir/"),
+            "flag provided but not defined",
+        ),
+        (sed("s/^spec:/spec/"), "yaml: line"),
+    ] {
+        let result = lines(&mut session.clone(), &[&edit]);
+        let names = result.open.iter().any(|text| text.en.contains(cause));
+        assert!(names, "{edit}: {:?}", result.open);
+    }
+    let detour = [sed(flag), sed("s#/var/lib/etcd$#/var/lib/mine#")];
+    let result = lines(&mut session, &detour);
+    assert!(result.solved, "{result:?}");
+    let harm: Vec<String> = result.harm.iter().map(ToString::to_string).collect();
+    assert!(harm.concat().contains("empty data directory"), "{harm:?}");
 }

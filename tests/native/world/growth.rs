@@ -244,6 +244,8 @@ fn a_machine_takes_its_removed_members_place() {
     let new = added(call(&mut world, EP, add(3, false)));
     assert_ne!(old, new);
     assert_eq!((world.nodes().len(), id(&world, 2)), (3, new));
+    let wipe = Fault::Machine(2, etcdscope::sim::MachineFault::WipeDisk);
+    world.fault(&wipe).expect("the old data is there");
     // The machine's name is known; `sim start infra3` is a restart of it.
     world
         .fault(&Fault::Process(2, ProcessFault::Restart))

@@ -167,6 +167,11 @@ impl Scene {
     /// Rules a line through every transcript, and marks the time axis.
     pub(super) fn rule(&mut self, happening: Happening) {
         let now = self.world.now();
+        // The disk faults that set up a challenge are for the user to find.
+        let is_setup = now < crate::task::OPENS && crate::task::Task::of(&self.world).is_some();
+        if is_setup && matches!(happening, Happening::Machine(..)) {
+            return;
+        }
         for place in 0..self.shells.len() {
             self.shell_mut(place).transcript.happened(now, &happening);
         }

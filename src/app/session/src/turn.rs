@@ -292,7 +292,10 @@ impl Scene {
         let word = commands::parse(wish, &self.member_names());
         let word = word.map(|word| word.unwrap_or(Word::Nothing));
         let awaited = word.as_ref().ok().and_then(Word::awaits);
-        let said = word.map_err(Objection::from);
+        let said = word.map_err(Objection::from).and_then(|word| {
+            commands::check_join(wish, &word, &self.world).map_err(Objection::Join)?;
+            Ok(word)
+        });
         let said = match said {
             Ok(Word::Node(words)) => match self.node_program(&words) {
                 Err(NodeRefusal::Said(text)) => {

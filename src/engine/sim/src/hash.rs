@@ -81,6 +81,9 @@ impl Node {
         if self.joined || self.standing != Standing::Member {
             hash.u64(self.identity.id.0).u64(self.standing as u64);
         }
+        if self.has_stale_data() {
+            hash.flag(true);
+        }
         hash.u64(power)
             .u64(u64::from(self.epoch))
             .len(self.dirty)

@@ -55,7 +55,7 @@ pub use look::{CallPlace, Planned};
 pub use members::PLACES_MAX;
 pub use message_fault::Handling;
 pub use network::{Direction, Packet, Payload};
-pub use node::{Node, Power, Standing};
+pub use node::{Limits, Node, Power, Standing};
 pub use restored::BootRefusal;
 pub use stream::StreamPlace;
 pub use trail::{Decision, DecisionRecord, Trail};

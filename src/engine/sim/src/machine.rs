@@ -58,6 +58,10 @@ impl World {
                 same(disk.is_damaged())?;
                 self.node_mut(member).disk.damage();
             }
+            MachineFault::WipeDisk if self.nodes[member].has_stale_data() => {
+                let node = self.node_mut(member);
+                (node.stale_data, node.exit) = (None, None);
+            }
             MachineFault::WipeDisk => {
                 self.refuse_running(member)?;
                 if self.nodes[member].disk.is_wiped() {

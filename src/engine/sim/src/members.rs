@@ -85,6 +85,7 @@ impl World {
         } else {
             node.epoch = self.nodes[place].epoch;
             let moved = self.nodes[place].member.peer_url != node.member.peer_url;
+            node.stale_data = self.nodes[place].exit_of_successor().filter(|_| !moved);
             *self.node_mut(place) = node;
             if moved {
                 self.network.renew(place);
@@ -105,7 +106,8 @@ impl World {
             peer_url,
             client_url: String::new(),
         };
-        self.node_mut(place).member = Arc::new(member);
+        let node = self.node_mut(place);
+        (node.member, node.stale_data) = (Arc::new(member), None);
         self.learn_addresses();
     }
 
@@ -279,6 +281,10 @@ impl World {
 
     /// Lets the process of a member that waits for it begin.
     pub(super) fn start_waiting(&mut self, place: usize) {
+        if let Some(exit) = self.nodes[place].stale_data {
+            self.node_mut(place).exit = Some(exit);
+            return self.tell_end(place, exit);
+        }
         self.node_mut(place).standing = Standing::Member;
         self.learn_addresses();
         self.boot(place);

@@ -39,6 +39,24 @@ pub enum Standing {
     Removed,
 }
 
+/// The size limits that one member is started with.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Limits {
+    /// `--quota-backend-bytes`, as in [`etcd::Flags::quota_bytes`].
+    pub quota_bytes: u64,
+    /// `--max-request-bytes`.
+    pub request_bytes: usize,
+}
+
+impl Limits {
+    pub const fn of(flags: &etcd::Flags) -> Self {
+        Self {
+            quota_bytes: flags.quota_bytes,
+            request_bytes: flags.request_bytes_max,
+        }
+    }
+}
+
 /// One member.
 #[derive(Clone, Debug)]
 pub struct Node {
@@ -47,6 +65,11 @@ pub struct Node {
     /// It was added to a cluster that ran (`--initial-cluster-state existing`).
     pub(super) joined: bool,
     pub(super) identity: Arc<etcd::Identity>,
+    /// Set while the data directory of a removed member is still on this machine: how a process
+    /// that is started on that directory exits.
+    pub(super) stale_data: Option<Exit>,
+    /// Replaces the limits in the world's flags for this member.
+    pub(super) limits: Option<Limits>,
     /// How it listens, where that isn't plainly.
     pub(super) tls: Option<Arc<tls::Listener>>,
     pub(super) power: Power,
@@ -132,6 +155,8 @@ impl Node {
             standing: Standing::Member,
             joined: false,
             identity,
+            stale_data: None,
+            limits: None,
             tls: None,
             power: Power::Down,
             frozen: Micros::ZERO,
@@ -158,6 +183,26 @@ impl Node {
         }
     }
 
+    /// Whether a removed member's data directory keeps this member from starting.
+    pub const fn has_stale_data(&self) -> bool {
+        self.stale_data.is_some()
+    }
+
+    /// How a new member exits if it is started on this node's data directory, which holds the ID
+    /// of a removed member. Returns `None` if the directory is empty.
+    pub(super) fn exit_of_successor(&self) -> Option<Exit> {
+        if self.disk.is_damaged() {
+            Some(Exit::LogDamaged)
+        } else if self.disk.is_wiped() {
+            None
+        } else if self.member.client_url.is_empty() || self.stale_data.is_some() {
+            // It never ran, so the directory is as it found it.
+            self.stale_data
+        } else {
+            Some(Exit::Removed)
+        }
+    }
+
     /// Formats the disks once more; they stay as slow as they are.
     pub(super) fn reformat(&mut self, place: usize, boot: &Boot) {
         let slow = self.disk.slow();
@@ -170,8 +215,11 @@ impl Node {
 
     /// Starts a process from the disks.
     pub(super) fn boot(&mut self, config: &Config, rules: Rules, now: Micros, seed: u64) {
+        let limits = self.limits.unwrap_or_else(|| Limits::of(&config.flags));
         let flags = etcd::Flags {
             rules,
+            quota_bytes: limits.quota_bytes,
+            request_bytes_max: limits.request_bytes,
             ..config.flags
         };
         self.epoch += 1;

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::{
-    Config, Exit, Handling, MemberConfig, Node, PLACES_MAX, Power, Standing, World, address,
+    Config, Exit, Handling, Limits, MemberConfig, Node, PLACES_MAX, Power, Standing, World, address,
 };
 use etcd::{backend::Boot, tls};
 use units::sentences;
@@ -70,6 +70,11 @@ impl World {
         self.node_mut(place).tls = tls;
     }
 
+    /// Sets the limits that a member's next process starts with.
+    pub fn set_limits(&mut self, place: usize, limits: Limits) {
+        self.node_mut(place).limits = Some(limits);
+    }
+
     /// Where the members' peers and clients reach them: clients at the address of the machine of
     /// that name, else at that of the machine in their place.
     fn members_of(&self, boots: &[Boot]) -> Vec<MemberConfig> {
@@ -111,6 +116,7 @@ impl World {
             // What was planned for the process before is not for this one.
             node.epoch = self.nodes[place].epoch;
             node.clock = self.nodes[place].clock;
+            node.limits = self.nodes[place].limits;
             node.tls.clone_from(&self.nodes[place].tls);
             *self.node_mut(place) = node;
             self.network.renew(place);

@@ -417,7 +417,7 @@ const REVISIONS: &[Case] = &[
     case(
         &["put k 1", "del k"],
         "del k --prev-kv",
-        "etcdctl compaction 3",
+        "etcdctl compaction 3 --physical --command-timeout=10m",
         "compacted",
         "del x --prev-kv",
     ),

@@ -1,6 +1,7 @@
 //! A control plane's node: who is let in, and what runs follows the manifests.
 
 mod exam;
+mod manifests;
 
 use super::*;
 use etcdscope::units::Release;
@@ -197,7 +198,7 @@ fn the_nodes_programs_tell_what_runs() {
     );
     let said = out(&mut session, "kubectl delete pod a");
     assert!(
-        said.starts_with("kubectl is not here: here kubectl gets"),
+        said.starts_with("kubectl delete is not simulated"),
         "{said}"
     );
 

@@ -62,7 +62,12 @@ pub(super) fn repairs(world: &World) -> Vec<Fault> {
         (Standing::Member, Power::Down) => Some(Fault::Process(place, ProcessFault::Restart)),
         (Standing::Member, Power::Frozen) => Some(Fault::Process(place, ProcessFault::Thaw)),
     });
-    std::iter::once(Fault::HealAll).chain(member).collect()
+    let stale = world.nodes().enumerate();
+    let stale =
+        stale.filter(|(_, node)| node.standing() == Standing::Waiting && node.has_stale_data());
+    let wipes = stale.map(|(place, _)| Fault::Machine(place, sim::MachineFault::WipeDisk));
+    let healed = std::iter::once(Fault::HealAll);
+    healed.chain(wipes).chain(member).collect()
 }
 
 /// The name in the tutorial's series that goes with a member's peer address.

@@ -37,6 +37,8 @@ fn is_repair(what: &Happening) -> bool {
         Happening::Started(_)
         | Happening::Forced(_)
         | Happening::Booted(_)
+        | Happening::ManifestShadowed { .. }
+        | Happening::FlagsIgnored { .. }
         | Happening::Removed(_)
         | Happening::Resumed(_)
         | Happening::LinksHealed
@@ -148,6 +150,8 @@ fn ends(what: &Happening, later: &Happening) -> bool {
         Happening::Started(_)
         | Happening::Forced(_)
         | Happening::Booted(_)
+        | Happening::ManifestShadowed { .. }
+        | Happening::FlagsIgnored { .. }
         | Happening::Removed(_)
         | Happening::Resumed(_)
         | Happening::LinksHealed

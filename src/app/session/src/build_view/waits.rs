@@ -123,7 +123,8 @@ fn nobody(scene: &Scene, endpoints: &[String], ends: bool) -> Waiting {
     let node = world.node(0).filter(|_| scene.kubelet.is_some());
     let asks = node.is_some_and(|node| node.power() == Power::Up);
     let first = endpoints.first();
-    if asks || node.is_none() && first.is_some_and(|endpoint| endpoint.starts_with(TLS)) {
+    let is_tls = asks || node.is_none() && first.is_some_and(|endpoint| endpoint.starts_with(TLS));
+    if is_tls && !first.is_some_and(|endpoint| crate::hints::has_stray_brackets(endpoint)) {
         return Waiting::Tls {
             endpoints: endpoints.join(","),
             ends,

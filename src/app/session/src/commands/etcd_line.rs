@@ -1,5 +1,5 @@
-//! `etcd --name infra4 …`: a member starts, the first time or again. What its flags say beyond that
-//! stands in the world already.
+//! `etcd --name infra4 …`: starts a member, for the first time or again. [`super::join`] checks the
+//! cluster flags of a first start.
 
 use super::{Mistake, Usage, Word, member, start};
 use sim::{Fault, ProcessFault};
@@ -20,10 +20,7 @@ const READ: [&str; 9] = [
 pub(super) fn parse(words: &[&str], names: &[String]) -> Result<Word, Mistake> {
     let usage = || Mistake::Usage(Usage::Etcd);
     let flags = flags(words).ok_or_else(usage)?;
-    let value = |name: &str| {
-        let mut found = flags.iter().rev().filter(|(flag, _)| *flag == name);
-        found.next().map(|(_, value)| *value)
-    };
+    let value = |name: &str| value(&flags, name);
     let name = value("name").ok_or_else(usage)?;
     let fault = match member(name, names) {
         Ok(member) => Fault::Process(member, ProcessFault::Restart),
@@ -41,8 +38,14 @@ pub(super) fn parse(words: &[&str], names: &[String]) -> Result<Word, Mistake> {
     Ok(Word::Faults(vec![fault]))
 }
 
+/// The last value that a flag is given.
+pub(super) fn value<'a>(flags: &[(&str, &'a str)], name: &str) -> Option<&'a str> {
+    let found = flags.iter().rfind(|(flag, _)| *flag == name);
+    found.map(|(_, value)| *value)
+}
+
 /// Flags with their values; none where one is not read here.
-fn flags<'a>(words: &[&'a str]) -> Option<Vec<(&'a str, &'a str)>> {
+pub(super) fn flags<'a>(words: &[&'a str]) -> Option<Vec<(&'a str, &'a str)>> {
     let mut words = words.iter();
     let mut flags = Vec::new();
     while let Some(word) = words.next() {

@@ -37,6 +37,10 @@ sentences! {
     Systemctl
         "here systemctl starts, stops, restarts and shows the kubelet",
         "这里的 systemctl 只能启动、停止、重启 kubelet 和查看它的状态";
+    /// Of programs that show a service's log.
+    Logs
+        "sim status shows each member, with the last error of one that exited",
+        "sim status 列出各个成员，以及已退出成员的最后一条错误";
     /// Of what tells of processes.
     Members
         "goreman run status shows the members, sim kill infra1 ends one; Ctrl-C ends a command",
@@ -45,7 +49,8 @@ sentences! {
 
 impl Instead {
     pub(super) fn of(word: &str) -> Option<Self> {
-        const TABLE: [(&str, Instead); 5] = [
+        const TABLE: [(&str, Instead); 6] = [
+            (" journalctl dmesg ", Instead::Logs),
             (" kubectl crictl kubeadm kubelet ", Instead::Node),
             (" perl python python3 less more rg ", Instead::Text),
             (

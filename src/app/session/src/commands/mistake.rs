@@ -54,6 +54,10 @@ sentences! {
         "成员已经在运行：goreman run status 列出它们，goreman run stop infra2 停掉一个";
     /// A program or a word that other shells have.
     Absent(word: String, instead: Instead) "{word} is not here: {instead}", "这里没有 {word}：{instead}";
+    /// A subcommand or option that a simulated program lacks.
+    NotSimulated(part: String, instead: Instead)
+        "{part} is not simulated: {instead}",
+        "没有模拟 {part}：{instead}";
     /// The same where a member is down whose machine was sought.
     Down(word: String, name: String)
         "{word} is not here: {name} is down, and sim restart {name} starts it",

@@ -2,11 +2,11 @@
 
 use crate::{
     build_view,
+    task::Task,
     view::{Happening, Objection, Remedy},
 };
 use raft::{Role, Rules};
 use sim::{Delay, Exit, Fault, Node, Packet, Power, ProcessFault, Standing, World};
-use units::Micros;
 
 use super::{longer, moment, offset, percent, rate, span};
 
@@ -44,10 +44,7 @@ pub(crate) fn told(faults: &[Fault], world: &World, amiss: bool) -> Happening {
             both: faults.len() > 1,
             what: *what,
         },
-        Some(Fault::Start { name, .. }) => {
-            let place = world.nodes().position(|node| node.member().name == *name);
-            started(world, name.clone(), place)
-        }
+        Some(Fault::Start { name, .. }) => started(world, name.clone(), named(world, name)),
         Some(Fault::Isolate(member)) => Happening::Isolated(name(member)),
         Some(Fault::Partition(groups)) => {
             let all: Vec<String> = (0..world.nodes().len()).map(|count| name(&count)).collect();
@@ -94,16 +91,31 @@ pub(crate) fn exited(world: &World, member: usize, exit: Exit) -> Happening {
 }
 
 /// Why a process that was just started did not live, and what helps.
+#[expect(
+    clippy::wildcard_enum_match_arm,
+    reason = "no other fault starts a process"
+)]
 pub(crate) fn did_not_start(faults: &[Fault], world: &World) -> Option<Objection> {
-    let Some(Fault::Process(
-        member,
-        ProcessFault::Restart | ProcessFault::StopAndStart | ProcessFault::ForceNewCluster,
-    )) = faults.first()
-    else {
-        return None;
+    let member = match faults.first()? {
+        Fault::Process(
+            member,
+            ProcessFault::Restart | ProcessFault::StopAndStart | ProcessFault::ForceNewCluster,
+        ) => *member,
+        Fault::Start { name, .. } => named(world, name)?,
+        _ => return None,
     };
-    let exit = world.node(*member)?.exit()?;
-    Some(Objection::Exited(name_at(world, *member), exit))
+    let (name, exit) = (name_at(world, member), world.node(member)?.exit()?);
+    Some(match Task::of(world) {
+        Some(_) => Objection::ExitedInChallenge(name, exit),
+        None if world.node(member)?.has_stale_data() => Objection::StaleData(name, exit),
+        None => Objection::Exited(name, exit),
+    })
+}
+
+/// The member that has a name now. A removed member may have had it before.
+fn named(world: &World, name: &str) -> Option<usize> {
+    let mut nodes = world.nodes();
+    nodes.position(|node| node.member().name == name && node.standing() != Standing::Removed)
 }
 
 /// The groups by names; members not named form one more.
@@ -176,18 +188,24 @@ pub(crate) fn status(world: &World) -> String {
         }
     }
     for (place, node) in world.nodes().enumerate() {
-        text += &machine(name(world, place), node, world.now());
+        text += &machine(name(world, place), node, world);
     }
     text
 }
 
 /// What is wrong with a machine, one line for each thing.
-fn machine(name: &str, node: &Node, now: Micros) -> String {
+fn machine(name: &str, node: &Node, world: &World) -> String {
+    let now = world.now();
+    // In a challenge, etcd's own error is the only clue to what is on a disk.
+    let helps = Task::of(world).is_none();
+    let exit = node.exit().filter(|exit| exit.is_own());
     let (clock, disk) = (node.clock(), node.disk());
     let says = [
-        node.exit()
-            .filter(|exit| exit.is_own())
-            .map(|exit| format!("exit: {name} {exit}\nhelp: {}", Remedy(name, exit))),
+        exit.map(|exit| format!("exit: {name} {exit}")),
+        exit.filter(|_| helps && !node.has_stale_data())
+            .map(|exit| format!("help: {}", Remedy(name, exit))),
+        (helps && node.has_stale_data())
+            .then(|| format!("disk: {name} still has the removed member's data")),
         (clock.offset(now) != 0).then(|| format!("clock: {name} {}", offset(clock.offset(now)))),
         (clock.ppm() != 0).then(|| format!("drift: {name} {}", rate(clock.ppm()))),
         (disk.slow() != Delay::default())
@@ -195,8 +213,7 @@ fn machine(name: &str, node: &Node, now: Micros) -> String {
         disk.is_full().then(|| format!("disk: {name} full")),
         disk.is_torn()
             .then(|| format!("disk: {name} last record torn")),
-        disk.is_damaged()
-            .then(|| format!("disk: {name} log damaged")),
+        (helps && disk.is_damaged()).then(|| format!("disk: {name} log damaged")),
         disk.is_wiped().then(|| format!("disk: {name} no data")),
     ];
     says.into_iter()

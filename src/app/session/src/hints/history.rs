@@ -63,11 +63,9 @@ fn no_space(case: &Case<'_>) -> Option<Hint> {
     }
     let revision = case.state.store.revision();
     let older = i64::try_from(revision).ok()? > case.state.store.compacted();
-    let compacts = match older {
-        true => format!("etcdctl compaction {revision} && "),
-        false => String::new(),
-    };
-    let line = format!("{compacts}etcdctl defrag --cluster && etcdctl alarm disarm");
+    let commands = runbook::commands("reclaim-space", &[("REVISION", &revision.to_string())]);
+    // Compacting at the same revision twice is an error.
+    let line = commands.get(usize::from(!older)..)?.join(" && ");
     // With users each of them would need one.
     told(Slip::NoSpace, (!case.state.auth.enabled).then_some(line))
 }
@@ -145,7 +143,10 @@ fn prev_kv(case: &Case<'_>) -> Option<Hint> {
     let revision = answer.header?.revision;
     let mut old = case.state.store.changes_back(&asked.key, u64::MAX);
     let kept = old.any(|change| !change.tombstone() && !change.compacted());
-    let line = format!("etcdctl compaction {revision}");
+    let line = runbook::command(
+        "reclaim-space/compact",
+        &[("REVISION", &revision.to_string())],
+    );
     kept.then_some(Hint {
         why: Slip::PrevKv,
         line: Some(line),

@@ -55,7 +55,7 @@ pub(super) fn foreign(case: &Case<'_>) -> Option<Hint> {
 }
 
 /// The words without the flag that names endpoints; none where there is none.
-fn without_endpoints(words: &[Vec<u8>]) -> Option<Vec<Vec<u8>>> {
+pub(super) fn without_endpoints(words: &[Vec<u8>]) -> Option<Vec<Vec<u8>>> {
     let mut words = words.to_vec();
     let at = words
         .iter()
@@ -162,7 +162,9 @@ fn unstarted(case: &Case<'_>) -> Option<Hint> {
     let url = member.peer_urls.first();
     let url = url.filter(|_| world.nodes().filter(waits).count() > 1);
     let url = url.map_or_else(String::new, |url| format!(" {url}"));
-    let line = Some(format!("sim start {name}{url}"));
+    let stale = started.filter(|node| node.has_stale_data());
+    let wipe = stale.map(|node| format!("sim disk {} wipe && ", called(node)));
+    let line = Some(format!("{}sim start {name}{url}", wipe.unwrap_or_default()));
     if up < needed && !asked.is_learner {
         return told(Slip::Unstarted(name, needed, up), line);
     }

@@ -21,6 +21,7 @@ use super::{
 };
 use case::Case;
 use ctl::Note;
+pub(crate) use tls::has_stray_brackets;
 
 /// Programs of one line that are looked at, the newest first.
 const PROGRAMS_MAX: usize = 8;
@@ -64,9 +65,10 @@ impl Session {
         let mut newest = cases.iter().rev().take(PROGRAMS_MAX);
         if self.task().is_some() {
             // Without help: but for what this simulation differs in from the writer's own cluster.
+            // A course's outdated syntax is not part of the challenge either.
             return newest
-                .find_map(tls::hint)
-                .filter(|hint| hint.why == Slip::Tls);
+                .find_map(|case| older::hint(case).or_else(|| tls::hint(case)))
+                .filter(|hint| matches!(hint.why, Slip::Tls | Slip::Brackets | Slip::Moved(_)));
         }
         if silent {
             return newest.find_map(|case| tls::hint(case).or_else(|| members::foreign(case)));

@@ -89,7 +89,10 @@ pub(super) fn hint(case: &Case<'_>) -> Option<Hint> {
 
 /// What etcdctl has no more, and etcdutl has.
 fn moved(case: &Case<'_>) -> Option<Hint> {
-    let of_files = match (case.path(), case.rest.first().map(Vec::as_slice)) {
+    // Flags may come first, and their values may be words of their own.
+    let subcommand = case.words.windows(2).find(|pair| pair[0] == b"snapshot");
+    let subcommand = subcommand.map(|pair| pair[1].as_slice());
+    let of_files = match (case.path(), subcommand) {
         ("snapshot", Some(word @ (b"restore" | b"status"))) => {
             format!("snapshot {}", String::from_utf8_lossy(word))
         }
@@ -107,10 +110,9 @@ fn moved(case: &Case<'_>) -> Option<Hint> {
         return None;
     }
     // It asks no cluster.
-    let remote = |bytes: &&Vec<u8>| !bytes.starts_with(b"--endpoints=");
-    let words = case.words.iter().skip(usize::from(is_named(case)));
+    let words = super::tls::plain(&case.words[usize::from(is_named(case))..]);
     let mut all = vec![b"etcdutl".to_vec()];
-    all.extend(words.filter(remote).cloned());
+    all.extend(super::members::without_endpoints(&words).unwrap_or(words));
     told(
         Slip::Moved(of_files),
         shown(&all).filter(|_| runs(case, &all)),

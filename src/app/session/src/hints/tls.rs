@@ -16,6 +16,9 @@ const SHOWN: [&str; 4] = [
 ];
 
 pub(super) fn hint(case: &Case<'_>) -> Option<Hint> {
+    if let Some(hint) = brackets(case) {
+        return Some(hint);
+    }
     if case.scene.kubelet.is_some() {
         return secured(case);
     }
@@ -28,6 +31,29 @@ pub(super) fn hint(case: &Case<'_>) -> Option<Hint> {
     let differs = words != case.words;
     (differs && (dialed || opened && names_one(case)))
         .then(|| told(Slip::Tls, case.line(&words)))?
+}
+
+/// Whether an endpoint has square brackets around something other than an IPv6 address.
+pub(crate) fn has_stray_brackets(endpoint: &str) -> bool {
+    let inside = endpoint
+        .split_once('[')
+        .and_then(|(_, rest)| rest.split_once(']'));
+    inside.is_some_and(|(host, _)| !host.contains(':'))
+}
+
+/// `https://[127.0.0.1]:2379`, as older courses write it.
+fn brackets(case: &Case<'_>) -> Option<Hint> {
+    let mut endpoints = case.asked.iter().map(|exchange| exchange.endpoint());
+    let endpoint = endpoints.find(|endpoint| has_stray_brackets(endpoint))?;
+    let plain = endpoint.replace(['[', ']'], "");
+    let typed = case.line(case.words).filter(|line| line.contains(endpoint));
+    let corrected = |word: &Vec<u8>| {
+        String::from_utf8_lossy(word)
+            .replace(endpoint, &plain)
+            .into_bytes()
+    };
+    let words: Vec<Vec<u8>> = case.words.iter().map(corrected).collect();
+    told(Slip::Brackets, typed.and_then(|_| case.line(&words)))
 }
 
 /// The same line with the certificates of a control plane's node, where these are what it lacked.
@@ -68,7 +94,7 @@ fn names_one(case: &Case<'_>) -> bool {
 }
 
 /// The words without all that asks for TLS.
-fn plain(words: &[Vec<u8>]) -> Vec<Vec<u8>> {
+pub(super) fn plain(words: &[Vec<u8>]) -> Vec<Vec<u8>> {
     let mut plain = Vec::new();
     let mut words = words.iter();
     while let Some(word) = words.next() {

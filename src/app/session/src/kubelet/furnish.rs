@@ -8,7 +8,7 @@ use units::{Files, Micros, Release};
 pub(super) const MANIFESTS: &str = "/etc/kubernetes/manifests";
 
 /// Each Pod's manifest; a line that begins with a release is that one's alone.
-const PODS: [(&str, &str); 4] = [
+pub(super) const PODS: [(&str, &str); 4] = [
     ("etcd", include_str!("manifests/etcd.yaml")),
     (
         "kube-apiserver",

@@ -16,40 +16,52 @@ struct Wanted<'a> {
     form: &'a str,
     labels: Vec<(&'a str, &'a str)>,
     bare: bool,
+    /// The first option that is not simulated.
+    unsupported: Option<&'a str>,
 }
 
 /// Options that change nothing here, and take a value.
 const CONFIGS: [&str; 4] = ["--kubeconfig", "--context", "--cluster", "--user"];
 
 impl<'a> Wanted<'a> {
-    /// None for an option that asks for more than is here.
-    fn read(words: &'a [String]) -> Option<Self> {
+    fn read(words: &'a [String]) -> Self {
         let mut wanted = Self::default();
         let mut words = words.iter().map(String::as_str);
         while let Some(word) = words.next() {
-            let (name, value) = match word.split_once('=') {
-                Some((name, value)) if name.starts_with('-') => (name, Some(value)),
-                _ if word.len() > 2 && ["-n", "-o", "-l"].contains(&word.get(..2)?) => {
-                    (&word[..2], Some(&word[2..]))
-                }
+            let joined = word
+                .split_at_checked(2)
+                .filter(|(flag, value)| ["-n", "-o", "-l"].contains(flag) && !value.is_empty());
+            let (name, value) = match (joined, word.split_once('=')) {
+                (Some((name, value)), _) => (name, Some(value.trim_start_matches('='))),
+                (_, Some((name, value))) if name.starts_with('-') => (name, Some(value)),
                 _ => (word, None),
             };
-            let mut value = || value.or_else(|| words.next());
-            match name {
-                "-n" | "--namespace" => wanted.namespace = Some(value()?),
-                "-o" | "--output" => wanted.form = value()?,
-                "-l" | "--selector" => {
-                    let pairs = value()?.split(',').map(|pair| pair.split_once('='));
-                    wanted.labels = pairs.collect::<Option<_>>()?;
-                }
-                "-A" | "--all-namespaces" => wanted.everywhere = true,
-                "--no-headers" => wanted.bare = true,
-                _ if CONFIGS.contains(&name) => drop(value()),
-                _ if name.starts_with('-') => return None,
-                _ => wanted.words.push(word),
+            if wanted
+                .take(name, || value.or_else(|| words.next()))
+                .is_none()
+            {
+                wanted.unsupported.get_or_insert(name);
             }
         }
-        Some(wanted)
+        wanted
+    }
+
+    /// Takes one argument or option. Returns `None` if that option or its value is not simulated.
+    fn take(&mut self, name: &'a str, value: impl FnOnce() -> Option<&'a str>) -> Option<()> {
+        match name {
+            "-n" | "--namespace" => self.namespace = Some(value()?),
+            "-o" | "--output" => self.form = value()?,
+            "-l" | "--selector" => {
+                let pairs = value()?.split(',').map(|pair| pair.split_once('='));
+                self.labels = pairs.collect::<Option<_>>()?;
+            }
+            "-A" | "--all-namespaces" => self.everywhere = true,
+            "--no-headers" => self.bare = true,
+            _ if CONFIGS.contains(&name) => drop(value()),
+            _ if name.starts_with('-') => return None,
+            _ => self.words.push(name),
+        }
+        Some(())
     }
 
     /// A name says which object it is only within a namespace
@@ -90,13 +102,22 @@ fn said(text: String) -> NodeRefusal {
     NodeRefusal::Said(text)
 }
 
+fn not_simulated(part: &str) -> NodeRefusal {
+    NodeRefusal::not_simulated("kubectl", part, Instead::Kubectl)
+}
+
 impl Scene {
     pub(super) fn kubectl(&self, words: &[String]) -> Result<String, NodeRefusal> {
-        let absent = || NodeRefusal::absent("kubectl", Instead::Kubectl);
-        let wanted = Wanted::read(words).ok_or_else(absent)?;
-        let (verb, rest) = wanted.words.split_first().ok_or_else(absent)?;
+        let wanted = Wanted::read(words);
+        let (verb, rest) = wanted
+            .words
+            .split_first()
+            .unwrap_or((&"without a command", &[]));
         if !["get", "describe", "logs"].contains(verb) {
-            return Err(absent());
+            return Err(not_simulated(verb));
+        }
+        if let Some(option) = wanted.unsupported {
+            return Err(not_simulated(option));
         }
         if !self.api_answers() {
             return Err(said(format!(
@@ -114,7 +135,7 @@ impl Scene {
                 self.describe(&wanted, name)
             }
             ("describe", [name]) if name.starts_with("pod/") => self.describe(&wanted, &name[4..]),
-            _ => Err(absent()),
+            _ => Err(not_simulated(&wanted.words.join(" "))),
         }
     }
 
@@ -167,7 +188,8 @@ impl Scene {
             });
         }
         if !["", "wide", "name"].contains(&wanted.form) {
-            return Err(NodeRefusal::absent("kubectl", Instead::Kubectl));
+            let format = wanted.form.split('=').next().unwrap_or_default();
+            return Err(not_simulated(&format!("-o {format}")));
         }
         if tables.is_empty() {
             let namespace = wanted.namespace.unwrap_or("default");
@@ -278,7 +300,7 @@ impl Scene {
         let known = self.objects(wanted, "pods");
         pods.next().ok_or_else(|| {
             if known.iter().any(|pod| pod["metadata"]["name"] == name) {
-                return NodeRefusal::absent("kubectl", Instead::Kubectl);
+                return not_simulated(&wanted.words.join(" "));
             }
             said(format!(
                 "Error from server (NotFound): pods \"{name}\" not found\n"

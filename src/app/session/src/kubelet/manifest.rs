@@ -9,6 +9,8 @@ pub(crate) struct Manifest {
     pub(crate) namespace: String,
     pub(crate) labels: Vec<(String, String)>,
     pub(crate) containers: Vec<Program>,
+    /// The whole document. A change anywhere in it replaces the Pod, but a changed comment does not.
+    document: Yaml,
 }
 
 /// A container.
@@ -76,6 +78,7 @@ impl Manifest {
                 Yaml::Text(_) | Yaml::List(_) => Vec::new(),
             },
             containers: containers.collect::<Result<_, _>>()?,
+            document: pod.clone(),
         };
         if manifest.name.is_empty() {
             return Err("metadata.name: Required value: name or generateName is required".into());

@@ -2,13 +2,18 @@
 
 use bytes::Bytes;
 
-use super::{Container, Kubelet, Pod, Run, furnish, manifest::Program};
+use super::{
+    Container, Kubelet, Pod, Run,
+    flags::{flag, limits},
+    furnish,
+    manifest::Program,
+};
 use crate::{scene::Scene, view::Happening};
 use etcd::{
     backend::{Boot, DataDir, LOG_NAME, Restore, founding, resting},
-    tls::{Listener, authorities, pair},
+    tls::{Certificate, Listener, authorities, pair},
 };
-use sim::{Fault, Power, ProcessFault};
+use sim::{Fault, Limits, Power, ProcessFault};
 use units::{Entry, Files, Release};
 
 /// Its place among the members: it is the only one.
@@ -74,12 +79,6 @@ fn is_flag(release: Release, name: &str) -> bool {
     lines.lines().any(|known| known == name)
 }
 
-/// What the flags say of a name.
-fn flag<'a>(flags: &[(&str, &'a str)], name: &str) -> Option<&'a str> {
-    let mut named = flags.iter().rev();
-    named.find(|(known, _)| *known == name).map(|pair| pair.1)
-}
-
 impl Scene {
     /// Starts the member for a container that begins; it may end at once.
     pub(super) fn start_member(
@@ -113,12 +112,14 @@ impl Scene {
         }
     }
 
-    fn launch_member(&mut self, kubelet: &Kubelet, program: &Program) -> Result<(), String> {
+    fn launch_member(&mut self, kubelet: &mut Kubelet, program: &Program) -> Result<(), String> {
         let flags = program.flags();
         let release = self.release();
         if let Some((name, _)) = flags.iter().find(|(name, _)| !is_flag(release, name)) {
             return Err(format!("flag provided but not defined: -{name}\n"));
         }
+        let limits = limits(&flags, Limits::of(&self.world.config().flags))?;
+        self.world.set_limits(MEMBER, limits);
         for (path, kind) in program.needs() {
             self.make_ready(path, kind);
         }
@@ -136,7 +137,9 @@ impl Scene {
             self.world.listen(MEMBER, listener);
             return Ok(());
         }
+        let is_empty = found.is_none();
         let mut boot = self.boot_of(found, &flags)?;
+        kubelet.started_empty |= is_empty;
         flag(&flags, "name")
             .unwrap_or("default")
             .clone_into(&mut boot.member.name);
@@ -215,11 +218,13 @@ impl Scene {
             return Err(failed("KeyFile and CertFile are not presented"));
         };
         let shows = pair(&read(certificate)?, &read(key)?).map_err(|why| failed(&why))?;
-        let asks = flag(flags, "client-cert-auth") == Some("true");
-        let trusted = flag(flags, "trusted-ca-file").filter(|_| asks);
-        let asks = trusted.map_or(Ok(Vec::new()), |path| {
-            authorities(&read(path)?).map_err(|why| failed(&why))
-        })?;
+        // Either flag alone makes etcd require a client certificate (`TLSInfo.ServerConfig`).
+        let asks = match flag(flags, "trusted-ca-file") {
+            Some(path) => authorities(&read(path)?).map_err(|why| failed(&why))?,
+            // This stands for the system's roots, which signed none of the node's certificates.
+            None if flag(flags, "client-cert-auth") == Some("true") => vec![Certificate::default()],
+            None => Vec::new(),
+        };
         Ok(Some(std::sync::Arc::new(Listener { shows, asks })))
     }
 
@@ -337,6 +342,6 @@ impl Scene {
     }
 }
 
-fn data_dir<'a>(flags: &[(&str, &'a str)]) -> &'a str {
+pub(super) fn data_dir<'a>(flags: &[(&str, &'a str)]) -> &'a str {
     flag(flags, "data-dir").unwrap_or("default.etcd")
 }

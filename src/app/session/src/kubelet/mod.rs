@@ -6,6 +6,8 @@
 //! somebody typed.
 
 mod api;
+mod diagnosis;
+mod flags;
 mod furnish;
 mod kubectl;
 mod manifest;
@@ -20,6 +22,8 @@ use bytes::Bytes;
 use super::{
     commands::{Instead, Mistake},
     scene::Scene,
+    task::Task,
+    view::Happening,
 };
 use furnish::MANIFESTS;
 use manifest::Manifest;
@@ -56,8 +60,10 @@ pub(super) enum NodeRefusal {
 }
 
 impl NodeRefusal {
-    fn absent(program: &str, instead: Instead) -> Self {
-        Self::Absent(Mistake::Absent(program.to_owned(), instead))
+    /// `part` is the subcommand or option that the program lacks.
+    fn not_simulated(program: &str, part: &str, instead: Instead) -> Self {
+        let part = format!("{program} {part}").trim_end().to_owned();
+        Self::Absent(Mistake::NotSimulated(part, instead))
     }
 }
 
@@ -75,6 +81,10 @@ pub(super) struct Kubelet {
     written: Option<Written>,
     /// Manifests that it can't take: file and reason.
     refused: Vec<(String, String)>,
+    /// Manifests that lose to a later file for the same Pod: the loser and the winner.
+    shadowed: Vec<(String, String)>,
+    /// Whether etcd ever started on an empty data directory.
+    started_empty: bool,
 }
 
 /// A Pod that is there.
@@ -197,11 +207,20 @@ impl Scene {
             return;
         };
         let mut kubelet = Arc::unwrap_or_clone(kubelet);
+        let known = kubelet.shadowed.clone();
         let wanted = kubelet.read_manifests(self);
+        for (ignored, used) in kubelet.shadowed.iter().filter(|pair| !known.contains(pair)) {
+            // A real kubelet says nothing, so a challenge names the copy only in its result.
+            if Task::of(&self.world).is_none() {
+                let (ignored, used) = (ignored.clone(), used.clone());
+                self.rule(Happening::ManifestShadowed { ignored, used });
+            }
+        }
         self.end_unwanted(&mut kubelet, &wanted);
         for (file, text, manifest) in wanted {
             let is_it = |pod: &Pod| pod.manifest.name == manifest.name;
             if !kubelet.pods.iter().any(is_it) {
+                self.report_ignored_flags(&file, &manifest);
                 let containers = vec![Container::default(); manifest.containers.len()];
                 kubelet.pods.push(Pod {
                     file,
@@ -220,9 +239,14 @@ impl Scene {
     /// clients goes when that is done.
     fn end_unwanted(&mut self, kubelet: &mut Kubelet, wanted: &[Wanted]) {
         let pods = std::mem::take(&mut kubelet.pods);
-        for pod in pods {
-            let stays = |(file, text, _): &Wanted| *file == pod.file && *text == pod.text;
-            if wanted.iter().any(stays) || self.is_ending(kubelet, &pod) {
+        for mut pod in pods {
+            // A Pod's UID is a hash of its file's name and its parsed manifest (`applyDefaults`).
+            let same =
+                |(file, _, manifest): &&Wanted| *file == pod.file && *manifest == pod.manifest;
+            if let Some((_, text, _)) = wanted.iter().find(same) {
+                pod.text = text.clone();
+                kubelet.pods.push(pod);
+            } else if self.is_ending(kubelet, &pod) {
                 kubelet.pods.push(pod);
             }
         }
@@ -346,8 +370,8 @@ impl Container {
 type Wanted = (String, Bytes, Arc<Manifest>);
 
 impl Kubelet {
-    /// The manifests as they stand. Of two of one Pod the one counts that runs already, else the
-    /// first; what can't be read is as if it weren't there.
+    /// The manifests as they stand. Files are read in name order, whatever their extension, so the
+    /// last one for a Pod wins (`extractFromDir`). A file that cannot be parsed is skipped.
     fn read_manifests(&mut self, scene: &Scene) -> Vec<Wanted> {
         let names = scene.files.list(MANIFESTS.as_bytes()).unwrap_or_default();
         let (mut wanted, mut refused): (Vec<Wanted>, _) = (Vec::new(), Vec::new());
@@ -369,16 +393,15 @@ impl Kubelet {
             }
         }
         self.refused = refused;
-        let runs = |(file, text, _): &Wanted| {
-            let mut pods = self.pods.iter();
-            pods.any(|pod| pod.file == *file && pod.text == *text)
-        };
-        let (mut chosen, others): (Vec<Wanted>, Vec<Wanted>) =
-            wanted.into_iter().partition(|one| runs(one));
-        for other in others {
-            let same = |one: &Wanted| one.2.name == other.2.name;
-            if !chosen.iter().any(same) {
-                chosen.push(other);
+        self.shadowed.clear();
+        let mut chosen: Vec<Wanted> = Vec::new();
+        for later in wanted {
+            let same = |one: &&mut Wanted| one.2.name == later.2.name;
+            if let Some(earlier) = chosen.iter_mut().find(same) {
+                self.shadowed.push((earlier.0.clone(), later.0.clone()));
+                *earlier = later;
+            } else {
+                chosen.push(later);
             }
         }
         chosen

@@ -105,7 +105,13 @@ fn takes_value(name: &str, complaint: impl Fn() -> String) -> Result<bool, NodeR
     } else if has(PLAIN, &format!("{name}=")) {
         Ok(true)
     } else if has(ELSEWHERE, name) {
-        Err(NodeRefusal::absent("systemctl", Instead::Systemctl))
+        let dashes = if name.len() == 1 { "-" } else { "--" };
+        let option = format!("{dashes}{name}");
+        Err(NodeRefusal::not_simulated(
+            "systemctl",
+            &option,
+            Instead::Systemctl,
+        ))
     } else {
         Err(NodeRefusal::Said(format!("systemctl: {}\n", complaint())))
     }
@@ -139,7 +145,7 @@ impl Scene {
     }
 
     fn crictl(&self, words: &[String]) -> Result<String, NodeRefusal> {
-        let absent = || NodeRefusal::absent("crictl", Instead::Crictl);
+        let absent = |part| NodeRefusal::not_simulated("crictl", part, Instead::Crictl);
         let (mut verb, mut all, mut quiet, mut name) = ("", false, false, "");
         let mut other = "";
         let mut words = words.iter().map(String::as_str);
@@ -147,20 +153,21 @@ impl Scene {
             match word {
                 "-a" | "--all" => all = true,
                 "-q" | "--quiet" => quiet = true,
+                "-aq" | "-qa" => (all, quiet) = (true, true),
                 "--name" => name = words.next().unwrap_or_default(),
                 "-r" | "--runtime-endpoint" => drop(words.next()),
                 _ if word.starts_with("--name=") => name = &word[7..],
                 _ if word.starts_with("--runtime-endpoint=") => {}
-                _ if word.starts_with('-') => return Err(absent()),
+                _ if word.starts_with('-') => return Err(absent(word)),
                 _ if verb.is_empty() => verb = word,
                 _ => other = word,
             }
         }
-        let kubelet = self.kubelet.as_deref().ok_or_else(absent)?;
+        let kubelet = self.kubelet.as_deref().ok_or_else(|| absent(verb))?;
         match verb {
             "ps" => Ok(self.containers(kubelet, name, all, quiet)),
             "logs" if !other.is_empty() => Ok(self.said_by(|_, id| id.starts_with(other))),
-            _ => Err(absent()),
+            _ => Err(absent(verb)),
         }
     }
 
@@ -173,7 +180,8 @@ impl Scene {
                     .runs
                     .iter()
                     .filter(|run| all || run.ended.is_none());
-                let named = shown.filter(|_| program.name.contains(name));
+                let named =
+                    shown.filter(|_| name.split('|').any(|part| program.name.contains(part)));
                 runs.extend(named.map(|run| (pod, program, run)));
             }
         }
@@ -226,7 +234,11 @@ impl Scene {
             Some("enable") if unit => Ok(String::new()),
             Some("status") if unit => Ok(self.unit()),
             Some("is-active") if unit => Ok(format!("{}\n", self.activity())),
-            _ => Err(NodeRefusal::absent("systemctl", Instead::Systemctl)),
+            _ => Err(NodeRefusal::not_simulated(
+                "systemctl",
+                &words.join(" "),
+                Instead::Systemctl,
+            )),
         }
     }
 

@@ -80,6 +80,7 @@ impl Session {
                 let mut exchanges = self.scene.exchanges.values();
                 exchanges.any(|exchange| exchange.refused_txn(|asked| fits(asked, key)))
             }
+            Expect::Any(alternatives) => alternatives.iter().any(|one| self.has_happened(one)),
             Expect::Printed(lines) => printed(&self.scene, Micros::ZERO, lines),
         }
     }

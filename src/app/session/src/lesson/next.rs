@@ -45,8 +45,9 @@ sentences! {
         "A backup: etcd answers who shows these certificates.",
         "做一次备份：etcd 只回答出示这些证书的客户端。";
     Fill
-        "Restore it. That only fills a folder: the hint below says how etcd comes to use it.",
-        "恢复它。这只会生成一个目录；etcd 怎样用上它，见下面的提示。";
+        "Restore it, in the short form that suits a single node only. That fills a directory: the \
+         hint below says how etcd comes to use it.",
+        "恢复它（这种简写只适用于单节点）。这只会生成一个目录；etcd 怎样用上它，见下面的提示。";
     /// Does what a line of Redis asked: that line.
     Redis(redis: String)
         "is etcd's way to do Redis' {redis}. → writes it at the prompt.",

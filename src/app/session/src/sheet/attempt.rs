@@ -59,6 +59,8 @@ impl Attempt {
                 Harm::Keys(lost, _) => keys += lost as u64,
                 Harm::Removed(_) => removed += 1,
                 Harm::Silent(seconds) => silent += seconds,
+                // A sheet has no column for it.
+                Harm::StartedEmpty => {}
             }
         }
         vec![open.len() as u64, taken.as_secs(), keys, removed, silent]

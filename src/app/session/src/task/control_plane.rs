@@ -2,7 +2,10 @@
 //! now is to be saved, and then what was there before is to run again.
 
 use super::{DATABASE, Lack, Task, plan::below};
-use crate::lesson::{Database, Lesson, LessonLine};
+use crate::{
+    kubelet::Kubelet,
+    lesson::{Database, Lesson, LessonLine},
+};
 use bytes::Bytes;
 use etcd::{
     State,
@@ -88,24 +91,42 @@ impl Saved {
     }
 
     pub(super) fn way(self) -> Vec<String> {
-        let folder = "/var/lib/etcd-from-backup";
-        vec![
+        let sim::MemberConfig { name, peer_url, .. } = sim::Config::control_plane();
+        let values = [
+            ("SNAPSHOT", self.old),
+            ("DATA_DIR", "/var/lib/etcd"),
+            ("NAME", &name),
+            ("PEER_URL", &peer_url),
+            ("INITIAL_CLUSTER", &format!("{name}={peer_url}")),
+        ];
+        let mut lines = vec![
             CERTIFICATES.to_owned(),
             format!("etcdctl snapshot save {}", self.new),
-            format!("etcdutl snapshot restore {} --data-dir={folder}", self.old),
-            format!("sed -i 's#path: /var/lib/etcd$#path: {folder}#' {MANIFESTS}/etcd.yaml"),
-            "sleep 40".to_owned(),
-        ]
+        ];
+        for procedure in ["stop-control-plane", "restore", "start-control-plane"] {
+            lines.extend(runbook::commands(procedure, &values));
+        }
+        lines.push("sleep 20".to_owned());
+        lines
     }
 
     /// What is missing, on the node and in what its etcd holds.
-    pub(super) fn lacks(self, files: &Files, state: &State) -> Vec<Lack> {
+    pub(super) fn lacks(
+        self,
+        files: &Files,
+        state: &State,
+        kubelet: Option<&Kubelet>,
+    ) -> Vec<Lack> {
         let (name, key) = self.object;
         let mut lacks = Vec::new();
         if state.store.revision() < EMPTY_BELOW {
-            lacks.push(Lack::Empty(format!("{MANIFESTS}/etcd.yaml")));
+            let cause = kubelet.and_then(Kubelet::why_empty);
+            lacks.push(cause.unwrap_or_else(|| Lack::Gone(name.to_owned())));
         } else if state.store.get(key.as_bytes()).is_none() {
             lacks.push(Lack::Gone(name.to_owned()));
+        }
+        if !lacks.is_empty() {
+            lacks.extend(kubelet.map(Kubelet::problems).unwrap_or_default());
         }
         let new = files.read(self.new.as_bytes()).ok();
         match new.and_then(|file| holds(file, key)) {

@@ -20,6 +20,7 @@ use std::fmt;
 use crate::{Action, Refusal, Session, lesson::Text};
 use bytes::Bytes;
 use plan::Plan;
+use sim::World;
 use units::{FileError, Micros, Say, sentences};
 
 /// Virtual time at which every task opens. What happened before is how it came to this.
@@ -178,14 +179,21 @@ impl Task {
     }
 }
 
-impl Session {
-    /// The task whose world this visit is in.
-    pub fn task(&self) -> Option<Task> {
-        let token = &self.world().config().token;
+impl Task {
+    /// The challenge that a world belongs to.
+    pub(crate) fn of(world: &World) -> Option<Self> {
+        let token = &world.config().token;
         // Each start of the page asks this, before the reading of names is there.
         let mut names = Kind::ALL.into_iter().map(Kind::name);
         let begins = names.any(|name| token.starts_with(name));
-        begins.then(|| Task::named(token)).flatten()
+        begins.then(|| Self::named(token)).flatten()
+    }
+}
+
+impl Session {
+    /// The task whose world this visit is in.
+    pub fn task(&self) -> Option<Task> {
+        Task::of(self.world())
     }
 
     /// How a task stands at the moment looked at.

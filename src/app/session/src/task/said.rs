@@ -9,8 +9,8 @@ sentences! {
     pub enum Wanted;
 
     Backup(new: &'static str, old: &'static str, object: &'static str)
-        "Save what this node's etcd holds now to `{new}`. Then let all its Pods run with the state \
-         that `{old}` holds: since then somebody has deleted the {object}.",
+        "Somebody deleted the {object}. Save a snapshot of this node's etcd to `{new}`. Then \
+         restore the earlier snapshot `{old}`, and leave all of the node's Pods running.",
         "先把这个节点的 etcd 现在的数据备份到 `{new}`，再恢复到 `{old}` 保存的状态，\
          并让节点上的 Pod 全部正常运行：在那之后，有人删掉了 {object}。";
     /// Another member may only be down.
@@ -61,10 +61,23 @@ sentences! {
         "`{file}` was saved too late: it holds what was brought back, not what was there before",
         "`{file}` 备份得太晚：里面是恢复之后的数据，而不是之前的";
     Gone(object: String) "the {object} is not back yet", "{object} 还没有恢复";
-    /// Etcd began anew: its Pod doesn't see the folder that it is to begin with.
-    Empty(file: String)
-        "etcd runs on a new, empty folder: the `hostPath` in `{file}` has to name the restored one",
-        "etcd 用的是一个新的空目录：`{file}` 里的 `hostPath` 要指向恢复出来的目录";
+    /// The node's directory that etcd's volume leads to held no data.
+    Empty(directory: String)
+        "etcd started a new, empty cluster because `{directory}` held no data: the `hostPath` in \
+         etcd's manifest must name the restored directory",
+        "`{directory}` 里没有数据，所以 etcd 新建了一个空集群：etcd 清单里的 `hostPath` 必须指向恢复出的目录";
+    /// `--data-dir` leads to no volume.
+    NotMounted(directory: String)
+        "etcd started a new, empty cluster because `--data-dir={directory}` is not under a \
+         `mountPath`, so the container cannot see the restored directory",
+        "`--data-dir={directory}` 不在任何 `mountPath` 之下，容器看不到恢复出的目录，所以 etcd 新建了一个空集群";
+    BadManifest(file: String, error: String)
+        "the kubelet cannot parse `{file}`: {error}",
+        "kubelet 无法解析 `{file}`：{error}";
+    Shadowed(file: String, copy: String)
+        "the kubelet ignores `{file}` because `{copy}` in the same directory defines the same Pod",
+        "同一目录下的 `{copy}` 定义了同一个 Pod，所以 kubelet 忽略了 `{file}`";
+    Crashed(error: String) "etcd's container exits with `{error}`", "etcd 的容器已退出：`{error}`";
     /// A static Pod's manifest is not where the kubelet looks.
     Manifest(file: String)
         "`{file}` is missing, so its Pod does not run",
@@ -97,6 +110,10 @@ sentences! {
     Removed(name: String)
         "`{name}` was thrown out of the cluster, though its data was good",
         "`{name}` 的数据是好的，却被移出了集群";
+    StartedEmpty
+        "etcd ran on an empty data directory for a while, so Kubernetes saw a cluster without any \
+         objects",
+        "etcd 曾在空的数据目录上运行，期间 Kubernetes 看到的是一个没有任何对象的集群";
     /// For so many seconds nobody could write.
     Silent(seconds: u64)
         "for {seconds} seconds nobody could write, and there was no need for that",

@@ -1,7 +1,7 @@
 //! How a task stands: read from the cluster and its history, whoever did what in them.
 
 use super::{Harm, Kind, Lack, OPENS, Task, plan::Plan, text};
-use crate::{Session, lesson::Text};
+use crate::{Session, kubelet::Kubelet, lesson::Text};
 use etcd::State;
 use sim::{Delay, Node, Standing};
 use units::{Micros, NodeId};
@@ -51,6 +51,10 @@ impl Case<'_> {
         world.node(world.leader()?)
     }
 
+    fn kubelet(&self) -> Option<&Kubelet> {
+        self.session.scene.kubelet.as_deref()
+    }
+
     /// What the cluster agrees on, if it can.
     fn state(&self) -> Option<&State> {
         self.leader().map(Node::state)
@@ -59,7 +63,9 @@ impl Case<'_> {
     fn lacks(&self) -> Vec<Lack> {
         let health = self.session.health();
         let (Some(leader), true) = (self.leader(), health.quorum) else {
-            return vec![Lack::NoLeader];
+            let mut lacks = vec![Lack::NoLeader];
+            lacks.extend(self.kubelet().map(Kubelet::problems).unwrap_or_default());
+            return lacks;
         };
         let state = leader.state();
         let mut lacks = self.ailing();
@@ -72,7 +78,10 @@ impl Case<'_> {
             lacks.push(Lack::Alarm);
         }
         match self.plan.task.kind {
-            Kind::Backup => lacks.extend(self.plan.saved.lacks(self.session.files(), state)),
+            Kind::Backup => {
+                let files = self.session.files();
+                lacks.extend(self.plan.saved.lacks(files, state, self.kubelet()));
+            }
             Kind::Full => lacks.extend(self.large()),
             Kind::Slow => lacks.extend(self.slow(leader)),
             Kind::Replace | Kind::Alone | Kind::Damaged => {}
@@ -121,7 +130,10 @@ impl Case<'_> {
         let (keys, removed) = (self.lost(), self.removed());
         let silent = self.silent().as_secs();
         let silent = (silent > self.patience()).then_some(Harm::Silent(silent));
-        keys.into_iter().chain(removed).chain(silent).collect()
+        let empty = self.kubelet().filter(|kubelet| kubelet.started_empty());
+        let empty = empty.map(|_| Harm::StartedEmpty);
+        let all = keys.into_iter().chain(removed).chain(empty);
+        all.chain(silent).collect()
     }
 
     /// Keys that were there, and are not any more.

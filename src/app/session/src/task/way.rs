@@ -27,24 +27,23 @@ impl Plan {
                 let others = (0..self.members).filter(|place| *place != self.sound());
                 others
                     .take(self.goal - 1)
-                    .for_each(|place| join(&mut lines, place));
+                    .for_each(|place| self.join(&mut lines, place));
             }
             Kind::Alone => {
                 let (gone, back) = self.broken.split_at(self.members - self.goal);
                 gone.iter().for_each(|place| lines.push(remove(*place)));
                 for place in back {
                     lines.push(remove(*place));
-                    join(&mut lines, *place);
+                    self.join(&mut lines, *place);
                 }
             }
             Kind::Backup => {}
-            Kind::Slow => lines.push(format!("etcdctl move-leader {}", id(self.sound()))),
-            Kind::Full => {
-                let newest = "etcdctl get / --prefix --limit=1 -w json | jq .header.revision";
-                lines.push(format!("etcdctl compaction $({newest})"));
-                lines.push("etcdctl defrag --cluster".to_owned());
-                lines.push("etcdctl alarm disarm".to_owned());
+            Kind::Slow => {
+                let leader = address(&member(self.broken[0]).client_url);
+                let values = [("LEADER_URL", &*leader), ("MEMBER_ID", &id(self.sound()))];
+                lines.extend(runbook::commands("move-leader", &values));
             }
+            Kind::Full => lines.extend(runbook::commands("reclaim-space", &[])),
         }
         lines
     }
@@ -59,8 +58,20 @@ impl Plan {
     fn replace(&self, lines: &mut Vec<String>) {
         for place in &self.broken {
             lines.push(remove(*place));
-            join(lines, *place);
+            self.join(lines, *place);
         }
+    }
+
+    /// Adds a member on the machine of one that was removed, and starts it.
+    fn join(&self, lines: &mut Vec<String>, place: usize) {
+        let sim::MemberConfig { name, peer_url, .. } = member(place);
+        let lost_disk = self.broken.contains(&place) && self.task.kind != Kind::Damaged;
+        if !lost_disk {
+            lines.push(format!("sim disk {name} wipe"));
+        }
+        let values = [("NAME", &*name), ("PEER_URL", &peer_url)];
+        lines.push(runbook::command("replace-member/add", &values));
+        lines.push(format!("sim start {name}; sleep 6"));
     }
 }
 
@@ -77,11 +88,5 @@ pub(super) fn id(place: usize) -> String {
 }
 
 fn remove(place: usize) -> String {
-    format!("etcdctl member remove {}", id(place))
-}
-
-fn join(lines: &mut Vec<String>, place: usize) {
-    let sim::MemberConfig { name, peer_url, .. } = member(place);
-    lines.push(format!("etcdctl member add {name} --peer-urls={peer_url}"));
-    lines.push(format!("sim start {name}; sleep 6"));
+    runbook::command("replace-member/remove", &[("MEMBER_ID", &id(place))])
 }

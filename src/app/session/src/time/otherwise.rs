@@ -22,8 +22,10 @@ impl Session {
     pub fn otherwise(&self, shell: &str, line: u64, release: Release) -> Option<Vec<Line>> {
         let here = self.scene.shell(shell)?;
         let typed = here.transcript.from(line).next()?;
-        // What Redis answers has nothing to do with etcd's release, and chance runs on otherwise.
-        if typed.text.contains("redis-cli") {
+        // Output from Redis and from the node's programs does not depend on etcd's release.
+        let program = typed.text.split_whitespace().find(|word| *word != "sudo");
+        let is_nodes = program.is_some_and(::shell::is_nodes) && !typed.text.contains("etcdctl");
+        if is_nodes || typed.text.contains("redis-cli") {
             return None;
         }
         let time = typed.time;

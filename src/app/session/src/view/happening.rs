@@ -29,6 +29,10 @@ pub enum Happening {
     Forced(String),
     /// The cluster was stopped, and these members started from their data directories.
     Booted(Vec<String>),
+    /// Two files in the kubelet's manifest directory define the same Pod.
+    ManifestShadowed { ignored: String, used: String },
+    /// An edited manifest changes flags that are not simulated.
+    FlagsIgnored { file: String, flags: Vec<String> },
     /// It is no member any more.
     Removed(String),
     /// SIGSTOP.
@@ -94,6 +98,13 @@ sentences! { Happening:
     Self::Booted(members) => [members = members.join(" ")]
         "cluster booted from data directories: {members}",
         "集群从数据目录启动：{members}";
+    Self::ManifestShadowed { ignored, used } => [ignored, used]
+        "{ignored} and {used} define the same Pod, so the kubelet ignores {ignored}: keep copies \
+         outside the manifests directory",
+        "{ignored} 和 {used} 定义了同一个 Pod，kubelet 会忽略 {ignored}：副本请放在 manifests 目录之外";
+    Self::FlagsIgnored { file, flags } => [file, flags = flags.join(", ")]
+        "{file}: the change to {flags} is not simulated",
+        "{file}：对 {flags} 的修改没有模拟";
     Self::Removed(member) => [member] "{member} removed", "{member} 已移出集群";
     Self::Frozen(member) => [member] "{member} frozen", "{member} 被冻结";
     Self::Resumed(member) => [member] "{member} resumed", "{member} 继续运行";

@@ -194,25 +194,29 @@ sentences! {
         "这里的成员使用 http，不需要证书。";
     /// The member asks for certificates, and the line names none that it takes.
     Certificates
-        "The member here answers on https to who shows a certificate of its own authority.",
+        "This member uses https and requires a client certificate signed by its own CA.",
         "这里的成员使用 https，客户端要出示由同一个 CA 签发的证书。";
+    Brackets
+        "Leave out the square brackets: they are only for IPv6 addresses, and etcdctl cannot \
+         connect to this endpoint.",
+        "请去掉方括号：它只用于 IPv6 地址，etcdctl 无法连接这样的端点。";
     Foreign(endpoints: String)
         "No member of this cluster listens at `{endpoints}`: without `--endpoints` etcdctl asks \
          one that does.",
         "这个集群没有成员监听 `{endpoints}`：去掉 `--endpoints`，etcdctl 就会访问这里的成员。";
     Restored(folder: String)
-        "The members that run are as before: the snapshot is in the folder `{folder}`, and a \
-         cluster can be started from it.",
-        "正在运行的成员没有任何变化：快照已恢复到目录 `{folder}`，可以用它启动集群。";
+        "The running members have not changed. `{folder}` now holds the snapshot as a single-node \
+         cluster, which you can start.",
+        "正在运行的成员没有任何变化：快照已恢复到目录 `{folder}`，可以用它启动一个单节点集群。";
     /// The same where a manifest names the folder.
     Manifest(folder: String)
         "etcd runs as before: its manifest names another folder than `{folder}`.",
         "etcd 没有任何变化：它的清单（manifest）里写的还不是 `{folder}`。";
     /// The quota is reached.
     NoSpace
-        "While the alarm `NOSPACE` is on nothing is written: compact, defragment every member, \
-         then switch it off.",
-        "`NOSPACE` 告警期间无法写入：先压缩，再对每个成员做碎片整理，最后解除告警。";
+        "Writes fail while the `NOSPACE` alarm is raised. Compact (this discards the history for \
+         good), defragment one member at a time with the leader last, then disarm the alarm.",
+        "`NOSPACE` 告警期间无法写入。先压缩（历史将永久丢弃），再逐个成员整理碎片（Leader 放在最后），最后解除告警。";
 }
 
 /// Who may do what, and what was asked.

@@ -43,7 +43,7 @@ pub use leases::*;
 pub use log::*;
 pub use moment::*;
 pub(crate) use objection::Remedy;
-pub use objection::{BadFolder, BadSnapshot, Objection};
+pub use objection::{BadFolder, BadJoin, BadSnapshot, Objection};
 pub use operations::*;
 pub use requests::*;
 pub use revisions::*;

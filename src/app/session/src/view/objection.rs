@@ -17,6 +17,12 @@ pub enum Objection {
     Refused(Option<&'static str>, Refusal),
     /// A member's process was started and ended at once.
     Exited(String, Exit),
+    /// The same in a challenge, where the remedy is not shown.
+    ExitedInChallenge(String, Exit),
+    /// The same for a new member that was started on a removed member's data directory.
+    StaleData(String, Exit),
+    /// An added member was not started, because its flags would not let it join.
+    Join(BadJoin),
     /// `sim boot` cannot start a member from this data directory.
     Folder(String, BadFolder),
     /// `sim restore` cannot start members with this file.
@@ -39,6 +45,14 @@ sentences! { Objection:
     Self::Exited(name, exit) => [name, exit, remedy = Remedy(name, *exit)]
         "{name} exited: {exit}\n{remedy}",
         "{name} 退出：{exit}\n{remedy}";
+    Self::ExitedInChallenge(name, exit) => [name, exit]
+        "{name} exited: {exit}\nhelp sim lists the commands that act on a member's machine",
+        "{name} 退出：{exit}\n输入 help sim 可查看操作成员所在机器的命令";
+    Self::StaleData(name, exit) => [name, exit]
+        "{name} exited: {exit}\nits data directory still holds the removed member's data. Empty it \
+         with sim disk {name} wipe, then start {name} again",
+        "{name} 退出：{exit}\n它的数据目录里还是已移除成员的数据。请先用 sim disk {name} wipe 清空，再启动 {name}";
+    Self::Join(why) => [why] "{why}";
     Self::Folder(folder, why) => [folder, why]
         "sim boot: {folder}: {why}",
         "sim boot：{folder}：{why}";
@@ -46,6 +60,22 @@ sentences! { Objection:
         "sim restore: {path}: {why}",
         "sim restore：{path}：{why}";
     Self::Boot(why) => [why] "sim boot: {why}", "sim boot：{why}";
+}
+
+sentences! {
+    /// Why an added member's flags do not let it join.
+    #[derive(Clone, Debug, PartialEq, Eq)]
+    pub enum BadJoin;
+
+    /// Real etcd would start, as a cluster of its own. A world holds only one cluster.
+    NewCluster(name: String)
+        "{name} was not started: without --initial-cluster-state=existing it would create a \
+         separate cluster. Pass etcd the settings that member add printed, or type sim start \
+         {name}, which does that",
+        "{name} 没有启动：缺少 --initial-cluster-state=existing，它会另建一个集群。请把 member add \
+         输出的设置传给 etcd，或者输入 sim start {name}，效果相同";
+    /// etcd's own error.
+    Rejected(name: String, error: String) "{name} exited: {error}", "{name} 退出：{error}";
 }
 
 sentences! {
@@ -80,8 +110,10 @@ sentences! { Remedy<'_>:
         "sim restart {name} starts it",
         "输入 sim restart {name} 启动它";
     Self(name, Exit::Removed) => [name]
-        "to have it back: etcdctl member add {name} --peer-urls=…, then sim start {name}",
-        "要让它回来：先输入 etcdctl member add {name} --peer-urls=…，再输入 sim start {name}";
+        "to have it back: sim disk {name} wipe, etcdctl member add {name} --peer-urls=…, then \
+         sim start {name}",
+        "要让它回来：sim disk {name} wipe，etcdctl member add {name} --peer-urls=…，再输入 \
+         sim start {name}";
     Self(name, Exit::WalFull | Exit::BackendFull) => [name]
         "make room first: sim disk {name} free, then sim restart {name}",
         "请先腾出空间：sim disk {name} free，再输入 sim restart {name}";

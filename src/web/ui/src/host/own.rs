@@ -28,6 +28,11 @@ impl Host {
             .map_or_else(Vec::new, |deques| deques.iter().cloned().collect())
     }
 
+    /// Removes the app's own lines from all transcripts.
+    pub(crate) fn clear_own_lines(&self) {
+        self.inner.typed.borrow_mut().own = crate::by_name::ByName::default();
+    }
+
     /// Puts a line of the page's own at the end of a transcript.
     pub(crate) fn say(&self, shell: &str, kind: LineKind, text: &str) {
         self.put_line(shell, kind, text, None);

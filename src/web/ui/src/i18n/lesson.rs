@@ -41,14 +41,14 @@ texts! {
     door: fn(Door) -> &'static str =
         |door| match door {
             Door::Broken => "My cluster is broken",
-            Door::Exam => "I have an exam",
+            Door::Exam => "I have an exam (CKA)",
             Door::Go => "I write Go",
             Door::Teach => "I teach",
             Door::See => "I just want to see",
         },
         |door| match door {
             Door::Broken => "我的集群出故障了",
-            Door::Exam => "我在准备考试",
+            Door::Exam => "我在准备考试（CKA）",
             Door::Go => "我用 Go 写程序",
             Door::Teach => "我要讲课",
             Door::See => "我只想看看",

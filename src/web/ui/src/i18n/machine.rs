@@ -138,7 +138,7 @@ texts! {
                 "Its peers know it, but it lost all it promised. Remove it and add it anew, with a \
                  new id."
             }
-            Exit::Removed => "To have it back, add it anew; it gets a new id.",
+            Exit::Removed => "To have it back, wipe its disk and add it again. It gets a new ID.",
             Exit::LogLost { .. } => {
                 "It had acknowledged entries that it lost. Remove it and add it anew, or restart \
                  it under another leader."

@@ -89,6 +89,7 @@ fn opened(
         words,
         stage,
         on_act,
+        in_challenge: pane.host.read(session::Session::task).is_some(),
     };
     let found = match open {
         Open::Nothing | Open::Line(..) => None,

@@ -280,7 +280,7 @@ pub fn node_menu(
             if let Some(exit) = member.exit.filter(|exit| exit.is_own()) {
                 <p class="menu-note menu-exit">
                     <code>{ exit.to_string() }</code>
-                    { (shown.words.machine.remedy)(exit) }
+                    if !shown.in_challenge { { (shown.words.machine.remedy)(exit) } }
                 </p>
             }
             { why }

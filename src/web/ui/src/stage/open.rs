@@ -79,4 +79,6 @@ pub struct Menu<'a> {
     pub stage: &'a NodeRef,
     /// Does what is pressed.
     pub on_act: &'a Callback<Act>,
+    /// Whether remedies are left for the user to find.
+    pub in_challenge: bool,
 }

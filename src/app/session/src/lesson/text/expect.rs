@@ -20,6 +20,7 @@ use super::Wrong;
 /// lost "REQUEST"                                    a member dropped its entry, uncommitted
 /// unmet KEY                                         a transaction compared it, in vain
 /// printed "LINE" …                                  these lines stood below each other somewhere
+/// A or B                                            either expectation holds
 /// ```
 ///
 /// `watched` asks that a watcher was sent the events as they were made. In a quoted text `*` at the
@@ -82,6 +83,8 @@ pub enum Expect {
     Unmet(String),
     /// Lines below each other, printed by programs.
     Printed(Vec<String>),
+    /// At least one of these holds.
+    Any(Vec<Self>),
 }
 
 /// The words that an expectation begins with; no other is read.
@@ -107,6 +110,15 @@ pub(in crate::lesson) const EXPECTATIONS: [&str; 16] = [
 impl Expect {
     /// Reads what follows `expect` or `holds`.
     pub(super) fn parse(text: &str) -> Result<Self, Wrong> {
+        // `or` may also be a key, or part of a quoted text. Then one of the parts does not parse.
+        let alternatives: Result<Vec<Self>, _> = text.split(" or ").map(Self::parse_one).collect();
+        match alternatives {
+            Ok(alternatives) if alternatives.len() > 1 => Ok(Self::Any(alternatives)),
+            _ => Self::parse_one(text),
+        }
+    }
+
+    fn parse_one(text: &str) -> Result<Self, Wrong> {
         let words = words(text)?;
         let (first, rest) = words.split_first().ok_or(Wrong::Form("expect put KEY"))?;
         let one = |form: &'static str| match rest {

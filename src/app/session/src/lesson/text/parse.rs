@@ -39,6 +39,7 @@ struct LessonParser {
 /// differs en …, differs zh …       where etcd does otherwise than the paper
 /// prelude                          lines run before the visitor comes follow
 /// $ [author] etcdctl put a b       a line, with its shell if it must have one of its own
+/// procedure reclaim-space          the commands of a procedure; see [`runbook::expand`]
 /// | put a b                        the line above goes on: a here-document
 /// step                             a step follows: title, say, ask, go, program, hint, $, expect
 /// say en …, say zh …               a paragraph in both languages; without en or zh it is of both
@@ -142,6 +143,11 @@ impl LessonParser {
             "another" if rest == "way" => self.begin(Section::AnotherWay)?,
             "wrong" if rest == "way" => self.begin(Section::WrongWay)?,
             "$" => return self.line(rest),
+            "procedure" => {
+                let form = Wrong::Form("procedure reclaim-space/compact REVISION=4");
+                let commands = runbook::expand(rest).ok_or(form)?;
+                return commands.iter().try_for_each(|command| self.line(command));
+            }
             "|" => self.go_on(rest)?,
             "go" => self.step()?.0.go.push(rest.to_owned()),
             "program" => {

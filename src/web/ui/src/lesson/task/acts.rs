@@ -69,6 +69,7 @@ impl Hands {
             TaskAct::Again => {
                 host.seek(Seek::To(OPENS));
                 host.fork();
+                host.clear_own_lines();
                 host.set_clock(PageClock::play);
                 self.state.borrow_mut().handed = None;
             }
