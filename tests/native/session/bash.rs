@@ -162,10 +162,8 @@ fn the_first_requests_of_a_loop_stay_in_sight() {
 #[test]
 fn nothing_runs_of_a_script_that_is_not_whole() {
     for (text, why) in [
-        ("put a 1; for i in 1; do perl x; done", "perl is not here"),
-        ("put a 1; tar xf x", "tar"),
         ("put a 1; done", "done stands where"),
-        ("put a 1; f() { perl x; }", "perl is not here"),
+        ("put a 1; f() { put b 1; )", ") stands where"),
     ] {
         let mut session = ready();
         let said = stderr(&mut session, text);

@@ -1,4 +1,4 @@
-//! A block with a line that cannot be read: nothing of it runs, and what stands around it does.
+//! Nothing of a block with a syntax error runs, nor do the lines that were pasted after it.
 
 use super::*;
 
@@ -89,9 +89,12 @@ fn nothing_of_a_block_runs_that_holds_an_unread_line() {
         let text = block(&mut chance, depth, Some(line));
         let text = format!("etcdctl put before 1\n{text}\netcdctl put later 1");
         let lines: Vec<&str> = text.lines().collect();
-        for (way, lines) in [("typed", &lines[..]), ("pasted", &[text.as_str()][..])] {
+        for (way, lines, expected) in [
+            ("typed", &lines[..], "before\nlater\n"),
+            ("pasted", &[text.as_str()][..], "before\n"),
+        ] {
             let found = keys(&ready, lines);
-            if found != "before\nlater\n" {
+            if found != expected {
                 wrong.push(format!("-- {way}: {found:?}\n{text}"));
             }
         }

@@ -396,7 +396,7 @@ fn a_visit_plays_what_came_from_outside_again() {
     bridge.put("a", "1");
     bridge.put("a", "\u{0}2");
     let script = bridge.session.script();
-    assert!(script.starts_with("etcdscope 4 "), "{script}");
+    assert!(script.starts_with("etcdscope 5 "), "{script}");
     let again = Session::from_script(&script).expect("it reads what it wrote");
     assert_eq!(again.hash(), bridge.session.hash());
 

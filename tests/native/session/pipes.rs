@@ -40,7 +40,7 @@ fn what_one_program_prints_the_next_one_reads() {
                 "nosuch a | grep z",
                 "",
                 "nosuch: no such command. help lists what there is\n",
-                127,
+                1,
             ),
             (
                 "put | cat",
@@ -126,12 +126,7 @@ fn output_goes_into_files_and_input_comes_from_them() {
                 "",
                 0,
             ),
-            (
-                "nosuch 2> e",
-                "",
-                "nosuch: no such command. help lists what there is\n",
-                127,
-            ),
+            ("nosuch 2> e", "", "", 127),
             ("get 2> e", "", "", 128),
             ("grep -o 'get command' e", "get command\n", "", 0),
             ("get > both 2>&1; grep -c Error both", "1\n", "", 0),
@@ -182,12 +177,7 @@ fn joined_commands_run_as_their_signs_say() {
         ],
     );
     let revision = session.cluster().revision;
-    for line in [
-        "put a 3; perl x",
-        "put a 3 | done",
-        "put a 3; get <(b)",
-        "put a 3 && && get a",
-    ] {
+    for line in ["put a 3 | done", "put a 3 && && get a"] {
         assert_eq!(all(&mut session, line).0, "", "{line}");
     }
     assert_eq!(session.cluster().revision, revision, "nothing of them ran");

@@ -198,7 +198,7 @@ fn a_visit_names_its_file_and_plays_on_once_it_is_handed_in() {
     let script = session.script();
     let line = format!("0.000s borrow {name} {} ", file.len());
     assert!(
-        script.starts_with("etcdscope 3 ") && script.contains(&line),
+        script.starts_with("etcdscope 5 ") && script.contains(&line),
         "{script}"
     );
     assert!(script.len() < 600, "nothing of the file is in it: {script}");

@@ -207,6 +207,7 @@ fn what_is_no_script_says_where() {
         ("+1 run a 1 b", 1, "missing"),
         ("+1 run a x", 1, "a number"),
         ("+1 open", 1, "a word is missing"),
+        ("input-format 3", 1, "input-format is 4 or 5"),
         ("end soon", 1, "end needs a time"),
         ("etcdscope 1 sed=7", 1, "sed=7 says nothing"),
         ("branch b nowhere 0 5s", 1, "no branch of that name above"),
@@ -220,7 +221,7 @@ fn what_is_no_script_says_where() {
         assert!(said.contains(wanted), "{text}: {said}");
     }
     let why = |text: &str| Visit::read(text).map_err(|error| error.why);
-    assert_eq!(why("etcdscope 5"), Err(Why::Version("5".to_owned())));
+    assert_eq!(why("etcdscope 6"), Err(Why::Version("6".to_owned())));
     assert_eq!(why("99999999999s $ a"), Err(Why::TooLong));
     assert_eq!(why(&"^C\n".repeat(INPUTS_MAX + 1)), Err(Why::TooLong));
     let branches: String = (1..=64)
@@ -296,7 +297,7 @@ fn a_wrong_line_leaves_what_stands_before_it() {
         assert_eq!(part(&with(wrong)), (Some(3), 2, "it".to_owned()), "{wrong}");
     }
     assert_eq!(
-        part("etcdscope 5\n5s $ put a 1"),
+        part("etcdscope 6\n5s $ put a 1"),
         (Some(1), 0, String::new())
     );
 }

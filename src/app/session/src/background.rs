@@ -29,8 +29,11 @@ impl Scene {
             shell.quit = quits;
             if exits {
                 shell.memory.state.errexit = false;
+                shell.cancellations += 1;
                 shell.transcript.note(now, Note::ShellExit);
                 self.drop_pending(place, code);
+            } else if quits && shell.memory.state.nounset {
+                self.cancel_queued_lines(place, code);
             }
         }
         if stays {

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use ctl::job::Output;
 
-use super::{Action, Command, Refusal, Session, scene::Scene, shell::Running};
+use super::{Action, Command, Refusal, Session, commands::Mistake, scene::Scene, shell::Running};
 
 /// How far a command is.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -174,6 +174,19 @@ impl Session {
     pub fn refused(&self, shell: &str) -> Option<(u64, &str)> {
         let shell = self.scene.shell(shell)?;
         Some((shell.refused?, &shell.typed))
+    }
+
+    /// The first missing program that the latest line of a shell tried to start, even if the error
+    /// message was redirected.
+    pub fn missing_program(&self, shell: &str) -> Option<&Mistake> {
+        self.scene.shell(shell)?.missing.as_ref()
+    }
+
+    /// How often a line in this shell has canceled the lines after it, by exiting or by being
+    /// rejected. A caller with its own queue of lines must clear it when this number grows.
+    pub fn cancellations(&self, shell: &str) -> u64 {
+        let shell = self.scene.shell(shell);
+        shell.map_or(0, |shell| shell.cancellations)
     }
 
     /// The number that the next line of a shell's transcript will get.

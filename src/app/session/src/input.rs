@@ -3,9 +3,13 @@
 use super::{
     Refusal, commands,
     scene::{CLOSED_MAX, Scene},
+    shell::Pending,
     view::{Happening, LineKind, ShellKind, ShellState},
 };
-use ctl::job::{Event, Signal};
+use ctl::{
+    Note,
+    job::{Event, Signal},
+};
 use sim::{Fault, FaultRefusal, Owner};
 
 impl Scene {
@@ -48,6 +52,28 @@ impl Scene {
         shell.transcript.push(now, LineKind::Interrupt, "^C");
         self.drop_pending(place, Signal::Interrupt.exit_code());
         self.tell(place, Event::Signal(Signal::Interrupt));
+    }
+
+    /// Drops the rest of a paste after a line that was rejected or aborted. That line may have been
+    /// the guard that makes the rest safe to run. Lines that were typed separately still run,
+    /// unless `set -e` is on.
+    pub(super) fn cancel_queued_lines(&mut self, place: usize, code: i32) {
+        if self.legacy_input {
+            return;
+        }
+        let now = self.world.now();
+        let shell = self.shell_mut(place);
+        shell.cancellations += 1;
+        let canceled = |next: &&Pending| shell.memory.state.errexit || next.input == shell.input;
+        let runs = shell.pending.iter().take_while(canceled);
+        let runs: Vec<u64> = runs.map(|pending| pending.run).collect();
+        if !runs.is_empty() {
+            shell.transcript.note(now, Note::RestSkipped);
+        }
+        for run in runs {
+            self.shell_mut(place).pending.pop_front();
+            self.drop_run(run, code);
+        }
     }
 
     /// Ends what waits for its turn.

@@ -23,6 +23,8 @@ pub struct Entry {
     pub runs: u64,
     /// The input; never `Advance` or `Step`.
     pub action: Action,
+    /// Whether it was recorded in script format 4 or earlier, and behaves as it did then.
+    pub legacy: bool,
 }
 
 /// A visit as its inputs.

@@ -37,6 +37,7 @@ pub mod lesson;
 pub mod link;
 mod outside;
 mod play;
+mod precheck;
 mod printed;
 mod program_fault;
 mod renewal;
@@ -58,7 +59,7 @@ pub use exec::{Report, Status, Ticket};
 pub use journal::{Entry, Journal, Stamp};
 pub use outside::{Outside, OutsideCall};
 pub use play::PLAY_BYTES_MAX;
-pub use shell::{FIRST_SHELL, event_of};
+pub use shell::{FIRST_SHELL, SCRIPT_SHELL, event_of};
 pub use state::State;
 pub use time::{Position, Seek};
 pub use transcript::visible;
@@ -133,7 +134,7 @@ impl Session {
         for entry in &journal.entries {
             session.live_to(entry.stamp);
             // What was refused was never written down, and the same scene refuses the same.
-            let _done = session.apply(entry.action.clone());
+            let _done = session.apply_recorded(entry.action.clone(), entry.legacy);
         }
         session.live_to(journal.end);
         session
@@ -152,6 +153,17 @@ impl Session {
     /// # Errors
     /// Says what to do instead; nothing changed then.
     pub fn apply(&mut self, action: Action) -> Result<(), Refusal> {
+        self.apply_recorded(action, false)
+    }
+
+    /// Whether the latest input up to the playhead was recorded in script format 4 or earlier.
+    /// While that is so, the session behaves as it did then, bugs included.
+    pub const fn is_legacy_input(&self) -> bool {
+        self.scene.legacy_input
+    }
+
+    /// Like [`Self::apply`], for an action that may come from script format 4 or earlier.
+    fn apply_recorded(&mut self, action: Action, legacy: bool) -> Result<(), Refusal> {
         match action {
             Action::Advance(span) => self.advance(span),
             Action::Step => self.step()?,
@@ -173,12 +185,13 @@ impl Session {
                 let stamp = self.scene.stamp();
                 let settled = self.scene.settled();
                 let runs = self.scene.runs;
-                self.scene.input(&action)?;
+                self.scene.input(&action, legacy)?;
                 let entry = Entry {
                     stamp,
                     settled,
                     runs,
                     action,
+                    legacy,
                 };
                 let branch = &mut self.branches[self.looked];
                 branch.entries.push_back(entry);
@@ -342,8 +355,14 @@ impl Session {
 }
 
 impl Scene {
-    /// Takes one input.
-    fn input(&mut self, action: &Action) -> Result<(), Refusal> {
+    /// Takes one input. `legacy` is whether it was recorded in script format 4 or earlier.
+    fn input(&mut self, action: &Action, legacy: bool) -> Result<(), Refusal> {
+        let before = std::mem::replace(&mut self.legacy_input, legacy);
+        self.dispatch(action)
+            .inspect_err(|_| self.legacy_input = before)
+    }
+
+    fn dispatch(&mut self, action: &Action) -> Result<(), Refusal> {
         match action {
             Action::Submit { shell, line } => self.take_text(self.known(shell)?, line),
             Action::Run { shell, command } => self.enqueue_command(self.known(shell)?, command),

@@ -36,6 +36,9 @@ pub(super) struct Scene {
     pub(super) typed: List<Arc<Typed>>,
     /// Inputs taken so far.
     pub(super) inputs: usize,
+    /// Whether the latest input was recorded in script format 4 or earlier. Code whose behavior has
+    /// changed since then checks this. It is not hashed, so old sessions keep their hashes.
+    pub(super) legacy_input: bool,
     /// Turns that programs used up by computing alone.
     pub(super) turns: u64,
     pub(super) news: Vec<News>,
@@ -108,6 +111,7 @@ impl Scene {
             ended: Vec::new(),
             typed: List::new(),
             inputs: 0,
+            legacy_input: false,
             turns: 0,
             news: Vec::new(),
             exchanges: Map::new(),
@@ -419,6 +423,7 @@ impl Scene {
                 }
             }
             Effect::Note(note) => self.shell_mut(place).transcript.note(now, note),
+            Effect::NotFound { name, print } => self.report_missing(place, &name, print),
             Effect::Begins(words) => self.note_begun(place, words),
             // Its line hands it what is typed, and starts what it wants started.
             Effect::Read | Effect::Command { .. } => {}

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::{
     Command, Report, Status,
-    commands::{Gathered, Gathering},
+    commands::{Gathered, Gathering, Mistake},
     printed::Printed,
     transcript::Transcript,
     view::{ShellKind, ShellState},
@@ -19,6 +19,10 @@ use units::{LeaseId, List, Micros, Set, StateHash};
 /// The shell that every visit begins with; lines go there unless another is named.
 pub const FIRST_SHELL: &str = "shell 1";
 
+/// A shell with this name is not interactive. It runs lines that a prompt would reject as likely
+/// mistakes, such as `etcdctl $OPTIONS get a` with `OPTIONS` unset.
+pub const SCRIPT_SHELL: &str = "(script)";
+
 /// Lines that can wait in one shell: more than anyone pastes.
 pub(super) const PENDING_MAX: usize = 20_000;
 
@@ -29,6 +33,8 @@ const UNSETTLED_MAX: usize = 32;
 #[derive(Clone, Debug)]
 pub(super) struct Pending {
     pub(super) run: u64,
+    /// The number of the input that it came with. All lines of one paste share it.
+    pub(super) input: usize,
     /// Behind a pointer: thousands wait after a paste, and kept scenes hold them too.
     pub(super) work: Arc<Work>,
 }
@@ -92,6 +98,12 @@ pub(super) struct Shell {
     /// It as typed, and its number in the transcript if it could not be read.
     pub(super) typed: Arc<str>,
     pub(super) refused: Option<u64>,
+    /// The [`Pending::input`] of this line.
+    pub(super) input: usize,
+    /// The first program that this line tried to start and that does not exist.
+    pub(super) missing: Option<Mistake>,
+    /// How often a line has canceled the lines queued after it.
+    pub(super) cancellations: u64,
     pub(super) pending: List<Pending>,
     /// A command whose end was not typed yet.
     pub(super) gathering: Option<Gathering>,

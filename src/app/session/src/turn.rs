@@ -15,7 +15,6 @@ use super::{
 use ::shell::{
     Begin, Granted, Interpreter,
     grammar::{Code, Doubt},
-    wrapper,
 };
 use ctl::job::{Effect, Launch};
 use raft::Role;
@@ -71,12 +70,12 @@ impl Scene {
 
     fn enqueue(&mut self, place: usize, work: Work) {
         self.runs += 1;
-        let run = self.runs;
+        let (run, input) = (self.runs, self.inputs);
         let now = self.world.now();
         let shell = self.shell_mut(place);
         if shell.pending.len() < PENDING_MAX {
             let work = Arc::new(work);
-            return shell.pending.push_back(Pending { run, work });
+            return shell.pending.push_back(Pending { run, input, work });
         }
         let text = match &work {
             Work::Line(line) => &line.text,
@@ -95,6 +94,7 @@ impl Scene {
             let Some(next) = self.shell_mut(place).pending.pop_front() else {
                 return;
             };
+            self.shell_mut(place).input = next.input;
             match Arc::unwrap_or_clone(next.work) {
                 Work::Line(line) => self.start_line(place, next.run, &line),
                 Work::Command(command) => self.start_command(place, next.run, command),
@@ -130,7 +130,7 @@ impl Scene {
         let now = self.world.now();
         let shell = self.shell_mut(place);
         shell.memory.line += shell.length;
-        (shell.refused, shell.quit) = (None, false);
+        (shell.refused, shell.missing, shell.quit) = (None, None, false);
         shell.length = typed.text.lines().count() as u64;
         shell.typed = typed.text.as_str().into();
         let (commands, documents) = typed.text.split_at(typed.head);
@@ -142,7 +142,7 @@ impl Scene {
         line
     }
 
-    /// Reads a line. Nothing of it runs if some of it is not here, or cannot have been meant.
+    /// Parses and checks a line. If this fails, none of the line runs.
     fn read(&self, place: usize, text: &str) -> Result<Code, Objection> {
         let memory = &self.shells[place].memory;
         let text = if text == "?" { "help" } else { text };
@@ -152,49 +152,28 @@ impl Scene {
             return Err(Objection::Doubt(Doubt::Nul));
         }
         let code = memory.read(text).map_err(Mistake::Script)?;
-        let own = code.programs.iter().any(|program| memory.knows(program));
-        if !own && let Some(mistake) = commands::sought(text, &self.names_down()) {
-            return Err(mistake.into());
+        self.precheck(place, &code, text)?;
+        Ok(code)
+    }
+
+    /// Records that the running line named a missing program, and prints the error with a hint.
+    pub(super) fn report_missing(&mut self, place: usize, name: &str, print: bool) {
+        let line = commands::bare(&self.shells[place].typed);
+        let member_down = commands::sought(line, &self.names_down());
+        let mistake = member_down.unwrap_or_else(|| commands::missing(name));
+        if print {
+            self.object(place, &mistake.clone().into());
         }
-        for program in &code.programs {
-            let known = memory.knows(program) || wrapper::may_wrap(program, text);
-            let known = known && !self.is_meant_otherwise(program, text);
-            let known = known || (self.kubelet.is_some() && ::shell::is_nodes(program));
-            if let Some(mistake) = commands::unknown(program).filter(|_| !known) {
-                return Err(mistake.into());
-            }
-            // A text may write the script that it runs.
-            let once = program.contains('/') && text.matches(program.as_str()).count() == 1;
-            if once && !memory.finds(program, &self.files) {
-                return Err(Mistake::Program(program.clone(), None).into());
-            }
-        }
-        match code.doubt(|name| memory.has_value(name)) {
-            Some(doubt) => Err(Objection::Doubt(doubt)),
-            None => Ok(code),
-        }
+        self.shell_mut(place).missing.get_or_insert(mistake);
     }
 
     /// Members that are down; on a control plane's node the kubelet looks after its own.
-    fn names_down(&self) -> Vec<String> {
+    pub(super) fn names_down(&self) -> Vec<String> {
         let nodes = self.world.nodes().filter(|node| {
             let is_down = node.power() == Power::Down && node.standing() == Standing::Member;
             is_down && self.kubelet.is_none()
         });
         nodes.map(|node| node.member().name.clone()).collect()
-    }
-
-    /// Whether a word of the shell's own was meant for the cluster, or for Redis.
-    fn is_meant_otherwise(&self, program: &str, text: &str) -> bool {
-        let mut words = text.split_whitespace().skip_while(|word| *word != program);
-        match program {
-            "kill" => {
-                let whom = words.nth(1);
-                whom.is_some_and(|whom| self.member_names().iter().any(|name| name == whom))
-            }
-            "set" => commands::is_redis(text) && !text.contains(" -"),
-            _ => false,
-        }
     }
 
     /// Starts what was read.
@@ -277,6 +256,7 @@ impl Scene {
             began: self.world.config().unix,
             chance: self.chance(),
             release: self.release(),
+            legacy: self.legacy_input,
             ..Launch::default()
         }
     }
@@ -419,10 +399,9 @@ impl Scene {
         let (now, mut printed) = (self.world.now(), Printed::default());
         let shell = self.shell_mut(at.place);
         shell.transcript.object(now, objection);
-        if shell.length > 1 || matches!(objection, Objection::Mistake(Mistake::Script(_))) {
-            shell.refused = Some(at.line);
-        }
+        shell.refused = Some(at.line);
         printed.add(LineKind::Err, format!("{objection}\n").into_bytes());
+        self.cancel_queued_lines(at.place, status(objection));
         self.end_line(at, printed, status(objection));
     }
 

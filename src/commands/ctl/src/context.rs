@@ -105,6 +105,8 @@ pub struct JobContext {
     pub now: Micros,
     /// Whoever runs the command runs programs for it.
     pub shell: bool,
+    /// See [`Launch::legacy`](super::job::Launch::legacy).
+    pub legacy: bool,
     /// Standard input is a file of this size.
     pub input_size: Option<usize>,
     /// What programs find in `/dev/urandom`.
@@ -142,9 +144,11 @@ impl JobContext {
         environment: &[(String, String)],
     ) -> Option<(i32, Result<(), String>)> {
         let nameless = words.first().is_some_and(Vec::is_empty);
+        // Only the shell can start the program that follows `env`.
+        let launches = !self.legacy && matches!(words, [program, _, ..] if program == b"env");
         let outcome = if nameless && self.manner().names_no_command {
             programs::Outcome::not_begun("exec: no command".to_owned())
-        } else if self.shell && !nameless && !programs::is_brief(words) {
+        } else if self.shell && !nameless && (launches || !programs::is_brief(words)) {
             self.push(Effect::Command {
                 words: words.to_vec(),
                 environment: environment.to_vec(),

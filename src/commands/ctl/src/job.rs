@@ -40,6 +40,8 @@ pub struct Launch {
     pub input_size: Option<usize>,
     /// Whoever runs the job runs programs for it: [`Effect::Command`].
     pub shell: bool,
+    /// The command was recorded in script format 4 or earlier, and must behave as it did then.
+    pub legacy: bool,
 }
 
 /// What a running command is told.
@@ -218,6 +220,12 @@ pub enum Effect {
     Note(Note),
     /// Says with which words a program begins; whoever starts several says so before each.
     Begins(Vec<Vec<u8>>),
+    /// Reports that a program does not exist.
+    NotFound {
+        name: String,
+        /// Whether the receiver has to print the error. Otherwise it was written to stderr already.
+        print: bool,
+    },
     /// Ends the command; nothing follows.
     Exit {
         /// The exit code.
@@ -250,6 +258,7 @@ impl Effect {
             | Self::Print { .. }
             | Self::Note(_)
             | Self::Begins(_)
+            | Self::NotFound { .. }
             | Self::Exit { .. } => None,
         }
     }

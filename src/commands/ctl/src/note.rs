@@ -72,4 +72,13 @@ sentences! {
          pasted behind this line does not run.",
         "shell 在这里退出，真正的终端会关闭。这里的 shell 会保留，变量也还在；\
          和这一行一起粘贴的后续命令不再执行。";
+    /// A line was rejected or aborted while more lines were queued.
+    RestSkipped
+        "The remaining pasted lines did not run, because they may depend on this one.",
+        "后面粘贴的命令可能依赖这一行，因此没有执行。";
+    /// `sudo -i`.
+    RootShell
+        "You are still in the same shell. The simulator needs no root shell: every command already \
+         has the permissions it needs.",
+        "你仍在当前的 shell 中。模拟器里不需要切换到 root：所有命令都已具备所需的权限。";
 }

@@ -1,5 +1,7 @@
 //! Which words name something that can be started.
 
+use units::Files;
+
 /// Words that no program runs for: whoever runs the shell does them.
 const WORLD: [&str; 6] = ["sim", "goreman", "help", "?", "clear", "etcd"];
 
@@ -38,22 +40,58 @@ pub fn is_known(word: &str) -> bool {
         || word.contains('/')
         || super::programs().any(|program| program == word)
         // To read etcdctl's table takes long, and a loop asks at each of its commands.
-        || ctl::commands().any(|command| command == word)
+        || is_etcdctl_command(word)
 }
 
-/// The program that a path names, by its full name or in a folder where etcd was unpacked.
-pub(crate) fn by_path(path: &str) -> Option<&str> {
-    let name = path.rsplit('/').next().filter(|part| !part.is_empty())?;
-    let whole = path.starts_with('/') || path.starts_with("./");
-    let known = is_known(name) && (whole || name.starts_with("etcd"));
-    known.then_some(name)
+/// Whether a word is a subcommand of etcdctl, which runs here without `etcdctl` in front.
+pub(crate) fn is_etcdctl_command(word: &str) -> bool {
+    ctl::commands().any(|command| command == word)
 }
 
-/// Whether a word names a program that others can start: a shell's own words are none.
-pub(crate) fn is_program(word: &[u8]) -> bool {
-    let others = ["etcdctl", "etcdutl", "sh", "bash", "xargs"].into_iter();
-    let mut names = super::programs().chain(others);
-    names.any(|name| name.as_bytes() == word)
+/// Launchers that take the command as their only operand.
+pub(crate) const PLAIN_LAUNCHERS: [&str; 5] = ["nohup", "nice", "ionice", "stdbuf", "time"];
+
+/// Programs that the interpreter or the session implements, rather than [`mod@programs`].
+const OTHER_PROGRAMS: [&str; 14] = [
+    "etcdctl", "etcdutl", "etcd", "goreman", "sim", "clear", "bash", "xargs", "timeout", "kill",
+    "pwd", "which", "logger", "sudo",
+];
+
+/// The directories that hold the simulated programs.
+const BIN_DIRECTORIES: [&str; 9] = [
+    "/bin",
+    "/sbin",
+    "/usr/bin",
+    "/usr/sbin",
+    "/usr/local/bin",
+    "/usr/local/sbin",
+    "/usr/local/go/bin",
+    "/opt/homebrew/bin",
+    "/snap/bin",
+];
+
+/// Programs that people download and run from any directory.
+const DOWNLOADED: [&str; 6] = [
+    "etcd",
+    "etcdctl",
+    "etcdutl",
+    "goreman",
+    "redis-cli",
+    "kubectl",
+];
+
+/// Whether the simulated machine has a program of this name.
+pub(crate) fn is_installed(name: &str, files: &Files) -> bool {
+    OTHER_PROGRAMS.contains(&name)
+        || PLAIN_LAUNCHERS.contains(&name)
+        || super::programs().any(|program| program == name)
+        || (is_nodes(name) && files.is_folder(etcd::tls::PKI.as_bytes()))
+}
+
+/// Returns the file name of a path, if a simulated program could be installed there.
+pub(crate) fn installed_name(path: &str) -> Option<&str> {
+    let (directory, name) = path.rsplit_once('/')?;
+    (BIN_DIRECTORIES.contains(&directory) || DOWNLOADED.contains(&name)).then_some(name)
 }
 
 /// etcd's own variables as the flags that they stand for; a flag on the line counts more.

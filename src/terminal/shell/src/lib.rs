@@ -105,6 +105,7 @@ pub fn start_job(launch: Launch, files: &mut Files) -> (Job, Vec<Effect>) {
     job.context.now = launch.unix;
     job.context.input_size = launch.input_size;
     job.context.shell = launch.shell;
+    job.context.legacy = launch.legacy;
     job.context.chance = Rng::new(launch.chance);
     std::mem::swap(&mut job.context.files, files);
     let begun = Running::begin_program(&mut job.context, &launch);

@@ -169,6 +169,7 @@ impl Clients {
             input_size: None,
             chance: 0,
             shell: false,
+            legacy: false,
         };
         let (job, effects) = shell::start_job(launch, &mut self.files);
         let owner = self.starts(shell, Some((Box::new(job), stdin)), must);
@@ -290,6 +291,7 @@ impl Clients {
                 | Effect::Print { .. }
                 | Effect::Asked { .. }
                 | Effect::Note(_)
+                | Effect::NotFound { .. }
                 | Effect::Begins(_) => {}
                 Effect::Exit { .. } => return self.finish(world, owner),
             }

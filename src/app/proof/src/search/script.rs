@@ -26,7 +26,13 @@ pub fn write(config: &Config, done: &[DoneAct], end: Micros, notes: &[String]) -
             time: *at,
             events: None,
         };
-        let mut add = |action| inputs.push(Input { place, action });
+        let mut add = |action| {
+            inputs.push(Input {
+                place,
+                action,
+                legacy: false,
+            })
+        };
         match act {
             Act::Fault(fault) => add(Action::Fault(fault.clone())),
             Act::Line { shell, text } => {

@@ -54,16 +54,16 @@ impl Session {
         );
         let (mut all, here) = (Vec::new(), self.position());
         let entries = self.branches[self.looked].entries.iter().take(here.inputs);
-        let inputs = entries.map(|entry| (entry.stamp, Some(&entry.action)));
-        for (stamp, action) in inputs.chain([(here.stamp, None)]) {
+        let inputs = entries.map(|entry| (entry.stamp, Some(entry)));
+        for (stamp, entry) in inputs.chain([(here.stamp, None)]) {
             while again.world().events() < stamp.events && again.next().is_some() {
                 again.scene.step();
                 all.extend(again.writes(&mut so_far)?);
             }
             again.scene.world.pass_to(stamp.time);
-            if let Some(action) = action {
+            if let Some(entry) = entry {
                 // What was refused was never written down.
-                drop(again.scene.input(action));
+                drop(again.scene.input(&entry.action, entry.legacy));
             }
         }
         Ok(all)

@@ -58,7 +58,7 @@ impl Instead {
                 Instead::Files,
             ),
             (
-                " docker docker-compose podman systemctl service ",
+                " docker docker-compose podman systemctl service ssh ",
                 Instead::Here,
             ),
             (" ps top killall pkill pgrep ", Instead::Members),
@@ -73,7 +73,7 @@ impl Instead {
 pub(crate) fn sought(line: &str, down: &[String]) -> Option<Mistake> {
     let words: Vec<&str> = line.split_whitespace().collect();
     let word = *wrapper::innermost(&words).first()?;
-    let leads = word == "ssh" || Instead::of(word) == Some(Instead::Here);
+    let leads = Instead::of(word) == Some(Instead::Here);
     let alone = !line.contains([';', '&', '|', '\n', '$', '`', '<', '>']);
     let named = down
         .iter()

@@ -372,6 +372,15 @@ fn goreman(words: &[&str], names: &[String]) -> Result<Word, Mistake> {
     }
 }
 
+/// The error for a program that does not exist, with a hint if there is one.
+pub(super) fn missing(program: &str) -> Mistake {
+    let file_name = program.rsplit('/').next().unwrap_or_default();
+    if let Some(instead) = Instead::of(file_name) {
+        return Mistake::Absent(program.to_owned(), instead);
+    }
+    unknown(program).unwrap_or_else(|| Mistake::Program(program.to_owned(), None))
+}
+
 /// What is wrong with a program's name, if anything is.
 pub(super) fn unknown(word: &str) -> Option<Mistake> {
     if ::shell::is_known(word) {

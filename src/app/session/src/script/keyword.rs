@@ -45,6 +45,8 @@ words! {
         At "at",
         Select "select",
         Hash "hash",
+        /// The version in which the following inputs were recorded.
+        InputFormat "input-format",
     }
 }
 

@@ -4,7 +4,7 @@
 //! travels. Reading what was written gives the same [`Visit`], to the last bit.
 //!
 //! ```text
-//! etcdscope 2 seed=10 members=3           the version; what the tutorial's world has otherwise
+//! etcdscope 5 seed=10 members=3           the version; what the tutorial's world has otherwise
 //! # a comment
 //! 5.000s $ etcdctl put hello world        a line typed into shell 1
 //! 5.350s "shell 2" $ watch hello          into another; the lines after it go there too
@@ -26,6 +26,10 @@
 //! the edition of the engine, so that whoever plays it knows whether it is the same. A line without
 //! a time is typed at the moment of the one before. Unless events are counted, a time means:
 //! everything due by then has happened, or nothing if no time has passed.
+//!
+//! Inputs from versions 1 to 4 are replayed with the behavior of their time. When such a session is
+//! continued, its script has version 5, and the lines `input-format 4` and `input-format 5` say
+//! which behavior the inputs below them get.
 
 mod config;
 mod first;
@@ -49,9 +53,12 @@ use ::shell::grammar::is_open;
 use sim::Config;
 use units::Micros;
 
-/// The version of the language: programs outside may ask the members. Each is written only where an
-/// earlier one would not do.
-pub const VERSION: u64 = 4;
+/// The current version of the format, in which a missing program is a runtime error. An earlier
+/// version is written only if all inputs of the session were read from one.
+pub const VERSION: u64 = 5;
+
+/// External clients may send requests. This is the last version whose inputs count as legacy.
+const OUTSIDE_VERSION: u64 = 4;
 
 /// Visits may borrow files.
 const BORROW_VERSION: u64 = 3;
@@ -167,6 +174,12 @@ impl Visit {
         self
     }
 
+    /// Whether any input needs the behavior of the current [`VERSION`].
+    fn has_current_inputs(&self) -> bool {
+        let mut inputs = self.branches.iter().flat_map(|branch| &branch.inputs);
+        inputs.any(|input| !input.legacy)
+    }
+
     /// Whether programs outside ask its members.
     fn is_asked_from_outside(&self) -> bool {
         let mut inputs = self.branches.iter().flat_map(|branch| &branch.inputs);
@@ -249,6 +262,8 @@ pub struct Input {
     pub place: AxisPlace,
     /// What; never one that only moves time or the playhead.
     pub action: Action,
+    /// Whether it was recorded in version 4 or earlier, and behaves as it did then.
+    pub legacy: bool,
 }
 
 /// Why a text is no visit, and where.

@@ -114,12 +114,12 @@ impl Playback {
             let branch = &self.visit.branches[self.branch];
             let input = branch.inputs.get(self.next);
             let place = input.map_or(branch.end, |input| input.place);
-            let action = input.map(|input| input.action.clone());
+            let input = input.cloned();
             if !self.reach(place, &mut events) {
                 return Ok(false);
             }
-            match action {
-                Some(action) => self.act(action)?,
+            match input {
+                Some(input) => self.act(input.action, input.legacy)?,
                 None if self.branch + 1 < self.visit.branches.len() => self.begin_next()?,
                 None => return self.seek_to_position().map(|()| true),
             }
@@ -145,7 +145,7 @@ impl Playback {
         true
     }
 
-    fn act(&mut self, mut action: Action) -> Result<(), ScriptError> {
+    fn act(&mut self, mut action: Action, legacy: bool) -> Result<(), ScriptError> {
         if let Action::Submit { shell, line } = &mut action
             && let Some(shell) = self.session.scene.shell(shell)
             && let Some(new) = first::reworded(line, self.visit.dialect, shell)
@@ -154,7 +154,7 @@ impl Playback {
         }
         self.last = self.session.scene.stamp();
         self.next += 1;
-        self.apply(action)
+        self.apply_recorded(action, legacy)
     }
 
     /// The next branch leaves its parent.
@@ -198,12 +198,18 @@ impl Playback {
     }
 
     fn apply(&mut self, action: Action) -> Result<(), ScriptError> {
+        self.apply_recorded(action, false)
+    }
+
+    fn apply_recorded(&mut self, action: Action, legacy: bool) -> Result<(), ScriptError> {
         let line = self.lines[self.branch].get(self.next).copied();
         let line = line.unwrap_or(1);
-        self.session.apply(action).map_err(|refusal| {
-            let why = Why::Refused(refusal);
-            ScriptError { line, why }
-        })
+        self.session
+            .apply_recorded(action, legacy)
+            .map_err(|refusal| {
+                let why = Why::Refused(refusal);
+                ScriptError { line, why }
+            })
     }
 
     /// Whether it was played to another state than the one that was told: the text was changed.
@@ -296,6 +302,7 @@ impl Session {
         let inputs = branch.entries.iter().skip(shared).map(|entry| Input {
             place: teller.place(entry.stamp, entry.settled),
             action: entry.action.clone(),
+            legacy: entry.legacy,
         });
         let inputs = inputs.collect();
         let tip = branch.tip.as_ref().unwrap_or(&self.scene);

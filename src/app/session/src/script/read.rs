@@ -6,7 +6,8 @@ use bytes::Bytes;
 
 use super::{
     AxisPlace, BASH_VERSION, BORROW_VERSION, Branch, Dialect, Fork, Hash, INPUTS_MAX, Input,
-    Keyword, Look, Part, Point, ScriptError, TIME_MAX, VERSION, Visit, Why, config,
+    Keyword, Look, OUTSIDE_VERSION, Part, Point, ScriptError, TIME_MAX, VERSION, Visit, Why,
+    config,
     keyword::{OutsideWord, SignalName},
     token::{NOTHING, is_quoted, is_taken, next},
 };
@@ -35,6 +36,8 @@ struct ScriptParser {
     /// Whether a stroke goes on with the line before.
     open: bool,
     count: usize,
+    /// Whether the next input was recorded in version 4 or earlier.
+    legacy: bool,
 }
 
 type ScriptResult<T> = Result<T, Why>;
@@ -61,6 +64,7 @@ pub(super) fn visit(text: &str) -> (Read, Option<ScriptError>) {
         number: 0,
         open: false,
         count: 0,
+        legacy: true,
     };
     reader.know_members();
     let done = text.split('\n').try_for_each(|line| reader.line(line));
@@ -126,6 +130,10 @@ impl ScriptParser {
             Part::At => self.parse_position(rest)?,
             Part::Select => self.visit.selection = text(rest)?.0,
             Part::Hash => self.hash(rest)?,
+            Part::InputFormat => match text(rest)?.0.parse() {
+                Ok(version @ (OUTSIDE_VERSION | VERSION)) => self.legacy = version < VERSION,
+                _ => return wanted("input-format is 4 or 5"),
+            },
         }
         Ok(())
     }
@@ -160,11 +168,12 @@ impl ScriptParser {
         let (version, rest) = text(rest)?;
         let scripts = config::is_bash(rest);
         self.visit.dialect = match version.parse() {
-            Ok(BASH_VERSION | BORROW_VERSION | VERSION) => Dialect::Today,
+            Ok(BASH_VERSION | BORROW_VERSION | OUTSIDE_VERSION | VERSION) => Dialect::Today,
             Ok(1) if scripts => Dialect::Scripts,
             Ok(1) => Dialect::Lines,
             _ => return Err(Why::Version(version)),
         };
+        self.legacy = version.parse() != Ok(VERSION);
         self.visit.config = config::config(rest).map_err(Why::Unread)?;
         self.know_members();
         Ok(())
@@ -292,7 +301,11 @@ impl ScriptParser {
             // Several faults of one line happen at one moment.
             let events = place.events.filter(|_| number == 0);
             let place = AxisPlace { events, ..place };
-            Input { place, action }
+            Input {
+                place,
+                action,
+                legacy: self.legacy,
+            }
         });
         let inputs: Vec<Input> = inputs.collect();
         self.count += inputs.len();

@@ -1,8 +1,8 @@
 //! From a visit to its text.
 
 use super::{
-    AxisPlace, BASH_VERSION, BORROW_VERSION, Branch, Dialect, Fork, Hash, Input, Keyword, Part,
-    Point, VERSION, Visit,
+    AxisPlace, BASH_VERSION, BORROW_VERSION, Branch, Dialect, Fork, Hash, Input, Keyword,
+    OUTSIDE_VERSION, Part, Point, VERSION, Visit,
     config::{BASH, names},
     keyword::{OutsideWord, SignalName},
     token::{NOTHING, escaped, quoted},
@@ -28,6 +28,8 @@ struct Writer<'a> {
     shell: &'a str,
     /// The place before.
     last: Micros,
+    /// Whether a reader would take the next input as legacy.
+    legacy: bool,
     text: String,
 }
 
@@ -46,6 +48,7 @@ pub(super) fn visit(visit: &Visit, style: Style) -> String {
         names: names(&config.members),
         shell: crate::FIRST_SHELL,
         last: Micros::ZERO,
+        legacy: !visit.has_current_inputs(),
         text: String::new(),
     };
     writer.head();
@@ -87,7 +90,8 @@ impl<'a> Writer<'a> {
             words = format!("{BASH}{gap}{words}");
         }
         let version = match self.visit.dialect {
-            _ if self.visit.is_asked_from_outside() => VERSION,
+            _ if !self.legacy => VERSION,
+            _ if self.visit.is_asked_from_outside() => OUTSIDE_VERSION,
             _ if self.visit.borrowed().next().is_some() => BORROW_VERSION,
             Dialect::Today if scripts => BASH_VERSION,
             _ => 1,
@@ -132,6 +136,15 @@ impl<'a> Writer<'a> {
     }
 
     fn input(&mut self, input: &'a Input) {
+        if input.legacy != self.legacy {
+            self.legacy = input.legacy;
+            let version = if input.legacy {
+                OUTSIDE_VERSION
+            } else {
+                VERSION
+            };
+            self.line(Part::InputFormat, &[&version.to_string()]);
+        }
         let time = self.time(input.place);
         self.text.push_str(&time);
         if let Some(shell) = shell(&input.action)

@@ -83,7 +83,7 @@ fn before(
         if entry.stamp.time == time {
             let mut other = scene.clone();
             other.world.run_as(release);
-            let taken = other.input(&entry.action).is_ok();
+            let taken = other.input(&entry.action, entry.legacy).is_ok();
             let began = |shell: &Shell| shell.transcript.next() > line;
             if taken && other.shell(shell).is_some_and(began) {
                 return Some(other);

@@ -136,7 +136,7 @@ pub(super) fn replay(scene: &mut Scene, branch: &Branch, target: Target) {
 /// Takes an input where it was taken before.
 pub(super) fn take(scene: &mut Scene, entry: &Entry) {
     scene.go_to(entry.stamp);
-    let done = scene.input(&entry.action);
+    let done = scene.input(&entry.action, entry.legacy);
     debug_assert!(done.is_ok(), "what was refused was never written down");
     if done.is_err() {
         // Never twice the same input, come what may.

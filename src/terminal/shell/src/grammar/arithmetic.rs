@@ -4,6 +4,15 @@
 pub trait Names {
     fn value(&mut self, name: &str) -> String;
     fn set(&mut self, name: &str, value: i64);
+
+    /// Called before a variable is read.
+    ///
+    /// # Errors
+    ///
+    /// The variable is unset, and `set -u` is in effect.
+    fn check_set(&mut self, _name: &str) -> Result<(), String> {
+        Ok(())
+    }
 }
 
 /// Brackets within brackets, and names whose values are names.
@@ -315,6 +324,9 @@ impl<'a> Arithmetic<'a> {
     }
 
     fn look_up(&mut self, name: &str) -> Result<i64, String> {
+        if self.idle == 0 {
+            self.names.check_set(name)?;
+        }
         let value = self.names.value(name);
         let plain = value.trim();
         match plain.parse() {

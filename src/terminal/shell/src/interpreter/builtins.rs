@@ -5,12 +5,12 @@ use std::sync::Arc;
 use super::{
     gather::Start,
     hub::{Hub, Streams},
-    options::{has, knows, options},
+    options::{has, options},
     process::{Doing, Gathering, Process},
+    system_tools::LoggerArgs,
 };
 use crate::{
-    grammar::{Op, is_assignment, is_keyword},
-    known,
+    grammar::{Op, is_assignment},
     variables::{enclosed, parted},
 };
 use units::Files;
@@ -21,9 +21,6 @@ pub(super) type BuiltinOutput = (String, String, i32);
 fn ok() -> BuiltinOutput {
     (String::new(), String::new(), 0)
 }
-
-/// Programs that bash has built in.
-const PLAIN: [&str; 6] = ["echo", "printf", "test", "[", "true", "false"];
 
 /// What a word without others tells.
 fn told(name: &str, files: &Files) -> BuiltinOutput {
@@ -66,8 +63,15 @@ impl Process {
             "timeout" => return self.time_out(args, assigned, streams, hub, files),
             "read" => return self.begin_read((given, args), &assigned, streams, hub, files),
             "eval" | "." | "source" => return self.eval(name, args, streams, hub, files),
-            "xargs" | "sh" | "bash" | "mapfile" | "readarray" => {
-                let reads = !matches!(name, "sh" | "bash") || Start::reads_input(&words[1..]);
+            "sudo" => return self.sudo(words, streams, hub, files),
+            "xargs" | "sh" | "bash" | "mapfile" | "readarray" | "logger" => {
+                let reads = match name {
+                    "sh" | "bash" => Start::reads_input(&words[1..]),
+                    "logger" => {
+                        LoggerArgs::parse(&words[1..]).is_ok_and(|args| args.message.is_none())
+                    }
+                    _ => true,
+                };
                 self.doing = Doing::Gather(Gathering {
                     words: words.to_vec(),
                     assigned,
@@ -96,9 +100,13 @@ impl Process {
             "shift" => self.shift(args),
             "alias" | "unalias" => self.alias(name, !given.is_empty(), args),
             "let" => self.let_builtin(args, hub),
-            "type" => self.type_builtin(!given.is_empty(), args),
-            "command" if has(&given, 'V') => self.type_builtin(false, args),
-            "command" => self.find(args),
+            "command" | "type" | "hash" if hub.launch.legacy => {
+                self.legacy_look_up(name, &given, args)
+            }
+            "command" | "type" | "hash" | "which" => {
+                hub.flush(files);
+                self.look_up(name, &given, args, files)
+            }
             "pwd" | "umask" if args.is_empty() => told(name, files),
             "ulimit" if args.iter().all(|arg| arg.starts_with('-')) => told(&args.concat(), files),
             "unset" => self.unset(&given, args, hub),
@@ -190,51 +198,6 @@ impl Process {
             }
         }
         wrong(String::new(), status)
-    }
-
-    /// `type NAME…`; with `-t` in one word.
-    fn type_builtin(&self, brief: bool, args: &[String]) -> BuiltinOutput {
-        let (mut out, mut err, mut status) = (String::new(), String::new(), 0);
-        for arg in args {
-            let (kind, text) = if is_keyword(arg) {
-                ("keyword", "is a shell keyword".to_owned())
-            } else if let Some(text) = self.memory.state.aliases.get(arg) {
-                ("alias", format!("is aliased to `{text}'"))
-            } else if self.memory.state.functions.contains_key(arg) {
-                ("function", "is a function".to_owned())
-            } else if knows(arg) && arg != "xargs" || PLAIN.contains(&arg.as_str()) {
-                ("builtin", "is a shell builtin".to_owned())
-            } else if arg == "xargs" || known::is_known(arg) {
-                ("file", format!("is /usr/bin/{arg}"))
-            } else {
-                status = 1;
-                if !brief {
-                    err = format!("type: {arg}: not found");
-                }
-                continue;
-            };
-            match brief {
-                true => out.push_str(&format!("{kind}\n")),
-                false => out.push_str(&format!("{arg} {text}\n")),
-            }
-        }
-        (out, err, status)
-    }
-
-    /// `command -v NAME`
-    fn find(&self, args: &[String]) -> BuiltinOutput {
-        let (mut out, mut status) = (String::new(), 0);
-        for arg in args {
-            let own = knows(arg) || self.memory.state.knows(arg);
-            if own || PLAIN.contains(&arg.as_str()) {
-                out.push_str(&format!("{arg}\n"));
-            } else if known::is_known(arg) {
-                out.push_str(&format!("/usr/bin/{arg}\n"));
-            } else {
-                status = 1;
-            }
-        }
-        (out, String::new(), status)
     }
 
     /// `printf -v NAME FORMAT…`

@@ -8,6 +8,7 @@ use super::{
     builtins::lossy,
     hub::{Hub, Pipe, Source, Streams},
     process::{Doing, Gathering, Process, Wait},
+    resolve::check_launch,
 };
 use crate::grammar::{Code, Op, Quoting, read};
 use ctl::job::Event;
@@ -152,10 +153,26 @@ impl Process {
         if matches!(name, b"mapfile" | b"readarray") {
             return self.map_lines(words, &text, hub, files);
         }
+        if name == b"logger" {
+            return self.logger(words, &text, streams, hub, files);
+        }
+        if !hub.launch.legacy {
+            hub.flush(files);
+            memory.state = memory.state.for_new_process();
+        } else if name != b"xargs" {
+            memory.state = InterpreterState::default();
+        }
         let read = if name == b"xargs" {
-            commands(words, &text)
+            let commands = xargs_commands(words, &text);
+            if let Ok([first, ..]) = commands.as_deref()
+                && !hub.launch.legacy
+                && let Err(failure) = check_launch("xargs", first, files)
+            {
+                return self.report_start_failure(failure, streams, hub, files);
+            }
+            commands.map(|commands| xargs_code(commands, hub.launch.legacy))
         } else {
-            (memory.state, memory.line) = (InterpreterState::default(), 0);
+            memory.line = 0;
             memory.variables.retain(|_, variable| variable.exported);
             Start::read(words).and_then(|start| {
                 if !start.reads() {
@@ -275,7 +292,7 @@ impl Start {
 }
 
 /// The commands that `xargs` runs.
-fn commands(words: &[Vec<u8>], input: &[u8]) -> Result<Code, Refused> {
+fn xargs_commands(words: &[Vec<u8>], input: &[u8]) -> Result<Vec<Vec<Vec<u8>>>, Refused> {
     let (mut place, mut most, mut null, mut lines) = (None, usize::MAX, false, false);
     let (mut at, mut skips, mut sign) = (0, false, None);
     while let Some(option) = words.get(at).filter(|word| word.starts_with(b"-")) {
@@ -325,25 +342,42 @@ fn commands(words: &[Vec<u8>], input: &[u8]) -> Result<Code, Refused> {
         .into_iter()
         .filter(|bytes| !bytes.is_empty())
         .collect();
-    let mut code = Code::default();
-    if let Some(place) = place {
-        for item in &items {
-            let words = command.iter().map(|bytes| filled(bytes, &place, item));
-            add(&mut code, words);
-        }
+    Ok(if let Some(place) = place {
+        let fill = |item: &Vec<u8>| {
+            command
+                .iter()
+                .map(|word| filled(word, &place, item))
+                .collect()
+        };
+        items.iter().map(fill).collect()
     } else if items.is_empty() && !skips {
-        add(&mut code, command.iter().cloned());
+        vec![command.to_vec()]
     } else {
-        for items in items.chunks(most.min(5_000)) {
-            add(&mut code, command.iter().chain(items).cloned());
+        let batches = items.chunks(most.min(5_000));
+        batches.map(|batch| [command, batch].concat()).collect()
+    })
+}
+
+/// A script that runs these commands, and exits with the status of `xargs`.
+fn xargs_code(commands: Vec<Vec<Vec<u8>>>, legacy: bool) -> Code {
+    let mut code = Code::default();
+    for words in commands {
+        code.ops.push(Op::BeginWords);
+        for word in words {
+            code.ops.extend([Op::Text(word, true), Op::NextWord]);
         }
+        code.ops.push(Op::Run);
+        if !legacy {
+            stop_on_255(&mut code.ops);
+        }
+        record_failure(&mut code.ops);
     }
     let exit = Op::Text(b"exit".to_vec(), true);
     let status = Op::Value(FAILED.to_owned(), Quoting::Split);
     code.ops
         .extend([Op::BeginWords, exit, Op::NextWord, status, Op::NextWord]);
     code.ops.push(Op::Run);
-    Ok(code)
+    code
 }
 
 /// What `-d` parts words at.
@@ -360,13 +394,18 @@ fn delimiter(value: &[u8]) -> Result<u8, Refused> {
 /// Holds the status of `xargs` once a command has failed.
 const FAILED: &str = "?xargs";
 
-fn add(code: &mut Code, words: impl Iterator<Item = Vec<u8>>) {
-    let ops = &mut code.ops;
-    ops.push(Op::BeginWords);
-    for word in words {
-        ops.extend([Op::Text(word, true), Op::NextWord]);
-    }
-    ops.push(Op::Run);
+/// Appends `case $? in 255) exit 124; esac`: a command stops `xargs` by exiting with 255.
+fn stop_on_255(ops: &mut Vec<Op>) {
+    let status = Op::Value("?".to_owned(), Quoting::Quoted);
+    ops.extend([Op::BeginWords, status, Op::CaseSubject]);
+    ops.extend([Op::BeginWords, Op::Text(b"255".to_vec(), true)]);
+    let at = ops.len();
+    ops.extend([Op::JumpIfMatches(at + 2), Op::Jump(at + 4)]);
+    ops.extend([Op::Status(124), Op::Exit, Op::EndCase]);
+}
+
+/// Appends steps that set [`FAILED`] if the last command failed.
+fn record_failure(ops: &mut Vec<Op>) {
     ops.push(Op::JumpIfOk(ops.len() + 7));
     let failed = Op::Text(b"123".to_vec(), true);
     ops.extend([

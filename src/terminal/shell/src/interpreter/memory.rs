@@ -2,10 +2,9 @@
 
 use std::{borrow::Cow, sync::Arc};
 
-use super::hub::Kept;
+use super::{hub::Kept, legacy::by_path};
 use crate::{
     grammar::{Code, Field, Glob, Snag, read_with},
-    known::by_path,
     variables::{Variable, always, parted},
 };
 use units::{Files, Map, Set, StateHash};
@@ -27,7 +26,7 @@ pub struct InterpreterState {
     /// `set -e`: a failure ends the script.
     pub errexit: bool,
     /// `set -u`: a variable without a value ends it.
-    pub(super) nounset: bool,
+    pub nounset: bool,
     /// `set -o pipefail`
     pub(super) pipefail: bool,
     /// `set -x`: programs are shown before they run.
@@ -66,6 +65,14 @@ const ENDED_MAX: usize = 1_000;
 impl InterpreterState {
     pub fn knows(&self, word: &str) -> bool {
         self.functions.contains_key(word) || self.aliases.contains_key(word)
+    }
+
+    /// The state that a new process starts with: it inherits only the working directory.
+    pub(super) fn for_new_process(&self) -> Self {
+        Self {
+            folder: Arc::clone(&self.folder),
+            ..Self::default()
+        }
     }
 
     /// A program of an earlier line has ended; whether that is news.
@@ -234,7 +241,7 @@ impl Memory {
     }
 
     /// Whether a path names something that may run: a file that is there, or a program by its full
-    /// name.
+    /// name. This is the rule of script formats 1 to 4.
     pub fn finds(&self, path: &str, files: &Files) -> bool {
         let folder = String::from_utf8_lossy(&self.state.folder);
         let own = path.starts_with('/') || folder.is_empty();

@@ -13,6 +13,8 @@ mod folder;
 mod gather;
 mod hub;
 mod jobs;
+mod legacy;
+mod lookup;
 mod memory;
 mod menu;
 mod open;
@@ -20,9 +22,11 @@ mod options;
 mod process;
 mod reading;
 mod redirect;
+mod resolve;
 mod run;
 mod settings;
 mod steps;
+mod system_tools;
 mod timed;
 mod traps;
 mod values;
@@ -319,11 +323,13 @@ impl Interpreter {
                 continue;
             };
             if process.id == FIRST {
+                // Under `set -e`, an expansion error ends even an interactive bash.
+                let errexit = process.memory.state.errexit && !self.hub.launch.legacy;
                 let mut memory = process.memory;
                 memory.state.streams = self.hub.keep(&process.streams);
                 self.left = Some(memory);
                 (self.exit, self.quits) = (Some(status), process.quits);
-                self.mistaken = process.mistaken;
+                self.mistaken = process.mistaken && !errexit;
             } else {
                 self.hub.ended.insert(process.id, status);
             }

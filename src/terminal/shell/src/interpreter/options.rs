@@ -56,7 +56,12 @@ const WORDS: [(&str, Option<&str>); 49] = [
     ("xargs", None),
 ];
 
-/// Whether a word is one of them.
+/// Programs that are implemented like builtins, with their options. Script formats 1 to 4 did not
+/// have them.
+pub(super) const TOOLS: [(&str, Option<&str>); 3] =
+    [("logger", None), ("sudo", None), ("which", Some("a"))];
+
+/// Whether a word is one of the [`WORDS`].
 pub(crate) fn knows(word: &str) -> bool {
     WORDS.iter().any(|(known, _)| *known == word)
 }
@@ -71,7 +76,7 @@ pub(super) fn has(given: &[(char, &str)], letter: char) -> bool {
 
 /// Reads the options of a word, all of which its list must have.
 pub(super) fn options<'a>(name: &str, args: &'a [String]) -> Result<Given<'a>, BuiltinOutput> {
-    let known = WORDS.iter().find(|(known, _)| *known == name);
+    let known = WORDS.iter().chain(&TOOLS).find(|(known, _)| *known == name);
     let Some(list) = known.and_then(|(_, list)| *list) else {
         return Ok((Vec::new(), args));
     };

@@ -320,6 +320,9 @@ impl Process {
 
     /// Says what is wrong, and goes on with the next line, whatever it stands in.
     pub(super) fn discard(&mut self, text: &str, hub: &mut Hub, files: &mut Files) {
+        if self.memory.state.errexit && !hub.launch.legacy {
+            return self.fail(text, 1, hub, files);
+        }
         self.complain(text, hub, files);
         while self.leave_call() {}
         if let Some(Frame::Streams(streams)) = self.frames.first() {

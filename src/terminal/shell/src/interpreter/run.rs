@@ -5,20 +5,47 @@ use std::sync::Arc;
 use super::{
     builtins::lossy,
     hub::{End, Hub, Source, Streams, Target},
+    legacy,
+    lookup::accept_program_paths,
     memory::Memory,
+    options::TOOLS,
     process::{BROKEN_PIPE, Doing, Frame, Process, Work},
+    resolve::{Scope, StartError, find_executable},
 };
 use crate::{
-    grammar::{Code, Op, is_assignment},
+    grammar::{Code, Op},
     known,
-    variables::{always, assignment, enclosed, parted},
+    variables::{always, enclosed, parted},
     wrapper,
 };
 use ctl::job::{Effect, Event, Launch, Output, Signal};
-use units::{Entry, Files};
+use units::Files;
 
 /// Programs that look at no file: what was written to one may wait.
 const BLIND: [&[u8]; 6] = [b"echo", b"printf", b"date", b"sleep", b"seq", b"put"];
+
+/// Checks that a program such as `etcdctl lock` can start a command. The error is Go's.
+pub(super) fn check_exec(
+    words: &[Vec<u8>],
+    hub: &mut Hub,
+    files: &mut Files,
+) -> Result<(), String> {
+    let program = words.first().map_or(&b""[..], Vec::as_slice);
+    if hub.launch.legacy {
+        let found = legacy::is_program(program).then_some(());
+        return found.ok_or_else(|| programs::not_started(program));
+    }
+    hub.flush(files);
+    let name = lossy(program);
+    match find_executable(words, files) {
+        Ok(_) => Ok(()),
+        Err(StartError::NotFound) => {
+            hub.wanted.push(Effect::NotFound { name, print: false });
+            Err(programs::not_started(program))
+        }
+        Err(_) => Err(format!("fork/exec {name}: permission denied")),
+    }
+}
 
 /// A process for a program that another one starts, with its variables; else why there is none.
 pub(super) fn child(
@@ -26,10 +53,6 @@ pub(super) fn child(
     environment: Vec<(String, String)>,
     hub: &mut Hub,
 ) -> Result<Process, String> {
-    let program = words.first().map_or(&b""[..], Vec::as_slice);
-    if !known::is_program(program) {
-        return Err(programs::not_started(program));
-    }
     if let Some(reason) = programs::too_long(&words, &environment) {
         return Err(reason);
     }
@@ -89,21 +112,37 @@ impl Process {
             return;
         }
         let leaves = words.len() > 1 && words[0] == b"exec" && !words[1].starts_with(b"-");
-        self.unwrap(&mut words, &mut assigned);
+        let legacy = hub.launch.legacy;
+        if legacy {
+            self.legacy_strip_launchers(&mut words, &mut assigned);
+        }
         self.trace(|| shown(&words), hub, files);
         if leaves {
             // Nothing comes behind the program that takes the shell's place.
             (self.at, self.quits) = (self.code.ops.len(), true);
             self.frames.clear();
         }
-        if words[0].contains(&b'/') && !self.find_program(&mut words, streams, hub, files) {
-            return;
-        }
+        let scope = if legacy {
+            let is_path = words[0].contains(&b'/');
+            if is_path && !self.legacy_resolve_path(&mut words, streams, hub, files) {
+                return;
+            }
+            Scope::All
+        } else {
+            match self.resolve(&mut words, &mut assigned, hub, files) {
+                Ok(scope) => scope,
+                Err(failure) => return self.report_start_failure(failure, streams, hub, files),
+            }
+        };
         let name = lossy(&words[0]);
         if matches!(name.as_str(), "test" | "[") {
             self.answer_own(&mut words, streams);
+            if !legacy {
+                accept_program_paths(&mut words, files);
+            }
         }
-        if let Some(function) = self.memory.state.functions.get(&name).cloned() {
+        let function = self.memory.state.functions.get(&name);
+        if let Some(function) = function.filter(|_| scope == Scope::All).cloned() {
             let arguments = Some(Arc::new(words.split_off(1)));
             // `f || …`: a failure within is an answer too.
             let next = self.code.ops.get(self.at);
@@ -114,8 +153,25 @@ impl Process {
                 self.own_variable(&name);
                 self.set(&name, value, hub, files);
             }
-        } else if super::knows(&name) {
+        } else if super::knows(&name) || (!legacy && TOOLS.iter().any(|tool| tool.0 == name)) {
             self.run_builtin(&name, &words, assigned, streams, hub, files);
+        } else if !legacy && known::PLAIN_LAUNCHERS.contains(&name.as_str()) {
+            self.status = 125;
+            let text = format!("{name}: missing operand\n");
+            self.print(streams.to[1], text, hub, files);
+        } else if let [_, option, ..] = words.as_slice()
+            && !legacy
+            && name == "env"
+            && option != b"--help"
+            && option != b"--version"
+        {
+            // A command after `env` has been resolved already, so this can only be an option.
+            self.status = 125;
+            let text = format!(
+                "env: {}: invalid option; here it takes none\n",
+                lossy(option)
+            );
+            self.print(streams.to[1], text, hub, files);
         } else if name == "printf" && words.get(1).is_some_and(|word| word.starts_with(b"-v")) {
             let (_, text, status) = self.printf_into(&words, hub, files);
             self.status = status;
@@ -125,73 +181,6 @@ impl Process {
         } else {
             self.start_program(words, assigned, streams, hub, files);
         }
-    }
-
-    /// Takes away what only leads to a program: `env A=1`, `command`, `sudo`, `docker exec`.
-    fn unwrap(&self, words: &mut Vec<Vec<u8>>, assigned: &mut Vec<(String, String)>) {
-        while words.len() > 1 {
-            let name = lossy(&words[0]);
-            let asks = name == "command" && words[1].starts_with(b"-") && words[1] != b"-p";
-            if asks || self.memory.state.knows(&name) {
-                return;
-            }
-            if matches!(name.as_str(), "env" | "exec" | "builtin") {
-                let program = words.iter().skip(1).position(|word| !is_assignment(word));
-                let Some(program) = program.filter(|at| *at == 0 || name == "env") else {
-                    let given = words.drain(1..);
-                    assigned.extend(given.filter_map(|bytes| assignment(&bytes)));
-                    return;
-                };
-                if words[program + 1].starts_with(b"-") {
-                    return;
-                }
-                let before = words.drain(..=program).skip(1);
-                assigned.extend(before.filter_map(|bytes| assignment(&bytes)));
-                continue;
-            }
-            let texts: Vec<String> = words.iter().map(|word| lossy(word)).collect();
-            let texts: Vec<&str> = texts.iter().map(String::as_str).collect();
-            match wrapper::inside(&texts) {
-                Some((from, set)) if from < words.len() => {
-                    assigned.extend(set.iter().filter_map(|word| assignment(word.as_bytes())));
-                    words.drain(..from);
-                    while words.len() > 1 && is_assignment(&words[0]) {
-                        assigned.extend(assignment(&words.remove(0)));
-                    }
-                }
-                _ => return,
-            }
-        }
-    }
-
-    /// Gives a path its meaning: a script of one's own, or a program by its full name.
-    fn find_program(
-        &mut self,
-        words: &mut Vec<Vec<u8>>,
-        streams: Streams,
-        hub: &mut Hub,
-        files: &mut Files,
-    ) -> bool {
-        let path = words[0].clone();
-        let name = lossy(&path);
-        hub.flush(files);
-        let (text, status) = match files.entry(&path) {
-            Ok(Entry::File(_)) if files.rights(&path).is_ok_and(|rights| rights & 0o111 != 0) => {
-                words.insert(0, b"bash".to_vec());
-                return true;
-            }
-            Ok(Entry::File(_)) => ("Permission denied", 126),
-            Ok(Entry::Folder) => ("Is a directory", 126),
-            Err(_) if let Some(name) = known::by_path(&name) => {
-                words[0] = name.as_bytes().to_vec();
-                return true;
-            }
-            Err(_) => ("No such file or directory", 127),
-        };
-        self.status = status;
-        let text = format!("bash: {}: {text}\n", lossy(&path));
-        self.print(streams.to[1], text, hub, files);
-        false
     }
 
     /// `set -x`: shows what comes next.
@@ -271,6 +260,7 @@ impl Process {
             self.doing = Doing::World(line, streams);
             return;
         }
+        // Only legacy commands get here without having been resolved.
         if !known::is_known(&name) {
             let text = format!("bash: {name}: command not found\n");
             hub.write(streams.to[1], text.into_bytes(), files);
@@ -339,18 +329,24 @@ impl Process {
                     }
                 }
                 Effect::Read => work.reads = true,
-                Effect::Command { words, environment } => match child(words, environment, hub) {
-                    Ok(mut child) => {
-                        child.background = background;
-                        child.streams = Streams {
-                            input: Source::Nothing,
-                            ..streams
-                        };
-                        work.child = Some(child.id);
-                        hub.born.push(child);
+                Effect::Command { words, environment } => {
+                    let found = check_exec(&words, hub, files);
+                    match found.and_then(|()| child(words, environment, hub)) {
+                        Ok(mut child) => {
+                            if !hub.launch.legacy {
+                                child.memory.state = self.memory.state.for_new_process();
+                            }
+                            child.background = background;
+                            child.streams = Streams {
+                                input: Source::Nothing,
+                                ..streams
+                            };
+                            work.child = Some(child.id);
+                            hub.born.push(child);
+                        }
+                        Err(reason) => refused = Some(reason),
                     }
-                    Err(reason) => refused = Some(reason),
-                },
+                }
                 Effect::Exit { code } => {
                     // A program may end in its own way after a signal.
                     self.doomed = self.doomed.and(Some(code));
@@ -482,6 +478,9 @@ impl Process {
             _ => {
                 let mut words = vec![b"test".to_vec()];
                 words.extend(fields.into_iter().map(|field| field.text));
+                if !hub.launch.legacy {
+                    accept_program_paths(&mut words, files);
+                }
                 let outcome = programs::run_with(files, &words, &[], &[]);
                 self.print(self.streams.to[1], outcome.err, hub, files);
                 self.status = outcome.status;

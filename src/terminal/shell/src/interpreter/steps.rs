@@ -33,7 +33,11 @@ impl Process {
                 }
                 Err(text) => {
                     self.complain(text.trim_end(), hub, files);
+                    let checked = !hub.launch.legacy && self.skips_errexit_check(*to);
                     (self.status, self.at) = (1, *to);
+                    if checked {
+                        self.check(hub, files);
+                    }
                 }
             },
             Op::RestoreStreams => {
@@ -119,12 +123,20 @@ impl Process {
         }
     }
 
+    /// Whether jumping to `end` after a failed redirection skips the `set -e` check of a compound
+    /// command. Such a command has the check inside its body, unless `||` or `&&` handles failure.
+    fn skips_errexit_check(&self, end: usize) -> bool {
+        let ops = &self.code.ops;
+        let Some(Op::Jump(body)) = ops.get(self.at) else {
+            return false;
+        };
+        let body = ops.get(*body..self.at).unwrap_or_default();
+        body.contains(&Op::CheckErrexit) && ops.get(end) != Some(&Op::CheckErrexit)
+    }
+
     /// Looks how a command ended that nobody asks.
     fn check(&mut self, hub: &mut Hub, files: &mut Files) {
         let failed = self.status != 0 && self.calm == 0;
-        if failed && self.memory.state.errexit {
-            self.quit(self.status);
-        }
         let state = &self.memory.state;
         let function = |frame: &Frame| {
             matches!(
@@ -137,7 +149,18 @@ impl Process {
         };
         let trapped = state.errtrace || !self.frames.iter().any(function);
         let trap = state.traps.get("ERR").filter(|_| failed && trapped);
-        if let Some(text) = trap.cloned() {
+        let mut trap = trap.cloned();
+        if failed && state.errexit {
+            match &mut trap {
+                // The trap runs once, and then the shell exits.
+                Some(text) if !hub.launch.legacy && self.memory.read(text).is_ok() => {
+                    self.memory.state.traps.remove("ERR");
+                    *text = format!("{text}\nexit {}", self.status);
+                }
+                _ => self.quit(self.status),
+            }
+        }
+        if let Some(text) = trap {
             self.step_aside(&text, hub, files);
         }
     }

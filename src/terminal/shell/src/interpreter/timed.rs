@@ -4,7 +4,8 @@ use super::{
     hub::{Hub, Streams},
     jobs::{signal, span},
     process::{Doing, Process},
-    run::child,
+    resolve::check_launch,
+    run::{check_exec, child},
 };
 use ctl::job::{Effect, Signal};
 use units::{Files, Micros};
@@ -126,8 +127,17 @@ impl Process {
                 return self.print(streams.to[1], text, hub, files);
             }
         };
-        let words = words.iter().map(|word| word.clone().into()).collect();
-        match child(words, self.memory.environment(assigned), hub) {
+        let words: Vec<Vec<u8>> = words.iter().map(|word| word.clone().into()).collect();
+        let found = if hub.launch.legacy {
+            check_exec(&words, hub, files)
+        } else {
+            hub.flush(files);
+            if let Err(failure) = check_launch("timeout", &words, files) {
+                return self.report_start_failure(failure, streams, hub, files);
+            }
+            Ok(())
+        };
+        match found.and_then(|()| child(words, self.memory.environment(assigned), hub)) {
             Ok(mut process) => {
                 (process.streams, process.background) = (streams, self.background);
                 process.memory.state.folder = self.memory.state.folder.clone();

@@ -20,6 +20,8 @@ const BLANKS: &[u8] = b" \t\n";
 struct Known<'a> {
     memory: &'a mut Memory,
     hub: &'a mut Hub,
+    /// An unset variable was read under `set -u`.
+    unbound: bool,
 }
 
 impl Names for Known<'_> {
@@ -30,6 +32,17 @@ impl Names for Known<'_> {
             self.hub.chance.next_u64();
         }
         value.unwrap_or_default()
+    }
+
+    fn check_set(&mut self, name: &str) -> Result<(), String> {
+        let nounset = self.memory.state.nounset && !self.hub.launch.legacy;
+        // An unset element of an array that exists counts as 0.
+        let name = parted(name).0;
+        if nounset && !self.memory.variables.contains_key(name) && !self.memory.has_value(name) {
+            self.unbound = true;
+            return Err(format!("{name}: unbound variable"));
+        }
+        Ok(())
     }
 
     fn set(&mut self, name: &str, value: i64) {
@@ -79,8 +92,18 @@ impl Memory {
 impl Process {
     /// Works out a sum.
     pub(super) fn sum(&mut self, text: &str, hub: &mut Hub) -> Result<i64, String> {
-        let memory = &mut self.memory;
-        evaluate(text, &mut Known { memory, hub })
+        let mut names = Known {
+            memory: &mut self.memory,
+            hub,
+            unbound: false,
+        };
+        let result = evaluate(text, &mut names);
+        if names.unbound {
+            // Unlike other errors in `((…))` and `let`, this one ends the script.
+            self.quit(1);
+            self.mistaken = true;
+        }
+        result
     }
 
     /// Sets a variable; one that counts gets what its text comes to.
@@ -223,6 +246,16 @@ impl Process {
         self.top().value(&value, quoting, &ifs);
     }
 
+    /// Ends the script and returns `true` if a parameter is unset under `set -u`.
+    fn fails_as_unbound(&mut self, name: &str, hub: &mut Hub, files: &mut Files) -> bool {
+        let nounset = self.memory.state.nounset && !hub.launch.legacy;
+        let unbound = nounset && self.parameter(name, hub).is_none();
+        if unbound {
+            self.fail(&format!("{name}: unbound variable"), 1, hub, files);
+        }
+        unbound
+    }
+
     /// Whether a parameter has a value, if need be one that is not empty.
     fn has_value(&self, name: &str, empty: bool, hub: &Hub) -> bool {
         let value = match self.several(name) {
@@ -245,6 +278,10 @@ impl Process {
                 let length = match self.several(&name) {
                     Some((all, _)) => all.len(),
                     None => {
+                        // bash lets `${#a[9]}` pass.
+                        if !name.ends_with(']') && self.fails_as_unbound(&name, hub, files) {
+                            return;
+                        }
                         let value = self.parameter(&name, hub).unwrap_or_default();
                         String::from_utf8_lossy(&value).chars().count()
                     }
@@ -275,7 +312,8 @@ impl Process {
                     text => text,
                 };
                 let name = self.named(name);
-                self.fail(&format!("{name}: {text}"), 127, hub, files);
+                let status = if hub.launch.legacy { 127 } else { 1 };
+                self.fail(&format!("{name}: {text}"), status, hub, files);
             }
             Op::Subscript(_) | Op::Indirect(_) | Op::EndSubscript => self.find_name(op, hub, files),
             Op::Keys(name, all, quoting) => {
@@ -361,6 +399,7 @@ impl Process {
         let one = several.as_ref().is_some_and(|several| several.1);
         let mut values = match &several {
             Some((all, _)) => all.clone(),
+            None if self.fails_as_unbound(&name, hub, files) => return,
             None => vec![self.parameter(&name, hub).unwrap_or_default()],
         };
         if matches!(op, Op::Slice(..)) && matches!(name.as_str(), "@" | "*") {
