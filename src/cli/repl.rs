@@ -8,11 +8,11 @@ use std::{
 use super::text::Lines;
 use crate::{
     proof::recorded::{
-        Action, CaseRun, CaseStep, Directive, Outcome, Parser, Runner, Shape, StepOutcome,
+        Action, CaseRun, CaseStep, Directive, Outcome, Parser, Player, Runner, Shape, StepOutcome,
     },
     session::Refusal,
     shell::grammar::{is_open, lines},
-    units::uncoloured,
+    units::{Micros, uncoloured},
 };
 use ctl::job::Output;
 
@@ -29,13 +29,21 @@ COMMAND         run it, as in the page's shells: etcdctl, sim, goreman, curl, pi
 a line may have <<EOF: the lines up to EOF are its input
 ";
 
-/// Reads lines until the end of input.
+/// etcd rejects `member add` until its peers have been connected for five seconds.
+const WARM_UP: Micros = Micros::from_secs(6);
+
+/// The exit code for input that cannot be run, as for a syntax error in bash.
+const INVALID_INPUT: u8 = 2;
+
+/// Reads lines until the end of input. A piped script ends at the first line that cannot run to its
+/// end, because the lines after it may depend on it.
 pub(super) fn main(members: usize) -> ExitCode {
     let shape = Shape {
         members,
         ..Shape::default()
     };
-    let mut runner = match start(&shape) {
+    let prompts = io::stdin().is_terminal();
+    let mut runner = match start(&shape, prompts) {
         Ok(runner) => runner,
         Err(error) => {
             eprintln!("etcdscope: {error}");
@@ -43,7 +51,6 @@ pub(super) fn main(members: usize) -> ExitCode {
         }
     };
     let (mut parser, mut typed) = (Parser::default(), String::new());
-    let prompts = io::stdin().is_terminal();
     let mut status = 0;
     prompt(prompts, false);
     let mut lines = Lines::of(io::stdin().lock());
@@ -54,12 +61,17 @@ pub(super) fn main(members: usize) -> ExitCode {
             Ok(line) => line,
             Err(what) => {
                 eprintln!("etcdscope: {what}");
-                return ExitCode::from(2);
+                return ExitCode::from(INVALID_INPUT);
             }
         };
         let directs = line.starts_with(['&', '@']) && typed.is_empty();
         if directs || parser.waits_for().is_some() {
-            obey(&line, &mut parser, &mut runner);
+            if let Err(error) = obey(&line, &mut parser, &mut runner, prompts) {
+                eprintln!("{error}");
+                if !prompts {
+                    return ExitCode::from(INVALID_INPUT);
+                }
+            }
         } else if line.trim() == "help" && typed.is_empty() {
             print!("{HELP}");
         } else {
@@ -72,11 +84,18 @@ pub(super) fn main(members: usize) -> ExitCode {
             match runner.type_line(&typed) {
                 // More of it is to come.
                 Err(Refusal::OpenHereDocument) => typed.push('\n'),
-                done => {
+                Err(refusal) => {
                     typed.clear();
-                    status = tell(done, prompts).unwrap_or(status);
-                    // Nobody looks whether what follows still makes sense: bash ends there too.
-                    if runner.has_quit() || (runner.has_refused() && !prompts) {
+                    eprintln!("{refusal}");
+                    if !prompts {
+                        return ExitCode::from(INVALID_INPUT);
+                    }
+                }
+                Ok(outcome) => {
+                    typed.clear();
+                    show(&outcome, prompts);
+                    status = outcome.exit;
+                    if runner.has_quit() || (was_cut_short(&runner) && !prompts) {
                         break;
                     }
                 }
@@ -87,9 +106,9 @@ pub(super) fn main(members: usize) -> ExitCode {
     if !prompts {
         lines.tell_if_empty();
     }
-    if !typed.is_empty() {
+    if !typed.is_empty() || parser.waits_for().is_some() {
         eprintln!("{}", Refusal::OpenHereDocument);
-        status = 2;
+        status = INVALID_INPUT.into();
     } else if !prompts {
         status = end(&mut runner).unwrap_or(status);
     }
@@ -97,16 +116,14 @@ pub(super) fn main(members: usize) -> ExitCode {
     ExitCode::from((status & 0xff) as u8)
 }
 
-/// Prints what a line did; how it ended.
-fn tell(done: Result<Outcome, Refusal>, prompts: bool) -> Option<i32> {
-    let outcome = done.inspect_err(|refusal| eprintln!("{refusal}")).ok()?;
-    show(&outcome, prompts);
-    Some(outcome.exit)
+/// Whether the latest line was rejected or killed, so that its guards did not run.
+fn was_cut_short(runner: &Runner<CaseRun>) -> bool {
+    runner.has_refused() || runner.player().has_timed_out()
 }
 
 /// A script ends: what it trapped for that has its turn.
 fn end(runner: &mut Runner<CaseRun>) -> Option<i32> {
-    if runner.has_quit() || runner.has_refused() {
+    if runner.has_quit() || was_cut_short(runner) {
         return None;
     }
     let mut outcome = runner.type_line("exit").ok()?;
@@ -125,8 +142,15 @@ fn is_text(typed: &str) -> bool {
     lines(typed).1.is_some_and(|rest| rest.until.is_some())
 }
 
-fn start(shape: &Shape) -> Result<Runner<CaseRun>, String> {
-    Ok(Runner::new(CaseRun::new(shape)?, shape))
+fn start(shape: &Shape, interactive: bool) -> Result<Runner<CaseRun>, String> {
+    let mut cluster = CaseRun::new(shape)?;
+    if shape.members > 1 {
+        cluster.advance(WARM_UP);
+    }
+    if !interactive {
+        cluster.use_script_shell();
+    }
+    Ok(Runner::new(cluster, shape))
 }
 
 /// The cluster that a line asks for, if it asks for another one.
@@ -154,23 +178,25 @@ fn prompt(wanted: bool, goes_on: bool) {
     }
 }
 
-fn obey(line: &str, parser: &mut Parser, runner: &mut Runner<CaseRun>) {
-    let step = match parser.push(line) {
-        Ok(Some(step)) => step,
-        Ok(None) => return,
-        Err(problem) => return eprintln!("{}", problem.text),
+/// Runs one line of a directive.
+fn obey(
+    line: &str,
+    parser: &mut Parser,
+    runner: &mut Runner<CaseRun>,
+    interactive: bool,
+) -> Result<(), String> {
+    let Some(step) = parser.push(line).map_err(|problem| problem.text)? else {
+        return Ok(());
     };
     if let Some(shape) = shape_of(&step) {
-        match start(&shape) {
-            Ok(other) => *runner = other,
-            Err(error) => eprintln!("{error}"),
-        }
-        return;
+        *runner = start(&shape, interactive)?;
+        return Ok(());
     }
-    match runner.step(&step) {
-        Ok(done) => (done.iter().filter_map(outcome)).for_each(|outcome| show(outcome, true)),
-        Err(problem) => eprintln!("{}", problem.text),
+    let done = runner.step(&step).map_err(|problem| problem.text)?;
+    if let Some(outcome) = done.as_ref().and_then(outcome) {
+        show(outcome, true);
     }
+    Ok(())
 }
 
 const fn outcome(done: &StepOutcome) -> Option<&Outcome> {

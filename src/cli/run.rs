@@ -9,7 +9,7 @@ use std::{
 
 use super::text::Lines;
 use crate::{
-    session::{Action, FIRST_SHELL, Session},
+    session::{Action, SCRIPT_SHELL, Session},
     sim::Config,
     units::{Entry, Micros, WORKING, uncoloured},
 };
@@ -39,13 +39,16 @@ fn run(folder: &Path) -> Result<i32, String> {
     let mut worst = 0;
     for line in lines?.iter().filter(|line| !line.trim().is_empty()) {
         worst = worst.max(type_line(&mut session, &uncoloured(line))?);
+        if session.has_quit(SCRIPT_SHELL) || session.refused(SCRIPT_SHELL).is_some() {
+            break;
+        }
     }
     save(&session, folder)?;
     Ok(worst)
 }
 
 fn type_line(session: &mut Session, line: &str) -> Result<i32, String> {
-    let ticket = session.exec(FIRST_SHELL, line, None);
+    let ticket = session.exec(SCRIPT_SHELL, line, None);
     let ticket = ticket.map_err(|refusal| refusal.to_string())?;
     let end = session.now() + PATIENCE;
     loop {

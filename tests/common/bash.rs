@@ -1,16 +1,14 @@
 //! Runs a script in the simulated shell and formats its output as the recordings of bash have it.
 
 use etcdscope::{
-    session::{Action, Refusal, Session},
+    session::{Action, FIRST_SHELL, Refusal, Session},
     shell::grammar::is_open,
     units::Micros,
 };
 
-const SHELL: &str = "shell 1";
-
 /// Types one command and waits for its end; what it printed, and its status.
-fn typed(session: &mut Session, text: &str) -> Result<(Vec<u8>, i32), Refusal> {
-    let ticket = session.exec(SHELL, text, None)?;
+fn typed(session: &mut Session, shell: &str, text: &str) -> Result<(Vec<u8>, i32), Refusal> {
+    let ticket = session.exec(shell, text, None)?;
     for _ in 0..300 {
         let report = session.exec_poll(&ticket);
         if let Some(code) = report.exit {
@@ -26,6 +24,11 @@ fn typed(session: &mut Session, text: &str) -> Result<(Vec<u8>, i32), Refusal> {
 
 /// What a script prints line by line, and how it ends, as the recordings have it.
 pub(crate) fn run(session: &mut Session, script: &str) -> String {
+    run_in(session, FIRST_SHELL, script)
+}
+
+/// Like [`run`], in the named shell.
+pub(crate) fn run_in(session: &mut Session, shell: &str, script: &str) -> String {
     let (mut open, mut said, mut status) = (String::new(), Vec::new(), 0);
     for line in script.lines() {
         open.push_str(line);
@@ -33,17 +36,17 @@ pub(crate) fn run(session: &mut Session, script: &str) -> String {
             open.push('\n');
             continue;
         }
-        let done = typed(session, &open);
+        let done = typed(session, shell, &open);
         let (out, code) = done.unwrap_or_else(|why| panic!("{open}: {why}"));
         said.extend(out);
         status = code;
         open.clear();
-        if session.has_quit(SHELL) {
+        if session.has_quit(shell) {
             break;
         }
     }
-    if !session.has_quit(SHELL)
-        && let Ok((out, code)) = typed(session, "exit")
+    if !session.has_quit(shell)
+        && let Ok((out, code)) = typed(session, shell, "exit")
     {
         // The end of the script: what was trapped for it has its turn.
         said.extend(out);

@@ -2,6 +2,8 @@
 //! scripts of `tests/shell`.
 
 mod draw;
+mod guards;
+mod repl;
 
 use std::{
     env, fs,
@@ -9,6 +11,7 @@ use std::{
     ops::RangeInclusive,
     path::PathBuf,
     process::{self, Command, Stdio},
+    thread,
 };
 
 use etcdscope::{session::Session, sim::Config};
@@ -19,37 +22,13 @@ fn folder() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/shell")
 }
 
-#[test]
-fn a_script_ends_at_the_first_text_that_cannot_be_read() {
-    for refused in [
-        "if false; then\nx=(a b))\netcdctl del '' --prefix\nfi",
-        "keys=(a b) c)",
-        "f() {\n  tar xf f\n  etcdctl del '' --prefix\n}",
-    ] {
-        let script = format!("etcdctl put a 1\nnosuch\n{refused}\netcdctl del '' --prefix\n");
-        let tool = Command::new(env!("CARGO_BIN_EXE_etcdscope"))
-            .arg("repl")
-            .stdin(Stdio::piped())
-            .stdout(Stdio::piped())
-            .stderr(Stdio::piped())
-            .spawn();
-        let mut tool = tool.expect("it can be started");
-        let mut input = tool.stdin.take().expect("it is piped");
-        input.write_all(script.as_bytes()).expect("it is read");
-        drop(input);
-        let done = tool.wait_with_output().expect("it ends");
-        let said = String::from_utf8_lossy(&done.stderr);
-        assert_eq!(done.stdout, b"OK\n", "{refused}\n{said}");
-        assert!(matches!(done.status.code(), Some(2 | 127)), "{said}");
-    }
-}
-
 /// Seeds whose scripts are recorded.
 const DRAWN: RangeInclusive<u64> = 1..=100;
 
 /// What Debian's bash prints for a script, and how it ends.
 fn in_bash(script: &str) -> String {
-    let own = env::temp_dir().join(format!("etcdscope-drawn-{}", process::id()));
+    let (process, thread) = (process::id(), thread::current().id());
+    let own = env::temp_dir().join(format!("etcdscope-drawn-{process}-{thread:?}"));
     fs::create_dir_all(&own).expect("a folder can be made");
     let bash = Command::new("bash")
         .current_dir(&own)

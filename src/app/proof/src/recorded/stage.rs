@@ -13,7 +13,7 @@ use crate::script::config;
 use ctl::job::Signal;
 use etcd::backend::LOG_NAME;
 use raft::Role;
-use session::{Action, Command, Refusal, Report, Session, Status, Ticket};
+use session::{Action, Command, Refusal, Report, SCRIPT_SHELL, Session, Status, Ticket};
 use sim::{Config, Fault, ProcessFault, World};
 use units::{Micros, NodeId, Release};
 
@@ -42,6 +42,10 @@ pub struct CaseRun {
     background: BTreeMap<String, Background>,
     /// Whether a watch is waited for until it is registered. Not where every moment is prescribed.
     patient: bool,
+    /// The shell that [`Self::type_line`] uses.
+    typing_shell: &'static str,
+    /// Whether the latest command was killed because it ran longer than [`PATIENCE`].
+    timed_out: bool,
 }
 
 /// A background command: the right to its report, and the report once it ended.
@@ -66,6 +70,8 @@ impl CaseRun {
                 session,
                 background: BTreeMap::new(),
                 patient: false,
+                typing_shell: PERSON,
+                timed_out: false,
             });
         }
         let mut config = if shape.members == 1 {
@@ -86,6 +92,8 @@ impl CaseRun {
             session,
             background: BTreeMap::new(),
             patient: true,
+            typing_shell: PERSON,
+            timed_out: false,
         };
         stage.write_data(shape.members);
         if shape.tls {
@@ -124,6 +132,16 @@ impl CaseRun {
             };
             self.write_file(&format!("pki/{name}"), text.into_bytes());
         }
+    }
+
+    /// Runs typed lines in a non-interactive shell from now on.
+    pub const fn use_script_shell(&mut self) {
+        self.typing_shell = SCRIPT_SHELL;
+    }
+
+    /// Whether the latest command was killed because it ran longer than [`PATIENCE`].
+    pub const fn has_timed_out(&self) -> bool {
+        self.timed_out
     }
 
     /// The session, to look at.
@@ -208,23 +226,26 @@ impl CaseRun {
     /// # Errors
     /// The line is not whole.
     pub(super) fn type_line(&mut self, text: &str) -> Result<Outcome, Refusal> {
-        let ticket = self.session.exec(PERSON, text, ENDPOINT)?;
-        Ok(self.await_end(PERSON, &ticket))
+        let ticket = self.session.exec(self.typing_shell, text, ENDPOINT)?;
+        Ok(self.await_end(self.typing_shell, &ticket))
     }
 
     /// Whether the line typed last left the shell, as `exit` does.
     pub(super) fn has_quit(&self) -> bool {
-        self.session.has_quit(PERSON)
+        self.session.has_quit(self.typing_shell)
     }
 
     /// Whether it could not be read.
     pub(super) fn has_refused(&self) -> bool {
-        self.session.refused(PERSON).is_some()
+        self.session.refused(self.typing_shell).is_some()
     }
 
     /// What programs see that are started there, by name.
     pub(super) fn environment(&self) -> BTreeMap<String, String> {
-        self.session.environment(PERSON).into_iter().collect()
+        self.session
+            .environment(self.typing_shell)
+            .into_iter()
+            .collect()
     }
 
     /// Lets time pass until a command has ended, [`PATIENCE`] at most; nothing is typed for it.
@@ -238,6 +259,7 @@ impl CaseRun {
             }
             report.exit.is_some()
         });
+        self.timed_out = !done;
         if !done {
             report.stderr.extend_from_slice(b"[step timed out]\n");
             let (shell, signal) = (shell.to_owned(), Signal::Kill);

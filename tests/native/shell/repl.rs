@@ -1,0 +1,118 @@
+//! Scripts piped into `etcdscope repl` and `etcdscope run` never continue past a line that did not
+//! run.
+
+use std::{
+    env, fs,
+    io::Write,
+    process::{self, Command, Output, Stdio},
+};
+
+/// Pipes a script into the `etcdscope` binary.
+pub(super) fn pipe(args: &[&str], script: &str) -> Output {
+    let mut child = Command::new(env!("CARGO_BIN_EXE_etcdscope"))
+        .args(args)
+        .stdin(Stdio::piped())
+        .stdout(Stdio::piped())
+        .stderr(Stdio::piped())
+        .spawn()
+        .expect("the binary starts");
+    let mut stdin = child.stdin.take().expect("stdin is piped");
+    stdin
+        .write_all(script.as_bytes())
+        .expect("the script fits into the pipe");
+    drop(stdin);
+    child.wait_with_output().expect("the binary exits")
+}
+
+#[track_caller]
+fn assert_repl(script: &str, stdout: &str, code: i32) {
+    let output = pipe(&["repl"], script);
+    let stderr = String::from_utf8_lossy(&output.stderr);
+    assert_eq!(
+        (
+            &*String::from_utf8_lossy(&output.stdout),
+            output.status.code()
+        ),
+        (stdout, Some(code)),
+        "{script}\n{stderr}"
+    );
+}
+
+#[test]
+fn a_guard_that_names_a_missing_program_stops_the_script() {
+    let script = r#"set -e
+etcdctl put keep me
+trap 'etcdctl get keep' EXIT
+etcdctl snapshot save no-such-dir/b.db || { logger "no backup"; exit 1; }
+etcdctl del "" --prefix
+"#;
+    assert_repl(script, "OK\nkeep\nme\n", 1);
+    // As in bash, `set -e` ends the script at a missing program, before it reaches `exit 1`.
+    let script = script.replace("logger", "send-alert");
+    assert_repl(&script, "OK\nkeep\nme\n", 127);
+    assert_repl(&script.replace("set -e\n", ""), "OK\nkeep\nme\n", 1);
+}
+
+#[test]
+fn a_syntax_error_stops_the_script() {
+    for invalid in [
+        "if false; then\nx=(a b))\netcdctl del '' --prefix\nfi",
+        "keys=(a b) c)",
+    ] {
+        let script = format!("etcdctl put a 1\nnosuch\n{invalid}\netcdctl del '' --prefix\n");
+        assert_repl(&script, "OK\n", 2);
+    }
+}
+
+#[test]
+fn a_failed_directive_or_a_timeout_stops_the_script() {
+    assert_repl("@node-kil 1\netcdctl put a 1\n", "", 2);
+    assert_repl("@int nobody\netcdctl put a 1\n", "", 2);
+    assert_repl("sleep 1000 || exit 1\netcdctl put a 1\n", "", 124);
+}
+
+#[test]
+fn lines_that_a_prompt_would_question_run_as_in_bash() {
+    assert_repl("etcdctl $OPTIONS put a 1\n", "OK\n", 0);
+    assert_repl("set a b\necho $2\n", "b\n", 0);
+    assert_repl("set -u\netcdctl del $KEY --prefix\necho after\n", "", 1);
+}
+
+#[test]
+fn programs_resolve_by_path_and_through_other_programs() {
+    let script = r#"kubectl exec etcd-0 -- /bin/bash -c "etcdctl put a 1"
+/bin/bash -c "etcdctl put a 1"
+/usr/bin/env etcdctl put a 1
+etcdctl lock gate -- /bin/sh -c "echo held"
+timeout 5 /bin/echo in time
+etcdctl lock gate -- env A=1 /usr/local/bin/etcdctl put a 1
+echo a | /usr/bin/xargs /usr/bin/sudo timeout 5 etcdctl del
+cd /tmp; echo 'echo "in $(pwd)"' > job.sh; chmod +x job.sh
+etcdctl lock gate -- ./job.sh
+etcdctl lock gate -- /bin/nosuch || echo "failed $?"
+"#;
+    let stdout = "OK\nOK\nOK\nheld\nin time\nOK\n1\nin /tmp\nfailed 1\n";
+    assert_repl(script, stdout, 0);
+}
+
+#[test]
+fn a_new_cluster_accepts_member_add() {
+    let add =
+        "etcdctl member add spare --learner --peer-urls=http://127.0.0.1:42380 | grep STATE\n";
+    let stdout = "ETCD_INITIAL_CLUSTER_STATE=\"existing\"\n";
+    assert_repl(add, stdout, 0);
+    assert_repl(&format!("@cluster 3\n{add}"), stdout, 0);
+}
+
+#[test]
+fn run_stops_where_the_script_exits() {
+    let directory = env::temp_dir().join(format!("etcdscope-run-{}", process::id()));
+    fs::create_dir_all(&directory).expect("the directory can be created");
+    let path = directory.to_str().expect("the path is UTF-8");
+    for stop in ["nosuch || exit 1", "set -e\nnosuch", "echo )"] {
+        let output = pipe(&["run", path], &format!("{stop}\netcdctl put a 1\n"));
+        assert_eq!(output.stdout, b"", "{stop}");
+        assert_eq!(output.status.code(), Some(1), "{stop}");
+    }
+    fs::remove_dir_all(directory).expect("it was created above");
+}
