@@ -423,3 +423,54 @@ fn our_own_pages_say_what_etcd_prints() {
         assert_eq!(found(&text(&name), Release::default()), [0; 0], "{name}");
     }
 }
+
+fn bash_block(lines: &str) -> String {
+    format!("```bash\n{lines}\n```\n")
+}
+
+#[test]
+fn wrong_output_in_a_comment_is_reported_if_the_block_uses_comments_for_output() {
+    for lines in [
+        "etcdctl put tea green\n# OK\netcdctl get tea\n# tea\n# black",
+        "etcdctl put tea green\netcdctl get tea\n# tea\n# black\netcdctl del tea\n# 1",
+        "etcdctl put tea green\n// OK\netcdctl del tea\n// 0\netcdctl get tea",
+        "etcdctl put tea green\n# OK\netcdctl del tea\netcdctl get tea\n# tea\n# green",
+        "etcdctl put tea green\n# OK\n\netcdctl del tea\n# deleted\n\netcdctl get tea",
+        "etcdctl put tea green\netcdctl get tea --print-value-only\n# => black",
+        "etcdctl put tea green\netcdctl get tea --print-value-only # => black",
+        "etcdctl put tea green\netcdctl get tea --print-value-only\n# Output: black",
+        "etcdctl put tea green\netcdctl get tea\n# Output:\n# tea\n# black",
+    ] {
+        let summary = checked(&bash_block(lines), Release::default()).summary();
+        assert_eq!(summary.different, 1, "{lines}\n{summary:?}");
+    }
+}
+
+#[test]
+fn explanatory_comments_are_not_compared_with_output() {
+    for lines in [
+        "etcdctl put tea green\netcdctl get tea --print-value-only\n# black",
+        "etcdctl put tea green\n# OK\n# now read it\netcdctl get tea\n# tea\n# green",
+        "etcdctl put tea green\n# OK\netcdctl put milk oat\n# cleanup\netcdctl del tea",
+        "etcdctl put tea green\n# OK\netcdctl get tea\n# 删除它\netcdctl del tea",
+        "etcdctl put tea green\n# OK\netcdctl del tea\n# the key is gone now",
+        "etcdctl put tea green\n# OK\netcdctl get coffee\n# nothing",
+        "etcdctl put tea green\n# Output: OK\netcdctl get tea\n# Output:\n# tea\n# green",
+        "etcdctl put tea green # => OK\netcdctl put note 'a # => b'",
+        "etcdctl put tea green\n# OK\n```\n\n```bash\netcdctl del tea\n# done",
+    ] {
+        assert_eq!(
+            found(&bash_block(lines), Release::default()),
+            [0; 0],
+            "{lines}"
+        );
+    }
+}
+
+#[test]
+fn a_missing_program_is_named_and_the_rest_of_its_line_runs() {
+    let lines = "$ etcdctl put a 1; send-alert done 2> /dev/null\n$ etcdctl get a\na\n1";
+    let doctor = checked(&bash_block(lines), Release::default());
+    assert_eq!(doctor.needs(0), Some("send-alert"));
+    assert!(matches!(doctor.verdict(1), Verdict::Equal(_)));
+}

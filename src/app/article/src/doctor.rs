@@ -6,6 +6,7 @@ use bytes::Bytes;
 
 use super::{
     carry::{Carried, Here, carried},
+    comments,
     compare::{Author, Compared, Sight, compare},
     foreign,
     plan::{Article, PlannedCommand},
@@ -419,7 +420,7 @@ impl Doctor {
         let lines = self.session.lines(&now.ticket.shell, now.from);
         let hint = self.session.hint(&now.ticket.shell, now.from);
         let printed = |line: &&Line| matches!(line.kind, LineKind::Out | LineKind::Err);
-        let step = &self.article.steps[now.step];
+        let step = &mut self.article.steps[now.step];
         let run = &mut self.runs[now.step];
         let objections: Vec<_> = lines
             .iter()
@@ -431,6 +432,8 @@ impl Doctor {
             .filter(printed)
             .map(|line| line.text.clone())
             .collect();
+        comments::drop_caption(step, run.rows.len());
+        let step = &self.article.steps[now.step];
         let text: Vec<&str> = step.printed.iter().map(|(_, row)| row.as_str()).collect();
         let here: Vec<&str> = run.rows.iter().map(String::as_str).collect();
         let sight = Sight {
@@ -453,9 +456,11 @@ impl Doctor {
         }
         self.author
             .learn(&mut run.compared, run.typed.contains("lease grant"));
+        let missing = self.session.missing_program(&now.ticket.shell);
         let needs = objections
             .iter()
-            .find_map(|objection| foreign::program(&objection.0));
+            .find_map(|objection| foreign::program(&objection.0))
+            .or_else(|| foreign::program(&missing?.clone().into()));
         self.runs[now.step].needs = needs.or_else(|| self.foreign(now.step));
     }
 }

@@ -7,6 +7,7 @@
 //! room must not know files, nor how its findings are shown.
 
 mod carry;
+mod comments;
 mod compare;
 mod doctor;
 mod foreign;
@@ -19,6 +20,7 @@ mod text;
 mod verdict;
 
 pub use carry::Carried;
+pub use comments::CommentStyle;
 pub use compare::{Own, Part};
 pub use doctor::{Doctor, FILE};
 pub use given::Given;

@@ -1,6 +1,7 @@
 //! A text's commands in order, each with what the text says that it prints.
 
 use super::{
+    comments::{self, CommentStyle},
     given::{Given, given},
     marks::unmark,
     others::remarked,
@@ -60,6 +61,8 @@ pub struct PlannedCommand {
     /// What it prints by the text, each line with its place in the file.
     pub printed: Vec<Row>,
     pub shown: Shown,
+    /// How the output is written, if it is a comment.
+    pub comment: CommentStyle,
     /// The keys that are there before it, by the text.
     pub given: Vec<Given>,
     /// What somebody types elsewhere while it goes on, by the sentences around it.
@@ -199,16 +202,29 @@ impl Article {
     /// Adds a command; its place among all.
     fn step(&mut self, rows: &[Row], command: Command) -> usize {
         let text: Vec<&str> = rows.iter().map(|row| row.1.as_str()).collect();
-        self.steps.push(PlannedCommand {
+        let line = rows.first().map_or(0, |row| row.0);
+        if let Some(previous) = self.steps.last_mut() {
+            let last_row = previous.printed.last();
+            previous.comment.above_command = last_row.is_some_and(|row| row.0 + 1 == line);
+        }
+        let mut step = PlannedCommand {
             block: self.blocks.len(),
-            line: rows.first().map_or(0, |row| row.0),
+            line,
             text: text.join("\n"),
             command,
             printed: Vec::new(),
             shown: Shown::Beneath,
+            comment: CommentStyle::default(),
             given: std::mem::take(&mut self.given),
             meanwhile: Vec::new(),
-        });
+        };
+        if let [(line, text)] = rows
+            && let Some(output) = comments::inline_output(text)
+        {
+            step.printed.push((*line, output.to_owned()));
+            (step.shown, step.comment.marked) = (Shown::Remark, true);
+        }
+        self.steps.push(step);
         self.steps.len() - 1
     }
 
@@ -329,16 +345,20 @@ impl PlannedCommand {
 
     /// Takes remarks beneath it for what it prints, if nothing else is.
     fn remarks(&mut self, rows: &[Row]) {
-        let remark = |row: &str| {
-            let row = row.trim_start();
-            let inner = row.strip_prefix("//").or_else(|| row.strip_prefix('#'))?;
-            Some(inner.trim_start_matches(['>', '=', ' ']).to_owned())
-        };
-        if self.printed.is_empty() {
-            let remarks = rows.iter().map_while(|(at, row)| Some((*at, remark(row)?)));
-            self.printed = remarks.collect();
-            self.shown = Shown::Remark;
+        if !self.printed.is_empty() {
+            return;
         }
+        let lines = rows
+            .iter()
+            .map_while(|(at, row)| Some((*at, comments::parse(row)?)));
+        for (at, (text, marked)) in lines {
+            self.comment.marked |= marked;
+            // `# Output:` may stand on a line of its own.
+            if !(marked && text.is_empty()) {
+                self.printed.push((at, text.to_owned()));
+            }
+        }
+        self.shown = Shown::Remark;
     }
 }
 

@@ -77,7 +77,7 @@ impl Doctor {
         if step.command.needs.is_some() {
             return Verdict::Elsewhere;
         }
-        let shown = shows(step, run);
+        let shown = shows(self, step, run);
         let judged = self.author.judge(&run.compared);
         // Where the text shows the same error, it means it.
         if run.needs.is_some() && !(shown && judged.is_ok()) {
@@ -196,7 +196,7 @@ fn tells_of_node(line: &str) -> bool {
 
 /// Whether the text says what the command prints. What stands apart from it, or behind comment
 /// signs, may say something else.
-fn shows(step: &PlannedCommand, run: &Run) -> bool {
+fn shows(doctor: &Doctor, step: &PlannedCommand, run: &Run) -> bool {
     if tells_of_node(&run.typed) {
         return false;
     }
@@ -208,7 +208,7 @@ fn shows(step: &PlannedCommand, run: &Run) -> bool {
         && match step.shown {
             Shown::Beneath => true,
             Shown::Apart => run.compared.resembles,
-            Shown::Remark => run.compared.is_alike() || run.compared.same > step.printed.len() / 2,
+            Shown::Remark => doctor.comment_is_output(step, run),
         }
 }
 
