@@ -47,6 +47,8 @@ pub(super) struct Known {
     verbs: Vec<&'static str>,
     /// Functions and short names that the text defines, and variables (`$x`) that it uses.
     pub(super) own: Vec<String>,
+    /// An earlier line of the text ran `set -e`, which makes every command a guard.
+    pub(super) errexit: bool,
 }
 
 impl Known {
@@ -54,11 +56,23 @@ impl Known {
         Self {
             verbs: ctl::commands().collect(),
             own,
+            errexit: false,
         }
     }
 
-    /// What a line looks like.
+    /// What a line looks like. A line that guards the lines after it counts as a command even if
+    /// its program is missing here: leaving it out would let them run unguarded.
     pub(super) fn look(&self, line: &str) -> Look {
+        let look = self.look_at_words(line);
+        let starts_command = |letter: char| letter.is_ascii_lowercase() || "./$".contains(letter);
+        let guards = self.errexit || line.contains(" || ");
+        if guards && line.trim_start().starts_with(starts_command) && !is_prose(line) {
+            return look.max(Look::Likely);
+        }
+        look
+    }
+
+    fn look_at_words(&self, line: &str) -> Look {
         let mut words = line.split_whitespace().peekable();
         let Some(first) = words.peek().copied() else {
             return Look::Text;
@@ -284,4 +298,10 @@ pub fn variables(text: &str) -> Vec<String> {
         }
     }
     names
+}
+
+/// Whether a command is `set -e`, `set -euo pipefail` or `set -o errexit`.
+pub(super) fn sets_errexit(command: &str) -> bool {
+    let enables = |word: &str| word == "errexit" || (word.starts_with('-') && word.contains('e'));
+    first(command) == "set" && command.split_whitespace().any(enables)
 }

@@ -7,7 +7,7 @@ use super::{
     change::{Change, note},
     figures::masked,
     lines::{self, Line, continued},
-    look::{Known, Look, is_prose, is_word, program},
+    look::{Known, Look, is_prose, is_word, program, sets_errexit},
     peel::peel,
     plain::plainly,
     prompt::PromptKind,
@@ -66,6 +66,8 @@ impl<'a> PasteReader<'a> {
             if let Some((command, lines)) = self.command(at) {
                 let printed = self.answers(&command.line, at + lines);
                 self.define(&command.line);
+                // In an article, a command that cannot run here is reported instead.
+                self.known.errexit |= !self.block && sets_errexit(&command.line);
                 self.silent = false;
                 self.push(at, lines, Part::Command(command));
                 at += lines;

@@ -448,3 +448,22 @@ fn a_here_document_with_its_prompts_is_whole() {
     let text = "$ cat > f <<EOF\n> a\n> $ b\n> EOF\n$ cat f\na\n$ b\n";
     assert_eq!(commands(text)[..2], ["cat > f <<EOF\na\n$ b\nEOF", "cat f"]);
 }
+
+#[test]
+fn a_line_with_a_guard_is_never_left_out() {
+    for guarded in [
+        "tar czf b.tgz b.db || exit 1",
+        "cd /backup || exit",
+        "logger saved || { echo failed; exit 1; }",
+    ] {
+        let text = format!("etcdctl put a 1\n{guarded}\netcdctl del a");
+        assert_eq!(commands(&text), text.lines().collect::<Vec<_>>());
+    }
+}
+
+#[test]
+fn no_command_after_set_e_is_left_out() {
+    let text =
+        "set -euo pipefail\nmkdir backup\ngzip b.db\ntar cf b.tar b.db\nexit 1\netcdctl del a";
+    assert_eq!(commands(text), text.lines().collect::<Vec<_>>());
+}

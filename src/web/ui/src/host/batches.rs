@@ -19,7 +19,11 @@ impl Host {
     /// Runs pasted lines, the first in this shell; where `waits`, once it is free.
     pub fn run_batches(&self, shell: &str, batches: Vec<Batch>, waits: bool) {
         let (mut shell, mut used) = (shell.to_owned(), vec![shell.to_owned()]);
+        let mut canceled = false;
         for (at, batch) in batches.into_iter().enumerate() {
+            if canceled {
+                return self.say_rest_skipped(&shell);
+            }
             let gate = if batch.beside {
                 let before = std::mem::replace(&mut shell, self.free_beside(&used));
                 used.push(shell.clone());
@@ -32,8 +36,11 @@ impl Host {
                 (at > 0 || waits).then_some(Gate::Free)
             };
             let lines = batch.defined.into_iter().chain(batch.lines);
+            let cancellations = || self.read(|session| session.cancellations(&shell));
+            let before = cancellations();
             self.type_behind(&shell, gate, lines.collect());
-            if !batch.typed.is_empty() {
+            canceled = cancellations() > before;
+            if !batch.typed.is_empty() && !canceled {
                 self.type_behind(&shell, Some(Gate::Reads), batch.typed);
             }
         }

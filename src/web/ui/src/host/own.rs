@@ -45,6 +45,16 @@ impl Host {
         self.put_line(shell, LineKind::Err, &text, Some((objection, 0)));
     }
 
+    /// Notes that queued lines were dropped.
+    pub(super) fn say_rest_skipped(&self, shell: &str) {
+        let note = ctl::Note::RestSkipped;
+        self.say(shell, LineKind::Note, &note.to_string());
+        let mut typed = self.inner.typed.borrow_mut();
+        if let Some((_, line)) = typed.own.entry(shell).back_mut() {
+            line.note = Some(note);
+        }
+    }
+
     fn put_line(
         &self,
         shell: &str,

@@ -65,6 +65,8 @@ pub(crate) type Drafts = Rc<RefCell<ByName<String>>>;
 pub(super) struct Typed {
     pub(super) drafts: Drafts,
     waiting: ByName<VecDeque<Work>>,
+    /// [`Session::cancellations`] when the queue was last checked.
+    cancellations: ByName<u64>,
     pub(super) own: ByName<VecDeque<OwnLine>>,
     pub(super) own_count: u64,
     /// Files that are edited.
@@ -100,6 +102,7 @@ impl Host {
     /// begins first, unless the lines only move the playhead; time goes on standing.
     pub fn type_lines(&self, shell: &str, lines: impl IntoIterator<Item = String>) {
         let lines: Vec<String> = lines.into_iter().collect();
+        self.drop_canceled_work(shell);
         if self.read(Session::past) && !lines.iter().all(|line| parse_clock(line).is_some()) {
             self.fork();
         }
@@ -119,11 +122,29 @@ impl Host {
 
     /// Types lines into a shell behind what waits there already, once the gate opens.
     pub(super) fn type_behind(&self, shell: &str, gate: Option<Gate>, lines: Vec<String>) {
+        self.drop_canceled_work(shell);
         if let Some(gate) = gate {
             let waiting = &mut self.inner.typed.borrow_mut().waiting;
             waiting.entry(shell).push_back(Work::Until(gate));
         }
         self.type_lines(shell, lines);
+    }
+
+    /// Clears a shell's queue here if the session has cleared its own since the last check.
+    fn drop_canceled_work(&self, shell: &str) {
+        let count = self.read(|session| session.cancellations(shell));
+        let mut typed = self.inner.typed.borrow_mut();
+        let seen = std::mem::replace(typed.cancellations.entry(shell), count);
+        if count > seen
+            && typed
+                .waiting
+                .get(shell)
+                .is_some_and(|queue| !queue.is_empty())
+        {
+            typed.waiting.remove(shell);
+            drop(typed);
+            self.say_rest_skipped(shell);
+        }
     }
 
     /// Whether pasted lines can go on.
@@ -269,6 +290,7 @@ impl Host {
     /// What a shell that is free does next. Lines need no free shell: the session keeps them. Nor
     /// do clock words while time stands still: nothing but they would ever free it.
     fn next_work(&self, shell: &str) -> Option<Work> {
+        self.drop_canceled_work(shell);
         let state = self.read(|session| session.shell_state(shell));
         let free =
             state == Some(ShellState::Idle) && self.read(|session| session.in_line(shell)) == 0;
