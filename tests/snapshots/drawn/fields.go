@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"os"
 	"reflect"
 	"slices"
 	"strconv"
@@ -55,6 +56,7 @@ func fields() {
 			t.lines[place] = t.message(of)
 		}
 	}
+	keepRemoved(t.lines, os.Stdin)
 	places, group := []string{}, ""
 	for place := range t.lines {
 		places = append(places, place)

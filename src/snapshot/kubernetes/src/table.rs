@@ -1,4 +1,5 @@
 //! The fields of Kubernetes' stored kinds, as `fields.txt` lists them.
+//! `scripts/kubernetes-fields` generates that file.
 //!
 //! Below each group and version stands a line for each message: its name, then its fields as
 //! `NUMBERname:TYPE`. Without a type it is text. A field is left out of JSON when it is empty; `!`
