@@ -6,7 +6,7 @@ use std::fs;
 use base64::{Engine, engine::general_purpose::STANDARD};
 use etcdscope::{
     etcd::{api::KeyValue, backend::Image},
-    kubernetes::{Stored, named, renewed_at, stored, yaml},
+    kubernetes::{Stored, named, renewed_at, stored, unknown_fields, yaml},
 };
 use prost::Message;
 use serde_json::Value;
@@ -86,6 +86,7 @@ fn every_value_of_a_cluster_is_understood() {
             let Some(named) = named(&key) else {
                 continue;
             };
+            assert_eq!(unknown_fields(&change.value), [""; 0], "{key}");
             let object = object(&change).unwrap_or_default();
             let encrypted = named.resource == "secrets" && object.is_null();
             assert!(
@@ -131,6 +132,7 @@ fn wrong(name: &str) -> Vec<String> {
             }
         }
         wrong.extend(compare(&object, said));
+        wrong.extend(unknown_fields(&value));
         // A cut value is another one or none, and never a panic.
         for part in 1..9 {
             stored(&value[..value.len() * part / 9], 7);

@@ -5,6 +5,8 @@ use std::collections::BTreeMap;
 use base64::{Engine, engine::general_purpose::STANDARD};
 use serde_json::Value;
 
+use crate::secrets::secret_fields;
+
 /// What stands for a value.
 const COVER: &str = "••••••";
 
@@ -25,10 +27,25 @@ pub struct Cover {
 impl Cover {
     pub fn cover(&mut self, object: &Value) -> Value {
         let mut object = object.clone();
+        let mut values = Vec::new();
         if object["kind"] != "Secret" {
+            let pointers = secret_fields(&object);
+            for pointer in pointers {
+                let Some(value) = object.pointer_mut(pointer) else {
+                    continue;
+                };
+                let text = value
+                    .as_str()
+                    .map_or_else(|| value.to_string(), str::to_owned);
+                *value = Value::from(self.instead_of(pointer, text.as_bytes()));
+                values.push(text.into_bytes());
+            }
+            // The last applied configuration may hold a secret that the object no longer has.
+            if !pointers.is_empty() {
+                self.cover_annotations(&mut object, &values);
+            }
             return object;
         }
-        let mut values = Vec::new();
         for place in ["data", "stringData"] {
             let Some(entries) = object.get_mut(place) else {
                 continue;
@@ -60,9 +77,14 @@ impl Cover {
         for (name, value) in annotations {
             let text = value.as_str().unwrap_or_default();
             let inner = serde_json::from_str::<Value>(text).ok();
-            if let Some(inner) = inner.filter(|inner| inner["kind"] == "Secret") {
+            let is_sensitive =
+                |inner: &Value| inner["kind"] == "Secret" || !secret_fields(inner).is_empty();
+            if let Some(inner) = inner.filter(is_sensitive) {
                 let end = if text.ends_with('\n') { "\n" } else { "" };
-                *value = Value::from(format!("{}{end}", self.cover(&inner)));
+                let covered = self.cover(&inner);
+                if covered != inner {
+                    *value = Value::from(format!("{covered}{end}"));
+                }
                 continue;
             }
             let holds = |secret: &Vec<u8>| {

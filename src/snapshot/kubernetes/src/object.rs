@@ -75,10 +75,19 @@ fn encrypted(value: &[u8]) -> Option<Stored> {
     words.next().map(|_| Stored::Encrypted { provider, key })
 }
 
-fn built_in(whole: &[u8]) -> Option<Map<String, Value>> {
-    let about = bytes(whole, 1)?;
+/// Returns the `apiVersion` and `kind` in the envelope of a protobuf value.
+pub fn protobuf_type(value: &[u8]) -> Option<(String, String)> {
+    type_meta(value.strip_prefix(STORED)?).filter(|(_, kind)| !kind.is_empty())
+}
+
+fn type_meta(envelope: &[u8]) -> Option<(String, String)> {
+    let about = bytes(envelope, 1)?;
     let text = |tag: u32| String::from_utf8(bytes(about, tag)?.to_vec()).ok();
-    let (group, kind) = (text(1)?, text(2)?);
+    Some((text(1)?, text(2)?))
+}
+
+fn built_in(whole: &[u8]) -> Option<Map<String, Value>> {
+    let (group, kind) = type_meta(whole)?;
     let mut object = message(&group, &kind, bytes(whole, 2)?)?;
     object.insert("apiVersion".to_owned(), Value::from(group));
     object.insert("kind".to_owned(), Value::from(kind));
