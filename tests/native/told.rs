@@ -61,6 +61,11 @@ fn db_command_output_matches_the_snapshot() {
         "kubernetes-full-3.7.db.gz orders --diff",
         "kubernetes-full-3.7.db.gz deploy/payments -n shop --sort bytes",
         "kubernetes-full-3.7.db.gz --leases --most 1 --json",
+        "leases-3.7.db.gz",
+        "kubernetes-full-3.7.db.gz --writers --most 5",
+        "kubernetes-after-3.6.db.gz --deleted --most 5",
+        "kubernetes-after-3.6.db.gz --deleted configmaps --apply",
+        "kubernetes-before-3.5.db.gz secret/database-login --show-secrets",
     ];
     let transcript = commands
         .map(|arguments| format!("$ etcdscope db {arguments}\n{}\n", typed(arguments)))

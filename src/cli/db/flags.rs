@@ -15,6 +15,8 @@ pub(super) enum View {
     Tree,
     Latest,
     Leases,
+    Writers,
+    Deleted,
 }
 
 impl View {
@@ -29,6 +31,8 @@ impl View {
             Self::Tree => " --tree PATH",
             Self::Latest => " --latest",
             Self::Leases => " --leases",
+            Self::Writers => " --writers",
+            Self::Deleted => " --deleted",
         }
     }
 }
@@ -100,14 +104,29 @@ const FLAGS: &[Flag] = &[
         take: set!(view = View::Leases),
     },
     Flag {
+        word: "--writers",
+        value: "",
+        of: &[View::Writers],
+        about: "who writes: the kept writes by their manager in managedFields",
+        take: set!(view = View::Writers),
+    },
+    Flag {
+        word: "--deleted",
+        value: "",
+        of: &[View::Deleted],
+        about: "deleted keys, or those of a filter; with --apply, all of them as YAML",
+        take: set!(view = View::Deleted),
+    },
+    Flag {
         word: "--sort",
         value: "ORDER",
         of: &[View::Keys, View::Tree],
-        about: "keys and names by bytes, revisions, pace (writes an hour) or name",
+        about: "keys and names by bytes, revisions, writes, pace (writes per hour) or name",
         take: |options, value| {
             options.sort = Some(match value {
                 "bytes" => Sort::Bytes,
                 "revisions" => Sort::Revisions,
+                "writes" => Sort::Writes,
                 "pace" => Sort::Pace,
                 "name" => Sort::Name,
                 _ => return None,
@@ -123,6 +142,8 @@ const FLAGS: &[Flag] = &[
             View::Tree,
             View::Latest,
             View::Leases,
+            View::Writers,
+            View::Deleted,
             View::Changes,
         ],
         about: "so many rows at most (20)",
@@ -134,7 +155,7 @@ const FLAGS: &[Flag] = &[
     Flag {
         word: "-n",
         value: "NAMESPACE",
-        of: &[View::Object, View::Changes, View::Keys],
+        of: &[View::Object, View::Changes, View::Keys, View::Deleted],
         about: "objects of this namespace",
         take: |options, value| {
             options.words.extend(["-n".to_owned(), value.to_owned()]);
@@ -161,15 +182,15 @@ const FLAGS: &[Flag] = &[
     Flag {
         word: "--apply",
         value: "",
-        of: &[View::Object],
+        of: &[View::Object, View::Deleted],
         about: "an object as `kubectl apply` takes it, even if it was deleted",
         take: set!(apply = true),
     },
     Flag {
         word: "--show-secrets",
         value: "",
-        of: &[View::Object, View::Changes],
-        about: "what Secrets hold, which is covered otherwise",
+        of: &[View::Object, View::Changes, View::Deleted],
+        about: "reveal and decode Secrets and other credentials, which are redacted otherwise",
         take: set!(show_secrets = true),
     },
     Flag {
@@ -207,7 +228,7 @@ impl Options {
         match (self.view, self.words.is_empty()) {
             // A name, a kind, or another file.
             (View::Report, false) => Ok(()),
-            (View::Latest | View::Leases, false) => {
+            (View::Latest | View::Leases | View::Writers, false) => {
                 self.fit(self.view)?;
                 Err(format!(
                     "no name goes with this: `etcdscope db FILE{typed}`"

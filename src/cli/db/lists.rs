@@ -5,10 +5,13 @@ use super::{
     flags::{Options, View},
     open::Database,
 };
-use crate::database::{
-    Answer, Ask, KeyRow, LeaseRow, Write,
-    figures::{count, moment},
-    text::{key_name, table},
+use crate::{
+    database::{
+        Answer, Ask, DeletedRow, KeyRow, LeaseRow, Write, WriterRow,
+        figures::{count, moment},
+        text::{key_name, rate_period, table, total_writes},
+    },
+    units::Speech,
 };
 
 /// Rows, unless more are wanted.
@@ -27,33 +30,58 @@ pub(super) fn told(database: &mut Database, options: &Options) -> Result<String,
         },
         View::Tree => Ask::Tree { path: words, sort },
         View::Latest => Ask::Latest { most },
+        View::Writers => Ask::Writers,
+        View::Deleted => Ask::Deleted {
+            filter: words,
+            most: u64::MAX,
+        },
         _ => Ask::Report,
     };
+    while !database.ask(|reading, file| reading.prepare(file, &ask))? {}
     let mut answer = database.ask(|reading, file| reading.answer(file, &ask))?;
     // What no question cuts short comes whole as JSON, unless less is wanted.
     let shown = match (options.json, options.most) {
         (true, None) => usize::MAX,
         _ => usize::try_from(most).unwrap_or(usize::MAX),
     };
-    match &mut answer {
-        Answer::Report(report) => report.leases.truncate(shown),
-        Answer::Tree { rows, .. } => rows.truncate(shown),
-        _ => {}
-    }
+    let omitted = match &mut answer {
+        Answer::Report(report) => truncate(&mut report.leases, shown),
+        Answer::Writers { rows, .. } => truncate(rows, shown),
+        Answer::Deleted { rows, .. } => truncate(rows, shown),
+        Answer::Keys { rows, all } | Answer::Tree { rows, all } => {
+            rows.truncate(shown);
+            *all - rows.len() as u64
+        }
+        _ => 0,
+    };
+    let more = match omitted {
+        0 => String::new(),
+        omitted => format!("{} more: --most N\n", count(omitted)),
+    };
     Ok(match answer {
         Answer::Report(report) if options.json => as_json(&report.leases)?,
         answer if options.json => as_json(&answer)?,
-        Answer::Report(report) => leases(&report.leases),
-        Answer::Keys { rows, all } | Answer::Tree { rows, all } => {
-            let (mut text, shown) = (keys(&rows, options.view), rows.len() as u64);
-            if all > shown {
-                text += &format!("{} more: --most N\n", count(all - shown));
-            }
-            text
+        Answer::Report(report) => leases(&report.leases) + &more,
+        Answer::Keys { rows, .. } | Answer::Tree { rows, .. } => {
+            let period = rate_period(&database.reading.report(), Speech::ENGLISH);
+            let period = period.map_or_else(String::new, |period| period + "\n");
+            keys(&rows, options.view) + &more + &period
+        }
+        Answer::Deleted { rows, .. } => deleted(&rows) + &more,
+        Answer::Writers { rows, unattributed } => {
+            let unattributed = count(unattributed);
+            writers(&rows) + &more + &format!("Writes that name no manager: {unattributed}\n")
         }
         Answer::Latest { rows } => writes(&rows),
         _ => String::new(),
     })
+}
+
+/// Keeps the first `most` rows and returns how many were dropped.
+fn truncate<T>(rows: &mut Vec<T>, most: usize) -> u64 {
+    let dropped = rows.len().saturating_sub(most);
+    rows.truncate(most);
+    dropped as u64
 }
 
 /// A table under its heads.
@@ -69,16 +97,17 @@ fn keys(rows: &[KeyRow], view: View) -> String {
             View::Tree => row.key.clone(),
             _ => key_name(&row.key, row.named.as_ref()),
         };
-        let figures = [row.bytes, row.revisions, row.keys, row.writes].map(count);
-        [name].into_iter().chain(figures).chain([pace]).collect()
+        let figures = [row.bytes, row.revisions, row.keys].map(count);
+        let writes = [total_writes(row, Speech::ENGLISH), pace];
+        [name].into_iter().chain(figures).chain(writes).collect()
     };
     let heads = [
         "NAME",
         "BYTES",
-        "REVISIONS",
+        "REVISIONS KEPT",
         "KEYS",
-        "WRITES EVER",
-        "AN HOUR",
+        "TOTAL WRITES",
+        "WRITES PER HOUR",
     ];
     listed(&heads, rows.iter().map(row))
 }
@@ -111,4 +140,32 @@ fn leases(rows: &[LeaseRow]) -> String {
         vec![row.id.clone(), ttl, count(row.keys), date(row.ends_at)]
     };
     listed(&["LEASE", "TTL", "KEYS", "ENDS, UTC"], rows.iter().map(row))
+}
+
+fn deleted(rows: &[DeletedRow]) -> String {
+    let row = |row: &DeletedRow| {
+        let bytes = row.last_revision.map(|_| count(row.bytes));
+        vec![
+            key_name(&row.key, row.named.as_ref()),
+            row.revision.to_string(),
+            date(row.at),
+            bytes.unwrap_or_else(|| "compacted".to_owned()),
+        ]
+    };
+    let heads = ["NAME", "DELETED AT REVISION", "UTC", "LAST VALUE, BYTES"];
+    listed(&heads, rows.iter().map(row))
+}
+
+fn writers(rows: &[WriterRow]) -> String {
+    let row = |row: &WriterRow| {
+        vec![
+            row.manager.clone(),
+            count(row.writes),
+            count(row.bytes),
+            count(row.objects),
+            key_name(&row.top_key, row.named.as_ref()),
+        ]
+    };
+    let heads = ["MANAGER", "WRITES KEPT", "BYTES", "OBJECTS", "MOST WRITTEN"];
+    listed(&heads, rows.iter().map(row))
 }

@@ -1,5 +1,6 @@
 //! `etcdscope db`: somebody's own etcd database, told in a terminal.
 
+mod export;
 mod flags;
 mod lists;
 mod object;
@@ -33,6 +34,15 @@ impl Told {
             exit_code,
             ..Self::default()
         }
+    }
+
+    /// Adds a warning and exit code 1 if the file is damaged, because the output may be wrong.
+    fn with_damage(mut self, path: &str, database: &Database) -> Self {
+        for damage in database.reading.damages() {
+            self.error += &format!("etcdscope: {path} is damaged: {damage}\n");
+            self.exit_code = 1;
+        }
+        self
     }
 
     /// With exit code 1 unless all is well.
@@ -77,7 +87,7 @@ fn opened(path: &str) -> Result<Database, String> {
     let named = |what: String| format!("{path}: {what}");
     let mut database = Database::open(path).map_err(named)?;
     database.walk().map_err(named)?;
-    let damage = database.reading.report().damage;
+    let damage = database.reading.damages();
     match damage.contains(&Damage::NoKeys) {
         true => Err(named(NoDatabase::Foreign.to_string())),
         false => Ok(database),
@@ -89,16 +99,22 @@ fn answered(options: &Options) -> Result<Told, String> {
         && Path::new(other).exists()
     {
         options.fit(View::Comparison)?;
-        return compared(&opened(&options.file)?, &opened(other)?, options);
+        let (old, new) = (opened(&options.file)?, opened(other)?);
+        let told = compared(&old, &new, options)?.with_damage(&options.file, &old);
+        return Ok(told.with_damage(other, &new));
     }
     let mut database = opened(&options.file)?;
-    match options.view {
-        View::Report if options.words.is_empty() => report(&mut database, options),
-        View::Keys | View::Tree | View::Latest | View::Leases => {
-            Ok(Told::of(lists::told(&mut database, options)?, true))
+    let told = match options.view {
+        View::Report if options.words.is_empty() => return report(&mut database, options),
+        View::Deleted if options.apply => export::deleted_objects(&mut database, options),
+        View::Keys | View::Tree | View::Latest | View::Leases | View::Writers | View::Deleted => {
+            lists::told(&mut database, options).map(|out| Told::of(out, true))
         }
         _ => object::told(&mut database, options),
-    }
+    };
+    // Damage may be the reason why a key was not found.
+    let told = told.unwrap_or_else(|what| Told::failed(format!("etcdscope: {what}\n"), 1));
+    Ok(told.with_damage(&options.file, &database))
 }
 
 fn report(database: &mut Database, options: &Options) -> Result<Told, String> {

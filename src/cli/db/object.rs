@@ -10,8 +10,9 @@ use super::{
 };
 use crate::{
     database::{
-        Answer, Ask, Note, Sort, Version,
+        Answer, Ask, DecodedValue, Note, Sort, Version,
         figures::{count, moment},
+        yaml_comment,
     },
     kubernetes::{Change, Filter},
 };
@@ -123,6 +124,14 @@ fn earlier<'a>(rows: impl Iterator<Item = &'a Version>) -> Option<String> {
     Some(told).filter(|_| !rows.is_empty())
 }
 
+fn decoded(database: &mut Database, key: &str, revision: u64) -> Result<Vec<DecodedValue>, String> {
+    let key = key.to_owned();
+    Ok(match answer(database, Ask::Decoded { key, revision })? {
+        Answer::Decoded { rows } => rows,
+        _ => Vec::new(),
+    })
+}
+
 /// The object at the wanted revision, or its last value if it was deleted there.
 fn value(
     database: &mut Database,
@@ -165,11 +174,18 @@ fn value(
     else {
         return Err(format!("{key}: no value"));
     };
+    let decoded = match open && !options.apply {
+        true => decoded(database, key, revision)?,
+        false => Vec::new(),
+    };
     if options.json {
-        let value = json!({
+        let mut value = json!({
             "key": key, "revision": revision, "text": text, "isObject": is_object,
             "covered": covered, "note": note, "history": rows,
         });
+        if !decoded.is_empty() {
+            value["decoded"] = json!(decoded);
+        }
         return Ok(Told::of(as_json(&value)?, true));
     }
     let mut head = vec![key.to_owned()];
@@ -179,12 +195,17 @@ fn value(
     if covered {
         head.push("secrets are covered: --show-secrets".to_owned());
     }
-    // An object's text has this one itself.
-    let note = note.filter(|note| *note != Note::Covered || !is_object);
-    head.extend(note.map(|note| note.to_string()));
-    let head: String = head.iter().map(|line| format!("# {line}\n")).collect();
+    // An object's text already contains its note.
+    head.extend(note.iter().filter(|_| !is_object).map(Note::to_string));
+    let mut head: String = head.iter().map(|line| yaml_comment(line)).collect();
     if is_object {
-        return Ok(Told::of(head + &text, true));
+        head.extend(decoded.iter().map(DecodedValue::to_comment));
+        // Nobody sees the comment when the output is piped into kubectl.
+        let warning = note.filter(|note| options.apply && matches!(note, Note::UnknownFields(..)));
+        return Ok(Told {
+            error: warning.map_or_else(String::new, |note| format!("etcdscope: {note}\n")),
+            ..Told::of(head + &text, true)
+        });
     }
     // In a value that is no YAML such lines would be part of it.
     Ok(Told {

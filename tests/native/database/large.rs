@@ -43,7 +43,11 @@ fn busy(writes: u64) -> Bytes {
     });
     let name = Bytes::from_static(b"key");
     let pairs = pairs.collect();
-    image_of(&Buckets(vec![Bucket { name, pairs }]), 2, 0).into()
+    let meta = Bucket {
+        name: Bytes::from_static(b"meta"),
+        pairs: Vec::new(),
+    };
+    image_of(&Buckets(vec![Bucket { name, pairs }, meta]), 2, 0).into()
 }
 
 fn shares(report: &Report) -> Vec<(String, u64)> {

@@ -1,7 +1,12 @@
 //! Databases as a disk or a page gives them, piece by piece.
 
+mod causes;
+mod command;
+mod corrupt;
+mod integrity;
 mod large;
 mod real;
+mod values;
 
 use bytes::Bytes;
 use etcdscope::database::{Absent, File, Reading, Report, Space, Span, Stage};

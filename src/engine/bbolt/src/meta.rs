@@ -58,6 +58,26 @@ impl Meta {
     /// # Errors
     /// [`ImageError`].
     pub fn read(page: &[u8]) -> Result<Self, ImageError> {
+        let record = Self::validated(page)?;
+        let page_size = word(record, 8).and_then(|size| usize::try_from(size).ok());
+        let page_size = page_size.filter(|size| (512..=1 << 16).contains(size));
+        let at = |at| number(record, at).ok_or(ImageError::Invalid);
+        Ok(Self {
+            page_size: page_size.ok_or(ImageError::Invalid)?,
+            root: at(16)?,
+            freelist: at(32)?,
+            high_water: at(40)?,
+            transaction: at(48)?,
+        })
+    }
+
+    /// Returns the page size of a record that bbolt would accept, even if that size is unusable.
+    pub fn declared_page_size(page: &[u8]) -> Option<usize> {
+        usize::try_from(word(Self::validated(page).ok()?, 8)?).ok()
+    }
+
+    /// Returns the record if its magic number, version and checksum are valid.
+    fn validated(page: &[u8]) -> Result<&[u8], ImageError> {
         let record = page.get(HEADER..HEADER + META + 8);
         let record = record.ok_or(ImageError::Invalid)?;
         if word(record, 0) != Some(MAGIC) {
@@ -69,16 +89,7 @@ impl Meta {
         if number(record, META) != Some(fnv(&record[..META])) {
             return Err(ImageError::Checksum);
         }
-        let page_size = word(record, 8).and_then(|size| usize::try_from(size).ok());
-        let page_size = page_size.filter(|size| (512..=1 << 16).contains(size));
-        let at = |at| number(record, at).ok_or(ImageError::Invalid);
-        Ok(Self {
-            page_size: page_size.ok_or(ImageError::Invalid)?,
-            root: at(16)?,
-            freelist: at(32)?,
-            high_water: at(40)?,
-            transaction: at(48)?,
-        })
+        Ok(record)
     }
 
     /// Of both records the one that counts.

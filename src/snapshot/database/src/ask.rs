@@ -53,6 +53,24 @@ pub enum Ask {
     Part {
         of: String,
     },
+    /// The values of a Secret, decoded from base64. The answer is not redacted.
+    Decoded {
+        key: String,
+        revision: u64,
+    },
+    /// The deleted keys that match a filter, grouped by namespace and resource.
+    Deleted {
+        filter: String,
+        most: u64,
+    },
+    /// The last values of deleted objects as one YAML stream for `kubectl apply`. Objects with
+    /// secret values are skipped unless `open` is set.
+    Manifests {
+        rows: Vec<DeletedRow>,
+        open: bool,
+    },
+    /// The kept writes, grouped by the manager that `managedFields` names for each.
+    Writers,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -64,6 +82,8 @@ pub enum Sort {
     /// Writes an hour.
     Pace,
     Name,
+    /// By [`KeyRow::total_writes`].
+    Writes,
 }
 
 /// An answer, to the question of its name.
@@ -102,6 +122,66 @@ pub enum Answer {
         keys: u64,
         bytes: u64,
     },
+    Decoded {
+        rows: Vec<DecodedValue>,
+    },
+    Deleted {
+        rows: Vec<DeletedRow>,
+        all: u64,
+    },
+    Manifests {
+        text: String,
+        /// The number of objects in `text`.
+        objects: u64,
+        /// The keys that were skipped or are incomplete, each with the reason.
+        warnings: Vec<(String, Note)>,
+    },
+    Writers {
+        rows: Vec<WriterRow>,
+        /// The number of puts whose value names no manager.
+        unattributed: u64,
+    },
+}
+
+/// One entry of a Secret's `data`.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct DecodedValue {
+    pub name: String,
+    /// The value itself, or with `\xNN` escapes if it is binary.
+    pub text: String,
+    pub is_binary: bool,
+}
+
+/// A key whose last change is a deletion.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct DeletedRow {
+    pub key: String,
+    pub named: Option<Named>,
+    /// The revision of the deletion.
+    pub revision: u64,
+    /// When it was deleted, as Unix time in seconds.
+    pub at: Option<u64>,
+    /// The revision of its last value, unless a compaction has removed that.
+    pub last_revision: Option<u64>,
+    /// The size of its last value.
+    pub bytes: u64,
+}
+
+/// The kept writes of one `managedFields` manager.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct WriterRow {
+    pub manager: String,
+    pub writes: u64,
+    pub bytes: u64,
+    /// The number of different keys that it wrote.
+    pub objects: u64,
+    /// The key that it wrote most often, that key's name, and its writes to that key.
+    pub top_key: String,
+    pub named: Option<Named>,
+    pub top_key_writes: u64,
 }
 
 /// One key, or all below a folder.
@@ -116,9 +196,13 @@ pub struct KeyRow {
     pub revisions: u64,
     /// Keys that are there: 0 or 1, or those of a folder.
     pub keys: u64,
-    /// Writes since it was created, compacted ones too (etcd's `version`).
+    /// etcd's `version`: the puts since the key was last created. It is 0 for a deleted key.
     pub writes: u64,
-    /// As far as the cluster's clock tells.
+    /// All puts that the file has evidence of, including compacted ones and those before a
+    /// deletion. It is `None` if only a tombstone is left.
+    #[serde(default)]
+    pub total_writes: Option<u64>,
+    /// The average rate of puts over [`Report::history_seconds`].
     pub writes_an_hour: Option<u64>,
 }
 

@@ -10,6 +10,7 @@ mod compare;
 pub mod figures;
 mod file;
 mod key;
+mod manifests;
 mod object;
 mod package;
 mod reading;
@@ -17,13 +18,15 @@ mod report;
 pub mod text;
 mod ways;
 
-pub use ask::{Answer, Ask, KeyRow, Sort, Source, Version, Write};
+pub use ask::{
+    Answer, Ask, DecodedValue, DeletedRow, KeyRow, Sort, Source, Version, Write, WriterRow,
+};
 pub use compare::{Comparison, Fate, GroupChange, Holds, KeyChange, compare};
 pub use etcd::backend::Tail;
 pub use file::{Absent, File, Span};
 pub use key::{from_text, to_text};
-pub use object::Note;
+pub use object::{Note, yaml_comment};
 pub use package::{Archive, FILE_LIMIT, Folder, Kind, NoDatabase, Part, Unpack, folder, kind};
 pub use reading::{Damage, Excerpt, Reading, Stage};
-pub use report::{Advice, Alarm, Digest, Group, LeaseRow, Report, Space};
+pub use report::{Advice, Alarm, Digest, Group, LeaseRow, Records, Report, Space, Usage};
 pub use ways::{WAYS, Way};

@@ -11,6 +11,9 @@ pub struct Report {
     pub file_bytes: u64,
     /// Where the file's bytes are; they add up to `file_bytes`.
     pub space: Space,
+    /// Leases, roles and users. Their bytes are a part of `space.rest`.
+    #[serde(default)]
+    pub records: Records,
     /// All pages were looked at; before that, numbers of bytes and keys are estimates.
     pub exact: bool,
     /// How far the walk over all pages is.
@@ -25,6 +28,9 @@ pub struct Report {
     pub alarms: Vec<Alarm>,
     /// When it was saved, by the cluster's own clock: Unix time in seconds.
     pub saved_at: Option<u64>,
+    /// The time from the last compaction to the last write, over which write rates are averaged.
+    #[serde(default)]
+    pub history_seconds: Option<u64>,
     /// Keys that are there.
     pub keys: u64,
     /// Changes that are kept, deletions too.
@@ -46,6 +52,42 @@ pub struct Report {
     pub advice: Vec<Advice>,
     /// What can't be read; the rest is there.
     pub damage: Vec<Damage>,
+}
+
+impl Report {
+    /// Returns whether the database file itself is damaged, as opposed to the member's log.
+    pub fn is_damaged(&self) -> bool {
+        self.digest == Digest::Wrong || self.damage.iter().any(|damage| *damage != Damage::Log)
+    }
+
+    /// Returns `space.rest` without the bytes of leases, roles and users.
+    pub const fn other_bytes(&self) -> u64 {
+        self.space.rest.saturating_sub(self.records.bytes())
+    }
+}
+
+/// What clients can store in etcd besides keys.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Records {
+    pub leases: Usage,
+    pub roles: Usage,
+    pub users: Usage,
+}
+
+impl Records {
+    /// Returns the bytes of all three together.
+    pub const fn bytes(&self) -> u64 {
+        self.leases.bytes + self.roles.bytes + self.users.bytes
+    }
+}
+
+/// The number of records in a bucket, and the bytes of the file that the bucket takes.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Usage {
+    pub count: u64,
+    pub bytes: u64,
 }
 
 /// Where the bytes of a file are.

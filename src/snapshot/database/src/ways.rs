@@ -10,7 +10,7 @@ pub struct Way {
     pub folder: &'static str,
 }
 
-pub const WAYS: [Way; 5] = [
+pub const WAYS: [Way; 6] = [
     Way {
         place: "kubeadm",
         line: "kubectl -n kube-system exec etcd-$NODE -- \
@@ -34,6 +34,11 @@ pub const WAYS: [Way; 5] = [
         line: "oc debug --as-root node/$NODE -- chroot /host /usr/local/bin/cluster-backup.sh \
                /home/core/assets/backup",
         folder: "/home/core/assets/backup",
+    },
+    Way {
+        place: "Talos",
+        line: "talosctl -n $NODE etcd snapshot snapshot.db",
+        folder: "",
     },
     Way {
         place: "",

@@ -16,11 +16,25 @@ pub struct Folder {
     pub others: usize,
 }
 
-/// How well a path fits a database; of equals the last one in order, for names carry dates.
-pub(super) fn choice(path: &str) -> (u8, &str) {
+/// Returns the Unix time at the end of a name, before any extensions. k3s and RKE2 name their
+/// snapshots `PREFIX-NODE-TIME`, where the prefix is `on-demand`, `etcd-snapshot` or the user's own.
+fn time_in_name(name: &str) -> Option<u64> {
+    let stem = [".gz", ".zip", ".db"]
+        .iter()
+        .fold(name, |name, end| name.strip_suffix(end).unwrap_or(name));
+    let (_, digits) = stem.rsplit_once('-')?;
+    digits.parse().ok().filter(|_| digits.len() == 10)
+}
+
+/// Ranks a path as a database: by how well its name fits, then by the time in its name, then by the
+/// path itself, because other names carry dates that sort as text.
+pub(super) fn choice(path: &str) -> (u8, Option<u64>, &str) {
     let (folder, name) = path.rsplit_once('/').unwrap_or(("", path));
     let name_has = |part| name.to_ascii_lowercase().contains(part);
+    let time = time_in_name(name);
     let fits = match name {
+        // k3s describes each snapshot in a file of the same name.
+        _ if folder.rsplit('/').next() == Some(".metadata") => 0,
         "db" if folder.ends_with("snap") => 5,
         "db" => 4,
         // What a leader sent and a member may not have taken, and what k3s has in place of etcd.
@@ -33,10 +47,17 @@ pub(super) fn choice(path: &str) -> (u8, &str) {
             0
         }
         _ if name_has("kuberesources") => 0,
-        _ if name_has("snapshot") || name_has(".db.") || name_has("etcd") => 2,
+        _ if time.is_some()
+            || ["snapshot", ".db.", "etcd", "on-demand"]
+                .into_iter()
+                .any(name_has) =>
+        {
+            // A save that was interrupted leaves a `.part` file.
+            if name.ends_with(".part") { 1 } else { 2 }
+        }
         _ => 0,
     };
-    (fits, path)
+    (fits, time, path)
 }
 
 /// What of a folder with these files is opened.

@@ -68,6 +68,10 @@ sentences! {
         "this is a bbolt database, but not etcd's, for it has no bucket `key`: etcd's is the `db` \
          in `member/snap`",
         "这是 bbolt 数据库，但没有名为 `key` 的 bucket，不是 etcd 的：请打开 `member/snap` 中的 `db`";
+    BigEndian
+        "this database was written by a big-endian machine, such as IBM Z, and etcdscope reads \
+         only little-endian files: use `etcdutl` on a machine of that kind",
+        "这个数据库由大端序机器（例如 IBM Z）写入，而 etcdscope 只能读取小端序文件：请在同类机器上使用 `etcdutl`";
     /// An archive or a folder.
     Without
         "there is no etcd database in it: look for a snapshot, or for the `db` in `member/snap`",
@@ -204,8 +208,13 @@ fn database(file: &File) -> Result<Option<Kind>, Absent> {
     let Some(outline) = outline(file)? else {
         // Both pages that describe it are damaged.
         let sign = file.read(Span { from: 0, bytes: 20 }).unwrap_or_default();
-        let is_one = bbolt::word(&sign, bbolt::HEADER) == Some(bbolt::MAGIC);
-        return Ok(is_one.then_some(Kind::Database { missing: 0 }));
+        return Ok(match bbolt::word(&sign, bbolt::HEADER) {
+            Some(bbolt::MAGIC) => Some(Kind::Database { missing: 0 }),
+            Some(magic) if magic.swap_bytes() == bbolt::MAGIC => {
+                Some(Kind::No(NoDatabase::BigEndian))
+            }
+            _ => None,
+        });
     };
     Ok(Some(match outline.may_be_etcds {
         true => Kind::Database {

@@ -8,13 +8,15 @@ use kubernetes::{Filter, Named, named};
 use super::{
     Leaf, Reading, Stage,
     change::Change,
-    clock::Dates,
     index::{Index, Kept, Key},
     pages::Found,
 };
 use crate::{
-    Absent, Answer, Ask, File, KeyRow, Sort, Source, Version, Write, from_text,
-    object::{apply, changes, show},
+    Absent, Answer, Ask, File, KeyRow, Sort, Source, Version, Write,
+    file::all,
+    from_text,
+    manifests::manifests,
+    object::{apply, changes, decoded, show},
     to_text,
 };
 
@@ -31,29 +33,29 @@ pub(super) fn shown(key: &[u8]) -> (String, Option<Named>) {
     (text, named)
 }
 
+/// A shorter history is too short to give a write rate.
+const SHORTEST_HISTORY_SECONDS: u64 = 30;
+
 /// Makes rows of keys.
 pub(super) struct Rows {
-    dates: Dates,
+    /// The time from the last compaction to the last write, if it is known and long enough.
+    pub(super) history_seconds: Option<u64>,
 }
 
 impl Rows {
     pub(super) fn new(reading: &Reading) -> Self {
+        let dates = reading.clock.dates();
+        let period = dates.at(reading.index.history_start).zip(dates.last());
+        let seconds = period.map(|(start, end)| end.saturating_sub(start));
         Self {
-            dates: reading.clock.dates(),
+            history_seconds: seconds.filter(|seconds| *seconds >= SHORTEST_HISTORY_SECONDS),
         }
     }
 
-    /// Writes an hour since a key was created. It counts as a minute old at least, and as an hour
-    /// old if it was written so seldom that this tells no pace.
-    fn pace(&self, key: &Key) -> Option<u64> {
-        const SELDOM: u64 = 60;
-        let age = self
-            .dates
-            .last()?
-            .saturating_sub(self.dates.at(key.created)?);
-        let writes = Some(key.writes).filter(|writes| *writes > 0)?;
-        let youngest = if writes < SELDOM { 3600 } else { 60 };
-        Some(writes.saturating_mul(3600) / age.max(youngest))
+    /// Converts a number of puts since the last compaction to a rate. All keys share that period,
+    /// so their rates can be compared. It rounds up, so that only an idle key has a rate of 0.
+    fn per_hour(&self, recent_puts: u64) -> Option<u64> {
+        Some((recent_puts * 3600).div_ceil(self.history_seconds?))
     }
 
     fn row(&self, index: &Index, key: &Key) -> KeyRow {
@@ -65,7 +67,8 @@ impl Rows {
             revisions: key.revisions.into(),
             keys: index.lives(key).into(),
             writes: key.writes,
-            writes_an_hour: self.pace(key),
+            total_writes: key.total_writes(),
+            writes_an_hour: self.per_hour(key.recent_puts.into()),
         }
     }
 
@@ -74,7 +77,8 @@ impl Rows {
         match sort {
             Sort::Bytes => key.bytes,
             Sort::Revisions => key.revisions.into(),
-            Sort::Pace => self.pace(key).unwrap_or_default(),
+            Sort::Writes => key.total_writes().unwrap_or_default(),
+            Sort::Pace => key.recent_puts.into(),
             Sort::Name => 0,
         }
     }
@@ -125,10 +129,12 @@ impl Reading {
                 | Ask::Keys { .. }
                 | Ask::History { .. }
                 | Ask::Part { .. }
+                | Ask::Deleted { .. }
+                | Ask::Writers
         )
     }
 
-    /// Answers from what is known by now.
+    /// Answers from what is known by now. [`Ask::Writers`] needs [`Self::prepare`] first.
     ///
     /// # Errors
     /// [`Absent::Wanted`].
@@ -171,12 +177,27 @@ impl Reading {
                 changes(key, (*from, &old), (*to, &new), *open)
             }
             Ask::Part { of } => self.part(of),
+            Ask::Decoded { key, revision } => {
+                let value = self.value(file, &from_text(key), *revision)?;
+                let rows = decoded(*revision, &value.unwrap_or_default());
+                Answer::Decoded { rows }
+            }
+            Ask::Deleted { filter, most } => self.deleted(filter, *most),
+            Ask::Manifests { rows, open } => {
+                let values = all(rows, |row| match row.last_revision {
+                    Some(revision) => self.value(file, &from_text(&row.key), revision),
+                    None => Ok(None),
+                })?;
+                manifests(rows.iter().zip(values), *open)
+            }
+            Ask::Writers => self.writers(),
         })
     }
 
     fn tree(&self, path: &[u8], sort: Sort) -> Answer {
         let rows = Rows::new(self);
-        let mut level: BTreeMap<&[u8], KeyRow> = BTreeMap::new();
+        // Each row comes with its puts since the last compaction.
+        let mut level: BTreeMap<&[u8], (KeyRow, u64)> = BTreeMap::new();
         for key in self.index.keys.iter() {
             let name = self.index.name(key);
             let Some(rest) = name.strip_prefix(path) else {
@@ -187,29 +208,36 @@ impl Reading {
             let start = start.unwrap_or(rest.len());
             let end = rest[start..].iter().position(|byte| *byte == b'/');
             let end = end.map_or(rest.len(), |end| start + end + 1);
-            let row = level.entry(&name[..path.len() + end]).or_default();
+            let (row, recent_puts) = level.entry(&name[..path.len() + end]).or_default();
             row.bytes += key.bytes;
             row.revisions += u64::from(key.revisions);
             row.keys += u64::from(self.index.lives(key));
-            row.writes += key.writes;
-            if let Some(pace) = rows.pace(key) {
-                row.writes_an_hour = Some(row.writes_an_hour.unwrap_or_default() + pace);
+            row.writes = row.writes.saturating_add(key.writes);
+            if let Some(writes) = key.total_writes() {
+                row.total_writes = Some(writes.saturating_add(row.total_writes.unwrap_or(0)));
             }
+            *recent_puts += u64::from(key.recent_puts);
         }
         let all = level.len() as u64;
-        let mut level: Vec<(&[u8], KeyRow)> = level.into_iter().collect();
-        level.sort_by_key(|(_, row)| {
+        let mut level: Vec<_> = level.into_iter().collect();
+        level.sort_by_key(|(_, (row, recent_puts))| {
             Reverse(match sort {
                 Sort::Bytes => row.bytes,
                 Sort::Revisions => row.revisions,
-                Sort::Pace => row.writes_an_hour.unwrap_or_default(),
+                Sort::Writes => row.total_writes.unwrap_or_default(),
+                Sort::Pace => *recent_puts,
                 Sort::Name => 0,
             })
         });
         level.truncate(ROWS);
-        let row = |(name, row)| {
+        let row = |(name, (row, recent_puts))| {
             let (key, named) = shown(name);
-            KeyRow { key, named, ..row }
+            KeyRow {
+                key,
+                named,
+                writes_an_hour: rows.per_hour(recent_puts),
+                ..row
+            }
         };
         Answer::Tree {
             rows: level.into_iter().map(row).collect(),
@@ -227,7 +255,7 @@ impl Reading {
     }
 
     /// Keys that a filter lets through.
-    fn filtered(&self, filter: &str) -> Vec<&Key> {
+    pub(super) fn filtered(&self, filter: &str) -> Vec<&Key> {
         let filter = Filter::read(filter);
         let kind = match &filter {
             Filter::Objects { resources, .. } => Some(Filter::Objects {

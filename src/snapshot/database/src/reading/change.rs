@@ -24,6 +24,22 @@ pub(super) struct Change {
     pub(super) value: Range<usize>,
 }
 
+impl Change {
+    /// Returns whether this is the empty entry that `etcdutl snapshot restore --bump-revision`
+    /// writes. It raises the revision, but belongs to no key.
+    pub(super) fn is_revision_marker(&self) -> bool {
+        self.key.is_empty()
+    }
+}
+
+/// A key of the bucket `key` in a compact form that sorts like its bytes.
+pub(super) type SortKey = (u64, u32, bool);
+
+/// Converts the result of [`revision`].
+pub(super) const fn sort_key((revision, is_deletion): (Revision, bool)) -> SortKey {
+    (revision.main, revision.sub, is_deletion)
+}
+
 /// What a KeyValue says of itself; places count from its beginning.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Head {
@@ -52,7 +68,9 @@ pub(super) fn revision(name: &[u8]) -> Option<(Revision, bool)> {
         b"t" => true,
         _ => return None,
     };
-    (name[8] == b'_').then_some((revision, is_deletion))
+    // etcd reads the revision as a signed number, and rejects a negative one.
+    let is_negative = name[0] >= 0x80;
+    (name[8] == b'_' && !is_negative).then_some((revision, is_deletion))
 }
 
 /// The next number behind `at`.
@@ -61,6 +79,13 @@ fn number(wire: &[u8], at: &mut usize) -> Option<u64> {
     let number = decode_varint(&mut rest).ok()?;
     *at = wire.len() - rest.len();
     Some(number)
+}
+
+/// Reads the lease ID from [`Head::tail`]. Returns `None` if the tail holds anything else.
+pub(super) fn lease_in_tail(tail: &[u8]) -> Option<u64> {
+    let mut at = 0;
+    let (tag, lease) = (number(tail, &mut at)?, number(tail, &mut at)?);
+    (tag == 0x30 && at == tail.len()).then_some(lease)
 }
 
 /// Reads a KeyValue of `whole` bytes that begins with `wire`.
@@ -101,6 +126,10 @@ pub(super) fn head(wire: &[u8], whole: usize) -> Result<Head, Headless> {
             _ => return Err(Headless::Damaged),
         }
     }
+    // etcd allows no empty key. Only a revision marker, which is empty as a whole, lacks one.
+    if head.key.is_empty() && whole > 0 {
+        return Err(Headless::Damaged);
+    }
     Ok(head)
 }
 
@@ -126,7 +155,7 @@ mod tests {
         for end in 0..whole {
             match head(&PAIR[..end], whole) {
                 Ok(head) if head.tail.is_empty() => panic!("{end}: a lease was missed"),
-                Ok(head) => assert_eq!(units::wire::number(&PAIR[head.tail], 6), Some(9), "{end}"),
+                Ok(head) => assert_eq!(lease_in_tail(&PAIR[head.tail]), Some(9), "{end}"),
                 Err(Headless::Short(more)) => assert!(more > end, "{end}"),
                 Err(Headless::Damaged) => panic!("{end}: it is sound"),
             }

@@ -24,6 +24,17 @@ sentences! {
     Changes(changes: u64)
         "{changes} {changes|changes|change|changes} of keys can't be read.",
         "有 {changes} 条 key 的变更无法读取。";
+    /// bbolt's check fails, although everything may be readable.
+    KeyOrder(pages: u64)
+        "Keys are out of order on {pages} {pages|pages|page|pages}.",
+        "有 {pages} 个页的 key 顺序错误。";
+    Freelist
+        "The freelist is unreadable or doesn't match the pages in use.",
+        "空闲页列表无法读取，或与实际使用的页不一致。";
+    MetaPage "One of the two meta pages is invalid.", "两个 meta 页中有一个无效。";
+    NoMetaBucket
+        "The bucket `meta`, where etcd keeps its consistent index, is missing.",
+        "缺少 bucket `meta`，etcd 的 consistent index 保存在其中。";
     /// Some of the member's last writes.
     Log
         "A part of the member's log can't be read: its last writes may be missing.",

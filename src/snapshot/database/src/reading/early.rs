@@ -68,8 +68,7 @@ impl Sample {
 
 impl Reading {
     pub(super) fn advise_early(&self) -> Vec<Advice> {
-        let store = self.store.as_ref().filter(|_| !self.is_broken());
-        let Some((store, sample)) = store.zip(self.sample.as_ref()) else {
+        let Some((store, sample)) = self.intact_store().zip(self.sample.as_ref()) else {
             return Vec::new();
         };
         let page_bytes = store.page_size as u64;

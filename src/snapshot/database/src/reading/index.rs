@@ -39,7 +39,23 @@ pub(super) struct Key {
     /// Those of all its changes.
     pub(super) bytes: u64,
     pub(super) created: u64,
+    /// etcd's `version` at the last change.
     pub(super) writes: u64,
+    /// The oldest put that is kept, and the puts that a compaction removed before it.
+    oldest_put: u32,
+    compacted_puts: u64,
+    kept_puts: u32,
+    /// The puts after [`Index::history_start`].
+    pub(super) recent_puts: u32,
+}
+
+impl Key {
+    /// Returns how often the key was put, including compacted puts and those before a deletion.
+    /// Returns `None` if only a tombstone is left, which doesn't record that.
+    pub(super) fn total_writes(&self) -> Option<u64> {
+        let total = self.compacted_puts.saturating_add(self.kept_puts.into());
+        (self.kept_puts > 0).then_some(total.max(self.writes))
+    }
 }
 
 /// A lease, and what hangs on it.
@@ -59,6 +75,8 @@ pub(super) struct Index {
     pub(super) groups: Groups,
     /// In the order of their ids.
     pub(super) leases: Vec<Lease>,
+    /// The file holds every change after this revision, that of its last compaction.
+    pub(super) history_start: u64,
     names: Names,
     /// Places of keys, each near where its hash points; at most half of them are taken.
     table: Vec<u32>,
@@ -91,10 +109,11 @@ fn hash(name: &[u8]) -> u64 {
 
 impl Index {
     /// An index for a database with these leases.
-    pub(super) fn new(mut leases: Vec<Lease>) -> Self {
+    pub(super) fn new(mut leases: Vec<Lease>, history_start: u64) -> Self {
         leases.sort_unstable_by_key(|lease| lease.id);
         Self {
             leases,
+            history_start,
             ..Self::default()
         }
     }
@@ -167,6 +186,10 @@ impl Index {
             bytes: 0,
             created: 0,
             writes: 0,
+            oldest_put: NONE,
+            compacted_puts: 0,
+            kept_puts: 0,
+            recent_puts: 0,
         });
         self.table[at] = place;
         place
@@ -174,6 +197,9 @@ impl Index {
 
     /// Takes a change; they come in any order. `compacted` is the revision of the last compaction.
     pub(super) fn add(&mut self, change: &Change, compacted: u64) {
+        if change.is_revision_marker() {
+            return;
+        }
         let place = self.place_of(change);
         let lease = change.lease.cast_signed();
         let lease = self.leases.binary_search_by_key(&lease, |lease| lease.id);
@@ -200,6 +226,14 @@ impl Index {
         key.seen = now;
         key.revisions += 1;
         key.bytes += change.bytes;
+        if !change.is_deletion {
+            key.kept_puts += 1;
+            key.recent_puts += u32::from(change.revision.main > self.history_start);
+            let oldest = self.changes.get(key.oldest_put);
+            if oldest.is_none_or(|oldest| oldest.revision > change.revision) {
+                (key.oldest_put, key.compacted_puts) = (now, change.version.saturating_sub(1));
+            }
+        }
         let sum = self.groups.sum(key.group);
         sum.count(change, compacted);
         let last = self.changes.get(key.last).copied();

@@ -143,6 +143,7 @@ impl Reading {
             space,
         });
         self.revision = added.revision;
+        self.writer_scan = None;
         if let Some(store) = &mut self.store {
             store.compacted = store.compacted.max(added.compacted);
         }

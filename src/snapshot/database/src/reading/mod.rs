@@ -7,13 +7,16 @@ mod answer;
 mod change;
 mod clock;
 mod damage;
+mod deleted;
 mod digest;
 mod early;
 mod excerpt;
+mod freelist;
 mod groups;
 mod index;
 mod late;
 mod near;
+mod order;
 mod pages;
 mod report;
 mod sample;
@@ -21,10 +24,12 @@ mod shelf;
 mod state;
 mod store;
 mod walk;
+mod writers;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-use bbolt::{BRANCH, LEAF};
+use bbolt::LEAF;
+use bytes::Bytes;
 use units::Revision;
 
 pub use damage::Damage;
@@ -33,15 +38,17 @@ pub(crate) use state::State;
 pub(crate) use store::{outline, used_bytes};
 
 use self::{
-    change::Change,
+    change::{Change, SortKey, revision, sort_key},
     clock::{Clock, Origin},
     digest::Check,
     index::Index,
     late::Late,
+    order::KeyRange,
     pages::{Found, Paged},
     sample::Sample,
     store::{Keys, Store},
     walk::Walk,
+    writers::WriterScan,
 };
 use crate::{Absent, Advice, Digest, File};
 
@@ -80,6 +87,9 @@ pub struct Reading {
     damage: Vec<Damage>,
     lost_pages: u64,
     lost_changes: u64,
+    /// The allowed keys of each page that a branch points to, until the page is visited.
+    ranges: BTreeMap<u64, KeyRange<SortKey>>,
+    unordered_pages: u64,
     /// Revisions that are known, once leaves are looked for everywhere.
     searched: Option<BTreeSet<Revision>>,
     check: Check,
@@ -87,6 +97,7 @@ pub struct Reading {
     advice: Vec<Advice>,
     writer: Option<String>,
     late: Option<Late>,
+    writer_scan: Option<WriterScan>,
 }
 
 /// A leaf: its number, the pages that it takes, and where in the index its changes begin.
@@ -146,15 +157,14 @@ impl Reading {
             }
         };
         let paged = store.paged(file);
-        let last = store.latest(&paged, 1)?;
-        self.revision = last.first().map_or(1, |(_, change)| change.revision.main);
-        self.index = Index::new(store.leases.clone());
+        self.revision = store.last_revision(&paged)?.unwrap_or(1);
+        self.index = Index::new(store.leases.clone(), store.compacted);
         self.clock = Clock::new(store.compacted, self.revision);
         self.walk = Walk::new(store.pages);
         self.digest = store.digest;
         self.damage.clone_from(&store.damage);
         for (page, length) in &store.others {
-            self.walk.take(*page, *length);
+            self.lost_pages += u64::from(!self.walk.take(*page, *length));
         }
         match &store.keys {
             Some(Keys::Tree(root)) => {
@@ -163,6 +173,7 @@ impl Reading {
             Some(Keys::Inline(found)) => {
                 let (changes, lost) = paged.changes(found)?;
                 self.lost_changes += lost;
+                self.check_leaf(&KeyRange::ALL, &changes);
                 self.keep(&paged, found, &changes, store.compacted);
             }
             None => {}
@@ -186,7 +197,7 @@ impl Reading {
             return Ok(());
         };
         let mut sample = Sample {
-            index: Index::default(),
+            index: Index::new(Vec::new(), compacted),
             leaves: drawn.leaves.len() as u64,
             leaf_pages: 0,
             placed: Vec::new(),
@@ -249,6 +260,12 @@ impl Reading {
                 return;
             }
         }
+        // Pages below an unreadable branch would all count as missing from the freelist.
+        let store = self.store.as_ref().filter(|store| store.lost == 0);
+        let freelist = store.and_then(|store| store.freelist.as_ref());
+        if !self.is_broken() && freelist.is_some_and(|list| !list.matches(&self.walk, pages)) {
+            self.damage.push(Damage::Freelist);
+        }
         self.sample = None;
         self.is_walked = true;
     }
@@ -279,27 +296,44 @@ impl Reading {
             }
             return Ok(());
         }
-        match page {
-            Some(page) if page.flags == LEAF => {
+        match (page, found.branch()) {
+            (Some(page), _) if page.flags == LEAF => {
                 let (changes, lost) = paged.changes(&found)?;
                 if self.walk.take(id, 1 + page.overflow) {
                     self.lost_changes += lost;
+                    let range = self.ranges.remove(&id).unwrap_or(KeyRange::ALL);
+                    self.check_leaf(&range, &changes);
                     self.leaf(paged, &found, id, &changes, compacted);
                     return Ok(());
                 }
             }
-            Some(page) if page.flags == BRANCH => {
-                let children = page.children().into_iter().flatten();
-                if self.walk.take(id, 1 + page.overflow) {
-                    self.branch_pages += 1 + page.overflow;
-                    self.lost_pages += self.walk.claim(children, paged.pages);
-                    return Ok(());
-                }
+            (Some(page), Some((children, keys))) if self.walk.take(id, 1 + page.overflow) => {
+                self.branch_pages += 1 + page.overflow;
+                self.check_branch(id, &children, keys.as_deref());
+                self.lost_pages += self.walk.claim(children, paged.pages);
+                return Ok(());
             }
             _ => {}
         }
         self.lost_pages += 1;
         Ok(())
+    }
+
+    fn check_leaf(&mut self, range: &KeyRange<SortKey>, changes: &[Change]) {
+        let keys = changes.iter();
+        let keys = keys.map(|change| sort_key((change.revision, change.is_deletion)));
+        self.unordered_pages += u64::from(!range.admits(keys));
+    }
+
+    /// Checks the keys of a branch, and notes the range of keys that each child may hold.
+    fn check_branch(&mut self, id: u64, children: &[u64], keys: Option<&[Bytes]>) {
+        let range = self.ranges.remove(&id).unwrap_or(KeyRange::ALL);
+        let parse = |key: &Bytes| revision(key).map(sort_key);
+        let keys: Option<Vec<SortKey>> = keys.and_then(|keys| keys.iter().map(parse).collect());
+        match keys.and_then(|keys| range.split(&keys)) {
+            Some(ranges) => self.ranges.extend(children.iter().copied().zip(ranges)),
+            None => self.unordered_pages += 1,
+        }
     }
 
     fn leaf(

@@ -5,17 +5,20 @@ use std::{collections::BTreeSet, ops::Range};
 
 use bbolt::{BRANCH, LEAF, Page};
 use bytes::Bytes;
-use units::wire;
 
-use super::change::{Change, Headless, head, revision};
+use super::{
+    change::{Change, Headless, head, lease_in_tail, revision},
+    order::KeyRange,
+};
 use crate::{Absent, File, Span, file::all};
 
 /// What is read of a page at once at most: headers, and a small bucket's pairs. Values may be
 /// longer.
 const PAGE_MAX: usize = 4 << 20;
 
-/// Pages of a small tree. A broken one may lead to all keys.
-const SMALL_MAX: usize = 1 << 14;
+/// The most pages that are read of a bucket other than `key`, because they are all held in memory.
+/// It is enough for about five million leases.
+const SMALL_MAX: usize = 1 << 17;
 
 /// Read first of a change that its page runs over with.
 const HEAD: usize = 512;
@@ -44,11 +47,51 @@ pub(super) struct Small {
     /// Number and length of its pages.
     pub(super) pages: Vec<(u64, u64)>,
     pub(super) lost: u64,
+    /// The number of pages whose keys are out of order.
+    pub(super) unordered: u64,
+}
+
+/// What the leaves of a tree must hold. etcd doesn't nest buckets.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Holds {
+    Buckets,
+    Values,
+}
+
+impl Small {
+    /// Adds the pairs of a leaf. Returns `false` if the page is not a readable leaf.
+    pub(super) fn add_leaf(
+        &mut self,
+        found: &Found,
+        range: &KeyRange<Bytes>,
+        holds: Holds,
+    ) -> bool {
+        let page = found.page().filter(|page| page.flags == LEAF);
+        let Some((page, pairs)) = page.zip(found.pairs()) else {
+            return false;
+        };
+        let mut leaves = page.leaves().into_iter().flatten().flatten();
+        let is_misflagged = leaves.any(|leaf| leaf.is_bucket != (holds == Holds::Buckets));
+        self.lost += u64::from(is_misflagged);
+        self.unordered += u64::from(!range.admits(pairs.iter().map(|(key, _)| key.clone())));
+        self.pairs.extend(pairs);
+        true
+    }
 }
 
 impl Found {
     pub(super) fn page(&self) -> Option<Page<'_>> {
         Page::read(&self.bytes, self.page_size)
+    }
+
+    /// Returns the children of a branch page, and their keys if those all lie within the page.
+    /// A branch has at least one child.
+    pub(super) fn branch(&self) -> Option<(Vec<u64>, Option<Vec<Bytes>>)> {
+        let page = self.page();
+        let page = page.filter(|page| page.flags == BRANCH && page.count > 0)?;
+        let keys = page.child_keys()?;
+        let keys = keys.map(|key| Some(self.bytes.slice_ref(key?))).collect();
+        Some((page.children()?.collect(), keys))
     }
 
     /// The pairs of a leaf that is there as a whole.
@@ -97,31 +140,35 @@ impl Paged<'_> {
         Ok(Some(found(read(needed)?)))
     }
 
-    /// All pairs of a tree that is small: any bucket's but `key`.
-    pub(super) fn small(&self, root: u64) -> Result<Small, Absent> {
+    /// Reads and checks all of a tree: that of any bucket but `key`, or the root, which `holds`
+    /// buckets.
+    pub(super) fn small(&self, root: u64, holds: Holds) -> Result<Small, Absent> {
         let (mut small, mut seen) = (Small::default(), BTreeSet::new());
-        let mut level = vec![root];
+        let mut level = vec![(root, KeyRange::ALL)];
         while !level.is_empty() {
             let count = level.len();
-            level.retain(|id| seen.len() < SMALL_MAX && seen.insert(*id));
+            level.retain(|(id, _)| seen.len() < SMALL_MAX && seen.insert(*id));
             small.lost += (count - level.len()) as u64;
+            let pages = all(&level, |(id, _)| self.page(*id, true))?;
             let mut below = Vec::new();
-            for (id, found) in level.iter().zip(all(&level, |id| self.page(*id, true))?) {
+            for ((id, range), found) in level.iter().zip(pages) {
                 let found = found.unwrap_or_default();
-                let page = found.page();
-                let children = page.filter(|page| page.flags & BRANCH != 0);
-                let pairs = found.pairs().filter(|_| children.is_none());
-                match (page, pairs, children.and_then(Page::children)) {
-                    (Some(page), Some(pairs), _) if page.flags & LEAF != 0 => {
-                        small.pairs.extend(pairs);
-                        small.pages.push((*id, 1 + page.overflow));
+                let is_readable = match found.branch() {
+                    Some((children, keys)) => {
+                        let ranges = keys.and_then(|keys| range.split(&keys));
+                        small.unordered += u64::from(ranges.is_none());
+                        let ranges = ranges.into_iter().flatten();
+                        let ranges = ranges.chain(std::iter::repeat(KeyRange::ALL));
+                        below.extend(children.into_iter().zip(ranges));
+                        true
                     }
-                    (Some(page), _, Some(children)) => {
-                        below.extend(children);
-                        small.pages.push((*id, 1 + page.overflow));
-                    }
-                    _ => small.lost += 1,
-                }
+                    None => small.add_leaf(&found, range, holds),
+                };
+                let page = found.page().filter(|_| is_readable);
+                small
+                    .pages
+                    .extend(page.map(|page| (*id, 1 + page.overflow)));
+                small.lost += u64::from(!is_readable);
             }
             level = below;
         }
@@ -151,8 +198,8 @@ impl Paged<'_> {
             return Ok((Vec::new(), 1));
         };
         let changes = all(leaves, |leaf| match leaf {
-            Some(leaf) => self.change(found, leaf),
-            None => Ok(None),
+            Some(leaf) if !leaf.is_bucket => self.change(found, leaf),
+            _ => Ok(None),
         })?;
         let count = changes.len();
         let changes: Vec<Change> = changes.into_iter().flatten().collect();
@@ -175,11 +222,14 @@ impl Paged<'_> {
                 Err(_) => return Ok(None),
             }
         };
-        let mut lease = head.lease;
-        if !head.tail.is_empty() {
-            let tail = from + head.tail.start..leaf.value.end;
-            lease = wire::number(&self.part(found, tail, HEAD)?, 6).unwrap_or_default();
-        }
+        let tail = from + head.tail.start..leaf.value.end;
+        let lease = match head.tail.is_empty() {
+            true => Some(head.lease),
+            false => lease_in_tail(&self.part(found, tail, HEAD)?),
+        };
+        let Some(lease) = lease else {
+            return Ok(None);
+        };
         Ok(Some(Change {
             revision,
             is_deletion,

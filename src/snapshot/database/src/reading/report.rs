@@ -11,6 +11,7 @@ use super::{
     answer::{Rows, shown},
     groups::{Sum, scaled},
     index::{Index, Key},
+    store::Store,
 };
 use crate::{
     Absent, Advice, File, Group, KeyRow, LeaseRow, Report, Sort, Space,
@@ -47,6 +48,8 @@ impl Reading {
             Some(late) => late.space,
             None => self.space(&all),
         };
+        report.records = store.records;
+        report.history_seconds = Rows::new(self).history_seconds;
         report.in_log = self.late.as_ref().map_or(0, |late| late.len() as u64);
         report.pages = store.pages;
         report.pages_read = match report.exact {
@@ -81,11 +84,15 @@ impl Reading {
         report
     }
 
-    fn damages(&self) -> Vec<Damage> {
+    /// Returns the damage that was found so far.
+    pub fn damages(&self) -> Vec<Damage> {
         let mut damages = self.damage.clone();
         let lost = self.lost_pages + self.store.as_ref().map_or(0, |store| store.lost);
+        let unordered = self.store.as_ref().map_or(0, |store| store.unordered);
+        let unordered = unordered + self.unordered_pages;
         let counts = [
             (lost, Damage::Pages(lost)),
+            (unordered, Damage::KeyOrder(unordered)),
             (self.lost_changes, Damage::Changes(self.lost_changes)),
             (u64::from(self.searched.is_some()), Damage::Searched),
         ];
@@ -201,9 +208,15 @@ impl Reading {
         largest
     }
 
+    /// Returns the store unless damage was found, in which case its sizes can't be trusted.
+    pub(super) fn intact_store(&self) -> Option<&Store> {
+        let is_intact = !self.is_broken() && self.damages().is_empty();
+        self.store.as_ref().filter(|_| is_intact)
+    }
+
     /// What helps, by the sizes that a compaction and a defragmentation leave.
     pub(super) fn advise(&self) -> Vec<Advice> {
-        let Some(store) = self.store.as_ref().filter(|_| !self.is_broken()) else {
+        let Some(store) = self.intact_store() else {
             return Vec::new();
         };
         let page_bytes = store.page_size as u64;

@@ -1,6 +1,6 @@
 //! What a database says of itself before its keys are looked at: some pages, however large it is.
 
-use bbolt::{BRANCH, ImageError, Meta, Page, number};
+use bbolt::{BRANCH, ImageError, LEAF, META_PAGE, Meta, NO_FREELIST, Page, number};
 use bytes::Bytes;
 use etcd::backend::SHA256_BYTES;
 use serde_json::Value;
@@ -9,10 +9,12 @@ use units::wire;
 use super::{
     change::{Change, revision},
     damage::Damage,
+    freelist::Freelist,
     index::Lease,
-    pages::{Found, Paged, Small},
+    order::KeyRange,
+    pages::{Found, Holds, Paged, Small},
 };
-use crate::{Absent, Alarm, Digest, File, Span, advice::Members, file::all};
+use crate::{Absent, Alarm, Digest, File, Records, Span, Usage, advice::Members, file::all};
 
 /// Sizes of pages that machines with etcd have.
 const PAGE_SIZES: [usize; 5] = [1 << 12, 1 << 13, 1 << 14, 1 << 15, 1 << 16];
@@ -53,6 +55,10 @@ pub(super) struct Store {
     pub(super) damage: Vec<Damage>,
     /// Pages of other buckets that can't be read.
     pub(super) lost: u64,
+    /// The number of pages of other buckets whose keys are out of order.
+    pub(super) unordered: u64,
+    pub(super) freelist: Option<Freelist>,
+    pub(super) records: Records,
 }
 
 /// The meta record that counts.
@@ -78,6 +84,24 @@ fn meta(file: &File) -> Result<Option<Meta>, Absent> {
     let second = seconds.into_iter().zip(&sizes).find(fits);
     let second = second.map_or(Err(ImageError::Invalid), |(second, _)| second);
     Ok(Meta::newer(first, second).ok())
+}
+
+/// Returns whether both meta pages have valid headers and agree on the page size. A record with a
+/// wrong checksum is allowed: an interrupted write leaves one, and bbolt then uses the other.
+fn are_meta_pages_valid(file: &File, page_size: usize) -> Result<bool, Absent> {
+    let valid = all([0, 1], |id| {
+        let bytes = match file.read(Span {
+            from: id * page_size as u64,
+            bytes: (bbolt::HEADER + bbolt::META + 8) as u64,
+        }) {
+            Err(Absent::Beyond) => return Ok(false),
+            bytes => bytes?,
+        };
+        let page = Page::read(&bytes, page_size);
+        let is_meta = page.is_some_and(|page| page.id == id && page.flags == META_PAGE);
+        Ok(is_meta && Meta::declared_page_size(&bytes).is_none_or(|size| size == page_size))
+    })?;
+    Ok(valid == [true, true])
 }
 
 /// The release of the member that wrote it last.
@@ -155,18 +179,36 @@ impl Store {
             },
             damage: Vec::new(),
             lost: 0,
+            unordered: 0,
+            freelist: None,
+            records: Records::default(),
         };
         let missing = meta.high_water.saturating_mul(page_size);
         if let Some(missing @ 1..) = missing.checked_sub(file.bytes()) {
             store.damage.push(Damage::Missing(missing));
         }
         let paged = store.paged(file);
-        let root = paged.small(meta.root)?;
+        if !are_meta_pages_valid(file, meta.page_size)? {
+            store.damage.push(Damage::MetaPage);
+        }
+        if meta.freelist != NO_FREELIST {
+            store.freelist = Freelist::read(&paged, meta.freelist)?;
+            if store.freelist.is_none() {
+                store.damage.push(Damage::Freelist);
+            }
+        }
+        let root = paged.small(meta.root, Holds::Buckets)?;
         let buckets = buckets(&paged, &root)?;
-        let found = |(name, _): &(Bytes, _)| name == "key".as_bytes();
-        if root.lost == 0 && !buckets.iter().any(found) {
+        let lacks = |wanted: &str| {
+            root.lost == 0 && buckets.iter().all(|(name, _)| name != wanted.as_bytes())
+        };
+        if lacks("key") {
             return Ok(Err(Damage::NoKeys));
         }
+        if lacks("meta") {
+            store.damage.push(Damage::NoMetaBucket);
+        }
+        store.unordered = root.unordered;
         store.others.extend(root.pages);
         let mut lost = root.lost;
         for (name, bucket) in buckets {
@@ -177,6 +219,7 @@ impl Store {
                 }
                 Bucket::Small(small) => {
                     lost += small.lost;
+                    store.unordered += small.unordered;
                     store.take(&name, small);
                 }
             }
@@ -200,9 +243,19 @@ impl Store {
         paged: &Paged<'_>,
         most: usize,
     ) -> Result<Vec<(Found, Change)>, Absent> {
-        let mut changes = self.backwards(paged, u64::MAX, |changes| changes.len() >= most)?;
+        let is_write = |(_, change): &&(Found, Change)| !change.is_revision_marker();
+        let mut changes = self.backwards(paged, u64::MAX, |changes| {
+            changes.len() >= most && changes.iter().filter(is_write).count() >= most
+        })?;
+        changes.retain(|change| is_write(&change));
         changes.truncate(most);
         Ok(changes)
+    }
+
+    /// Returns the revision of the last entry, which may be a revision marker.
+    pub(super) fn last_revision(&self, paged: &Paged<'_>) -> Result<Option<u64>, Absent> {
+        let changes = self.backwards(paged, u64::MAX, |changes| !changes.is_empty())?;
+        Ok(changes.first().map(|(_, change)| change.revision.main))
     }
 
     /// The changes of a revision, and some before it.
@@ -268,7 +321,7 @@ impl Store {
     /// All buckets but `key` with their pairs.
     pub(super) fn small_buckets(&self, file: &File) -> Result<Vec<etcd::backend::Bucket>, Absent> {
         let paged = self.paged(file);
-        let root = paged.small(self.root)?;
+        let root = paged.small(self.root, Holds::Buckets)?;
         let small = |(name, bucket)| match bucket {
             Bucket::Small(Small { pairs, .. }) => Some(etcd::backend::Bucket { name, pairs }),
             Bucket::Keys(_) => None,
@@ -277,12 +330,30 @@ impl Store {
         Ok(buckets.filter_map(small).collect())
     }
 
+    /// Measures a bucket: its pages, or its share of the root page if it is stored inline.
+    fn usage(&self, bucket: &Small) -> Usage {
+        let pages: u64 = bucket.pages.iter().map(|(_, length)| length).sum();
+        let element = |(key, value): &(Bytes, Bytes)| bbolt::ELEMENT + key.len() + value.len();
+        Usage {
+            count: bucket.pairs.len() as u64,
+            bytes: match pages {
+                0 => bucket.pairs.iter().map(element).sum::<usize>() as u64,
+                pages => pages * self.page_size as u64,
+            },
+        }
+    }
+
     fn take(&mut self, name: &Bytes, small: Small) {
         let name = String::from_utf8_lossy(name).into_owned();
         let pairs = &small.pairs;
         match name.as_str() {
             "alarm" => self.alarms = pairs.iter().filter_map(alarm).collect(),
-            "lease" => self.leases = pairs.iter().filter_map(lease).collect(),
+            "lease" => {
+                self.leases = pairs.iter().filter_map(lease).collect();
+                self.records.leases = self.usage(&small);
+            }
+            "authRoles" => self.records.roles = self.usage(&small),
+            "authUsers" => self.records.users = self.usage(&small),
             "members" => {
                 let tls = |(_, member): &(Bytes, Bytes)| tells_tls(member);
                 self.members.count = pairs.len() as u64;
@@ -345,7 +416,7 @@ pub(crate) fn outline(file: &File) -> Result<Option<Outline>, Absent> {
         page_size: meta.page_size,
         pages: meta.high_water.min(file.bytes() / page_size),
     };
-    let root = paged.small(meta.root)?;
+    let root = paged.small(meta.root, Holds::Buckets)?;
     let mut names = root.pairs.iter().map(|(name, _)| name);
     Ok(Some(Outline {
         bytes: meta.high_water.saturating_mul(page_size),
@@ -377,18 +448,18 @@ fn bucket(paged: &Paged<'_>, name: &Bytes, entry: &Bytes) -> Result<Bucket, Abse
                 bytes,
                 at: 0,
             };
-            if is_keys {
+            let page = found.page();
+            if is_keys && page.is_some_and(|page| page.flags == LEAF && page.is_whole()) {
                 return Ok(Bucket::Keys(Keys::Inline(found)));
             }
-            let pairs = found.pairs();
-            Ok(Bucket::Small(Small {
-                lost: u64::from(pairs.is_none()),
-                pairs: pairs.unwrap_or_default(),
-                pages: Vec::new(),
-            }))
+            let mut small = Small::default();
+            if !small.add_leaf(&found, &KeyRange::ALL, Holds::Values) {
+                small.lost += 1;
+            }
+            Ok(Bucket::Small(small))
         }
         Some(root) if is_keys => Ok(Bucket::Keys(Keys::Tree(root))),
-        Some(root) => Ok(Bucket::Small(paged.small(root)?)),
+        Some(root) => Ok(Bucket::Small(paged.small(root, Holds::Values)?)),
         None => Ok(Bucket::Small(Small {
             lost: 1,
             ..Small::default()
@@ -402,7 +473,7 @@ pub(super) fn holds_changes(page: &Page<'_>) -> bool {
         let name = leaf.and_then(|leaf| page.bytes.get(leaf.key));
         name.is_some_and(|name| revision(name).is_some())
     };
-    page.flags == bbolt::LEAF
+    page.flags == LEAF
         && page.count > 0
         && page
             .leaves()

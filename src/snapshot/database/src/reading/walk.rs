@@ -92,6 +92,11 @@ impl Walk {
         free
     }
 
+    /// Returns whether a bucket uses this page, as far as the walk has come.
+    pub(super) fn is_used(&self, page: u64) -> bool {
+        self.used.contains(page)
+    }
+
     /// Pages of this level.
     pub(super) fn level(&self) -> &[u64] {
         &self.level

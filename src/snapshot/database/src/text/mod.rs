@@ -4,11 +4,13 @@ mod comparison;
 mod table;
 mod words;
 
+use std::cmp::Reverse;
+
 use kubernetes::Named;
 use units::{Say as _, Speech};
 
 use crate::{
-    Advice, Digest, Group, KeyRow, Report,
+    Advice, Digest, Group, KeyRow, Records, Report,
     advice::{Step, connection, is_full, remedy},
     figures::{about, count, moment, percent, size},
 };
@@ -22,6 +24,10 @@ const ROWS: usize = 10;
 /// Less than this part of a file doesn't fill it: in percent.
 const FILLS: u64 = 10;
 
+/// Leases, roles or users that take less than this are never named as a cause, although a single
+/// page is a large share of a nearly empty file.
+const FEW_RECORDS_BYTES: u64 = 32 << 10;
+
 /// Objects that are named where all is in use.
 const LARGEST: usize = 3;
 
@@ -31,44 +37,104 @@ const OFTEN: u64 = 100;
 /// What one should know first: how it stands, what fills it, and what helps.
 pub fn headline(report: &Report, speech: Speech<'_>) -> String {
     let whole = report.file_bytes;
-    let mut sentences = vec![match is_full(report) {
-        true => Word::Full(size(whole)).say(speech),
-        false => Word::Holds(size(whole)).say(speech),
-    }];
-    let fills = |group: &&Group| group.bytes >= whole / 100 * FILLS;
-    if let Some(first) = report.groups.first().filter(fills) {
-        let is_history = first.live_bytes < first.bytes / 2;
-        let share = percent(first.bytes, whole);
-        sentences.push(
-            Word::Fills(
-                name(&first.resource, &first.prefix).to_owned(),
-                share,
-                is_history,
-            )
-            .say(speech),
-        );
+    let mut words = Vec::new();
+    if report.is_damaged() {
+        words.push(Word::Damaged(size(whole)));
     }
-    let busiest = report.busiest.first();
-    if let Some(row) = busiest.filter(|row| row.revisions >= OFTEN) {
-        let (name, times) = (key_name(&row.key, row.named.as_ref()), row.revisions);
-        // Who only renews a small Lease must not be stopped.
-        let is_cause = is_full(report) && row.bytes >= whole / 100 * FILLS;
-        let written = match report.busiest_writer.clone() {
-            Some(writer) => Word::WrittenBy(name, times, writer, is_cause),
-            None => Word::Written(name, times),
-        };
-        sentences.push(written.say(speech));
+    if is_full(report) {
+        words.push(Word::Full(size(whole)));
+    } else if words.is_empty() && report.alarms.is_empty() {
+        words.push(Word::Holds(size(whole)));
     }
-    sentences.push(remedy(report).say(speech));
-    sentences.extend(in_use(report, speech));
+    if report.alarms.iter().any(|alarm| alarm.alarm == "CORRUPT") {
+        words.push(Word::CorruptAlarm);
+    }
+    words.extend(largest_parts(report));
+    words.extend(busiest(report));
+    let mut sentences: Vec<String> = words.iter().map(|word| word.say(speech)).collect();
+    let is_corrupt = words.contains(&Word::CorruptAlarm) && !is_full(report);
+    if !report.is_damaged() && !is_corrupt {
+        sentences.push(remedy(report).say(speech));
+        sentences.extend(in_use(report, speech));
+    }
     sentences.join(if speech.chinese { "" } else { " " })
+}
+
+/// Names the parts that fill the file, the largest first: a group of keys, leases, roles or users.
+fn largest_parts(report: &Report) -> Vec<Word> {
+    let share = |bytes| percent(bytes, report.file_bytes);
+    let Records {
+        leases,
+        roles,
+        users,
+    } = report.records;
+    let mut of_leases = vec![Word::LeasesFill(count(leases.count), share(leases.bytes))];
+    let unused = report.leases.iter().filter(|lease| lease.keys == 0).count() as u64;
+    // Keys are attached to their leases only as the walk finds them.
+    if report.exact && unused > leases.count / 2 {
+        of_leases.push(Word::LeasesLeak(count(unused)));
+    }
+    let of_roles = Word::RolesFill(count(roles.count), roles.count == 1, share(roles.bytes));
+    let of_users = Word::UsersFill(count(users.count), users.count == 1, share(users.bytes));
+    let mut parts = vec![
+        (leases.bytes, of_leases),
+        (roles.bytes, vec![of_roles]),
+        (users.bytes, vec![of_users]),
+    ];
+    parts.retain(|(bytes, _)| *bytes >= FEW_RECORDS_BYTES);
+    parts.extend(report.groups.first().map(|group| {
+        let name = name(&group.resource, &group.prefix).to_owned();
+        let is_history = group.live_bytes < group.bytes / 2;
+        let word = Word::Fills(name, share(group.bytes), is_history);
+        (group.bytes, vec![word])
+    }));
+    parts.retain(|(bytes, _)| *bytes >= report.file_bytes / 100 * FILLS);
+    parts.sort_by_key(|(bytes, _)| Reverse(*bytes));
+    parts.into_iter().flat_map(|(_, words)| words).collect()
+}
+
+/// Names the key with the most revisions, if it has many.
+fn busiest(report: &Report) -> Vec<Word> {
+    let Some(row) = report.busiest.first().filter(|row| row.revisions >= OFTEN) else {
+        return Vec::new();
+    };
+    let name = key_name(&row.key, row.named.as_ref());
+    let writes = row.total_writes.unwrap_or(row.revisions);
+    // Who only renews a small Lease must not be stopped.
+    let is_cause = is_full(report) && row.bytes >= report.file_bytes / 100 * FILLS;
+    let mut words = vec![match report.busiest_writer.clone() {
+        Some(writer) => Word::WrittenBy(name, count(writes), writer, is_cause),
+        None => Word::Written(name, count(writes)),
+    }];
+    if row.revisions < writes {
+        words.push(Word::StillKept(count(row.revisions)));
+    }
+    words
+}
+
+/// Formats [`KeyRow::total_writes`].
+pub fn total_writes(row: &KeyRow, speech: Speech<'_>) -> String {
+    row.total_writes
+        .map_or_else(|| Word::Unknown.say(speech), count)
+}
+
+/// Explains the period over which writes per hour are averaged, if the report has one.
+pub fn rate_period(report: &Report, speech: Speech<'_>) -> Option<String> {
+    let seconds = report.history_seconds?;
+    let period = match seconds {
+        0..120 => Word::Seconds(seconds),
+        120..7_200 => Word::Minutes(seconds / 60),
+        _ => Word::Hours(count(seconds / 3_600)),
+    };
+    Some(Word::RatePeriod(period.say(speech)).say(speech))
 }
 
 /// What to look at where no command helps for long: a full file stays more than half full.
 fn in_use(report: &Report, speech: Speech<'_>) -> Option<String> {
     let left = report.advice.last().map(|last| last.leaves_in_use_bytes);
     let is_in_use = left.map_or(report.exact, |left| left > report.file_bytes / 2);
-    if !is_full(report) || !is_in_use || !report.damage.is_empty() {
+    let is_mostly_keys = report.space.live >= report.records.bytes();
+    if !is_full(report) || !is_in_use || !is_mostly_keys || !report.damage.is_empty() {
         return None;
     }
     let live = report.groups.iter().max_by_key(|group| group.live_bytes)?;
@@ -111,7 +177,14 @@ pub fn report(file: &str, report: &Report, speech: Speech<'_>) -> String {
     ];
     text += &listed(heads.map(say), report.groups.iter().take(ROWS).map(group));
     let heads = [Word::Busiest, Word::Bytes, Word::Revisions, Word::Writes];
-    text += &listed(heads.map(say), report.busiest.iter().take(ROWS).map(busy));
+    text += &listed(
+        heads.map(say),
+        report
+            .busiest
+            .iter()
+            .take(ROWS)
+            .map(|row| busy(row, speech)),
+    );
     let damage = report.damage.iter().map(|damage| vec![damage.say(speech)]);
     text += &listed([Word::Damage].map(say), damage);
     text.truncate(text.trim_end().len());
@@ -186,14 +259,20 @@ fn facts(report: &Report, speech: Speech<'_>) -> String {
 /// The parts of the file, which add up to it.
 fn space(report: &Report, speech: Speech<'_>) -> Vec<Vec<String>> {
     let space = &report.space;
-    let parts = [
+    let mut parts = vec![
         (Word::Live, space.live),
         (Word::History, space.history),
         (Word::Waste, space.waste),
         (Word::Free, space.free),
-        (Word::Rest, space.rest),
-        (Word::All, report.file_bytes),
     ];
+    let records = [
+        (Word::Leases, report.records.leases.bytes),
+        (Word::Roles, report.records.roles.bytes),
+        (Word::Users, report.records.users.bytes),
+    ];
+    parts.extend(records.into_iter().filter(|(_, bytes)| *bytes > 0));
+    parts.push((Word::Rest, report.other_bytes()));
+    parts.push((Word::All, report.file_bytes));
     let row = |(word, bytes): (Word, u64)| {
         vec![
             word.say(speech),
@@ -201,7 +280,7 @@ fn space(report: &Report, speech: Speech<'_>) -> Vec<Vec<String>> {
             percent(bytes, report.file_bytes),
         ]
     };
-    parts.map(row).into()
+    parts.into_iter().map(row).collect()
 }
 
 /// What a line does, and what it leaves if that is something else than before.
@@ -241,12 +320,13 @@ fn group(group: &Group) -> Vec<String> {
         .collect()
 }
 
-fn busy(row: &KeyRow) -> Vec<String> {
-    let figures = [row.bytes, row.revisions, row.writes];
-    [key_name(&row.key, row.named.as_ref())]
-        .into_iter()
-        .chain(figures.map(count))
-        .collect()
+fn busy(row: &KeyRow, speech: Speech<'_>) -> Vec<String> {
+    vec![
+        key_name(&row.key, row.named.as_ref()),
+        count(row.bytes),
+        count(row.revisions),
+        total_writes(row, speech),
+    ]
 }
 
 #[cfg(test)]
@@ -315,6 +395,15 @@ mod tests {
         };
         assert!(told(400_000).contains("last by `operator`: stop that first."));
         assert!(told(20_000).contains("last by `operator`."));
+    }
+
+    #[test]
+    fn a_corrupt_alarm_is_named() {
+        let mut report = full();
+        report.alarms[0].alarm = "CORRUPT".to_owned();
+        let headline = headline(&report, Speech::ENGLISH);
+        assert!(headline.contains("CORRUPT alarm"), "{headline}");
+        assert!(!headline.contains("Nothing has to be done"), "{headline}");
     }
 
     #[test]

@@ -12,10 +12,31 @@ sentences! {
     Fills(name: String, share: String, is_history: bool)
         "`{name}` takes {share} of it{is_history||, most of that earlier values}.",
         "`{name}` 占 {share}{is_history||，其中大部分是旧值}。";
-    Written(name: String, times: u64)
+    LeasesFill(leases: String, share: String)
+        "{leases} leases take {share} of it.",
+        "{leases} 个租约占 {share}。";
+    LeasesLeak(leases: String)
+        "{leases} of them have no keys: look for a client that grants leases and never revokes them.",
+        "其中 {leases} 个没有关联任何 key：请查找只申请租约却不撤销的客户端。";
+    RolesFill(roles: String, is_one: bool, share: String)
+        "{roles} {is_one|roles take|role takes} {share} of it.",
+        "{roles} 个角色占 {share}。";
+    UsersFill(users: String, is_one: bool, share: String)
+        "{users} {is_one|users take|user takes} {share} of it.",
+        "{users} 个用户占 {share}。";
+    Damaged(size: String)
+        "This file ({size}) is damaged: don't rely on it as a backup.",
+        "这个文件（{size}）已损坏：不要把它当作可靠的备份。";
+    CorruptAlarm
+        "A member has the CORRUPT alarm: its data differs from that of the others.",
+        "有成员触发了 CORRUPT 警报：它的数据与其他成员不一致。";
+    Written(name: String, times: String)
         "`{name}` alone was written {times} times.",
         "仅 `{name}` 就写入了 {times} 次。";
-    WrittenBy(name: String, times: u64, writer: String, is_full: bool)
+    StillKept(revisions: String)
+        "The file still holds {revisions} revisions of it.",
+        "文件中仍保留着它的 {revisions} 个 revision。";
+    WrittenBy(name: String, times: String, writer: String, is_full: bool)
         "`{name}` alone was written {times} times, last by `{writer}`{is_full||: stop that first}.",
         "仅 `{name}` 就写入了 {times} 次，最后由 `{writer}` 写入{is_full||：请先停掉它}。";
 
@@ -43,6 +64,9 @@ sentences! {
     History "history", "历史版本";
     Waste "page waste", "页内浪费";
     Free "free pages", "空闲页";
+    Leases "leases", "租约";
+    Roles "roles", "角色";
+    Users "users", "用户";
     Rest "the rest", "其余";
     All "the file", "整个文件";
 
@@ -56,13 +80,20 @@ sentences! {
         "如果是 kubeadm 控制平面，请先执行：`{line}`";
 
     Groups "What fills it", "什么占用了空间";
-    Busiest "Most written keys", "写入最多的 key";
+    Busiest "Keys with the most revisions", "revision 最多的 key";
     Bytes "bytes", "字节";
     LiveBytes "live bytes", "当前值字节";
-    Revisions "revisions", "revision 数";
+    Revisions "revisions kept", "保留的 revision";
     Keys "keys", "key 数";
-    Writes "writes ever", "累计写入";
-    Damage "What can't be read", "无法读取的部分";
+    Writes "total writes", "累计写入";
+    Unknown "unknown", "未知";
+    RatePeriod(period: String)
+        "Writes per hour is the average over the history in this file: the last {period}.",
+        "每小时写入次数是文件所保留历史（最后 {period}）内的平均值。";
+    Seconds(count: u64) "{count} seconds", "{count} 秒";
+    Minutes(count: u64) "{count} minutes", "{count} 分钟";
+    Hours(count: String) "{count} hours", "{count} 小时";
+    Damage "Damage", "损坏情况";
 
     Same
         "Both hold the same keys, each last written at the same revision.",

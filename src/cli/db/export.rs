@@ -1,0 +1,56 @@
+//! `etcdscope db FILE --deleted --apply`: prints deleted objects as one YAML stream.
+
+use super::{Told, as_json, flags::Options, open::Database};
+use crate::database::{Answer, Ask, Note};
+
+/// Objects that are read at once, which bounds the file pieces held in memory.
+const BATCH: usize = 64;
+
+pub(super) fn deleted_objects(database: &mut Database, options: &Options) -> Result<Told, String> {
+    let mut answer = |ask: Ask| database.ask(|reading, file| reading.answer(file, &ask));
+    let deleted = answer(Ask::Deleted {
+        filter: options.words.join(" "),
+        most: options.most.unwrap_or(u64::MAX),
+    })?;
+    let Answer::Deleted { rows, .. } = deleted else {
+        return Err("no list of deleted keys".to_owned());
+    };
+    let (mut yaml, mut count, mut problems) = (String::new(), 0, Vec::new());
+    for batch in rows.chunks(BATCH) {
+        let manifests = answer(Ask::Manifests {
+            rows: batch.to_vec(),
+            open: options.show_secrets,
+        })?;
+        if let Answer::Manifests {
+            text,
+            objects,
+            warnings,
+        } = manifests
+        {
+            yaml += &text;
+            count += objects;
+            problems.extend(warnings);
+        }
+    }
+    if options.json {
+        let all = Answer::Manifests {
+            text: yaml,
+            objects: count,
+            warnings: problems,
+        };
+        return Ok(Told::of(as_json(&all)?, true));
+    }
+    let warning = |(key, note): &(String, Note)| match note {
+        Note::UnknownFields(..) => format!("etcdscope: {key}: {note}\n"),
+        Note::Covered => format!("etcdscope: skipped {key}: it needs --show-secrets\n"),
+        _ => format!("etcdscope: skipped {key}: {note}\n"),
+    };
+    let mut error: String = problems.iter().map(warning).collect();
+    if rows.is_empty() {
+        error += "etcdscope: no deleted key matches\n";
+    }
+    Ok(Told {
+        error,
+        ..Told::of(yaml, true)
+    })
+}

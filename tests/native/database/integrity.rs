@@ -1,0 +1,132 @@
+//! `etcdscope db` reports damage whenever `etcdutl snapshot status` rejects a file.
+//!
+//! etcdutl's verdicts are recorded in `tests/snapshots/corruptions.txt`.
+
+use std::{
+    collections::BTreeMap,
+    env, fs,
+    process::{Command, Stdio},
+};
+
+use super::{
+    command::{History, TempFile, db},
+    corrupt::{corrupted, databases, fnv},
+};
+use crate::snapshots::{sound, unpacked};
+
+const RECORDING: &str = "tests/snapshots/corruptions.txt";
+const RECORDED_SEEDS: u64 = 1000;
+
+/// Returns whether real etcdutl accepts a file. A crash counts as a rejection.
+fn etcdutl_accepts(directory: &str, bytes: &[u8]) -> bool {
+    // A cycle in the page tree makes bbolt recurse without end, so limit its CPU time and memory.
+    const SCRIPT: &str =
+        r#"ulimit -t 2; ulimit -d 1000000; exec "$0/etcdutl" snapshot status "$1""#;
+    let file = TempFile::new(bytes);
+    let status = Command::new("sh")
+        .args(["-c", SCRIPT, directory])
+        .arg(&file.0)
+        .stdout(Stdio::null())
+        .stderr(Stdio::null())
+        .status();
+    status.expect("sh starts").success()
+}
+
+/// With `ETCD_BIN=DIR`, this test asks real etcdutl. It then either records the verdicts, or checks
+/// the seeds in `CORRUPTION_SEEDS=A..B` without recording them.
+#[test]
+fn no_file_that_etcdutl_rejects_is_reported_as_healthy() {
+    let (etcd, range) = (env::var("ETCD_BIN").ok(), env::var("CORRUPTION_SEEDS").ok());
+    let seeds = range.as_deref().map_or(0..RECORDED_SEEDS, |range| {
+        let (from, to) = range.split_once("..").expect("a range such as 1000..2000");
+        from.parse().expect("a seed")..to.parse().expect("a seed")
+    });
+    let databases = databases();
+    let recorded = fs::read_to_string(RECORDING).unwrap_or_default();
+    let recorded = recorded.lines().filter_map(|line| line.rsplit_once(' '));
+    let recorded: BTreeMap<&str, &str> = recorded.collect();
+    let mut recording =
+        "# seed, database, corruption, FNV-1a of the file, etcdutl's verdict\n".to_owned();
+    let mut is_accepted = |name: String, bytes: &[u8]| {
+        let name = format!("{name} {:016x}", fnv(bytes));
+        let verdict = match &etcd {
+            Some(etcd) if etcdutl_accepts(etcd, bytes) => "accepted",
+            Some(_) => "rejected",
+            None => recorded
+                .get(&*name)
+                .expect("the file has a recorded verdict"),
+        };
+        recording += &format!("{name} {verdict}\n");
+        verdict == "accepted"
+    };
+    for database in &databases {
+        let name = format!("- {} intact", database.name);
+        assert!(is_accepted(name, &database.bytes), "{}", database.name);
+    }
+    let (mut missed, mut counts) = (Vec::new(), BTreeMap::<_, u64>::new());
+    for seed in seeds {
+        let (kind, database) = corrupted(&databases, seed);
+        let name = format!("{seed} {} {kind}", database.name);
+        let accepted = is_accepted(name.clone(), &database.bytes);
+        let output = db(&database.bytes, "");
+        let is_healthy = output.exit_code != 1 || output.out.contains("Nothing has to be done");
+        *counts.entry((accepted, is_healthy)).or_default() += 1;
+        if is_healthy && !accepted {
+            missed.push(name);
+        }
+    }
+    if etcd.is_some() && range.is_none() {
+        fs::write(RECORDING, recording).expect("the recording is writable");
+    }
+    println!("files by (etcdutl accepts, reported as healthy): {counts:?}");
+    assert!(missed.is_empty(), "{} missed: {missed:#?}", missed.len());
+}
+
+#[test]
+fn no_intact_file_is_reported_as_damaged() {
+    let variants = databases().into_iter();
+    let variants = variants.map(|database| (database.name, database.bytes));
+    let originals = sound().into_iter();
+    let originals = originals.map(|(name, _)| (name.clone(), unpacked(&name).to_vec()));
+    for (name, bytes) in variants.chain(originals) {
+        let output = db(&bytes, "");
+        assert_eq!(output.exit_code, 0, "{name}: {output:?}");
+    }
+}
+
+/// Returns the offset of the first occurrence of `part`.
+fn find(file: &[u8], part: &[u8]) -> usize {
+    let offset = file.windows(part.len()).position(|bytes| bytes == part);
+    offset.expect("the file contains it")
+}
+
+#[test]
+fn every_view_of_a_damaged_file_says_so_and_fails() {
+    let mut file = History::default().put_times("/a", 5).file();
+    let third = find(&file, b"\0\0\0\x03_");
+    file[third + 3] = 9;
+    for arguments in ["", "--keys", "--latest", "--leases", "/a"] {
+        let output = db(&file, arguments);
+        assert_eq!(output.exit_code, 1, "{arguments}");
+        let printed = output.error + &output.out;
+        assert!(printed.contains("damaged"), "{arguments}: {printed}");
+    }
+}
+
+#[test]
+fn a_wrong_checksum_is_damage() {
+    let mut file = unpacked("plain-3.7.db").to_vec();
+    *file.last_mut().expect("it has a trailer") ^= 1;
+    let report = db(&file, "").out;
+    assert!(!report.contains("Nothing has to be done"), "{report}");
+}
+
+#[test]
+fn garbage_after_a_value_that_spans_pages_is_damage() {
+    let value = [vec![b'v'; 20_000], b"END!!".to_vec()].concat();
+    let mut file = History::default().put("/a", &value).file();
+    // Shorten the value by two bytes, which then stand where the lease ID belongs.
+    let length = find(&file, b"vvvv") - 3;
+    file[length] -= 2;
+    assert_eq!(db(&file, "").exit_code, 1);
+}
