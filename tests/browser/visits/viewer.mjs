@@ -64,6 +64,7 @@ async function secret(browser, base) {
   await object(page).getByRole("button", { name: "Whole" }).click();
   await object(page).getByRole("button", { name: "Show them" }).click();
   await object(page).getByText(password).first().waitFor();
+  await page.getByTestId("decoded").getByText("not-a-real-password", { exact: true }).waitFor();
   // Nobody who opens it again sees them by chance.
   await viewer(page).getByRole("button", { name: "Close" }).click();
   await page.getByRole("button", { name: "Open an etcd snapshot…" }).click();
@@ -72,6 +73,69 @@ async function secret(browser, base) {
   await object(page).getByRole("button", { name: "Copy", exact: true }).click();
   await object(page).getByRole("button", { name: "Copied" }).waitFor();
   await object(page).getByRole("button", { name: "Copied" }).waitFor({ state: "detached" });
+  await visitor.leave();
+}
+
+/**
+ * Clicks a copy button and returns the text that the browser was asked to copy.
+ * @param {import("playwright-core").Page} page
+ * @param {import("playwright-core").Locator} button
+ */
+async function copiedBy(page, button) {
+  await page.evaluate(() => {
+    globalThis.copied = new Promise((resolve) => {
+      document.addEventListener("copy", (event) => resolve(event.target.value), { once: true, capture: true });
+    });
+  });
+  await button.click();
+  return page.evaluate(() => globalThis.copied);
+}
+
+async function deletedAndWriters(browser, base) {
+  const visitor = await Visitor.open(browser, base);
+  const { page } = visitor;
+  await drop(page, ["backup.db", snapshot("kubernetes-full-3.7.db")]);
+  await parts(page);
+  await viewer(page).getByRole("tab", { name: "Writers" }).click();
+  await page.getByTestId("writers").getByRole("row", { name: /^order-operator.* 298 / }).getByRole("button").click();
+  await object(page).getByRole("heading", { name: /stuck/ }).waitFor();
+
+  await viewer(page).getByRole("tab", { name: "Deleted" }).click();
+  const deleted = page.getByTestId("deleted");
+  await deleted.getByRole("row", { name: /payments/ }).first().waitFor();
+  await deleted.getByRole("textbox").fill("cm -n shop");
+  const yaml = await copiedBy(page, deleted.getByRole("button", { name: "Copy all as YAML (1)" }));
+  assert.deepEqual(yaml.match(/^kind: .*/gm), ["kind: ConfigMap"]);
+  assert.doesNotMatch(yaml, /resourceVersion|managedFields/);
+  await deleted.getByRole("button", { name: "Copied" }).waitFor();
+  await visitor.leave();
+}
+
+async function nothingCopied(browser, base) {
+  const visitor = await Visitor.open(browser, base);
+  const { page } = visitor;
+  await drop(page, ["backup.db", snapshot("kubernetes-after-3.6.db")]);
+  await parts(page);
+  await viewer(page).getByRole("textbox").fill("secrets");
+  await viewer(page).getByRole("row", { name: /api-key/ }).getByRole("button").click();
+  await object(page).getByText("encrypted at rest").waitFor();
+  assert.ok(await object(page).getByRole("button", { name: "Copy", exact: true }).isDisabled());
+
+  await page.evaluate(() => (document.execCommand = () => false));
+  await viewer(page).getByRole("button", { name: "Copy this report" }).click();
+  await viewer(page).getByRole("button", { name: "Couldn't copy" }).waitFor();
+  await visitor.leave();
+}
+
+async function leaseLeak(browser, base) {
+  const visitor = await Visitor.open(browser, base);
+  const { page } = visitor;
+  const bytes = snapshot("leases-3.7.db");
+  await drop(page, ["backup.db", bytes]);
+  const space = await parts(page);
+  assert.ok(space.leases > bytes.length / 2);
+  assert.equal(Object.values(space).reduce((sum, part) => sum + part, 0), bytes.length);
+  await page.getByTestId("headline").getByText("leases take").waitFor();
   await visitor.leave();
 }
 
@@ -196,6 +260,9 @@ async function single(browser) {
 export const visits = [
   ["viewer: a full cluster is dropped, and nothing of it leaves", full],
   ["viewer: a secret stays covered until it is asked for", secret],
+  ["viewer: writers and deleted objects are listed, and the latter copied as YAML", deletedAndWriters],
+  ["viewer: a button says Copied only when it copied something", nothingCopied],
+  ["viewer: leases are a part of the size bar", leaseLeak, { full: true }],
   ["viewer: two databases are compared", two],
   ["viewer: members play on a copy", play, { full: true }],
   ["viewer: a wrong file is named, a text opens where it did", others, { full: true }],

@@ -14,6 +14,7 @@ sentences! {
     Another "Compare with another…", "与另一个文件比较……";
     Copy "Copy", "复制";
     Copied "Copied", "已复制";
+    NotCopied "Couldn't copy", "复制失败";
     More(left: String) "Show more, {left} left", "显示更多，还有 {left} 个";
     Nothing "Nothing fits.", "没有符合的内容。";
     /// The promise of the first screen.
@@ -60,9 +61,13 @@ sentences! {
     History "history", "历史版本";
     HistoryAbout "earlier values and deletions, until a compaction", "旧值和删除标记，压缩后释放";
     Waste "page waste", "页内浪费";
-    WasteAbout "what pages of keys hold besides, until a defragmentation", "数据页中未用满的部分，碎片整理后释放";
+    WasteAbout "unused space inside pages, until a defragmentation", "数据页中未用满的部分，碎片整理后释放";
     Free "free pages", "空闲页";
     FreeAbout "used again by new writes; given back by a defragmentation", "新的写入会重用，碎片整理后归还给磁盘";
+    LeasesPart "leases", "租约";
+    RolesPart "roles", "角色";
+    UsersPart "users", "用户";
+    InTotal(count: String) "{count} in total", "共 {count} 个";
     Rest "the rest", "其余";
     RestAbout "the tree itself and etcd's own records", "树结构和 etcd 自己的记录";
     Reads(done: String) "An estimate: {done} read", "估算值：已读取 {done}";
@@ -84,21 +89,21 @@ sentences! {
     Days(count: u64) "{count} {count|days|day|days}", "{count} 天";
     Hours(count: u64) "{count} {count|hours|hour|hours}", "{count} 小时";
     Minutes(count: u64) "{count} {count|minutes|minute|minutes}", "{count} 分钟";
-    Whole "Whole?", "是否完整";
+    Checksum "Checksum", "校验和";
     DigestNone
         "no SHA-256 at its end: a member's own file has none",
         "末尾没有 SHA-256：成员自己的文件不带校验值";
     DigestUnchecked "its SHA-256 was not checked", "未核对 SHA-256";
     DigestChecking "its SHA-256 is not checked yet", "尚未核对 SHA-256";
-    DigestRight "yes, its SHA-256 is right", "完整，SHA-256 正确";
+    DigestRight "its SHA-256 is correct", "SHA-256 正确";
     DigestWrong
-        "no: its SHA-256 is wrong, so `etcdutl snapshot restore` refuses it",
-        "不完整：SHA-256 不对，`etcdutl snapshot restore` 会拒绝它";
+        "its SHA-256 is wrong, so `etcdutl snapshot restore` refuses it",
+        "SHA-256 不正确，`etcdutl snapshot restore` 会拒绝它";
     Keys "Keys", "Key";
     Counts(keys: String, revisions: String)
         "{keys}, in {revisions} revisions",
         "{keys} 个，共 {revisions} 个 revision";
-    Damage "What cannot be read", "无法读取的部分";
+    Damage "Damage", "损坏情况";
 
     // What helps.
     Advice "What helps", "怎么处理";
@@ -143,13 +148,15 @@ sentences! {
     Order "Order", "排序";
     ByBytes "by size", "按大小";
     ByRevisions "by revisions", "按 revision 数";
-    ByPace "by writes an hour", "按每小时写入次数";
+    ByWrites "by total writes", "按累计写入次数";
+    ByPace "by writes per hour", "按每小时写入次数";
     ByName "by name", "按名称";
     Everything "all keys", "全部 key";
     Name "Name", "名称";
     Size "Size", "大小";
-    Revisions "Revisions", "Revision 数";
-    Pace "Writes an hour", "每小时写入";
+    Revisions "Revisions kept", "保留的 revision";
+    TotalWrites "Total writes", "累计写入";
+    Pace "Writes per hour", "每小时写入";
     When "When, UTC", "时间（UTC）";
     Deleted "deleted", "已删除";
     InLog "from the member's log", "来自成员日志";
@@ -161,6 +168,40 @@ sentences! {
     Ttl "TTL", "TTL";
     Seconds(count: i64) "{count} s", "{count} 秒";
     NoLeases "No key is bound to a lease.", "没有租约。";
+
+    // Writes by manager.
+    Writers "Writers", "写入者";
+    Manager "Manager", "管理者（manager）";
+    WritesKept "Writes kept", "保留的写入";
+    Objects "Objects", "对象数";
+    MostWritten(name: String, writes: String) "most often {name} ({writes})", "写入最多：{name}（{writes}）";
+    WritersAbout(unattributed: String)
+        "Each write in the file counts for the latest manager in the object's `managedFields`. \
+         Writes that name no manager: {unattributed}.",
+        "文件中的每次写入都计入对象 `managedFields` 里时间最新的管理者。没有记录管理者的写入：{unattributed} 次。";
+    WritersLoading "Reading every value in the file…", "正在读取文件中的所有值……";
+    NeedsWholeFile
+        "This list is available once the whole file has been read.",
+        "读完整个文件后才能显示这个列表。";
+
+    // Deleted objects.
+    DeletedTab "Deleted", "已删除";
+    DeletedAt "Deleted, UTC", "删除时间（UTC）";
+    NoneDeleted
+        "No deleted keys found. The file only knows deletions since its last compaction.",
+        "没有找到已删除的 key。文件只记录上次压缩之后的删除。";
+    ValueCompacted "value compacted", "值已被压缩";
+    CopyAll(objects: String) "Copy all as YAML ({objects})", "全部复制为 YAML（{objects}）";
+    IncludeSecrets "Include secret values", "包含机密内容";
+    ReviewFirst
+        "Review the YAML before you apply it. It includes objects that controllers recreate by \
+         themselves, such as the Pods of a Deployment.",
+        "apply 之前请先检查 YAML：其中也包含控制器会自行重建的对象，例如 Deployment 的 Pod。";
+    Warnings(count: String) "Skipped or incomplete: {count}", "已跳过或不完整：{count} 个";
+    TooManyToCopy
+        "That is too much to copy at once. Narrow the search, or run \
+         `etcdscope db FILE --deleted --apply`.",
+        "内容太多，无法一次复制。请缩小查找范围，或运行 `etcdscope db FILE --deleted --apply`。";
 
     // Two files.
     Compared "What changed", "变化";
@@ -195,6 +236,8 @@ sentences! {
     Covered "Secret values are covered.", "机密内容已遮住。";
     Uncover "Show them", "显示";
     Cover "Cover them again", "重新遮住";
+    Decoded "Decoded values", "解码后的值";
+    Binary "binary, shown with escapes", "二进制内容，以转义形式显示";
     CopyApply "Copy for kubectl apply", "复制用于 kubectl apply";
     Folded(lines: usize) "managedFields, {lines} lines", "managedFields，{lines} 行";
     Gone(revision: u64)

@@ -187,14 +187,14 @@ impl Desk {
     }
 }
 
-/// The answer to a question, asked anew whenever that changes; until then the one before.
+/// Sends a question whenever it changes. Returns the last answer, with the question it belongs to.
 #[hook]
-pub(crate) fn use_answer(desk: &Desk, ask: Option<Ask>) -> Option<Rc<Answer>> {
+fn use_last_answer(desk: &Desk, ask: Option<Ask>) -> UseStateHandle<Option<(Ask, Rc<Answer>)>> {
     let answer = use_state(|| None::<(Ask, Rc<Answer>)>);
     let latest = use_mut_ref(|| None::<Ask>);
     {
         let answer = answer.setter();
-        use_effect_with((desk.clone(), ask.clone()), move |(desk, ask)| {
+        use_effect_with((desk.clone(), ask), move |(desk, ask)| {
             latest.replace(ask.clone());
             if let Some(ask) = ask.clone() {
                 let asked = ask.clone();
@@ -210,6 +210,21 @@ pub(crate) fn use_answer(desk: &Desk, ask: Option<Ask>) -> Option<Rc<Answer>> {
             }
         });
     }
+    answer
+}
+
+/// Returns the answer to exactly this question, or `None` while it is pending.
+#[hook]
+pub(crate) fn use_current_answer(desk: &Desk, ask: Ask) -> Option<Rc<Answer>> {
+    let answer = use_last_answer(desk, Some(ask.clone()));
+    let current = answer.as_ref().filter(|(asked, _)| *asked == ask);
+    current.map(|(_, answer)| answer.clone())
+}
+
+/// The answer to a question, asked anew whenever that changes; until then the one before.
+#[hook]
+pub(crate) fn use_answer(desk: &Desk, ask: Option<Ask>) -> Option<Rc<Answer>> {
+    let answer = use_last_answer(desk, ask.clone());
     // An answer of another kind fits no question of this one.
     let fits = |(before, _): &&(Ask, Rc<Answer>)| {
         let now = ask.as_ref().map(std::mem::discriminant);

@@ -72,7 +72,7 @@ pub(super) fn facts(report: &Report, language: Language) -> Html {
                         }
                     </dd>
                 }
-                <dt>{ say(&Word::Whole) }</dt>
+                <dt>{ say(&Word::Checksum) }</dt>
                 <dd data-digest={format!("{:?}", report.digest)}>{ prose(&say(&digest)) }</dd>
             </dl>
         </section>

@@ -4,6 +4,8 @@
 //! business.
 
 mod compared;
+mod decoded;
+mod deleted;
 mod desk;
 mod empty;
 mod facts;
@@ -17,6 +19,7 @@ mod pieces;
 mod play;
 mod screen;
 mod space;
+mod writers;
 
 use std::{
     cell::{Cell, RefCell},

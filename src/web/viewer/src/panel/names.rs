@@ -2,14 +2,14 @@
 
 use std::rc::Rc;
 
-use database::{Answer, Ask, KeyRow, Sort, figures};
+use database::{Answer, Ask, KeyRow, Sort, figures, text};
 use kubernetes::Named;
 use ui::i18n::Language;
 use yew::prelude::*;
 
 use super::{
     desk::{Desk, use_answer},
-    pieces::{ROWS, heads, more, written},
+    pieces::{ROWS, filter_field, heads, more, written},
 };
 use crate::words::Word;
 
@@ -25,14 +25,17 @@ pub(super) struct Props {
     /// Where the tree opens.
     #[prop_or_default]
     pub(super) folder: String,
+    /// The sentence that explains writes per hour. Without one, the file has no rates to show.
+    pub(super) rate_period: Option<String>,
     pub(super) chosen: Option<String>,
     pub(super) choose: Callback<String>,
 }
 
 /// The orders, by the words of their list.
-const SORTS: [(&str, Sort, Word); 4] = [
+const SORTS: [(&str, Sort, Word); 5] = [
     ("bytes", Sort::Bytes, Word::ByBytes),
     ("revisions", Sort::Revisions, Word::ByRevisions),
+    ("writes", Sort::Writes, Word::ByWrites),
     ("pace", Sort::Pace, Word::ByPace),
     ("name", Sort::Name, Word::ByName),
 ];
@@ -112,7 +115,10 @@ fn row(props: &Props, open: &Callback<String>, most: u64, row: &KeyRow) -> Html 
                 { figures::size(row.bytes) }
             </td>
             <td>{ figures::count(row.revisions) }</td>
-            <td>{ row.writes_an_hour.map(figures::count) }</td>
+            <td>{ text::total_writes(row, props.language.speech()) }</td>
+            if props.rate_period.is_some() {
+                <td>{ row.writes_an_hour.map(figures::count) }</td>
+            }
         </tr>
     }
 }
@@ -120,9 +126,12 @@ fn row(props: &Props, open: &Callback<String>, most: u64, row: &KeyRow) -> Html 
 /// The table of all rows that are drawn.
 fn table(props: &Props, open: &Callback<String>, rows: &[KeyRow]) -> Html {
     let most = rows.iter().map(|row| row.bytes).max().unwrap_or_default();
+    let mut words = vec![Word::Name, Word::Size, Word::Revisions, Word::TotalWrites];
+    words.extend(props.rate_period.as_ref().map(|_| Word::Pace));
     html! {
         <table>
-            { heads(props.language, &[Word::Name, Word::Size, Word::Revisions, Word::Pace]) }
+            if let Some(period) = &props.rate_period { <caption class="aside">{ period }</caption> }
+            { heads(props.language, &words) }
             <tbody>{ for rows.iter().map(|each| row(props, open, most, each)) }</tbody>
         </table>
     }
@@ -201,12 +210,6 @@ pub(super) fn Names(props: &Props) -> Html {
 /// The filter and the order.
 fn tools(props: &Props, filter: &UseStateHandle<String>, sort: &UseStateHandle<Sort>) -> Html {
     let say = |word: &Word| props.language.say(word);
-    let oninput = {
-        let filter = filter.setter();
-        Callback::from(move |event: InputEvent| {
-            filter.set(written(&event).unwrap_or_default());
-        })
-    };
     let onchange = {
         let sort = sort.setter();
         Callback::from(move |event: Event| {
@@ -224,9 +227,7 @@ fn tools(props: &Props, filter: &UseStateHandle<String>, sort: &UseStateHandle<S
     };
     html! {
         <div class="controls">
-            <input type="text" aria-label={say(&Word::Filter)} placeholder={say(&Word::FilterLike)}
-                spellcheck="false" autocapitalize="off" autocomplete="off"
-                value={(**filter).clone()} {oninput} />
+            { filter_field(props.language, filter) }
             <select aria-label={say(&Word::Order)} {onchange}>
                 { for SORTS.iter().map(option) }
             </select>

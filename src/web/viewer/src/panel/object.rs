@@ -10,6 +10,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::{
+    decoded::Decoded,
     desk::{Desk, use_answer},
     pieces::{CopyButton, written},
 };
@@ -160,7 +161,7 @@ fn use_beginning<T: PartialEq + 'static>(frame: &NodeRef, stands: T) {
 
 /// Whether secrets may be seen: until the dialog around an element is closed.
 #[hook]
-fn use_open(frame: &NodeRef) -> UseStateHandle<bool> {
+pub(super) fn use_open(frame: &NodeRef) -> UseStateHandle<bool> {
     let open = use_state(|| false);
     let (here, set) = (frame.clone(), open.setter());
     use_effect_with((), move |()| {
@@ -220,6 +221,9 @@ pub(super) fn Object(props: &Props) -> Html {
         <div class="object" data-testid="object" ref={frame}>
             <h3 class="etcd-key">{ &props.of }</h3>
             { revisions(rows, place, props.language, &go) }
+            if gone.is_some() && to.is_none() {
+                <p class="aside">{ props.language.say(&Note::Compacted) }</p>
+            }
             if let Some(value) = value_of(whole.as_ref()) {
                 { ways(props, value, value_of(apply.as_ref()), &compares) }
                 { cover(props.language, value, &open) }
@@ -227,7 +231,13 @@ pub(super) fn Object(props: &Props) -> Html {
                     <p class="gone">{ say(&Word::Gone(gone.revision)) }</p>
                 }
                 if let Some(note) = value.note {
-                    <p class="aside">{ prose(&props.language.say(note)) }</p>
+                    <p class={if value.is_object { "alarm" } else { "aside" }}>
+                        { prose(&props.language.say(note)) }
+                    </p>
+                }
+                if let Some(row) = to.filter(|_| open_now && !*compares) {
+                    <Decoded key={row.revision} language={props.language} desk={props.desk.clone()}
+                        of={key()} revision={row.revision} />
                 }
                 if !*compares {
                     { text(value.text, props.language) }

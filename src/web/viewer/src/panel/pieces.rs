@@ -25,19 +25,22 @@ pub(crate) struct CopyProps {
 /// So long a button says that it copied.
 const SAYS_MS: i32 = 2_000;
 
-/// A button that copies a text, and says so.
+/// A button that copies a text, and says whether that worked. It is disabled if the text is empty,
+/// because browsers report success for an empty selection but leave the clipboard as it was.
 #[component]
 pub(crate) fn CopyButton(props: &CopyProps) -> Html {
-    let copied = use_state(|| None::<AttrValue>);
+    // The text of the last attempt, and whether it was copied.
+    let copied = use_state(|| None::<(AttrValue, bool)>);
     let times = use_mut_ref(|| 0_u32);
-    let done = copied.as_ref() == Some(&props.text);
+    let label = match copied.as_ref().filter(|(text, _)| *text == props.text) {
+        Some((_, true)) => props.language.say(&Word::Copied),
+        Some((_, false)) => props.language.say(&Word::NotCopied),
+        None => props.label.clone(),
+    };
     let onclick = {
         let (text, copied) = (props.text.clone(), copied.setter());
         Callback::from(move |event: MouseEvent| {
-            if !copy(&event, &text) {
-                return;
-            }
-            copied.set(Some(text.clone()));
+            copied.set(Some((text.clone(), copy(&event, &text))));
             *times.borrow_mut() += 1;
             let (now, times, copied) = (*times.borrow(), times.clone(), copied.clone());
             spawn_local(async move {
@@ -50,8 +53,9 @@ pub(crate) fn CopyButton(props: &CopyProps) -> Html {
         })
     };
     html! {
-        <button type="button" class="button" data-kind="small" {onclick} aria-live="polite">
-            { if done { props.language.say(&Word::Copied) } else { props.label.clone() } }
+        <button type="button" class="button" data-kind="small" {onclick} aria-live="polite"
+            disabled={props.text.is_empty()}>
+            { label }
         </button>
     }
 }
@@ -118,6 +122,19 @@ pub(crate) fn more(language: Language, left: u64, onclick: Callback<MouseEvent>)
         <button type="button" class="button" data-kind="small" {onclick}>
             { language.say(&Word::More(figures::count(left))) }
         </button>
+    }
+}
+
+/// The search field of a list.
+pub(crate) fn filter_field(language: Language, filter: &UseStateHandle<String>) -> Html {
+    let set = filter.setter();
+    let oninput = Callback::from(move |event: InputEvent| {
+        set.set(written(&event).unwrap_or_default());
+    });
+    html! {
+        <input type="text" aria-label={language.say(&Word::Filter)}
+            placeholder={language.say(&Word::FilterLike)} spellcheck="false" autocapitalize="off"
+            autocomplete="off" value={(**filter).clone()} {oninput} />
     }
 }
 

@@ -15,6 +15,7 @@ use yew::prelude::*;
 
 use super::{
     compared::compared,
+    deleted::Deleted,
     desk::Desk,
     empty::{another, choices, empty},
     facts::{advice, damage, facts, report_copy},
@@ -25,6 +26,7 @@ use super::{
     opened::{Act, Found, Opened, Shelf},
     play::Play,
     space::space,
+    writers::Writers,
 };
 use crate::words::Word;
 
@@ -40,18 +42,29 @@ pub(super) struct Props {
 enum List {
     Names,
     Busiest,
+    Writers,
     Latest,
+    Deleted,
     Leases,
 }
 
 impl List {
-    const ALL: [Self; 4] = [Self::Names, Self::Busiest, Self::Latest, Self::Leases];
+    const ALL: [Self; 6] = [
+        Self::Names,
+        Self::Busiest,
+        Self::Writers,
+        Self::Latest,
+        Self::Deleted,
+        Self::Leases,
+    ];
 
     const fn word(self) -> Word {
         match self {
             Self::Names => Word::Names,
             Self::Busiest => Word::Busiest,
+            Self::Writers => Word::Writers,
             Self::Latest => Word::Latest,
+            Self::Deleted => Word::DeletedTab,
             Self::Leases => Word::Leases,
         }
     }
@@ -325,14 +338,21 @@ fn listed(
     let (language, desk) = (props.language, desk.clone());
     let key = chosen.as_ref().map(|(key, _)| key.clone());
     let of_key = choose.reform(|key: String| (key, None));
+    let rate_period = text::rate_period(&props.report, language.speech());
     match list {
+        // A key looks deleted if the page on which it was created again has not been read yet.
+        List::Writers | List::Deleted if !props.report.exact => {
+            html! { <p class="aside">{ language.say(&Word::NeedsWholeFile) }</p> }
+        }
+        List::Writers => html! { <Writers {language} {desk} choose={of_key} /> },
+        List::Deleted => html! { <Deleted {language} {desk} chosen={key} choose={of_key} /> },
         List::Names => html! {
             <Names key={format!("names {}", begins.times)} {language} {desk} sort={Sort::Bytes}
-                folder={begins.folder.clone()} chosen={key} choose={of_key} />
+                folder={begins.folder.clone()} {rate_period} chosen={key} choose={of_key} />
         },
         List::Busiest => html! {
-            <Names key="busiest" {language} {desk} sort={Sort::Pace} flat={true} chosen={key}
-                choose={of_key} />
+            <Names key="busiest" {language} {desk} sort={Sort::Writes} flat={true} chosen={key}
+                {rate_period} choose={of_key} />
         },
         List::Latest => {
             let choose = choose.reform(|(key, at): (String, u64)| (key, Some(at)));

@@ -1,25 +1,37 @@
 //! One bar that adds up to the file's size, and what its parts are.
 
-use database::{Report, Space, figures};
+use database::{Report, figures};
 use ui::i18n::Language;
 use yew::prelude::*;
 
 use crate::words::Word;
 
 /// The parts: the word for the style sheet, bytes, name, what it means.
-fn parts(space: &Space) -> [(&'static str, u64, Word, Word); 5] {
-    [
+fn parts(report: &Report) -> Vec<(&'static str, u64, Word, Word)> {
+    let (space, records) = (report.space, report.records);
+    let mut parts = vec![
         ("live", space.live, Word::Live, Word::LiveAbout),
         ("history", space.history, Word::History, Word::HistoryAbout),
         ("waste", space.waste, Word::Waste, Word::WasteAbout),
         ("free", space.free, Word::Free, Word::FreeAbout),
-        ("rest", space.rest, Word::Rest, Word::RestAbout),
-    ]
+    ];
+    for (part, usage, name) in [
+        ("leases", records.leases, Word::LeasesPart),
+        ("roles", records.roles, Word::RolesPart),
+        ("users", records.users, Word::UsersPart),
+    ] {
+        if usage.bytes > 0 {
+            let about = Word::InTotal(figures::count(usage.count));
+            parts.push((part, usage.bytes, name, about));
+        }
+    }
+    parts.push(("rest", report.other_bytes(), Word::Rest, Word::RestAbout));
+    parts
 }
 
 /// The bar and its legend, which is what a screen reader reads.
 pub(super) fn space(report: &Report, language: Language) -> Html {
-    let parts = parts(&report.space);
+    let parts = parts(report);
     let whole = report.file_bytes;
     // Steps of a thousandth, as a drawing's own units: no style stands in the page.
     let mut from = 0;

@@ -139,7 +139,8 @@ impl Walk {
 
     /// None where the file is gone.
     pub(super) fn answer(&mut self, ask: &Ask) -> Option<Answer> {
-        let reading = &self.reading;
+        let reading = &mut self.reading;
+        while !self.source.ask(|file| reading.prepare(file, ask)).ok()? {}
         self.source.ask(|file| reading.answer(file, ask)).ok()
     }
 }
