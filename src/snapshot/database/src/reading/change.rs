@@ -93,7 +93,7 @@ pub(super) fn head(wire: &[u8], whole: usize) -> Result<Head, Headless> {
     const LONGEST_NUMBER: usize = 10;
     let (mut head, mut at) = (Head::default(), 0);
     while at < whole {
-        if at >= wire.len() && head.value.end == at {
+        if at > 0 && at >= wire.len() && head.value.end == at {
             head.tail = at..whole;
             break;
         }
