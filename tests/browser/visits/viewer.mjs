@@ -135,7 +135,9 @@ async function leaseLeak(browser, base) {
   const space = await parts(page);
   assert.ok(space.leases > bytes.length / 2);
   assert.equal(Object.values(space).reduce((sum, part) => sum + part, 0), bytes.length);
-  await page.getByTestId("headline").getByText("leases take").waitFor();
+  await page.getByTestId("headline").getByText(/leases take .* have no keys/).waitFor();
+  await viewer(page).getByRole("tab", { name: "Leases" }).click();
+  await viewer(page).getByText(/^The first 1,000 of [\d,]+ leases/).waitFor();
   await visitor.leave();
 }
 

@@ -49,6 +49,8 @@ pub struct Report {
     #[serde(default)]
     pub largest: Vec<KeyRow>,
     pub leases: Vec<LeaseRow>,
+    #[serde(default)]
+    pub leases_without_keys: u64,
     pub advice: Vec<Advice>,
     /// What can't be read; the rest is there.
     pub damage: Vec<Damage>,

@@ -3,6 +3,9 @@
 use database::{Answer, Ask, Comparison, Report};
 use serde::{Deserialize, Serialize};
 
+/// The most leases that a report carries to the page. A leak can leave millions in a file.
+pub(crate) const LISTED_LEASES: usize = 1_000;
+
 /// What the page wants.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Order {

@@ -167,6 +167,9 @@ sentences! {
     Ends "Ends, UTC", "到期（UTC）";
     Ttl "TTL", "TTL";
     Seconds(count: i64) "{count} s", "{count} 秒";
+    FirstLeases(listed: String, all: String)
+        "The first {listed} of {all} leases.",
+        "共 {all} 个租约，这里列出前 {listed} 个。";
     NoLeases "No key is bound to a lease.", "没有租约。";
 
     // Writes by manager.

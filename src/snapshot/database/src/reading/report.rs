@@ -80,6 +80,8 @@ impl Reading {
                 .and_then(|first| first.checked_add(u64::try_from(lease.ttl).ok()?)),
         });
         report.leases = leases.collect();
+        let unused = self.index.leases.iter().filter(|lease| lease.keys == 0);
+        report.leases_without_keys = unused.count() as u64;
         report.advice.clone_from(&self.advice);
         report
     }

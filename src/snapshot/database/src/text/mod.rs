@@ -69,7 +69,7 @@ fn largest_parts(report: &Report) -> Vec<Word> {
         users,
     } = report.records;
     let mut of_leases = vec![Word::LeasesFill(count(leases.count), share(leases.bytes))];
-    let unused = report.leases.iter().filter(|lease| lease.keys == 0).count() as u64;
+    let unused = report.leases_without_keys;
     // Keys are attached to their leases only as the walk finds them.
     if report.exact && unused > leases.count / 2 {
         of_leases.push(Word::LeasesLeak(count(unused)));

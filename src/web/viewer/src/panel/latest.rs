@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use database::{Answer, Ask, LeaseRow, Source, Write, figures};
+use database::{Answer, Ask, LeaseRow, Report, Source, Write, figures};
 use ui::i18n::Language;
 use yew::prelude::*;
 
@@ -11,7 +11,7 @@ use super::{
     names::name,
     pieces::{ROWS, heads, more},
 };
-use crate::words::Word;
+use crate::{wire::LISTED_LEASES, words::Word};
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct Props {
@@ -73,15 +73,16 @@ pub(super) fn Latest(props: &Props) -> Html {
     }
 }
 
-/// The leases, by their end.
-pub(super) fn leases(leases: &[LeaseRow], language: Language) -> Html {
+/// The leases that expire first. The worker has sorted them and dropped the others.
+pub(super) fn leases(report: &Report, language: Language) -> Html {
+    let (leases, all) = (&report.leases, report.records.leases.count);
     let say = |word: &Word| language.say(word);
     if leases.is_empty() {
         return html! { <p class="aside">{ say(&Word::NoLeases) }</p> };
     }
-    let mut leases: Vec<&LeaseRow> = leases.iter().collect();
-    leases.sort_by_key(|lease| (lease.ends_at.unwrap_or(u64::MAX), lease.ttl_seconds));
-    let row = |lease: &&LeaseRow| {
+    let is_cut = leases.len() == LISTED_LEASES && all > LISTED_LEASES as u64;
+    let cut = Word::FirstLeases(figures::count(leases.len() as u64), figures::count(all));
+    let row = |lease: &LeaseRow| {
         html! {
             <tr key={lease.id.clone()}>
                 <th scope="row" class="etcd-key">{ &lease.id }</th>
@@ -93,8 +94,9 @@ pub(super) fn leases(leases: &[LeaseRow], language: Language) -> Html {
     };
     html! {
         <table class="leases-by-end">
+            if is_cut { <caption class="aside">{ say(&cut) }</caption> }
             { heads(language, &[Word::Id, Word::Ends, Word::Ttl, Word::Keys]) }
-            <tbody>{ for leases.iter().take(10 * ROWS).map(row) }</tbody>
+            <tbody>{ for leases.iter().map(row) }</tbody>
         </table>
     }
 }

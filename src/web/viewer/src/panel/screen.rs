@@ -358,6 +358,6 @@ fn listed(
             let choose = choose.reform(|(key, at): (String, u64)| (key, Some(at)));
             html! { <Latest {language} {desk} {choose} /> }
         }
-        List::Leases => leases(&props.report.leases, language),
+        List::Leases => leases(&props.report, language),
     }
 }

@@ -8,6 +8,7 @@ use super::{
     open::{Files, Opened, PIECE},
     source::{Gone, Source},
 };
+use crate::wire::LISTED_LEASES;
 
 /// So often the page hears how far it is.
 pub(super) const NEWS_MS: f64 = 250.0;
@@ -121,6 +122,9 @@ impl Walk {
         if report.digest == Digest::Unchecked && self.goes_on() {
             report.digest = Digest::Checking;
         }
+        let leases = &mut report.leases;
+        leases.sort_by_key(|lease| (lease.ends_at.unwrap_or(u64::MAX), lease.ttl_seconds));
+        leases.truncate(LISTED_LEASES);
         let end = Date::now();
         let until = end + NEWS_MS.max((end - now) * READS);
         self.told = Some((here.0, here.1, until));
