@@ -93,3 +93,25 @@ fn an_old_session_continues_with_the_current_shell_and_is_saved_exactly() {
     let replayed = Session::replay(session.world().config().clone(), &session.journal());
     assert_eq!(replayed.hash(), session.hash());
 }
+
+/// Each script ends with a write that succeeds only under the rules of its time.
+#[test]
+fn old_sessions_keep_the_old_rules_for_rejoining_and_for_manifests() {
+    for (name, key) in [
+        ("rejoin-without-wipe", "joined"),
+        ("manifest-copy", "anonymous"),
+    ] {
+        let old = std::fs::read_to_string(format!("tests/scripts/released/{name}.txt"));
+        let old = old.expect("it is in the repository");
+        let current = old.replacen("etcdscope 2", "etcdscope 5", 1);
+        let has_key = |script: &str| {
+            let mut playback =
+                etcdscope::session::script::Playback::new(script).expect("it parses");
+            while !playback.go_on(u64::MAX).expect("it replays") {}
+            let keys = playback.session().state().revisions.keys;
+            keys.iter()
+                .any(|known| format!("{:?}", known.key).contains(key))
+        };
+        assert_eq!([has_key(&old), has_key(&current)], [true, false], "{name}");
+    }
+}

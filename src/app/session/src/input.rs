@@ -160,6 +160,9 @@ impl Scene {
 
     /// Does faults, and rules a line through every transcript.
     pub(super) fn faults(&mut self, faults: &[Fault]) -> Result<(), Refusal> {
+        if self.legacy_input {
+            self.wipe_stale_data();
+        }
         let amiss = self
             .world
             .nodes()
@@ -174,6 +177,23 @@ impl Scene {
             self.rule(happening);
         }
         Ok(())
+    }
+
+    /// Until script format 4, an added member always started on an empty data directory.
+    fn wipe_stale_data(&mut self) {
+        let count = self.world.nodes().len();
+        for place in 0..count {
+            if self
+                .world
+                .node(place)
+                .is_some_and(sim::Node::has_stale_data)
+            {
+                let wiped = self
+                    .world
+                    .fault(&Fault::Machine(place, sim::MachineFault::WipeDisk));
+                debug_assert_eq!(wiped, Ok(()));
+            }
+        }
     }
 
     /// Processes that ended by themselves.

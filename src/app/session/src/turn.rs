@@ -273,7 +273,9 @@ impl Scene {
         let word = word.map(|word| word.unwrap_or(Word::Nothing));
         let awaited = word.as_ref().ok().and_then(Word::awaits);
         let said = word.map_err(Objection::from).and_then(|word| {
-            commands::check_join(wish, &word, &self.world).map_err(Objection::Join)?;
+            if !self.legacy_input {
+                commands::check_join(wish, &word, &self.world).map_err(Objection::Join)?;
+            }
             Ok(word)
         });
         let said = match said {

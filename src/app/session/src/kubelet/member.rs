@@ -118,7 +118,9 @@ impl Scene {
         if let Some((name, _)) = flags.iter().find(|(name, _)| !is_flag(release, name)) {
             return Err(format!("flag provided but not defined: -{name}\n"));
         }
-        let limits = limits(&flags, Limits::of(&self.world.config().flags))?;
+        // Until script format 4, the size flags had no effect.
+        let sizes = if self.legacy_input { &[] } else { &flags[..] };
+        let limits = limits(sizes, Limits::of(&self.world.config().flags))?;
         self.world.set_limits(MEMBER, limits);
         for (path, kind) in program.needs() {
             self.make_ready(path, kind);
@@ -219,10 +221,13 @@ impl Scene {
         };
         let shows = pair(&read(certificate)?, &read(key)?).map_err(|why| failed(&why))?;
         // Either flag alone makes etcd require a client certificate (`TLSInfo.ServerConfig`).
+        let requires = flag(flags, "client-cert-auth") == Some("true");
         let asks = match flag(flags, "trusted-ca-file") {
+            // Until script format 4, it took both.
+            file if self.legacy_input && !(requires && file.is_some()) => Vec::new(),
             Some(path) => authorities(&read(path)?).map_err(|why| failed(&why))?,
             // This stands for the system's roots, which signed none of the node's certificates.
-            None if flag(flags, "client-cert-auth") == Some("true") => vec![Certificate::default()],
+            None if requires => vec![Certificate::default()],
             None => Vec::new(),
         };
         Ok(Some(std::sync::Arc::new(Listener { shows, asks })))

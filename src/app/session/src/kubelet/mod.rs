@@ -241,8 +241,11 @@ impl Scene {
         let pods = std::mem::take(&mut kubelet.pods);
         for mut pod in pods {
             // A Pod's UID is a hash of its file's name and its parsed manifest (`applyDefaults`).
-            let same =
-                |(file, _, manifest): &&Wanted| *file == pod.file && *manifest == pod.manifest;
+            // Until script format 4, a changed comment replaced the Pod too.
+            let same = |(file, text, manifest): &&Wanted| {
+                let is_edited = self.legacy_input && *text != pod.text;
+                *file == pod.file && *manifest == pod.manifest && !is_edited
+            };
             if let Some((_, text, _)) = wanted.iter().find(same) {
                 pod.text = text.clone();
                 kubelet.pods.push(pod);
@@ -393,6 +396,21 @@ impl Kubelet {
             }
         }
         self.refused = refused;
+        if scene.legacy_input {
+            // Until script format 4, the running manifest won, or else the first.
+            let runs = |(file, text, _): &Wanted| {
+                self.pods
+                    .iter()
+                    .any(|pod| pod.file == *file && pod.text == *text)
+            };
+            let (running, others): (Vec<Wanted>, Vec<Wanted>) = wanted.into_iter().partition(runs);
+            wanted = Vec::new();
+            for one in running.into_iter().chain(others) {
+                if !wanted.iter().any(|earlier| earlier.2.name == one.2.name) {
+                    wanted.push(one);
+                }
+            }
+        }
         self.shadowed.clear();
         let mut chosen: Vec<Wanted> = Vec::new();
         for later in wanted {
