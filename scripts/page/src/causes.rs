@@ -127,11 +127,16 @@ fn page(words: &crate::Words, error: &KnownError, lesson: &Lesson) -> String {
         own.helps
     );
     let is_there = |line: &Mend| matches!(line, Mend::There(_));
-    for group in error.lines.chunk_by(|one, next| is_there(one) == is_there(next)) {
+    for group in error
+        .lines
+        .chunk_by(|one, next| is_there(one) == is_there(next))
+    {
         if group.iter().any(is_there) {
             body.push_str(&format!("<p>{}</p>\n", own.there));
         }
-        let lines = group.iter().map(|(Mend::Here(text) | Mend::There(text))| text.as_str());
+        let lines = group
+            .iter()
+            .map(|(Mend::Here(text) | Mend::There(text))| text.as_str());
         let lines: Vec<&str> = lines.collect();
         body.push_str(&format!("<pre>{}</pre>\n", escaped(&lines.join("\n"))));
     }
