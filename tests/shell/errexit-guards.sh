@@ -1,3 +1,4 @@
+# shellcheck disable=SC2016,SC2034,SC2154,SC2219 # the script tests these constructs
 (set -e; { echo a; } > /no/such/file; echo unreachable); echo "group $?"
 (set -e; while read -r line; do :; done < /no/such/file; echo unreachable); echo "loop $?"
 (set -e; { echo a; } > /no/such/file || echo handled; echo after)

@@ -1,3 +1,4 @@
+# shellcheck disable=SC2016 # the script writes a script
 greet() { echo function; }
 seq() { command seq 2; }
 seq; /usr/bin/seq 1; env seq 1
