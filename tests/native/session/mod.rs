@@ -39,6 +39,7 @@ mod sheets;
 mod shells;
 mod stop;
 mod storage;
+mod store_view;
 mod tasks;
 mod thread;
 mod time;

@@ -95,7 +95,7 @@ pub(super) fn places(store: &Store, sight: &Sight, recent: &[Bytes], most: usize
     let mut lanes = Vec::new();
     if tree {
         let level = Level {
-            sight,
+            flipped: &sight.flipped,
             few: keys.len() <= FEW,
         };
         level.fold(&keys, 0, 0, &mut lanes);
@@ -120,6 +120,37 @@ pub(super) fn places(store: &Store, sight: &Sight, recent: &[Bytes], most: usize
     }
 }
 
+/// The keys that a filter lets through, in order, deleted ones included.
+pub(super) fn matching<'a>(
+    store: &'a Store,
+    filter: &str,
+) -> impl Iterator<Item = &'a Bytes> + use<'a> {
+    let filter = Filter::new(filter);
+    store.keys(b"").filter(move |key| filter.lets(key))
+}
+
+/// One row for each of the sorted keys. With `opened`, groups them by prefix instead, and opens
+/// only those prefixes. A prefix that all keys share is open unless it is in `opened`.
+pub(super) fn rows(keys: &[&Bytes], opened: Option<&Vec<Bytes>>) -> Vec<LanePlace> {
+    let Some(opened) = opened else {
+        return keys.iter().map(|key| leaf(key, 0, 0)).collect();
+    };
+    let fold = |flipped: &[Bytes]| {
+        let mut rows = Vec::new();
+        Level {
+            flipped,
+            few: false,
+        }
+        .fold(keys, 0, 0, &mut rows);
+        rows
+    };
+    match &fold(&[])[..] {
+        [root] if opened.contains(&root.key) => fold(&[]),
+        [root] => fold(&[opened, std::slice::from_ref(&root.key)].concat()),
+        _ => fold(opened),
+    }
+}
+
 fn leaf(key: &Bytes, depth: usize, said: usize) -> LanePlace {
     LanePlace {
         key: key.clone(),
@@ -132,7 +163,7 @@ fn leaf(key: &Bytes, depth: usize, said: usize) -> LanePlace {
 
 /// How a tree is folded.
 struct Level<'a> {
-    sight: &'a Sight,
+    flipped: &'a [Bytes],
     few: bool,
 }
 
@@ -160,7 +191,7 @@ impl Level<'_> {
                 end = next;
             }
             let key = first.slice(..end);
-            let open = self.few != self.sight.flipped.contains(&key);
+            let open = self.few != self.flipped.contains(&key);
             out.push(LanePlace {
                 key,
                 group: below.len(),

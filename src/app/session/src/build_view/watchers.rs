@@ -127,7 +127,7 @@ fn watched_keys(key: &Bytes, end: &Bytes) -> WatchedKeys {
 }
 
 /// The first revision that a watcher was to get: what it asked for, else the one after its birth.
-fn first(watching: &Watching<'_>) -> Option<u64> {
+pub(super) fn first(watching: &Watching<'_>) -> Option<u64> {
     let asked = Some(watching.asked.start_revision).filter(|number| *number > 0);
     let first = asked.or_else(|| Some(watching.began? + 1));
     first.map(i64::cast_unsigned)

@@ -1,0 +1,125 @@
+//! Describes the newest Raft log entries by what they do, for the store and cluster pictures.
+
+use super::{Entries, entries::revision_of};
+use crate::{
+    Session,
+    time::LeaseEvent,
+    view::{EntryAction, LogEntry, LogTail, RecordKind, StoreEvent},
+};
+use etcd::record::{Act, InternalRequest};
+use raft::Entry;
+use sim::{Node, Owner, Standing};
+use units::{Index, LeaseId, Micros};
+
+/// How many entries back the latest change is looked for.
+const LOOK_BACK: u64 = 50;
+const LETTERS: usize = 26;
+
+impl Session {
+    /// Each member's entries among the last `count` indexes of the longest log.
+    pub fn log_tails(&self, count: u64) -> Vec<LogTail> {
+        let nodes = || {
+            let nodes = self.scene.world().nodes().enumerate();
+            nodes.filter(|(_, node)| node.standing() == Standing::Member)
+        };
+        let last = nodes().map(|(_, node)| Entries::of(node).last().0).max();
+        let first = (last.unwrap_or(0) + 1).saturating_sub(count).max(1);
+        let tail = |(member, node): (usize, &Node)| {
+            let log = Entries::of(node);
+            let entry = |index: Index| {
+                let entry = log.get(index)?;
+                Some(LogEntry {
+                    index,
+                    term: entry.term,
+                    action: self.action_of(entry),
+                    is_committed: index <= log.commit(),
+                    revision: revision_of(node.state(), index),
+                })
+            };
+            let entries = (first..=log.last().0).map(Index).filter_map(entry);
+            LogTail {
+                member,
+                entries: entries.collect(),
+            }
+        };
+        nodes().map(tail).collect()
+    }
+
+    /// A lease's name in grant order: `A` to `Z`, then `A2`, and so on. A lease that came from a
+    /// snapshot is named by the last digits of its ID.
+    pub fn lease_letter(&self, id: LeaseId) -> String {
+        let events = self.branches[self.looked].chronicle.leases.iter();
+        let mut grants = events.filter(|event| event.what == LeaseEvent::Granted);
+        let Some(number) = grants.position(|event| event.lease == id) else {
+            return format!("{:04x}", id.0 & 0xffff);
+        };
+        let letter = char::from(b'A' + (number % LETTERS) as u8);
+        match number / LETTERS {
+            0 => letter.to_string(),
+            round => format!("{letter}{}", round + 1),
+        }
+    }
+
+    /// The last applied entry that changed a key or a lease, or compacted the store.
+    pub(super) fn latest_event(&self, node: &Node) -> Option<StoreEvent> {
+        let (log, store) = (Entries::of(node), &node.state().store);
+        let applied = log.applied().0;
+        let mut indexes = (applied.saturating_sub(LOOK_BACK)..=applied)
+            .rev()
+            .map(Index);
+        indexes.find_map(|index| {
+            let action = self.action_of(log.get(index)?);
+            let revision = revision_of(node.state(), index);
+            // A request that failed when it was applied changed nothing.
+            let took_effect = match &action {
+                EntryAction::Grant { id, .. } => node.state().lessor.get(*id).is_some(),
+                EntryAction::Compact { revision } => store.compacted() == *revision,
+                EntryAction::Expire { .. } => true,
+                _ => revision.is_some(),
+            };
+            let changed = revision.map_or(0, |at| store.revisions(at..=at).count());
+            took_effect.then_some(StoreEvent {
+                action,
+                revision,
+                changed,
+            })
+        })
+    }
+
+    fn action_of(&self, entry: &Entry) -> EntryAction {
+        match RecordKind::of(entry) {
+            RecordKind::Empty => return EntryAction::NewLeader,
+            RecordKind::ConfChange => return EntryAction::Membership,
+            _ => {}
+        }
+        let Some(request) = InternalRequest::from_bytes(&entry.data) else {
+            return EntryAction::Other;
+        };
+        let header = request.header.as_ref();
+        let trail = header.and_then(|header| self.scene.world().trail(header.id));
+        match request.act {
+            Some(Act::Put(put)) => EntryAction::Put {
+                key: put.key,
+                value: put.value,
+            },
+            Some(Act::DeleteRange(delete)) => EntryAction::Delete { key: delete.key },
+            Some(Act::Txn(_)) => EntryAction::Txn,
+            Some(Act::Compaction(compact)) => EntryAction::Compact {
+                revision: compact.revision,
+            },
+            Some(Act::LeaseGrant(grant)) => EntryAction::Grant {
+                letter: self.lease_letter(LeaseId(grant.id)),
+                id: LeaseId(grant.id),
+                ttl: Micros::from_secs(grant.ttl.max(0).cast_unsigned()),
+            },
+            Some(Act::LeaseRevoke(revoke)) => {
+                let letter = self.lease_letter(LeaseId(revoke.id));
+                match trail.is_some_and(|trail| trail.owner == Owner::UNTRACED) {
+                    true => EntryAction::Expire { letter },
+                    false => EntryAction::Revoke { letter },
+                }
+            }
+            _ => EntryAction::Other,
+        }
+    }
+}

@@ -1,0 +1,190 @@
+//! The view model of the store picture: each key's values along the revision axis, with watches and
+//! leases. It does not depend on the read revision, so dragging that needs no new view.
+
+use bytes::Bytes;
+
+use units::{Index, LeaseId, Micros, Term};
+
+/// Selects the part of a member's store to show.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct StoreQuery {
+    pub member: usize,
+    /// In the syntax of [`super::Sight::filter`].
+    pub filter: String,
+    /// The last revision of the window. `None` follows the newest.
+    pub until: Option<u64>,
+    /// The most revisions that the window may hold.
+    pub span: u64,
+    /// Prefixes that the user has opened or closed.
+    pub toggled: Vec<Bytes>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct StoreView {
+    /// The member's current revision.
+    pub revision: u64,
+    /// The oldest revision that can still be read.
+    pub oldest: u64,
+    /// The first and last revision of the window, both readable.
+    pub window: (u64, u64),
+    /// In key order. Keys that did not exist anywhere in the window have no row.
+    pub rows: Vec<StoreRow>,
+    /// The number of keys that match the filter and exist somewhere in the window.
+    pub key_count: usize,
+    /// How many of those are in no row, because of the limit on rows.
+    pub omitted_keys: usize,
+    /// Whether keys are grouped by prefix.
+    pub is_folded: bool,
+    pub watches: Vec<WatchRow>,
+    /// The leases of the rows, followed by a few that have no keys.
+    pub leases: Vec<LeaseBar>,
+    /// The latest change that the member applied.
+    pub latest: Option<StoreEvent>,
+}
+
+/// One key, or all keys with a prefix.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct StoreRow {
+    /// The key or the prefix.
+    pub key: Bytes,
+    /// The nesting level below open prefixes.
+    pub depth: usize,
+    /// How many bytes of `key` the enclosing prefix row already shows.
+    pub shown_above: usize,
+    pub prefix: Option<PrefixRow>,
+    /// The key's values within the window, oldest first. Empty for a prefix.
+    pub values: Vec<KeyVersion>,
+    /// The key's lease now, or the lease that expires first under a closed prefix.
+    pub lease: Option<LeaseId>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct PrefixRow {
+    pub keys: usize,
+    /// An open prefix is followed by the rows of its keys.
+    pub is_open: bool,
+    /// The revisions in the window that changed one of its keys.
+    pub writes: Vec<u64>,
+}
+
+/// One value of a key, from its write until the key's next change.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct KeyVersion {
+    pub value: Bytes,
+    pub create_revision: u64,
+    pub mod_revision: u64,
+    pub version: u64,
+    pub lease: LeaseId,
+    /// The revision that replaced or deleted it, which may be beyond the window.
+    pub end: Option<(u64, Ending)>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Ending {
+    Overwritten,
+    Deleted,
+    /// Deleted because its lease expired.
+    Expired,
+}
+
+impl StoreRow {
+    /// What a read of this key returns at a revision of the window.
+    pub fn value_at(&self, revision: u64) -> Option<&KeyVersion> {
+        self.values.iter().find(|value| value.exists_at(revision))
+    }
+}
+
+impl KeyVersion {
+    pub fn exists_at(&self, revision: u64) -> bool {
+        self.mod_revision <= revision && self.end.is_none_or(|(end, _)| revision < end)
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct WatchRow {
+    pub key: Bytes,
+    pub range_end: Bytes,
+    /// The first revision that it asked for.
+    pub start: u64,
+    /// The revisions in the window whose events its client has received.
+    pub received: Vec<u64>,
+}
+
+impl WatchRow {
+    pub fn covers(&self, key: &[u8]) -> bool {
+        etcd::store::in_range(&self.key, &self.range_end, key)
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct LeaseBar {
+    pub id: LeaseId,
+    /// A short name in grant order: `A`, `B`, …
+    pub letter: String,
+    pub ttl: Micros,
+    /// `None` while there is no leader, because only the leader counts down.
+    pub expires: Option<Micros>,
+    pub key_count: usize,
+}
+
+/// A log entry that the member applied to its store or its leases.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct StoreEvent {
+    pub action: EntryAction,
+    /// The revision that it created, if it changed a key.
+    pub revision: Option<u64>,
+    /// The number of keys that it changed.
+    pub changed: usize,
+}
+
+/// What a Raft log entry does.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum EntryAction {
+    Put {
+        key: Bytes,
+        value: Bytes,
+    },
+    Delete {
+        key: Bytes,
+    },
+    Txn,
+    Grant {
+        letter: String,
+        id: LeaseId,
+        ttl: Micros,
+    },
+    /// A client revoked the lease with this letter.
+    Revoke {
+        letter: String,
+    },
+    /// The leader revoked it because it had expired.
+    Expire {
+        letter: String,
+    },
+    Compact {
+        revision: i64,
+    },
+    /// The empty entry that a new leader appends.
+    NewLeader,
+    Membership,
+    /// Alarms, authentication and etcd's own bookkeeping.
+    Other,
+}
+
+/// The end of one member's Raft log.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct LogTail {
+    pub member: usize,
+    pub entries: Vec<LogEntry>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LogEntry {
+    pub index: Index,
+    pub term: Term,
+    pub action: EntryAction,
+    /// Whether this member knows that the entry is committed.
+    pub is_committed: bool,
+    /// The revision that it created on this member, if it is applied and changed a key.
+    pub revision: Option<u64>,
+}

@@ -1,0 +1,215 @@
+//! The store picture's view model agrees with what etcdctl prints.
+
+use super::*;
+use etcdscope::{
+    session::view::{Ending, EntryAction, StoreQuery, StoreView},
+    units::LeaseId,
+};
+
+const KEYS: [&str; 6] = ["a", "a/1", "a/2", "b", "web/addr", "web/state"];
+
+fn view(session: &Session, until: Option<u64>, span: u64) -> StoreView {
+    session.store_view(&StoreQuery {
+        member: session.informed(),
+        until,
+        span,
+        ..StoreQuery::default()
+    })
+}
+
+fn random_line(session: &Session, rng: &mut Rng, number: u64) -> String {
+    let mut key = || KEYS[rng.below(KEYS.len() as u64) as usize];
+    let (key, other) = (key(), key());
+    let leases = session.leases().leases;
+    let lease = leases.get(rng.below(leases.len().max(1) as u64) as usize);
+    let revision = session.cluster().revision;
+    match (rng.below(14), lease.map(|lease| lease.id)) {
+        (0, _) => format!("del {key}"),
+        (1, _) => format!("del {key} --prefix"),
+        (2, _) => format!("printf '\\nput {key} t{number}\\ndel {other}\\n\\n\\n' | etcdctl txn"),
+        (3, _) => format!("compaction {}", revision - rng.below(revision.min(8))),
+        (4, _) => format!("sleep {}", 1 + rng.below(4)),
+        (5 | 6, _) => format!("lease grant {}", 3 + rng.below(20)),
+        (7, Some(id)) => format!("lease revoke {id}"),
+        (8, Some(id)) => format!("lease keep-alive --once {id}"),
+        (9..=11, Some(id)) => format!("put {key} v{number} --lease={id}"),
+        _ => format!("put {key} v{number}"),
+    }
+}
+
+/// The rows' values at a revision, as `get` with [`FIELDS`] prints them.
+fn drawn_at(view: &StoreView, revision: u64) -> String {
+    let line = |row: &etcdscope::session::view::StoreRow| {
+        let value = row.value_at(revision)?;
+        let [key, text] = [&row.key, &value.value].map(|bytes| String::from_utf8_lossy(bytes));
+        let (create, modified) = (value.create_revision, value.mod_revision);
+        Some(format!(
+            "{key} {create} {modified} {} {text}\n",
+            value.version
+        ))
+    };
+    view.rows.iter().filter_map(line).collect()
+}
+
+const FIELDS: &str = r#"-w json | jq -r '.kvs[]? | "\(.key | @base64d) \(.create_revision) \(.mod_revision) \(.version) \(.value | @base64d)"'"#;
+
+fn check_values(session: &Session, until: Option<u64>, span: u64, seed: u64) {
+    let view = view(session, until, span);
+    let mut reader = session.clone();
+    for revision in view.window.0..=view.window.1 {
+        let line = format!("etcdctl get '' --prefix --rev={revision} {FIELDS}");
+        let printed = stdout(&mut reader, &line);
+        assert_eq!(
+            drawn_at(&view, revision),
+            printed,
+            "seed {seed}, revision {revision}"
+        );
+    }
+    if view.oldest > 1 {
+        let error = stderr(&mut reader, &format!("get a --rev={}", view.oldest - 1));
+        assert!(error.contains("compacted"), "seed {seed}: {error}");
+    }
+}
+
+/// Returns the number of bars that it compared.
+fn check_leases(session: &Session, seed: u64) -> usize {
+    let view = view(session, None, 50);
+    for lease in session.leases().leases {
+        let has_bar = view.leases.iter().any(|bar| bar.id == lease.id);
+        assert!(has_bar || lease.keys.is_empty(), "seed {seed}: {lease:?}");
+    }
+    let mut compared = 0;
+    for bar in &view.leases {
+        let mut reader = session.clone();
+        let printed = stdout(&mut reader, &format!("lease timetolive {} --keys", bar.id));
+        let expires = bar.expires.expect("there is a leader");
+        if expires <= reader.now() {
+            continue;
+        }
+        let tied = view.rows.iter().filter(|row| row.lease == Some(bar.id));
+        let keys: Vec<_> = tied.map(|row| String::from_utf8_lossy(&row.key)).collect();
+        assert_eq!(keys.len(), bar.key_count);
+        // The leader answered at some moment while the command ran.
+        let expected = [session.now(), reader.now()].map(|now| {
+            format!(
+                "lease {} granted with TTL({}s), remaining({}s), attached keys([{}])\n",
+                bar.id,
+                bar.ttl.as_secs(),
+                expires.since(now).as_secs(),
+                keys.join(" ")
+            )
+        });
+        let (start, listed) = printed.split_once('[').expect("it lists keys");
+        let mut listed: Vec<&str> = listed
+            .trim_end_matches(['\n', ')', ']'])
+            .split(' ')
+            .collect();
+        listed.sort_unstable();
+        let printed = format!("{start}[{}])\n", listed.join(" "));
+        assert!(
+            expected.contains(&printed),
+            "seed {seed}: {printed}{expected:?}"
+        );
+        compared += 1;
+    }
+    compared
+}
+
+#[test]
+fn values_and_lease_bars_equal_what_etcdctl_prints() {
+    let mut bars = 0;
+    for seed in 0..12 {
+        let (mut session, mut rng) = (ready(), Rng::new(seed));
+        for number in 1..=40 {
+            let line = random_line(&session, &mut rng, number);
+            // Some lines fail, such as a put with a lease that has just expired.
+            run(&mut session, &line);
+            if number % 10 == 0 {
+                let until = 1 + rng.below(session.cluster().revision);
+                check_values(&session, Some(until), 1 + rng.below(6), seed);
+                bars += check_leases(&session, seed);
+            }
+        }
+        check_values(&session, None, 50, seed);
+    }
+    assert!(bars > 20, "only {bars} bars were compared");
+}
+
+#[test]
+fn an_expiry_ends_all_its_keys_in_one_revision() {
+    let mut session = ready();
+    stdout(&mut session, "lease grant 60");
+    stdout(&mut session, "id=$(etcdctl lease grant 3 | cut -d' ' -f2)");
+    stdout(
+        &mut session,
+        "put a 1 --lease=$id; put b 1 --lease=$id; put c 1; del c",
+    );
+    stdout(&mut session, "sleep 5");
+    let view = view(&session, None, 50);
+    let ends: Vec<_> = view.rows.iter().map(|row| row.values[0].end).collect();
+    let expired = Some((6, Ending::Expired));
+    assert_eq!(ends, [expired, expired, Some((5, Ending::Deleted))]);
+    let latest = view.latest.expect("something happened");
+    let letter = "B".to_owned();
+    assert_eq!(
+        (latest.action, latest.changed),
+        (EntryAction::Expire { letter }, 2)
+    );
+    let letters: Vec<&str> = view.leases.iter().map(|bar| bar.letter.as_str()).collect();
+    assert_eq!(letters, ["A"], "an ended lease has no bar");
+}
+
+#[test]
+fn many_keys_fold_into_prefixes_with_their_writes_and_soonest_lease() {
+    let mut session = ready();
+    stdout(
+        &mut session,
+        "for i in $(seq 9); do put /p/a/$i x; put /p/b/$i x; done",
+    );
+    let grant = |ttl| format!("$(etcdctl lease grant {ttl} | cut -d' ' -f2)");
+    stdout(&mut session, &format!("put /p/b/1 y --lease={}", grant(90)));
+    stdout(&mut session, &format!("put /p/b/2 y --lease={}", grant(30)));
+    let view = view(&session, None, 4);
+    let rows: Vec<_> = view
+        .rows
+        .iter()
+        .map(|row| {
+            let prefix = row.prefix.as_ref().expect("all keys are folded");
+            (
+                &row.key[..],
+                prefix.keys,
+                prefix.is_open,
+                &prefix.writes[..],
+            )
+        })
+        .collect();
+    let expected: [(&[u8], _, _, &[u64]); 3] = [
+        (b"/p/", 18, true, &[]),
+        (b"/p/a/", 9, false, &[18]),
+        (b"/p/b/", 9, false, &[19, 20, 21]),
+    ];
+    assert_eq!(rows, expected);
+    let bars: Vec<(Option<LeaseId>, u64)> = view
+        .leases
+        .iter()
+        .map(|bar| (Some(bar.id), bar.ttl.as_secs()))
+        .collect();
+    assert_eq!(bars, [(view.rows[2].lease, 30)]);
+}
+
+#[test]
+fn a_watch_row_marks_only_the_events_that_its_client_received() {
+    let mut session = ready();
+    stdout(&mut session, "put a 0; sleep 0.2");
+    submit(
+        &mut session,
+        SHELL,
+        "etcdctl watch a --endpoints=127.0.0.1:32379",
+    );
+    stdout(
+        &mut session,
+        "sleep 0.1; put a 1; put b 1; sleep 0.1; sim isolate infra3; put a 2",
+    );
+    let watch = &view(&session, None, 50).watches[0];
+    assert_eq!((watch.start, &watch.received[..]), (3, &[3][..]));
+}
