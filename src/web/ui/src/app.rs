@@ -15,6 +15,7 @@ use super::{
     i18n::Words,
     inspector::Inspector,
     kept,
+    learn::Learn,
     lesson::LessonPanel,
     log::Log,
     outside,
@@ -54,6 +55,7 @@ pub fn App(props: &Props) -> Html {
             prefs.set(next);
         })
     };
+    let is_learn = use_state_eq(|| browser::parameter("mode").as_deref() == Some("learn"));
     let follow = use_follow(&host);
     use_shortcuts(&host, &follow, !prefs.keys_off);
     use_offer(&host);
@@ -71,11 +73,25 @@ pub fn App(props: &Props) -> Html {
     };
     // The others hear for themselves when there is something new to draw.
     let (pane, own) = (pane(&host), pane(&props.host));
+    if *is_learn {
+        let learn = Learn {
+            pane: &pane,
+            stable_pane: &own,
+            prefs: *prefs,
+            on_prefs: choose,
+            on_workbench: Callback::from(move |_| {
+                browser::change_parameter("mode", "workbench");
+                is_learn.set(false);
+            }),
+            notices: notices(&host, &props.host, words),
+        };
+        return learn.playground();
+    }
     html! {
         <div class="app" data-shape={frame.shape.word()} data-shown={list.join(" ")}
             data-large={covers} data-lecture={lecture} onclick={frame.reveal.clone()}>
             <Bar host={props.host.clone()} {words} prefs={*prefs} {choose} />
-            { said(&host, &props.host, words) }
+            { status(&host, words) }{ notices(&host, &props.host, words) }
             if host.whole() { <Rules ..own.clone() /><Offline {words} /> }
             <main ondblclick={frame.enlarge.clone()}>
                 <LessonPanel ..pane.clone() />
@@ -111,11 +127,11 @@ pub fn App(props: &Props) -> Html {
     }
 }
 
-/// How the cluster is, and what there is to say about visits and programs.
-fn said(host: &Host, own: &Host, words: &'static Words) -> Html {
+/// The live regions, and notices about stored sessions and external clients.
+fn notices(host: &Host, own: &Host, words: &'static Words) -> Html {
     html! {
         <>
-            { status(host, words) }{ voice::voice(own, words) }
+            { voice::voice(own, words) }
             { notice(host, words) }{ kept::notice(host, words) }
             if host.speaks_of_programs() { { outside::notice(host, words) } }
         </>

@@ -34,6 +34,7 @@ pub mod fate;
 pub mod follow;
 pub mod kept;
 pub mod keys;
+pub mod learn;
 pub mod leases;
 pub mod lesson;
 pub mod log;
@@ -53,6 +54,7 @@ pub mod sheet;
 pub mod stage;
 pub mod status;
 pub mod storage;
+pub mod store;
 pub mod task;
 pub mod terminal;
 pub mod terms;
@@ -96,6 +98,8 @@ pub struct Words {
     /// The replicated log.
     pub log: log::Log,
     pub revisions: revisions::Revisions,
+    pub learn: learn::Learn,
+    pub store: store::Store,
     pub leases: leases::Leases,
     pub lesson: lesson::Lesson,
     /// Sharing.
@@ -162,6 +166,8 @@ static EN: Words = Words {
     machine: machine::EN,
     log: log::EN,
     revisions: revisions::EN,
+    learn: learn::EN,
+    store: store::EN,
     leases: leases::EN,
     lesson: lesson::EN,
     share: share::EN,
@@ -203,6 +209,8 @@ static ZH: Words = Words {
     machine: machine::ZH,
     log: log::ZH,
     revisions: revisions::ZH,
+    learn: learn::ZH,
+    store: store::ZH,
     leases: leases::ZH,
     lesson: lesson::ZH,
     share: share::ZH,

@@ -1,0 +1,146 @@
+//! The text of the store picture.
+
+/// `1 key`, `2 keys`.
+fn keys(count: usize) -> String {
+    format!("{count} key{}", if count == 1 { "" } else { "s" })
+}
+
+/// `Its key was`, `Its 2 keys were`.
+fn its_keys_were(count: usize) -> String {
+    match count {
+        1 => "Its key was".to_owned(),
+        _ => format!("Its {count} keys were"),
+    }
+}
+
+texts! {
+    pub struct Store;
+
+    title: &'static str = "The store", "存储";
+    revision: &'static str = "revision", "revision";
+    now: &'static str = "now", "现在";
+    compacted: &'static str = "compacted", "已压缩";
+    deleted: &'static str = "deleted", "已删除";
+    expired: &'static str = "expired", "已过期";
+    empty_value: &'static str = "(empty)", "（空）";
+    no_keys: &'static str = "Your first key lands here", "你的第一个 key 会出现在这里";
+    no_match: &'static str = "No key matches", "没有匹配的 key";
+    /// The accessible name of the lanes.
+    lanes: &'static str =
+        "Keys and their values. Use the arrow keys to select one.",
+        "各个 key 及其值。用方向键选择。";
+    watch: fn(&str) -> String = |key| format!("watch {key}"), |key| format!("监听 {key}");
+
+    read_at: &'static str = "Read at revision", "在指定 revision 读取";
+    reading: fn(u64) -> String =
+        |revision| format!("Read at revision {revision}"),
+        |revision| format!("在 revision {revision} 读取");
+
+    leases: &'static str = "Leases: time left", "租约：剩余时间";
+    leases_short: &'static str = "Leases", "租约";
+    /// Seconds, minutes and hours.
+    units: [&'static str; 3] = ["s", "min", "h"], ["秒", "分", "小时"];
+    lease: fn(&str) -> String = |letter| format!("Lease {letter}"), |letter| format!("租约 {letter}");
+    /// A bar's tooltip: letter, ID.
+    lease_title: fn(&str, &str) -> String =
+        |letter, id| format!("Lease {letter} has the ID {id}"),
+        |letter, id| format!("租约 {letter} 的 ID 是 {id}");
+    lease_expired: fn(&str) -> String =
+        |letter| format!("Lease {letter} expired"),
+        |letter| format!("租约 {letter} 已到期");
+    /// Replaces the time left.
+    no_leader: &'static str = "no leader", "无 Leader";
+
+    /// Revision, key, value.
+    was_put: fn(u64, &str, &str) -> String =
+        |revision, key, value| format!("Revision {revision}: {key} was set to “{value}”."),
+        |revision, key, value| format!("revision {revision}：{key} 被设为“{value}”。");
+    were_deleted: fn(u64, usize) -> String =
+        |revision, count| format!("Revision {revision} deleted {}.", keys(count)),
+        |revision, count| format!("revision {revision} 删除了 {count} 个 key。");
+    were_changed: fn(u64, usize) -> String =
+        |revision, count| format!("A transaction changed {} in revision {revision}.", keys(count)),
+        |revision, count| format!("一个事务在 revision {revision} 中修改了 {count} 个 key。");
+    /// Letter, ID, TTL in seconds.
+    was_granted: fn(&str, &str, u64) -> String =
+        |letter, id, ttl| format!("Lease {letter} ({id}) was granted for {ttl} s. No key changed."),
+        |letter, id, ttl| format!("已创建租约 {letter}（{id}），有效期 {ttl} 秒。没有 key 发生变化。");
+    /// Letter, revision, number of keys.
+    has_expired: fn(&str, u64, usize) -> String =
+        |letter, revision, count| match count {
+            0 => format!("Lease {letter} expired. It had no keys."),
+            _ => format!(
+                "Lease {letter} expired. {} deleted in revision {revision}.",
+                its_keys_were(count)
+            ),
+        },
+        |letter, revision, count| match count {
+            0 => format!("租约 {letter} 已到期。它没有关联的 key。"),
+            _ => format!("租约 {letter} 已到期，它的 {count} 个 key 在 revision {revision} 中被删除。"),
+        };
+    was_revoked: fn(&str, u64, usize) -> String =
+        |letter, revision, count| {
+            let were = its_keys_were(count);
+            format!("Lease {letter} was revoked. {were} deleted in revision {revision}.")
+        },
+        |letter, revision, count| {
+            format!("租约 {letter} 已被撤销，它的 {count} 个 key 在 revision {revision} 中被删除。")
+        };
+    was_compacted: fn(i64) -> String =
+        |revision| format!("Compacted: revisions before {revision} can no longer be read."),
+        |revision| format!("已压缩：revision {revision} 之前的历史无法再读取。");
+
+    created_in: &'static str = "Created in", "创建于";
+    written_in: &'static str = "Written in", "写入于";
+    write_number: &'static str = "Write number", "第几次写入";
+    attached_to: &'static str = "Attached to", "关联到";
+    close: &'static str = "Close the value", "关闭这个值";
+    more_bytes: fn(usize) -> String =
+        |count| format!("… and {count} more bytes"),
+        |count| format!("……还有 {count} 字节");
+    /// Key, value, revision.
+    value_summary: fn(&str, &str, u64) -> String =
+        |key, value, revision| format!("{key}: {value}, written in revision {revision}"),
+        |key, value, revision| format!("{key}：{value}，写入于 revision {revision}");
+    prefix_summary: fn(&str, usize) -> String =
+        |prefix, count| format!("{prefix}, {}. Press Enter to open or close it.", keys(count)),
+        |prefix, count| format!("{prefix}，{count} 个 key。按 Enter 展开或收起。");
+    table_caption: fn(u64) -> String =
+        |revision| format!("The store at revision {revision}"),
+        |revision| format!("revision {revision} 时的存储");
+    columns: [&'static str; 4] =
+        ["Key", "Value", "Written in revision", "Lease"],
+        ["key", "值", "写入时的 revision", "租约"];
+
+    filter: &'static str = "Filter keys", "筛选 key";
+    /// All matching keys, and those that have no row.
+    key_count: fn(usize, usize) -> String =
+        |count, omitted| match omitted {
+            0 => keys(count),
+            _ => format!("{}, {omitted} not shown", keys(count)),
+        },
+        |count, omitted| match omitted {
+            0 => format!("{count} 个 key"),
+            _ => format!("{count} 个 key，{omitted} 个未显示"),
+        };
+    overview: &'static str = "Revisions shown", "显示的 revision 范围";
+    /// The first and last revision shown, and the newest.
+    window: fn(u64, u64, u64) -> String =
+        |first, last, newest| format!("{first}–{last} of {newest}"),
+        |first, last, newest| format!("{first}–{last}，共 {newest}");
+
+    internals: &'static str = "Internals", "内部结构";
+    raft_log: &'static str = "Raft log", "Raft 日志";
+    logs_agree: &'static str = "the same on all members", "所有成员完全一致";
+    logs_differ: &'static str =
+        "dashed entries are not committed", "虚线条目尚未提交";
+    term: fn(u64) -> String = |term| format!("term {term}"), |term| format!("任期 {term}");
+    no_revision: &'static str = "no revision", "无 revision";
+    new_leader: &'static str = "new leader", "新 Leader";
+    membership: &'static str = "members", "成员变更";
+    bookkeeping: &'static str = "internal", "内部条目";
+    min_heap: &'static str = "Min-heap: soonest on top", "最小堆：最先到期的在顶端";
+    root: &'static str = "root", "堆顶";
+    /// Beside a heap entry that only remains to retry a revocation.
+    retry: &'static str = "retry", "重试";
+}
