@@ -211,7 +211,7 @@ fn clients(scene: &Scene) -> Vec<Client> {
 
 /// A shell on the stage: it hangs from the member that has its request or stream, else from the
 /// one its endpoint names.
-fn client(scene: &Scene, shell: &Shell) -> Client {
+pub(super) fn client(scene: &Scene, shell: &Shell) -> Client {
     let world = scene.world();
     let run = shell.running.as_ref().map(|running| Owner(running.run));
     let asked = run.and_then(|run| world.calls_of(run).find_map(|call| call.member));

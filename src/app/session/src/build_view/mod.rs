@@ -25,6 +25,7 @@ mod store;
 mod systems;
 mod thread;
 mod timeline;
+mod traffic;
 mod tree;
 mod waits;
 mod watchers;

@@ -1,0 +1,126 @@
+//! Builds the actors of the cluster picture, and tells what is in flight.
+
+use super::{Entries, cluster::client, fate::dropped_by, leader, message::message, raft};
+use crate::{
+    Session,
+    shell::Shell,
+    view::{ClientActor, ClientContent, ClientMessage, DroppedEntry, MessageKind, Traffic},
+};
+use ctl::job::Signal;
+use etcd::api::{EventType, Request, StreamRequest, StreamResponse};
+use sim::{ClientPacket, ClientPayload, Owner, Packet, Power};
+use units::Index;
+
+impl Session {
+    pub fn actors(&self) -> Vec<ClientActor> {
+        let world = self.scene.world();
+        let actor = |shell: &Shell| {
+            let is_own = |packet: &ClientPacket<'_>| {
+                let mut jobs = shell.running.iter().chain(&shell.background);
+                jobs.any(|job| Owner(job.run) == packet.owner)
+            };
+            let messages = world
+                .client_packets()
+                .filter(is_own)
+                .map(|packet| ClientMessage {
+                    arrives: packet.arrives,
+                    content: content(packet.payload),
+                });
+            let client = client(&self.scene, shell);
+            ClientActor {
+                shell: shell.name.clone(),
+                member: client.member,
+                is_busy: client.busy,
+                is_interrupted: !client.busy && shell.code() == Signal::Interrupt.exit_code(),
+                messages: messages.collect(),
+            }
+        };
+        self.scene.shells().map(actor).collect()
+    }
+
+    pub fn traffic(&self) -> Traffic {
+        let world = self.scene.world();
+        let is_notable = |packet: &&Packet| {
+            let is_routine = matches!(
+                message(packet).kind,
+                MessageKind::Heartbeat
+                    | MessageKind::HeartbeatResponse
+                    | MessageKind::PreVote
+                    | MessageKind::PreVoteResponse
+            );
+            packet.held.is_none() && packet.lost.is_none() && !is_routine
+        };
+        let mut nodes = world.nodes().zip(world.planned());
+        if world.client_packets().next().is_some() {
+            Traffic::Clients
+        } else if nodes.any(|(node, planned)| node.power() == Power::Up && planned.sync.is_some())
+            || world.packets().iter().any(is_notable)
+        {
+            Traffic::Members
+        } else {
+            Traffic::Quiet
+        }
+    }
+
+    /// How many voters the leader knows to have its entry with this index on disk.
+    pub fn confirmed_copies(&self, index: Index) -> usize {
+        let node = leader(&self.scene).and_then(|leader| self.scene.world().node(leader));
+        node.and_then(raft).map_or(0, |raft| {
+            let voters = raft.configuration().voters().into_iter();
+            let progress = voters.filter_map(|id| raft.progress(id));
+            progress
+                .filter(|progress| progress.matched >= index)
+                .count()
+        })
+    }
+
+    /// The uncommitted entries that a member has dropped, from an index on.
+    pub fn dropped_entries(&self, member: usize, first: Index) -> Vec<DroppedEntry> {
+        dropped_by(&self.scene, member, first)
+    }
+
+    /// The highest index that any member knows to be committed.
+    pub fn commit_index(&self) -> Index {
+        let commits = self
+            .scene
+            .world()
+            .nodes()
+            .map(|node| Entries::of(node).commit());
+        commits.max().unwrap_or_default()
+    }
+}
+
+fn content(payload: ClientPayload<'_>) -> ClientContent {
+    match payload {
+        ClientPayload::Request(Request::Put(put)) => ClientContent::Put {
+            key: put.key.clone(),
+            value: put.value.clone(),
+        },
+        ClientPayload::Request(request) => ClientContent::Request(match request {
+            Request::Range(_) => Some("get"),
+            Request::DeleteRange(_) => Some("del"),
+            Request::Txn(_) => Some("txn"),
+            Request::LeaseGrant(_) => Some("lease grant"),
+            Request::LeaseKeepAlive(_) => Some("keep-alive"),
+            _ => None,
+        }),
+        ClientPayload::StreamRequest(request) => ClientContent::Request(Some(match request {
+            StreamRequest::LeaseKeepAlive(_) => "keep-alive",
+            _ => "watch",
+        })),
+        ClientPayload::Response { is_error } => ClientContent::Response { is_error },
+        ClientPayload::StreamResponse(StreamResponse::Watch(watch)) if !watch.events.is_empty() => {
+            let first = &watch.events[0];
+            ClientContent::Events {
+                key: first
+                    .kv
+                    .as_ref()
+                    .map(|kv| kv.key.clone())
+                    .unwrap_or_default(),
+                is_delete: first.r#type == EventType::Delete as i32,
+                count: watch.events.len(),
+            }
+        }
+        ClientPayload::StreamResponse(_) => ClientContent::Response { is_error: false },
+    }
+}
