@@ -44,6 +44,7 @@ mod tasks;
 mod thread;
 mod time;
 mod told;
+mod tour;
 mod waits;
 mod watchers;
 mod waterfall;

@@ -5,7 +5,7 @@
 
 use session::{
     Action, Position, Seek, Session,
-    lesson::{At, Expect, GRAIN, Lesson, LessonLine, Mistake, Question, Step, Wrong},
+    lesson::{At, Expect, GRAIN, Lesson, LessonLine, Mistake, Outcome, Question, Step, Wrong},
     script,
 };
 use units::{Micros, sentences};
@@ -43,7 +43,7 @@ sentences! { Proven:
 /// The first line that is wrong.
 pub fn prove(lesson: &Lesson) -> Result<Proven, Mistake> {
     reference(lesson)?;
-    if lesson.flows {
+    if lesson.flows || lesson.stages().any(|(_, stage)| stage.flows) {
         // Whoever talks for long finds the same.
         walk(&mut open(lesson)?, lesson, TALK)?;
     }
@@ -96,7 +96,7 @@ fn walk(session: &mut Session, lesson: &Lesson, talk: Micros) -> Result<(), Mist
             answers.retain(|(place, ..)| *place < after);
             go_back(session, ends[after]);
         }
-        pass_by(session, talk);
+        pass_by(session, if lesson.flows { talk } else { Micros::ZERO });
         let since = session.now();
         let mut expects = step.expects.iter().zip(&step.expects_at);
         if let Some((_, at)) = expects.find(|(expect, _)| session.has_happened(expect)) {
@@ -105,6 +105,12 @@ fn walk(session: &mut Session, lesson: &Lesson, talk: Micros) -> Result<(), Mist
         for line in &step.lines {
             run(session, line)?;
             not_refused(session, &step.lines, Some(step), since)?;
+        }
+        for stage in &step.stages {
+            pass_by(session, if stage.flows { talk } else { Micros::ZERO });
+            if session.play_stage(stage) == Outcome::Failed {
+                return Err(wrong(stage.at, Wrong::StageFails));
+            }
         }
         pass_until(session, |session| session.progress(lesson)[number]);
         ends.push(session.position());

@@ -8,6 +8,7 @@
 //! of each shell, closed ones included, and 10,000 requests.
 
 mod course;
+mod guide;
 mod holds;
 mod moments;
 mod next;
@@ -19,11 +20,12 @@ mod without;
 mod wrong;
 
 pub use course::{FIGURES, FILES, Head, Part, heads, loss};
+pub use guide::{Guide, Outcome, TOUR, Variables};
 pub use moments::{MOMENTS, Moment};
 pub use next::{Next, Reason};
 pub use text::{
-    At, Choice, Database, Door, Expect, Figure, Lesson, LessonLine, Mistake, Question, Step, Text,
-    Wrong, parse, parse_head,
+    At, Choice, Database, Door, Expect, Figure, Highlight, Lesson, LessonLine, Mistake, Pace,
+    Picture, Question, Stage, StageAction, Step, Target, Text, Until, Wrong, parse, parse_head,
 };
 pub use walk::{GRAIN, LEASE, LessonWorld, OWN, Ran};
 pub use without::{WITHOUT, is_in_course, with_rule};

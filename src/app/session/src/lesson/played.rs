@@ -58,6 +58,9 @@ impl Session {
     /// # Errors
     /// A line that the session refuses.
     pub fn play_step(&mut self, step: &Step) -> Result<(), Refusal> {
+        for stage in &step.stages {
+            self.play_stage(stage);
+        }
         for line in &step.lines {
             for action in line.actions(self) {
                 self.apply(action)?;

@@ -105,6 +105,15 @@ sentences! { Wrong:
     Self::OpenStep(title) => [title]
         "these lines leave a step open: {title}",
         "运行这些命令之后，仍有一步没有完成：{title}";
+    Self::NoStage => "this keyword belongs in a stage: open one with stage", "这个关键字应写在阶段里：请先写 stage";
+    Self::NoHighlight => "a label needs a highlight above it", "label 上面需要有一行 highlight";
+    Self::StageUntitled => "a stage of this step has no title", "这个步骤中有一个阶段没有标题";
+    Self::MixedStages =>
+        "in a lesson with stages, every step keeps its text and commands in stages",
+        "使用阶段的课程中，每个步骤的文字和命令都要写在阶段里";
+    Self::StageFails =>
+        "this stage does not finish within 30 seconds: check its commands and its until line",
+        "这个阶段在 30 秒内没有结束：请检查它的命令和 until";
     Self::WrongWay =>
         "these lines complete every step, so they are no wrong way",
         "这些命令完成了所有步骤，所以不是错误的路";

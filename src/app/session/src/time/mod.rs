@@ -137,6 +137,25 @@ impl Session {
         Ok(())
     }
 
+    /// Makes the playhead the end of the only branch. Returns `false` if there are other branches,
+    /// which may begin in that future.
+    pub(crate) fn discard_future(&mut self) -> bool {
+        let is_alone = self.branches.len() == 1;
+        if is_alone {
+            self.keep_only_past();
+        }
+        is_alone
+    }
+
+    /// Drops everything after the playhead, and all other branches.
+    pub(crate) fn keep_only_past(&mut self) {
+        let old = &self.branches[self.looked];
+        let mut branch = old.fork(0, old.name.clone(), &self.scene);
+        branch.parent = None;
+        (self.branches, self.looked) = (vec![branch], 0);
+        self.moves += 1;
+    }
+
     /// `fork A` to `fork Z`, then `fork 27` and so on: the first that is free.
     fn next_name(&self) -> String {
         let letters = ('A'..='Z').map(|letter| format!("fork {letter}"));

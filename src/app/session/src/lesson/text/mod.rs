@@ -6,6 +6,7 @@ mod door;
 mod expect;
 mod figure;
 mod parse;
+mod stage;
 mod wrong;
 
 pub use door::Door;
@@ -13,6 +14,7 @@ pub(super) use expect::EXPECTATIONS;
 pub use expect::Expect;
 pub use figure::Figure;
 pub use parse::{parse, parse_head};
+pub use stage::{Highlight, Pace, Picture, Stage, StageAction, Target, Until};
 pub use wrong::{At, Mistake, Wrong};
 
 /// A text in both languages; what stands between backticks is code.
@@ -99,6 +101,8 @@ pub struct Step {
     /// Lines that somebody reads here if the lesson's rule is left out, and what is lost then.
     pub damage: Vec<String>,
     pub lost: Vec<Text>,
+    /// The screens that the Learn view shows for this step. Their commands are not in `lines`.
+    pub stages: Vec<Stage>,
 }
 
 /// A database that a lesson's members begin with.
@@ -135,4 +139,14 @@ pub struct Lesson {
     pub another_way: Vec<LessonLine>,
     /// Lines of somebody who believes what is wrong: they leave a step open.
     pub wrong_way: Vec<LessonLine>,
+    /// The names of its shells, as the cluster picture shows them.
+    pub clients: Vec<Text>,
+}
+
+impl Lesson {
+    /// The stages of all steps, each with the index of its step.
+    pub fn stages(&self) -> impl Iterator<Item = (usize, &Stage)> {
+        let steps = self.steps.iter().enumerate();
+        steps.flat_map(|(index, step)| step.stages.iter().map(move |stage| (index, stage)))
+    }
 }

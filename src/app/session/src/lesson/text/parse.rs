@@ -1,6 +1,9 @@
 //! Reads a lesson's file; what is wrong with it is told with its line.
 
-use super::{At, Choice, Database, Door, Expect, Lesson, LessonLine, Mistake, Step, Text, Wrong};
+use super::{
+    At, Choice, Database, Door, Expect, Lesson, LessonLine, Mistake, Stage, StageAction, Step,
+    Text, Wrong, stage::split_shell,
+};
 
 /// The parts of a file, in their order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -56,6 +59,7 @@ struct LessonParser {
 /// without etcdctl put a b          the line above, where the rule is left out
 /// damage "price" "10"              what somebody reads then, and
 /// lost en …, lost zh …             what is lost
+/// stage                            a screen of the step in the Learn view; see [`Stage`]
 /// another way                      other lines that complete every step follow
 /// wrong way                        lines follow that leave some step open
 /// ```
@@ -118,6 +122,11 @@ impl LessonParser {
 
     fn take(&mut self, keyword: &str, rest: &str) -> Result<(), Wrong> {
         let half = self.half.take();
+        if let Some(stage) = self.stage()
+            && stage.take(keyword, rest)?
+        {
+            return Ok(());
+        }
         match keyword {
             "world" if self.part == Section::Head => {
                 rest.clone_into(&mut self.lesson.world);
@@ -132,7 +141,18 @@ impl LessonParser {
                 return self.lesson.flows.then_some(()).ok_or(Wrong::Time);
             }
             "doors" if self.part == Section::Head => self.lesson.doors = doors(rest)?,
-            "title" | "about" | "say" | "ask" | "choice" | "hint" | "then" | "lost" => {
+            "stage" => {
+                let (step, at) = self.step()?;
+                step.stages.push(Stage {
+                    at,
+                    ..Stage::default()
+                });
+            }
+            "show" | "highlight" | "until" | "pace" | "connect" | "interrupt" | "close" => {
+                return Err(Wrong::NoStage);
+            }
+            "title" | "about" | "say" | "ask" | "choice" | "hint" | "then" | "lost" | "client"
+            | "button" | "label" => {
                 return self.text(keyword, rest, half.as_deref() == Some(keyword));
             }
             "prelude" if self.part == Section::Head => self.part = Section::Prelude,
@@ -210,6 +230,11 @@ impl LessonParser {
         Ok((step.ok_or(Wrong::NoStep)?, at))
     }
 
+    /// The stage that is being read.
+    fn stage(&mut self) -> Option<&mut Stage> {
+        self.step().ok()?.0.stages.last_mut()
+    }
+
     /// The answer that is being read.
     fn choice(&mut self) -> Result<&mut Choice, Wrong> {
         let question = self.step()?.0.question.as_mut();
@@ -242,6 +267,11 @@ impl LessonParser {
             }
             (Section::AnotherWay, _) if lesson.another_way.is_empty() => Some(Wrong::NoWay),
             (Section::WrongWay, _) if lesson.wrong_way.is_empty() => Some(Wrong::NoWay),
+            (Section::Steps, Some(step))
+                if step.stages.is_empty() != lesson.steps[0].stages.is_empty() =>
+            {
+                Some(Wrong::MixedStages)
+            }
             (Section::Steps, Some(step)) => lacks(step),
             _ => None,
         };
@@ -284,11 +314,19 @@ impl LessonParser {
                 let figure = self.lesson.figure.get_or_insert_default();
                 return figure.slot(keyword, new).ok_or(Wrong::Text);
             }
-            ("about", _) => return Err(Wrong::Keyword(keyword.to_owned())),
+            ("client", Section::Head) => {
+                self.lesson.clients.extend(new.then(Text::default));
+                return self.lesson.clients.last_mut().ok_or(Wrong::Text);
+            }
+            ("about" | "client", _) => return Err(Wrong::Keyword(keyword.to_owned())),
             _ => {}
         }
         let (step, at) = self.step()?;
+        if let Some(stage) = step.stages.last_mut() {
+            return stage.slot(keyword, new);
+        }
         let texts = match keyword {
+            "button" | "label" => return Err(Wrong::NoStage),
             "title" => return Ok(&mut step.title),
             "ask" => {
                 let question = step.question.get_or_insert_default();
@@ -320,31 +358,32 @@ impl LessonParser {
 
     /// A line to run.
     fn line(&mut self, rest: &str) -> Result<(), Wrong> {
-        let named = rest.strip_prefix('[').map(|text| text.split_once(']'));
-        let (shell, text) = match named {
-            None => (None, rest),
-            Some(Some((shell, text))) => (Some(shell.to_owned()), text.trim()),
-            Some(None) => return Err(Wrong::ShellName),
-        };
+        let (shell, text) = split_shell(rest)?;
         if text.is_empty() {
             return Err(Wrong::Blank);
         }
         let (text, at, without) = (text.to_owned(), self.at, None);
-        self.lines()?.push(LessonLine {
+        let line = LessonLine {
             shell,
             text,
             at,
             without,
-        });
+        };
+        match self.stage() {
+            Some(stage) => stage.actions.push(StageAction::Run(line)),
+            None => self.lines()?.push(line),
+        }
         Ok(())
     }
 
     /// One more line of the here-document above.
     fn go_on(&mut self, rest: &str) -> Result<(), Wrong> {
-        let line = self.lines()?.last_mut();
-        let line = line.ok_or(Wrong::NoLine)?;
-        line.text.push('\n');
-        line.text.push_str(rest);
+        let continued = format!("\n{rest}");
+        match self.stage().map(|stage| stage.actions.last_mut()) {
+            Some(Some(StageAction::Run(line))) => line.text += &continued,
+            Some(_) => return Err(Wrong::NoLine),
+            None => self.lines()?.last_mut().ok_or(Wrong::NoLine)?.text += &continued,
+        }
         Ok(())
     }
 
@@ -387,7 +426,19 @@ fn lacks(step: &Step) -> Option<Wrong> {
         (step.title.en.is_empty(), Wrong::StepUntitled),
         (question.is_some() && choices.len() < 2, Wrong::FewAnswers),
         (held > 0 && held + 1 < choices.len(), Wrong::Unheld),
-        (step.lines.is_empty(), Wrong::RunsNothing),
+        (
+            step.stages.iter().any(|stage| stage.title.en.is_empty()),
+            Wrong::StageUntitled,
+        ),
+        (
+            !step.stages.is_empty()
+                && !(step.lines.is_empty() && step.says.is_empty() && question.is_none()),
+            Wrong::MixedStages,
+        ),
+        (
+            step.lines.is_empty() && !step.stages.iter().any(Stage::plays),
+            Wrong::RunsNothing,
+        ),
         (step.expects.is_empty(), Wrong::ExpectsNothing),
     ];
     let mut first = lacks.into_iter().filter(|(lacks, _)| *lacks);

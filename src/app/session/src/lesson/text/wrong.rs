@@ -102,4 +102,13 @@ pub enum Wrong {
     OpenStep(String),
     /// The wrong way leads to the end.
     WrongWay,
+    /// The keyword belongs in a stage.
+    NoStage,
+    /// A label has no highlight above it.
+    NoHighlight,
+    StageUntitled,
+    /// Some content is in stages and some is not.
+    MixedStages,
+    /// A stage's action is refused, or its condition never holds.
+    StageFails,
 }

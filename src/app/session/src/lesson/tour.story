@@ -1,0 +1,280 @@
+# The tour of the Learn view. docs/lessons.md describes the format.
+title en The tour
+title zh 导览
+client en web server
+client zh Web 服务
+client en watcher
+client zh 监听者
+client en client 2
+client zh 客户端 2
+
+step
+title en A first write
+title zh 第一次写入
+expect put hello = world
+
+stage
+title en etcd is a **key-value store** that keeps working when a server dies.
+title zh etcd 是一个**键值存储**，坏掉一台服务器也能照常工作。
+say en Kubernetes keeps its state in it. Try it on three simulated servers.
+say zh Kubernetes 用它保存状态。在三台模拟的服务器上试试看。
+pace slow
+$ etcdctl put hello world
+
+stage
+title en Your write is safe
+title zh 写入已保存
+say en One server, the **leader**, copied your write to the others. It counted as soon as two of the three had it on disk. etcd calls that **committed**. Only then did you get `OK`.
+say zh 一台服务器（**Leader**）把你的写入复制给另外两台。三台中有两台写入磁盘，这次写入就算数，etcd 称之为**已提交**。到这时你才收到 `OK`。
+highlight cluster
+highlight key hello
+label key
+highlight value hello
+label en value
+label zh 值
+
+step
+title en Revisions
+title zh revision
+expect put hello = etcd
+expect put color = blue
+
+stage
+title en Write twice more
+title zh 再写两次
+say en Give `hello` a new value, and add a second key. Watch what happens to the old value.
+say zh 给 `hello` 写入新值，再添加一个 key。看看旧值会怎样。
+pace fast
+$ etcdctl put hello etcd
+$ etcdctl put color blue
+
+stage
+title en Nothing was overwritten
+title zh 旧值没有被覆盖
+say en Every change gets the next number, called a **revision**. All keys share one counter. An empty store is revision 1, so your first write made 2.
+say zh 每次变化都会得到下一个编号，叫作 **revision**。所有 key 共用一个计数器。空的存储是 revision 1，所以你的第一次写入是 2。
+highlight old hello
+label en old value, still kept
+label zh 旧值仍然保留
+
+step
+title en Reading the past
+title zh 读取过去
+expect printed "hello" "world"
+
+stage
+title en Read the past
+title zh 读取过去
+say en You can read the store as it was at any earlier revision. Drag the yellow handle to the left, or run this.
+say zh 你可以读取存储在之前任意一个 revision 时的样子。把黄色手柄向左拖，或者运行这条命令。
+highlight handle
+pace fast
+$ etcdctl get hello --rev=2
+
+stage
+title en The old value is still there
+title zh 旧值还在
+say en The yellow line is your read: it returns the values that it crosses. Old revisions stay readable until you discard them, which is called **compaction**.
+say zh 黄线就是这次读取：它穿过哪些值，就读到哪些值。旧的 revision 一直可以读取，直到你把它们清理掉，这叫**压缩**。
+highlight read r2
+
+step
+title en Leases
+title zh 租约
+expect put web/addr leased
+expect put web/state leased
+expect printed "*keepalived with TTL(10)"
+
+stage
+title en Keys that expire
+title zh 会过期的 key
+say en A web server wants to publish its address, but only while it is alive. So it asks etcd for a 10-second countdown, called a **lease**.
+say zh 一个 Web 服务想公布自己的地址，但只在自己存活时有效。于是它向 etcd 申请一个 10 秒的倒计时，叫作**租约**。
+pace fast
+$ [web server] etcdctl lease grant 10
+
+stage
+title en Attach two keys
+title zh 关联两个 key
+say en The green bar is the lease. The picture calls it $LETTER; commands use its long ID. Unlike a TTL in Redis, one lease can hold many keys.
+say zh 绿色的横条就是租约。图中叫它 $LETTER，命令里用它那串很长的 ID。与 Redis 的 TTL 不同，一个租约可以关联多个 key。
+pace fast
+$ [web server] etcdctl put web/addr 10.0.0.1 --lease=$LEASE
+$ [web server] etcdctl put web/state ready --lease=$LEASE
+until lease-left 5
+
+stage
+title en The countdown is running
+title zh 倒计时开始了
+say en Time is paused while you read. At zero, both keys would be deleted. A healthy web server prevents that by resetting the countdown, with a **keep-alive**.
+say zh 你阅读时，时间是暂停的。倒计时归零，两个 key 都会被删除。正常运行的服务会不断重置倒计时，这叫**续约**（keep-alive）。
+$ [web server] etcdctl lease keep-alive $LEASE
+
+stage
+title en Still alive
+title zh 我还活着
+say en The web server now sends a keep-alive every few seconds, and the bar refills. No key changes, so there is no new revision.
+say zh 现在 Web 服务每隔几秒续约一次，横条随之回满。没有 key 发生变化，所以不会产生新的 revision。
+time flows
+
+step
+title en Watches and expiry
+title zh 监听与到期
+expect put web/state = busy watched
+expect expired web/addr web/state watched
+
+stage
+title en Hear about changes
+title zh 收到变化通知
+say en A load balancer needs to know when `web/` keys change. Instead of asking again and again, it opens a **watch**. Then you change one.
+say zh 负载均衡器需要知道 `web/` 下的 key 何时变化。它不必反复查询，只要开启一个**监听**（watch）。然后你来修改一个 key。
+$ [watcher] etcdctl watch web/ --prefix
+$ etcdctl put web/state busy --lease=$LEASE
+
+stage
+title en The watcher was told
+title zh 监听者收到了通知
+say en A watch receives every change, in revision order. Now crash the web server, so that its keep-alives stop. Keep an eye on the green bar.
+say zh 监听会按 revision 顺序收到每一次变化。现在让 Web 服务崩溃，续约随之停止。注意看绿色的横条。
+button en Crash the web server
+button zh 让 Web 服务崩溃
+interrupt [web server]
+until expired
+
+stage
+title en Both keys went at once
+title zh 两个 key 同时消失
+say en The lease **expired**. etcd deleted all its keys in one revision and told the watcher. Nobody had to clean up after the crash.
+say zh 租约**到期**了。etcd 在同一个 revision 里删除了它的所有 key，并通知了监听者。服务崩溃后，不需要任何人来清理。
+close [web server]
+close [watcher]
+
+step
+title en A dead leader
+title zh Leader 宕机
+expect led * after t2
+expect put hello = again
+
+stage
+show cluster
+title en Now kill the leader
+title zh 现在杀掉 Leader
+say en Every write goes through the leader. The moving dots are its **heartbeats**, which tell the followers “I’m still here”. Click the leader to kill it.
+say zh 每次写入都要经过 Leader。移动的小圆点是它的**心跳**，告诉各个 Follower“我还在”。点击 Leader，把它杀掉。
+highlight leader
+time flows
+pace slow
+$ sim kill $LEADER
+until silence
+
+stage
+show cluster
+title en Silence
+title zh 一片寂静
+say en The heartbeats have stopped, and no write can be committed. Each follower waits for a random time, shown by its ring, so that one of them acts first.
+say zh 心跳停了，此时任何写入都无法提交。每个 Follower 各自等待一段随机的时间（见圆环），这样总有一个先行动。
+button en Keep waiting
+button zh 继续等待
+pace slow
+until vote-request
+
+stage
+show cluster
+title en “Vote for me”
+title zh “请投我一票”
+say en $CANDIDATE starts an **election**: it votes for itself and asks the others. A server votes only for a candidate whose data is at least as new as its own.
+say zh $CANDIDATE 发起**选举**：先投自己一票，再请其他服务器投票。只有候选者的数据不比自己旧，对方才会同意。
+button en Deliver the request
+button zh 送达请求
+until elected
+
+stage
+show cluster
+title en A new leader
+title zh 新的 Leader
+say en Two votes out of three win, and no committed write was lost. Your old server is dead, but a client may use any other. Write through $LEADER.
+say zh 三票得两票即当选，已提交的写入一个也没丢。你原来连接的服务器宕机了，但客户端可以改用任何一台。通过 $LEADER 写入试试。
+connect $LEADER
+$ etcdctl put hello again
+
+stage
+show cluster
+title en Two servers are enough
+title zh 两台就够了
+say en The write was committed with one server dead. Bring $DOWN back, and the leader sends it what it missed.
+say zh 坏了一台服务器，写入照样提交了。现在重启 $DOWN，Leader 会把它错过的内容补给它。
+pace fast
+$ sim restart $DOWN
+until caught-up
+
+step
+title en A split network
+title zh 网络分区
+expect lost "*hello left*"
+expect put hello = right
+expect printed "Error: *"
+
+stage
+show cluster
+title en Why two of three?
+title zh 为什么要三台中的两台？
+say en All three agree again. Now cut the leader’s network links to the other two. You can still reach it, so write to it.
+say zh 三台又一致了。现在切断 Leader 与另外两台之间的网络。你仍然连得上它，向它写入试试。
+$ sim isolate $LEADER
+$ etcdctl put hello left
+until quiet
+
+stage
+show cluster
+title en One is not enough
+title zh 一台不够
+say en Only $ISOLATED has “left”, so it is not committed, and you are still waiting for an answer. Meanwhile the other two hear no heartbeats.
+say zh 只有 $ISOLATED 有 left，所以它没有提交，你还在等待回复。与此同时，另外两台收不到心跳了。
+button en Keep waiting
+button zh 继续等待
+until elected
+
+stage
+show cluster
+title en The other side elects a leader
+title zh 另一边选出了 Leader
+say en Together they have two votes, so $LEADER leads. Alone, $ISOLATED has stepped down. Now a second client writes to the new leader.
+say zh 它们合起来有两票，于是 $LEADER 当选。孤立的 $ISOLATED 已经卸任。现在另一个客户端向新的 Leader 写入。
+connect [client 2] $LEADER
+$ [client 2] etcdctl put hello right
+
+stage
+show cluster
+title en Only one side can say yes
+title zh 只有一边能说“可以”
+say en If one server were enough, `hello` would now be both “left” and “right”. But only one side can have a majority, called a **quorum**. Repair the network.
+say zh 如果一台就够，`hello` 现在就会既是 left 又是 right。而多数只可能在一边，这个多数叫作 **quorum**。现在修复网络。
+$ sim heal
+until caught-up
+
+step
+title en Recap
+title zh 总结
+expect printed "hello" "right"
+
+stage
+show cluster
+title en All three agree again
+title zh 三台重新一致
+say en $ISOLATED dropped “left” and copied “right”. Your write had timed out, not returned `OK`. After a timeout, a client cannot know the outcome until it reads.
+say zh $ISOLATED 丢弃了 left，复制了 right。你那次写入是超时，并没有返回 `OK`。超时之后，客户端要再读一次才知道结果。
+pace fast
+close [client 2]
+$ etcdctl get hello
+
+stage
+title en That is etcd
+title zh 这就是 etcd
+say en Every change gets a **revision**, and old ones stay readable (MVCC).
+say zh 每次变化都有一个 **revision**，旧的仍可读取（MVCC）。
+say en A **lease** deletes its keys when it expires.
+say zh **租约**到期时，会删除它的所有 key。
+say en A **watch** reports every change.
+say zh **监听**会报告每一次变化。
+say en A **majority** commits writes and elects leaders. These rules are called Raft.
+say zh 提交写入和选出 Leader 都靠**多数**，这套规则叫 Raft。
