@@ -15,11 +15,22 @@ const SHEETS = "[data-sheets]";
 const NARROW = 435;
 const LOW = 240;
 
+/** Windows that the Learn view is drawn for, with the sizes of its store and cluster pictures there.
+    The first whose query matches is used. Its drawings are scaled to fit until the app has loaded. */
+const LEARN_WINDOWS = [
+  ["(max-width: 620px)", [364, 170], [364, 145]],
+  ["(max-width: 999px)", [742, 270], [742, 215]],
+  ["(max-width: 1199px)", [570, 420], [382, 330]],
+  ["(min-width: 1800px) and (min-height: 900px)", [1233, 600], [598, 460]],
+  ["(min-height: 800px)", [909, 520], [459, 420]],
+  ["all", [859, 325], [435, 228]],
+];
+
 const later = setTimeout;
 
 /** What belongs to a browser, as far as the program asks for it before anything has happened. */
-function browser(language, asked) {
-  const { window, document } = parseHTML("<!doctype html><html><body></body></html>");
+function browser(language, asked, mode = "workbench") {
+  const { window, document } = parseHTML(`<!doctype html><html data-mode="${mode}"><body></body></html>`);
   const listeners = {};
   const observers = [];
   const isWindow = { [Symbol.hasInstance]: (it) => it === globalThis };
@@ -114,6 +125,32 @@ function changes(from, to) {
   return found.reverse();
 }
 
+/** Starts a new instance of the app. `name` keeps it apart from earlier ones. */
+async function startApp(dist, glue, name) {
+  const wasm = (part) => readFileSync(join(dist, glue.replace(/\.js$/, `_${part}.wasm`)));
+  globalThis.etcdscopeJoinRest = (first) => new WebAssembly.Instance(new WebAssembly.Module(wasm("rest")), { first });
+  const { default: start } = await import(`${pathToFileURL(join(dist, glue))}?${name}`);
+  await start({ module_or_path: wasm("bg") });
+  await drawn();
+}
+
+/** The Learn view's first screen, with its changes for each window. */
+async function learnPictureIn(language, dist, glue) {
+  const { document, observers } = browser(language, () => false, "learn");
+  await startApp(dist, glue, `learn-${language}`);
+  const tags = document.body.innerHTML;
+  const shapes = [];
+  for (const [query, ...sizes] of LEARN_WINDOWS) {
+    for (const [nth, selector] of [".store-body", ".learn-cluster > div"].entries()) {
+      const [width, height] = sizes[nth];
+      observers[0].hears([{ target: document.querySelector(selector), contentRect: { width, height } }]);
+      await drawn();
+    }
+    shapes.push([query, changes(tags, document.body.innerHTML)]);
+  }
+  return { tags, shapes };
+}
+
 async function pictureIn(language, dist, glue) {
   const queries = new Set();
   let holds = "";
@@ -126,11 +163,7 @@ async function pictureIn(language, dist, glue) {
     for (const hears of listeners[name]) hears();
     await drawn();
   };
-  const wasm = (part) => readFileSync(join(dist, glue.replace(/\.js$/, `_${part}.wasm`)));
-  globalThis.etcdscopeJoinRest = (first) => new WebAssembly.Instance(new WebAssembly.Module(wasm("rest")), { first });
-  const { default: start } = await import(`${pathToFileURL(join(dist, glue))}?${language}`);
-  await start({ module_or_path: wasm("bg") });
-  await drawn();
+  await startApp(dist, glue, language);
   const drawings = [];
   for (const [nth, element] of [...document.querySelectorAll(SHEETS)].entries()) {
     const observer = observers.find((it) => it.seen.includes(element));
@@ -162,12 +195,14 @@ async function pictureIn(language, dist, glue) {
 /** The pictures in every language, as src/web/ui/src/first.js takes them. */
 export async function pictures(dist, glue) {
   const pages = {};
+  const learn = {};
   const drawings = [];
   for (const language of LANGUAGES) {
+    learn[language] = await learnPictureIn(language, dist, glue);
     const picture = await pictureIn(language, dist, glue);
     pages[language] = picture.page;
     // What is alike stands together, which makes it small on its way.
     picture.drawings.flat().forEach((it, nth) => (drawings[nth] ??= {})[language] = it);
   }
-  return { pages, drawings };
+  return { pages, drawings, learn };
 }

@@ -68,7 +68,7 @@ export async function launchWithFont(size) {
 }
 
 /** A page whose console and network are watched; `troubles` lists what must not have happened. */
-export async function watchedPage(browser, base, { firstEver = false, ...options } = {}) {
+export async function watchedPage(browser, base, { mode = "workbench", ...options } = {}) {
   const context = await browser.newContext({
     viewport: { width: 1440, height: 900 },
     // Each visit would keep the whole page for a next one that never comes.
@@ -76,14 +76,14 @@ export async function watchedPage(browser, base, { firstEver = false, ...options
     ...options,
   });
   const page = await context.newPage();
-  // *Request* shows itself at a first put; most visits look at something else then.
-  await page.addInitScript((knows) => {
+  // Most tests are about the Workbench, so they start as a user who has chosen it.
+  await page.addInitScript((chosen) => {
     try {
-      if (knows) localStorage.setItem("etcdscope.request", "known");
+      if (chosen && !localStorage.getItem("etcdscope.mode")) localStorage.setItem("etcdscope.mode", chosen);
     } catch {
       // Some frames may store nothing.
     }
-  }, !firstEver);
+  }, mode);
   const troubles = [];
   const requests = [];
   page.on("console", (message) => {

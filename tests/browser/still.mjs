@@ -39,12 +39,14 @@ export async function heldDist() {
 /** Where everything stands that one can see, by its names, and as the how manieth of that name. */
 function places() {
   const found = {};
-  for (const element of document.querySelectorAll(".app *")) {
+  for (const element of document.querySelectorAll(".app *, .learn *")) {
     const { x, y, width, height } = element.getBoundingClientRect();
     const leaf = !element.children.length || element.matches("svg g, svg text");
     const seen = leaf && width * height > 0 && element.checkVisibility({ visibilityProperty: true, opacityProperty: true });
     // What shows time moves with it, messages fly, and two panels are empty at first.
     if (!seen || element.closest(".clock, .messages, .ring, .state, [role=status], .inspector, .timeline")) continue;
+    // The Learn view's drawings are scaled from the nearest prerendered size.
+    if (element.closest(".store svg, .learn-cluster svg")) continue;
     const region = element.closest("[aria-label]")?.getAttribute("aria-label");
     const name = [region, element.localName, element.getAttribute("class"), element.textContent].join(" ");
     const nth = Object.keys(found).filter((it) => it.startsWith(`${name} #`)).length;
@@ -59,7 +61,7 @@ async function jumps(open, [width, height], query) {
   const page = await open({ width, height, keeps: false });
   try {
     await page.go(host.url + query);
-    await page.until(() => document.querySelector(".app svg text") !== null);
+    await page.until(() => document.querySelector(":is(.app, .learn) svg text") !== null);
     const before = await page.run(places);
     host.go();
     await page.until(() => document.documentElement.dataset.rest === "here");
@@ -81,8 +83,9 @@ export async function standsStill(open) {
   const found = [];
   for (const [nth, size] of WINDOWS.entries()) {
     const themes = nth % 2 ? ["light", "dark"] : ["dark", "light"];
-    found.push(...(await jumps(open, size, `?lang=en&theme=${themes[0]}`)));
-    found.push(...(await jumps(open, size, `?lang=zh&theme=${themes[1]}`)));
+    found.push(...(await jumps(open, size, `?mode=workbench&lang=en&theme=${themes[0]}`)));
+    found.push(...(await jumps(open, size, `?mode=workbench&lang=zh&theme=${themes[1]}`)));
+    found.push(...(await jumps(open, size, `?mode=learn&lang=${nth % 2 ? "en" : "zh"}`)));
   }
   assert.deepEqual(found, []);
 }

@@ -47,6 +47,17 @@ async function pressed(browser) {
   await leave();
 }
 
+/** The same in the Learn view, where the press starts the tour. */
+async function pressedInLearn(browser) {
+  const { visitor, page, go, leave } = await early(browser, "", { mode: null });
+  await page.getByRole("heading", { name: "etcd is a key-value store" }).waitFor();
+  await page.getByText("Your first key lands here").waitFor();
+  await visitor.button("Run").click();
+  go();
+  await page.getByRole("heading", { name: "Your write is safe" }).waitFor();
+  await leave();
+}
+
 /** What is typed is not lost: whole lines run, the rest is a draft. */
 async function typed(browser) {
   const { visitor, page, go, leave } = await early(browser);
@@ -106,6 +117,7 @@ async function read(browser, base) {
 const all = [
   ["first picture: nothing jumps when the program takes over", (browser, base) => standsStill(opens(browser, base)), { full: true }],
   ["first picture: a press is answered later", pressed],
+  ["first picture: a press in the Learn view starts the tour", pressedInLearn],
   ["first picture: what is typed meanwhile arrives", typed, { full: true }],
   ["first picture: panels stand as they were left", folded, { full: true }],
   ["first picture: never another's cluster", own, { full: true }],

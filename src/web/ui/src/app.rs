@@ -1,35 +1,23 @@
-//! The page's frame: it listens to the host and lays out the panes.
+//! The root component: it holds the user's preferences and shows the Learn view or the Workbench.
 
 use std::rc::Rc;
 
 use yew::prelude::*;
 
 use super::{
-    Pane,
-    bar::Bar,
-    browser,
-    checks::Rules,
+    Pane, browser,
     follow::{Follow, FollowStep, Thing, Trail},
-    frame::use_frame,
     host::{Host, Session, use_part},
     i18n::Words,
-    inspector::Inspector,
     kept,
     learn::Learn,
-    lesson::LessonPanel,
-    log::Log,
+    mode::{Mode, use_mode},
     outside,
-    places::{Place, places},
     prefs::Prefs,
-    seams::{Seam, seam},
-    share::{Offline, notice},
+    share::notice,
     shortcuts::use_shortcuts,
-    stage::Stage,
-    status::status,
-    terminal::Terminal,
-    thread::thread,
-    timeline::Timeline,
     voice,
+    workbench::{Workbench, show_lessons},
 };
 use session::PaneData;
 
@@ -55,75 +43,46 @@ pub fn App(props: &Props) -> Html {
             prefs.set(next);
         })
     };
-    let is_learn = use_state_eq(|| browser::parameter("mode").as_deref() == Some("learn"));
+    let mode = use_mode(&host);
     let follow = use_follow(&host);
     use_shortcuts(&host, &follow, !prefs.keys_off);
     use_offer(&host);
     let words = prefs.language.words();
-    let frame = use_frame(words);
-    let shown = frame.panels.shown(frame.shape);
-    let list: Vec<&str> = shown.iter().map(|place| place.word()).collect();
-    let large = frame.panels.chosen.filter(|_| frame.panels.large);
-    let [covers, lecture] = [large.is_some(), frame.panels.lecture].map(|yes| yes.to_string());
+    let switch = |to: Mode| {
+        let mode = mode.setter();
+        Callback::from(move |_: MouseEvent| {
+            to.remember();
+            mode.set(to);
+        })
+    };
     let pane = |host: &Host| Pane {
         host: host.clone(),
         words,
         follow: follow.clone(),
-        room: frame.panels.lecture,
+        room: false,
     };
-    // The others hear for themselves when there is something new to draw.
-    let (pane, own) = (pane(&host), pane(&props.host));
-    if *is_learn {
-        let learn = Learn {
-            pane: &pane,
-            stable_pane: &own,
-            prefs: *prefs,
-            on_prefs: choose,
-            on_workbench: Callback::from(move |_| {
-                browser::change_parameter("mode", "workbench");
-                is_learn.set(false);
-            }),
-            notices: notices(&host, &props.host, words),
+    let (pane, stable_pane) = (pane(&host), pane(&props.host));
+    let notices = notices(&host, &props.host, words);
+    if *mode == Mode::Workbench {
+        let on_learn = (!browser::framed()).then(|| switch(Mode::Learn));
+        return html! {
+            <Workbench {pane} {stable_pane} prefs={*prefs} on_prefs={choose} {on_learn}>
+                { notices }
+            </Workbench>
         };
-        return learn.playground();
     }
+    let on_lessons = {
+        let mode = mode.setter();
+        Callback::from(move |_| {
+            mode.set(Mode::Workbench);
+            show_lessons();
+        })
+    };
     html! {
-        <div class="app" data-shape={frame.shape.word()} data-shown={list.join(" ")}
-            data-large={covers} data-lecture={lecture} onclick={frame.reveal.clone()}>
-            <Bar host={props.host.clone()} {words} prefs={*prefs} {choose} />
-            { status(&host, words) }{ notices(&host, &props.host, words) }
-            if host.whole() { <Rules ..own.clone() /><Offline {words} /> }
-            <main ondblclick={frame.enlarge.clone()}>
-                <LessonPanel ..pane.clone() />
-                if shown.contains(&Place::Lesson) { { seam(&frame.seams, Seam::Lesson) } }
-                <section class="panel cluster" aria-label={words.app.cluster}
-                    data-testid="stage">
-                    <Stage ..own.clone() />
-                    <Log ..own.clone() />
-                </section>
-                { seam(&frame.seams, Seam::Side) }
-                <div class="side">
-                    <Terminal key={host.visit()} ..own.clone() />
-                    { seam(&frame.seams, Seam::Split) }
-                    if host.whole() {
-                        <Inspector ..own.clone() />
-                    } else {
-                        <section class="panel inspector" />
-                    }
-                    if !shown.contains(&Place::Inspector) { { thread(&pane) } }
-                </div>
-            </main>
-            { seam(&frame.seams, Seam::Axis) }
-            if host.whole() {
-                <Timeline {pane} />
-            } else {
-                <section class="panel timeline" />
-            }
-            <div class="foot">
-                { places(&shown, large, &frame.choose, words) }
-                <footer>{ words.app.footer }</footer>
-            </div>
-        </div>
+        <Learn {pane} {stable_pane} prefs={*prefs} on_prefs={choose} {on_lessons}
+            on_workbench={switch(Mode::Workbench)}>
+            { notices }
+        </Learn>
     }
 }
 

@@ -15,6 +15,20 @@
   const dark = matchMedia("(prefers-color-scheme: dark)").matches;
   const theme = chosen("theme", "etcdscope.theme");
   root.dataset.theme = ["light", "dark"].includes(theme) ? theme : dark ? "dark" : "light";
+  // The Learn view is the default. Links, frames, stored sessions and URLs from before it existed open
+  // the Workbench, as they always did.
+  const hasSession = () => {
+    try {
+      return sessionStorage.getItem("etcdscope.visit") ?? localStorage.getItem("etcdscope.closed");
+    } catch {
+      return null;
+    }
+  };
+  const asked = new URLSearchParams(location.search).get("mode");
+  const opensPanels = /[?&](view|run|lesson|door|error|task|sheet|members|world|article)=/.test(location.search);
+  const isOlder = location.hash || opensPanels || window !== window.parent || root.dataset.ports !== undefined;
+  const mode = asked ?? (isOlder ? "workbench" : chosen("", "etcdscope.mode") ?? (hasSession() && "workbench"));
+  root.dataset.mode = mode === "workbench" ? mode : "learn";
   // Shares of a panel's room, in thousandths (src/web/ui/src/seams.rs).
   for (const [, name, size] of chosen("", "etcdscope.sizes")?.matchAll(/(--[\w-]+)=(\d+)/g) ?? []) {
     root.style.setProperty(name, `${size / 10}%`);

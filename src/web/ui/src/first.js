@@ -3,10 +3,10 @@
 // has one: the plain page's program comes from the same machine.
 {
   const given = document.getElementById("pictures")?.textContent;
-  const { pages, drawings } = given ? JSON.parse(given) : {};
+  const { pages, drawings, learn } = given ? JSON.parse(given) : {};
   const root = document.documentElement;
   /** What is the visitor's own: another cluster's picture must not stand in for it. */
-  const OWN = /[?&](run|lesson|sheet|task|members|world|article)=/;
+  const OWN = /[?&](run|lesson|sheet|task|members|world|article)=|[?&]mode=playground/;
   const ACTS = "button, summary, select, [role=button]";
 
   /** What earlier visits stored; a frame may have no storage. */
@@ -56,7 +56,7 @@
     if (isOwn || kept("etcdscope.visit") || kept("etcdscope.closed")) root.dataset.first = "frame";
     document.body.insertAdjacentHTML("afterbegin", frame(page));
     const picture = document.body.firstElementChild;
-    arrange(picture, page);
+    if (page.views) arrange(picture, page);
     // A room sees other drawings.
     const isKnown = !root.dataset.first && picture.dataset.lecture !== "true";
     if (isKnown) [...picture.querySelectorAll("[data-sheets]")].forEach(draw);
@@ -67,7 +67,7 @@
   function findAgain(picture, element) {
     const way = [];
     for (let it = element; it !== picture; it = it.parentElement) way.unshift([...it.parentElement.children].indexOf(it));
-    const found = way.reduce((it, nth) => it?.children[nth], document.querySelector(".app"));
+    const found = way.reduce((it, nth) => it?.children[nth], document.querySelector(".app, .learn"));
     // Somebody's own visit may look different.
     const isSame = ["class", "aria-label", "title"].every((it) => found?.getAttribute(it) === element.getAttribute(it));
     return isSame ? found : null;
@@ -78,7 +78,7 @@
     const lines = text.split("\n");
     const draft = lines.pop();
     if (lines.some(Boolean)) globalThis.etcdscope.type("shell 1", lines.join("\n"));
-    else if (lines.length) document.querySelector(".first-line")?.click();
+    else if (lines.length) document.querySelector("#tour-button, .first-line")?.click();
     const field = document.getElementById("command");
     if (!draft || !field) return;
     field.value = draft;
@@ -110,5 +110,5 @@
     return { typed: () => prompt.value, handOver };
   }
 
-  if (pages) globalThis.etcdscopeFirst = remember(show(pages[root.lang]));
+  if (pages) globalThis.etcdscopeFirst = remember(show((root.dataset.mode === "learn" ? learn : pages)[root.lang]));
 }

@@ -57,6 +57,7 @@ pub mod leases;
 pub mod lesson;
 pub mod log;
 pub mod measure;
+mod mode;
 pub mod motion;
 mod node;
 mod outside;
@@ -89,6 +90,7 @@ pub mod voice;
 pub mod watchers;
 pub mod why;
 pub mod work;
+mod workbench;
 
 use follow::Follow;
 use host::Host;

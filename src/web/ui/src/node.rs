@@ -9,7 +9,7 @@ use wasm_bindgen_futures::spawn_local;
 use crate::{
     fetched,
     host::{Host, Session},
-    world,
+    new_world, world,
 };
 
 /// What its cluster begins with, as lessons about Kubernetes do.
@@ -27,6 +27,11 @@ pub(crate) fn fresh() -> Session {
     let played = (config.kubeadm && !content.is_empty())
         .then(|| Session::play(config.clone(), CONTENT, content).ok());
     played.flatten().unwrap_or_else(|| Session::ready(config))
+}
+
+/// The cluster of the bare URL, in which the tour runs.
+pub(crate) fn tour_config() -> sim::Config {
+    new_world("").unwrap_or_else(|_| sim::Config::tutorial())
 }
 
 /// Fetches what such a node's cluster begins with. Who has typed something by then goes on with an

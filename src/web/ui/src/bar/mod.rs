@@ -15,6 +15,7 @@ use super::{
     focus,
     host::{Host, use_part},
     i18n::Words,
+    icon::{Glyph, icon},
     prefs::Prefs,
     share::Share,
 };
@@ -35,6 +36,9 @@ pub struct Props {
     pub prefs: Prefs,
     /// Chooses anew.
     pub choose: Callback<Prefs>,
+    /// Switches to the Learn view, where that is offered.
+    #[prop_or_default]
+    pub on_learn: Option<Callback<MouseEvent>>,
 }
 
 /// The top bar.
@@ -54,6 +58,11 @@ pub fn Bar(props: &Props) -> Html {
             </button>
             <header class="bar">
                 <h1 class="brand">{ logo() }{ "etcdscope" }</h1>
+                if let Some(onclick) = props.on_learn.clone() {
+                    <button type="button" class="button to-learn" data-kind="quiet" {onclick}>
+                        { icon(Glyph::Left) }<span>{ words.learn.learn }</span>
+                    </button>
+                }
                 <div class="time" role="toolbar" aria-label={words.bar.time}>
                     <VirtualClock host={host.clone()} {words} />
                     { transport(host, clock.runs(), words) }
@@ -69,7 +78,7 @@ pub fn Bar(props: &Props) -> Html {
 }
 
 /// The sign: a clock's face with three members on it.
-fn logo() -> Html {
+pub(crate) fn logo() -> Html {
     html! {
         <svg class="logo" viewBox="0 0 20 20" aria-hidden="true">
             <circle cx="10" cy="10" r="8.6" />

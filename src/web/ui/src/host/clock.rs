@@ -19,6 +19,10 @@ impl Speed {
     pub const ONE: Self = Self(1_000);
     /// From Enter until the answer.
     pub const SLOW: Self = Self(50);
+    /// The same in the Learn view.
+    const EXPLAINING: Self = Self(20);
+    /// While votes travel in the Learn view.
+    const VOTING: Self = Self(8);
     /// The last stop's number.
     pub const LAST_STOP: usize = STOPS.len() - 1;
 
@@ -161,6 +165,12 @@ pub struct PageClock {
     pub held: bool,
     /// Whether programs outside the page are connected, whose own clocks run like the wall's.
     pub outside: bool,
+    /// The current speed while a guide moves time.
+    pub guided: Option<Speed>,
+    /// Whether writes and elections are slowed enough to follow their messages, as in the Learn view.
+    pub explains: bool,
+    /// Whether it is slowed for an election.
+    pub is_voting: bool,
 }
 
 impl Default for PageClock {
@@ -177,6 +187,9 @@ impl Default for PageClock {
             errand: None,
             held: false,
             outside: false,
+            guided: None,
+            explains: false,
+            is_voting: false,
         }
     }
 }
@@ -193,7 +206,7 @@ impl PageClock {
 
     /// Whether it flows as soon as nothing holds it up.
     pub fn runs(&self) -> bool {
-        self.playing || self.errand.is_some() || self.task.is_some()
+        self.playing || self.guided.is_some() || self.errand.is_some() || self.task.is_some()
     }
 
     /// The clock of a visit that comes to show; a lesson's waits for its reader.
@@ -213,6 +226,7 @@ impl PageClock {
             speed: other.speed,
             slows: other.slows,
             outside: other.outside,
+            explains: other.explains,
             ..self
         }
     }
@@ -227,7 +241,7 @@ impl PageClock {
     pub fn stand(&mut self) {
         (self.playing, self.rests) = (false, false);
         (self.errand, self.task, self.slowed) = (None, None, None);
-        self.in_vain = None;
+        (self.in_vain, self.guided, self.is_voting) = (None, None, false);
     }
 
     /// Flows, until somebody stops it.
@@ -267,6 +281,12 @@ impl PageClock {
     pub fn rate(&self) -> Speed {
         if self.outside {
             Speed::ONE
+        } else if let Some(speed) = self.guided {
+            speed
+        } else if self.is_voting {
+            self.speed.min(Speed::VOTING)
+        } else if self.slowed.is_some() && self.explains {
+            self.speed.min(Speed::EXPLAINING)
         } else if self.slowed.is_some() {
             self.speed.min(Speed::SLOW)
         } else {

@@ -10,7 +10,8 @@ use gloo::render::{AnimationFrame, request_animation_frame};
 
 use super::{Action, BUSY_FRAME, Errand, FRAME, Goal, Host, Session, clock};
 use crate::browser;
-use session::view::{Election, NextLine, ShellState};
+use raft::Role;
+use session::view::{Election, Member, NextLine, ShellState, Traffic};
 use units::Micros;
 
 /// Wall time a frame may compute.
@@ -87,7 +88,14 @@ impl Host {
 
     /// Moves virtual time by what `wall` is worth, in chunks, until `deadline`.
     fn move_time(&self, wall: Micros, deadline: f64) {
-        let mut left = self.clock().rate().of_wall(wall);
+        let clock = self.clock();
+        if clock.guided.is_some() {
+            return self.move_guided_time(wall, deadline);
+        }
+        let awaits_votes = clock.explains
+            && !clock.fast()
+            && (clock.is_voting || self.read(Session::health).election != Election::None);
+        let mut left = clock.rate().of_wall(wall);
         loop {
             self.hand_in_typed();
             let free = self.clock().fast() || self.rushes();
@@ -97,15 +105,28 @@ impl Host {
             }
             let chunk = if free {
                 self.chunk()
+            } else if awaits_votes {
+                CHUNK_FINE.min(left)
             } else {
                 self.chunk().min(left)
             };
             self.advance(self.not_beyond_errand(chunk));
             left = left.since(chunk);
-            if self.settle_clock() || browser::wall_ms() >= deadline {
+            if (awaits_votes && self.follow_votes())
+                || self.settle_clock()
+                || browser::wall_ms() >= deadline
+            {
                 return;
             }
         }
+    }
+
+    /// Slows the clock while a candidate's messages travel. Returns whether the speed changed.
+    fn follow_votes(&self) -> bool {
+        let is_candidate = |member: &Member| member.role == Role::Candidate;
+        let is_voting = self.read(Session::traffic) != Traffic::Quiet
+            && self.cluster().members.iter().any(is_candidate);
+        std::mem::replace(&mut self.inner.clock.borrow_mut().is_voting, is_voting) != is_voting
     }
 
     /// A chunk towards a moment.

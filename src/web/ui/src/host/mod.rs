@@ -8,6 +8,7 @@ mod bench;
 mod clock;
 mod drive;
 mod editing;
+mod guide;
 mod kept;
 mod lending;
 mod outside;
@@ -59,6 +60,7 @@ struct Inner {
     offer: RefCell<Option<Offer>>,
     visits: visits::Visits,
     drive: drive::Drive,
+    guided: guide::Guided,
     movers: Movers,
     outsiders: outside::Outsiders,
     turns: turns::Turns,
@@ -115,6 +117,7 @@ impl Host {
             offer: RefCell::default(),
             visits: visits::Visits::default(),
             drive: drive::Drive::default(),
+            guided: guide::Guided::default(),
             movers: Movers::default(),
             outsiders: outside::Outsiders::default(),
             turns: turns::Turns::default(),

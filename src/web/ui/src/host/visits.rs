@@ -31,6 +31,8 @@ pub enum Arrival {
     Found,
     /// There was no link: a copy of somebody's database is shown.
     Copied,
+    /// There was no link: a new cluster for the tour is shown.
+    Tour,
 }
 
 /// Where a visit that is not the visitor's own came from.
@@ -45,6 +47,8 @@ pub enum Origin {
     Found,
     /// Somebody's database.
     Copy,
+    /// The tour, which needs an empty store.
+    Tour,
 }
 
 /// What the host keeps of visits that are not shown.
@@ -80,6 +84,7 @@ impl Host {
             Arrival::Opened(_) => Some(Origin::Link),
             Arrival::Made => Some(Origin::Made),
             Arrival::Found => Some(Origin::Found),
+            Arrival::Tour => Some(Origin::Tour),
             Arrival::Copied => Some(Origin::Copy),
             Arrival::Nothing
             | Arrival::Opening(_)

@@ -5,12 +5,42 @@ texts! {
 
     playground: &'static str = "Playground", "自由练习";
     introduction: &'static str =
-        "Type any etcdctl command, click a value, or drag the revision handle into the past.",
-        "输入任意 etcdctl 命令，点击一个值，或者把 revision 手柄拖回过去。";
+        "Type commands, or click a value, a server or a link.",
+        "输入命令，或者点击一个值、一台服务器、一条链路。";
+    tour: &'static str = "Tour", "导览";
+    lessons: &'static str = "Lessons", "课程";
+    /// The button that leads from the Workbench to this view.
+    learn: &'static str = "Learn", "学习";
+    workbench_help: &'static str = "Every panel, on the same cluster", "同一个集群的全部面板";
     workbench: &'static str = "Workbench", "工作台";
     /// The name of the other language, in that language.
     other_language: &'static str = "中文", "EN";
     theme: &'static str = "Switch between light and dark", "切换浅色和深色";
+
+    duration: &'static str = "5-minute tour", "5 分钟导览";
+    /// The step's number, and the number of steps.
+    progress: fn(usize, usize) -> String =
+        |step, all| format!("Step {step} of {all}"),
+        |step, all| format!("第 {step} 步，共 {all} 步");
+    coming_up: &'static str = "Coming up", "接下来";
+    topics: [&'static str; 4] =
+        ["History", "Expiring keys", "Live updates", "Crashes"],
+        ["历史", "会过期的 key", "变化通知", "宕机"];
+    back: &'static str = "Back", "上一步";
+    replay: &'static str = "Replay", "重放";
+    run: &'static str = "Run", "运行";
+    next: &'static str = "Next", "下一步";
+    skip: &'static str = "Skip", "跳过";
+    up_next: &'static str = "Up next", "接下来";
+    to_playground: &'static str = "Keep playing", "自由练习";
+    start_over: &'static str = "Start over", "重新开始";
+    set_aside: &'static str =
+        "The tour could not continue after your changes, so it went back to before them. They are \
+         kept as a branch in the Workbench.",
+        "你的改动使导览无法继续，所以已回到改动之前。这些改动保留在工作台的一个分支里。";
+    new_cluster: &'static str =
+        "The tour runs in a new cluster. Your own is kept.",
+        "导览在一个新的集群里运行，你原来的集群仍然保留。";
 
     /// The accessible name of the list of buttons.
     suggestions: &'static str = "Things to try", "可以试试";
@@ -33,24 +63,46 @@ texts! {
         |a, b, is_cut| format!("Link between {a} and {b}{}", if is_cut { ", cut" } else { "" }),
         |a, b, is_cut| format!("{a} 与 {b} 之间的链路{}", if is_cut { "，已切断" } else { "" });
     vote_request: &'static str = "Vote for me?", "请投我一票";
+    /// Granted, and refused.
+    vote_answers: [&'static str; 2] = ["Yes", "No"], ["同意", "拒绝"];
+    /// A follower's acknowledgment of a write.
+    saved: &'static str = "saved", "已保存";
+    crashed: &'static str = "crashed", "已崩溃";
+    /// Index, and what the entry does.
+    log_entry: fn(u64, &str) -> String =
+        |index, action| format!("Log entry {index}: {action}"),
+        |index, action| format!("日志条目 {index}：{action}");
+    dropped: fn(&str) -> String =
+        |command| format!("Dropped without being committed: {command}"),
+        |command| format!("未提交就被丢弃：{command}");
+    /// Kill, restart, freeze, thaw, isolate, heal.
+    member_actions: [&'static str; 6] =
+        ["Kill", "Restart", "Freeze", "Unfreeze", "Cut its links", "Repair its links"],
+        ["杀掉进程", "重启", "冻结", "解冻", "切断它的链路", "修复它的链路"];
+    cut_link: &'static str = "Cut this link", "切断这条链路";
+    repair_link: &'static str = "Repair this link", "修复这条链路";
     /// Members that are reachable, and how many are needed.
     members_up: fn(usize, usize) -> String =
         |up, needed| format!("{up} server{} up, {needed} needed", if up == 1 { "" } else { "s" }),
         |up, needed| format!("{up} 台在线，需要 {needed} 台");
     /// Members that have the write, all voters, and whether it is committed.
     copies: fn(usize, usize, bool) -> String =
-        |count, all, is_committed| {
-            let state = if is_committed { "committed" } else { "not committed" };
-            format!("{count} of {all} have it: {state}")
+        |count, all, is_committed| match is_committed {
+            true if count == all => format!("Committed, and saved on all {all}"),
+            true => format!("{count} of {all} have saved it: committed"),
+            false if count == 1 => format!("1 of {all} has saved it: not committed"),
+            false => format!("{count} of {all} have saved it: not committed"),
         },
-        |count, all, is_committed| {
-            format!("{all} 台中 {count} 台已有：{}", if is_committed { "已提交" } else { "尚未提交" })
+        |count, all, is_committed| match is_committed {
+            true if count == all => format!("已提交，{all} 台都已保存"),
+            true => format!("{all} 台中 {count} 台已保存：已提交"),
+            false => format!("{all} 台中 {count} 台已保存：尚未提交"),
         };
     /// A candidate's votes, and all voters.
     votes: fn(usize, usize) -> String =
         |count, all| format!("Election: {count} of {all} votes"),
         |count, all| format!("选举：{all} 票中已得 {count} 票");
-    no_leader: &'static str = "No leader: no heartbeats", "没有 Leader，心跳已停止";
+    no_leader: &'static str = "No leader: writes must wait", "没有 Leader：写入只能等待";
 
     rewind: &'static str = "Rewind the cluster", "回退整个集群";
     play: &'static str = "Let time run", "让时间继续";

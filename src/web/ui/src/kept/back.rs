@@ -84,7 +84,7 @@ pub(super) fn begin(host: &Host, text: &str, asked: VisitWanted) {
 }
 
 fn play(host: &Host, text: &str, asked: VisitWanted) {
-    let first = host.visit() == 0 && !browser::has(".app");
+    let first = host.visit() == 0 && !browser::has(".app, .learn");
     let mut texts = each(text);
     texts.reverse();
     let text = texts.pop().unwrap_or_default();

@@ -9,7 +9,18 @@ use sim::Standing;
 /// The values that successive presses write.
 const VALUES: [&str; 4] = ["world", "etcd", "again", "there"];
 
-pub(super) fn suggestions(pane: &Pane) -> Html {
+pub(super) fn panel(pane: &Pane) -> Html {
+    let words = &pane.words.learn;
+    html! {
+        <section class="learn-guide" aria-label={words.playground}>
+            <h1>{ words.playground }</h1>
+            <p>{ words.introduction }</p>
+            { suggestions(pane) }
+        </section>
+    }
+}
+
+fn suggestions(pane: &Pane) -> Html {
     let (words, cluster) = (&pane.words.learn, pane.host.cluster());
     let leader = cluster.leader.map(|leader| cluster.name(leader));
     // The shell's own member may be down or cut off.

@@ -21,6 +21,7 @@ fn sentence(host: &Host, words: &'static Words) -> Option<(String, bool)> {
         Origin::Made => words.rules.made,
         Origin::Found => words.rules.opened,
         Origin::Copy => words.play.copied,
+        Origin::Tour => words.learn.new_cluster,
     };
     let (missing, unread) = (words.rules.missing, words.play.unread);
     let words = &words.share;
@@ -32,9 +33,11 @@ fn sentence(host: &Host, words: &'static Words) -> Option<(String, bool)> {
         Arrival::Opening(percent) => (words.opening)(percent),
         Arrival::Opened(Return::UpTo(line)) => (words.in_part)(line),
         Arrival::Opened(Return::Otherwise) => return Some((words.differs.to_owned(), true)),
-        Arrival::Opened(Return::AsItWas) | Arrival::Made | Arrival::Found | Arrival::Copied => {
-            opened.to_owned()
-        }
+        Arrival::Opened(Return::AsItWas)
+        | Arrival::Made
+        | Arrival::Found
+        | Arrival::Copied
+        | Arrival::Tour => opened.to_owned(),
         Arrival::Failed(error, _) => return Some((complaint(words, &error), true)),
         Arrival::Unread => return Some((unread.to_owned(), true)),
         Arrival::Missing => return Some((missing.to_owned(), true)),
@@ -56,7 +59,7 @@ pub fn other_visit(host: &Host, words: &'static Words) -> Option<&'static str> {
     let name = match host.origin() {
         _ if host.is_foreign() => words.share.own,
         Origin::Link => words.share.theirs,
-        Origin::Made | Origin::Found | Origin::Copy => words.rules.other,
+        Origin::Made | Origin::Found | Origin::Copy | Origin::Tour => words.rules.other,
     };
     host.has_aside().then_some(name)
 }

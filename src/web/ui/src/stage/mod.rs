@@ -76,7 +76,7 @@ pub struct Memory {
 }
 
 /// The menu or dialog that is open.
-pub(crate) fn opened(
+fn opened(
     pane: &Pane,
     view: &Cluster,
     stage: &NodeRef,
@@ -114,7 +114,7 @@ pub(crate) fn opened(
 }
 
 /// Does what was pressed. Time stands while a message's menu is open: it would be gone.
-pub(crate) fn act(host: &Host, open: &UseStateSetter<Open>, act: Act) {
+fn act(host: &Host, open: &UseStateSetter<Open>, act: Act) {
     let (next, lines) = match act {
         Act::Open(next) => (next, Vec::new()),
         Act::Lines(lines) => (Open::Nothing, lines),

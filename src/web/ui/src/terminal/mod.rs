@@ -137,12 +137,16 @@ type Shown = UseStateHandle<(String, Option<String>)>;
 /// The same, as the visit left it.
 #[hook]
 fn use_shown(host: &Host) -> Shown {
-    let shown = use_state(|| {
-        let kept = host.looked_at(PANEL);
-        let mut names = kept.lines().map(str::to_owned);
-        let first = names.next().unwrap_or_else(|| FIRST_SHELL.to_owned());
-        (first, names.next())
-    });
+    let shown = use_state(|| parse_shown(&host.looked_at(PANEL)));
+    {
+        let shown = shown.clone();
+        use_effect_with(host.looked_at(PANEL), move |stored| {
+            let stored = parse_shown(stored);
+            if *shown != stored {
+                shown.set(stored);
+            }
+        });
+    }
     let host = host.clone();
     use_effect_with((*shown).clone(), move |(chosen, beside)| {
         let all = [Some(chosen), beside.as_ref()].into_iter().flatten();
@@ -156,6 +160,18 @@ fn use_shown(host: &Host) -> Shown {
         }
     });
     shown
+}
+
+fn parse_shown(stored: &str) -> (String, Option<String>) {
+    let mut names = stored.lines().map(str::to_owned);
+    let first = names.next().unwrap_or_else(|| FIRST_SHELL.to_owned());
+    (first, names.next())
+}
+
+/// Shows a shell, and another one with it.
+pub(crate) fn show(host: &Host, chosen: &str, other: Option<&str>) {
+    host.look_at(PANEL, format!("{chosen}\n{}", other.unwrap_or_default()));
+    host.changed();
 }
 
 /// What the visit remembers that under.

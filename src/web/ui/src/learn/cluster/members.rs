@@ -1,0 +1,254 @@
+//! Draws members and the links between them.
+
+use raft::Role;
+use yew::prelude::*;
+
+use super::{Picture, messages::is_write};
+use crate::{
+    browser,
+    geometry::{Point, dash, number, polygon},
+    stage::open::{Act, Open},
+    store::labels,
+    svg::{self, band},
+};
+use session::view::{EntryAction, LogEntry, Member, Power};
+
+/// The distance between two entries of a member's small log.
+const ENTRY_PITCH: f64 = 22.0;
+
+impl Picture<'_> {
+    /// Makes a drawing a button that opens a menu.
+    fn button(
+        &self,
+        class: Classes,
+        label: Option<String>,
+        open: Open,
+        children: Vec<Html>,
+    ) -> Html {
+        let (member, link) = match open {
+            Open::Link(from, to) => (None, Some(format!("{from}-{to}"))),
+            Open::Member(index) => (Some(index), None),
+            _ => (None, None),
+        };
+        let is_leader = member.is_some() && member == self.cluster.leader;
+        let shortcut = self
+            .staging
+            .and_then(|staging| staging.leader_button)
+            .filter(|_| is_leader);
+        let on_press = {
+            let on_act = self.on_act.clone();
+            Callback::from(move |()| match shortcut {
+                Some(id) => browser::press(&format!("#{id}")),
+                None => on_act.emit(Act::Open(open)),
+            })
+        };
+        let onclick = on_press.reform(|_| ());
+        let onkeydown = Callback::from(move |event: KeyboardEvent| {
+            if matches!(event.key().as_str(), "Enter" | " ") {
+                event.prevent_default();
+                event.stop_propagation();
+                on_press.emit(());
+            }
+        });
+        let is_button = self.staging.is_none_or(|staging| staging.is_interactive);
+        html! {
+            <g {class} role={is_button.then_some("button")} tabindex={is_button.then_some("0")}
+                aria-haspopup={(is_button && shortcut.is_none()).then_some("menu")}
+                aria-label={label.filter(|_| is_button)}
+                data-member={member.map(|index| index.to_string())} data-link={link}
+                data-testid={member.map(|index| format!("node-{}", self.cluster.name(index)))}
+                onclick={is_button.then_some(onclick)} {onkeydown}>
+                { for children }
+            </g>
+        }
+    }
+
+    pub(super) fn is_cut(&self, a: usize, b: usize) -> bool {
+        let mut links = self
+            .cluster
+            .links
+            .iter()
+            .filter(|link| link.cut_since.is_some());
+        links.any(|link| [link.from, link.to] == [a, b] || [link.to, link.from] == [a, b])
+    }
+
+    pub(super) fn link(&self, a: usize, b: usize) -> Html {
+        let (cluster, is_cut) = (self.cluster, self.is_cut(a, b));
+        let is_up = [a, b]
+            .iter()
+            .all(|end| cluster.members[*end].power == Power::Up);
+        let state = match cluster.leader {
+            _ if is_cut => "cut",
+            _ if !is_up => "silent",
+            Some(leader) if leader == a || leader == b => "leading",
+            _ => "idle",
+        };
+        let (from, to) = (self.layout.members[a], self.layout.members[b]);
+        let middle = from.between(to, 0.5);
+        let mut parts = vec![
+            svg::line("learn-wire", from, to),
+            svg::circle("learn-link-target", middle, 13.0),
+        ];
+        if is_cut {
+            let radius = self.layout.font * 0.75;
+            parts.extend([
+                svg::circle("learn-cut", middle, radius),
+                svg::cross("store-cross", middle, radius * 0.36),
+            ]);
+        }
+        let label = (self.words.link)(cluster.name(a), cluster.name(b), is_cut);
+        self.button(
+            classes!("learn-link", state),
+            Some(label),
+            Open::Link(a, b),
+            parts,
+        )
+    }
+
+    pub(super) fn member(&self, index: usize, member: &Member) -> Html {
+        let (layout, words) = (self.layout, self.words);
+        let (at, radius, font) = (layout.members[index], layout.radius, layout.font);
+        let mut others = (0..self.cluster.members.len())
+            .filter(|other| *other != index)
+            .peekable();
+        let is_isolated = others.peek().is_some() && others.all(|other| self.is_cut(index, other));
+        let (class, role) = match (member.power, member.role) {
+            (Power::Down, _) => ("down", words.down),
+            (Power::Frozen, _) => ("down", words.frozen),
+            (_, Role::Leader) => ("leader", words.leader),
+            (_, Role::Candidate) => ("candidate", words.candidate),
+            _ if member.learner => ("follower", words.learner),
+            _ => ("follower", words.follower),
+        };
+        let transform = format!("translate({})", at.words());
+        let mut parts =
+            Vec::from_iter(is_isolated.then(|| svg::circle("learn-wall", at, radius + 13.0)));
+        parts.push(match class {
+            "leader" => html! {
+                <polygon class="learn-shape" points={polygon(6, radius + 4.0)} transform={transform.clone()} />
+            },
+            _ => svg::circle("learn-shape", at, radius),
+        });
+        // A follower that hears heartbeats resets its timer every tick or two.
+        if class == "follower"
+            && !is_isolated
+            && member.election_elapsed > 1
+            && member.election_timeout > 0
+        {
+            let waited = f64::from(member.election_elapsed) / f64::from(member.election_timeout);
+            parts.push(html! {
+                <circle class="learn-timer" r={number(radius + 6.0)} stroke-dasharray={dash(radius + 6.0, waited)}
+                    transform={format!("{transform} rotate(-90)")} />
+            });
+        }
+        let name = labels::fit_name(&member.name, 2.0 * radius - 4.0, font);
+        parts.extend([
+            svg::text(
+                "learn-name middle",
+                at.moved(0.0, -font * 0.6),
+                font + 1.0,
+                format!("{name} "),
+            ),
+            svg::text("learn-role middle", at.moved(0.0, font * 0.65), font, role),
+        ]);
+        self.button(
+            classes!("learn-member", class),
+            None,
+            Open::Member(index),
+            parts,
+        )
+    }
+
+    /// The member's last log entry, if that is a put, or another write that it has yet to commit.
+    pub(super) fn last_write(&self, member: usize) -> Option<&LogEntry> {
+        let log = self.logs.iter().find(|log| log.member == member)?;
+        let is_news = |entry: &&LogEntry| {
+            !entry.is_committed || matches!(entry.action, EntryAction::Put { .. })
+        };
+        let last = log
+            .entries
+            .iter()
+            .rfind(|entry| entry.action != EntryAction::Other);
+        last.filter(|entry| is_write(entry)).filter(is_news)
+    }
+
+    /// What stands under a member: its latest write, and in the playground the end of its log.
+    pub(super) fn below(&self, index: usize, member: &Member) -> Html {
+        let (font, at) = (
+            self.layout.font,
+            self.layout.members[index].moved(0.0, self.layout.radius + 2.0),
+        );
+        let write = self.last_write(index);
+        let mut parts =
+            Vec::from_iter(write.map(|entry| self.entry_chip(entry, at, entry.is_committed)));
+        let entries = self
+            .logs
+            .iter()
+            .find(|log| log.member == index)
+            .map_or(&[][..], |log| &log.entries);
+        let first = entries.first().map(|entry| entry.index).unwrap_or_default();
+        let dropped = self
+            .pane
+            .host
+            .read(|session| session.dropped_entries(index, first));
+        let row = at.moved(0.0, font * 1.9);
+        if self.staging.is_some() {
+            let has_room = row.y + font / 2.0 <= self.layout.size.h;
+            let text = dropped
+                .last()
+                .filter(|_| has_room)
+                .map(|entry| entry.asked.trim_start_matches("etcdctl ").to_owned());
+            parts.extend(text.map(|text| svg::text("learn-dropped middle", row, font, text)));
+            return svg::group("learn-below", parts);
+        }
+        let place = |index: u64| {
+            let offset = (index - first.0) as f64 - (entries.len() as f64 - 1.0) / 2.0;
+            row.moved(offset * ENTRY_PITCH, 0.0)
+        };
+        let tagged = |kind: &str, index: u64, title: String, shape: Html| {
+            html! { <g data-testid={format!("{kind}-{}-{index}", member.name)}><title>{ title }</title>{ shape }</g> }
+        };
+        for entry in entries {
+            let (at, class) = (
+                place(entry.index.0),
+                if entry.is_committed {
+                    "store-entry"
+                } else {
+                    "store-entry uncommitted"
+                },
+            );
+            let (label, tint) = self.describe(entry);
+            let shape = svg::group(
+                tint,
+                vec![svg::rect(
+                    class,
+                    band(at.x - 9.5, at.x + 9.5, at.y, 11.0),
+                    3.0,
+                )],
+            );
+            parts.push(tagged(
+                "entry",
+                entry.index.0,
+                (self.words.log_entry)(entry.index.0, &label),
+                shape,
+            ));
+        }
+        for entry in dropped {
+            let at: Point = place(entry.index.0).moved(8.0, -5.0);
+            let shape = svg::group(
+                "",
+                vec![
+                    svg::circle("learn-cut", at, 5.0),
+                    svg::cross("store-cross", at, 1.8),
+                ],
+            );
+            parts.push(tagged(
+                "dropped",
+                entry.index.0,
+                (self.words.dropped)(&entry.asked),
+                shape,
+            ));
+        }
+        svg::group("learn-below", parts)
+    }
+}

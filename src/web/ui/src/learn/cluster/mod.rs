@@ -1,0 +1,221 @@
+//! The Learn view's cluster picture: members on a ring, clients beside them, and the messages that
+//! carry writes and votes.
+
+mod layout;
+mod members;
+mod menu;
+mod messages;
+
+use raft::Role;
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::landing::use_landing;
+use crate::{
+    Pane,
+    geometry::{Size, number},
+    host::Session,
+    i18n::learn::Learn as Words,
+    measure::use_size,
+    motion::use_motion,
+    stage::open::{Act, Menu, Open},
+    use_pane,
+};
+use layout::Layout;
+use messages::{Flight, fly};
+use session::{
+    PaneData,
+    view::{ClientActor, Cluster, LogTail, Power},
+};
+use units::Micros;
+
+/// The size until it is measured.
+const SIZE: Size = Size::new(430.0, 250.0);
+/// How many entries of each log are read.
+const LOG_ENTRIES: u64 = 4;
+
+/// What a lesson's stage asks of the picture.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Staging {
+    /// Whether members and links offer their faults.
+    pub(super) is_interactive: bool,
+    /// The ID of the button that a click on the leader presses.
+    pub(super) leader_button: Option<&'static str>,
+    /// Shell names with their translations.
+    pub(super) client_names: Vec<(String, String)>,
+}
+
+impl Staging {
+    pub(super) fn client_name(&self, shell: &str) -> String {
+        let known = self.client_names.iter().find(|(name, _)| name == shell);
+        known.map_or(shell, |(_, translated)| translated).to_owned()
+    }
+}
+
+struct Picture<'a> {
+    pane: &'a Pane,
+    words: &'static Words,
+    staging: Option<&'a Staging>,
+    cluster: &'a Cluster,
+    actors: Vec<ClientActor>,
+    logs: Vec<LogTail>,
+    layout: &'a Layout,
+    on_act: Callback<Act>,
+}
+
+impl Picture<'_> {
+    /// One line about the cluster: its kind, how many voters it counts, and the text.
+    fn summary(&self) -> (&'static str, usize, String) {
+        let (host, words, cluster) = (&self.pane.host, self.words, self.cluster);
+        let health = host.read(Session::health);
+        let voters = health.voters.len();
+        let running = cluster
+            .members
+            .iter()
+            .filter(|member| member.power == Power::Up);
+        let candidates = running.filter(|member| member.role == Role::Candidate);
+        if let Some(votes) = candidates.map(|member| member.votes.len().max(1)).max() {
+            return ("election", votes, (words.votes)(votes, voters));
+        }
+        let write = cluster.leader.and_then(|leader| self.last_write(leader));
+        if let Some(write) = write.filter(|write| !write.is_committed || health.quorum) {
+            let copies = host.read(|session| session.confirmed_copies(write.index));
+            let kind = if write.is_committed {
+                "committed"
+            } else {
+                "pending"
+            };
+            return (
+                kind,
+                copies,
+                (words.copies)(copies, voters, write.is_committed),
+            );
+        }
+        match (cluster.leader, health.quorum) {
+            (None, true) => ("election", 0, words.no_leader.to_owned()),
+            (_, quorum) => {
+                let text = (words.members_up)(health.reached(), health.needed());
+                (
+                    if quorum { "idle" } else { "pending" },
+                    health.reached(),
+                    text,
+                )
+            }
+        }
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct Props {
+    pub(super) pane: Pane,
+    pub(super) staging: Option<Staging>,
+}
+
+/// Reads the flights. The simulation does not keep when a client's message left, so this notes when
+/// each is first seen.
+#[hook]
+fn use_flights(picture: &Picture<'_>, places: &[crate::geometry::Point]) -> Vec<Flight> {
+    let seen = use_mut_ref(Vec::<(Micros, Micros)>::new);
+    let (mut seen, now) = (seen.borrow_mut(), picture.pane.host.now());
+    seen.retain(|(sent, arrives)| (*sent..=*arrives).contains(&now));
+    picture.flights(places, &mut |arrives| {
+        let known = seen
+            .iter()
+            .find(|(_, other)| *other == arrives)
+            .map(|(sent, _)| *sent);
+        seen.extend(known.is_none().then_some((now, arrives)));
+        known.unwrap_or(now)
+    })
+}
+
+#[component]
+pub(super) fn ClusterPicture(props: &Props) -> Html {
+    let pane = &use_pane(&props.pane, PaneData::Cluster);
+    let (section, body) = (use_node_ref(), use_node_ref());
+    let measured = use_size(&body, SIZE);
+    let open = use_state_eq(|| Open::Nothing);
+    let on_act = {
+        let (host, open) = (pane.host.clone(), open.setter());
+        Callback::from(move |act| {
+            open.set(if let Act::Open(next) = act {
+                next
+            } else {
+                Open::Nothing
+            });
+            if let Act::Lines(lines) = act {
+                host.run_lines(lines);
+            }
+        })
+    };
+    let cluster = pane.host.cluster();
+    let has_second_row = props.staging.is_none() || measured.h > 300.0;
+    let layout = Layout::new(
+        cluster.members.len(),
+        measured,
+        if has_second_row { 36.0 } else { 10.0 },
+    );
+    let picture = Picture {
+        pane,
+        words: &pane.words.learn,
+        staging: props.staging.as_ref(),
+        cluster: &cluster,
+        actors: pane.host.read(Session::actors),
+        logs: pane.host.read(|session| session.log_tails(LOG_ENTRIES)),
+        layout: &layout,
+        on_act: on_act.clone(),
+    };
+    let places = picture.actor_places();
+    let flights = use_flights(&picture, &places);
+    {
+        let (body, paths) = (
+            body.clone(),
+            Vec::from_iter(flights.iter().map(|flight| flight.path)),
+        );
+        use_motion(&pane.host, move |frame| {
+            if let Some(body) = body.cast::<Element>() {
+                fly(&body, &paths, frame);
+            }
+        });
+    }
+    let landing = use_landing(&pane.host, cluster.revision);
+    let members = || {
+        cluster
+            .members
+            .iter()
+            .enumerate()
+            .filter(|(_, member)| !member.is_gone())
+    };
+    let pairs = members().flat_map(|(a, _)| {
+        members()
+            .filter(move |(b, _)| a < *b)
+            .map(move |(b, _)| (a, b))
+    });
+    let flight = |flight: Flight| html! { <g class="learn-message" data-testid={flight.test_id}>{ flight.drawing }</g> };
+    let (kind, counted, summary) = picture.summary();
+    let dot = |index: usize| html! { <i data-on={(index < counted).to_string()} /> };
+    let menu = Menu {
+        open: *open,
+        words: pane.words,
+        stage: &section,
+        on_act: &on_act,
+        in_challenge: false,
+    };
+    html! {
+        <section class="learn-cluster" ref={section.clone()} aria-label={picture.words.cluster} data-testid="stage">
+            <div ref={body}>
+                <svg viewBox={format!("0 0 {} {}", number(measured.w), number(measured.h))}>
+                    <g aria-hidden="true">{ for picture.actors.iter().zip(&places).map(|(actor, at)| picture.actor(actor, *at)) }</g>
+                    <g>{ for pairs.map(|(a, b)| picture.link(a, b)) }</g>
+                    <g>{ for members().map(|(index, member)| picture.member(index, member)) }</g>
+                    <g aria-hidden="true">
+                        <g>{ for members().map(|(index, member)| picture.below(index, member)) }</g>
+                        <g>{ for flights.into_iter().map(flight) }</g>
+                    </g>
+                </svg>
+            </div>
+            <p data-kind={kind} data-testid="cluster-summary">{ for (0..cluster.voters).map(dot) }{ summary }</p>
+            { landing }
+            if *open != Open::Nothing { { menu::fault_menu(&menu, &cluster, |a, b| picture.is_cut(a, b)) } }
+        </section>
+    }
+}

@@ -1,0 +1,56 @@
+//! The Learn view's top bar.
+
+use yew::prelude::*;
+
+use super::{Props, Tab};
+use crate::{
+    bar::logo,
+    icon::{Glyph, icon},
+    prefs::{Prefs, Theme},
+};
+
+pub(super) struct Header<'a> {
+    pub(super) props: &'a Props,
+    pub(super) tab: Tab,
+    pub(super) on_tab: Callback<Tab>,
+}
+
+impl Header<'_> {
+    pub(super) fn render(&self) -> Html {
+        let (props, prefs) = (self.props, self.props.prefs);
+        let words = &props.pane.words.learn;
+        let (language, theme) = (prefs.language.other(), prefs.theme.other());
+        let on_language = props.on_prefs.reform(move |_| Prefs { language, ..prefs });
+        let on_theme = props.on_prefs.reform(move |_| Prefs { theme, ..prefs });
+        let glyph = if theme == Theme::Dark {
+            Glyph::Moon
+        } else {
+            Glyph::Sun
+        };
+        let tab = |label: &'static str, is_current: bool, onclick: Callback<MouseEvent>| {
+            html! { <button type="button" aria-current={is_current.then_some("page")} {onclick}>{ label }</button> }
+        };
+        let own = |label, chosen: Tab| {
+            tab(
+                label,
+                self.tab == chosen,
+                self.on_tab.reform(move |_| chosen),
+            )
+        };
+        html! {
+            <header class="learn-top">
+                <span class="learn-brand">{ logo() }<span>{ "etcdscope" }</span></span>
+                <nav>
+                    { own(words.tour, Tab::Tour) }
+                    { own(words.playground, Tab::Playground) }
+                    { tab(words.lessons, false, props.on_lessons.clone()) }
+                </nav>
+                <button type="button" class="learn-workbench" title={words.workbench_help} onclick={props.on_workbench.clone()}>
+                    { icon(Glyph::Split) }<span>{ words.workbench }</span>
+                </button>
+                <button type="button" lang={language.tag()} onclick={on_language}>{ words.other_language }</button>
+                <button type="button" aria-label={words.theme} onclick={on_theme}>{ icon(glyph) }</button>
+            </header>
+        }
+    }
+}

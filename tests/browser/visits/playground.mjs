@@ -1,0 +1,138 @@
+// The playground, and which view opens: Learn or the Workbench.
+
+import assert from "node:assert/strict";
+
+import { Learner } from "../learn.mjs";
+
+const isWorkbench = (learner) => learner.page.locator(".app").waitFor();
+
+async function throughTheApi(browser, base) {
+  const learner = await Learner.open(browser, base);
+  const granted = await learner.exec("etcdctl lease grant 600");
+  const [, lease] = /^lease (\w+)/.exec(granted.stdout);
+  await learner.exec(`etcdctl put hello world --lease=${lease}`);
+  await learner.page.getByRole("heading", { name: "Playground" }).waitFor();
+  const health = ["leader", "term", "revision", "quorum"].map((item) => `health-${item}`);
+  for (const id of [...health, "node-infra1", "rev-2-0", `lease-${lease}`, "shell-shell 1", "store"]) {
+    await learner.byTestId(id).waitFor();
+  }
+  const before = await learner.page.evaluate(() => window.etcdscope.position().end);
+  await learner.page.waitForFunction((time) => window.etcdscope.position().end > time + 200_000, before);
+  const { width, height } = await learner.byTestId("store").boundingBox();
+  assert.ok(width * height >= (1366 * 650) / 3, `${width}×${height}`);
+
+  await learner.exec("sim isolate infra1");
+  await learner.exec("etcdctl put hello lost");
+  await learner.exec("sim heal");
+  await learner.page.locator('[data-testid^="dropped-infra1-"]').waitFor();
+  await learner.page.locator('[data-testid^="entry-infra2-"]').last().waitFor();
+  await learner.leave();
+}
+
+async function faultsAndRewind(browser, base) {
+  const learner = await Learner.open(browser, base);
+  const { page } = learner;
+  await learner.enter("etcdctl put hello world", "OK");
+  await learner.byTestId("node-infra1").click();
+  await page.getByRole("menuitem", { name: "Kill" }).click();
+  await page.getByText("Vote for me?").first().waitFor();
+  await learner.health("leader", /infra[23]/);
+  await learner.button("Link between infra2 and infra3").click();
+  await page.getByRole("menuitem", { name: "Cut this link" }).click();
+  await learner.health("quorum", /1\/3/);
+  await learner.byTestId("scrubber").fill("0");
+  await learner.health("revision", /r1/);
+  await learner.byTestId("scrubber").fill("1000");
+  await learner.button("Repair everything").click();
+  await learner.health("quorum", /3\/3/);
+  await learner.leave();
+}
+
+async function everySize(browser, base) {
+  for (const members of [1, 2, 7]) {
+    const learner = await Learner.open(browser, base, { query: `&mode=learn&members=${members}` });
+    await learner.button("Write a key").click();
+    await learner.byTestId("cluster-summary").getByText(`saved on all ${members}`).waitFor();
+    const shapes = learner.page.locator(".learn-member .learn-shape");
+    const boxes = await shapes.evaluateAll((all) => all.map((shape) => shape.getBoundingClientRect().toJSON()));
+    assert.equal(boxes.length, members);
+    for (const [index, a] of boxes.entries()) {
+      for (const b of boxes.slice(0, index)) assert.ok(Math.hypot(a.x - b.x, a.y - b.y) > b.width, `${members} overlap`);
+    }
+    await learner.leave();
+  }
+}
+
+async function switching(browser, base) {
+  const learner = await Learner.open(browser, base);
+  await learner.skipStage();
+  await learner.button("Workbench").click();
+  await isWorkbench(learner);
+  await learner.types("etcdctl get hello", "hello", "world");
+  await learner.page.reload();
+  await isWorkbench(learner);
+  await learner.health("revision", /r2/);
+  await learner.button("Learn").click();
+  await learner.atStage(1);
+  await learner.button("Lessons").click();
+  await learner.byTestId("door-see").waitFor();
+  await learner.leave();
+}
+
+async function olderAddresses(browser, base) {
+  const learner = await Learner.open(browser, base, { query: "&mode=workbench" });
+  const { page } = learner;
+  await isWorkbench(learner);
+  await learner.exec("etcdctl put old 1");
+  const link = await page.evaluate(() => window.etcdscope.link());
+  // A session was stored, but no mode: that is how earlier versions left the browser.
+  await page.goto(base);
+  await isWorkbench(learner);
+  await learner.health("revision", /r2/);
+  await learner.leave();
+  for (const address of [`#${link.split("#")[1]}`, "?view=leases", "?lesson=leases", "?members=5"]) {
+    const other = await Learner.open(browser, base);
+    await other.page.goto("about:blank");
+    await other.page.goto(base + address);
+    await isWorkbench(other);
+    await other.loaded();
+    await other.leave();
+  }
+}
+
+async function tourAfterPlaying(browser, base) {
+  const learner = await Learner.open(browser, base);
+  await learner.enter("etcdctl put mine 1", "OK");
+  await learner.button("Tour").click();
+  await learner.atStage(0);
+  await learner.skipStage();
+  assert.match(await learner.sentence().innerText(), /^Revision 2: hello/);
+  await learner.notice().getByRole("button").first().click();
+  await learner.sentence().getByText("mine was set").waitFor();
+  await learner.leave();
+}
+
+async function ownStagedLesson(browser, base) {
+  const text = "title Tea\nstep\ntitle One\nexpect put tea\nstage\ntitle Brew\n$ etcdctl put tea green\nstage\ntitle Drink\n";
+  const learner = await Learner.open(browser, base, { query: "&mode=workbench", viewport: { width: 1440, height: 900 } });
+  await learner.page.evaluate((story) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([story], "tea.story"));
+    document.querySelector(".lesson").dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+  }, text);
+  await learner.page.getByRole("heading", { name: "Brew" }).waitFor();
+  await learner.skipStage();
+  assert.equal(await learner.title(), "Drink");
+  assert.match(await learner.sentence().innerText(), /tea was set to “green”/);
+  await learner.leave();
+}
+
+export const visits = [
+  ["playground: a command through the API opens it, with the documented test IDs", throughTheApi],
+  ["playground: members and links offer faults, and the scrubber rewinds", faultsAndRewind],
+  ["playground: one to seven members", everySize, { full: true }],
+  ["playground: the Workbench has the same cluster and is remembered", switching],
+  ["playground: older links, sessions and URLs open the Workbench", olderAddresses, { full: true }],
+  ["playground: the tour starts in a new cluster and keeps the user's", tourAfterPlaying, { full: true }],
+  ["playground: a user's lesson with stages plays like the tour", ownStagedLesson, { full: true }],
+];
