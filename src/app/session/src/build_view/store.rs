@@ -13,7 +13,7 @@ use crate::{
 };
 use etcd::store::{Change, Store};
 use sim::{Node, Owner};
-use units::{LeaseId, Micros, StateHash};
+use units::{LeaseId, Micros, Revision, StateHash};
 
 /// With more keys than this, rows are grouped by prefix.
 const FOLD_ABOVE: usize = 16;
@@ -36,7 +36,9 @@ impl Session {
         let window = ((last + 1).saturating_sub(span).max(oldest), last);
 
         let keys = tree::matching(store, &query.filter);
-        let keys: Vec<&Bytes> = keys.filter(|key| exists_in(store, key, window)).collect();
+        // A filter also finds keys that were deleted before the window.
+        let has_row = |key: &&Bytes| !query.filter.is_empty() || exists_in(store, key, window);
+        let keys: Vec<&Bytes> = keys.filter(has_row).collect();
         let is_folded = keys.len() > FOLD_ABOVE;
         let mut places = tree::rows(&keys, is_folded.then_some(&query.toggled));
         places.truncate(ROWS_MAX);
@@ -57,6 +59,13 @@ impl Session {
             latest: self.latest_event(node),
             rows,
         }
+    }
+
+    /// A member's last change at or before a revision, with its key.
+    pub fn last_change(&self, member: usize, until: u64) -> Option<(Bytes, Revision)> {
+        let store = &self.scene.world().node(member)?.state().store;
+        let change = store.revisions(1..=until).next_back()?;
+        Some((change.key().clone(), change.revision()))
     }
 
     /// Changes whenever [`Self::store_view`] could return something else for this member.
@@ -94,6 +103,8 @@ impl Session {
             });
         } else {
             row.values = self.key_versions(node, &row.key, window);
+            let newest = node.state().store.changes_back(&row.key, u64::MAX).next();
+            row.newest = newest.map(|change| change.revision());
             let lease = node.state().lessor.lease_of(&row.key);
             row.lease = (lease != LeaseId::NONE).then_some(lease);
         }
@@ -110,7 +121,7 @@ impl Session {
                 true => Ending::Deleted,
                 false => Ending::Overwritten,
             };
-            (revision, ending)
+            (change.revision(), ending)
         };
         let mut end = change_after(store, key, last).as_ref().map(ending);
         let mut versions = Vec::new();
@@ -121,9 +132,11 @@ impl Session {
                     value: dot.value,
                     create_revision: dot.create,
                     mod_revision: revision,
+                    sub_revision: dot.revision.sub,
                     version: dot.version,
                     lease: dot.lease,
-                    end,
+                    end: end.map(|(revision, ending)| (revision.main, ending)),
+                    end_sub_revision: end.map_or(0, |(revision, _)| revision.sub),
                 });
             }
             if revision < first || (revision == first && !change.tombstone()) {

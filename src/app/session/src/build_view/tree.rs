@@ -233,7 +233,8 @@ mod tests {
         let keys: Vec<Bytes> = keys.iter().map(|key| Bytes::from(*key)).collect();
         let keys: Vec<&Bytes> = keys.iter().collect();
         let mut out = Vec::new();
-        Level { sight, few: true }.fold(&keys, 0, 0, &mut out);
+        let flipped = &sight.flipped;
+        Level { flipped, few: true }.fold(&keys, 0, 0, &mut out);
         let shown = |place: LanePlace| {
             let text = String::from_utf8_lossy(&place.key[place.said..]).into_owned();
             (text, place.group, place.depth)

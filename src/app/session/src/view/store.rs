@@ -3,7 +3,7 @@
 
 use bytes::Bytes;
 
-use units::{Index, LeaseId, Micros, Term};
+use units::{Index, LeaseId, Micros, Revision, Term};
 
 /// Selects the part of a member's store to show.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -27,9 +27,10 @@ pub struct StoreView {
     pub oldest: u64,
     /// The first and last revision of the window, both readable.
     pub window: (u64, u64),
-    /// In key order. Keys that did not exist anywhere in the window have no row.
+    /// In key order. Keys that did not exist anywhere in the window have no row, unless they match
+    /// a filter.
     pub rows: Vec<StoreRow>,
-    /// The number of keys that match the filter and exist somewhere in the window.
+    /// The number of keys that qualify for a row.
     pub key_count: usize,
     /// How many of those are in no row, because of the limit on rows.
     pub omitted_keys: usize,
@@ -54,6 +55,8 @@ pub struct StoreRow {
     pub prefix: Option<PrefixRow>,
     /// The key's values within the window, oldest first. Empty for a prefix.
     pub values: Vec<KeyVersion>,
+    /// The key's newest put or deletion, in the window or not. `None` for a prefix.
+    pub newest: Option<Revision>,
     /// The key's lease now, or the lease that expires first under a closed prefix.
     pub lease: Option<LeaseId>,
 }
@@ -73,10 +76,14 @@ pub struct KeyVersion {
     pub value: Bytes,
     pub create_revision: u64,
     pub mod_revision: u64,
+    /// The position of the put among the changes of its revision.
+    pub sub_revision: u32,
     pub version: u64,
     pub lease: LeaseId,
     /// The revision that replaced or deleted it, which may be beyond the window.
     pub end: Option<(u64, Ending)>,
+    /// The position of that change in its revision.
+    pub end_sub_revision: u32,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -92,9 +99,38 @@ impl StoreRow {
     pub fn value_at(&self, revision: u64) -> Option<&KeyVersion> {
         self.values.iter().find(|value| value.exists_at(revision))
     }
+
+    /// The puts and deletions of [`Self::values`], oldest first.
+    pub fn changes(&self) -> impl DoubleEndedIterator<Item = Revision> {
+        let changes = self.values.iter();
+        let changes = changes.flat_map(|value| [Some(value.revision()), value.deletion()]);
+        changes.flatten()
+    }
+
+    /// Whether a revision of the window changed this key, or a key under this closed prefix.
+    pub fn is_changed_in(&self, revision: u64) -> bool {
+        match &self.prefix {
+            Some(prefix) => prefix.writes.contains(&revision),
+            None => self.changes().any(|change| change.main == revision),
+        }
+    }
 }
 
 impl KeyVersion {
+    pub const fn revision(&self) -> Revision {
+        Revision {
+            main: self.mod_revision,
+            sub: self.sub_revision,
+        }
+    }
+
+    /// The revision that deleted this value, if one did.
+    pub fn deletion(&self) -> Option<Revision> {
+        let (main, ending) = self.end?;
+        let sub = self.end_sub_revision;
+        (ending != Ending::Overwritten).then_some(Revision { main, sub })
+    }
+
     pub fn exists_at(&self, revision: u64) -> bool {
         self.mod_revision <= revision && self.end.is_none_or(|(end, _)| revision < end)
     }

@@ -29,12 +29,39 @@ texts! {
     lanes: &'static str =
         "Keys and their values. Use the arrow keys to select one.",
         "各个 key 及其值。用方向键选择。";
-    watch: fn(&str) -> String = |key| format!("watch {key}"), |key| format!("监听 {key}");
+    watch: &'static str = "watch", "监听";
+    earlier: &'static str = "earlier revisions", "更早的 revision";
+    newest: &'static str = "newest", "最新";
 
     read_at: &'static str = "Read at revision", "在指定 revision 读取";
     reading: fn(u64) -> String =
         |revision| format!("Read at revision {revision}"),
         |revision| format!("在 revision {revision} 读取");
+    /// The slider's value at the newest revision.
+    reading_now: fn(u64) -> String =
+        |revision| format!("{revision}, now"),
+        |revision| format!("{revision}，现在");
+    /// Revision, key, value.
+    read_value: fn(u64, &str, &str) -> String =
+        |revision, key, value| format!("At revision {revision}, {key} was “{value}”."),
+        |revision, key, value| format!("在 revision {revision}，{key} 的值是“{value}”。");
+    read_not_yet: fn(u64, &str) -> String =
+        |revision, key| format!("At revision {revision}, {key} did not exist yet."),
+        |revision, key| format!("在 revision {revision}，{key} 还不存在。");
+    read_absent: fn(u64, &str) -> String =
+        |revision, key| format!("At revision {revision}, {key} did not exist."),
+        |revision, key| format!("在 revision {revision}，{key} 不存在。");
+    read_count: fn(u64, usize) -> String =
+        |revision, count| match count {
+            0 => format!("At revision {revision}, the store was empty."),
+            _ => format!("At revision {revision}, the store had {}.", keys(count)),
+        },
+        |revision, count| match count {
+            0 => format!("在 revision {revision}，存储是空的。"),
+            _ => format!("在 revision {revision}，存储里有 {count} 个 key。"),
+        };
+    /// The tooltip of the read line's command.
+    insert_command: &'static str = "Put this command at the prompt", "把这条命令填到命令行";
 
     leases: &'static str = "Leases: time left", "租约：剩余时间";
     leases_short: &'static str = "Leases", "租约";
@@ -48,6 +75,8 @@ texts! {
     lease_expired: fn(&str) -> String =
         |letter| format!("Lease {letter} expired"),
         |letter| format!("租约 {letter} 已到期");
+    /// Beside the bar of a lease without keys.
+    no_attached_keys: &'static str = "no keys attached", "没有关联的 key";
     /// Replaces the time left.
     no_leader: &'static str = "no leader", "无 Leader";
 
@@ -102,6 +131,9 @@ texts! {
     value_summary: fn(&str, &str, u64) -> String =
         |key, value, revision| format!("{key}: {value}, written in revision {revision}"),
         |key, value, revision| format!("{key}：{value}，写入于 revision {revision}");
+    deletion_summary: fn(&str, u64) -> String =
+        |key, revision| format!("{key} was deleted in revision {revision}."),
+        |key, revision| format!("{key} 在 revision {revision} 中被删除。");
     prefix_summary: fn(&str, usize) -> String =
         |prefix, count| format!("{prefix}, {}. Press Enter to open or close it.", keys(count)),
         |prefix, count| format!("{prefix}，{count} 个 key。按 Enter 展开或收起。");
@@ -113,6 +145,11 @@ texts! {
         ["key", "值", "写入时的 revision", "租约"];
 
     filter: &'static str = "Filter keys", "筛选 key";
+    filter_help: &'static str =
+        "Type part of a key, or --prefix and its beginning. \\x00 stands for a byte. \
+         Deleted keys match too. Enter selects the first match.",
+        "输入 key 的一部分，或 --prefix 加前缀。\\x00 表示一个字节。\
+         已删除的 key 也能找到；按 Enter 选中第一个。";
     /// All matching keys, and those that have no row.
     key_count: fn(usize, usize) -> String =
         |count, omitted| match omitted {
@@ -131,15 +168,19 @@ texts! {
 
     internals: &'static str = "Internals", "内部结构";
     raft_log: &'static str = "Raft log", "Raft 日志";
-    logs_agree: &'static str = "the same on all members", "所有成员完全一致";
-    logs_differ: &'static str =
-        "dashed entries are not committed", "虚线条目尚未提交";
+    logs_agree: &'static str = "all members", "所有成员";
+    uncommitted: &'static str = "uncommitted", "未提交";
     term: fn(u64) -> String = |term| format!("term {term}"), |term| format!("任期 {term}");
     no_revision: &'static str = "no revision", "无 revision";
     new_leader: &'static str = "new leader", "新 Leader";
     membership: &'static str = "members", "成员变更";
     bookkeeping: &'static str = "internal", "内部条目";
-    min_heap: &'static str = "Min-heap: soonest on top", "最小堆：最先到期的在顶端";
+    min_heap: &'static str = "Min-heap", "最小堆";
+    heap_order: &'static str = "soonest on top", "堆顶最先到期";
+    /// Heap entries below the levels that are drawn.
+    deeper: fn(usize) -> String =
+        |count| format!("+{count} below"),
+        |count| format!("下面还有 {count} 个");
     root: &'static str = "root", "堆顶";
     /// Beside a heap entry that only remains to retry a revocation.
     retry: &'static str = "retry", "重试";

@@ -3,16 +3,14 @@
 
 use yew::prelude::*;
 
-use super::{Picture, labels, layout::MARGIN};
+use super::{Picture, labels, layout::LeaseScale};
 use crate::{
     geometry::{Point, text::sans},
     svg::{self, band},
 };
 use units::Micros;
 
-pub(super) const HEIGHT: f64 = 62.0;
-const TITLE_Y: f64 = 20.0;
-const NUMBERS_Y: f64 = 46.0;
+const TITLE_Y: f64 = 19.0;
 
 impl Picture<'_> {
     /// The revisions that have room for a number.
@@ -26,91 +24,103 @@ impl Picture<'_> {
             .collect()
     }
 
-    pub(super) fn axis(&self) -> Html {
-        let layout = self.layout;
+    /// In the Workbench the tab is the title, and the axis needs only one row.
+    fn has_title_row(&self) -> bool {
+        self.followed.is_none()
+    }
+
+    pub(super) fn axis_height(&self) -> f64 {
+        if self.has_title_row() { 60.0 } else { 32.0 }
+    }
+
+    fn numbers_y(&self) -> f64 {
+        self.axis_height() - 15.0
+    }
+
+    pub fn axis(&self) -> Html {
+        let (layout, y) = (self.layout, self.numbers_y());
         let handle = layout.x(self.read_revision());
-        let reach = self.handle_width() / 2.0 + sans(&self.view.window.1.to_string(), 14.0) / 2.0;
-        let mut parts = Vec::new();
-        if let Some(scale) = layout.scale {
-            let area = band(layout.now_x, layout.size.w, HEIGHT / 2.0, HEIGHT);
-            parts.push(svg::rect("store-future-ground", area, 0.0));
-            let title = if layout.is_narrow {
-                self.words.leases_short
-            } else {
-                self.words.leases
-            };
+        let half_number = sans(&self.view.window.1.to_string(), 14.0) / 2.0;
+        let reach = self.handle_width() / 2.0 + half_number;
+        let mut parts: Vec<Html> = layout
+            .scale
+            .map(|scale| self.lease_axis(scale))
+            .into_iter()
+            .collect();
+        let title_end = layout.margin + sans(self.words.revision, 12.5) - 4.0;
+        let mut free_from = 0.0;
+        if !layout.has_names_above
+            && (!self.has_handle() || handle - self.handle_width() / 2.0 > title_end)
+        {
             parts.push(svg::text(
-                "store-lease-title",
-                Point::new(layout.now_x + 32.0, TITLE_Y),
-                13.0,
-                title,
+                "store-note",
+                Point::new(layout.margin, y),
+                12.5,
+                self.words.revision,
             ));
-            let halves: &[u32] = if layout.is_narrow {
-                &[0, 2]
-            } else {
-                &[0, 1, 2]
-            };
-            for half in halves {
-                let time = Micros(scale.span.0 / 2 * u64::from(*half));
-                // A scale of 5 s has no whole number in its middle.
-                if time.0.is_multiple_of(1_000_000)
-                    && (time.as_secs() <= 120 || time.as_secs().is_multiple_of(60))
-                {
-                    let at = Point::new(scale.left + scale.length(time), NUMBERS_Y);
-                    parts.push(svg::text(
-                        "store-note middle",
-                        at,
-                        12.0,
-                        labels::duration(time, self.words.units),
-                    ));
-                }
-            }
+            free_from = title_end;
         }
-        let left = if layout.is_narrow {
-            layout.history_left
-        } else {
-            MARGIN
-        };
-        parts.push(svg::text(
-            "store-title",
-            Point::new(left, TITLE_Y),
-            15.0,
-            self.words.title,
-        ));
-        let caption = match layout.is_narrow {
-            true => Point::new(left + sans(self.words.title, 15.0) + 10.0, TITLE_Y),
-            false => Point::new(left, NUMBERS_Y),
-        };
-        parts.push(svg::text("store-note", caption, 12.5, self.words.revision));
         for revision in self.numbered_revisions() {
-            let at = Point::new(layout.x(revision), NUMBERS_Y);
-            if !self.has_handle() || (at.x - handle).abs() > reach {
-                parts.push(svg::text(
-                    "store-number middle",
-                    at,
-                    14.0,
-                    revision.to_string(),
-                ));
+            let at = Point::new(layout.x(revision), y);
+            let is_covered = self.has_handle() && (at.x - handle).abs() <= reach;
+            if !is_covered && at.x - half_number >= free_from {
+                let class = if revision == self.view.revision {
+                    "store-number newest middle"
+                } else {
+                    "store-number middle"
+                };
+                parts.push(svg::text(class, at, 14.0, revision.to_string()));
             }
         }
-        if self.view.window.1 == self.view.revision && self.view.revision > 1 {
+        if self.shows_now() {
             let half = sans(self.words.now, 12.0) / 2.0 + 9.0;
+            let at = Point::new(layout.now_x, if self.has_title_row() { TITLE_Y } else { y });
             parts.extend([
-                svg::vertical("store-now", layout.now_x, TITLE_Y, HEIGHT),
+                svg::vertical("store-now", at.x, at.y, self.axis_height()),
                 svg::rect(
                     "store-now-tag",
-                    band(layout.now_x - half, layout.now_x + half, TITLE_Y, 20.0),
+                    band(at.x - half, at.x + half, at.y, 20.0),
                     10.0,
                 ),
-                svg::text(
-                    "store-now-text middle",
-                    Point::new(layout.now_x, TITLE_Y),
-                    12.0,
-                    self.words.now,
-                ),
+                svg::text("store-now-text middle", at, 12.0, self.words.now),
             ]);
         }
         html! { <g aria-hidden="true">{ for parts }</g> }
+    }
+
+    fn lease_axis(&self, scale: LeaseScale) -> Html {
+        let (layout, height) = (self.layout, self.axis_height());
+        let area = band(layout.now_x, layout.size.w, height / 2.0, height);
+        let mut parts = vec![svg::rect("store-future-ground", area, 0.0)];
+        if self.has_title_row() {
+            let at = Point::new(layout.now_x + 32.0, TITLE_Y);
+            let fits = at.x + sans(self.words.leases, 13.0) + 6.0 <= layout.size.w;
+            let title = if fits {
+                self.words.leases
+            } else {
+                self.words.leases_short
+            };
+            parts.push(svg::text("store-lease-title", at, 13.0, title));
+        }
+        // In a single row, the now tag takes the place of zero.
+        for time in scale
+            .ticks()
+            .into_iter()
+            .filter(|time| self.has_title_row() || *time > Micros::ZERO)
+        {
+            let at = Point::new(scale.left + scale.length(time), self.numbers_y());
+            let (class, at) = match time == scale.span {
+                true => ("store-note end", at.moved(6.0, 0.0)),
+                false => ("store-note middle", at),
+            };
+            parts.push(svg::text(
+                class,
+                at,
+                12.0,
+                labels::duration(time, self.words.units),
+            ));
+        }
+        svg::group("store-lease-axis", parts)
     }
 
     /// A store that has only one revision has no past to read.
@@ -123,12 +133,11 @@ impl Picture<'_> {
         sans(&self.read_revision().to_string(), 14.0) + 38.0
     }
 
-    pub(super) fn handle(&self, onkeydown: Callback<KeyboardEvent>) -> Html {
+    pub fn handle(&self, onkeydown: Callback<KeyboardEvent>) -> Html {
         let revision = self.read_revision();
-        let (at, half) = (
-            Point::new(self.layout.x(revision), NUMBERS_Y),
-            self.handle_width() / 2.0,
-        );
+        let half = self.handle_width() / 2.0;
+        let line = self.layout.x(revision);
+        let at = Point::new(line.max(half + 3.0), self.numbers_y());
         let arrows = format!(
             "M{}l-4 4l4 4M{}l4 4l-4 4",
             at.moved(12.0 - half, -4.0).words(),
@@ -139,8 +148,8 @@ impl Picture<'_> {
                 tabindex="0" aria-label={self.words.read_at} data-testid="read-line"
                 aria-valuemin={self.view.oldest.to_string()}
                 aria-valuemax={self.view.revision.to_string()}
-                aria-valuenow={revision.to_string()} {onkeydown}>
-                if self.read.is_some() { { svg::vertical("store-read-line", at.x, at.y, HEIGHT) } }
+                aria-valuenow={revision.to_string()} aria-valuetext={self.read_summary()} {onkeydown}>
+                if self.read.is_some() { { svg::vertical("store-read-line", line, at.y, self.axis_height()) } }
                 { svg::rect("store-grip", band(at.x - half, at.x + half, at.y, 26.0), 13.0) }
                 { svg::path("store-arrow", arrows) }
                 { svg::text("store-number middle", at, 14.0, revision.to_string()) }

@@ -1,19 +1,16 @@
-//! Draws what the Internals switch adds under the store picture: the Raft log under the revisions,
-//! and the leader's lease heap under the bars, on their scale.
+//! What the Internals switch adds under the store picture, and the drawing of its Raft log. Each
+//! entry that created a revision points up to it.
 
 use yew::prelude::*;
 
 use super::{
-    Picture, labels,
-    layout::{LeaseScale, MARGIN},
+    Picture,
+    heap::{ENTRIES_MAX, HeapEntry},
+    labels,
 };
 use crate::{
     figures,
-    geometry::{
-        Point,
-        heap::{level, parent},
-        number,
-    },
+    geometry::Point,
     i18n::store::Store as Words,
     svg::{self, band},
 };
@@ -21,33 +18,30 @@ use session::{
     Session,
     view::{EntryAction, LogEntry, LogTail},
 };
-use units::{LeaseId, Micros};
 
-const ENTRY_WIDTH: f64 = 92.0;
-/// The heap's levels that are drawn.
-const LEVELS: u32 = 4;
-const LOG_TOP: f64 = 54.0;
+const ENTRY_WIDTH: f64 = 88.0;
+/// The room for the members' names.
+const NAMES_WIDTH: f64 = 100.0;
+/// The room above the entries for their pointers.
+const LOG_TOP: f64 = 28.0;
+const ROW_HEIGHT: f64 = 18.0;
 
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(super) struct Internals {
+pub struct Internals {
     /// One log if all members agree, or else each member's with its name.
     logs: Vec<(String, LogTail)>,
+    member_count: usize,
     /// In the heap's array order.
-    heap: Vec<HeapEntry>,
-}
-
-#[derive(Clone, Debug, PartialEq)]
-struct HeapEntry {
-    lease: LeaseId,
-    letter: String,
-    /// `None` if the entry only remains to retry a revocation.
-    expires: Option<Micros>,
+    pub(super) heap: Vec<HeapEntry>,
+    /// The number of heap entries that are not drawn.
+    pub(super) deeper: usize,
 }
 
 impl Internals {
     /// Reads as many log entries as fit into `width`.
-    pub(super) fn read(session: &Session, width: f64) -> Self {
-        let mut tails = session.log_tails(((width - 90.0) / ENTRY_WIDTH).max(1.0) as u64);
+    pub fn read(session: &Session, width: f64) -> Self {
+        let mut tails = session.log_tails(((width - NAMES_WIDTH) / ENTRY_WIDTH).max(1.0) as u64);
+        let member_count = tails.len();
         let agree = tails
             .windows(2)
             .all(|pair| pair[0].entries == pair[1].entries);
@@ -61,24 +55,34 @@ impl Internals {
             .heap
             .iter()
             .filter(|_| leases.primary)
-            .take((1 << LEVELS) - 1);
+            .take(ENTRIES_MAX);
         let heap = heap.map(|node| HeapEntry {
             lease: node.lease,
             letter: session.lease_letter(node.lease),
             expires: (!leases.is_retry(node)).then_some(node.expires),
         });
         Self {
+            member_count,
+            deeper: match leases.primary {
+                true => leases
+                    .heap
+                    .len()
+                    .max(leases.count)
+                    .saturating_sub(ENTRIES_MAX),
+                false => 0,
+            },
             heap: heap.collect(),
             logs: tails.into_iter().map(|tail| (name(&tail), tail)).collect(),
         }
     }
 
-    fn row_height(&self) -> f64 {
-        if self.logs.len() > 1 { 26.0 } else { 46.0 }
+    /// The same whether the logs agree or not, so that the picture keeps still during a write.
+    fn log_height(&self) -> f64 {
+        self.member_count.max(3) as f64 * ROW_HEIGHT
     }
 
     pub(super) fn height(&self) -> f64 {
-        (LOG_TOP + self.logs.len() as f64 * self.row_height() + 24.0).max(128.0)
+        LOG_TOP + self.log_height() + 40.0
     }
 }
 
@@ -100,93 +104,100 @@ pub(crate) fn describe(action: &EntryAction, words: &Words) -> (&'static str, St
 }
 
 impl Picture<'_> {
-    pub(super) fn internals(&self, internals: &Internals) -> Html {
-        let mut parts = self.raft_log(internals);
+    /// Draws the Internals.
+    pub fn below(&self, internals: &Internals) -> Html {
+        let mut parts = vec![svg::group("store-log", self.raft_log(internals))];
         if let Some(scale) = self.layout.scale {
-            parts.push(self.lease_area(scale, internals.height()));
-            parts.push(self.heap(internals, scale));
+            parts.extend([
+                self.lease_area(scale, internals.height()),
+                self.heap(internals),
+            ]);
         }
         svg::group("store-internals", parts)
     }
 
     fn raft_log(&self, internals: &Internals) -> Vec<Html> {
-        let (logs, words) = (&internals.logs, self.words);
-        let is_shared = logs.len() == 1;
-        let note = if is_shared {
-            words.logs_agree
-        } else {
-            words.logs_differ
+        let (logs, words, margin) = (&internals.logs, self.words, self.layout.margin);
+        let title = Point::new(margin, 15.0);
+        let mut parts = vec![svg::text("store-title", title, 12.5, words.raft_log)];
+        let entries = logs.iter().flat_map(|(_, log)| &log.entries);
+        let last = entries.map(|entry| entry.index.0).max().unwrap_or(0);
+        // The newest entry ends at the now line.
+        let left = |entry: &LogEntry| {
+            self.layout.now_x - 4.0 - (last + 1 - entry.index.0) as f64 * ENTRY_WIDTH
         };
-        let mut parts = vec![
-            svg::text(
-                "store-title",
-                Point::new(MARGIN, 17.0),
-                13.0,
-                words.raft_log,
-            ),
-            svg::text("store-note", Point::new(MARGIN + 76.0, 17.0), 12.0, note),
-        ];
-        let entries = || logs.iter().flat_map(|(_, log)| &log.entries);
-        let first = entries().map(|entry| entry.index.0).min().unwrap_or(0);
-        let left = if is_shared { MARGIN } else { MARGIN + 60.0 };
-        let x = |entry: &LogEntry| left + (entry.index.0 - first) as f64 * ENTRY_WIDTH;
-        let height = internals.row_height();
+        let height = internals.log_height() / logs.len().max(1) as f64;
         for (row, (name, log)) in logs.iter().enumerate() {
             let y = LOG_TOP + (row as f64 + 0.5) * height;
-            parts.push(svg::text(
-                "store-note",
-                Point::new(MARGIN, y),
-                12.0,
-                labels::fit_name(name, 58.0, 12.0),
-            ));
-            parts.extend(
-                log.entries
-                    .iter()
-                    .map(|entry| self.log_entry(entry, Point::new(x(entry), y), height)),
-            );
+            let name = match name.is_empty() {
+                true => words.logs_agree.to_owned(),
+                false => labels::fit_name(name, NAMES_WIDTH - margin - 8.0, 12.0),
+            };
+            parts.push(svg::text("store-note", Point::new(margin, y), 12.0, name));
+            let entry = |entry| self.log_entry(entry, Point::new(left(entry), y), height);
+            parts.extend(log.entries.iter().map(entry));
         }
         // The term bands and the revisions are those of the log that is most up to date.
         let newest = logs
             .iter()
             .max_by_key(|(_, log)| log.entries.last().map(|entry| (entry.term, entry.index)));
         let newest = newest.map_or(&[][..], |(_, log)| &log.entries);
+        let bottom = LOG_TOP + internals.log_height();
         for run in newest.chunk_by(|one, next| one.term == next.term) {
-            let (start, term) = (x(&run[0]), run[0].term.0);
-            let area = band(
-                start,
-                start + run.len() as f64 * ENTRY_WIDTH - 4.0,
-                42.0,
-                18.0,
-            );
-            parts.push(svg::rect(
-                if term % 2 == 0 {
-                    "store-term even"
-                } else {
-                    "store-term"
-                },
-                area,
-                4.0,
-            ));
-            parts.push(svg::text(
-                "store-term-text",
-                Point::new(start + 6.0, 42.0),
-                12.0,
-                (words.term)(term),
-            ));
+            let (start, term, y) = (left(&run[0]), run[0].term.0, bottom + 27.0);
+            let area = band(start, start + run.len() as f64 * ENTRY_WIDTH - 4.0, y, 17.0);
+            let class = if term % 2 == 0 {
+                "store-term even"
+            } else {
+                "store-term"
+            };
+            parts.extend([
+                svg::rect(class, area, 4.0),
+                svg::text(
+                    "store-term-text",
+                    Point::new(start + 6.0, y),
+                    12.0,
+                    (words.term)(term),
+                ),
+            ]);
         }
-        for entry in newest.iter().filter(|entry| entry.is_committed) {
-            let at = Point::new(
-                x(entry) + ENTRY_WIDTH / 2.0 - 2.0,
-                LOG_TOP + logs.len() as f64 * height + 10.0,
-            );
+        for entry in newest {
+            let at = Point::new(left(entry) + ENTRY_WIDTH / 2.0 - 2.0, bottom + 8.0);
             parts.push(match entry.revision {
                 Some(revision) => {
-                    svg::text("store-made middle", at, 12.0, format!("→ rev {revision}"))
+                    svg::text("store-made middle", at, 12.0, format!("rev {revision}"))
                 }
-                None => svg::text("store-note middle", at, 12.0, words.no_revision),
+                None if entry.is_committed => {
+                    svg::text("store-note middle", at, 12.0, words.no_revision)
+                }
+                None => svg::text("store-note middle", at, 12.0, words.uncommitted),
             });
+            parts.extend(
+                entry
+                    .revision
+                    .and_then(|revision| self.pointer(at.x, revision)),
+            );
         }
         parts
+    }
+
+    /// An arrow from the top of an entry to its revision's column, if that is in the window.
+    fn pointer(&self, x: f64, revision: u64) -> Option<Html> {
+        let (first, last) = self.view.window;
+        let tip = (first..=last)
+            .contains(&revision)
+            .then(|| self.layout.x(revision))?;
+        let [from, bend, turn, to] = [(x, LOG_TOP + 1.0), (x, 14.0), (tip, 22.0), (tip, 7.0)]
+            .map(|(x, y)| Point::new(x, y).words());
+        let class = if revision == self.read_revision() {
+            "store-pointer read"
+        } else {
+            "store-pointer"
+        };
+        Some(svg::path(
+            class,
+            format!("M{from}C{bend} {turn} {to}v-5m-3.5 4l3.5 -4l3.5 4"),
+        ))
     }
 
     fn log_entry(&self, entry: &LogEntry, at: Point, height: f64) -> Html {
@@ -201,79 +212,28 @@ impl Picture<'_> {
             "store-entry uncommitted"
         };
         let center = at.moved(ENTRY_WIDTH / 2.0 - 2.0, 0.0);
-        let line = |text: &str, dy: f64| {
-            let text = labels::fit_name(text.trim_end(), ENTRY_WIDTH - 10.0, 12.0);
-            svg::text("store-entry-text middle", center.moved(0.0, dy), 12.0, text)
+        let line = |class, text: &str, dy: f64| {
+            let text = labels::fit_name(text.trim_end(), ENTRY_WIDTH - 6.0, 12.0);
+            svg::text(class, center.moved(0.0, dy), 12.0, text)
         };
         let mut parts = vec![
             html! { <title>{ format!("{} {verb} {object}", entry.index) }</title> },
             svg::rect(
                 class,
-                band(at.x, at.x + ENTRY_WIDTH - 4.0, at.y, height - 4.0),
-                6.0,
+                band(at.x, at.x + ENTRY_WIDTH - 4.0, at.y, height - 2.0),
+                (height / 4.0).min(8.0),
             ),
         ];
         if height > 40.0 && !object.is_empty() {
-            parts.extend([line(verb, -8.0), line(&object, 8.0)]);
+            parts.push(line("store-entry-text verb middle", verb, -8.0));
+            parts.push(line("store-entry-text middle", &object, 8.0));
         } else {
-            parts.push(line(&format!("{verb} {object}"), 0.0));
+            parts.push(line(
+                "store-entry-text middle",
+                &format!("{verb} {object}"),
+                0.0,
+            ));
         }
         svg::group(tint, parts)
-    }
-
-    fn heap(&self, internals: &Internals, scale: LeaseScale) -> Html {
-        let pitch = ((internals.height() - 62.0) / f64::from(LEVELS - 1)).min(26.0);
-        let position = |index: usize| {
-            let left = internals.heap[index]
-                .expires
-                .map_or(Micros::ZERO, |at| at.since(self.now));
-            Point::new(
-                scale.left + scale.length(left),
-                20.0 + f64::from(level(index)) * pitch,
-            )
-        };
-        let edge = |index: usize| {
-            Some(svg::line(
-                "store-heap-edge",
-                position(parent(index)?),
-                position(index),
-            ))
-        };
-        let node = |(index, entry): (usize, &HeapEntry)| {
-            let (at, origin) = (position(index), Point::new(0.0, 0.0));
-            let class = match (entry.expires, index) {
-                (None, _) => "store-heap-node retry",
-                (_, 0) => "store-heap-node root",
-                _ => "store-heap-node",
-            };
-            let note = if entry.expires.is_none() {
-                self.words.retry
-            } else if index == 0 {
-                self.words.root
-            } else {
-                ""
-            };
-            // Keyed by lease, so that the style sheet animates a node that sifts up or down.
-            html! {
-                <g key={entry.lease.0} {class} transform={format!("translate({} {})", number(at.x), number(at.y))}>
-                    { svg::vertical("store-heap-drop", 0.0, -at.y, -11.0) }
-                    { svg::circle("store-heap-disc", origin, 11.0) }
-                    { svg::text("store-heap-text middle", origin, 12.0, entry.letter.clone()) }
-                    if at.x - scale.left > 30.0 {
-                        { svg::text("store-note end", origin.moved(-16.0, 0.0), 12.0, note) }
-                    } else {
-                        { svg::text("store-note", origin.moved(16.0, -6.0), 12.0, note) }
-                    }
-                </g>
-            }
-        };
-        let caption = Point::new(self.layout.now_x + 12.0, internals.height() - 14.0);
-        html! {
-            <g class="store-heap">
-                { svg::text("store-note", caption, 12.0, self.words.min_heap) }
-                <g>{ for (1..internals.heap.len()).filter_map(edge) }</g>
-                <g>{ for internals.heap.iter().enumerate().map(node) }</g>
-            </g>
-        }
     }
 }

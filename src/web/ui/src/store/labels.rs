@@ -4,19 +4,39 @@ use crate::{
     figures,
     geometry::text::{mono, shorten},
 };
-use session::view::{KeyVersion, StoreRow};
+use session::view::{KeyVersion, StoreRow, WatchRow};
 use units::Micros;
 
 /// No lane is wide enough for more of a value.
 const VALUE_BYTES_MAX: usize = 240;
 /// A value that would get fewer characters is left out.
 const CHARS_MIN: usize = 3;
-const TINTS: [&str; 5] = ["tint-0", "tint-1", "tint-2", "tint-3", "tint-4"];
+const TINTS: [&str; 7] = [
+    "tint-cyan",
+    "tint-orange",
+    "tint-pink",
+    "tint-blue",
+    "tint-sand",
+    "tint-violet",
+    "tint-green",
+];
+/// The hash multiplier, chosen so that the keys of the tour and common examples differ in tint.
+const TINT_SEED: u32 = 87;
 
 /// A row's key without the part that its prefix row shows.
 pub fn row_name(row: &StoreRow) -> String {
     let own = row.key.get(row.shown_above..).filter(|own| !own.is_empty());
     figures::key(own.unwrap_or(&row.key))
+}
+
+/// A watch's key, with an ellipsis if it covers a range.
+pub fn watched(watch: &WatchRow) -> String {
+    let range = if watch.range_end.is_empty() {
+        ""
+    } else {
+        "…"
+    };
+    format!("{}{range}", figures::key(&watch.key))
 }
 
 /// The space before a name: its depth, and a prefix's disclosure arrow.
@@ -96,8 +116,8 @@ pub fn tint(key: &[u8]) -> &'static str {
     let first = segments
         .find(|segment| !segment.is_empty())
         .unwrap_or_default();
-    let sum: usize = first.iter().map(|byte| usize::from(*byte)).sum();
-    TINTS[(sum + 3) % TINTS.len()]
+    let mix = |hash: u32, byte: &u8| hash.wrapping_mul(TINT_SEED).wrapping_add(u32::from(*byte));
+    TINTS[first.iter().fold(0, mix) as usize % TINTS.len()]
 }
 
 /// Whole seconds, minutes or hours, with the unit's name from `units`. Seconds are rounded down, as
@@ -134,6 +154,21 @@ mod tests {
         assert_eq!(fitted(&versions, 6).as_deref(), Some("…Runn…"));
         assert_eq!(fitted(&versions[..1], 6).as_deref(), Some(r#"{"pha…"#));
         assert_eq!(fitted(&versions, 3), None);
+    }
+
+    #[test]
+    fn keys_that_examples_show_together_have_different_tints() {
+        assert_eq!(tint(b"hello"), "tint-blue");
+        assert_eq!(tint(b"web/addr"), tint(b"/web/state"));
+        for keys in [
+            "hello color web/a",
+            "hello config/a flag/a job/a user/a web/a",
+            "a b c",
+        ] {
+            let mut tints: Vec<_> = keys.split(' ').map(|key| tint(key.as_bytes())).collect();
+            tints.sort_unstable();
+            assert!(tints.windows(2).all(|pair| pair[0] != pair[1]), "{keys}");
+        }
     }
 
     #[test]

@@ -1,86 +1,122 @@
-//! Draws the history side of the store picture: one lane for each key or prefix, and watch rows.
+//! Draws one lane for each key or prefix: its name, its values and its deletions.
+//!
+//! Lanes and changes are keyed, so an element is created only when its change happens, and the
+//! style sheet can animate it.
 
 use yew::prelude::*;
 
-use super::{
-    Picture, labels,
-    layout::{COMPACTED_WIDTH, MARGIN},
-};
+use super::{Picture, labels};
 use crate::{
     figures,
-    geometry::{Point, text::mono, text::sans},
+    geometry::{Point, Rect, number, text::mono, text::sans},
     svg::{self, band},
 };
-use session::view::{Ending, KeyVersion, PrefixRow, StoreRow, WatchRow};
+use session::view::{Ending, KeyVersion, PrefixRow, StoreRow};
+use units::Revision;
 
 /// With less room than this for each revision, dots become ticks.
 const DOTS_FROM: f64 = 22.0;
 
-impl Picture<'_> {
-    /// Grid lines and compacted history.
-    pub(super) fn backdrop(&self) -> Html {
-        let (layout, height) = (self.layout, self.layout.size.h);
-        let lines = self.numbered_revisions().into_iter();
-        let mut parts: Vec<Html> = lines
-            .map(|revision| svg::vertical("store-grid", layout.x(revision), 0.0, height))
-            .collect();
-        if self.view.oldest > 1 && self.view.window.0 == self.view.oldest {
-            let (left, middle) = (layout.history_left, height / 2.0);
-            let right = left + COMPACTED_WIDTH - 4.0;
-            let stroke = |number: u32| {
-                let y = f64::from(number) * 8.0;
-                format!("M{}l22 -22", Point::new(left, y).words())
-            };
-            let hatching = (0..(height / 8.0) as u32 + 4).map(stroke).collect();
-            let center = Point::new(left.midpoint(right), middle);
-            let label = self.words.compacted;
-            parts.extend([
-                svg::path("store-hatching", hatching),
-                svg::rect(
-                    "store-paper",
-                    band(left, right, middle, sans(label, 12.0) + 12.0),
-                    0.0,
-                ),
-                html! {
-                    <g transform={format!("rotate(-90 {})", center.words())}>
-                        { svg::text("store-note middle", center, 12.0, label) }
-                    </g>
-                },
-            ]);
+/// The shape of one end of a value's span.
+#[derive(Clone, Copy, PartialEq)]
+enum Edge {
+    Round,
+    /// The value continues across the *now* line or into compacted history.
+    Flat,
+    /// The value began before the window.
+    Pointed,
+}
+
+fn span(Rect { x, y, w, h }: Rect, left: Edge, right: Edge) -> Html {
+    let radius = |edge| {
+        if edge == Edge::Flat {
+            0.0
+        } else {
+            (h * 0.2).clamp(5.0, 12.0).min(w / 2.0)
         }
-        svg::group("store-backdrop", parts)
+    };
+    let (start, end) = (radius(left), radius(right));
+    let at = |x: f64, y: f64| Point::new(x, y).words();
+    let arc = |radius: f64, x: f64, y: f64| format!("A{0} {0} 0 0 1 {1}", number(radius), at(x, y));
+    let (far, bottom) = (x + w, y + h);
+    let closing = match left {
+        Edge::Pointed => format!("L{}", at(x, y + h / 2.0)),
+        _ => format!(
+            "{}L{}{}",
+            arc(start, x, bottom - start),
+            at(x, y + start),
+            arc(start, x + start, y)
+        ),
+    };
+    let outline = format!(
+        "M{}L{}{}L{}{}L{}{closing}z",
+        at(x + start, y),
+        at(far - end, y),
+        arc(end, far, y + end),
+        at(far, bottom - end),
+        arc(end, far - end, bottom),
+        at(x + start, bottom),
+    );
+    svg::path("store-span", outline)
+}
+
+impl Picture<'_> {
+    /// The class of what the newest revision drew. The style sheet animates it.
+    pub(super) fn fresh(&self, revision: u64) -> Option<&'static str> {
+        (revision == self.view.revision).then_some("fresh")
     }
 
     pub(super) fn lane(&self, index: usize) -> Html {
         let (row, y) = (&self.view.rows[index], self.layout.rows[index]);
-        let mut parts = vec![self.name(row, y)];
-        match &row.prefix {
-            Some(prefix) if prefix.is_open => {}
-            Some(prefix) => parts.push(self.folded_lane(prefix, y)),
-            None => parts.extend((0..row.values.len()).map(|nth| self.value(row, nth, y))),
-        }
+        let content = match &row.prefix {
+            Some(prefix) if prefix.is_open => Vec::new(),
+            Some(prefix) => vec![self.folded_lane(prefix, y)],
+            None => {
+                let changes = |nth| {
+                    [
+                        self.value(row, &row.values[nth], y),
+                        self.deletion(row, nth, y),
+                    ]
+                };
+                (0..row.values.len()).flat_map(changes).flatten().collect()
+            }
+        };
+        let is_open = row.prefix.as_ref().map(|prefix| prefix.is_open.to_string());
         html! {
-            <g class={labels::tint(&row.key)} data-row={index.to_string()}
-                data-prefix={row.prefix.is_some().then_some("true")}>
-                { for parts }
+            <g key={format!("{:?}{}", row.key, is_open.is_some())} class={labels::tint(&row.key)}
+                data-row={index.to_string()} data-key={figures::key(&row.key)} data-open={is_open}>
+                { self.name(row, y) }
+                <g>{ for content }</g>
             </g>
         }
     }
 
+    /// Where a name above its lane begins: over the key's first value, as far as it fits there.
+    fn name_start(&self, row: &StoreRow) -> f64 {
+        let layout = self.layout;
+        let first = row.values.first().filter(|_| !self.view.is_folded);
+        let start = first.map_or(0.0, |value| layout.x(value.mod_revision) - self.inset());
+        let width = mono(&labels::row_name(row), layout.name_font());
+        start
+            .min(layout.now_x - width - 6.0)
+            .max(layout.lane_left() + 2.0)
+    }
+
     fn name(&self, row: &StoreRow, y: f64) -> Html {
         let (layout, font) = (self.layout, self.layout.name_font());
-        let (start, y, end) = match layout.is_narrow {
+        let (start, y, end) = match layout.has_names_above {
             true => (
-                layout.history_left,
+                self.name_start(row),
                 y - layout.lane_height / 2.0 - 9.0,
                 layout.now_x,
             ),
-            false => (MARGIN, y, layout.history_left - 14.0),
+            false => (layout.margin, y, layout.history_left - layout.name_gap()),
         };
         let at = Point::new(start + labels::indent(row), y);
         let room = end - at.x - labels::count_width(row);
         let name = labels::fit_name(&labels::row_name(row), room, font);
         let mut parts = vec![html! { <title>{ figures::key(&row.key) }</title> }];
+        let read = self.read_revision();
         let class = match &row.prefix {
             Some(prefix) => {
                 let arrow = if prefix.is_open {
@@ -102,96 +138,117 @@ impl Picture<'_> {
                 ]);
                 "store-key"
             }
-            None if row.value_at(self.read_revision()).is_some() => "store-key",
+            None if row.value_at(read).is_some() => "store-key",
             None if row
-                .values
-                .iter()
-                .any(|value| value.mod_revision < self.read_revision()) =>
+                .changes()
+                .chain(row.newest)
+                .any(|change| change.main <= read) =>
             {
                 "store-key deleted"
             }
             None => "store-key absent",
         };
-        parts.push(svg::text(class, at, font, name));
+        let (directory, leaf) = name.split_at(
+            name.trim_end_matches('/')
+                .rfind('/')
+                .map_or(0, |slash| slash + 1),
+        );
+        parts.push(html! {
+            <text {class} x={number(at.x)} y={number(y + font * 0.35)} font-size={number(font)}>
+                <tspan>{ directory }</tspan>{ leaf }
+            </text>
+        });
         svg::group("store-name", parts)
+    }
+
+    /// Where a span begins whose write is older than the window.
+    fn older_edge(&self) -> Edge {
+        match self.layout.shows_compaction {
+            true => Edge::Flat,
+            false => Edge::Pointed,
+        }
+    }
+
+    fn tick(&self, revision: u64, y: f64) -> Rect {
+        let x = self.layout.x(revision);
+        band(x - 1.0, x + 1.5, y, self.layout.lane_height)
     }
 
     fn folded_lane(&self, prefix: &PrefixRow, y: f64) -> Html {
         let layout = self.layout;
-        let area = band(self.lane_left(), layout.now_x, y, layout.lane_height);
-        let tick = |revision: &u64| {
-            let reach = layout.lane_height / 2.0 - 3.0;
-            svg::vertical("store-tick", layout.x(*revision), y - reach, y + reach)
-        };
-        let mut parts = vec![svg::rect("store-span", area, 6.0)];
+        let area = band(layout.lane_left(), layout.now_x, y, layout.lane_height);
+        let tick = |revision: &u64| svg::rect("store-dot", self.tick(*revision, y), 1.0);
+        let mut parts = vec![span(area, self.older_edge(), Edge::Flat)];
         parts.extend(prefix.writes.iter().map(tick));
         svg::group("store-value old", parts)
     }
 
-    /// Where a value that is older than the window begins.
-    fn lane_left(&self) -> f64 {
-        self.layout.x(self.view.window.0) - 14.0
+    /// How far a span reaches to the left of its dot.
+    fn inset(&self) -> f64 {
+        match self.layout.step >= DOTS_FROM {
+            true => (self.layout.lane_height * 0.26).clamp(8.0, 14.0),
+            false => 1.0,
+        }
     }
 
-    fn value(&self, row: &StoreRow, nth: usize, y: f64) -> Html {
-        let (layout, value) = (self.layout, &row.values[nth]);
-        let (first, last) = self.view.window;
+    /// Where the span of a value ends that a revision deleted.
+    fn deletion_edge(&self, revision: u64) -> f64 {
+        self.layout.x(revision) - self.deletion_radius() - (self.layout.step / 5.0).min(5.0)
+    }
+
+    fn value(&self, row: &StoreRow, value: &KeyVersion, y: f64) -> Option<Html> {
+        let (layout, (first, last)) = (self.layout, self.view.window);
         let has_dots = layout.step >= DOTS_FROM;
-        let inset = if has_dots {
-            (layout.lane_height * 0.26).clamp(8.0, 14.0)
-        } else {
-            1.0
-        };
         let dot =
             (value.mod_revision >= first).then(|| Point::new(layout.x(value.mod_revision), y));
-        let left = dot.map_or(self.lane_left(), |dot| dot.x - inset);
-        let end = value.end.filter(|(revision, _)| *revision <= last);
+        let left = dot.map_or(layout.lane_left(), |dot| dot.x - self.inset());
         let gap = if has_dots { 3.0 } else { 0.5 };
-        let right = end.map_or(layout.now_x, |(revision, _)| {
-            layout.x(revision) - inset - gap
+        let (right, right_edge) = match value.end.filter(|(revision, _)| *revision <= last) {
+            Some((next, Ending::Overwritten)) => (layout.x(next) - self.inset() - gap, Edge::Round),
+            Some((revision, _)) => (self.deletion_edge(revision), Edge::Round),
+            None => (layout.now_x, Edge::Flat),
+        };
+        if dot.is_none() && right < left + 4.0 {
+            return None;
+        }
+        let left_edge = dot.map_or(self.older_edge(), |_| Edge::Round);
+        let area = band(left, right.max(left + 2.0), y, layout.lane_height);
+        let radius = (layout.font * 0.24).max(3.0);
+        let mark = dot.map(|dot| {
+            let (area, corner) = match has_dots {
+                true => (band(dot.x - radius, dot.x + radius, y, 2.0 * radius), radius),
+                false => (self.tick(value.mod_revision, y), 1.0),
+            };
+            html! { <g data-testid={test_id(value.revision())}>{ svg::rect("store-dot", area, corner) }</g> }
         });
-
-        let mut parts = Vec::new();
-        if right > left {
-            let radius = (layout.lane_height * 0.18).min((right - left) / 2.0);
-            parts.push(svg::rect(
-                "store-span",
-                band(left, right, y, layout.lane_height),
-                radius,
-            ));
-        }
-        parts.extend(dot.map(|dot| match has_dots {
-            true => svg::circle("store-dot", dot, (layout.font * 0.24).max(3.0)),
-            false => svg::vertical(
-                "store-tick",
-                dot.x,
-                y - layout.lane_height / 2.0,
-                y + layout.lane_height / 2.0,
-            ),
-        }));
-        let start = dot.map_or(left + 8.0, |dot| dot.x + (layout.font * 0.55).max(8.0));
-        parts.extend(self.value_text(row, value, Point::new(start, y), right - start - 4.0));
-        if let Some((revision, ending @ (Ending::Deleted | Ending::Expired))) = end {
-            let next = row
-                .values
-                .get(nth + 1)
-                .map(|next| layout.x(next.mod_revision) - inset);
-            let at = Point::new(layout.x(revision), y);
-            parts.push(self.deletion(at, ending, next.unwrap_or(layout.now_x)));
-        }
+        let start = dot.map_or(left + 12.0, |dot| {
+            dot.x + radius + (layout.font * 0.28).max(4.0)
+        });
+        let text = self.value_text(row, value, Point::new(start, y), right - start - 3.0);
         let state = match self.read {
             Some(read) if value.exists_at(read) => "read",
             Some(_) => "faded",
             None if value.end.is_none() => "current",
             None => "old",
         };
-        let selected = self
-            .is_selected(row, value.mod_revision)
-            .then_some("selected");
+        let parts = [Some(span(area, left_edge, right_edge)), mark, text];
+        Some(self.change(row, value.revision(), classes!("store-value", state), parts))
+    }
+
+    /// The selectable group around a put or a deletion.
+    fn change(
+        &self,
+        row: &StoreRow,
+        revision: Revision,
+        class: Classes,
+        parts: [Option<Html>; 3],
+    ) -> Html {
+        let selected = self.is_selected(row, revision.main).then_some("selected");
+        let is_followed = self.followed_revision() == Some(revision.main);
         html! {
-            <g class={classes!("store-value", state, selected)}
-                data-revision={value.mod_revision.to_string()}>
-                { for parts }
+            <g key={revision.to_string()} class={classes!(class, selected, self.fresh(revision.main))}
+                data-revision={revision.main.to_string()} data-followed={is_followed.then_some("true")}>
+                { for parts.map(Option::unwrap_or_default) }
             </g>
         }
     }
@@ -203,27 +260,52 @@ impl Picture<'_> {
             return fits.then(|| svg::text("store-note", at, 12.0, self.words.empty_value));
         }
         let whole = mono(&figures::excerpt(&value.value, 64).0, 1.0);
-        let font = (room / whole - 0.1).clamp(12.5, self.layout.font);
+        let font = (room / whole - 0.1).clamp(12.0, self.layout.font);
         let text = labels::fit_value(value, &row.values, room, font)?;
         Some(svg::text("store-text", at, font, text))
     }
 
-    fn deletion(&self, at: Point, ending: Ending, room_until: f64) -> Html {
-        let radius = self.deletion_radius();
-        let label = if ending == Ending::Expired {
-            self.words.expired
-        } else {
-            self.words.deleted
+    fn deletion(&self, row: &StoreRow, nth: usize, y: f64) -> Option<Html> {
+        let (layout, value) = (self.layout, &row.values[nth]);
+        let revision = value
+            .deletion()
+            .filter(|revision| revision.main <= self.view.window.1)?;
+        let (at, radius) = (
+            Point::new(layout.x(revision.main), y),
+            self.deletion_radius(),
+        );
+        // The rest of the value's span, which an animation withdraws from the now line.
+        let remnant = self.fresh(revision.main).map(|_| {
+            let area = band(
+                self.deletion_edge(revision.main) - 8.0,
+                layout.now_x,
+                y,
+                layout.lane_height,
+            );
+            svg::rect("store-remnant", area, 0.0)
+        });
+        let mark = html! {
+            <g class="store-tombstone" data-testid={test_id(revision)}>
+                { svg::circle("", at, radius) }{ svg::cross("store-cross", at, radius * 0.36) }
+            </g>
         };
-        let mut parts = vec![
-            svg::circle("store-tombstone", at, radius),
-            svg::cross("store-cross", at, radius * 0.36),
-        ];
-        let start = at.moved(radius + 10.0, 0.0);
-        if start.x + sans(label, 12.5) < room_until {
-            parts.push(svg::text("store-note", start, 12.5, label));
-        }
-        svg::group("store-deletion", parts)
+        let label = match value.end {
+            Some((_, Ending::Expired)) => self.words.expired,
+            _ => self.words.deleted,
+        };
+        let next = row.values.get(nth + 1);
+        let end = next.map_or(layout.now_x, |next| {
+            layout.x(next.mod_revision) - self.inset()
+        });
+        let start = at.moved(radius + 9.0, 0.0);
+        let label = (start.x + sans(label, 12.5) < end)
+            .then(|| svg::text("store-note", start, 12.5, label));
+        Some(self.change(
+            row,
+            revision,
+            classes!("store-deletion"),
+            [remnant, Some(mark), label],
+        ))
     }
 
     pub(super) fn deletion_radius(&self) -> f64 {
@@ -231,137 +313,9 @@ impl Picture<'_> {
             .clamp(7.0, 13.0)
             .min(self.layout.step.max(10.0) / 2.0)
     }
+}
 
-    /// Joins the changes of each revision that changed several keys: a transaction, a range
-    /// deletion or an expiry.
-    pub(super) fn shared_revisions(&self) -> Html {
-        let (first, last) = self.view.window;
-        let joined = |revision: u64| {
-            let ending = |value: &KeyVersion| value.end.filter(|(end, _)| *end == revision);
-            let changes = |row: &StoreRow| {
-                let mut values = row.values.iter();
-                values.any(|value| value.mod_revision == revision || ending(value).is_some())
-            };
-            let top = self.view.rows.iter().position(changes)?;
-            let bottom = self
-                .view
-                .rows
-                .iter()
-                .rposition(changes)
-                .filter(|bottom| *bottom > top)?;
-            let is_expiry = self.view.rows[top].values.iter().find_map(ending)
-                == Some((revision, Ending::Expired));
-            let (x, reach) = (self.layout.x(revision), self.deletion_radius() + 3.0);
-            let (top, bottom) = (self.layout.rows[top], self.layout.rows[bottom]);
-            let area = band(
-                x - reach,
-                x + reach,
-                top.midpoint(bottom),
-                bottom - top + 2.0 * reach,
-            );
-            Some(svg::rect(
-                if is_expiry {
-                    "store-together expiry"
-                } else {
-                    "store-together"
-                },
-                area,
-                reach,
-            ))
-        };
-        svg::group("store-shared", (first..=last).filter_map(joined).collect())
-    }
-
-    pub(super) fn watch(&self, watch: &WatchRow, y: f64) -> Html {
-        let layout = self.layout;
-        let (first, last) = self.view.window;
-        let start = match watch.start {
-            start if start <= first => self.lane_left(),
-            start if start > last => layout.x(last) + (layout.now_x - layout.x(last)) / 2.0,
-            start => layout.x(start) - layout.step / 2.0,
-        };
-        let range = if watch.range_end.is_empty() {
-            ""
-        } else {
-            "…"
-        };
-        let label = (self.words.watch)(&format!("{}{range}", figures::key(&watch.key)));
-        let label = labels::fit_name(
-            &label,
-            (start - MARGIN - 36.0).max(layout.history_left - MARGIN - 36.0),
-            12.5,
-        );
-        let eye = Point::new(
-            if layout.is_narrow {
-                layout.history_left
-            } else {
-                MARGIN
-            },
-            y,
-        );
-        let mut parts = vec![
-            svg::path(
-                "store-eye",
-                format!("M{}q8 -9 16 0q-8 9 -16 0z", eye.words()),
-            ),
-            svg::circle("store-pupil", eye.moved(8.0, 0.0), 2.2),
-            svg::text("store-note", eye.moved(22.0, 0.0), 12.5, label),
-            svg::vertical("store-watch-line", start, y - 5.0, y + 5.0),
-            svg::line(
-                "store-watch-line",
-                Point::new(start, y),
-                Point::new(layout.now_x, y),
-            ),
-        ];
-        let radius = (layout.step / 2.0).clamp(3.0, 8.0);
-        for revision in &watch.received {
-            let at = Point::new(layout.x(*revision), y);
-            let changed = |row: &StoreRow| {
-                let touches = |value: &KeyVersion| {
-                    value.mod_revision == *revision
-                        || value.end.is_some_and(|(end, _)| end == *revision)
-                };
-                watch.covers(&row.key) && row.values.iter().any(touches)
-            };
-            if let Some(source) = self.view.rows.iter().rposition(changed) {
-                let top = layout.rows[source] + layout.lane_height / 2.0;
-                parts.push(svg::vertical("store-event-line", at.x, top, y));
-            }
-            parts.push(svg::circle("store-event", at, radius));
-            if radius >= 7.0 {
-                parts.push(svg::path(
-                    "store-event-arrow",
-                    format!("M{}l3 3.5l3 -3.5", at.moved(-3.0, -1.5).words()),
-                ));
-            }
-        }
-        svg::group("store-watch", parts)
-    }
-
-    /// Stands in for the first lane.
-    pub(super) fn placeholder(&self) -> Html {
-        let (layout, y) = (self.layout, self.layout.size.h / 2.0);
-        let label = if self.is_filtered {
-            self.words.no_match
-        } else {
-            self.words.no_keys
-        };
-        let left = layout
-            .x(self.view.window.1 + 1)
-            .min(layout.now_x - 260.0)
-            .max(layout.history_left + 14.0);
-        let font = if layout.is_narrow { 16.0 } else { 20.0 };
-        svg::group(
-            "store-placeholder",
-            vec![
-                svg::rect(
-                    "store-span",
-                    band(left - 14.0, layout.now_x - 12.0, y, 68.0),
-                    12.0,
-                ),
-                svg::circle("store-dot", Point::new(left + 4.0, y), 5.0),
-                svg::text("store-invitation", Point::new(left + 22.0, y), font, label),
-            ],
-        )
-    }
+/// A released test ID: see docs/embedding.md.
+fn test_id(Revision { main, sub }: Revision) -> String {
+    format!("rev-{main}-{sub}")
 }

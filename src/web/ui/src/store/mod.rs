@@ -1,334 +1,247 @@
 //! The store picture: each key's values along the revision axis, and to the right of *now*, the
-//! leases as bars that drain.
+//! leases as bars that drain. The Learn view and the Workbench both show it.
 //!
 //! [`Picture`] draws a [`StoreView`] as SVG and needs no browser. The [`Store`] component reads the
-//! session, measures its size, and handles input.
+//! session, measures its size, and handles input. It reads the view again only when the store or
+//! the query has changed, so dragging the read line takes the same time in a store of any size.
 
 mod axis;
+mod backdrop;
 pub mod callouts;
+mod controls;
+mod heap;
 mod internals;
 pub mod labels;
 mod lanes;
 pub mod layout;
 mod lease_bars;
+mod motion;
+mod picture;
 mod prose;
 pub mod state;
+mod watches;
+pub mod workbench;
 
 use std::rc::Rc;
 
-use web_sys::{Element, HtmlInputElement};
+use web_sys::Element;
 use yew::prelude::*;
 
 use crate::{
-    Pane, browser, focus,
+    Pane,
     geometry::{Size, number},
-    host::Session,
-    i18n::store::Store as Words,
+    host::{Session, use_part},
     measure::use_size,
-    motion::use_motion,
-    svg, use_pane,
     voice::{Aloud, Cause},
 };
 use callouts::Presentation;
-use internals::Internals;
+use controls::Controls;
+pub use internals::Internals;
 pub(crate) use internals::describe;
 use layout::Layout;
+pub use picture::Picture;
 use session::{
     PaneData,
-    view::{StoreQuery, StoreRow, StoreView},
+    view::{StoreQuery, StoreView},
 };
-use state::{Selection, State};
+use state::State;
 use units::Micros;
+use workbench::Workbench;
 
 /// The size of the lanes' area until it is measured.
 const SIZE: Size = Size::new(860.0, 300.0);
-
-/// Everything that one drawing of the store depends on.
-pub struct Picture<'a> {
-    pub view: &'a StoreView,
-    pub layout: &'a Layout,
-    pub words: &'static Words,
-    pub now: Micros,
-    /// The read line's revision, which lies in the window. `None` is now.
-    pub read: Option<u64>,
-    pub selected: Option<&'a Selection>,
-    pub is_filtered: bool,
-    /// Set while a lesson step presents the store.
-    pub presentation: Option<&'a Presentation>,
-}
-
-impl Picture<'_> {
-    fn read_revision(&self) -> u64 {
-        self.read.unwrap_or(self.view.window.1)
-    }
-
-    fn is_selected(&self, row: &StoreRow, revision: u64) -> bool {
-        self.selected
-            .is_some_and(|(key, at)| *key == row.key && *at == revision)
-    }
-
-    /// Everything below the axis, back to front.
-    pub fn body(&self) -> Html {
-        let (view, layout, height) = (self.view, self.layout, self.layout.size.h);
-        let watches = view.watches.iter().zip(&layout.watches);
-        let is_empty = view.rows.is_empty() && view.watches.is_empty() && view.leases.is_empty();
-        let shows_now = view.window.1 == view.revision && view.revision > 1;
-        let layers = [
-            Some(self.backdrop()),
-            layout.scale.map(|scale| self.lease_area(scale, height)),
-            self.read
-                .map(|read| svg::vertical("store-read-line", layout.x(read), 0.0, height)),
-            is_empty.then(|| self.placeholder()),
-            Some(svg::group(
-                "store-lanes",
-                (0..view.rows.len()).map(|index| self.lane(index)).collect(),
-            )),
-            Some(self.shared_revisions()),
-            Some(svg::group(
-                "store-watches",
-                watches.map(|(watch, y)| self.watch(watch, *y)).collect(),
-            )),
-            shows_now.then(|| svg::vertical("store-now", layout.now_x, 0.0, height)),
-            layout.scale.map(|scale| self.lease_bars(scale)),
-            self.presentation.map(|step| self.callouts(&step.callouts)),
-        ];
-        html! { <g aria-hidden="true">{ for layers.map(Option::unwrap_or_default) }</g> }
-    }
-}
-
-/// Applies changes to the component's state.
-#[derive(Clone)]
-struct Controls {
-    state: UseStateHandle<State>,
-    view: Rc<StoreView>,
-}
-
-impl Controls {
-    fn on<E: 'static>(&self, change: impl Fn(&mut State, &StoreView, E) + 'static) -> Callback<E> {
-        let Self { state, view } = self.clone();
-        Callback::from(move |event| {
-            let mut next = (*state).clone();
-            change(&mut next, &view, event);
-            state.set(next);
-        })
-    }
-
-    fn on_key(&self, handle: fn(&mut State, &str, &StoreView) -> bool) -> Callback<KeyboardEvent> {
-        self.on(move |state, view, event: KeyboardEvent| {
-            if handle(state, &event.key(), view) {
-                event.prevent_default();
-                event.stop_propagation();
-            }
-        })
-    }
-
-    /// Moves the read line to the pointer while its button is down.
-    fn on_drag(&self, header: &NodeRef, layout: &Rc<Layout>) -> Callback<PointerEvent> {
-        let (header, layout) = (header.clone(), layout.clone());
-        self.on(move |state, view, event: PointerEvent| {
-            let Some(header) = header.cast::<Element>() else {
-                return;
-            };
-            if event.type_() == "pointerdown" {
-                drop(header.set_pointer_capture(event.pointer_id()));
-            } else if !header.has_pointer_capture(event.pointer_id()) {
-                return;
-            }
-            let area = header.get_bounding_client_rect();
-            let x = (f64::from(event.client_x()) - area.x()) * layout.size.w / area.width();
-            state.read_at(layout.revision_at(x), view);
-        })
-    }
-
-    fn on_click(&self) -> Callback<MouseEvent> {
-        self.on(|state, view, event: MouseEvent| {
-            let target = focus::element(event.target());
-            let number = |name: &str| {
-                let element = focus::around(target.as_ref()?, &format!("[{name}]"))?;
-                element.get_attribute(name)?.parse::<u64>().ok()
-            };
-            let row =
-                number("data-row").and_then(|index| view.rows.get(usize::try_from(index).ok()?));
-            let latest = |row: &StoreRow| row.values.last().map_or(0, |value| value.mod_revision);
-            match row {
-                Some(row) => {
-                    state.activate(row, number("data-revision").unwrap_or_else(|| latest(row)))
-                }
-                None => state.selected = None,
-            }
-        })
-    }
-
-    /// The filter and the overview, which appear once the store is crowded.
-    fn toolbar(&self, words: &'static Words) -> Html {
-        let (view, state) = (&self.view, &self.state);
-        let (first, last) = view.window;
-        let scrolls = first > view.oldest || last < view.revision;
-        let value = |event: InputEvent| {
-            event
-                .target_dyn_into::<HtmlInputElement>()
-                .map(|input| input.value())
-        };
-        let on_filter =
-            self.on(move |state, _, event| state.filter = value(event).unwrap_or_default());
-        let on_scroll = self.on(move |state, view, event| {
-            if let Some(until) = value(event).and_then(|text| text.parse().ok()) {
-                state.show_until(until, view);
-            }
-        });
-        let filters = view.is_folded || !state.filter.is_empty();
-        html! {
-            if filters || scrolls {
-                <div class="store-tools">
-                    if filters {
-                        <input type="search" aria-label={words.filter} placeholder={words.filter}
-                            value={state.filter.clone()} oninput={on_filter} />
-                        <span>{ (words.key_count)(view.key_count, view.omitted_keys) }</span>
-                    }
-                    if scrolls {
-                        <input type="range" aria-label={words.overview} oninput={on_scroll}
-                            min={(view.oldest + last - first).to_string()}
-                            max={view.revision.to_string()} value={last.to_string()} />
-                        <span>{ (words.window)(first, last, view.revision) }</span>
-                    }
-                </div>
-            }
-        }
-    }
-}
-
-/// The sentence about the latest change, or the command of the read line.
-fn caption(picture: &Picture<'_>, sentence: &str) -> Html {
-    let Some((command, revision)) = picture.read_command().zip(picture.read) else {
-        return html! { <p class="store-sentence" data-testid="store-sentence">{ sentence }</p> };
-    };
-    let line = command.clone();
-    let onclick = move |_| browser::type_in("command", &line);
-    html! {
-        <button type="button" class="store-command" {onclick}>
-            <b>{ (picture.words.reading)(revision) }</b>{ " " }<code>{ command }</code>
-        </button>
-    }
-}
-
-/// Reads the view again only when the session or the query has changed, not for the read line.
-#[hook]
-fn use_view(pane: &Pane, state: &State, width: f64) -> Rc<StoreView> {
-    let query = StoreQuery {
-        member: pane.host.read(Session::informed),
-        filter: state.filter.clone(),
-        until: state.until,
-        span: layout::window_span(width),
-        toggled: state.toggled.clone(),
-    };
-    let stamp = (
-        pane.host.visit(),
-        pane.host.read(|session| session.store_stamp(query.member)),
-    );
-    let host = pane.host.clone();
-    use_memo((stamp, query), move |(_, query)| {
-        host.read(|session| session.store_view(query))
-    })
-}
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct StoreProps {
     pub pane: Pane,
     #[prop_or_default]
     pub presentation: Option<Presentation>,
+    #[prop_or_default]
+    pub workbench: Option<Workbench>,
+}
+
+/// Listens to every change of the session, and renders [`Drawing`] for the few that it shows.
+#[component]
+pub fn Store(props: &StoreProps) -> Html {
+    // Watch events and renewals reach clients without a change to the store.
+    let host = use_part(&props.pane.host, PaneData::Whole);
+    let member = props.workbench.as_ref().map(|workbench| workbench.member);
+    let member = member.unwrap_or_else(|| host.read(Session::informed));
+    let store_stamp = (
+        host.visit(),
+        host.read(|session| session.store_stamp(member)),
+    );
+    let log_stamp = host.read(|session| session.digest(PaneData::Log));
+    let paused_at = (!host.frame().playing).then(|| host.now());
+    html! { <Drawing store={props.clone()} {member} {store_stamp} {log_stamp} {paused_at} /> }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct DrawingProps {
+    store: StoreProps,
+    member: usize,
+    store_stamp: (u32, u64),
+    log_stamp: u64,
+    /// While the clock is paused there are no frames, so a step in time needs a render.
+    paused_at: Option<Micros>,
+}
+
+#[hook]
+fn use_view(props: &DrawingProps, state: &State, width: f64) -> Rc<StoreView> {
+    let (host, span) = (props.store.pane.host.clone(), layout::window_span(width));
+    let newest = host.read(|session| {
+        let node = session.world().node(props.member);
+        node.map_or(0, |node| node.state().store.revision())
+    });
+    let query = StoreQuery {
+        member: props.member,
+        filter: state.filter.clone(),
+        until: state.window_end(span, newest),
+        span,
+        toggled: state.toggled.clone(),
+    };
+    use_memo((props.store_stamp, query), move |(_, query)| {
+        host.read(|session| session.store_view(query))
+    })
+}
+
+/// A new lesson step resets what the user has chosen.
+#[hook]
+fn use_picture_state(step: Option<&Presentation>) -> UseStateHandle<State> {
+    let state = use_state_eq(State::default);
+    let setter = state.setter();
+    use_effect_with(step.map(|step| (step.step, step.read)), move |step| {
+        setter.set(State {
+            read: step.and_then(|(_, read)| read),
+            ..State::default()
+        });
+    });
+    state
+}
+
+/// Scrolls to the selected lane, or else to the one that was changed last.
+#[hook]
+fn use_lane_in_sight(picture: &Picture<'_>, body: &NodeRef, zoom: f64) {
+    let (view, layout, body) = (picture.view, picture.layout, body.clone());
+    let mut rows = view.rows.iter();
+    let (index, revision) = match picture.selected {
+        Some((key, revision)) => (rows.position(|row| row.key == key), *revision),
+        None => (
+            rows.position(|row| row.is_changed_in(view.revision)),
+            view.revision,
+        ),
+    };
+    let center = index.map(|index| layout.rows[index] * zoom);
+    let (reach, is_selected) = (layout.pitch * zoom / 2.0 + 4.0, picture.selected.is_some());
+    use_effect_with((index, revision, layout.size), move |_| {
+        let Some((body, center)) = body.cast::<Element>().zip(center) else {
+            return;
+        };
+        // Writes must not move the lanes under the pointer.
+        if is_selected || !body.matches(":hover").unwrap_or(false) {
+            let lowest = (center + reach) as i32 - body.client_height();
+            body.set_scroll_top(body.scroll_top().max(lowest).min((center - reach) as i32));
+        }
+    });
 }
 
 #[component]
-pub fn Store(StoreProps { pane, presentation }: &StoreProps) -> Html {
-    // Watch events and renewals reach clients without a change to the store.
-    let pane = &use_pane(pane, PaneData::Whole);
-    let words = &pane.words.store;
-    let state = use_state_eq(State::default);
-    {
-        let (state, step) = (state.setter(), presentation.as_ref());
-        use_effect_with(step.map(|step| (step.step, step.read)), move |step| {
-            state.set(State {
-                read: step.and_then(|(_, read)| read),
-                ..State::default()
-            });
-        });
-    }
-    let shows_internals = use_state_eq(|| false);
-    let (header, body) = (use_node_ref(), use_node_ref());
+fn Drawing(props: &DrawingProps) -> Html {
+    let (pane, presentation) = (&props.store.pane, props.store.presentation.as_ref());
+    let (words, workbench) = (&pane.words.store, props.store.workbench.as_ref());
+    let state = use_picture_state(presentation);
+    let wants_internals = use_state_eq(|| workbench.is_some_and(|tab| tab.shows_internals));
+    let (section, header, body) = (use_node_ref(), use_node_ref(), use_node_ref());
     let measured = use_size(&body, SIZE);
     // On a large screen the whole picture grows, text included.
-    let zoom = if measured.w > 1_300.0 { 1.25 } else { 1.0 };
+    let zoom = if measured.w > 1_300.0 && workbench.is_none() {
+        1.25
+    } else {
+        1.0
+    };
     let size = Size::new(measured.w / zoom, (measured.h / zoom).floor());
-    let view = use_view(pane, &state, size.w);
-    let layout = Rc::new(Layout::new(&view, size));
-    {
-        let (view, scale, body) = (view.clone(), layout.scale, body.clone());
-        use_motion(&pane.host, move |frame| {
-            if let Some((body, scale)) = body.cast::<Element>().zip(scale) {
-                lease_bars::drain(&body, &view.leases, scale, frame.now, words);
-            }
-        });
-    }
+    let view = use_view(props, &state, size.w);
+    let is_blank = view.revision <= 1 && view.leases.is_empty();
+    let has_switch =
+        !is_blank && presentation.is_none() && (size.w >= 520.0 || workbench.is_some());
+    let shows_internals = *wants_internals && has_switch;
+    let layout = Rc::new(Layout::new(&view, size, shows_internals));
+    let internals = {
+        let (host, width) = (pane.host.clone(), shows_internals.then_some(layout.now_x));
+        use_memo((props.store_stamp, props.log_stamp, width), move |_| {
+            width.map(|width| host.read(|session| Internals::read(session, width)))
+        })
+    };
     let picture = Picture {
         view: &view,
         layout: &layout,
         words,
-        now: pane.host.now(),
         read: state
             .read
             .filter(|read| *read < view.revision)
             .map(|read| read.clamp(view.window.0, view.window.1)),
         selected: state.selected.as_ref(),
         is_filtered: !state.filter.is_empty(),
-        presentation: presentation.as_ref(),
+        presentation,
+        followed: workbench.map(|_| &*pane.follow.thread),
+        internals: (*internals).as_ref(),
     };
     let controls = Controls {
         state: state.clone(),
         view: view.clone(),
+        follow: workbench.map(|_| pane.follow.clone()),
     };
-    let has_internals = !layout.is_narrow && presentation.is_none();
-    let internals = (*shows_internals && has_internals).then(|| {
-        pane.host
-            .read(|session| Internals::read(session, layout.now_x))
-    });
-    let on_internals = {
-        let shows = shows_internals.clone();
-        move |_| shows.set(!*shows)
-    };
-    let (sentence, on_drag) = (picture.sentence(), controls.on_drag(&header, &layout));
+    motion::use_lease_motion(&pane.host, &section, picture.moving_parts());
+    workbench::use_workbench(workbench, &controls, picture.read);
+    use_lane_in_sight(&picture, &body, zoom);
+
+    let on_internals = move |_| wants_internals.set(!*wants_internals);
+    let on_drag = controls.on_drag(&header, &layout);
     let view_box = |height: f64| format!("0 0 {} {}", number(size.w), number(height));
     html! {
-        <section class="store" aria-label={words.title} data-testid="store">
-            { controls.toolbar(words) }
-            <svg class="store-axis" ref={header} viewBox={view_box(axis::HEIGHT)} role="group"
-                aria-label={words.revision} onpointerdown={on_drag.clone()} onpointermove={on_drag}>
-                { picture.axis() }
-                if picture.has_handle() { { picture.handle(controls.on_key(State::slider_key)) } }
-            </svg>
+        <section class="store" ref={section} aria-label={words.title} data-testid="store"
+            data-narrow={layout.is_narrow.to_string()}>
+            { controls.toolbar(words, workbench) }
+            <div class="store-header">
+                if workbench.is_none() { { controls.heading(words, &layout) } }
+                <svg class="store-axis" ref={header} viewBox={view_box(picture.axis_height())}
+                    role="group" aria-label={words.revision} onpointerdown={on_drag.clone()}
+                    onpointermove={on_drag.clone()} onpointerup={on_drag.clone()}
+                    onpointercancel={on_drag}>
+                    { picture.axis() }
+                    if picture.has_handle() { { picture.handle(controls.on_key(State::slider_key)) } }
+                </svg>
+            </div>
             <div class="store-main">
-                <div class="store-body" ref={body} tabindex="0" role="group" aria-label={words.lanes}
-                    onkeydown={controls.on_key(State::lanes_key)} onclick={controls.on_click()}>
+                <div class="store-body" ref={body} tabindex={(!is_blank).then_some("0")} role="group"
+                    aria-label={words.lanes} onkeydown={controls.on_key(State::lanes_key)}
+                    onclick={controls.on_click()}>
                     <svg viewBox={view_box(layout.size.h)}>{ picture.body() }</svg>
                 </div>
-                { picture.detail(controls.on(|state, _, _| state.selected = None)).unwrap_or_default() }
-            </div>
-            if let Some(internals) = &internals {
-                <svg class="store-below" viewBox={view_box(internals.height())} role="group"
-                    aria-label={words.internals} data-testid="internals">
-                    { picture.internals(internals) }
-                </svg>
-            }
-            <div class="store-foot">
-                { caption(&picture, &sentence) }
-                if has_internals {
-                    <button type="button" class="store-switch" role="switch"
-                        aria-checked={shows_internals.to_string()} onclick={on_internals}>
-                        { words.internals }<i />
-                    </button>
+                if workbench.is_none() {
+                    { picture.detail(controls.on(|state, _, _| state.selected = None)).unwrap_or_default() }
                 }
             </div>
+            if let Some(internals) = picture.internals {
+                <svg class="store-below" viewBox={view_box(internals.height())} role="group"
+                    aria-label={words.internals} data-testid="internals">
+                    { picture.below(internals) }
+                </svg>
+            }
+            if !is_blank {
+                <div class="store-foot">
+                    { picture.caption() }
+                    if has_switch {
+                        <button type="button" class="store-switch" role="switch"
+                            aria-checked={shows_internals.to_string()} onclick={on_internals}>
+                            { words.internals }<i />
+                        </button>
+                    }
+                </div>
+            }
             { picture.table() }
-            <Aloud text={sentence} cause={Cause::Happened} />
+            // The Workbench announces events itself, whichever tab is open.
+            if workbench.is_none() { <Aloud text={picture.sentence()} cause={Cause::Happened} /> }
             <Aloud text={picture.selection_summary()} />
         </section>
     }

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::Picture;
 use crate::{
-    figures,
+    browser, figures,
     geometry::text::shorten,
     icon::{Glyph, icon},
     revisions::restore::word,
@@ -16,6 +16,14 @@ use units::LeaseId;
 /// The most that is shown of a selected value. `etcdctl get` prints all of it.
 const DETAIL_BYTES_MAX: usize = 64 * 1024;
 
+fn short_key(key: &[u8]) -> String {
+    shorten(&figures::key(key), 40)
+}
+
+fn short_value(value: &[u8]) -> String {
+    shorten(&figures::excerpt(value, 200).0, 32)
+}
+
 impl Picture<'_> {
     /// Describes the latest change. Empty if there was none.
     pub fn sentence(&self) -> String {
@@ -23,13 +31,10 @@ impl Picture<'_> {
             return String::new();
         };
         let (revision, count) = (latest.revision.unwrap_or(0), latest.changed);
-        let name = |key: &[u8]| shorten(&figures::key(key), 40);
         match &latest.action {
-            EntryAction::Put { key, value } => (words.was_put)(
-                revision,
-                &name(key),
-                &shorten(&figures::excerpt(value, 200).0, 32),
-            ),
+            EntryAction::Put { key, value } => {
+                (words.was_put)(revision, &short_key(key), &short_value(value))
+            }
             EntryAction::Delete { .. } => (words.were_deleted)(revision, count),
             EntryAction::Grant { letter, id, ttl } => {
                 (words.was_granted)(letter, &id.to_string(), ttl.as_secs())
@@ -41,35 +46,110 @@ impl Picture<'_> {
         }
     }
 
-    /// The command that reads what the read line crosses: the selected or only key, or all keys.
-    pub fn read_command(&self) -> Option<String> {
-        let only = match &self.view.rows[..] {
-            [row] if row.prefix.is_none() => Some(row),
-            _ => self.selected_value().map(|(row, _)| row),
+    /// The key that the read line reports on: the selected one, or the only one.
+    fn read_row(&self) -> Option<&StoreRow> {
+        let row = match &self.view.rows[..] {
+            [row] => Some(row),
+            _ => self.selected_row(),
         };
-        let revision = self.read?;
-        Some(match only {
+        row.filter(|row| row.prefix.is_none())
+    }
+
+    /// What a read at this revision returns.
+    fn read_result(&self, revision: u64) -> String {
+        let (view, words) = (self.view, self.words);
+        let Some(row) = self.read_row() else {
+            if view.is_folded || self.is_filtered {
+                return (words.reading)(revision);
+            }
+            let values = view.rows.iter().filter_map(|row| row.value_at(revision));
+            return (words.read_count)(revision, values.count());
+        };
+        let key = short_key(&row.key);
+        // The key may have been deleted before the window.
+        let is_new = view.window.0 == 1 && row.changes().all(|change| change.main > revision);
+        match row.value_at(revision) {
+            Some(value) => (words.read_value)(revision, &key, &short_value(&value.value)),
+            None if is_new => (words.read_not_yet)(revision, &key),
+            None => (words.read_absent)(revision, &key),
+        }
+    }
+
+    /// The command that reads what the read line crosses.
+    fn read_command(&self, revision: u64) -> String {
+        match self.read_row() {
             Some(row) if row.key.starts_with(b"-") => {
                 format!("etcdctl get --rev={revision} -- {}", word(&row.key))
             }
             Some(row) => format!("etcdctl get {} --rev={revision}", word(&row.key)),
             None => format!("etcdctl get '' --prefix --rev={revision}"),
-        })
+        }
     }
 
-    pub(super) fn selected_value(&self) -> Option<(&StoreRow, &KeyVersion)> {
-        let (key, revision) = self.selected?;
-        let row = self
-            .view
-            .rows
-            .iter()
-            .find(|row| row.key == key && row.prefix.is_none())?;
-        Some((
-            row,
-            row.values
-                .iter()
-                .find(|value| value.mod_revision == *revision)?,
-        ))
+    /// The read line's value for screen readers.
+    pub(super) fn read_summary(&self) -> String {
+        match self.read_revision() {
+            revision if revision == self.view.revision => (self.words.reading_now)(revision),
+            revision => self.read_result(revision),
+        }
+    }
+
+    /// The read line's result and command, or else a sentence about the latest change.
+    pub fn caption(&self) -> Html {
+        let latest = self.view.latest.as_ref().map(|latest| &latest.action);
+        let (kind, text) = match (self.read, self.selected_deletion(), latest) {
+            (Some(revision), ..) => ("read", self.read_result(revision)),
+            (_, Some(text), _) => ("delete", text),
+            (
+                ..,
+                Some(
+                    EntryAction::Grant { .. }
+                    | EntryAction::Revoke { .. }
+                    | EntryAction::Expire { .. },
+                ),
+            ) => ("lease", self.sentence()),
+            (.., Some(EntryAction::Delete { .. } | EntryAction::Compact { .. })) => {
+                ("delete", self.sentence())
+            }
+            (.., Some(_)) => ("write", self.sentence()),
+            (.., None) => ("none", String::new()),
+        };
+        let command = self.read.map(|revision| {
+            let command = self.read_command(revision);
+            let line = command.clone();
+            let onclick = move |_| browser::type_in("command", &line);
+            html! {
+                <button type="button" class="store-command" title={self.words.insert_command} {onclick}>
+                    <code>{ command }</code>
+                </button>
+            }
+        });
+        html! {
+            <div class="store-caption" data-kind={kind}>
+                <p class="store-sentence" data-testid="store-sentence">{ text }</p>
+                { command.unwrap_or_default() }
+            </div>
+        }
+    }
+
+    fn selected_row(&self) -> Option<&StoreRow> {
+        let (key, _) = self.selected?;
+        let mut rows = self.view.rows.iter();
+        rows.find(|row| row.key == key && row.prefix.is_none())
+    }
+
+    /// A sentence about the selection, if that is a deletion.
+    fn selected_deletion(&self) -> Option<String> {
+        let (row, (key, revision)) = (self.selected_row()?, self.selected?);
+        let mut deletions = row.values.iter().filter_map(KeyVersion::deletion);
+        let is_deletion = deletions.any(|deletion| deletion.main == *revision);
+        is_deletion.then(|| (self.words.deletion_summary)(&short_key(key), *revision))
+    }
+
+    fn selected_value(&self) -> Option<(&StoreRow, &KeyVersion)> {
+        let (row, (_, revision)) = (self.selected_row()?, self.selected?);
+        let mut values = row.values.iter();
+        Some((row, values.find(|value| value.mod_revision == *revision)?))
     }
 
     /// What a screen reader says about the selection.
@@ -85,7 +165,9 @@ impl Picture<'_> {
                 row.prefix.as_ref()?.keys,
             ))
         });
-        summary.unwrap_or_default()
+        summary
+            .or_else(|| self.selected_deletion())
+            .unwrap_or_default()
     }
 
     pub(super) fn detail(&self, on_close: Callback<MouseEvent>) -> Option<Html> {

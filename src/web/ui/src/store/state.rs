@@ -5,13 +5,15 @@ use bytes::Bytes;
 
 use session::view::{StoreRow, StoreView};
 
-/// A key with the `mod_revision` of one of its values, or a prefix with 0.
+/// A key with the revision of one of its puts or deletions, or a prefix with 0.
 pub type Selection = (Bytes, u64);
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct State {
     /// The revision of the read line. `None` is now.
     pub read: Option<u64>,
+    /// Whether the pointer holds the read line.
+    pub is_dragging: bool,
     pub selected: Option<Selection>,
     pub filter: String,
     /// The last revision of the window. `None` follows the newest.
@@ -25,15 +27,36 @@ impl State {
         let revision = revision.clamp(view.oldest, view.revision.max(view.oldest));
         let (first, last) = view.window;
         self.read = (revision < view.revision).then_some(revision);
-        if revision < first {
-            self.show_until(revision + (last - first), view);
-        } else if revision > last {
-            self.show_until(revision, view);
-        }
+        let until = last.clamp(revision, revision + (last - first));
+        self.until = (until < view.revision).then_some(until);
     }
 
+    /// Moves the window, and the read line as far as it must to stay inside.
     pub fn show_until(&mut self, revision: u64, view: &StoreView) {
-        self.until = (revision < view.revision).then_some(revision);
+        let width = view.window.1 - view.window.0;
+        let last = revision.max(view.oldest + width).min(view.revision);
+        self.until = (last < view.revision).then_some(last);
+        self.read = self.read.map(|read| read.clamp(last - width, last));
+    }
+
+    /// The last revision of a window of `span` revisions that contains the read line.
+    pub fn window_end(&self, span: u64, newest: u64) -> Option<u64> {
+        let reach = self.read.map(|read| read + span - 1);
+        let end = reach.into_iter().chain(self.until).min();
+        end.filter(|end| *end < newest)
+    }
+
+    /// Selects a change that was chosen elsewhere, and brings it into the window.
+    pub fn reveal(&mut self, (key, revision): Selection, view: &StoreView) {
+        let (first, last) = view.window;
+        let is_drawn = |row: &StoreRow| row.key == key && row.is_changed_in(revision);
+        if revision > last || (revision < first && !view.rows.iter().any(is_drawn)) {
+            self.show_until(revision + (last - first) / 2, view);
+        }
+        if self.read.is_some() {
+            self.read_at(revision, view);
+        }
+        self.selected = Some((key, revision));
     }
 
     /// Handles a key on the read line's slider. Returns whether it was used.
@@ -48,7 +71,8 @@ impl State {
             "PageDown" => current.saturating_sub(10),
             "PageUp" => current + 10,
             "Home" => view.oldest,
-            "End" | "Escape" => view.revision,
+            "End" => view.revision,
+            "Escape" if self.read.is_some() => view.revision,
             _ => return false,
         };
         self.read_at(revision, view);
@@ -67,7 +91,8 @@ impl State {
         }
     }
 
-    /// Handles a key on the lanes. Returns whether it was used.
+    /// Handles a key on the lanes. Returns whether it was used. An arrow at the edge is not, so that
+    /// it can move the focus to the next control.
     pub fn lanes_key(&mut self, key: &str, view: &StoreView) -> bool {
         let rows = &view.rows;
         let found = self.selected.as_ref().and_then(|(key, revision)| {
@@ -75,16 +100,21 @@ impl State {
             Some((rows.iter().position(is_it)?, *revision))
         });
         let Some((index, revision)) = found else {
-            let starts = key.starts_with("Arrow") || key == "Enter";
-            self.selected = rows
-                .first()
-                .filter(|_| starts)
-                .map(|row| nearest(row, u64::MAX));
-            return starts;
+            let starts = matches!(key, "ArrowDown" | "ArrowRight" | "Enter" | " ");
+            let Some(row) = rows.first().filter(|_| starts) else {
+                return false;
+            };
+            self.selected = Some(nearest(row, view.window.1));
+            return true;
         };
         let row = &rows[index];
-        let near = if revision == 0 { u64::MAX } else { revision };
-        let mut revisions = row.values.iter().map(|value| value.mod_revision);
+        let near = if revision == 0 {
+            view.window.1
+        } else {
+            revision
+        };
+        let mut revisions = row.changes().map(|change| change.main);
+        let before = self.selected.clone();
         let along = |other: Option<u64>| (row.key.clone(), other.unwrap_or(revision));
         self.selected = match key {
             "ArrowUp" => Some(nearest(&rows[index.saturating_sub(1)], near)),
@@ -98,16 +128,13 @@ impl State {
             }
             _ => return false,
         };
-        true
+        self.selected != before
     }
 }
 
-/// The row's last value that was written by `revision`, or else its first.
-fn nearest(row: &StoreRow, revision: u64) -> Selection {
-    let before = row
-        .values
-        .iter()
-        .rfind(|value| value.mod_revision <= revision);
-    let value = before.or(row.values.first());
-    (row.key.clone(), value.map_or(0, |value| value.mod_revision))
+/// The row's last change up to `revision`, or else its newest.
+pub fn nearest(row: &StoreRow, revision: u64) -> Selection {
+    let before = row.changes().rfind(|change| change.main <= revision);
+    let change = before.or(row.newest);
+    (row.key.clone(), change.map_or(0, |change| change.main))
 }
