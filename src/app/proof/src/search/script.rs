@@ -31,7 +31,7 @@ pub fn write(config: &Config, done: &[DoneAct], end: Micros, notes: &[String]) -
                 place,
                 action,
                 legacy: false,
-            })
+            });
         };
         match act {
             Act::Fault(fault) => add(Action::Fault(fault.clone())),

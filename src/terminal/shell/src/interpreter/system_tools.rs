@@ -98,7 +98,11 @@ impl Process {
             let log = hub.open(SYSLOG.as_bytes(), true, files);
             let log = log.map_err(|error| format!("{SYSLOG}: {error}"))?;
             hub.write(log, entries.clone().into_bytes(), files);
-            Ok(args.copy_to_stderr.then_some(entries).unwrap_or_default())
+            Ok(if args.copy_to_stderr {
+                entries
+            } else {
+                String::new()
+            })
         });
         self.status = i32::from(logged.is_err());
         let stderr = logged.unwrap_or_else(|error| format!("logger: {error}\n"));
