@@ -45,7 +45,10 @@ async function replaces(browser, base) {
   const added = await visitor.type("etcdctl member add infra4 --peer-urls=http://127.0.0.1:42380");
   assert.match(added.all.at(-1)[1], /process is still to be started/);
   const start = "etcd --name infra4 --data-dir infra4.etcd --initial-cluster-state existing";
-  assert.deepEqual((await visitor.type(start)).err, []);
+  assert.match((await visitor.type(start)).err.join(), /member count is unequal/);
+  const cluster = added.out.find((line) => line.startsWith("ETCD_INITIAL_CLUSTER=")).split('"')[1];
+  const flags = `--initial-cluster ${cluster} --initial-advertise-peer-urls http://127.0.0.1:42380`;
+  assert.deepEqual((await visitor.type(`${start} ${flags}`)).err, []);
   await visitor.health("quorum", /3\/3/);
 }
 
