@@ -55,7 +55,7 @@ const browser = await launch();
 const context = await browser.newContext({ viewport: { width: 1440, height: 900 } });
 const page = await context.newPage();
 await page.addInitScript(keepMemory);
-await page.goto(`${server.url}?lang=en`);
+await page.goto(`${server.url}?mode=workbench&lang=en`);
 const visitor = new Visitor({ page, context, troubles: [], requests: [] }, "en", server.url);
 await visitor.settled();
 await visitor.pause();

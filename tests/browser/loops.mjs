@@ -21,7 +21,7 @@ const context = await browser.newContext({ viewport: { width: 1440, height: 900 
 const page = await context.newPage();
 page.setDefaultTimeout(60_000);
 await page.addInitScript(keepMemory);
-await page.goto(`${server.url}?lang=en`);
+await page.goto(`${server.url}?mode=workbench&lang=en`);
 const visitor = new Visitor({ page, context, troubles: [], requests: [] }, "en", server.url);
 await visitor.settled();
 console.log(`machine: ${cpus().length} × ${cpus()[0].model}, load ${loadavg()[0].toFixed(1)}`);

@@ -49,7 +49,7 @@ async function firstEnter(browser, base) {
     };
     requestAnimationFrame(look);
   });
-  await page.goto(base);
+  await page.goto(`${base}?mode=playground`);
   await page.waitForFunction(() => window.firstAnswer !== undefined);
   const time = await page.evaluate(() => window.firstAnswer);
   await context.close();

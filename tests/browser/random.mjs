@@ -143,7 +143,7 @@ async function same(page, wanted, where) {
 /** One visit, its reload, and its link elsewhere; `told` hears of each step. Returns its inputs. */
 export async function visit(browser, url, seed, told) {
   const random = dice(seed);
-  const address = `${url}?lang=en${random.one(["", "", "", "&members=5", "&members=1", "&world=redis=true"])}`;
+  const address = `${url}?mode=workbench&lang=en${random.one(["", "", "", "&members=5", "&members=1", "&world=redis=true"])}`;
   let page = await browser.open({ keeps: false });
   try {
     await enter(page, address);

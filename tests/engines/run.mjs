@@ -88,7 +88,7 @@ function livedNatively({ link, hash }) {
 /** One engine opens what the others left. */
 async function openAll(engine, browser, left) {
   const page = await browser.open();
-  await enter(page, `${server.url}?lang=en`);
+  await enter(page, `${server.url}?mode=workbench&lang=en`);
   const differ = await page.run(async (left) => {
     const differ = [];
     for (const { by, name, link, hash } of left) {

@@ -1,4 +1,4 @@
-// Ten visits that each engine must do as the others do: clicks, keys and what is then read. What
+// Visits that each engine must do as the others do: clicks, keys and what is then read. What
 // they leave behind is compared by run.mjs.
 
 import assert from "node:assert/strict";
@@ -41,7 +41,7 @@ const rests = async () => {
 };
 
 async function firstPut(page, base) {
-  await enter(page, `${base}?lang=en`);
+  await enter(page, `${base}?mode=workbench&lang=en`);
   await page.click("button", "Run etcdctl put hello world");
   await printed(page, "OK");
   await types(page, "get hello -w json", '"value":"d29ybGQ="');
@@ -77,18 +77,18 @@ export async function walk(page, most = Infinity) {
 }
 
 async function course(page, base) {
-  await enter(page, `${base}?lang=zh`);
+  await enter(page, `${base}?mode=workbench&lang=zh`);
   await page.click("button", "开始教程");
   await walk(page, 4);
 }
 
 async function lesson(page, base) {
-  await enter(page, `${base}?lang=en&lesson=quorum`);
+  await enter(page, `${base}?mode=workbench&lang=en&lesson=quorum`);
   await walk(page, 2);
 }
 
 async function lease(page, base) {
-  await enter(page, `${base}?lang=en`);
+  await enter(page, `${base}?mode=workbench&lang=en`);
   await types(page, "LEASE=$(etcdctl lease grant 30 | awk '{print $2}'); echo got $LEASE", "got ");
   await types(page, "etcdctl put --lease=$LEASE session alive", "OK");
   await page.click("button", "Jump to next lease expiry");
@@ -103,7 +103,7 @@ async function chooseShell(page, name) {
 }
 
 async function watch(page, base) {
-  await enter(page, `${base}?lang=en`);
+  await enter(page, `${base}?mode=workbench&lang=en`);
   await page.click("button", "New shell");
   const second = '[data-testid="shell-shell 2"]';
   await page.until((it) => document.querySelector(it)?.ariaSelected === "true", second);
@@ -117,7 +117,7 @@ async function watch(page, base) {
 
 /** The leader is killed by its menu; then the moment before is looked at, and left again. */
 async function killAndBack(page, base) {
-  await enter(page, `${base}?lang=en`);
+  await enter(page, `${base}?mode=workbench&lang=en`);
   const leads = () => document.querySelector('[data-testid="health-leader"]').textContent.trim();
   const first = await page.run(leads);
   await page.click(`[data-testid="node-${first}"]`);
@@ -135,7 +135,7 @@ async function killAndBack(page, base) {
 
 async function goProgram(page, base) {
   const [program, golden] = ["txn.go", "txn.golden"].map((it) => text(`tests/goprograms/${it}`));
-  await enter(page, `${base}?lang=en`);
+  await enter(page, `${base}?mode=workbench&lang=en`);
   await page.run((line) => window.etcdscope.exec(line), `cat > txn.go <<'EOF'\n${program}EOF`);
   await page.type("go run txn.go\n");
   await printed(page, golden.split("\n")[0]);
@@ -154,7 +154,7 @@ greeting
 
 /** Copied elsewhere by keys, pasted into the prompt by keys. */
 async function paste(page, base) {
-  await enter(page, `${base}?lang=zh`);
+  await enter(page, `${base}?mode=workbench&lang=zh`);
   await page.run((text) => {
     const field = document.body.appendChild(document.createElement("textarea"));
     field.id = "engines-copied";
@@ -177,7 +177,7 @@ async function released(page, base) {
   const endings = text("tests/scripts/editions.txt").trim().split("\n");
   const hashes = Object.fromEntries(endings.map((it) => it.split(" ")).map((it) => [it[0], it[2]]));
   const lesson = "tests/scripts/links/lesson.txt";
-  await enter(page, `${base}?lang=en${text(lesson).split("\n")[0]}`);
+  await enter(page, `${base}?mode=workbench&lang=en${text(lesson).split("\n")[0]}`);
   await page.until((hash) => window.etcdscope.hash() === hash, hashes[lesson]);
   const folder = "tests/scripts/released";
   for (const file of readdirSync(new URL(folder, ROOT))) {
@@ -192,7 +192,7 @@ async function released(page, base) {
 
 /** The single file, from a disk. */
 async function disk(page, _, file) {
-  await enter(page, `${file}?lang=en`);
+  await enter(page, `${file}?mode=workbench&lang=en`);
   await types(page, "etcdctl put hello disk", "OK");
   await types(page, "etcdctl member list | wc -l", "3");
 }
@@ -201,18 +201,35 @@ async function disk(page, _, file) {
     kept by the browser; the plain page has no names that belong to one build. */
 async function offline(page) {
   const server = await serveDist();
-  await enter(page, `${server.url}?lang=en`);
+  await enter(page, `${server.url}?mode=workbench&lang=en`);
   await page.run(async () => {
     await navigator.serviceWorker.ready;
   });
   server.close();
   // What was done is kept, and comes back with the page.
-  await enter(page, `${server.url}?lang=en`);
+  await enter(page, `${server.url}?mode=workbench&lang=en`);
   await page.click("button", "Start the course");
   await walk(page);
 }
 
+/** Plays the first write, and skips through the rest of the tour. */
+async function tour(page, base) {
+  await page.go(`${base}?lang=en`);
+  await page.until(() => document.documentElement.dataset.rest === "here");
+  await page.click("#tour-button", "Run");
+  await page.until(() => document.querySelector("h1").textContent === "Your write is safe");
+  await page.until(() => {
+    if (document.querySelector(".tour-more")) return true;
+    document.getElementById("tour-button").click();
+    return false;
+  });
+  await printed(page, "right");
+  await page.click("#tour-button", "Keep playing");
+  await page.click("button", "Pause time");
+}
+
 export const visits = [
+  ["the tour", tour],
   ["a first put", firstPut],
   ["the course, in Chinese", course],
   ["a lesson by its address", lesson],

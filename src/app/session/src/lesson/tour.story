@@ -37,7 +37,7 @@ step
 title en Revisions
 title zh revision
 expect put hello = etcd
-expect put color = blue
+expect put city = paris
 
 stage
 title en Write twice more
@@ -46,7 +46,7 @@ say en Give `hello` a new value, and add a second key. Watch what happens to the
 say zh 给 `hello` 写入新值，再添加一个 key。看看旧值会怎样。
 pace fast
 $ etcdctl put hello etcd
-$ etcdctl put color blue
+$ etcdctl put city paris
 
 stage
 title en Nothing was overwritten
@@ -96,8 +96,8 @@ $ [web server] etcdctl lease grant 10
 stage
 title en Attach two keys
 title zh 关联两个 key
-say en The green bar is the lease. The picture calls it $LETTER; commands use its long ID. Unlike a TTL in Redis, one lease can hold many keys.
-say zh 绿色的横条就是租约。图中叫它 $LETTER，命令里用它那串很长的 ID。与 Redis 的 TTL 不同，一个租约可以关联多个 key。
+say en The bar on the right is the lease. The picture calls it $LETTER; commands use its long ID. Unlike a TTL in Redis, one lease can hold many keys.
+say zh 右边的横条就是租约。图中叫它 $LETTER，命令里用它那串很长的 ID。与 Redis 的 TTL 不同，一个租约可以关联多个 key。
 pace fast
 $ [web server] etcdctl put web/addr 10.0.0.1 --lease=$LEASE
 $ [web server] etcdctl put web/state ready --lease=$LEASE
@@ -134,8 +134,8 @@ $ etcdctl put web/state busy --lease=$LEASE
 stage
 title en The watcher was told
 title zh 监听者收到了通知
-say en A watch receives every change, in revision order. Now crash the web server, so that its keep-alives stop. Keep an eye on the green bar.
-say zh 监听会按 revision 顺序收到每一次变化。现在让 Web 服务崩溃，续约随之停止。注意看绿色的横条。
+say en A watch receives every change, in revision order. Now crash the web server, so that its keep-alives stop. Keep an eye on the lease’s bar.
+say zh 监听会按 revision 顺序收到每一次变化。现在让 Web 服务崩溃，续约随之停止。注意看租约的横条。
 button en Crash the web server
 button zh 让 Web 服务崩溃
 interrupt [web server]

@@ -7,6 +7,7 @@ texts! {
     introduction: &'static str =
         "Type commands, or click a value, a server or a link.",
         "输入命令，或者点击一个值、一台服务器、一条链路。";
+    placeholder: &'static str = "Type any etcdctl command", "输入任意 etcdctl 命令";
     tour: &'static str = "Tour", "导览";
     lessons: &'static str = "Lessons", "课程";
     /// The button that leads from the Workbench to this view.

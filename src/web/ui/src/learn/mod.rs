@@ -20,7 +20,7 @@ use crate::{
     node,
     prefs::Prefs,
     store::Store,
-    terminal::Terminal,
+    terminal::{Placeholder, Terminal},
 };
 use cluster::ClusterPicture;
 use header::Header;
@@ -154,7 +154,9 @@ pub(crate) fn Learn(props: &Props) -> Html {
                 <ClusterPicture pane={stable()} staging={tour.map(Tour::staging)} />
                 <Store pane={stable()} presentation={tour.map(Tour::presentation)} />
                 { tour.filter(|tour| tour.is_untouched()).map(|_| preview::coming_up(&pane.words.learn)).unwrap_or_default() }
-                <Terminal key={host.visit()} ..stable() />
+                <ContextProvider<Placeholder> context={Placeholder(pane.words.learn.placeholder)}>
+                    <Terminal key={host.visit()} ..stable() />
+                </ContextProvider<Placeholder>>
                 if tour.is_none() { <scrubber::Scrubber ..pane.clone() /> }
             </main>
         </div>

@@ -5,6 +5,7 @@ use yew::prelude::*;
 use crate::{
     geometry::Point,
     i18n::learn::Learn as Words,
+    store::labels::tint,
     svg::{self, band},
 };
 
@@ -34,13 +35,13 @@ fn drawings() -> [Vec<Html>; 4] {
     };
     [
         vec![
-            lane("tint-0", false, (0.0, 24.0, 13.0)),
-            lane("tint-0", true, (26.0, 60.0, 13.0)),
-            lane("tint-2", true, (13.0, 60.0, 28.0)),
+            lane(tint(b"hello"), false, (0.0, 24.0, 13.0)),
+            lane(tint(b"hello"), true, (26.0, 60.0, 13.0)),
+            lane(tint(b"color"), true, (13.0, 60.0, 28.0)),
         ],
         vec![
-            lane("tint-1", true, (0.0, 20.0, 12.0)),
-            lane("tint-1", true, (0.0, 20.0, 28.0)),
+            lane(tint(b"web"), true, (0.0, 20.0, 12.0)),
+            lane(tint(b"web"), true, (0.0, 20.0, 28.0)),
             svg::path(
                 "store-tie",
                 "M20 12C27 12 24 20 31 20C24 20 27 28 20 28".to_owned(),
@@ -49,8 +50,8 @@ fn drawings() -> [Vec<Html>; 4] {
             svg::rect("store-fill", band(31.0, 49.0, 20.0, 12.0), 3.0),
         ],
         vec![
-            lane("tint-0", false, (10.0, 33.0, 9.0)),
-            lane("tint-0", true, (35.0, 60.0, 9.0)),
+            lane(tint(b"hello"), false, (10.0, 33.0, 9.0)),
+            lane(tint(b"hello"), true, (35.0, 60.0, 9.0)),
             svg::line("store-watch-line", at(2.0, 32.0), at(60.0, 32.0)),
             event(15.0),
             event(40.0),

@@ -51,6 +51,7 @@ use super::{
 use body::Body;
 use endpoint::{endpoint, use_picker};
 use memory::PromptMemory;
+pub(crate) use prompt::Placeholder;
 use session::{
     FIRST_SHELL, PaneData,
     view::{self, ShellKind, ShellState},

@@ -76,6 +76,10 @@ impl PartialEq for Props {
     }
 }
 
+/// A context that gives empty prompts a placeholder.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Placeholder(pub(crate) &'static str);
+
 /// The prompt of the shell that shows.
 #[component]
 pub(super) fn Prompt(props: &Props) -> Html {
@@ -86,6 +90,7 @@ pub(super) fn Prompt(props: &Props) -> Html {
         redraw: use_force_update(),
     };
     let list = use_node_ref();
+    let placeholder = use_context::<Placeholder>();
     {
         let (events, pasted) = (
             events.clone(),
@@ -123,7 +128,7 @@ pub(super) fn Prompt(props: &Props) -> Html {
                 <i class="prompt-sign" aria-hidden="true">{ sign }</i>
                 <div class="prompt-field">
                     { ghost(&events) }
-                    { field(&events) }
+                    { field(&events, placeholder.filter(|_| sign == "$")) }
                 </div>
                 { touched(&events) }
                 { next(&events) }
@@ -136,7 +141,7 @@ pub(super) fn Prompt(props: &Props) -> Html {
 }
 
 /// The textarea, with what it says of the list.
-fn field(events: &PromptEvents) -> Html {
+fn field(events: &PromptEvents, placeholder: Option<Placeholder>) -> Html {
     let aid = events.aid.borrow();
     let chosen = aid.popup.as_ref().map(|popup| listbox::pick_id(popup.at));
     let list = chosen.is_some().then_some("completions");
@@ -145,7 +150,8 @@ fn field(events: &PromptEvents) -> Html {
             aria-label={events.props.words.terminal.command} aria-autocomplete="list"
             aria-controls={list} aria-activedescendant={chosen}
             aria-describedby={events.props.first_visit.then_some(FIRST_WORDS)}
-            placeholder=" " autocomplete="off" autocapitalize="off" spellcheck="false"
+            placeholder={placeholder.map_or(" ", |text| text.0)}
+            autocomplete="off" autocapitalize="off" spellcheck="false"
             data-gramm="false" enterkeyhint="go"
             onkeydown={events.on(PromptEvents::key)} oninput={events.on(PromptEvents::input)}
             onpaste={events.on(PromptEvents::paste)} onblur={events.on(PromptEvents::blur)} />

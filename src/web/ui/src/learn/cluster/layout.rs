@@ -21,7 +21,8 @@ impl Layout {
     /// itself.
     pub(super) fn new(count: usize, size: Size, below: f64) -> Self {
         let share = if count > 3 { 10.5 } else { 8.0 };
-        let radius = (size.w.min(size.h * 1.1) / share).clamp(if count > 3 { 27.0 } else { 30.0 }, 58.0);
+        let radius =
+            (size.w.min(size.h * 1.1) / share).clamp(if count > 3 { 27.0 } else { 30.0 }, 58.0);
         let font = (radius * 0.33).clamp(12.0, 17.0);
         let angles = (0..count).map(|index| sin_cos(-TAU * index as f64 / count as f64));
         let units: Vec<Point> = angles.map(|(sin, cos)| Point::new(sin, -cos)).collect();
@@ -54,12 +55,13 @@ impl Layout {
         let top = self
             .members
             .first()
-            .map_or(0.0, |first| first.y - self.radius * 0.3);
+            .map_or(0.0, |first| first.y - self.radius * 0.55);
         let reach = self
             .members
             .iter()
             .map(|at| (at.x - middle).abs())
             .fold(0.0, f64::max);
+        let pitch = (self.size.h * 0.2).clamp(self.font * 2.6, self.font * 4.0);
         let mut used = [0.0, 0.0];
         let place = |(member, half_width): (&Option<usize>, &f64)| {
             let x = member
@@ -75,7 +77,7 @@ impl Layout {
             *row += 1.0;
             Point::new(
                 middle + if is_right { offset } else { -offset },
-                top + (*row - 1.0) * self.font * 4.0,
+                top + (*row - 1.0) * pitch,
             )
         };
         members
