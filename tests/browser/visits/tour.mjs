@@ -52,9 +52,9 @@ async function firstWrite(browser, base) {
   await learner.atStage(1);
   assertInOrder(await learner.page.evaluate(() => window.seen), [
     "hello = world",
-    "1 of 3 has saved it: not committed",
+    "1 of 3 confirmed: not committed",
     "saved",
-    "2 of 3 have saved it: committed",
+    "2 of 3 confirmed: committed",
     "Committed, and saved on all 3",
   ]);
   assert.match(await learner.sentence().innerText(), /Revision 2: hello was set to “world”/);

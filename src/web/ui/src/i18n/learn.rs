@@ -90,14 +90,13 @@ texts! {
     copies: fn(usize, usize, bool) -> String =
         |count, all, is_committed| match is_committed {
             true if count == all => format!("Committed, and saved on all {all}"),
-            true => format!("{count} of {all} have saved it: committed"),
-            false if count == 1 => format!("1 of {all} has saved it: not committed"),
-            false => format!("{count} of {all} have saved it: not committed"),
+            true => format!("{count} of {all} confirmed: committed"),
+            false => format!("{count} of {all} confirmed: not committed"),
         },
         |count, all, is_committed| match is_committed {
             true if count == all => format!("已提交，{all} 台都已保存"),
-            true => format!("{all} 台中 {count} 台已保存：已提交"),
-            false => format!("{all} 台中 {count} 台已保存：尚未提交"),
+            true => format!("{all} 台中 {count} 台已确认：已提交"),
+            false => format!("{all} 台中 {count} 台已确认：尚未提交"),
         };
     /// A candidate's votes, and all voters.
     votes: fn(usize, usize) -> String =
