@@ -46,7 +46,10 @@ impl Picture<'_> {
         let hatching = (0..(height / 8.0) as u32 + 4).map(stroke).collect();
         // Rows may scroll, so the label stays near the top.
         let (center, label) = (
-            Point::new(left.midpoint(right), (height / 2.0).min(160.0)),
+            Point::new(
+                left.midpoint(right),
+                (height / 2.0).min(2.0 * self.layout.pitch),
+            ),
             self.words.compacted,
         );
         html! {

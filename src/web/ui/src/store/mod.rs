@@ -119,30 +119,26 @@ fn use_picture_state(step: Option<&Presentation>) -> UseStateHandle<State> {
     state
 }
 
-/// Scrolls to the selected lane, or else to the one that was changed last.
+/// Scrolls to the row that matters most whenever that is another one.
 #[hook]
-fn use_lane_in_sight(picture: &Picture<'_>, body: &NodeRef, zoom: f64) {
-    let (view, layout, body) = (picture.view, picture.layout, body.clone());
-    let mut rows = view.rows.iter();
-    let (index, revision) = match picture.selected {
-        Some((key, revision)) => (rows.position(|row| row.key == key), *revision),
-        None => (
-            rows.position(|row| row.is_changed_in(view.revision)),
-            view.revision,
-        ),
-    };
-    let center = index.map(|index| layout.rows[index] * zoom);
-    let (reach, is_selected) = (layout.pitch * zoom / 2.0 + 4.0, picture.selected.is_some());
-    use_effect_with((index, revision, layout.size), move |_| {
-        let Some((body, center)) = body.cast::<Element>().zip(center) else {
-            return;
-        };
-        // Writes must not move the lanes under the pointer.
-        if is_selected || !body.matches(":hover").unwrap_or(false) {
-            let lowest = (center + reach) as i32 - body.client_height();
-            body.set_scroll_top(body.scroll_top().max(lowest).min((center - reach) as i32));
-        }
-    });
+fn use_row_in_sight(picture: &Picture<'_>, body: &NodeRef, zoom: f64) {
+    let (center, body) = (picture.main_row().map(|y| y * zoom), body.clone());
+    let reach = picture.layout.pitch * zoom / 2.0 + 4.0;
+    let (selected, revision) = (picture.selected.cloned(), picture.view.revision);
+    let is_selected = selected.is_some();
+    use_effect_with(
+        (center, selected.ok_or(revision), picture.layout.size),
+        move |_| {
+            let Some((body, center)) = body.cast::<Element>().zip(center) else {
+                return;
+            };
+            // Writes must not move the lanes under the pointer.
+            if is_selected || !body.matches(":hover").unwrap_or(false) {
+                let lowest = (center + reach) as i32 - body.client_height();
+                body.set_scroll_top(body.scroll_top().max(lowest).min((center - reach) as i32));
+            }
+        },
+    );
 }
 
 #[component]
@@ -192,8 +188,8 @@ fn Drawing(props: &DrawingProps) -> Html {
         follow: workbench.map(|_| pane.follow.clone()),
     };
     motion::use_lease_motion(&pane.host, &section, picture.moving_parts());
-    workbench::use_workbench(workbench, &controls, picture.read);
-    use_lane_in_sight(&picture, &body, zoom);
+    workbench::use_workbench(workbench, &controls, picture.read, size.w);
+    use_row_in_sight(&picture, &body, zoom);
 
     let on_internals = move |_| wants_internals.set(!*wants_internals);
     let on_drag = controls.on_drag(&header, &layout);

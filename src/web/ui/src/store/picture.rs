@@ -39,6 +39,24 @@ impl Picture<'_> {
         self.followed?.revision
     }
 
+    /// The y to keep in sight: that of the selected lane, or else of the followed lease, or else of
+    /// the heap's root, or else of the lane that changed last.
+    pub(super) fn main_row(&self) -> Option<f64> {
+        let (view, layout, mut rows) = (self.view, self.layout, self.view.rows.iter());
+        if let Some((key, _)) = self.selected {
+            return Some(layout.rows[rows.position(|row| row.key == key)?]);
+        }
+        let root = self.internals.and_then(|internals| internals.heap.first());
+        let lease = self
+            .followed
+            .and_then(|thread| thread.lease)
+            .or(root.map(|root| root.lease));
+        match view.leases.iter().position(|bar| Some(bar.id) == lease) {
+            Some(index) => Some(layout.leases[index]),
+            None => Some(layout.rows[rows.position(|row| row.is_changed_in(view.revision))?]),
+        }
+    }
+
     pub(super) fn shows_now(&self) -> bool {
         let has_begun = self.view.revision > 1 || self.layout.scale.is_some();
         has_begun && self.view.window.1 == self.view.revision

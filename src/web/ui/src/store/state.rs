@@ -59,15 +59,16 @@ impl State {
         self.selected = Some((key, revision));
     }
 
-    /// Handles a key on the read line's slider. Returns whether it was used.
+    /// Handles a key on the read line's slider. Returns whether it was used. Up and down are not: they
+    /// move the focus between the controls of a panel.
     pub fn slider_key(&mut self, key: &str, view: &StoreView) -> bool {
         let current = self
             .read
             .unwrap_or(view.window.1)
             .clamp(view.window.0, view.window.1);
         let revision = match key {
-            "ArrowLeft" | "ArrowDown" => current - 1,
-            "ArrowRight" | "ArrowUp" => current + 1,
+            "ArrowLeft" => current - 1,
+            "ArrowRight" => current + 1,
             "PageDown" => current.saturating_sub(10),
             "PageUp" => current + 10,
             "Home" => view.oldest,

@@ -3,7 +3,7 @@
 
 use yew::prelude::*;
 
-use super::controls::Controls;
+use super::{controls::Controls, layout::window_span};
 use crate::revisions::followed;
 
 #[derive(Clone, PartialEq)]
@@ -20,13 +20,19 @@ pub struct Workbench {
 
 /// Selects the revision that is followed, and reports the read line to the tab.
 #[hook]
-pub(super) fn use_workbench(workbench: Option<&Workbench>, controls: &Controls, read: Option<u64>) {
+pub(super) fn use_workbench(
+    workbench: Option<&Workbench>,
+    controls: &Controls,
+    read: Option<u64>,
+    width: f64,
+) {
     let select = controls.update(|state, view, selection| match selection {
         Some(selection) => state.reveal(selection, view),
         None => state.selected = None,
     });
     let selection = controls.follow.as_ref().map(followed);
-    use_effect_with(selection, move |selection| {
+    // A picture of another width has another window.
+    use_effect_with((selection, window_span(width)), move |(selection, _)| {
         if let Some(selection) = selection.clone() {
             select.emit(selection.map(|(key, revision)| (key, revision.main)));
         }
