@@ -218,7 +218,7 @@ async function play(name, lang, browser, base, judge) {
   const [opens, ...steps] = read(name, lang);
   const query = opens.line.slice("open ".length).replace("?", "&");
   const permissions = ["clipboard-read", "clipboard-write"];
-  const ear = await Ear.visit(browser, base, { lang, query, permissions, firstEver: true });
+  const ear = await Ear.visit(browser, base, { lang, query, permissions });
   await judge(ear, opens);
   for (const step of steps) {
     await ear.do(step.line);

@@ -103,7 +103,7 @@ async function revisionsFollowALivingMember(browser, base) {
   await visitor.advance(100);
   const card = visitor.page.locator(".card");
   await visitor.until(async () => /"new"/.test(await card.innerText()), "the newest value shows");
-  const store = visitor.page.locator(".lanes-head .store-of select");
+  const store = visitor.page.locator(".store-tools .store-of select");
   await store.selectOption("infra1");
   const notice = visitor.byTestId("data-of");
   await notice.waitFor();

@@ -95,7 +95,7 @@ async function clicks(browser, base) {
   const { end } = await page.evaluate(() => window.etcdscope.position());
   await page.evaluate((at) => window.etcdscope.seek(at), end - 300_000);
   await clicked(visitor, page.getByRole("button", { name: /^Return to now/ }), "the way back to now");
-  for (const name of ["Pause", "Play", "Step", "Theme", "Tree"]) {
+  for (const name of ["Pause", "Play", "Step", "Theme"]) {
     await clicked(visitor, visitor.button(name), name);
   }
   await clicked(visitor, page.getByRole("tab", { name: "Leases" }), "a tab of the inspector");

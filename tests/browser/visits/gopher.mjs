@@ -183,7 +183,7 @@ async function heap(browser, base) {
     const nodes = (selector) => document.querySelectorAll(selector).length;
     return JSON.stringify({
       heading: [/有 (\d+) 个/, /另有 (\d+) 个条目/].map((it) => Number(it.exec(heading)?.[1] ?? 0)),
-      heap: [nodes(".heap-node:not([data-gone])"), nodes(".heap-node[data-gone]")],
+      heap: [nodes(".store-heap-node:not(.retry)"), nodes(".store-heap-node.retry")],
     });
   });
   const shows = async (living, ended) => {

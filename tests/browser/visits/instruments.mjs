@@ -1,5 +1,4 @@
-// Each instrument, used by the keyboard alone; *Request*, which shows itself at a visitor's first put
-// and lights a field in all its forms.
+// Each instrument, used by the keyboard alone; *Request*, which lights a field in all its forms.
 
 import assert from "node:assert/strict";
 
@@ -9,8 +8,8 @@ const inspector = (visitor) => visitor.byTestId("inspector");
 
 /** What each instrument has for the keyboard, and what Enter does there. */
 const USES = {
-  revisions: [".dot", (visitor) => visitor.page.locator(".thread").getByText("r2").waitFor()],
-  leases: [".heap-hit", (visitor) => visitor.page.locator(".thread").getByText(/^lease/).first().waitFor()],
+  revisions: [".store-body", (visitor) => visitor.page.locator(".thread").getByText("r2").waitFor()],
+  leases: [".lease-table button", (visitor) => visitor.page.locator(".thread").getByText(/^lease/).first().waitFor()],
   watchers: ["[data-testid=watchers] button", (visitor) =>
     inspector(visitor).locator('[data-testid=watchers] [aria-pressed="true"]').waitFor()],
   storage: ["[data-testid=storage] td button", (visitor) => visitor.byTestId("bucket-value").waitFor()],
@@ -52,19 +51,6 @@ async function keys(browser, base) {
   await visitor.leave();
 }
 
-async function first(browser, base) {
-  const visitor = await Visitor.open(browser, base, { firstEver: true });
-  const chosen = () => inspector(visitor).getByRole("tab", { selected: true }).innerText();
-  assert.equal(await chosen(), "Revisions");
-  await visitor.types("etcdctl put hello world", "OK");
-  await visitor.until(async () => (await chosen()) === "Request", "Request does not show itself");
-  await visitor.byTestId("request-way").getByRole("img").waitFor();
-  await visitor.page.locator("#tab-revisions").click();
-  await visitor.types("etcdctl put hello again", "OK");
-  assert.equal(await chosen(), "Revisions", "it does so once");
-  await visitor.leave();
-}
-
 async function field(browser, base) {
   const visitor = await Visitor.open(browser, base);
   await visitor.type("etcdctl lease grant 600");
@@ -83,6 +69,5 @@ async function field(browser, base) {
 
 export const visits = [
   ["instruments: each by the keyboard alone", keys],
-  ["request: shows itself at the first put", first],
   ["request: a field lights in every form", field, { full: true }],
 ];

@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { Visitor } from "../visitor.mjs";
 
 const region = (visitor, name) => visitor.page.getByRole("region", { name, exact: true });
-const slider = (visitor) => visitor.page.getByRole("slider", { name: "Read at", exact: true });
+const slider = (visitor) => visitor.page.getByRole("slider", { name: "Read at revision", exact: true });
 const prepared = (visitor) => visitor.prompt().inputValue();
 
 async function deletedKey(browser, base) {
@@ -49,19 +49,15 @@ async function readCursor(browser, base) {
   for (const value of ["one", "two", "three"]) await visitor.types(`etcdctl put k ${value}`, "OK");
   await visitor.pause();
   const cursor = slider(visitor);
-  assert.equal(await cursor.getAttribute("aria-valuetext"), "r4 head");
+  await region(visitor, "k at r4").waitFor();
   await cursor.press("ArrowLeft");
   await cursor.press("ArrowLeft");
-  assert.equal(await cursor.getAttribute("aria-valuetext"), "r2");
   await region(visitor, "k at r2").getByText('"one"').first().waitFor();
   await visitor.button("Copy etcdctl get k --rev=2 -w json").waitFor();
-  // By hand: the axis is pressed where r3 stands.
-  const column = await visitor.byTestId("rev-3-0").boundingBox();
-  const axis = await visitor.page.locator(".lanes-axis").boundingBox();
-  await visitor.page.mouse.click(column.x + column.width / 2, axis.y + 10);
+  // Choosing another version takes the read line along.
+  await region(visitor, "k at r2").getByRole("button", { name: "r3", exact: true }).click();
   await region(visitor, "k at r3").waitFor();
-  await visitor.button("Back to head").click();
-  assert.equal(await cursor.getAttribute("aria-valuetext"), "r4 head");
+  assert.equal(await cursor.getAttribute("aria-valuenow"), "3");
   await visitor.leave();
 }
 
@@ -86,7 +82,7 @@ async function thread(browser, base) {
   assert.equal(await links.nth(0).getAttribute("aria-current"), "true");
   const followed = (selector) => page.locator(`${selector}[data-followed="true"]`).count();
   assert.equal(await followed(".log .entry"), 3, "the entry in every log");
-  assert.equal(await followed(".dot"), 1);
+  assert.equal(await followed(".store-value"), 1);
   assert.equal(await page.locator(".row[data-followed]").count(), 1);
   await links.nth(3).press("Enter");
   await visitor.until(async () => (await visitor.chosenShell()) === second, "the other shell");
@@ -101,34 +97,7 @@ async function thread(browser, base) {
   await visitor.leave();
 }
 
-async function tree(browser, base) {
-  const visitor = await Visitor.open(browser, base);
-  await visitor.pause();
-  for (let nth = 0; nth < 50; nth += 1) await visitor.exec(`etcdctl put /registry/pods/${nth} v`);
-  await visitor.exec("etcdctl put $'na\\rme' v");
-  // Many keys are one group until the keyboard opens it; a control character shows.
-  const group = visitor.button("/registry/pods/, 50 keys");
-  await group.waitFor();
-  assert.equal(await group.getAttribute("aria-expanded"), "false");
-  await visitor.page.getByRole("row", { name: "na\\rme", exact: true }).waitFor();
-  const pod = visitor.page.getByRole("row", { name: "/registry/pods/7", exact: true });
-  assert.equal(await pod.count(), 0);
-  await group.press("Enter");
-  await pod.waitFor();
-  // Flat, and filtered: what is typed is a part of the key.
-  await visitor.button("Tree").press("Enter");
-  await group.waitFor({ state: "detached" });
-  const filter = visitor.page.getByRole("textbox", { name: "Filter keys", exact: true });
-  await filter.fill("--prefix /registry/pods/4");
-  const lanes = visitor.page.locator("svg.lanes .lane");
-  await visitor.until(async () => (await lanes.count()) === 11, "4 and 40 to 49");
-  await filter.fill("nothing like it");
-  await visitor.page.getByText("No key is like this").waitFor();
-  await visitor.leave();
-}
-
 export const visits = [
-  ["many keys are a tree, a list or what a filter lets through", tree],
   ["a deleted key is found, read and made ready to come back", deletedKey, { full: true }],
   ["lanes and card are read at any revision", readCursor],
   ["one thread leads from a command to its watch event", thread, { full: true }],

@@ -1,4 +1,4 @@
-//! The lease heap and its table.
+//! The table and the notes of the Leases tab.
 
 use std::rc::Rc;
 
@@ -8,9 +8,8 @@ use etcdscope::{
     units::{LeaseId, Micros},
 };
 use ui::{
-    geometry::heap,
     i18n::Words,
-    leases::panel::{self, LeasePanel, use_panel},
+    leases::panel::{LeasePanel, use_panel},
 };
 
 use yew::prelude::*;
@@ -56,7 +55,6 @@ fn Panel(props: &Props) -> Html {
         view: props.view.clone(),
         member: "infra2".into(),
         now: Micros::from_secs(20),
-        width: 500.0,
         words: props.words,
         ..LeasePanel::default()
     })
@@ -70,43 +68,23 @@ fn panel_of(view: &view::Leases, words: &'static Words) -> String {
 }
 
 #[test]
-fn the_heap_is_drawn_as_the_tree_it_is() {
+fn the_table_and_the_notes_say_what_expires_next() {
     let mut view = leases(5);
     view.leases[0].keys = vec![Bytes::from("/tmp/job")];
     view.leases[0].keys_count = 1;
     let html = panel_of(&view, english());
-    assert_eq!(
-        count(&html, "class=\"heap-edge\""),
-        4,
-        "every node but the root hangs from one"
-    );
-    assert!(
-        html.contains("aria-label=\"lease 0000000032690000\""),
-        "{html}"
-    );
-    assert!(html.contains("data-testid=\"lease-0000000032690004\""));
+    assert!(html.contains("0000000032690004"), "{html}");
     assert!(html.contains("[3]"));
     assert!(html.contains("10.0 s") && html.contains("60 s"));
     assert!(html.contains("At 30.000 the lease …32690000 runs out; infra2 looks every 500 ms"));
     assert!(html.contains("deletes /tmp/job in one new revision"));
     assert!(html.contains("5 leases on infra2's min-heap"), "{html}");
     assert!(panel_of(&view, chinese()).contains("infra2 的最小堆里有 5 个租约"));
-    let tree = heap::layout(500.0, 5);
-    for place in 1..5 {
-        let above = heap::parent(place).expect("not the root");
-        assert!(tree.places[above].y < tree.places[place].y);
-    }
-    assert!(tree.places[1].x < tree.places[0].x && tree.places[0].x < tree.places[2].x);
-    assert_eq!(panel::step("ArrowDown", 1, 5), Some(3));
-    assert_eq!(panel::step("ArrowDown", 2, 5), None);
-    assert_eq!(panel::step("ArrowUp", 4, 5), Some(1));
 }
 
 #[test]
-fn a_thousand_leases_draw_five_levels_and_one_page() {
+fn a_thousand_leases_fill_one_page_of_the_table() {
     let html = panel_of(&leases(1_000), english());
-    assert_eq!(count(&html, "data-testid=\"lease-"), 31);
-    assert!(html.contains("+969 below"));
     assert_eq!(count(&html, "<tr"), 51, "a header and fifty rows");
     assert!(html.contains("Show 50 more"));
 }
@@ -128,6 +106,5 @@ fn without_a_leader_nothing_counts_down() {
         .for_each(|lease| lease.expires = None);
     let html = panel_of(&view, english());
     assert!(html.contains("There is no leader"));
-    assert_eq!(count(&html, "data-testid=\"lease-"), 0);
     assert_eq!(count(&html, "<tr"), 4);
 }

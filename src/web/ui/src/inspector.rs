@@ -11,11 +11,9 @@ use super::{
     i18n::Words,
     icon::{Glyph, icon},
     leases::Leases,
-    prefs,
     program::Program,
     redis::RedisPanel,
     requests::Requests,
-    rest::use_rest,
     revisions::Revisions,
     storage::Storage,
     thread::thread,
@@ -30,9 +28,9 @@ const PANEL: &str = "inspector";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Instrument {
-    /// Revisions by key.
+    /// The store picture, and a key's history.
     Revisions,
-    /// The lease heap.
+    /// The store picture with the lease heap, and a table of leases.
     Leases,
     /// Watchers over the revision axis.
     Watchers,
@@ -124,24 +122,6 @@ impl Instrument {
     }
 }
 
-/// A visitor's first `put` shows what lies beneath it, once and unless something else is shown.
-#[hook]
-fn use_introduction(pane: &Pane, chosen: &UseStateHandle<Option<Instrument>>) {
-    let new = use_state(|| !prefs::knows_request());
-    let comes = use_rest() && *new && pane.host.read(Session::has_put);
-    let (chosen, host) = (chosen.clone(), pane.host.clone());
-    use_effect_with(comes, move |comes| {
-        if !comes {
-            return;
-        }
-        new.set(false);
-        prefs::know_request();
-        if chosen.is_none() && !host.is_foreign() && !browser::has(".lesson-foot") {
-            chosen.set(Some(Instrument::Request));
-        }
-    });
-}
-
 /// The instrument that was chosen: by the address, or before the visit was left.
 #[hook]
 fn use_chosen(pane: &Pane, first: Instrument) -> UseStateHandle<Option<Instrument>> {
@@ -169,7 +149,6 @@ pub fn Inspector(pane: &Pane) -> Html {
     let all = Instrument::of(pane);
     let first = all[0];
     let chosen = use_chosen(pane, first);
-    use_introduction(pane, &chosen);
     // It goes on while another instrument is looked at.
     let search = use_search();
     let choose = Callback::from({

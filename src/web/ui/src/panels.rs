@@ -13,7 +13,7 @@ pub enum Shape {
     /// Everything at once.
     #[default]
     Wide,
-    /// As wide, but low: three columns.
+    /// As wide, but low. The log and the timeline show only on request.
     Low,
     /// Tablets: the cluster, and the terminal over an instrument.
     Half,
@@ -81,9 +81,11 @@ impl Shape {
         use Place::{Cluster, Inspector, Lesson, Log, Terminal, Time};
         match (self, chosen) {
             (Self::Wide, _) => &[Cluster, Log, Terminal, Inspector, Lesson, Time],
-            (Self::Low, Some(Inspector)) => &[Cluster, Log, Terminal, Inspector, Time],
-            (Self::Low, _) | (Self::Half, Some(Lesson)) => &[Cluster, Log, Terminal, Lesson, Time],
-            (Self::Half, _) => &[Cluster, Log, Terminal, Inspector, Time],
+            (Self::Half, Some(Lesson)) => &[Cluster, Log, Terminal, Lesson, Time],
+            (Self::Low, Some(Log | Time)) | (Self::Half, _) => {
+                &[Cluster, Log, Terminal, Inspector, Time]
+            }
+            (Self::Low, _) => &[Cluster, Terminal, Inspector, Lesson],
             (_, Some(Time)) => &[Time],
             (Self::Pair | Self::Strip, Some(Inspector)) => &[Terminal, Inspector],
             // A lesson's step, and the prompt that it is about.
@@ -146,7 +148,12 @@ impl Panels {
         if self.lecture {
             return LECTURE.to_vec();
         }
-        let together = shape.together(self.chosen).iter().copied();
+        // Without the inspector, a low window has room for all other panels.
+        let has_room = shape == Shape::Low && self.folded(Place::Inspector);
+        let together = if has_room { Shape::Wide } else { shape }
+            .together(self.chosen)
+            .iter()
+            .copied();
         let mut shown: Vec<Place> = together.filter(|place| !self.folded(*place)).collect();
         // By this the style sheet knows it.
         let roomy = matches!(shape, Shape::Wide | Shape::Half);
@@ -292,6 +299,23 @@ mod tests {
                     }
                 }
             }
+        }
+    }
+
+    #[test]
+    fn a_low_window_drops_the_log_and_the_timeline_before_the_store() {
+        use Place::{Cluster, Inspector, Lesson, Log, Terminal, Time};
+        let panels = Panels::default();
+        assert_eq!(
+            panels.shown(Shape::Low),
+            [Cluster, Terminal, Inspector, Lesson]
+        );
+        for place in [Log, Time] {
+            let shown = panels.tapped(place, Shape::Low).shown(Shape::Low);
+            assert!(
+                shown.contains(&place) && shown.contains(&Inspector),
+                "{shown:?}"
+            );
         }
     }
 

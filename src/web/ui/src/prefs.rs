@@ -19,19 +19,6 @@ const KEYS_KEY: &str = "etcdscope.keys";
 /// Where it is stored how much is said aloud.
 const TELLING_KEY: &str = "etcdscope.telling";
 
-/// Where it is stored whether *Request* has shown itself.
-const REQUEST_KEY: &str = "etcdscope.request";
-
-/// Whether *Request* showed itself on an earlier visit.
-pub fn knows_request() -> bool {
-    browser::stored(REQUEST_KEY).is_some()
-}
-
-/// It does so once.
-pub fn know_request() {
-    browser::store(REQUEST_KEY, "known");
-}
-
 /// Where the door to the course is stored.
 const DOOR_KEY: &str = "etcdscope.door";
 

@@ -5,9 +5,7 @@
 
 pub mod curve;
 pub mod cut;
-pub mod heap;
 pub mod labels;
-pub mod lanes;
 pub mod members;
 pub mod menu;
 pub mod room;

@@ -1,56 +1,8 @@
-//! The words of keys: finding one, reading it at a revision, its history and its numbers.
+//! The words of keys: their history and their numbers.
 
 texts! {
     /// Texts of keys.
     pub struct Keys;
-
-    /// The read cursor.
-    read_at: &'static str = "Read at", "读取 revision";
-
-    /// Beside the revision that is read at, where that is the newest.
-    head: &'static str = "head", "最新";
-
-    /// Goes back to the newest.
-    to_head: &'static str = "Back to head", "回到最新";
-
-    /// The filter's name.
-    filter: &'static str = "Filter keys", "筛选 key";
-
-    /// What can be typed there.
-    filter_help: &'static str =
-        "Part of a key, or --prefix and how keys begin. \\x00 stands for a byte. \
-                      Deleted keys are found too; Enter opens the first.",
-        "输入 key 的一部分，或 --prefix 加前缀。\\x00 表示一个字节。\
-                      已删除的 key 也能找到；按 Enter 打开第一个。";
-
-    /// No key is let through.
-    none_found: &'static str =
-        "No key is like this, nor was one that is deleted now.",
-        "没有这样的 key，已删除的也没有。";
-
-    /// Groups keys by prefix.
-    tree: &'static str = "Tree", "树形";
-
-    /// Shows more revisions, smaller.
-    wider: &'static str = "Show more revisions", "显示更多 revision";
-
-    /// Shows fewer, larger.
-    closer: &'static str = "Show fewer revisions", "显示更少 revision";
-
-    /// A group's accessible name: prefix, keys.
-    group: fn(&str, usize) -> String =
-        |prefix, keys| format!("{prefix}, {keys} keys"),
-        |prefix, keys| format!("{prefix}，{keys} 个 key");
-
-    /// A key that is chosen by its name.
-    newest_of: fn(&str) -> String =
-        |key| format!("{key}, newest revision"),
-        |key| format!("{key}，最新 revision");
-
-    /// The key comes later than this revision.
-    not_yet: fn(&str, &str) -> String =
-        |key, at| format!("At {at} there was no {key} yet."),
-        |key, at| format!("在 {at} 时还没有 {key}。");
 
     /// A generation: its number, and when it began.
     generation: fn(Option<usize>, &str) -> String =

@@ -4,9 +4,6 @@ texts! {
     /// Texts of the leases.
     pub struct Leases;
 
-    /// The heap's group.
-    title: &'static str = "Lease heap", "租约堆";
-
     /// How many leases are on whose heap.
     on_heap: fn(usize, &str) -> String =
         |count, member| {
@@ -28,17 +25,6 @@ texts! {
         },
         |count| format!("另有 {count} 个条目属于已结束的租约。etcd 保留它们以便重试撤销，到达堆顶时才移除。");
 
-    /// Beside such an entry.
-    gone: &'static str = "ended · retry", "已结束 · 重试";
-
-    /// Its accessible description: index in the array.
-    retry_detail: fn(usize) -> String =
-        |place| format!("place {place}, ended, kept only to retry the revocation"),
-        |place| format!("位置 {place}，已结束，仅为重试撤销而保留");
-
-    /// Beside the root, if it is such an entry.
-    root_retry: &'static str = "root: revocation retry", "堆顶：撤销重试";
-
     /// What the other members hold.
     followers: &'static str =
         "Followers hold the same leases without an expiry.",
@@ -53,8 +39,8 @@ texts! {
 
     /// The empty state: what this will show.
     nothing: &'static str =
-        "Leases stand in a heap; the next to run out is on top.",
-        "租约排成一个堆，最先到期的在堆顶。";
+        "There are no leases. A lease is a timer: when it expires, its keys are deleted.",
+        "现在没有租约。租约是一个倒计时：到期时，它的 key 会被删除。";
 
     /// The empty state: what to run.
     run_this: &'static str = "Run this to see the first:", "运行这行命令，就会看到第一个租约：";
@@ -98,23 +84,7 @@ texts! {
         |name| format!("{name} is down."),
         |name| format!("{name} 已停机。");
 
-    /// Beside the root.
-    root: &'static str = "root: next to run out", "堆顶：最先到期";
-
-    /// A node's accessible name: id.
-    node: fn(&str) -> String = |id| format!("lease {id}"), |id| format!("租约 {id}");
-
-    /// Added to it: place in the array and seconds left.
-    node_detail: fn(usize, &str) -> String =
-        |place, left| format!("place {place}, {left} s left"),
-        |place, left| format!("位置 {place}，剩余 {left} 秒");
-
     no_keys: &'static str = "no keys", "没有 key";
-
-    /// Nodes below the last level drawn.
-    deeper: fn(usize) -> String =
-        |count| format!("+{count} below"),
-        |count| format!("下面还有 {count} 个");
 
     /// Column: place in the array.
     place: &'static str = "place", "位置";

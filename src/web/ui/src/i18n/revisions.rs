@@ -4,81 +4,18 @@ texts! {
     /// Texts of the revisions.
     pub struct Revisions;
 
-    /// The lanes' group.
-    title: &'static str = "Revisions by key", "各 key 的 revision";
-
-    /// The axis of revisions.
-    revision: &'static str = "revision", "revision";
-
-    /// The axis of Raft indexes.
-    raft_index: &'static str = "Raft index", "Raft 索引";
-
     store_of: &'static str = "store of", "数据来自";
-
-    /// Keys alive.
-    alive: fn(usize) -> String =
-        |keys| {
-            if keys == 1 {
-                "1 key live".to_owned()
-            } else {
-                format!("{keys} keys live")
-            }
-        },
-        |keys| format!("{keys} 个 key");
-
-    /// Keys that are not shown.
-    hidden: fn(usize) -> String =
-        |keys| {
-            if keys == 1 {
-                "1 more key".to_owned()
-            } else {
-                format!("{keys} more keys")
-            }
-        },
-        |keys| format!("还有 {keys} 个 key");
 
     /// The empty state: what this will show.
     nothing: &'static str =
-        "Every write becomes a dot in the lane of its key.",
-        "每次写入都会成为所属 key 泳道上的一个点。";
+        "Each key gets a lane that shows its values over time.",
+        "每个 key 都有一条泳道，显示它先后的值。";
 
     /// The empty state: what to run.
-    run_this: &'static str = "Run this to see the first:", "运行这行命令，就会看到第一个点：";
-
-    /// A put's accessible name: key, revision, version.
-    put: fn(&str, &str, u64) -> String =
-        |key, revision, version| format!("{key} revision {revision} version {version}"),
-        |key, revision, version| format!("{key} revision {revision} version {version}");
-
-    /// A tombstone's accessible name: key, revision.
-    tombstone: fn(&str, &str) -> String =
-        |key, revision| format!("{key} revision {revision} tombstone"),
-        |key, revision| format!("{key} revision {revision} 删除标记");
-
-    /// A proposed change's accessible name: key, index.
-    proposed: fn(&str, u64) -> String =
-        |key, index| format!("{key} proposed as entry {index}"),
-        |key, index| format!("{key} 已提议为条目 {index}");
+    run_this: &'static str = "Run this to see the first:", "运行这行命令，就会看到第一个值：";
 
     /// Added to the name of a compacted dot.
     compacted: &'static str = "compacted", "已压缩";
-
-    /// Added to the name of a dot with a lease.
-    leased: &'static str = "with a lease", "关联了租约";
-
-    horizon: fn(u64) -> String =
-        |revision| format!("compacted below r{revision}"),
-        |revision| format!("早于 r{revision} 的已压缩");
-
-    earlier: &'static str = "Show earlier revisions", "显示更早的 revision";
-
-    /// Goes back to the newest revision.
-    newest: &'static str = "Newest", "回到最新";
-
-    /// The card, before anything is chosen.
-    choose: &'static str =
-        "Choose a dot to see its KeyValue: every field, and where it came from.",
-        "选择一个点，查看它的 KeyValue：每个字段以及来历。";
 
     /// The card's accessible name: key and revision.
     card: fn(&str, &str) -> String =
@@ -160,18 +97,10 @@ texts! {
 
     legend: &'static str = "Revisions", "revision";
 
-    /// Legend: a put.
-    is_put: &'static str = "put, with its version", "put 及其 version";
+    is_current: &'static str = "current value", "当前值";
+
+    is_earlier: &'static str = "earlier value", "较早的值";
 
     /// Legend: a tombstone.
     is_tombstone: &'static str = "tombstone", "删除标记";
-
-    /// Legend: proposed.
-    is_proposed: &'static str = "proposed", "已提议";
-
-    /// Legend: a generation.
-    generation: &'static str = "generation", "一代（generation）";
-
-    /// Legend: a lease hangs on it.
-    lease_attached: &'static str = "lease attached", "关联了租约";
 }

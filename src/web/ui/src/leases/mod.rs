@@ -1,26 +1,24 @@
-//! Leases: the heap of the primary lessor as the binary tree it is, and a table of the same.
-//!
-//! It draws what `session` says and decides nothing: when a lease runs out, and which is next, is
-//! the engine's. [`panel::use_panel`] is the drawing; [`Leases`] reads the host.
+//! The Leases tab: the store picture with its Internals on, a table of the leases in heap order,
+//! and notes on what expired last and what expires next.
 
 use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::{Pane, follow::Thing, geometry::Size, measure::use_size, revisions::data_of::data_of};
+use super::{
+    Pane,
+    follow::Thing,
+    revisions::data_of::data_of,
+    store::{Store, workbench::Workbench},
+};
 use units::{Micros, Term};
 
-pub mod heap;
-pub mod heap_node;
 pub mod left;
 pub mod notes;
 pub mod panel;
 pub mod table;
 
 use panel::{LeasePanel, use_panel};
-
-/// What is drawn before the panel is measured, and in tests.
-pub const SIZE: Size = Size::new(480.0, 600.0);
 
 /// The term of a new cluster's first leader.
 const FIRST: Term = Term(2);
@@ -37,20 +35,36 @@ pub fn Leases(pane: &Pane) -> Html {
     // The first leader of a new cluster took over nothing.
     view.promoted_at = view.promoted_at.filter(|_| cluster.term > FIRST);
     let notice = data_of(pane, view.member);
-    let body = use_node_ref();
-    let size = use_size(&body, SIZE);
+    let is_empty = view.leases.is_empty();
+    let workbench = Workbench {
+        member: view.member,
+        tools: None,
+        shows_internals: true,
+        on_read: use_callback((), |_, ()| ()),
+    };
     let member = cluster.name(view.member).to_owned();
+    let host = pane.host.clone();
     let followed = pane.follow.thread.lease;
     let on_follow = pane.follow.toggle().reform(Thing::Lease);
     let panel = use_panel(&LeasePanel {
         view: Rc::new(view),
         member: member.into(),
         now: tenths(cluster.now),
-        width: size.w,
         followed,
         words: pane.words,
+        letter: Some(Callback::from(move |id| {
+            host.read(|session| session.lease_letter(id))
+        })),
         on_follow,
         run: pane.host.runner(),
     });
-    html! { <div class="leases" ref={body}>{ notice }{ panel }</div> }
+    html! {
+        <>
+            { notice }
+            <div class="store-tab leases" data-empty={is_empty.to_string()}>
+                <Store pane={pane.clone()} {workbench} />
+                <div class="lease-details">{ panel }</div>
+            </div>
+        </>
+    }
 }

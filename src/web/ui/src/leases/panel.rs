@@ -1,22 +1,15 @@
-//! The whole panel of leases: header, heap, table and notes, from the view alone.
+//! The text of the Leases tab: header, table and notes, from the view alone.
 
 use std::rc::Rc;
 
-use wasm_bindgen::JsCast;
-use web_sys::{Element, SvgElement};
 use yew::prelude::*;
 
 use super::{
-    heap::{Heap, heap},
     left::find,
     notes::{gone, notes},
     table::table,
 };
-use crate::{
-    geometry::heap::{PLACES_MAX, parent},
-    i18n::Words,
-    pieces::empty,
-};
+use crate::{i18n::Words, pieces::empty};
 use session::view::Leases;
 use units::{LeaseId, Micros};
 
@@ -28,9 +21,10 @@ pub struct LeasePanel {
     pub member: AttrValue,
     /// The moment of drawing.
     pub now: Micros,
-    pub width: f64,
     pub followed: Option<LeaseId>,
     pub words: &'static Words,
+    /// Returns the letter that the store picture gives a lease.
+    pub letter: Option<Callback<LeaseId, String>>,
     pub on_follow: Callback<LeaseId>,
     /// Runs a line.
     pub run: Callback<&'static str>,
@@ -38,34 +32,6 @@ pub struct LeasePanel {
 
 /// Rows that a page of the table has.
 const PAGE: usize = 50;
-/// Left and right of the heap.
-const MARGIN: f64 = 16.0;
-
-/// Where a key leads from a place of the heap.
-pub fn step(key: &str, place: usize, count: usize) -> Option<usize> {
-    let drawn = count.min(PLACES_MAX);
-    let to = match key {
-        "ArrowUp" => parent(place)?,
-        "ArrowDown" => 2 * place + 1,
-        "ArrowLeft" => place.checked_sub(1)?,
-        "ArrowRight" => place + 1,
-        "Home" => 0,
-        "End" => drawn.checked_sub(1)?,
-        _ => return None,
-    };
-    (to < drawn).then_some(to)
-}
-
-/// Gives the focus to a place of the heap.
-fn focus(drawing: &NodeRef, place: usize) {
-    let selector = format!("[data-place=\"{place}\"]");
-    let node = drawing
-        .cast::<Element>()
-        .and_then(|element| element.query_selector(&selector).ok()?);
-    if let Some(node) = node.and_then(|node| node.dyn_into::<SvgElement>().ok()) {
-        drop(node.focus());
-    }
-}
 
 /// How many places of the heap stand for leases that have ended; none if that is not known.
 fn ended(view: &Leases) -> Option<usize> {
@@ -113,8 +79,6 @@ fn more(panel: &LeasePanel, rows: &UseStateHandle<usize>) -> Html {
 #[hook]
 pub fn use_panel(panel: &LeasePanel) -> Html {
     let rows = use_state_eq(|| PAGE);
-    let tab_stop = use_state_eq(|| 0_usize);
-    let drawing = use_node_ref();
     let words = &panel.words.leases;
     if panel.view.leases.is_empty() {
         let line = "etcdctl lease grant 60";
@@ -129,32 +93,9 @@ pub fn use_panel(panel: &LeasePanel) -> Html {
             </>
         };
     }
-    let count = panel.view.heap.len();
-    let on_key = {
-        let (stop, drawing, follow) = (tab_stop.setter(), drawing.clone(), panel.on_follow.clone());
-        let view = panel.view.clone();
-        Callback::from(move |(place, event): (usize, KeyboardEvent)| {
-            let key = event.key();
-            if let ("Enter" | " ", Some(node)) = (key.as_str(), view.heap.get(place)) {
-                event.prevent_default();
-                follow.emit(node.lease);
-            } else if let Some(to) = step(&key, place, count) {
-                event.prevent_default();
-                stop.set(to);
-                focus(&drawing, to);
-            }
-        })
-    };
-    let tab_stop = (*tab_stop).min(count.saturating_sub(1));
     html! {
         <>
             { header(panel) }
-            if count > 0 && panel.view.primary {
-                { heap(&Heap {
-                    panel, width: (panel.width - 2.0 * MARGIN).max(200.0), tab_stop, on_key,
-                    drawing,
-                }) }
-            }
             { table(panel, *rows) }
             { more(panel, &rows) }
             { notes(panel) }

@@ -59,11 +59,20 @@ fn row(panel: &LeasePanel, place: Option<usize>, lease: &Lease) -> Html {
     let id = lease.id;
     let followed = panel.followed == Some(id);
     let onclick = panel.on_follow.reform(move |_: MouseEvent| id);
+    let letter = panel
+        .letter
+        .as_ref()
+        .map(|letter| letter.emit(id))
+        .unwrap_or_default();
     let place = place.map_or_else(String::new, |place| format!("[{place}]"));
     html! {
         <tr key={id.0} data-followed={followed.to_string()} {onclick}>
             <td class="dim">{ place }</td>
-            <td><code>{ id.to_string() }</code></td>
+            <td>
+                <button type="button" class="link" aria-pressed={followed.to_string()}>
+                    <b>{ letter }</b>{ " " }<code>{ id.to_string() }</code>
+                </button>
+            </td>
             <td class="number">{ format!("{} s", lease.ttl_seconds) }</td>
             <td class="number">{ left(panel, lease.expires.filter(|_| panel.view.primary)) }</td>
             { keys(lease, panel.words) }

@@ -3,7 +3,12 @@
 use yew::prelude::*;
 
 use super::legend::{entry, term_entry};
-use crate::{i18n::Words, terms::FieldTerm};
+use crate::{
+    geometry::Point,
+    i18n::Words,
+    svg::{self, band},
+    terms::FieldTerm,
+};
 
 /// An entry of the log.
 fn cell(term: &'static str, state: &'static str, followed: bool) -> Html {
@@ -47,38 +52,35 @@ fn log(words: &'static Words) -> Html {
     }
 }
 
-/// A revision.
-fn dot(shape: Html, compacted: bool) -> Html {
-    html! { <g class="dot" data-compacted={compacted.to_string()}>{ shape }</g> }
-}
-
-/// The revisions' marks.
+/// The marks of the store picture.
 fn revisions(words: &'static Words) -> Html {
-    let words = &words.revisions;
-    let put = || html! { <rect class="put" x="-7.5" y="-7.5" width="15" height="15" rx="7.5" /> };
-    let tombstone = html! {
-        <>
-            <rect class="tombstone" x="-7" y="-7" width="14" height="14" rx="2" />
-            <path class="cross" d="M-3-3 3 3M3-3-3 3" />
-        </>
+    let (store, words) = (&words.store, &words.revisions);
+    let (origin, area) = (Point::new(0.0, 0.0), band(-9.0, 9.0, 0.0, 12.0));
+    let value = |class| {
+        let parts = vec![
+            svg::rect("store-span", area, 3.0),
+            svg::circle("store-dot", origin.moved(-4.0, 0.0), 2.5),
+        ];
+        svg::group(class, parts)
     };
-    let proposed = html! { <g class="dot proposed"><circle r="7.5" /></g> };
-    let lease = html! {
-        <g class="dot-lease"><circle r="4.5" /><path d="M0-2.4V0l1.6 1.2" /></g>
-    };
-    let generation = html! {
-        <rect class="generation" x="-9" y="-5" width="18" height="10" rx="5" />
-    };
+    let tombstone = vec![
+        svg::circle("", origin, 7.0),
+        svg::cross("store-cross", origin, 2.6),
+    ];
+    let hatching = svg::path("store-hatching", "M-7 0l7-7M-7 7L7-7M0 7l7-7".to_owned());
+    let lease = vec![
+        svg::rect("store-track", area, 3.0),
+        svg::rect("store-fill", band(-9.0, 3.0, 0.0, 12.0), 3.0),
+    ];
     html! {
         <section>
             <h3>{ words.legend }</h3>
             <ul>
-                { entry(dot(put(), false), words.is_put) }
-                { term_entry(dot(tombstone, false), FieldTerm::Tombstone, words.is_tombstone) }
-                { entry(proposed, words.is_proposed) }
-                { term_entry(dot(put(), true), FieldTerm::Compaction, words.compacted) }
-                { term_entry(generation, FieldTerm::Generation, words.generation) }
-                { term_entry(lease, FieldTerm::Lease, words.lease_attached) }
+                { entry(value("tint-blue store-value current"), words.is_current) }
+                { entry(value("tint-blue store-value old"), words.is_earlier) }
+                { term_entry(svg::group("store-tombstone", tombstone), FieldTerm::Tombstone, words.is_tombstone) }
+                { term_entry(hatching, FieldTerm::Compaction, words.compacted) }
+                { term_entry(svg::group("", lease), FieldTerm::Lease, store.leases) }
             </ul>
         </section>
     }

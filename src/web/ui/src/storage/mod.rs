@@ -15,7 +15,7 @@ use super::{
     follow::Thing,
     geometry::Size,
     measure::use_size,
-    revisions::{followed, head::picker},
+    revisions::{followed, picker::picker},
 };
 use session::view::StorageSight;
 
