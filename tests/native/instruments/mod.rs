@@ -9,6 +9,7 @@ mod machine;
 mod revisions;
 mod rules;
 mod stage;
+mod store;
 mod terms;
 mod thread;
 mod timeline;

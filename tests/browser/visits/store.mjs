@@ -1,0 +1,208 @@
+// The store picture: values in lanes, the read line, selection, leases, folding and Internals.
+
+import assert from "node:assert/strict";
+import { isDeepStrictEqual } from "node:util";
+
+import { Visitor } from "../visitor.mjs";
+
+const lane = (visitor, key) => visitor.byTestId("store").locator(`[data-key="${key}"]`);
+const slider = (visitor) => visitor.page.getByRole("slider", { name: "Read at revision" });
+const lanes = (visitor) => visitor.page.getByRole("group", { name: /^Keys and their values/ });
+const texts = (locator) => () => locator.allTextContents();
+
+/** Waits until `read` returns `expected`. */
+async function becomes(visitor, read, expected) {
+  let actual;
+  const complaint = () => `${JSON.stringify(actual)} is not ${JSON.stringify(expected)}`;
+  await visitor.until(async () => isDeepStrictEqual((actual = await read()), expected), complaint, 15_000);
+}
+
+const caption = (visitor, text) => becomes(visitor, texts(visitor.byTestId("store-sentence")), [text]);
+
+async function run(visitor, ...lines) {
+  for (const line of lines) assert.equal((await visitor.exec(line)).stderr, "", line);
+}
+
+/** Opens a paused session in which `lines` have run. */
+async function open(browser, base, options, ...lines) {
+  const visitor = await Visitor.open(browser, base, options);
+  await visitor.pause();
+  await run(visitor, ...lines);
+  return visitor;
+}
+
+async function grant(visitor, ttl) {
+  return (await visitor.exec(`etcdctl lease grant ${ttl}`)).stdout.split(" ")[1];
+}
+
+async function center(locator) {
+  const { x, y, width, height } = await locator.boundingBox();
+  return { x: x + width / 2, y: y + height / 2 };
+}
+
+/** Records each value that an attribute takes on an element below `locator`. Returns a function
+ *  that reads them. */
+async function record(locator, selector, attribute) {
+  const values = await locator.evaluateHandle((root, [selector, name]) => {
+    const seen = [];
+    const observer = new MutationObserver(() => seen.push(root.querySelector(selector).getAttribute(name)));
+    observer.observe(root, { attributeFilter: [name], subtree: true });
+    return seen;
+  }, [selector, attribute]);
+  return () => values.jsonValue();
+}
+
+async function valuesInLanes(browser, base) {
+  const visitor = await open(browser, base, { viewport: { width: 1366, height: 650 } });
+  assert.equal(await visitor.byTestId("store").locator("button, [tabindex]").count(), 0);
+  await run(visitor, "put hello world", "put color blue", "put hello etcd", "del color");
+  await becomes(visitor, texts(lane(visitor, "hello").locator(".store-text")), ["world", "etcd"]);
+  await caption(visitor, "Revision 5 deleted 1 key.");
+  assert.deepEqual(await lane(visitor, "hello").locator(".current .store-text").allTextContents(), ["etcd"]);
+  const dots = await Promise.all([2, 3, 4, 5].map((main) => center(visitor.byTestId(`rev-${main}-0`))));
+  assert.ok(dots.every((dot, index) => index === 0 || dot.x > dots[index - 1].x), "revisions are in order");
+  assert.deepEqual([dots[2].y, dots[3].y].map(Math.round), [dots[0].y, dots[1].y].map(Math.round));
+  // The first put does not switch tabs, and a low window shows the store instead of the log.
+  assert.equal(await visitor.page.locator("#tab-revisions").getAttribute("aria-selected"), "true");
+  assert.equal(await visitor.page.locator(".panel.timeline").isVisible(), false);
+  await visitor.leave();
+}
+
+async function readLine(browser, base) {
+  const visitor = await open(browser, base, { query: "&view=revisions" }, "put k one", "put k two", "put k three");
+  const { mouse } = visitor.page;
+  await visitor.byTestId("rev-4-0").waitFor();
+  const [handle, second] = await Promise.all([slider(visitor), visitor.byTestId("rev-2-0")].map(center));
+  await mouse.move(handle.x, handle.y);
+  await mouse.down();
+  await mouse.move(second.x, handle.y + 80, { steps: 4 });
+  await caption(visitor, "At revision 2, k was “one”.");
+  await mouse.up();
+  await visitor.button("etcdctl get k --rev=2").waitFor();
+  await visitor.page.getByRole("region", { name: "k at r2" }).waitFor();
+  assert.deepEqual(await visitor.page.locator(".store-value.read").allTextContents(), ["one"]);
+
+  await slider(visitor).press("ArrowRight");
+  await caption(visitor, "At revision 3, k was “two”.");
+  await slider(visitor).press("Home");
+  await caption(visitor, "At revision 1, k did not exist yet.");
+  await run(visitor, "compaction 3");
+  await caption(visitor, "At revision 3, k was “two”.");
+  await slider(visitor).press("Escape");
+  await becomes(visitor, () => slider(visitor).getAttribute("aria-valuetext"), "4, now");
+  await visitor.leave();
+}
+
+async function selection(browser, base) {
+  const visitor = await Visitor.open(browser, base, { query: "&mode=learn" });
+  const long = "x".repeat(300);
+  await run(visitor, `put a ${long}`, "put b 1", "put a 2", "del b");
+  const detail = visitor.byTestId("store-detail");
+  const fields = texts(detail.locator("pre, dd"));
+  await visitor.byTestId("rev-2-0").click();
+  await becomes(visitor, fields, [long, "2", "2", "1"]);
+  await lanes(visitor).press("ArrowRight");
+  await becomes(visitor, fields, ["2", "2", "4", "2"]);
+  await lanes(visitor).press("ArrowDown");
+  await becomes(visitor, fields, ["1", "3", "3", "1"]);
+  await lanes(visitor).press("ArrowRight");
+  await caption(visitor, "b was deleted in revision 5.");
+  await lanes(visitor).press("Escape");
+  await caption(visitor, "Revision 5 deleted 1 key.");
+  await visitor.leave();
+}
+
+async function expiry(browser, base) {
+  const visitor = await open(browser, base, { query: "&view=revisions" });
+  const id = await grant(visitor, 10);
+  await run(visitor, `put web/addr 1 --lease=${id}`, `put web/state 2 --lease=${id}`);
+  const bar = visitor.byTestId(`lease-${id}`);
+  await visitor.advance(6_000);
+  await becomes(visitor, texts(bar), ["Lease A · 3 s"]);
+
+  const refilling = await record(bar, ".store-fill", "data-refilling");
+  await run(visitor, `lease keep-alive --once ${id}`);
+  await becomes(visitor, refilling, ["true", "false"]);
+  const width = async (part) => Number(await bar.locator(part).getAttribute("width"));
+  assert.ok((await width(".store-fill")) > (await width(".store-track")) * 0.98);
+
+  await visitor.advance(11_000);
+  await caption(visitor, "Lease A expired. Its 2 keys were deleted in revision 4.");
+  const [first, second] = await Promise.all([0, 1].map((sub) => center(visitor.byTestId(`rev-4-${sub}`))));
+  assert.equal(Math.round(first.x), Math.round(second.x));
+  const animation = (element) => getComputedStyle(element).animationName;
+  assert.equal(await lane(visitor, "web/addr").locator(".store-remnant").evaluate(animation), "store-withdraw");
+  assert.equal(await bar.count(), 0);
+  await visitor.leave();
+}
+
+async function folding(browser, base) {
+  const fill = "for i in $(seq 50); do etcdctl put /pods/$i v; done";
+  const visitor = await open(browser, base, {}, "put gone 1", "del gone", fill, "put $'na\\rme' v");
+  const keys = () => visitor.page.locator(".store [data-key]").evaluateAll((all) => all.map((it) => it.dataset.key));
+  await becomes(visitor, keys, ["/pods/", "na\\rme"]);
+  await lanes(visitor).press("ArrowDown");
+  await visitor.page.locator(".store-target.selected").waitFor();
+  await lanes(visitor).press("Enter");
+  await lane(visitor, "/pods/7").waitFor({ state: "attached" });
+
+  const filter = visitor.page.getByRole("textbox", { name: "Filter keys" });
+  await filter.fill("--prefix /pods/5");
+  await becomes(visitor, keys, ["/pods/5", "/pods/50"]);
+  await filter.fill("nothing like it");
+  await visitor.page.getByText("No key matches").waitFor();
+  // A key that was deleted before the window is found, and the window moves to it.
+  await filter.fill("gone");
+  await becomes(visitor, keys, ["gone"]);
+  await filter.press("Enter");
+  await visitor.byTestId("rev-3-0").waitFor();
+  await visitor.page.getByRole("region", { name: "gone at r3" }).waitFor();
+  await visitor.leave();
+}
+
+async function phone(browser, base) {
+  const options = { query: "&view=revisions", viewport: { width: 390, height: 844 } };
+  const visitor = await open(browser, base, options, "for i in $(seq 8); do etcdctl put k v$i; done");
+  const values = texts(lane(visitor, "k").locator(".store-text"));
+  await becomes(visitor, values, ["v5", "v6", "v7", "v8"]);
+  await visitor.button("earlier revisions").click();
+  await becomes(visitor, values, ["v2", "v3", "v4", "v5"]);
+  await visitor.button("newest").click();
+  await becomes(visitor, values, ["v5", "v6", "v7", "v8"]);
+  await visitor.leave();
+}
+
+async function internals(browser, base) {
+  const visitor = await open(browser, base, { query: "&view=leases" }, "put hello world");
+  const [below, toggle] = [visitor.byTestId("internals"), visitor.page.getByRole("switch", { name: "Internals" })];
+  const first = await grant(visitor, 50);
+  await grant(visitor, 40);
+  const heap = texts(below.locator(".store-heap-text"));
+  await becomes(visitor, heap, ["B", "A"]);
+  await below.getByText("rev 2", { exact: true }).waitFor();
+  assert.equal(await below.locator(".store-pointer").count(), 1);
+
+  // The new lease expires first, so it rises from the bottom to the root.
+  const moves = await record(below, ".store-heap-node.root", "transform");
+  await grant(visitor, 5);
+  await becomes(visitor, heap, ["C", "A", "B"]);
+  const levels = async () => (await moves()).map((it) => Number(/ ([\d.]+)\)/.exec(it)[1]));
+  const hasRisen = (all) => Math.max(...all) > 40 && all.at(-1) === 17;
+  await visitor.until(async () => hasRisen(await levels()), "the new node does not sift up", 15_000);
+
+  await visitor.byTestId(`lease-${first}`).click();
+  await visitor.page.locator('.lease-table [data-followed="true"]', { hasText: first }).waitFor();
+  await toggle.click();
+  await below.waitFor({ state: "detached" });
+  await visitor.leave();
+}
+
+export const visits = [
+  ["store: values are written in their lanes", valuesInLanes],
+  ["store: the read line moves by mouse and keyboard", readLine],
+  ["store: a selected value is shown in full", selection],
+  ["store: a lease drains, refills and ends its keys together", expiry],
+  ["store: many keys fold, and a filter finds deleted ones", folding],
+  ["store: a phone pages through the history", phone, { full: true }],
+  ["store: Internals show the log and a heap that sifts", internals],
+];
