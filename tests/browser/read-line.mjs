@@ -2,7 +2,7 @@
 //
 //   node tests/browser/read-line.mjs [REVISIONS] [KEYS]     default: 100,000 revisions of 10,000 keys
 //
-// It drags twice: with the prefixes folded, and with one open, which draws the most rows.
+// It drags twice: with the keys' common prefix open, which draws the most rows, and with it closed.
 
 import { cpus, loadavg } from "node:os";
 
@@ -44,9 +44,9 @@ async function report(name) {
   console.log(`${name}, ${rows} rows: median ${median.toFixed(1)} ms, p95 ${p95.toFixed(1)} ms of ${frames} frames`);
 }
 
-await report("folded");
-const closed = page.locator('.store [data-open="false"] .store-name');
-for (let depth = 0; depth < 3 && (await closed.count()); depth += 1) await closed.first().click();
 await report("open");
+await page.locator('.store [data-open="true"] .store-name').first().dispatchEvent("click");
+await page.locator('.store [data-open="false"]').waitFor();
+await report("closed");
 await browser.close();
 server.close();

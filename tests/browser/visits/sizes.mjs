@@ -262,7 +262,13 @@ async function words(browser, base) {
       line.top > text.top + 2 && line.bottom < text.bottom - 2;
     return [texts.length, texts.some((text) => lines.some((line) => through(text, line)))];
   });
-  await visitor.until(async () => (await struck())[0] > 0, "the lease's end is told");
+  // Near the end of the axis the playhead leaves no room for the words, until the axis grows.
+  await visitor.until(async () => {
+    if ((await struck())[0] > 0) return true;
+    await visitor.advance(100);
+    await visitor.keepDrawing(50);
+    return (await struck())[0] > 0;
+  }, "the lease's end is told");
   assert.equal((await struck())[1], false, "a line runs through the words");
   await visitor.leave();
 }
