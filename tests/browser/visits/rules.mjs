@@ -134,7 +134,8 @@ async function hunted(browser, base) {
   const open = checks(visitor).locator("[data-act=open-story]");
   await open.waitFor();
   assert.match(await status(visitor).innerText(), /^World \d+ breaks a property\./);
-  assert.match(await visitor.page.locator(".found").innerText(), /^# [^]*etcdscope 5 /);
+  // This counterexample has no inputs, so it is written in the oldest script format.
+  assert.match(await visitor.page.locator(".found").innerText(), /^# [^]*etcdscope 1 /);
   await open.click();
   await visitor.button("Back to my own visit").waitFor();
   assert.match(await visitor.notice().innerText(), /the search found/);
