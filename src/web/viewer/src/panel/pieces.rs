@@ -88,6 +88,7 @@ pub(crate) fn unbroken(text: &str) -> Html {
         let value = words.next_if(|next| is_flag && !next.starts_with('-'));
         parts.push(match value {
             Some(value) => html! { <span class="as-one">{ format!("{word} {value}") }</span> },
+            None if word.starts_with('-') => html! { <span class="as-one">{ word }</span> },
             None => html! { { word } },
         });
         if words.peek().is_some() {
