@@ -132,6 +132,20 @@ pub fn readers() -> impl Iterator<Item = &'static str> {
         .map(|program| program.name)
 }
 
+/// The flags in a program's usage line, for completion. `[-ab]` yields `-a` and `-b`.
+pub fn flags(name: &str) -> Vec<String> {
+    let usage = table::find(name.as_bytes()).map_or("", |program| program.options);
+    let mut flags = Vec::new();
+    for word in usage.split([' ', '[', ']', '|', '=']) {
+        if word.starts_with("--") {
+            flags.push(word.to_owned());
+        } else if let Some(letters) = word.strip_prefix('-') {
+            flags.extend(letters.chars().map(|letter| format!("-{letter}")));
+        }
+    }
+    flags
+}
+
 /// Whether a word names one of the programs.
 pub fn knows(word: &[u8]) -> bool {
     table::find(word).is_some()

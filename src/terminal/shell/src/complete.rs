@@ -1,7 +1,11 @@
-//! What may stand next on a line of etcdctl: the tables that parse a line and the recorded help,
-//! read the other way. It must not know a cluster: what is there now is asked for.
+//! Tab completion. For etcdctl and etcdutl it uses the tables that parse their arguments. For other
+//! programs it offers flags and paths. Keys, leases and files come from the caller, through [`Ask`].
 
-use super::grammar::is_assignment;
+use super::{
+    grammar::is_assignment,
+    known::{PLAIN_LAUNCHERS, is_etcdctl_command},
+    wrapper,
+};
 use ctl::{
     Live,
     flags::{Flag, FlagKind},
@@ -36,12 +40,88 @@ pub struct Completions {
 
 /// What may stand at the byte `cursor` of a line.
 pub fn complete(release: Release, line: &str, cursor: usize, ask: &Ask<'_>) -> Completions {
-    let (mut words, from, word) = parts(line.get(..cursor).unwrap_or(line));
-    let assigned = words.iter().take_while(|word| is_assignment(word)).count();
-    drop(words.drain(..assigned));
-    let (program, words) = program(release, &words);
-    let picks = next(program, words, &word, ask);
+    let line = line.get(..cursor).unwrap_or(line);
+    let (words, from, word) = parts(line);
+    let words = unwrapped(&words);
+    let name = words.first().map(|word| String::from_utf8_lossy(word));
+    let picks = match name.as_deref().and_then(|path| path.rsplit('/').next()) {
+        // `./script.sh`, or `NAME=/path` before a command.
+        None if word.contains('/') && !word.starts_with('-') => paths(&word, ask),
+        Some(name) if !is_etcd_program(name) => arguments(name, &word, ask),
+        _ => {
+            let (program, words) = program(release, words);
+            next(program, words, &word, ask)
+        }
+    };
     Completions { from, picks }
+}
+
+/// Completes the last word of a line as a path, as after `>`.
+pub fn complete_path(line: &str, ask: &Ask<'_>) -> Completions {
+    let (_, from, _) = parts(line);
+    // The word may begin with its operator: `2>err.log`.
+    let from = from + line[from..].rfind(['<', '>']).map_or(0, |index| index + 1);
+    let picks = known(Live::File, "", &parts(&line[from..]).2, ask);
+    Completions { from, picks }
+}
+
+/// Strips assignments and wrappers such as `sudo` from the start of a command.
+fn unwrapped(mut words: &[Vec<u8>]) -> &[Vec<u8>] {
+    while let Some(first) = words.first() {
+        let texts: Vec<_> = words
+            .iter()
+            .map(|word| String::from_utf8_lossy(word))
+            .collect();
+        let texts: Vec<&str> = texts.iter().map(AsRef::as_ref).collect();
+        let skipped = match wrapper::inside(&texts) {
+            Some((start, _)) => start,
+            None if texts[0] == "timeout" => 2,
+            None if texts[0] == "env" || PLAIN_LAUNCHERS.contains(&texts[0]) => 1,
+            None if is_assignment(first) => 1,
+            None => break,
+        };
+        let Some(rest) = words.get(skipped..) else {
+            break;
+        };
+        words = rest;
+    }
+    words
+}
+
+/// Whether a command's first word runs etcdctl or etcdutl. `etcdctl` itself may be left out.
+fn is_etcd_program(name: &str) -> bool {
+    matches!(name, "etcdctl" | "etcdutl" | "help")
+        || name.starts_with('-')
+        || is_etcdctl_command(name)
+}
+
+/// Completes an argument of any other program.
+fn arguments(program: &str, word: &str, ask: &Ask<'_>) -> Vec<Pick> {
+    if !word.starts_with('-') || word.contains('=') {
+        let mut picks = paths(word, ask);
+        // Only a directory's pick is open.
+        picks.retain(|pick| pick.open || program != "cd");
+        return picks;
+    }
+    let flags = match program {
+        "curl" => gateway::curl::long_flags().collect(),
+        _ => programs::flags(program),
+    };
+    let flags = flags
+        .into_iter()
+        .filter(|flag| flag.starts_with(word) && flag != word);
+    flags
+        .map(|text| Pick {
+            text,
+            ..Pick::default()
+        })
+        .collect()
+}
+
+/// Completes a path, which may be the value in `NAME=PATH` or `--flag=PATH`.
+fn paths(word: &str, ask: &Ask<'_>) -> Vec<Pick> {
+    let (head, path) = word.split_at(word.find('=').map_or(0, |index| index + 1));
+    known(Live::File, head, path, ask)
 }
 
 /// The words before the cursor's, where that one begins, and what it means so far.
@@ -217,6 +297,11 @@ fn known(live: Live, head: &str, word: &str, ask: &Ask<'_>) -> Vec<Pick> {
     let begins = |pick: &Pick| pick.text.starts_with(word) && pick.text != word;
     let writable = |pick: &Pick| !pick.text.contains(['\'', '\n']) && !pick.text.starts_with('-');
     let quoted = |pick: Pick| {
+        if live == Live::File {
+            // Backslashes instead of quotes, so that a directory's path can be continued.
+            let text = format!("{head}{}", escaped(&pick.text));
+            return Pick { text, ..pick };
+        }
         let quote = if live == Live::Key && !is_plain(&pick.text) {
             "'"
         } else {
@@ -232,6 +317,18 @@ fn known(live: Live, head: &str, word: &str, ask: &Ask<'_>) -> Vec<Pick> {
         .filter(|pick| begins(pick) && writable(pick))
         .map(quoted)
         .collect()
+}
+
+/// Puts a backslash before each character that a shell would interpret.
+fn escaped(text: &str) -> String {
+    let mut escaped = String::new();
+    for letter in text.chars() {
+        if !is_plain(letter.encode_utf8(&mut [0; 4])) {
+            escaped.push('\\');
+        }
+        escaped.push(letter);
+    }
+    escaped
 }
 
 /// Whether a shell takes a text as it stands.
@@ -254,12 +351,12 @@ mod tests {
             Live::Member => &["8211f1d0f64f3269"],
             Live::User => &["root"],
             Live::Role => &["reader"],
-            Live::File => &["backup.db"],
+            Live::File => &["backup.db", "/etc/", "/etcd.log", "my notes"],
         };
         let pick = |word: &&str| Pick {
             text: (*word).to_owned(),
             note: "here".to_owned(),
-            open: false,
+            open: word.ends_with('/'),
         };
         texts.iter().map(pick).collect()
     }
@@ -309,6 +406,44 @@ mod tests {
             let found: Vec<&str> = found.iter().map(String::as_str).collect();
             assert!(found.starts_with(wanted), "{line}: {found:?}");
             assert!(!wanted.is_empty() || found.is_empty(), "{line}: {found:?}");
+        }
+    }
+
+    #[test]
+    fn paths_and_flags_complete_for_every_program() {
+        let table: [(&str, &[&str]); 19] = [
+            ("vi b", &["backup.db"]),
+            ("cd /e", &["/etc/"]),
+            ("cat /e", &["/etc/", "/etcd.log"]),
+            ("cat m", &["my\\ notes"]),
+            ("cat my\\ n", &["my\\ notes"]),
+            ("/etcd", &["/etcd.log"]),
+            ("dd if=b", &["if=backup.db"]),
+            ("export ETCDCTL_CACERT=b", &["ETCDCTL_CACERT=backup.db"]),
+            ("etcdctl --cacert=b", &["--cacert=backup.db"]),
+            ("etcdctl get k --key b", &["backup.db"]),
+            ("sudo A=1 etcdctl snapshot save b", &["backup.db"]),
+            ("timeout 5 /bin/etcdctl get k --prefi", &["--prefix"]),
+            ("kubectl exec etcd -- etcdctl get k --prefi", &["--prefix"]),
+            // A key is not a path.
+            ("etcdctl put /e", &[]),
+            ("curl --cac", &["--cacert"]),
+            ("curl --cacert b", &["backup.db"]),
+            ("jq --a", &["--arg"]),
+            ("cmp -", &["-l", "-s", "-n"]),
+            ("cmp -l", &[]),
+        ];
+        for (line, wanted) in table {
+            assert_eq!(texts(line), wanted, "{line}");
+        }
+    }
+
+    #[test]
+    fn a_redirection_completes_its_path_after_the_operator() {
+        for line in ["get k > b", "get k >b", "get k 2>>b"] {
+            let found = complete_path(line, &there);
+            let completed = (&line[found.from..], found.picks[0].text.as_str());
+            assert_eq!(completed, ("b", "backup.db"), "{line}");
         }
     }
 

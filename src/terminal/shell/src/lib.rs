@@ -18,7 +18,7 @@ mod tests;
 mod variables;
 pub mod wrapper;
 
-pub use complete::{Ask, Completions, Pick, complete};
+pub use complete::{Ask, Completions, Pick, complete, complete_path};
 pub use interpreter::{Begin, Granted, Interpreter, InterpreterState, Memory};
 pub use known::{is_known, is_nodes};
 pub use variables::Variable;

@@ -9,6 +9,7 @@ mod secure;
 mod url;
 mod verbose;
 
+pub use options::long_flags;
 use options::{Data, Options, Stop};
 use url::{Fault, Url};
 

@@ -182,6 +182,11 @@ static OPTIONS: &[(&str, u8, What)] = &[
     ("no-keepalive", b' ', What::Nothing),
 ];
 
+/// curl's long flags, for completion.
+pub fn long_flags() -> impl Iterator<Item = String> {
+    OPTIONS.iter().map(|(name, ..)| format!("--{name}"))
+}
+
 const HELP: &str = "Usage: curl [options...] <url>
  -d, --data <data>         HTTP POST data
      --data-binary <data>  HTTP POST binary data

@@ -50,20 +50,15 @@ fn of_command(
         let help = (page.terminal.help)(text);
         commands::help(text).map(|english| help.unwrap_or(english))
     });
+    if last.file {
+        return shell::complete_path(line, &ask);
+    }
     if let Some(help) = world {
+        if matches!(typed[..], ["sim", "restore" | "boot", ..]) && !word.starts_with('-') {
+            return shell::complete_path(line, &ask);
+        }
         let picks = world_words(host, help, &typed, word);
         let from = line.len() - word.len();
-        return Completions { from, picks };
-    }
-    let program = typed.first().copied().unwrap_or_default();
-    let etcdctl = program == "etcdctl" || ctl::commands().any(|command| command == program);
-    if last.file || (!etcdctl && shell::programs().any(|text| text == program)) {
-        let from = line.len() - word.len();
-        let picks = if word.starts_with('-') {
-            Vec::new()
-        } else {
-            files(host, word)
-        };
         return Completions { from, picks };
     }
     let release = host.read(|session| session.world().config().flags.release);
