@@ -126,30 +126,6 @@ async function completionByKeyboard(browser, base) {
   await visitor.leave();
 }
 
-/** Tab completes, but never holds anyone: on an empty line, with nothing to add, after Esc. */
-async function tabLeaves(browser, base) {
-  const visitor = await Visitor.open(browser, base);
-  const here = () => visitor.prompt().evaluate((it) => it === document.activeElement);
-  for (const text of ["", "etcdctl nonsense ", "etcdctl put one two three"]) {
-    await write(visitor, text);
-    assert.ok(await here());
-    await keys(visitor, "Tab");
-    assert.ok(!(await here()), `Tab stays at "${text}"`);
-    await visitor.prompt().fill("");
-  }
-  await write(visitor, "etcdctl ");
-  await keys(visitor, "Tab");
-  await list(visitor).waitFor();
-  assert.ok(await here());
-  await keys(visitor, "Escape");
-  assert.equal(await list(visitor).count(), 0);
-  await keys(visitor, "Tab");
-  assert.ok(!(await here()), "Esc, Tab does not leave");
-  await keys(visitor, "Shift+Tab");
-  assert.equal(await visitor.prompt().inputValue(), "etcdctl ");
-  await visitor.leave();
-}
-
 /** While an input method composes, the list stays away and the text is left alone. */
 async function compositionIsLeftAlone(browser, base) {
   const visitor = await Visitor.open(browser, base);
@@ -222,7 +198,7 @@ function output(visitor, shell) {
   return visitor.page.getByRole("log", { name: `${shell} output`, exact: true });
 }
 
-async function sideBySide(browser, base) {
+async function twoShells(browser, base) {
   const visitor = await Visitor.open(browser, base);
   await visitor.types("etcdctl put k v", "OK");
   await visitor.button("Split").click();
@@ -380,10 +356,9 @@ export const visits = [
   ["history without storage", historyWithoutStorage, { full: true }],
   ["Ctrl-R searches the history", reverseSearch, { full: true }],
   ["completion by the keyboard alone", completionByKeyboard],
-  ["Tab never holds anyone", tabLeaves, { full: true }],
   ["a composition is left alone", compositionIsLeftAlone, { full: true }],
   ["pasted lines are shown before they run", pasteIsShownFirst, { full: true }],
-  ["two shells side by side", sideBySide],
+  ["two shells at once", twoShells],
   ["the output is searched and copied without notes", searchAndCopy, { full: true }],
   ["the prompt in the past forks first", promptInThePast, { full: true }],
   ["the last lease is a variable and a button", leaseIsAVariable, { full: true }],

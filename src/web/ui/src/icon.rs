@@ -12,6 +12,10 @@ pub enum Glyph {
     Minus,
     /// Everything from end to end.
     Fit,
+    /// Two arrows that point outward.
+    Expand,
+    /// Two arrows that point inward.
+    Shrink,
     Cross,
     /// Sun: the light theme.
     Sun,
@@ -67,6 +71,14 @@ impl Glyph {
             Self::Replay => ("M3 2.5v3.5h3.5M3.3 6A5.2 5.2 0 1 1 3 9.5", false),
             Self::Minus => ("M3 8h10", false),
             Self::Fit => ("M1.5 8h13M4.5 5l-3 3 3 3M11.5 5l3 3-3 3", false),
+            Self::Expand => (
+                "M9.5 2.5h4v4M13.5 2.5l-4 4M6.5 13.5h-4v-4M2.5 13.5l4-4",
+                false,
+            ),
+            Self::Shrink => (
+                "M13.5 6.5h-4v-4M9.5 6.5l4-4M2.5 9.5h4v4M6.5 9.5l-4 4",
+                false,
+            ),
             Self::Cross => ("M4 4l8 8M12 4l-8 8", false),
             Self::Sun => (
                 "M8 5.2a2.8 2.8 0 1 0 0 5.6 2.8 2.8 0 0 0 0-5.6z\

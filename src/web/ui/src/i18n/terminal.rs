@@ -191,6 +191,9 @@ texts! {
     /// Below what is looked at.
     new_output: &'static str = "New output", "新输出";
 
+    /// Scrolls to the end of a long output that is shown from its top.
+    rest_of_output: &'static str = "More output", "更多输出";
+
     earlier: &'static str = "Show earlier lines", "显示更早的内容";
 
     /// Shows the rest of a long line: how many characters.
@@ -242,6 +245,11 @@ texts! {
 
     /// What Esc does in it.
     dismiss: &'static str = "close", "关闭";
+
+    /// Shown when Tab has nothing to complete, because Tab does not leave a non-empty prompt.
+    no_completions: &'static str =
+        "No completions. Shift+Tab or F6 leaves the prompt.",
+        "没有可补全的内容。按 Shift+Tab 或 F6 离开命令行。";
 
     /// What a program beside etcdctl's commands is.
     program: fn(&str) -> &'static str =
@@ -307,6 +315,8 @@ texts! {
 
     /// Shows two shells, or one again.
     split: &'static str = "Split", "并排";
+
+    enlarge: &'static str = "Enlarge the terminal", "放大终端";
 
     /// Takes a half of the terminal away; the shell stays.
     hide: fn(&str) -> String = |shell| format!("Hide {shell}"), |shell| format!("收起 {shell}");

@@ -12,8 +12,8 @@ const PICKS_MAX: usize = 50;
 pub(super) struct Aid {
     pub(super) popup: Option<Popup>,
     pub(super) search: Option<Search>,
-    /// Esc was pressed since the last letter: Tab leaves the prompt.
-    pub(super) dismissed: bool,
+    /// How many times in a row Tab found nothing to complete.
+    pub(super) unanswered_tabs: u32,
     /// The line is the one that was offered, and nothing was typed since.
     pub(super) took_next: bool,
 }

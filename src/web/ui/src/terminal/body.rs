@@ -1,11 +1,8 @@
 //! The scrolling part of a shell: welcome, transcript, what it waits for, prompt.
-//!
-//! It follows the end of the transcript as long as the visitor is there.
 
 use std::{cell::RefCell, rc::Rc};
 
 use wasm_bindgen_futures::spawn_local;
-use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use super::{
@@ -18,6 +15,7 @@ use super::{
     memory::PromptMemory,
     otherwise::use_others,
     prompt::Prompt,
+    scroll::{Scroll, ScrollInput, use_scroll},
     tabs,
     transcript::{Transcript, transcript},
     waiting::waiting_row,
@@ -26,18 +24,13 @@ use super::{
 use crate::{
     browser,
     follow::Follow,
-    geometry::Size,
     host::{Host, Session},
     i18n::Words,
-    measure::use_size,
 };
 use session::{
     lesson::{Next, Reason},
-    view::{self, LineKind, ShellKind, ShellState},
+    view::{self, ShellKind, ShellState},
 };
-
-/// So near to the end counts as at the end, in CSS pixels.
-const END_SLACK: i32 = 24;
 
 /// After so long a browser has taken note of what came into sight.
 const COMES_MS: i32 = 100;
@@ -88,17 +81,21 @@ pub(super) fn Body(props: &Props) -> Html {
     use_causes(&lines, &redraw);
     let untouched = lines.rows.is_empty() && lines.next == 0;
     let first_visit = untouched && !props.host.read(Session::is_guided);
-    let (at_end, onscroll, unseen) = use_following(&shell.name, &scroller, &lines);
-    // The first line to run stands at the top.
-    let follows = at_end.clone();
-    use_end(&scroller, &content, lines.next, move || {
-        *follows.borrow() && !first_visit
+    let scroll = use_scroll(&ScrollInput {
+        scroller: &scroller,
+        content: &content,
+        lines: &lines,
+        is_idle: shell.state == ShellState::Idle,
+        is_past: past,
+        shows_welcome: first_visit,
     });
     let on_enter = {
-        let at_end = at_end.clone();
-        Callback::from(move |()| {
-            at_end.replace(true);
-        })
+        let scroll = scroll.clone();
+        Callback::from(move |()| scroll.follow_end())
+    };
+    let on_edit = {
+        let scroll = scroll.clone();
+        Callback::from(move |event: Event| scroll.reveal_prompt(&event))
     };
     let on_clear = Callback::from(move |()| redraw.force_update());
     let (find, find_bar) = use_find(props, &lines, &scroller);
@@ -111,8 +108,10 @@ pub(super) fn Body(props: &Props) -> Html {
     html! {
         <>
         { find_bar }
-        <div class="shell" role="tabpanel" id={panel} onkeydown={ctrl_f(&props.on_find)}
-            aria-labelledby={tabs::tab_id(&shell.name)} ref={scroller.clone()} {onscroll}>
+        <div class="shell" role="tabpanel" id={panel} onkeydown={on_key(&scroll, &props.on_find)}
+            aria-labelledby={tabs::tab_id(&shell.name)} ref={scroller.clone()}
+            onscroll={scroll.on_scroll()} oninput={on_edit.reform(InputEvent::into)}
+            onpaste={on_edit}>
             <div ref={content}>
             if first_visit {
                 { welcome(host, shell, words) }
@@ -130,57 +129,27 @@ pub(super) fn Body(props: &Props) -> Html {
             ) }
             { foot(props, (&field_ref, field), (lines.next, first_visit), (on_enter, on_clear)) }
             </div>
-            if unseen { { below(&scroller, words) } }
+            { scroll.end_button(&lines, words) }
         </div>
         </>
     }
 }
 
-/// Whether the visitor follows the end, what notes that, and whether something came below what is
-/// looked at.
-#[hook]
-fn use_following(
-    shell: &str,
-    scroller: &NodeRef,
-    lines: &Lines,
-) -> (Rc<RefCell<bool>>, Callback<Event>, bool) {
-    let at_end = use_mut_ref(|| true);
-    // The last command, and where the lines ended when their end was in sight.
-    let seen = use_mut_ref(|| (String::new(), None, 0));
-    let redraw = use_force_update();
-    let is_command = |line: &&(String, view::Line)| line.1.kind == LineKind::Command;
-    let begun = lines.rows.iter().rfind(is_command).map(|line| line.1.id);
-    let mut seen = seen.borrow_mut();
-    // Who begins a command, or turns to a shell, wants to see what it prints.
-    if seen.0 != shell || begun > seen.1 {
-        at_end.replace(true);
-    }
-    let follows = *at_end.borrow();
-    let next = if follows { lines.next } else { seen.2 };
-    *seen = (shell.to_owned(), begun, next);
-    let onscroll = {
-        let (scroller, at_end) = (scroller.clone(), at_end.clone());
-        Callback::from(move |_: Event| {
-            let is = is_at_end(&scroller);
-            if at_end.replace(is) != is {
-                redraw.force_update();
-            }
-        })
-    };
-    (at_end, onscroll, lines.next > next)
-}
-
-/// The way down to what was printed meanwhile.
-fn below(scroller: &NodeRef, words: &Words) -> Html {
-    let scroller = scroller.clone();
-    let onclick = Callback::from(move |_: MouseEvent| to_end(&scroller));
-    html! {
-        <div class="below">
-            <button type="button" class="button" data-kind="small" {onclick}>
-                { words.terminal.new_output }<span aria-hidden="true">{ " ↓" }</span>
-            </button>
-        </div>
-    }
+/// Handles keys anywhere in the shell: Ctrl+F, and editing a prompt that is out of view.
+fn on_key(scroll: &Scroll, on_find: &Callback<bool>) -> Callback<KeyboardEvent> {
+    let (scroll, find) = (scroll.clone(), ctrl_f(on_find));
+    Callback::from(move |event: KeyboardEvent| {
+        // These change the prompt, or need to see it, without an input event.
+        let edits = match event.key().as_str() {
+            "ArrowUp" | "ArrowDown" | "ArrowRight" | "Enter" | "Backspace" => true,
+            "r" => event.ctrl_key(),
+            _ => false,
+        };
+        if edits {
+            scroll.reveal_prompt(&event);
+        }
+        find.emit(event);
+    })
 }
 
 /// The prompt, or what is edited there.
@@ -220,20 +189,6 @@ fn use_coming(shell: String) -> bool {
     comes
 }
 
-/// Keeps the end in sight while the visitor `follows` it.
-#[hook]
-fn use_end(scroller: &NodeRef, content: &NodeRef, next: u64, follows: impl Fn() -> bool + 'static) {
-    // Told, not asked for: that would lay out the page in the middle of its drawing.
-    let tall = use_size(content, Size::default()).h;
-    let room = use_size(scroller, Size::default()).h;
-    let scroller = scroller.clone();
-    use_effect_with((tall, room, next), move |_| {
-        if follows() {
-            to_end(&scroller);
-        }
-    });
-}
-
 /// The line to try next, where the visitor is at a prompt of his own visit.
 fn next_line(props: &Props, first_visit: bool) -> Option<Next> {
     let (host, shell) = (&props.host, &props.active);
@@ -262,6 +217,9 @@ fn use_lines(props: &Props) -> (Lines, Callback<()>) {
     }
     let cleared = props.memory.borrow().cleared(name);
     let next = seen.borrow().1;
+    let last_command = use_mut_ref(|| None);
+    let is_idle = props.active.state == ShellState::Idle;
+    let whole_from = last_command.borrow().filter(|_| is_idle);
     let lines = lines::read(
         &props.host,
         name,
@@ -270,26 +228,14 @@ fn use_lines(props: &Props) -> (Lines, Callback<()>) {
             asked: asked_here,
             all: props.finding,
             cleared,
+            whole_from,
         },
     );
     seen.borrow_mut().1 = lines.next;
+    last_command.replace(lines.last_command());
     let more = {
         let name = name.clone();
         Callback::from(move |()| asked.set((name.clone(), asked_here + lines::WINDOW)))
     };
     (lines, more)
-}
-
-fn is_at_end(scroller: &NodeRef) -> bool {
-    scroller.cast::<HtmlElement>().is_none_or(|element| {
-        element.scroll_height() - element.scroll_top() - element.client_height() <= END_SLACK
-    })
-}
-
-fn to_end(scroller: &NodeRef) {
-    if browser::window().is_some()
-        && let Some(cast) = scroller.cast::<HtmlElement>()
-    {
-        cast.set_scroll_top(cast.scroll_height());
-    }
 }

@@ -46,6 +46,9 @@ impl PromptEvents {
         let control = event.ctrl_key() && !event.alt_key() && !event.meta_key();
         let key = event.key();
         let plain = bare && !event.shift_key();
+        if key != "Tab" && key != "Shift" {
+            self.hide_tab_notice();
+        }
         let helped = if plain {
             self.helped(&key)
         } else {
@@ -85,7 +88,6 @@ impl PromptEvents {
         }
         let mut aid = self.aid.borrow_mut();
         let Some(popup) = &mut aid.popup else {
-            aid.dismissed |= key == "Escape";
             return false;
         };
         match key {
@@ -96,10 +98,7 @@ impl PromptEvents {
                 self.take_pick(None);
                 return true;
             }
-            "Escape" => {
-                aid.popup = None;
-                aid.dismissed = true;
-            }
+            "Escape" => aid.popup = None,
             _ => return false,
         }
         drop(aid);
@@ -189,8 +188,8 @@ impl PromptEvents {
             self.redraw.force_update();
             return;
         }
-        aid.dismissed = false;
-        let shown = std::mem::take(&mut aid.took_next) || aid.popup.is_some();
+        let had_notice = std::mem::take(&mut aid.unanswered_tabs) > 0;
+        let shown = std::mem::take(&mut aid.took_next) || aid.popup.is_some() || had_notice;
         aid.popup = None;
         let (before, after) = self.field.around_selection();
         let begun = text.len() < LONG_LINE && !before.ends_with(char::is_whitespace);
@@ -221,12 +220,17 @@ impl PromptEvents {
         Popup::open(before, after, found)
     }
 
-    /// Tab: takes the only completion, lists several; without one the focus moves on.
+    /// Handles Tab: takes the only completion, or lists several. Returns `false`, which lets the
+    /// focus move on, only at an empty prompt.
     fn complete(&self) -> bool {
-        let (before, after) = self.field.around_selection();
-        let leaves = before.trim().is_empty() || self.aid.borrow().dismissed;
-        let Some(popup) = self.offer(&before, &after).filter(|_| !leaves) else {
+        if self.field.text().is_empty() {
             return false;
+        }
+        let (before, after) = self.field.around_selection();
+        let Some(popup) = self.offer(&before, &after) else {
+            self.aid.borrow_mut().unanswered_tabs += 1;
+            self.redraw.force_update();
+            return true;
         };
         let only = popup.picks.len() == 1 && !popup.word().is_empty();
         self.aid.borrow_mut().popup = Some(popup);
@@ -270,7 +274,14 @@ impl PromptEvents {
         self.field.focus();
     }
 
+    fn hide_tab_notice(&self) {
+        if std::mem::take(&mut self.aid.borrow_mut().unanswered_tabs) > 0 {
+            self.redraw.force_update();
+        }
+    }
+
     pub(super) fn blur(&self, _: FocusEvent) {
+        self.hide_tab_notice();
         if self.aid.borrow_mut().popup.take().is_some() {
             self.redraw.force_update();
         }

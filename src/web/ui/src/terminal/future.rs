@@ -5,6 +5,7 @@ use yew::prelude::*;
 use super::{
     fate::{self, FateContext},
     lines::Keyed,
+    wrap::{Keep, unbroken},
 };
 use crate::{
     banner::fine,
@@ -56,8 +57,11 @@ fn row(line: &Line, words: &Words) -> Html {
     let text = told.unwrap_or_else(|| line.text.chars().take(LINES_MAX * 10).collect());
     html! {
         <div class="row"><span class="text" {lang}>
-            if line.kind == LineKind::Command { { "$ " } }
-            { text }
+            if line.kind == LineKind::Command {
+                { "$ " }{ unbroken(&text, Keep::Words) }
+            } else {
+                { unbroken(&text, Keep::Flags) }
+            }
         </span></div>
     }
 }

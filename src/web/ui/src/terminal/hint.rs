@@ -5,7 +5,12 @@
 use yew::prelude::*;
 
 use super::{
-    fate::end_of, field::Field, lines::Keyed, memory::PromptMemory, transcript::Transcript,
+    fate::end_of,
+    field::Field,
+    lines::Keyed,
+    memory::PromptMemory,
+    transcript::Transcript,
+    wrap::{Keep, unbroken},
 };
 use crate::{
     host::Session,
@@ -166,7 +171,7 @@ fn button(transcript: &Transcript<'_>, line: &str) -> Html {
     let label = (transcript.words.terminal.take_line)(line);
     html! {
         <button type="button" class="button" data-kind="small" aria-label={label} {onclick}>
-            { icon(Glyph::Pen) }<code lang="en">{ short(line) }</code>
+            { icon(Glyph::Pen) }<code lang="en">{ unbroken(&short(line), Keep::Words) }</code>
         </button>
     }
 }

@@ -12,6 +12,8 @@ use session::view::{Line, LineKind, ShellState};
 pub(super) const WINDOW: u64 = 500;
 /// Lines drawn while many commands wait, or one prints on and on: nobody reads what rushes by.
 const WINDOW_RUSH: u64 = 60;
+/// The longest output that is drawn whole, so that it can be shown from its top.
+const WHOLE_OUTPUT_MAX: u64 = 2_000;
 /// Lines of one output that are read aloud; the others are there to be read.
 const ALOUD: usize = 12;
 /// So many waiting commands are a rush.
@@ -47,6 +49,8 @@ pub(super) struct LineRange {
     pub all: bool,
     /// Lines before this id are put aside, unless they are asked for.
     pub cleared: u64,
+    /// The ID of a finished command whose output is wanted whole.
+    pub whole_from: Option<u64>,
 }
 
 /// Reads a part of a shell's transcript.
@@ -54,6 +58,10 @@ pub(super) fn read(host: &Host, shell: &str, part: LineRange) -> Lines {
     let rushes = host.typed(shell) >= RUSH;
     let window = if rushes { WINDOW_RUSH } else { WINDOW };
     let from = part.next.saturating_sub(window + part.asked);
+    let is_drawable = |id: &u64| part.next.saturating_sub(*id) <= WHOLE_OUTPUT_MAX;
+    let whole_from = part.whole_from.filter(is_drawable);
+    // "Show earlier lines" counts from the first line that is drawn.
+    let from = whole_from.map_or(from, |id| from.min(id.saturating_sub(part.asked)));
     let from = if part.asked == 0 {
         from.max(part.cleared)
     } else {
@@ -74,6 +82,12 @@ pub(super) fn read(host: &Host, shell: &str, part: LineRange) -> Lines {
 }
 
 impl Lines {
+    /// The ID of the last command that the session ran.
+    pub(super) fn last_command(&self) -> Option<u64> {
+        let is_command = |row: &&Keyed| row.1.kind == LineKind::Command && !row.0.starts_with(OWN);
+        self.rows.iter().rfind(is_command).map(|row| row.1.id)
+    }
+
     /// The place of each line in what was printed with it at once, from 1; 0 for any other.
     fn printed(&self) -> impl Iterator<Item = usize> {
         let prints = |line: &Line| matches!(line.kind, LineKind::Out | LineKind::Err);

@@ -9,6 +9,7 @@ mod cause;
 mod completing;
 mod editor;
 mod endpoint;
+mod enlarge;
 mod events;
 mod fate;
 mod field;
@@ -26,6 +27,7 @@ mod paste;
 mod pasting;
 mod prompt;
 mod row;
+mod scroll;
 mod stands;
 mod tabs;
 mod tools;
@@ -35,6 +37,7 @@ mod usage;
 mod vi;
 mod waiting;
 mod welcome;
+mod wrap;
 
 use std::{cell::RefCell, rc::Rc};
 
@@ -50,6 +53,7 @@ use super::{
 };
 use body::Body;
 use endpoint::{endpoint, use_picker};
+use enlarge::use_enlarged;
 use memory::PromptMemory;
 pub(crate) use prompt::Placeholder;
 use session::{
@@ -70,6 +74,8 @@ pub fn Terminal(pane: &Pane) -> Html {
     let shown = use_shown(&pane.host);
     let finding = use_state_eq(|| false);
     let said = use_state_eq(|| "");
+    let panel = use_node_ref();
+    let (is_enlarged, toggle_enlarged) = use_enlarged(&panel);
     let shells = pane.host.read(Session::shells);
     use_sight(pane.host.visit(), &shown.0, shells.len());
     let named = |name: &String| shells.iter().find(|shell| shell.name == *name);
@@ -119,12 +125,13 @@ pub fn Terminal(pane: &Pane) -> Html {
     let shows = |shell: &&view::Shell| names.contains(&Some(&shell.name));
     html! {
         <section class="panel terminal" aria-label={pane.words.terminal.region}
-            data-testid="terminal">
+            data-testid="terminal" data-enlarged={is_enlarged.then_some("true")} ref={panel}>
             <div class="panel-head">
                 <h2 class="heard">{ pane.words.terminal.region }</h2>
                 { tabs(&row) }
                 { tools(&tool) }
                 { endpoint(&pane.host, active, &picker, pane.words) }
+                { enlarge::button(is_enlarged, toggle_enlarged, pane.words) }
                 { unread::said(&shells, &unread, pane.words) }
             </div>
             <div class="halves">{ for shells.iter().filter(shows).map(half) }</div>

@@ -4,7 +4,11 @@
 
 use yew::prelude::*;
 
-use super::{events::PromptEvents, tabs::tab_id};
+use super::{
+    events::PromptEvents,
+    tabs::tab_id,
+    wrap::{Keep, unbroken},
+};
 use crate::{
     browser,
     icon::{Glyph, icon},
@@ -43,7 +47,7 @@ pub(super) fn next(events: &PromptEvents) -> Html {
                 onclick={events.on(PromptEvents::press_next)}
                 aria-label={runs.then(|| (words.run_line)(&next.line))}
                 aria-keyshortcuts="ArrowRight">
-                { icon(glyph) }<code>{ &next.line }</code>
+                { icon(glyph) }<code>{ unbroken(&next.line, Keep::Words) }</code>
                 <kbd aria-hidden="true">{ "→" }</kbd>
             </button>
             <span class="why">{ events.props.words.language.say(&next.reason) }</span>

@@ -188,6 +188,13 @@ fn completions(events: &PromptEvents, list: &NodeRef) -> Html {
             if let Some(popup) = &aid.popup {
                 { listbox(popup, words, list, &take) }
             }
+            if aid.unanswered_tabs > 0 {
+                <p class="no-completions">
+                    { words.terminal.no_completions }
+                    <Aloud first={true} text={words.terminal.no_completions}
+                        count={aid.unanswered_tabs} />
+                </p>
+            }
         </>
     }
 }

@@ -1,7 +1,10 @@
 //! One line of a transcript, with what it did in the gutter at the right.
 
+use std::ops::Range;
+
 use yew::prelude::*;
 
+use super::wrap::{Keep, unbroken_with};
 use crate::{follow::Thing, i18n::Words};
 use session::view::{Line, LineKind};
 use units::{Micros, Release};
@@ -121,39 +124,56 @@ fn kind_word(kind: LineKind) -> &'static str {
     }
 }
 
-/// The text; a command's words are told apart.
+/// The text, with a command's program and verb highlighted.
 fn text(props: &Props, text: &str) -> Html {
-    let find = &props.find;
+    let matches = find_all(text, &props.find);
+    let part = |start: usize, part: &str, keep| {
+        let render =
+            |range: Range<usize>| marked(text, start + range.start..start + range.end, &matches);
+        unbroken_with(part, keep, &render)
+    };
     if props.line.kind != LineKind::Command {
-        return marked(text, find);
+        // A table scrolls instead of wrapping.
+        return match is_table(&props.line) {
+            true => marked(text, 0..text.len(), &matches),
+            false => part(0, text, Keep::Flags),
+        };
     }
     if props.go {
-        return html! { <><i class="prompt-sign">{ "go> " }</i>{ marked(text, find) }</> };
+        let code = marked(text, 0..text.len(), &matches);
+        return html! { <><i class="prompt-sign">{ "go> " }</i>{ code }</> };
     }
-    html! {
-        <>
-            <i class="prompt-sign">{ "$ " }</i>
-            { for words_of(text).into_iter().map(|(class, word)| html! {
-                <span class={class}>{ marked(word, find) }</span>
-            }) }
-        </>
-    }
+    let mut end = 0;
+    let words = words_of(text).into_iter().map(|(class, words)| {
+        let start = end;
+        end += words.len();
+        html! { <span {class}>{ part(start, words, Keep::Words) }</span> }
+    });
+    html! { <><i class="prompt-sign">{ "$ " }</i>{ for words }</> }
 }
 
-/// A text in which what is searched for is marked.
-fn marked(text: &str, find: &str) -> Html {
-    if find.is_empty() {
-        return html! { text };
+/// Where a lowercase search term occurs in a text.
+fn find_all(text: &str, term: &str) -> Vec<Range<usize>> {
+    if term.is_empty() {
+        return Vec::new();
     }
-    let small = text.to_ascii_lowercase();
+    let lowercase = text.to_ascii_lowercase();
+    let starts = lowercase.match_indices(term).map(|(start, _)| start);
+    starts.map(|start| start..start + term.len()).collect()
+}
+
+/// A range of a text, with the matches in it marked. A match may reach beyond the range.
+fn marked(text: &str, range: Range<usize>, matches: &[Range<usize>]) -> Html {
     let mut parts: Vec<Html> = Vec::new();
-    let mut from = 0;
-    while let Some(at) = small[from..].find(find) {
-        let (start, end) = (from + at, from + at + find.len());
-        parts.push(html! { <>{ &text[from..start] }<mark>{ &text[start..end] }</mark></> });
-        from = end;
+    let mut from = range.start;
+    for found in matches {
+        let (start, end) = (found.start.max(from), found.end.min(range.end));
+        if start < end {
+            parts.push(html! { <>{ &text[from..start] }<mark>{ &text[start..end] }</mark></> });
+            from = end;
+        }
     }
-    parts.push(html! { &text[from..] });
+    parts.push(html! { &text[from..range.end] });
     parts.into_iter().collect()
 }
 

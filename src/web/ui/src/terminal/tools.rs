@@ -1,4 +1,4 @@
-//! The buttons at the terminal's right: find, two shells side by side, copy.
+//! The buttons at the terminal's right: find, split, copy.
 
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;

@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use super::wrap::{Keep, unbroken};
 use crate::{
     brought, browser,
     host::{Host, Session},
@@ -78,7 +79,8 @@ pub(super) fn welcome(host: &Host, shell: &Shell, words: &'static Words) -> Html
                 <span class="run">
                     { icon(Glyph::Play) }{ words.run }<kbd data-key="Enter" />
                 </span>
-                { " " }<code><i>{ if go { "go> " } else { "$ " } }</i>{ line }</code>
+                { " " }<code><i>{ if go { "go> " } else { "$ " } }</i>
+                    { unbroken(line, Keep::Words) }</code>
             </button>
             <p class="own-database">{ opener }</p>
             <p class="aside">{ words.own }</p>

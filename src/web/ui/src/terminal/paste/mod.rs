@@ -7,7 +7,10 @@ use yew::prelude::*;
 
 pub(super) use pasted::Pasted;
 
-use super::events::commands;
+use super::{
+    events::commands,
+    wrap::{Keep, unbroken},
+};
 use crate::i18n::Words;
 use paste::{Change, Command, Part, Piece};
 
@@ -104,7 +107,7 @@ fn lines(paste: &PasteBox<'_>, count: usize) -> Html {
     let mut shown: Vec<Html> = Vec::new();
     if pasted.pieces.is_empty() {
         let lines = commands(&pasted.text).into_iter().take(LINES_MAX);
-        shown.extend(lines.map(|line| html! { <li>{ cut(line) }</li> }));
+        shown.extend(lines.map(|line| html! { <li>{ unbroken(&cut(line), Keep::Words) }</li> }));
     }
     let first = pasted.first_line();
     shown.extend(first.map(|text| html! { <li><mark>{ text }</mark></li> }));
@@ -201,13 +204,13 @@ fn lang(words: &Words) -> &'static str {
 /// A line, in which the words that the copied text had not are marked.
 fn marked(line: &str, copied: &str, changed: bool) -> Html {
     if !changed {
-        return html! { { line.to_owned() } };
+        return unbroken(line, Keep::Words);
     }
     let word = |text: &str| {
         let known = text.trim().is_empty() || copied.contains(text.trim_end());
         match known {
-            true => html! { { text.to_owned() } },
-            false => html! { <mark>{ text.to_owned() }</mark> },
+            true => unbroken(text, Keep::Words),
+            false => html! { <mark>{ unbroken(text, Keep::Words) }</mark> },
         }
     };
     html! { <>{ for line.split_inclusive(' ').map(word) }</> }
