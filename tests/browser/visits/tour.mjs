@@ -55,7 +55,7 @@ async function firstWrite(browser, base) {
     "1 of 3 confirmed: not committed",
     "saved",
     "2 of 3 confirmed: committed",
-    "Committed, and saved on all 3",
+    "Latest write: saved on all 3",
   ]);
   assert.match(await learner.sentence().innerText(), /Revision 2: hello was set to “world”/);
   // Time waits for the reader.
@@ -114,7 +114,7 @@ async function ownCommands(browser, base) {
   await learner.enter("sim kill infra3", "infra3 killed");
   await learner.button("Run").click();
   await learner.byTestId("tour-note").waitFor();
-  await learner.skipTo("That is etcd");
+  await learner.skipTo("When to use it");
   await learner.button("Keep playing").click();
   await learner.enter("etcdctl get mine --print-value-only", /^1$/);
   await learner.leave();
@@ -193,7 +193,7 @@ async function fits(browser, base, lang, viewport) {
 
 async function accessible(browser, base, lang, theme) {
   const learner = await Learner.open(browser, base, { lang, query: `&theme=${theme}`, reducedMotion: "reduce" });
-  for (const stage of [0, 1, 5, 11, 12, 15, 21, 23]) {
+  for (const stage of [0, 1, 5, 11, 12, 15, 21, 24]) {
     while ((await learner.stage()) < stage) await learner.skipStage();
     assert.deepEqual(await violations(learner.page), [], `stage ${stage}`);
   }

@@ -137,7 +137,7 @@ fn back_restores_each_earlier_stage_and_leaves_no_branch() {
 #[test]
 fn harmless_commands_of_the_reader_stay() {
     let (mut guide, mut session) = start(Micros::ZERO);
-    play_to("The countdown is running", &mut guide, &mut session);
+    play_to("Five seconds left", &mut guide, &mut session);
     type_line(&mut session, "etcdctl put mine 1");
     type_line(&mut session, "etcdctl lease grant 600");
     play_to("That is etcd", &mut guide, &mut session);

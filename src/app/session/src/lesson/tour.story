@@ -15,7 +15,7 @@ expect put hello = world
 
 stage
 title en etcd is a **key-value store** that keeps working when a server dies.
-title zh etcd 是一个**键值存储**，坏掉一台服务器也能照常工作。
+title zh etcd 是一个**键值存储**，坏掉一台服务器，照样工作。
 say en Kubernetes keeps its state in it. Try it on three simulated servers.
 say zh Kubernetes 用它保存状态。在三台模拟的服务器上试试看。
 pace slow
@@ -52,7 +52,7 @@ stage
 title en Nothing was overwritten
 title zh 旧值没有被覆盖
 say en Every change gets the next number, called a **revision**. All keys share one counter. An empty store is revision 1, so your first write made 2.
-say zh 每次变化都会得到下一个编号，叫作 **revision**。所有 key 共用一个计数器。空的存储是 revision 1，所以你的第一次写入是 2。
+say zh 每次修改都会得到一个递增的版本号，叫作 **revision**，所有 key 共用。存储为空时是 1，所以你的第一次写入是 2。
 highlight old hello
 label en old value, still kept
 label zh 旧值仍然保留
@@ -65,8 +65,8 @@ expect printed "hello" "world"
 stage
 title en Read the past
 title zh 读取过去
-say en You can read the store as it was at any earlier revision. Drag the yellow handle to the left, or run this.
-say zh 你可以读取存储在之前任意一个 revision 时的样子。把黄色手柄向左拖，或者运行这条命令。
+say en You can read the store as it was at any earlier revision. Try dragging the yellow handle to the left. Then run the command that does the same.
+say zh 任意历史版本都可以读取。先把黄色手柄向左拖一拖，再运行效果相同的命令。
 highlight handle
 pace fast
 $ etcdctl get hello --rev=2
@@ -104,10 +104,10 @@ $ [web server] etcdctl put web/state ready --lease=$LEASE
 until lease-left 5
 
 stage
-title en The countdown is running
-title zh 倒计时开始了
-say en Time is paused while you read. At zero, both keys would be deleted. A healthy web server prevents that by resetting the countdown, with a **keep-alive**.
-say zh 你阅读时，时间是暂停的。倒计时归零，两个 key 都会被删除。正常运行的服务会不断重置倒计时，这叫**续约**（keep-alive）。
+title en Five seconds left
+title zh 还剩 5 秒
+say en The tour has paused the clock. At zero, both keys would be deleted. A healthy web server prevents that by resetting the countdown, with a **keep-alive**.
+say zh 导览把时间暂停了。倒计时一归零，两个 key 都会被删除。正常运行的服务会不断重置倒计时，这叫**续约**（keep-alive）。
 $ [web server] etcdctl lease keep-alive $LEASE
 
 stage
@@ -126,16 +126,16 @@ expect expired web/addr web/state watched
 stage
 title en Hear about changes
 title zh 收到变化通知
-say en A load balancer needs to know when `web/` keys change. Instead of asking again and again, it opens a **watch**. Then you change one.
-say zh 负载均衡器需要知道 `web/` 下的 key 何时变化。它不必反复查询，只要开启一个**监听**（watch）。然后你来修改一个 key。
+say en Another program needs to know when `web/` keys change. Instead of asking again and again, this watcher opens a **watch**. Then you change a key.
+say zh 另一个程序想知道 `web/` 下的 key 何时变化。它不必轮询，只要开启**监听**（watch）。然后你来修改一个 key。
 $ [watcher] etcdctl watch web/ --prefix
 $ etcdctl put web/state busy --lease=$LEASE
 
 stage
 title en The watcher was told
 title zh 监听者收到了通知
-say en A watch receives every change, in revision order. Now crash the web server, so that its keep-alives stop. Keep an eye on the lease’s bar.
-say zh 监听会按 revision 顺序收到每一次变化。现在让 Web 服务崩溃，续约随之停止。注意看租约的横条。
+say en etcd pushed `PUT web/state busy` to the watcher’s terminal. It gets every change, in order. Now crash the web server, and keep an eye on the lease’s bar.
+say zh etcd 把 `PUT web/state busy` 推送到了监听者的终端。每次变化都会按顺序送达。现在让 Web 服务崩溃，注意看租约的横条。
 button en Crash the web server
 button zh 让 Web 服务崩溃
 interrupt [web server]
@@ -144,8 +144,8 @@ until expired
 stage
 title en Both keys went at once
 title zh 两个 key 同时消失
-say en The lease **expired**. etcd deleted all its keys in one revision and told the watcher. Nobody had to clean up after the crash.
-say zh 租约**到期**了。etcd 在同一个 revision 里删除了它的所有 key，并通知了监听者。服务崩溃后，不需要任何人来清理。
+say en Without keep-alives, the lease **expired**. etcd deleted both of its keys in one revision and told the watcher. Nobody had to clean up after the crash.
+say zh 没人续约，租约**到期**了。它关联的两个 key 在同一个 revision 里被删除，监听者也收到了通知。不需要任何人来清理。
 close [web server]
 close [watcher]
 
@@ -159,8 +159,8 @@ stage
 show cluster
 title en Now kill the leader
 title zh 现在杀掉 Leader
-say en Every write goes through the leader. The moving dots are its **heartbeats**, which tell the followers “I’m still here”. Click the leader to kill it.
-say zh 每次写入都要经过 Leader。移动的小圆点是它的**心跳**，告诉各个 Follower“我还在”。点击 Leader，把它杀掉。
+say en Every write goes through the leader. The moving dots are its **heartbeats**, which tell the followers “I’m still here”. Press the blue hexagon to kill it.
+say zh 每次写入都要经过 Leader。移动的小圆点是它的**心跳**，告诉 Follower“我还在”。点一下蓝色的六边形，杀掉它。
 highlight leader
 time flows
 pace slow
@@ -170,9 +170,9 @@ until silence
 stage
 show cluster
 title en Silence
-title zh 一片寂静
+title zh 心跳停了
 say en The heartbeats have stopped, and no write can be committed. Each follower waits for a random time, shown by its ring, so that one of them acts first.
-say zh 心跳停了，此时任何写入都无法提交。每个 Follower 各自等待一段随机的时间（见圆环），这样总有一个先行动。
+say zh 没有 Leader，任何写入都无法提交。每个 Follower 各自等待一段随机的时间（见圆环），这样总有一个先行动。
 button en Keep waiting
 button zh 继续等待
 pace slow
@@ -183,7 +183,7 @@ show cluster
 title en “Vote for me”
 title zh “请投我一票”
 say en $CANDIDATE starts an **election**: it votes for itself and asks the others. A server votes only for a candidate whose data is at least as new as its own.
-say zh $CANDIDATE 发起**选举**：先投自己一票，再请其他服务器投票。只有候选者的数据不比自己旧，对方才会同意。
+say zh $CANDIDATE 发起**选举**：先投自己一票，再向其他服务器拉票。候选者的数据不能比投票方旧，否则会被拒绝。
 button en Deliver the request
 button zh 送达请求
 until elected
@@ -192,8 +192,8 @@ stage
 show cluster
 title en A new leader
 title zh 新的 Leader
-say en Two votes out of three win, and no committed write was lost. Your old server is dead, but a client may use any other. Write through $LEADER.
-say zh 三票得两票即当选，已提交的写入一个也没丢。你原来连接的服务器宕机了，但客户端可以改用任何一台。通过 $LEADER 写入试试。
+say en Two votes out of three win, and no committed write was lost. Your server is dead, so switch to $LEADER. Client libraries do that by themselves.
+say zh 三票得两票即当选，已提交的写入一个也没丢。你连接的服务器宕机了，改连 $LEADER 吧。实际的客户端库会自动切换。
 connect $LEADER
 $ etcdctl put hello again
 
@@ -228,8 +228,8 @@ stage
 show cluster
 title en One is not enough
 title zh 一台不够
-say en Only $ISOLATED has “left”, so it is not committed, and you are still waiting for an answer. Meanwhile the other two hear no heartbeats.
-say zh 只有 $ISOLATED 有 left，所以它没有提交，你还在等待回复。与此同时，另外两台收不到心跳了。
+say en Only $ISOLATED has “left”, so it is not committed, and you keep waiting. A read there would wait too, rather than risk an outdated answer.
+say zh `left` 只写到了 $ISOLATED，无法提交，你只能一直等。在这里读取也会等待，以免读到过时的值。
 button en Keep waiting
 button zh 继续等待
 until elected
@@ -238,17 +238,19 @@ stage
 show cluster
 title en The other side elects a leader
 title zh 另一边选出了 Leader
-say en Together they have two votes, so $LEADER leads. Alone, $ISOLATED has stepped down. Now a second client writes to the new leader.
-say zh 它们合起来有两票，于是 $LEADER 当选。孤立的 $ISOLATED 已经卸任。现在另一个客户端向新的 Leader 写入。
+say en The other two missed its heartbeats and elected $LEADER. $ISOLATED could not reach a majority, so it stepped down. A second client now writes to $LEADER.
+say zh 另外两台收不到心跳，选出了 $LEADER。$ISOLATED 联系不上多数派，主动退位。现在另一个客户端向 $LEADER 写入。
 connect [client 2] $LEADER
 $ [client 2] etcdctl put hello right
 
 stage
 show cluster
 title en Only one side can say yes
-title zh 只有一边能说“可以”
-say en If one server were enough, `hello` would now be both “left” and “right”. But only one side can have a majority, called a **quorum**. Repair the network.
-say zh 如果一台就够，`hello` 现在就会既是 left 又是 right。而多数只可能在一边，这个多数叫作 **quorum**。现在修复网络。
+title zh 只有多数派能写入
+say en Your write timed out. If one server were enough, `hello` would now be both “left” and “right”. But only one side can have a majority, called a **quorum**.
+say zh 你的写入超时了。如果一台就够，`hello` 现在会既是 `left` 又是 `right`。但最多只有一边过半，成为**多数派**（quorum），所以不会脑裂。
+button en Repair
+button zh 修复网络
 $ sim heal
 until caught-up
 
@@ -261,8 +263,8 @@ stage
 show cluster
 title en All three agree again
 title zh 三台重新一致
-say en $ISOLATED dropped “left” and copied “right”. Your write had timed out, not returned `OK`. After a timeout, a client cannot know the outcome until it reads.
-say zh $ISOLATED 丢弃了 left，复制了 right。你那次写入是超时，并没有返回 `OK`。超时之后，客户端要再读一次才知道结果。
+say en $ISOLATED dropped “left” and copied “right”. You never got `OK` for “left”, so no promise was broken. After a timeout, read to learn the outcome.
+say zh $ISOLATED 丢弃了 `left`，复制了 `right`。`left` 从未返回 `OK`，所以不算丢数据。超时之后，要再读一次才知道结果。
 pace fast
 close [client 2]
 $ etcdctl get hello
@@ -270,11 +272,19 @@ $ etcdctl get hello
 stage
 title en That is etcd
 title zh 这就是 etcd
-say en Every change gets a **revision**, and old ones stay readable (MVCC).
-say zh 每次变化都有一个 **revision**，旧的仍可读取（MVCC）。
+say en Every change gets a **revision**.
+say zh 每次修改都有一个 **revision**。
 say en A **lease** deletes its keys when it expires.
-say zh **租约**到期时，会删除它的所有 key。
+say zh **租约**到期，它关联的 key 一起删除。
 say en A **watch** reports every change.
-say zh **监听**会报告每一次变化。
-say en A **majority** commits writes and elects leaders. These rules are called Raft.
-say zh 提交写入和选出 Leader 都靠**多数**，这套规则叫 Raft。
+say zh **监听**会推送每一次变化。
+say en A **majority** commits and elects.
+say zh 提交和选举都靠**多数派**。
+
+stage
+title en When to use it
+title zh 什么时候用它
+say en Redis answers before it copies a write, so it is faster but can lose one. Use etcd for small data that must be right: settings, locks, service addresses.
+say zh Redis 先应答、后复制，所以更快，但可能丢写入。etcd 适合量小但不能出错的数据：配置、锁、服务地址。
+say en In etcd’s docs, keeping old revisions is **MVCC**, and copying and voting is **Raft**.
+say zh 在 etcd 文档里，保留历史版本叫 **MVCC**，复制和投票的规则叫 **Raft**。

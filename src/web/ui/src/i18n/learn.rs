@@ -5,8 +5,8 @@ texts! {
 
     playground: &'static str = "Playground", "自由练习";
     introduction: &'static str =
-        "Type commands, or click a value, a server or a link.",
-        "输入命令，或者点击一个值、一台服务器、一条链路。";
+        "Try killing two servers by pressing them, then write a key.",
+        "试试看：点击并杀掉两台服务器，再写入一个 key。";
     placeholder: &'static str = "Type any etcdctl command", "输入任意 etcdctl 命令";
     tour: &'static str = "Tour", "导览";
     lessons: &'static str = "Lessons", "课程";
@@ -32,6 +32,10 @@ texts! {
     run: &'static str = "Run", "运行";
     next: &'static str = "Next", "下一步";
     skip: &'static str = "Skip", "跳过";
+    /// A client, and the member that it connects to.
+    connects: fn(&str, &str) -> String =
+        |client, member| format!("{client}, connected to {member}"),
+        |client, member| format!("{client}（连接 {member}）");
     up_next: &'static str = "Up next", "接下来";
     to_playground: &'static str = "Keep playing", "自由练习";
     start_over: &'static str = "Start over", "重新开始";
@@ -82,19 +86,27 @@ texts! {
         ["杀掉进程", "重启", "冻结", "解冻", "切断它的链路", "修复它的链路"];
     cut_link: &'static str = "Cut this link", "切断这条链路";
     repair_link: &'static str = "Repair this link", "修复这条链路";
-    /// Members that are reachable, and how many are needed.
-    members_up: fn(usize, usize) -> String =
-        |up, needed| format!("{up} server{} up, {needed} needed", if up == 1 { "" } else { "s" }),
-        |up, needed| format!("{up} 台在线，需要 {needed} 台");
+    /// Labels the end of a member's Raft log.
+    log: &'static str = "log", "日志";
+    /// Voters that can reach each other, all voters, and how many are needed.
+    connected: fn(usize, usize, usize) -> String =
+        |count, all, needed| match count < needed {
+            true => format!("Only {count} of {all}: reads and writes wait"),
+            false => format!("{count} of {all} connected, {needed} needed"),
+        },
+        |count, all, needed| match count < needed {
+            true => format!("仅 {count}/{all} 连通：读写都要等待"),
+            false => format!("{count}/{all} 连通，至少需 {needed} 台"),
+        };
     /// Members that have the write, all voters, and whether it is committed.
     copies: fn(usize, usize, bool) -> String =
         |count, all, is_committed| match is_committed {
-            true if count == all => format!("Committed, and saved on all {all}"),
+            true if count == all => format!("Latest write: saved on all {all}"),
             true => format!("{count} of {all} confirmed: committed"),
             false => format!("{count} of {all} confirmed: not committed"),
         },
         |count, all, is_committed| match is_committed {
-            true if count == all => format!("已提交，{all} 台都已保存"),
+            true if count == all => format!("最新的写入：{all} 台都已保存"),
             true => format!("{all} 台中 {count} 台已确认：已提交"),
             false => format!("{all} 台中 {count} 台已确认：尚未提交"),
         };

@@ -20,7 +20,7 @@ use crate::{
     node,
     prefs::Prefs,
     store::Store,
-    terminal::{Placeholder, Terminal},
+    terminal::{Labels, Terminal},
 };
 use cluster::ClusterPicture;
 use header::Header;
@@ -144,6 +144,14 @@ pub(crate) fn Learn(props: &Props) -> Html {
     let header = Header { props, tab, on_tab };
     let stable = || props.stable_pane.clone();
     let tour = tour.as_ref();
+    let staging = tour.map(Tour::staging);
+    let labels = Labels {
+        placeholder: pane.words.learn.placeholder,
+        shells: staging
+            .clone()
+            .map(|staging| staging.client_names)
+            .unwrap_or_default(),
+    };
     html! {
         <div class="learn" data-testid="learn" data-tab={tab.word()} data-picture={tour.map(Tour::picture)}
             data-highlight={tour.map(Tour::highlight)}>
@@ -151,12 +159,12 @@ pub(crate) fn Learn(props: &Props) -> Html {
             { props.children.clone() }
             <main>
                 { tour.map_or_else(|| suggestions::panel(pane), Tour::panel) }
-                <ClusterPicture pane={stable()} staging={tour.map(Tour::staging)} />
+                <ClusterPicture pane={stable()} {staging} />
                 <Store pane={stable()} presentation={tour.map(Tour::presentation)} />
                 { tour.filter(|tour| tour.is_untouched()).map(|_| preview::coming_up(&pane.words.learn)).unwrap_or_default() }
-                <ContextProvider<Placeholder> context={Placeholder(pane.words.learn.placeholder)}>
+                <ContextProvider<Labels> context={labels}>
                     <Terminal key={host.visit()} ..stable() />
-                </ContextProvider<Placeholder>>
+                </ContextProvider<Labels>>
                 if tour.is_none() { <scrubber::Scrubber ..pane.clone() /> }
             </main>
         </div>

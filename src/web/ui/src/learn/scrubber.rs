@@ -42,7 +42,7 @@ pub(super) fn Scrubber(pane: &Pane) -> Html {
                 PageClock::stand
             } else {
                 PageClock::play
-            })
+            });
         }
     };
     let (label, glyph) = if is_running {

@@ -123,11 +123,12 @@ impl Tour<'_> {
 
     pub(super) fn staging(&self) -> Staging {
         let name = |text: &Text| (text.en.clone(), self.text(text));
+        let own = (FIRST_SHELL.to_owned(), self.pane.words.learn.you.to_owned());
         Staging {
             is_interactive: !self.is_first_screen(),
             leader_button: (self.has_highlight(&Target::Leader) && !self.guide.is_playing())
                 .then_some(BUTTON),
-            client_names: self.lesson.clients.iter().map(name).collect(),
+            client_names: self.lesson.clients.iter().map(name).chain([own]).collect(),
         }
     }
 
@@ -172,21 +173,31 @@ impl Tour<'_> {
     /// The stage's commands with the client that runs them, or else the title of the next stage.
     fn preview(&self) -> Html {
         let (words, mut shown) = (&self.pane.words.learn, None);
+        let fill = |text: &str| self.guide.variables().fill(text);
+        let client = |shell: &Option<String>| match shell {
+            Some(shell) => self.staging().client_name(shell),
+            None => words.you.to_owned(),
+        };
         let line = |action: &StageAction| {
-            let StageAction::Run(line) = action else {
-                return None;
+            let (label, line) = match action {
+                StageAction::Run(line) => {
+                    let is_new =
+                        shown.replace(line.shell.clone()).unwrap_or_default() != line.shell;
+                    (
+                        is_new.then(|| client(&line.shell)),
+                        command(&fill(&line.text)),
+                    )
+                }
+                StageAction::Connect { shell, member } => {
+                    shown = Some(shell.clone());
+                    (
+                        Some((words.connects)(&client(shell), &fill(member))),
+                        Html::default(),
+                    )
+                }
+                _ => return None,
             };
-            let is_new = shown.replace(line.shell.clone()).unwrap_or_default() != line.shell;
-            let client = is_new.then(|| match &line.shell {
-                Some(shell) => self.staging().client_name(shell),
-                None => words.you.to_owned(),
-            });
-            Some(html! {
-                <>
-                    if let Some(client) = client { <small>{ client }</small> }
-                    { command(&self.guide.variables().fill(&line.text)) }
-                </>
-            })
+            Some(html! { <>if let Some(label) = label { <small>{ label }</small> }{ line }</> })
         };
         let lines: Vec<Html> = self.stage().actions.iter().filter_map(line).collect();
         let next = self.lesson.stages().nth(self.guide.index() + 1);

@@ -55,7 +55,6 @@ use body::Body;
 use endpoint::{endpoint, use_picker};
 use enlarge::use_enlarged;
 use memory::PromptMemory;
-pub(crate) use prompt::Placeholder;
 use session::{
     FIRST_SHELL, PaneData,
     view::{self, ShellKind, ShellState},
@@ -65,6 +64,15 @@ use tabs::{Tab, TabRow, tabs};
 use tools::{Tools, tools};
 use unread::use_unread;
 
+/// A context in which the Learn view gives the terminal its own labels.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Labels {
+    /// Shown in an empty prompt.
+    pub(crate) placeholder: &'static str,
+    /// Shell names with their translations.
+    pub(crate) shells: Vec<(String, String)>,
+}
+
 /// The terminal's panel.
 #[component]
 pub fn Terminal(pane: &Pane) -> Html {
@@ -72,6 +80,7 @@ pub fn Terminal(pane: &Pane) -> Html {
     let memory: Rc<RefCell<PromptMemory>> = use_mut_ref(|| PromptMemory::new(pane.host.drafts()));
     // The shell looked at, and one beside it.
     let shown = use_shown(&pane.host);
+    let labels = use_context::<Labels>();
     let finding = use_state_eq(|| false);
     let said = use_state_eq(|| "");
     let panel = use_node_ref();
@@ -113,7 +122,7 @@ pub fn Terminal(pane: &Pane) -> Html {
         let beside = shell.name != active.name;
         html! {
             <div key={shell.name.clone()} class="half" onfocusin={focused(&choose, shell, beside)}>
-                if other.is_some() { { half_head(pane, &shown, shell) } }
+                if other.is_some() { { half_head(pane, &shown, shell, labels.as_ref()) } }
                 <Body host={pane.host.clone()} words={pane.words} active={shell.clone()}
                     follow={pane.follow.clone()} memory={memory.clone()} {beside}
                     offers={beside == (active.state != ShellState::Idle)}
@@ -308,8 +317,13 @@ fn focused(
 }
 
 /// The head of one of two halves: its shell, and the way to look at the other alone.
-fn half_head(pane: &Pane, shown: &Shown, shell: &view::Shell) -> Html {
-    let title = pane.words.shell_title(&shell.name, &shell.title);
+fn half_head(pane: &Pane, shown: &Shown, shell: &view::Shell, labels: Option<&Labels>) -> Html {
+    let translated =
+        labels.and_then(|labels| labels.shells.iter().find(|(name, _)| *name == shell.name));
+    let title = match translated {
+        Some((_, title)) => title.clone(),
+        None => pane.words.shell_title(&shell.name, &shell.title),
+    };
     let hide = (pane.words.terminal.hide)(&title);
     let (host, name, shown) = (pane.host.clone(), shell.name.clone(), shown.clone());
     let onclick = Callback::from(move |event: MouseEvent| {

@@ -76,10 +76,6 @@ impl PartialEq for Props {
     }
 }
 
-/// A context that gives empty prompts a placeholder.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Placeholder(pub(crate) &'static str);
-
 /// The prompt of the shell that shows.
 #[component]
 pub(super) fn Prompt(props: &Props) -> Html {
@@ -90,7 +86,7 @@ pub(super) fn Prompt(props: &Props) -> Html {
         redraw: use_force_update(),
     };
     let list = use_node_ref();
-    let placeholder = use_context::<Placeholder>();
+    let placeholder = use_context::<super::Labels>().map(|labels| labels.placeholder);
     {
         let (events, pasted) = (
             events.clone(),
@@ -141,7 +137,7 @@ pub(super) fn Prompt(props: &Props) -> Html {
 }
 
 /// The textarea, with what it says of the list.
-fn field(events: &PromptEvents, placeholder: Option<Placeholder>) -> Html {
+fn field(events: &PromptEvents, placeholder: Option<&'static str>) -> Html {
     let aid = events.aid.borrow();
     let chosen = aid.popup.as_ref().map(|popup| listbox::pick_id(popup.at));
     let list = chosen.is_some().then_some("completions");
@@ -150,7 +146,7 @@ fn field(events: &PromptEvents, placeholder: Option<Placeholder>) -> Html {
             aria-label={events.props.words.terminal.command} aria-autocomplete="list"
             aria-controls={list} aria-activedescendant={chosen}
             aria-describedby={events.props.first_visit.then_some(FIRST_WORDS)}
-            placeholder={placeholder.map_or(" ", |text| text.0)}
+            placeholder={placeholder.unwrap_or(" ")}
             autocomplete="off" autocapitalize="off" spellcheck="false"
             data-gramm="false" enterkeyhint="go"
             onkeydown={events.on(PromptEvents::key)} oninput={events.on(PromptEvents::input)}

@@ -12,9 +12,11 @@ use crate::{
     svg::{self, band},
 };
 use session::view::{EntryAction, LogEntry, Member, Power};
+use units::Index;
 
 /// The distance between two entries of a member's small log.
-const ENTRY_PITCH: f64 = 22.0;
+const ENTRY_PITCH: f64 = 17.0;
+const ENTRIES_SHOWN: usize = 4;
 
 impl Picture<'_> {
     /// Makes a drawing a button that opens a menu.
@@ -159,24 +161,21 @@ impl Picture<'_> {
         )
     }
 
-    /// The member's last log entry, if that is a put, or another write that it has yet to commit.
+    /// The member's latest write, if that is a put, or another write that it has yet to commit.
     pub(super) fn last_write(&self, member: usize) -> Option<&LogEntry> {
         let log = self.logs.iter().find(|log| log.member == member)?;
         let is_news = |entry: &&LogEntry| {
             !entry.is_committed || matches!(entry.action, EntryAction::Put { .. })
         };
-        let last = log
-            .entries
-            .iter()
-            .rfind(|entry| entry.action != EntryAction::Other);
-        last.filter(|entry| is_write(entry)).filter(is_news)
+        let last = log.entries.iter().rfind(|entry| is_write(entry));
+        last.filter(is_news)
     }
 
     /// What stands under a member: its latest write, and in the playground the end of its log.
     pub(super) fn below(&self, index: usize, member: &Member) -> Html {
         let (font, at) = (
             self.layout.font,
-            self.layout.members[index].moved(0.0, self.layout.radius + 2.0),
+            self.layout.members[index].moved(0.0, self.layout.radius + 5.0),
         );
         let write = self.last_write(index);
         let mut parts =
@@ -186,11 +185,17 @@ impl Picture<'_> {
             .iter()
             .find(|log| log.member == index)
             .map_or(&[][..], |log| &log.entries);
+        let entries = &entries[entries.len().saturating_sub(ENTRIES_SHOWN)..];
         let first = entries.first().map(|entry| entry.index).unwrap_or_default();
+        let first_dropped = if self.staging.is_some() {
+            Index::default()
+        } else {
+            first
+        };
         let dropped = self
             .pane
             .host
-            .read(|session| session.dropped_entries(index, first));
+            .read(|session| session.dropped_entries(index, first_dropped));
         let row = at.moved(0.0, font * 1.9);
         if self.staging.is_some() {
             let has_room = row.y + font / 2.0 <= self.layout.size.h;
@@ -203,8 +208,14 @@ impl Picture<'_> {
         }
         let place = |index: u64| {
             let offset = (index - first.0) as f64 - (entries.len() as f64 - 1.0) / 2.0;
-            row.moved(offset * ENTRY_PITCH, 0.0)
+            row.moved(offset * ENTRY_PITCH + 14.0, 0.0)
         };
+        parts.push(svg::text(
+            "learn-role end",
+            place(first.0).moved(-11.0, 0.0),
+            12.0,
+            self.words.log,
+        ));
         let tagged = |kind: &str, index: u64, title: String, shape: Html| {
             html! { <g data-testid={format!("{kind}-{}-{index}", member.name)}><title>{ title }</title>{ shape }</g> }
         };
@@ -222,7 +233,7 @@ impl Picture<'_> {
                 tint,
                 vec![svg::rect(
                     class,
-                    band(at.x - 9.5, at.x + 9.5, at.y, 11.0),
+                    band(at.x - 7.0, at.x + 7.0, at.y, 11.0),
                     3.0,
                 )],
             );
@@ -234,7 +245,7 @@ impl Picture<'_> {
             ));
         }
         for entry in dropped {
-            let at: Point = place(entry.index.0).moved(8.0, -5.0);
+            let at: Point = place(entry.index.0).moved(6.0, -5.0);
             let shape = svg::group(
                 "",
                 vec![

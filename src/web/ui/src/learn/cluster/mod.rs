@@ -25,14 +25,14 @@ use layout::Layout;
 use messages::{Flight, fly};
 use session::{
     PaneData,
-    view::{ClientActor, Cluster, LogTail, Power},
+    view::{ClientActor, Cluster, LogEntry, LogTail, Power},
 };
 use units::Micros;
 
 /// The size until it is measured.
 const SIZE: Size = Size::new(430.0, 250.0);
 /// How many entries of each log are read.
-const LOG_ENTRIES: u64 = 4;
+const LOG_ENTRIES: u64 = 10;
 
 /// What a lesson's stage asks of the picture.
 #[derive(Clone, Debug, PartialEq)]
@@ -77,8 +77,9 @@ impl Picture<'_> {
         if let Some(votes) = candidates.map(|member| member.votes.len().max(1)).max() {
             return ("election", votes, (words.votes)(votes, voters));
         }
+        let is_news = |write: &LogEntry| health.quorum && write.term == cluster.term;
         let write = cluster.leader.and_then(|leader| self.last_write(leader));
-        if let Some(write) = write.filter(|write| !write.is_committed || health.quorum) {
+        if let Some(write) = write.filter(|write| !write.is_committed || is_news(write)) {
             let copies = host.read(|session| session.confirmed_copies(write.index));
             let kind = if write.is_committed {
                 "committed"
@@ -94,7 +95,7 @@ impl Picture<'_> {
         match (cluster.leader, health.quorum) {
             (None, true) => ("election", 0, words.no_leader.to_owned()),
             (_, quorum) => {
-                let text = (words.members_up)(health.reached(), health.needed());
+                let text = (words.connected)(health.reached(), voters, health.needed());
                 (
                     if quorum { "idle" } else { "pending" },
                     health.reached(),
@@ -152,7 +153,7 @@ pub(super) fn ClusterPicture(props: &Props) -> Html {
     let layout = Layout::new(
         cluster.members.len(),
         measured,
-        if has_second_row { 36.0 } else { 10.0 },
+        if has_second_row { 40.0 } else { 16.0 },
     );
     let picture = Picture {
         pane,
