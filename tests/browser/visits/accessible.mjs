@@ -2,14 +2,9 @@
 // themes, both languages. Names must hold the words that one reads, and nothing is said twice.
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 
-import { ROOT } from "../browser.mjs";
+import { violations } from "../axe.mjs";
 import { Visitor } from "../visitor.mjs";
-
-const AXE = readFileSync(join(ROOT, "scripts/node_modules/axe-core/axe.min.js"), "utf8");
-const TAGS = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"];
 
 /** What a page can look like: each state is reached from the one before. */
 const STATES = [
@@ -18,6 +13,7 @@ const STATES = [
     await visitor.type("etcdctl put hello world");
     await visitor.type("etcdctl lease grant 60");
     await visitor.type("etcdctl put hello again");
+    assert.deepEqual(await breaches(visitor, ".terminal"), [], "with the lease's button");
     await visitor.exec("sim cut infra1 infra3");
     await visitor.newShell();
     await visitor.type("etcdctl watch hello");
@@ -53,15 +49,7 @@ async function repeated(visitor) {
 
 /** What breaks a rule on the page, or on a part of it. */
 async function breaches(visitor, part) {
-  const found = await visitor.page.evaluate(async ([tags, part]) => {
-    // The experimental rule holds WCAG 2.5.3: who speaks the words on a button means that button.
-    const rules = { "label-content-name-mismatch": { enabled: true } };
-    const { violations } = await window.axe.run(part ?? document, {
-      runOnly: { type: "tag", values: tags }, rules,
-    });
-    return violations.map(({ id, nodes }) =>
-      `${id}: ${nodes.slice(0, 9).map((it) => `${it.target} ${it.failureSummary}`).join(" | ")}`);
-  }, [TAGS, part]);
+  const found = await violations(visitor.page, part);
   return [...found, ...(await repeated(visitor))];
 }
 
@@ -78,7 +66,6 @@ async function judgedTabs(visitor, state) {
 
 async function judge(browser, base, theme, lang) {
   const visitor = await Visitor.open(browser, base, { lang, query: `&theme=${theme}` });
-  await visitor.page.evaluate(AXE);
   for (const [state, reach] of STATES) {
     await reach(visitor);
     assert.deepEqual(await breaches(visitor), [], `${state}, ${theme}, ${lang}`);

@@ -114,11 +114,11 @@ async function tourAfterPlaying(browser, base) {
 
 async function ownStagedLesson(browser, base) {
   const text = "title Tea\nstep\ntitle One\nexpect put tea\nstage\ntitle Brew\n$ etcdctl put tea green\nstage\ntitle Drink\n";
-  const learner = await Learner.open(browser, base, { query: "&mode=workbench", viewport: { width: 1440, height: 900 } });
+  const learner = await Learner.open(browser, base);
   await learner.page.evaluate((story) => {
     const dataTransfer = new DataTransfer();
     dataTransfer.items.add(new File([story], "tea.story"));
-    document.querySelector(".lesson").dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+    document.querySelector(".learn").dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
   }, text);
   await learner.page.getByRole("heading", { name: "Brew" }).waitFor();
   await learner.skipStage();
@@ -134,5 +134,5 @@ export const visits = [
   ["playground: the Workbench has the same cluster and is remembered", switching],
   ["playground: older links, sessions and URLs open the Workbench", olderAddresses, { full: true }],
   ["playground: the tour starts in a new cluster and keeps the user's", tourAfterPlaying, { full: true }],
-  ["playground: a user's lesson with stages plays like the tour", ownStagedLesson, { full: true }],
+  ["playground: a dropped lesson with stages plays like the tour", ownStagedLesson],
 ];

@@ -1,7 +1,10 @@
 //! Files that a visitor brings: chosen, or dropped on the page.
 
+use std::cell::RefCell;
+
+use gloo::events::EventListener;
 use js_sys::{Array, Reflect, Uint8Array};
-use wasm_bindgen::JsValue;
+use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -40,6 +43,22 @@ pub fn dropped(of: &JsValue) -> Option<JsValue> {
         1 => Some(files.get(0)),
         _ => Some(files.into()),
     }
+}
+
+thread_local! {
+    /// Files that were dropped on the Learn view, until the Workbench opens them.
+    pub(crate) static WAITING: RefCell<Option<JsValue>> = const { RefCell::new(None) };
+}
+
+/// Calls `open` with the files that are dropped anywhere on the page, while the listener lives.
+pub(crate) fn on_drop(open: impl Fn(JsValue) + 'static) -> Option<EventListener> {
+    let listener = EventListener::new(&browser::window()?.into(), "drop", move |event| {
+        let transfer = event.unchecked_ref::<DragEvent>().data_transfer();
+        if let Some(files) = transfer.and_then(|transfer| dropped(&transfer)) {
+            open(files);
+        }
+    });
+    Some(listener)
 }
 
 /// Hands files to the program that reads databases (`src/web/viewer`); without any it says how to

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::{
-    browser,
+    brought, browser,
     host::{Host, Origin, Session},
     learn,
 };
@@ -40,7 +40,8 @@ impl Mode {
     }
 }
 
-/// The current mode. It follows a session that needs the other view, such as a lesson or a link.
+/// The current mode. It follows a session that needs the other view, such as a lesson or a link,
+/// and a dropped file.
 #[hook]
 pub(crate) fn use_mode(host: &Host) -> UseStateHandle<Mode> {
     let mode = use_state_eq(Mode::initial);
@@ -55,13 +56,20 @@ pub(crate) fn use_mode(host: &Host) -> UseStateHandle<Mode> {
             setter.set(Mode::Workbench);
         }
     });
-    use_effect_with(*mode, |mode| {
+    let setter = mode.setter();
+    use_effect_with(*mode, move |mode| {
         browser::set_root("data-mode", mode.word());
         // A stored session without a stored mode is from before the Learn view, and opens in the
         // Workbench.
         if *mode == Mode::Learn && !browser::framed() && browser::stored(KEY).is_none() {
             browser::store(KEY, mode.word());
         }
+        let open_in_workbench = move |files| {
+            brought::WAITING.set(Some(files));
+            setter.set(Mode::Workbench);
+        };
+        let listener = (*mode == Mode::Learn).then(|| brought::on_drop(open_in_workbench));
+        move || drop(listener)
     });
     mode
 }

@@ -292,7 +292,7 @@ texts! {
         };
 
     /// Puts a lease's id at the prompt.
-    insert_lease: fn(&str) -> String = |id| format!("Insert lease {id}"), |id| format!("插入租约 {id}");
+    insert_lease: fn(&str) -> String = |id| format!("Insert lease {id}"), |id| format!("插入 $LEASE {id}");
 
     /// Runs pasted lines.
     run_lines: fn(usize) -> String =
@@ -314,7 +314,7 @@ texts! {
     cancel: &'static str = "Cancel", "取消";
 
     /// Shows two shells, or one again.
-    split: &'static str = "Split", "并排";
+    split: &'static str = "Split", "分屏";
 
     enlarge: &'static str = "Enlarge the terminal", "放大终端";
 

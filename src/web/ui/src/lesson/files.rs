@@ -1,7 +1,6 @@
 //! Lessons of others and what was done in another browser come in here, as a file, pasted or
 //! dropped; what was done here goes out.
 
-use gloo::events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
@@ -35,15 +34,10 @@ pub(super) fn dropped(props: &Props) -> Callback<DragEvent> {
 pub(super) fn use_drops(hands: &Hands) {
     let hands = hands.clone();
     use_effect_with((), move |()| {
-        let listens = browser::window().map(|window| {
-            EventListener::new(&window, "drop", move |event| {
-                let event: &DragEvent = event.unchecked_ref();
-                let brought = event.data_transfer();
-                if let Some(files) = brought.and_then(|brought| brought::dropped(&brought)) {
-                    hands.act(Act::File(files));
-                }
-            })
-        });
+        if let Some(files) = brought::WAITING.take() {
+            hands.act(Act::File(files));
+        }
+        let listens = brought::on_drop(move |files| hands.act(Act::File(files)));
         move || drop(listens)
     });
 }

@@ -214,17 +214,30 @@ impl Picture<'_> {
         let left_edge = dot.map_or(self.older_edge(), |_| Edge::Round);
         let area = band(left, right.max(left + 2.0), y, layout.lane_height);
         let radius = (layout.font * 0.24).max(3.0);
+        let after_dot = dot.map(|dot| dot.x + radius + (layout.font * 0.28).max(4.0));
+        // In a short span the dot gives way to the text, and becomes a mark at the left edge.
+        let whole = mono(&figures::excerpt(&value.value, 64).0, 12.0);
+        let is_tight =
+            has_dots && after_dot.is_some_and(|start| right - start - 3.0 < whole.min(64.0));
         let mark = dot.map(|dot| {
             let (area, corner) = match has_dots {
+                true if is_tight => (band(left, left + 2.5, y, layout.lane_height * 0.5), 1.0),
                 true => (band(dot.x - radius, dot.x + radius, y, 2.0 * radius), radius),
                 false => (self.tick(value.mod_revision, y), 1.0),
             };
             html! { <g data-testid={test_id(value.revision())}>{ svg::rect("store-dot", area, corner) }</g> }
         });
-        let start = dot.map_or(left + 12.0, |dot| {
-            dot.x + radius + (layout.font * 0.28).max(4.0)
-        });
-        let text = self.value_text(row, value, Point::new(start, y), right - start - 3.0);
+        let start = if is_tight {
+            left + 5.0
+        } else {
+            after_dot.unwrap_or(left + 12.0)
+        };
+        let text = self.value_text(
+            row,
+            value,
+            Point::new(start, y),
+            right - start - if is_tight { 1.0 } else { 3.0 },
+        );
         let state = match self.read {
             Some(read) if value.exists_at(read) => "read",
             Some(_) => "faded",

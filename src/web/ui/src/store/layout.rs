@@ -224,7 +224,7 @@ impl Layout {
             (false, _) => 30.0,
             _ if has_heap => (width * 0.36).min(300.0),
             (true, true) => (width * 0.29).max(104.0),
-            (true, false) => (width * 0.26).clamp(170.0, 270.0),
+            (true, false) => (width * 0.22).clamp(170.0, 270.0),
         };
         self.now_x = width - lease_area;
         self.scale = has_leases.then(|| {

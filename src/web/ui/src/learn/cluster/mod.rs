@@ -209,8 +209,8 @@ pub(super) fn ClusterPicture(props: &Props) -> Html {
                     <g>{ for pairs.map(|(a, b)| picture.link(a, b)) }</g>
                     <g>{ for members().map(|(index, member)| picture.member(index, member)) }</g>
                     <g aria-hidden="true">
-                        <g>{ for members().map(|(index, member)| picture.below(index, member)) }</g>
                         <g>{ for flights.into_iter().map(flight) }</g>
+                        <g>{ for members().map(|(index, member)| picture.below(index, member)) }</g>
                     </g>
                 </svg>
             </div>
