@@ -18,12 +18,12 @@ const LOW = 240;
 /** Windows that the Learn view is drawn for, with the sizes of its store and cluster pictures there.
     The first whose query matches is used. Its drawings are scaled to fit until the app has loaded. */
 const LEARN_WINDOWS = [
-  ["(max-width: 620px)", [364, 170], [364, 145]],
-  ["(max-width: 999px)", [742, 270], [742, 215]],
-  ["(max-width: 1199px)", [570, 420], [382, 330]],
-  ["(min-width: 1800px) and (min-height: 900px)", [1233, 600], [598, 460]],
-  ["(min-height: 800px)", [909, 520], [459, 420]],
-  ["all", [859, 325], [435, 228]],
+  ["(max-width: 620px)", [364, 170], [364, 415]],
+  ["(max-width: 999px)", [742, 270], [742, 595]],
+  ["(max-width: 1199px)", [382, 250], [570, 475]],
+  ["(min-width: 1800px) and (min-height: 900px)", [598, 360], [1233, 690]],
+  ["(min-height: 800px)", [459, 330], [909, 580]],
+  ["all", [435, 140], [859, 388]],
 ];
 
 const later = setTimeout;

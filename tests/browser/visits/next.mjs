@@ -99,7 +99,7 @@ async function neverInTheWay(browser, base) {
 async function fromRedis(browser, base) {
   const visitor = await Visitor.open(browser, base);
   const { err } = await visitor.type("set foo bar");
-  assert.deepEqual(err, ["set is a command of Redis, not of etcd"]);
+  assert.deepEqual(err, ["set is a command of Redis, not of etcd. Try: etcdctl put foo bar"]);
   assert.match(await offer(visitor).innerText(), /Redis' set foo bar/);
   await take(visitor, /^etcdctl put foo bar$/);
   const { command, out } = await visitor.lastAnswer();
@@ -123,7 +123,7 @@ async function fromRedis(browser, base) {
   await visitor.button(visitor.names.language).click();
   visitor.speaks("zh");
   await visitor.type("set foo bar");
-  assert.deepEqual((await visitor.lastAnswer()).err, ["set 是 Redis 的命令，etcd 里没有"]);
+  assert.deepEqual((await visitor.lastAnswer()).err, ["set 是 Redis 的命令，etcd 里没有。试试：etcdctl put foo bar"]);
   assert.match(await offer(visitor).innerText(), /Redis 的 set foo bar/);
   await visitor.leave();
 }

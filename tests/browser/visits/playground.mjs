@@ -106,7 +106,7 @@ async function tourAfterPlaying(browser, base) {
   await learner.button("Tour").click();
   await learner.atStage(0);
   await learner.skipStage();
-  assert.match(await learner.sentence().innerText(), /^Revision 2: hello/);
+  assert.match(await learner.sentence().textContent(), /^Revision 2: hello/);
   await learner.notice().getByRole("button").first().click();
   await learner.sentence().getByText("mine was set").waitFor();
   await learner.leave();

@@ -57,7 +57,7 @@ async function firstWrite(browser, base) {
     "2 of 3 confirmed: committed",
     "Latest write: saved on all 3",
   ]);
-  assert.match(await learner.sentence().innerText(), /Revision 2: hello was set to “world”/);
+  await learner.byTestId("rev-2-0").waitFor();
   // Time waits for the reader.
   const now = () => learner.page.evaluate(() => window.etcdscope.position().end);
   const before = await now();
@@ -107,7 +107,7 @@ async function backAndReload(browser, base) {
 
 async function ownCommands(browser, base) {
   const learner = await Learner.open(browser, base);
-  await learner.skipStage();
+  await learner.skipTo("Write twice more");
   await learner.enter("etcdctl put mine 1", "OK");
   await learner.sentence().getByText("mine was set").waitFor();
   await learner.skipTo("Read the past");

@@ -32,10 +32,18 @@ impl Session {
                 member: client.member,
                 is_busy: client.busy,
                 is_interrupted: !client.busy && shell.code() == Signal::Interrupt.exit_code(),
+                has_timed_out: !client.busy && shell.code() != 0 && self.has_timed_out(&shell.name),
                 messages: messages.collect(),
             }
         };
         self.scene.shells().map(actor).collect()
+    }
+
+    fn has_timed_out(&self, shell: &str) -> bool {
+        let is_timeout =
+            |stderr: &[u8]| String::from_utf8_lossy(stderr).contains("deadline exceeded");
+        self.output(shell)
+            .is_some_and(|report| is_timeout(&report.stderr))
     }
 
     pub fn traffic(&self) -> Traffic {

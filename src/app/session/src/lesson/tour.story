@@ -14,6 +14,7 @@ title zh 第一次写入
 expect put hello = world
 
 stage
+show cluster
 title en etcd is a **key-value store** that keeps working when a server dies.
 title zh etcd 是一个**键值存储**，坏掉一台服务器，照样工作。
 say en Kubernetes keeps its state in it. Try it on three simulated servers.
@@ -22,16 +23,11 @@ pace slow
 $ etcdctl put hello world
 
 stage
+show cluster
 title en Your write is safe
 title zh 写入已保存
 say en One server, the **leader**, copied your write to the others. It counted as soon as two of the three had it on disk. etcd calls that **committed**. Only then did you get `OK`.
-say zh 一台服务器（**Leader**）把你的写入复制给另外两台。三台中有两台写入磁盘，这次写入就算数，etcd 称之为**已提交**。到这时你才收到 `OK`。
-highlight cluster
-highlight key hello
-label key
-highlight value hello
-label en value
-label zh 值
+say zh 主节点（**Leader**）把你的写入复制给两个从节点（Follower）。三台中有两台写入磁盘，这次写入就算数，etcd 称之为**已提交**。到这时你才收到 `OK`。
 
 step
 title en Revisions
@@ -42,8 +38,13 @@ expect put city = paris
 stage
 title en Write twice more
 title zh 再写两次
-say en Give `hello` a new value, and add a second key. Watch what happens to the old value.
-say zh 给 `hello` 写入新值，再添加一个 key。看看旧值会怎样。
+say en This picture shows what all three servers store. Give `hello` a new value, and add a second key. Watch what happens to the old value.
+say zh 这张图是三台服务器共同保存的内容。给 `hello` 写入新值，再添加一个 key，看看旧值会怎样。
+highlight key hello
+label key
+highlight value hello
+label en value
+label zh 值
 pace fast
 $ etcdctl put hello etcd
 $ etcdctl put city paris
@@ -59,14 +60,14 @@ label zh 旧值仍然保留
 
 step
 title en Reading the past
-title zh 读取过去
+title zh 读取历史版本
 expect printed "hello" "world"
 
 stage
 title en Read the past
-title zh 读取过去
+title zh 读取历史版本
 say en You can read the store as it was at any earlier revision. Try dragging the yellow handle to the left. Then run the command that does the same.
-say zh 任意历史版本都可以读取。先把黄色手柄向左拖一拖，再运行效果相同的命令。
+say zh 任意历史版本都可以读取。先把黄色滑块向左拖一拖，再运行效果相同的命令。
 highlight handle
 pace fast
 $ etcdctl get hello --rev=2
@@ -77,6 +78,7 @@ title zh 旧值还在
 say en The yellow line is your read: it returns the values that it crosses. Old revisions stay readable until you discard them, which is called **compaction**.
 say zh 黄线就是这次读取：它穿过哪些值，就读到哪些值。旧的 revision 一直可以读取，直到你把它们清理掉，这叫**压缩**。
 highlight read r2
+highlight key hello
 
 step
 title en Leases
@@ -89,7 +91,7 @@ stage
 title en Keys that expire
 title zh 会过期的 key
 say en A web server wants to publish its address, but only while it is alive. So it asks etcd for a 10-second countdown, called a **lease**.
-say zh 一个 Web 服务想公布自己的地址，但只在自己存活时有效。于是它向 etcd 申请一个 10 秒的倒计时，叫作**租约**。
+say zh 一个 Web 服务想注册自己的地址，但只在自己存活时有效。于是它向 etcd 申请一个 10 秒的倒计时，叫作**租约**。
 pace fast
 $ [web server] etcdctl lease grant 10
 
@@ -159,8 +161,8 @@ stage
 show cluster
 title en Now kill the leader
 title zh 现在杀掉 Leader
-say en Every write goes through the leader. The moving dots are its **heartbeats**, which tell the followers “I’m still here”. Press the blue hexagon to kill it.
-say zh 每次写入都要经过 Leader。移动的小圆点是它的**心跳**，告诉 Follower“我还在”。点一下蓝色的六边形，杀掉它。
+say en Every write goes through the leader. The moving dots are its **heartbeats**, which tell the followers “I’m still here”. Press the blue hexagon to kill it. (`sim` commands control the simulator.)
+say zh 每次写入都要经过 Leader。移动的小圆点是它的**心跳**，告诉 Follower“我还在”。点一下蓝色的六边形，杀掉它。（`sim` 是模拟器命令。）
 highlight leader
 time flows
 pace slow
@@ -184,16 +186,17 @@ title en “Vote for me”
 title zh “请投我一票”
 say en $CANDIDATE starts an **election**: it votes for itself and asks the others. A server votes only for a candidate whose data is at least as new as its own.
 say zh $CANDIDATE 发起**选举**：先投自己一票，再向其他服务器拉票。候选者的数据不能比投票方旧，否则会被拒绝。
-button en Deliver the request
-button zh 送达请求
+button en Count the votes
+button zh 看投票结果
+pace slow
 until elected
 
 stage
 show cluster
 title en A new leader
 title zh 新的 Leader
-say en Two votes out of three win, and no committed write was lost. Your server is dead, so switch to $LEADER. Client libraries do that by themselves.
-say zh 三票得两票即当选，已提交的写入一个也没丢。你连接的服务器宕机了，改连 $LEADER 吧。实际的客户端库会自动切换。
+say en Two votes win. Any two servers include one with every committed write, so none was lost. Now switch to $LEADER, as client libraries do by themselves.
+say zh 两票即当选。任意两台里，总有一台存有全部已提交的写入，所以不会丢数据。现在改连 $LEADER，实际的客户端库会自动切换。
 connect $LEADER
 $ etcdctl put hello again
 
@@ -217,7 +220,7 @@ expect printed "Error: *"
 stage
 show cluster
 title en Why two of three?
-title zh 为什么要三台中的两台？
+title zh 为什么至少要两台？
 say en All three agree again. Now cut the leader’s network links to the other two. You can still reach it, so write to it.
 say zh 三台又一致了。现在切断 Leader 与另外两台之间的网络。你仍然连得上它，向它写入试试。
 $ sim isolate $LEADER
@@ -247,8 +250,8 @@ stage
 show cluster
 title en Only one side can say yes
 title zh 只有多数派能写入
-say en Your write timed out. If one server were enough, `hello` would now be both “left” and “right”. But only one side can have a majority, called a **quorum**.
-say zh 你的写入超时了。如果一台就够，`hello` 现在会既是 `left` 又是 `right`。但最多只有一边过半，成为**多数派**（quorum），所以不会脑裂。
+say en “right” was committed; your “left” timed out. If one server were enough, the two sides would now disagree. Only one side can have a majority, called a **quorum**.
+say zh `right` 已提交，你的 `left` 超时了。如果一台就够，就会一边是 `left`、一边是 `right`。但最多只有一边是**多数派**（quorum），所以不会脑裂。
 button en Repair
 button zh 修复网络
 $ sim heal
@@ -262,7 +265,7 @@ expect printed "hello" "right"
 stage
 show cluster
 title en All three agree again
-title zh 三台重新一致
+title zh 三台恢复一致
 say en $ISOLATED dropped “left” and copied “right”. You never got `OK` for “left”, so no promise was broken. After a timeout, read to learn the outcome.
 say zh $ISOLATED 丢弃了 `left`，复制了 `right`。`left` 从未返回 `OK`，所以不算丢数据。超时之后，要再读一次才知道结果。
 pace fast

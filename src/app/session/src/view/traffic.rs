@@ -15,6 +15,8 @@ pub struct ClientActor {
     pub is_busy: bool,
     /// Whether its last command was interrupted.
     pub is_interrupted: bool,
+    /// Whether its last command ended because no response came in time.
+    pub has_timed_out: bool,
     pub messages: Vec<ClientMessage>,
 }
 

@@ -5,8 +5,8 @@ texts! {
 
     playground: &'static str = "Playground", "自由练习";
     introduction: &'static str =
-        "Try killing two servers by pressing them, then write a key.",
-        "试试看：点击并杀掉两台服务器，再写入一个 key。";
+        "Press a server and choose Kill. Can you write with two down?",
+        "点一台服务器，选“杀掉进程”。坏一台还能写入吗？坏两台呢？";
     placeholder: &'static str = "Type any etcdctl command", "输入任意 etcdctl 命令";
     tour: &'static str = "Tour", "导览";
     lessons: &'static str = "Lessons", "课程";
@@ -34,8 +34,8 @@ texts! {
     skip: &'static str = "Skip", "跳过";
     /// A client, and the member that it connects to.
     connects: fn(&str, &str) -> String =
-        |client, member| format!("{client}, connected to {member}"),
-        |client, member| format!("{client}（连接 {member}）");
+        |client, member| format!("{client}, through {member}"),
+        |client, member| format!("{client}（通过 {member}）");
     up_next: &'static str = "Up next", "接下来";
     to_playground: &'static str = "Keep playing", "自由练习";
     start_over: &'static str = "Start over", "重新开始";
@@ -72,6 +72,7 @@ texts! {
     vote_answers: [&'static str; 2] = ["Yes", "No"], ["同意", "拒绝"];
     /// A follower's acknowledgment of a write.
     saved: &'static str = "saved", "已保存";
+    timed_out: &'static str = "timed out", "请求超时";
     crashed: &'static str = "crashed", "已崩溃";
     /// Index, and what the entry does.
     log_entry: fn(u64, &str) -> String =
@@ -88,6 +89,10 @@ texts! {
     repair_link: &'static str = "Repair this link", "修复这条链路";
     /// Labels the end of a member's Raft log.
     log: &'static str = "log", "日志";
+    /// Explains what stands under each member in the playground.
+    legend: &'static str =
+        "Under each server: its latest write and its log of changes (×\u{a0}=\u{a0}dropped).",
+        "每台服务器下方是它最新的写入和变更日志，× 表示被丢弃的写入。";
     /// Voters that can reach each other, all voters, and how many are needed.
     connected: fn(usize, usize, usize) -> String =
         |count, all, needed| match count < needed {
@@ -114,6 +119,10 @@ texts! {
     votes: fn(usize, usize) -> String =
         |count, all| format!("Election: {count} of {all} votes"),
         |count, all| format!("选举：{all} 票中已得 {count} 票");
+    /// The winner, the votes that it needed, and all voters.
+    elected: fn(&str, usize, usize) -> String =
+        |name, count, all| format!("{name} won with {count} of {all} votes"),
+        |name, count, all| format!("{name} 当选：{all} 票中得到 {count} 票");
     no_leader: &'static str = "No leader: writes must wait", "没有 Leader：写入只能等待";
 
     rewind: &'static str = "Rewind the cluster", "回退整个集群";

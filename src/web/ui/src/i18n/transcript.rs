@@ -44,11 +44,32 @@ impl Language {
                 Self::Zh => format!("etcdctl 的命令用小写字母：{small}"),
             });
         }
-        is_redis(line).then(|| match self {
-            Self::En => format!("{word} is a command of Redis, not of etcd"),
-            Self::Zh => format!("{word} 是 Redis 的命令，etcd 里没有"),
+        is_redis(line).then(|| match (self, etcd_equivalent(line)) {
+            (Self::En, None) => format!("{word} is a command of Redis, not of etcd"),
+            (Self::Zh, None) => format!("{word} 是 Redis 的命令，etcd 里没有"),
+            (Self::En, Some(other)) => {
+                format!("{word} is a command of Redis, not of etcd. Try: etcdctl {other}")
+            }
+            (Self::Zh, Some(other)) => {
+                format!("{word} 是 Redis 的命令，etcd 里没有。试试：etcdctl {other}")
+            }
         })
     }
+}
+
+/// The etcdctl arguments that come closest to a common Redis command.
+fn etcd_equivalent(line: &str) -> Option<String> {
+    let words: Vec<&str> = line.split_whitespace().collect();
+    Some(
+        match (words.first()?.to_ascii_lowercase().as_str(), &words[1..]) {
+            ("set", [key, value]) => format!("put {key} {value}"),
+            ("set" | "mset" | "hset", _) => "put KEY VALUE".to_owned(),
+            ("keys" | "scan", _) => "get '' --prefix --keys-only".to_owned(),
+            ("expire" | "setex", _) => "lease grant SECONDS".to_owned(),
+            ("subscribe" | "psubscribe", _) => "watch KEY".to_owned(),
+            _ => return None,
+        },
+    )
 }
 
 #[cfg(test)]
@@ -159,7 +180,7 @@ mod tests {
         let redis = Language::En.objection(&program("set"), "set foo bar");
         assert_eq!(
             redis.as_deref(),
-            Some("set is a command of Redis, not of etcd")
+            Some("set is a command of Redis, not of etcd. Try: etcdctl put foo bar")
         );
         let small = Language::En.objection(&program("GET"), "GET a");
         assert_eq!(

@@ -84,7 +84,6 @@ impl Tour<'_> {
             .into_iter()
             .find(|(target, _)| self.has_highlight(target))
         {
-            _ if self.guide.is_playing() && self.is_first_screen() => "cluster",
             Some((_, name)) if !self.guide.is_playing() => name,
             _ => "none",
         }

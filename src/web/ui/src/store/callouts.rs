@@ -14,6 +14,7 @@ const FONT: f64 = 14.0;
 /// How a lesson step presents the store.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Presentation {
+    /// The first one also names the key that the read line's command reads.
     pub callouts: Vec<Callout>,
     /// Whether the read line's handle has been introduced.
     pub has_handle: bool,
@@ -64,7 +65,9 @@ impl Picture<'_> {
             .map(|y| y - layout.lane_height / 2.0);
         let room = next.fold(layout.size.h, f64::min) - top;
         let end = Point::new(x + 12.0, top + (room - 10.0).min(20.0));
-        let fits = room >= 22.0 && end.x + sans(&callout.text, FONT) < layout.size.w;
+        let fits = !callout.text.is_empty()
+            && room >= 22.0
+            && end.x + sans(&callout.text, FONT) < layout.size.w;
         fits.then(|| {
             let start = Point::new(x, top).words();
             let corner = Point::new(x, end.y).words();

@@ -50,7 +50,10 @@ impl Picture<'_> {
     fn read_row(&self) -> Option<&StoreRow> {
         let row = match &self.view.rows[..] {
             [row] => Some(row),
-            _ => self.selected_row(),
+            rows => self.selected_row().or_else(|| {
+                let callout = self.presentation?.callouts.first()?;
+                rows.iter().find(|row| row.key == callout.key)
+            }),
         };
         row.filter(|row| row.prefix.is_none())
     }

@@ -15,6 +15,8 @@ use units::{LeaseId, Micros};
 
 /// A stage that takes longer has failed.
 const DURATION_MAX: Micros = Micros::from_secs(30);
+/// Stops a little early, so that the time left, which is rounded down, reads as the stage says.
+const LEASE_MARGIN: Micros = Micros::from_ms(200);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
@@ -151,7 +153,9 @@ fn end_of(until: Until, lease: Option<LeaseId>, session: &Session) -> Option<Mic
         Until::Quiet => is_quiet(),
         Until::LeaseLeft(seconds) => {
             let left = find_lease()?.expires?.since(now);
-            left.as_secs() <= seconds && !session.is_under_way() && is_quiet()
+            left <= Micros::from_secs(seconds) + LEASE_MARGIN
+                && !session.is_under_way()
+                && is_quiet()
         }
         Until::Expired => find_lease().is_none() && is_quiet(),
         Until::Silence => session.cluster().members.iter().any(|member| {

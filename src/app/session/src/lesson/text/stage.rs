@@ -73,7 +73,7 @@ pub enum Until {
     Settled,
     /// Nothing is in flight. A command may still wait.
     Quiet,
-    /// `$LEASE` has at most this many whole seconds left.
+    /// `$LEASE` has this many seconds left.
     LeaseLeft(u64),
     /// `$LEASE` is gone.
     Expired,

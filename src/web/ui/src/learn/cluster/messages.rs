@@ -268,14 +268,12 @@ impl Picture<'_> {
             ),
             svg::text("learn-name middle", at, font + 1.0, self.actor_name(actor)),
         ]);
-        if has_crashed {
-            parts.push(svg::text(
-                "learn-role middle",
-                at.moved(0.0, font + 10.0),
-                font,
-                self.words.crashed,
-            ));
-        }
+        let note = match has_crashed {
+            true => Some(self.words.crashed),
+            false => actor.has_timed_out.then_some(self.words.timed_out),
+        };
+        let below = Point::new(at.x.max(font * 3.0), at.y + font * 1.9);
+        parts.extend(note.map(|note| svg::text("learn-trouble middle", below, font, note)));
         svg::group(class, parts)
     }
 

@@ -25,12 +25,12 @@ use layout::Layout;
 use messages::{Flight, fly};
 use session::{
     PaneData,
-    view::{ClientActor, Cluster, LogEntry, LogTail, Power},
+    view::{ClientActor, Cluster, EntryAction, LogEntry, LogTail, Power},
 };
 use units::Micros;
 
 /// The size until it is measured.
-const SIZE: Size = Size::new(430.0, 250.0);
+const SIZE: Size = Size::new(860.0, 400.0);
 /// How many entries of each log are read.
 const LOG_ENTRIES: u64 = 10;
 
@@ -91,6 +91,20 @@ impl Picture<'_> {
                 copies,
                 (words.copies)(copies, voters, write.is_committed),
             );
+        }
+        let has_just_won = |leader: &usize| {
+            let last = self
+                .logs
+                .iter()
+                .find(|log| log.member == *leader)
+                .and_then(|log| log.entries.last());
+            self.staging.is_some()
+                && health.quorum
+                && last.is_some_and(|entry| entry.action == EntryAction::NewLeader)
+        };
+        if let Some(leader) = cluster.leader.filter(has_just_won) {
+            let text = (words.elected)(cluster.name(leader), health.needed(), voters);
+            return ("election", health.needed(), text);
         }
         match (cluster.leader, health.quorum) {
             (None, true) => ("election", 0, words.no_leader.to_owned()),
@@ -215,6 +229,7 @@ pub(super) fn ClusterPicture(props: &Props) -> Html {
                 </svg>
             </div>
             <p data-kind={kind} data-testid="cluster-summary">{ for (0..cluster.voters).map(dot) }{ summary }</p>
+            if props.staging.is_none() { <small>{ picture.words.legend }</small> }
             { landing }
             if *open != Open::Nothing { { menu::fault_menu(&menu, &cluster, |a, b| picture.is_cut(a, b)) } }
         </section>
