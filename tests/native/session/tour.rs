@@ -23,8 +23,8 @@ fn start(idle: Micros) -> (Guide, Session) {
 }
 
 fn play(guide: &mut Guide, session: &mut Session) {
-    guide.press(session).unwrap();
-    guide.skip(session).unwrap();
+    guide.press(session).expect("there are few branches");
+    guide.skip(session).expect("there are few branches");
 }
 
 fn play_to(title: &str, guide: &mut Guide, session: &mut Session) {
@@ -98,9 +98,11 @@ fn a_stage_ends_in_the_same_state_at_any_frame_rate() {
     let (mut guide, mut session) = start(Micros::ZERO);
     while !guide.is_at_end() {
         play(&mut skipped, &mut skipped_session);
-        guide.press(&mut session).unwrap();
+        guide.press(&mut session).expect("there are few branches");
         while guide.is_playing() {
-            guide.advance(&mut session, Micros(777)).unwrap();
+            guide
+                .advance(&mut session, Micros(777))
+                .expect("there are few branches");
         }
         assert_eq!(
             session.hash(),
@@ -121,13 +123,19 @@ fn back_restores_each_earlier_stage_and_leaves_no_branch() {
     }
     while let Some(hash) = hashes.pop() {
         let after = session.hash();
-        if guide.index() == hashes.len() + 1 && tour().stages().nth(hashes.len()).unwrap().1.plays()
+        if guide.index() == hashes.len() + 1
+            && tour()
+                .stages()
+                .nth(hashes.len())
+                .expect("it was played")
+                .1
+                .plays()
         {
-            guide.replay(&mut session).unwrap();
-            guide.skip(&mut session).unwrap();
+            guide.replay(&mut session).expect("there are few branches");
+            guide.skip(&mut session).expect("there are few branches");
             assert_eq!(session.hash(), after, "replay of stage {}", hashes.len());
         }
-        guide.back(&mut session).unwrap();
+        guide.back(&mut session).expect("there are few branches");
         assert_eq!((guide.index(), session.hash()), (hashes.len(), hash));
         assert_caption_is_filled(&guide);
     }
@@ -157,7 +165,7 @@ fn a_fault_that_would_break_a_later_step_is_set_aside_on_a_branch() {
         .apply(Action::Switch {
             name: "main".to_owned(),
         })
-        .unwrap();
+        .expect("there are few branches");
     assert_eq!(session.cluster().members[2].power, Power::Down);
 }
 
@@ -186,8 +194,10 @@ fn the_tour_ends_whatever_the_reader_types() {
             (0..rng.below(11)).for_each(|_| play(&mut guide, &mut session));
             // Every other command comes in the middle of an animation.
             if rng.below(2) == 0 {
-                guide.press(&mut session).unwrap();
-                guide.advance(&mut session, Micros(500)).unwrap();
+                guide.press(&mut session).expect("there are few branches");
+                guide
+                    .advance(&mut session, Micros(500))
+                    .expect("there are few branches");
             }
             if !guide.is_at_end() {
                 type_line(&mut session, lines[rng.below(lines.len() as u64) as usize]);
@@ -207,11 +217,16 @@ fn a_stored_guide_resumes_at_the_start_of_the_stage_that_was_playing() {
     let (mut guide, mut session) = start(Micros::ZERO);
     play_to("Silence", &mut guide, &mut session);
     let before = session.hash();
-    guide.press(&mut session).unwrap();
-    (0..5).for_each(|_| guide.advance(&mut session, Micros::from_ms(20)).unwrap());
+    guide.press(&mut session).expect("there are few branches");
+    (0..5).for_each(|_| {
+        guide
+            .advance(&mut session, Micros::from_ms(20))
+            .expect("there are few branches")
+    });
     assert!(guide.is_playing());
     let mut restored = Session::replay(Config::tutorial(), &session.journal());
-    let mut resumed = Guide::decode(tour(), &guide.encode(), &mut restored).unwrap();
+    let mut resumed =
+        Guide::decode(tour(), &guide.encode(), &mut restored).expect("it was encoded");
     assert_eq!(
         (resumed.stage().title.en.as_str(), restored.hash()),
         ("Silence", before)
@@ -227,7 +242,9 @@ fn mistakes_in_stages_are_reported_with_their_lines() {
             "own",
             &format!("title T\nstep\ntitle S\nexpect put a\n{steps}"),
         );
-        let mistake = lesson.and_then(|lesson| prove(&lesson)).unwrap_err();
+        let mistake = lesson
+            .and_then(|lesson| prove(&lesson))
+            .expect_err("it has a mistake");
         (mistake.line, mistake.wrong)
     };
     assert_eq!(check("$ put a 1\nuntil quiet"), (6, Wrong::NoStage));

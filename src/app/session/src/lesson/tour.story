@@ -38,8 +38,8 @@ expect put city = paris
 stage
 title en Write twice more
 title zh 再写两次
-say en This picture shows what all three servers store. Give `hello` a new value, and add a second key. Watch what happens to the old value.
-say zh 这张图是三台服务器共同保存的内容。给 `hello` 写入新值，再添加一个 key，看看旧值会怎样。
+say en “The store” is the data that every server holds; a server’s label is only its latest write. Give `hello` a new value, and watch what happens to the old one.
+say zh “存储”是每台服务器都保存的数据，服务器下的标签只是它最新的一次写入。给 `hello` 写入新值，看看旧值会怎样。
 highlight key hello
 label key
 highlight value hello
@@ -66,9 +66,10 @@ expect printed "hello" "world"
 stage
 title en Read the past
 title zh 读取历史版本
-say en You can read the store as it was at any earlier revision. Try dragging the yellow handle to the left. Then run the command that does the same.
-say zh 任意历史版本都可以读取。先把黄色滑块向左拖一拖，再运行效果相同的命令。
+say en You can read the store as it was at any earlier revision. Try dragging the yellow handle to the left. Then run this to read revision 2.
+say zh 任意历史版本都可以读取。先把黄色滑块向左拖一拖，再运行这条命令读取 revision 2。
 highlight handle
+highlight key hello
 pace fast
 $ etcdctl get hello --rev=2
 
@@ -76,7 +77,7 @@ stage
 title en The old value is still there
 title zh 旧值还在
 say en The yellow line is your read: it returns the values that it crosses. Old revisions stay readable until you discard them, which is called **compaction**.
-say zh 黄线就是这次读取：它穿过哪些值，就读到哪些值。旧的 revision 一直可以读取，直到你把它们清理掉，这叫**压缩**。
+say zh 黄线就是这次读取：它穿过哪些值，就读到哪些值。旧的 revision 一直可以读取，直到被清理。清理历史版本的操作叫 compact（**压缩**）。
 highlight read r2
 highlight key hello
 
@@ -91,15 +92,15 @@ stage
 title en Keys that expire
 title zh 会过期的 key
 say en A web server wants to publish its address, but only while it is alive. So it asks etcd for a 10-second countdown, called a **lease**.
-say zh 一个 Web 服务想注册自己的地址，但只在自己存活时有效。于是它向 etcd 申请一个 10 秒的倒计时，叫作**租约**。
+say zh 一个 Web 服务想注册自己的地址，但只在自己存活时有效。于是它向 etcd 申请一个 10 秒的**租约**（lease），也就是一个倒计时。
 pace fast
 $ [web server] etcdctl lease grant 10
 
 stage
 title en Attach two keys
 title zh 关联两个 key
-say en The bar on the right is the lease. The picture calls it $LETTER; commands use its long ID. Unlike a TTL in Redis, one lease can hold many keys.
-say zh 右边的横条就是租约。图中叫它 $LETTER，命令里用它那串很长的 ID。与 Redis 的 TTL 不同，一个租约可以关联多个 key。
+say en The bar on the right is the lease, called $LETTER for short. It is paused while you read. Unlike a TTL in Redis, one lease can hold many keys.
+say zh 右边的横条就是租约，图中简称 $LETTER。你阅读时，倒计时是暂停的。与 Redis 的 TTL 不同，一个租约可以关联多个 key。
 pace fast
 $ [web server] etcdctl put web/addr 10.0.0.1 --lease=$LEASE
 $ [web server] etcdctl put web/state ready --lease=$LEASE
@@ -108,8 +109,8 @@ until lease-left 5
 stage
 title en Five seconds left
 title zh 还剩 5 秒
-say en The tour has paused the clock. At zero, both keys would be deleted. A healthy web server prevents that by resetting the countdown, with a **keep-alive**.
-say zh 导览把时间暂停了。倒计时一归零，两个 key 都会被删除。正常运行的服务会不断重置倒计时，这叫**续约**（keep-alive）。
+say en At zero, both keys would be deleted. A healthy web server prevents that by resetting the countdown, with a **keep-alive**.
+say zh 倒计时一归零，两个 key 都会被删除。正常运行的服务会不断重置倒计时，这叫**续约**（keep-alive）。
 $ [web server] etcdctl lease keep-alive $LEASE
 
 stage
@@ -128,8 +129,8 @@ expect expired web/addr web/state watched
 stage
 title en Hear about changes
 title zh 收到变化通知
-say en Another program needs to know when `web/` keys change. Instead of asking again and again, this watcher opens a **watch**. Then you change a key.
-say zh 另一个程序想知道 `web/` 下的 key 何时变化。它不必轮询，只要开启**监听**（watch）。然后你来修改一个 key。
+say en Another program wants to know when `web/` keys change, so it opens a **watch**. Unlike Redis pub/sub, a watch can resume from a revision after a disconnect.
+say zh 另一个程序想知道 `web/` 下的 key 何时变化，于是开启**监听**（watch）。与 Redis 的发布订阅不同，断线后可以从某个 revision 接着收。
 $ [watcher] etcdctl watch web/ --prefix
 $ etcdctl put web/state busy --lease=$LEASE
 
@@ -174,7 +175,7 @@ show cluster
 title en Silence
 title zh 心跳停了
 say en The heartbeats have stopped, and no write can be committed. Each follower waits for a random time, shown by its ring, so that one of them acts first.
-say zh 没有 Leader，任何写入都无法提交。每个 Follower 各自等待一段随机的时间（见圆环），这样总有一个先行动。
+say zh 没有 Leader，任何写入都无法提交。每个 Follower 各自等待一段随机的时间（见圆环），先超时的发起选举。
 button en Keep waiting
 button zh 继续等待
 pace slow
@@ -195,8 +196,8 @@ stage
 show cluster
 title en A new leader
 title zh 新的 Leader
-say en Two votes win. Any two servers include one with every committed write, so none was lost. Now switch to $LEADER, as client libraries do by themselves.
-say zh 两票即当选。任意两台里，总有一台存有全部已提交的写入，所以不会丢数据。现在改连 $LEADER，实际的客户端库会自动切换。
+say en Two votes win. Every committed write was on at least two servers, so it survived. Now switch to $LEADER, as client libraries do by themselves.
+say zh 两票即当选。已提交的写入都至少存了两份，坏一台也不会丢。现在改连 $LEADER，实际的客户端库会自动切换。
 connect $LEADER
 $ etcdctl put hello again
 
@@ -251,7 +252,7 @@ show cluster
 title en Only one side can say yes
 title zh 只有多数派能写入
 say en “right” was committed; your “left” timed out. If one server were enough, the two sides would now disagree. Only one side can have a majority, called a **quorum**.
-say zh `right` 已提交，你的 `left` 超时了。如果一台就够，就会一边是 `left`、一边是 `right`。但最多只有一边是**多数派**（quorum），所以不会脑裂。
+say zh `right` 已提交，你的 `left` 超时了。假如一台就能提交，两边的数据就会不一致。但最多只有一边是**多数派**（quorum），所以不会脑裂。
 button en Repair
 button zh 修复网络
 $ sim heal

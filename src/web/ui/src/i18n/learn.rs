@@ -100,7 +100,7 @@ texts! {
             false => format!("{count} of {all} connected, {needed} needed"),
         },
         |count, all, needed| match count < needed {
-            true => format!("仅 {count}/{all} 连通：读写都要等待"),
+            true => format!("{all} 台中仅 {count} 台连通：读写都要等待"),
             false => format!("{count}/{all} 连通，至少需 {needed} 台"),
         };
     /// Members that have the write, all voters, and whether it is committed.

@@ -236,7 +236,11 @@ impl Picture<'_> {
             row,
             value,
             Point::new(start, y),
-            right - start - if is_tight { 1.0 } else { 3.0 },
+            if is_tight {
+                (right - start - 1.0).min(whole + 1.0)
+            } else {
+                right - start - 3.0
+            },
         );
         let state = match self.read {
             Some(read) if value.exists_at(read) => "read",

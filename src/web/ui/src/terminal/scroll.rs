@@ -20,8 +20,8 @@ const END_SLACK: i32 = 24;
 enum Anchor {
     #[default]
     End,
-    /// The top of the last command's output, which was at this scroll offset.
-    OutputTop(i32),
+    /// The top of the last command's output.
+    OutputTop,
     /// Wherever the user scrolled to.
     Free,
 }
@@ -29,6 +29,8 @@ enum Anchor {
 #[derive(Default)]
 struct State {
     anchor: Anchor,
+    /// The scroll offset that was set last.
+    placed: i32,
     /// The key of the last command's row.
     command: Option<String>,
     /// Whether that command's output is still to be measured.
@@ -125,7 +127,7 @@ impl Scroll {
         };
         let mut state = self.state.borrow_mut();
         let top = match state.anchor {
-            Anchor::OutputTop(_) => top_of_long_output(&scroller),
+            Anchor::OutputTop => top_of_long_output(&scroller),
             Anchor::End if state.awaits_output => top_of_long_output(&scroller),
             Anchor::End | Anchor::Free => None,
         };
@@ -136,7 +138,8 @@ impl Scroll {
         }
         let top = top.filter(|_| is_idle);
         scroller.set_scroll_top(top.unwrap_or_else(|| scroller.scroll_height()));
-        state.anchor = top.map_or(Anchor::End, |_| Anchor::OutputTop(scroller.scroll_top()));
+        state.placed = scroller.scroll_top();
+        state.anchor = top.map_or(Anchor::End, |_| Anchor::OutputTop);
         let changed = std::mem::replace(&mut state.has_more, top.is_some()) != top.is_some();
         drop(state);
         if changed {
@@ -172,7 +175,12 @@ impl Scroll {
                 return;
             };
             let top = scroller.scroll_top();
-            if scroll.state.borrow().anchor != Anchor::OutputTop(top) {
+            // The event of our own scrolling may come after the content has grown again.
+            let is_own = {
+                let state = scroll.state.borrow();
+                state.anchor != Anchor::Free && top == state.placed
+            };
+            if !is_own {
                 let below = scroller.scroll_height() - top - scroller.client_height();
                 let is_at_end = below <= END_SLACK;
                 scroll.set_anchor(if is_at_end { Anchor::End } else { Anchor::Free });

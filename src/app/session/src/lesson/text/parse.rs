@@ -422,6 +422,7 @@ fn lacks(step: &Step) -> Option<Wrong> {
     let choices = question.map_or(&[][..], |question| &question.choices);
     let held = choices.iter().filter(|choice| choice.holds.is_some());
     let held = held.count();
+    let has_own_content = !step.lines.is_empty() || !step.says.is_empty() || question.is_some();
     let lacks = [
         (step.title.en.is_empty(), Wrong::StepUntitled),
         (question.is_some() && choices.len() < 2, Wrong::FewAnswers),
@@ -431,8 +432,7 @@ fn lacks(step: &Step) -> Option<Wrong> {
             Wrong::StageUntitled,
         ),
         (
-            !step.stages.is_empty()
-                && !(step.lines.is_empty() && step.says.is_empty() && question.is_none()),
+            !step.stages.is_empty() && has_own_content,
             Wrong::MixedStages,
         ),
         (
