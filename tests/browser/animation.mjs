@@ -16,7 +16,7 @@ const SPEED = 1.5;
 const REST_MS = 900;
 
 const [server, browser] = await Promise.all([serveDist(), launch()]);
-const learner = await Learner.open(browser, server.url, { query: "&theme=light", viewport: { width: 1280, height: 650 } });
+const learner = await Learner.open(browser, server.url, { query: "&theme=light" });
 const directory = mkdtempSync(join(tmpdir(), "etcdscope-"));
 const options = [];
 
