@@ -77,7 +77,7 @@ async function halved(browser, base) {
       done(dialog.message());
       return dialog.accept();
     }));
-  await page.goto(`${base}?lang=en`);
+  await page.goto(`${base}?mode=playground&lang=en`);
   await visitor.settled();
   await visitor.types("etcdctl put k v", "OK");
   await visitor.types("etcdctl get k --print-value-only | sort", "v");
@@ -90,11 +90,25 @@ async function light(browser, base) {
   const watched = await watchedPage(browser, base);
   const visitor = new Visitor(watched, "en", base);
   await watched.page.route("**/*_rest.wasm*", () => {});
-  await watched.page.goto(`${base}?lang=en`);
+  await watched.page.goto(`${base}?mode=playground&lang=en`);
   await visitor.settled();
   await visitor.types("etcdctl put k v", "OK");
   await visitor.types("etcdctl get k", "k", "v");
   await watched.context.close();
+}
+
+/** The same on the bare URL, for a put through the API and for the tour's first write. */
+async function lightLearn(browser, base) {
+  for (const starts of ["api", "tour"]) {
+    const { page, context } = await watchedPage(browser, base, { mode: null });
+    await page.route("**/*_rest.wasm*", () => {});
+    await page.goto(`${base}?lang=en`);
+    await page.waitForFunction(() => window.etcdscope);
+    if (starts === "api") await page.evaluate(() => window.etcdscope.exec("etcdctl put k v"));
+    else await page.getByTestId("tour-button").click();
+    await page.getByRole("heading", { name: starts === "api" ? "Playground" : "Your write is safe" }).waitFor();
+    await context.close();
+  }
 }
 
 /** A panic's own words stand there, and the page doesn't just stand still. */
@@ -117,6 +131,7 @@ export const visits = [
   ["start: each cause has its sentence", causes],
   ["start: a network that drops later ends no page", dropped, { full: true }],
   ["start: the first answers don't wait for the rest", light, { full: true }],
+  ["the Learn view starts without the second part", lightLearn, { full: true }],
   ["start: a network that drops between the program's parts", halved, { full: true }],
   ["start: a program that stopped says why", stopped, { full: true }],
 ];

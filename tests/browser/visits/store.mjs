@@ -94,7 +94,7 @@ async function readLine(browser, base) {
 }
 
 async function selection(browser, base) {
-  const visitor = await Visitor.open(browser, base, { query: "&mode=learn" });
+  const visitor = await Visitor.open(browser, base, { query: "&mode=playground" });
   const long = "x".repeat(300);
   await run(visitor, `put a ${long}`, "put b 1", "put a 2", "del b");
   const detail = visitor.byTestId("store-detail");

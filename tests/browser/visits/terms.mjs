@@ -188,7 +188,7 @@ const early = (press, options) => async (browser, base) => {
     await held;
     await route.continue();
   });
-  await page.goto(`${base}?lang=en`);
+  await page.goto(`${base}?mode=playground&lang=en`);
   const quorum = page.locator('[data-explains="quorum"]:visible').first();
   await quorum[press]();
   assert.equal(await page.locator("html[data-terms]").count(), 0, "it was not early");

@@ -15,7 +15,7 @@ use super::{
     focus,
     host::{Host, use_part},
     i18n::Words,
-    icon::{Glyph, icon},
+    icon::{Glyph, icon, logo},
     prefs::Prefs,
     share::Share,
 };
@@ -74,16 +74,5 @@ pub fn Bar(props: &Props) -> Html {
                 { menu(host, prefs, choose, &asked, words) }
             </header>
         </>
-    }
-}
-
-/// The sign: a clock's face with three members on it.
-pub(crate) fn logo() -> Html {
-    html! {
-        <svg class="logo" viewBox="0 0 20 20" aria-hidden="true">
-            <circle cx="10" cy="10" r="8.6" />
-            <path d="M10 10V4.6M10 10l4 2.6" />
-            <circle class="dot" cx="10" cy="10" r="2" />
-        </svg>
     }
 }

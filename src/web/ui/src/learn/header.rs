@@ -4,8 +4,7 @@ use yew::prelude::*;
 
 use super::{Props, Tab};
 use crate::{
-    bar::logo,
-    icon::{Glyph, icon},
+    icon::{Glyph, icon, logo},
     prefs::{Prefs, Theme},
 };
 

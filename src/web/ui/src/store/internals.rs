@@ -9,9 +9,7 @@ use super::{
     labels,
 };
 use crate::{
-    figures,
     geometry::Point,
-    i18n::store::Store as Words,
     svg::{self, band},
 };
 use session::{
@@ -83,23 +81,6 @@ impl Internals {
 
     pub(super) fn height(&self) -> f64 {
         LOG_TOP + self.log_height() + 40.0
-    }
-}
-
-/// An entry's verb and object: `put` and `hello`.
-pub(crate) fn describe(action: &EntryAction, words: &Words) -> (&'static str, String) {
-    match action {
-        EntryAction::Put { key, .. } => ("put", figures::key(key)),
-        EntryAction::Delete { key } => ("del", figures::key(key)),
-        EntryAction::Txn => ("txn", String::new()),
-        EntryAction::Grant { letter, .. } => ("grant", (words.lease)(letter)),
-        EntryAction::Revoke { letter } | EntryAction::Expire { letter } => {
-            ("revoke", (words.lease)(letter))
-        }
-        EntryAction::Compact { revision } => ("compact", revision.to_string()),
-        EntryAction::NewLeader => (words.new_leader, String::new()),
-        EntryAction::Membership => (words.membership, String::new()),
-        EntryAction::Other => (words.bookkeeping, String::new()),
     }
 }
 
@@ -201,7 +182,7 @@ impl Picture<'_> {
     }
 
     fn log_entry(&self, entry: &LogEntry, at: Point, height: f64) -> Html {
-        let (verb, object) = describe(&entry.action, self.words);
+        let (verb, object) = labels::describe(&entry.action, self.words);
         let tint = match &entry.action {
             EntryAction::Put { key, .. } | EntryAction::Delete { key } => labels::tint(key),
             _ => "tint-none",

@@ -3,8 +3,9 @@
 use crate::{
     figures,
     geometry::text::{mono, shorten},
+    i18n::store::Store as Words,
 };
-use session::view::{KeyVersion, StoreRow, WatchRow};
+use session::view::{EntryAction, KeyVersion, StoreRow, WatchRow};
 use units::Micros;
 
 /// No lane is wide enough for more of a value.
@@ -127,6 +128,23 @@ pub fn duration(time: Micros, units: [&str; 3]) -> String {
         seconds @ ..=120 => format!("{seconds} {}", units[0]),
         seconds @ ..7_200 => format!("{} {}", seconds / 60, units[1]),
         seconds => format!("{} {}", seconds / 3_600, units[2]),
+    }
+}
+
+/// An entry's verb and object: `put` and `hello`.
+pub(crate) fn describe(action: &EntryAction, words: &Words) -> (&'static str, String) {
+    match action {
+        EntryAction::Put { key, .. } => ("put", figures::key(key)),
+        EntryAction::Delete { key } => ("del", figures::key(key)),
+        EntryAction::Txn => ("txn", String::new()),
+        EntryAction::Grant { letter, .. } => ("grant", (words.lease)(letter)),
+        EntryAction::Revoke { letter } | EntryAction::Expire { letter } => {
+            ("revoke", (words.lease)(letter))
+        }
+        EntryAction::Compact { revision } => ("compact", revision.to_string()),
+        EntryAction::NewLeader => (words.new_leader, String::new()),
+        EntryAction::Membership => (words.membership, String::new()),
+        EntryAction::Other => (words.bookkeeping, String::new()),
     }
 }
 

@@ -37,7 +37,6 @@ use crate::{
 use callouts::Presentation;
 use controls::Controls;
 pub use internals::Internals;
-pub(crate) use internals::describe;
 use layout::Layout;
 pub use picture::Picture;
 use session::{

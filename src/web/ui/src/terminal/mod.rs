@@ -155,15 +155,7 @@ type Shown = UseStateHandle<(String, Option<String>)>;
 #[hook]
 fn use_shown(host: &Host) -> Shown {
     let shown = use_state(|| parse_shown(&host.looked_at(PANEL)));
-    {
-        let shown = shown.clone();
-        use_effect_with(host.looked_at(PANEL), move |stored| {
-            let stored = parse_shown(stored);
-            if *shown != stored {
-                shown.set(stored);
-            }
-        });
-    }
+    let (own, follower) = (host.clone(), shown.clone());
     let host = host.clone();
     use_effect_with((*shown).clone(), move |(chosen, beside)| {
         let all = [Some(chosen), beside.as_ref()].into_iter().flatten();
@@ -174,6 +166,13 @@ fn use_shown(host: &Host) -> Shown {
             host.look_at(PANEL, looked);
             // The editor's buttons are for the program of that shell.
             host.changed();
+        }
+    });
+    // Follows `show`. It reads after the effect above, so that the user's latest choice wins.
+    use_effect_with(own.looked_at(PANEL), move |_| {
+        let stored = parse_shown(&own.looked_at(PANEL));
+        if *follower != stored {
+            follower.set(stored);
         }
     });
     shown

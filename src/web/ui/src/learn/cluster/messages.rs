@@ -9,7 +9,7 @@ use crate::{
     browser, figures,
     geometry::{Point, part, quarters, text},
     motion::Frame,
-    store::{self, labels},
+    store::labels,
     svg::{self, band},
 };
 use session::{
@@ -88,7 +88,7 @@ impl Picture<'_> {
         if let EntryAction::Put { key, value } = &entry.action {
             return (self.put_label(key, value), labels::tint(key));
         }
-        let (verb, object) = store::describe(&entry.action, &self.pane.words.store);
+        let (verb, object) = labels::describe(&entry.action, &self.pane.words.store);
         (
             text::shorten(format!("{verb} {object}").trim_end(), 16),
             "tint-none",
