@@ -221,7 +221,7 @@ fn a_stored_guide_resumes_at_the_start_of_the_stage_that_was_playing() {
     (0..5).for_each(|_| {
         guide
             .advance(&mut session, Micros::from_ms(20))
-            .expect("there are few branches")
+            .expect("there are few branches");
     });
     assert!(guide.is_playing());
     let mut restored = Session::replay(Config::tutorial(), &session.journal());
