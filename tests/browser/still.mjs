@@ -65,6 +65,10 @@ async function jumps(open, [width, height], query) {
     const before = await page.run(places);
     host.go();
     await page.until(() => document.documentElement.dataset.rest === "here");
+    // The Workbench has the second part before its first frame, and measures its panels after that.
+    await page.run(async () => {
+      for (let frame = 0; frame < 5; frame += 1) await new Promise(requestAnimationFrame);
+    });
     const after = await page.run(places);
     assert.ok(Object.keys(before).length > 30, `the picture is empty at ${width}×${height}`);
     const moved = Object.entries(before).map(([name, [x, y]]) => {
