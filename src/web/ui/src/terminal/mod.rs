@@ -139,8 +139,8 @@ pub fn Terminal(pane: &Pane) -> Html {
                 <h2 class="heard">{ pane.words.terminal.region }</h2>
                 { tabs(&row) }
                 { tools(&tool) }
-                { endpoint(&pane.host, active, &picker, pane.words) }
                 { enlarge::button(is_enlarged, toggle_enlarged, pane.words) }
+                { endpoint(&pane.host, active, &picker, pane.words) }
                 { unread::said(&shells, &unread, pane.words) }
             </div>
             <div class="halves">{ for shells.iter().filter(shows).map(half) }</div>
