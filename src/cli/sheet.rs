@@ -1,4 +1,4 @@
-//! `etcdscope sheet`: verifies submitted lab sheets by running their experiments again.
+//! `etcdscope sheet`: verifies submitted lab sheets and homework by running them again.
 
 use std::{fs, io::Read as _, path::Path, process::ExitCode};
 
@@ -12,6 +12,8 @@ use super::{
     text,
 };
 use crate::session::{
+    homework::{Homework, is_homework},
+    lesson::{FILES, base_lesson_name},
     sheet::{Attempt, Experiment, Submission, median},
     task::Task,
 };
@@ -19,17 +21,17 @@ use crate::session::{
 /// The snapshot that the control plane starts from in challenges.
 const DATABASE: &[u8] = include_bytes!("../app/session/src/lesson/course/shop.db.gz");
 
-/// Verify the lab sheets that students submitted
+/// Verify the lab sheets and homework that students submitted
 ///
-/// Runs each student's experiment again, and prints one line with the results and the student's
-/// predictions. The exit code is 1 if a file is invalid or its results cannot be reproduced.
+/// Runs each student's experiment or session again, and prints one line with the results. The exit
+/// code is 1 if a file is invalid or its results cannot be reproduced.
 #[derive(clap::Args)]
 #[command(after_help = "\
 Examples:
-  # Verify every .sheet file in a directory
+  # Verify every .sheet and .homework file in a directory
   etcdscope sheet submissions")]
 pub(super) struct Args {
-    /// Lab sheet files, or directories that contain `.sheet` files
+    /// Submitted files, or directories that contain `.sheet` and `.homework` files
     #[arg(value_name = "PATH", required = true)]
     paths: Vec<String>,
 }
@@ -51,7 +53,7 @@ pub(super) fn run(args: &Args) -> ExitCode {
     exit_code(all_valid)
 }
 
-/// Returns a directory's `.sheet` files in sorted order, or the path itself if it is a file.
+/// Returns a directory's submissions in sorted order, or else the path itself.
 fn files(path: &str) -> Vec<String> {
     let Ok(entries) = fs::read_dir(path) else {
         return vec![path.to_owned()];
@@ -59,12 +61,15 @@ fn files(path: &str) -> Vec<String> {
     let paths = entries.filter_map(|entry| Some(entry.ok()?.path()));
     let sheets = paths.filter(|path| {
         path.extension()
-            .is_some_and(|extension| extension == "sheet")
+            .is_some_and(|extension| extension == "sheet" || extension == "homework")
     });
     let mut names: Vec<String> = sheets
         .map(|sheet| sheet.to_string_lossy().into_owned())
         .collect();
     names.sort();
+    if names.is_empty() {
+        names.push(path.to_owned());
+    }
     names
 }
 
@@ -72,10 +77,16 @@ fn files(path: &str) -> Vec<String> {
 /// start with the path.
 fn verify(path: &str) -> Result<(bool, String)> {
     let size = fs::metadata(Path::new(path)).with_context(|| path.to_owned())?;
-    if size.len() > 2 * Submission::BYTES_MAX as u64 {
-        bail!("{path}: the file is too large to be a lab sheet");
+    if size.is_dir() {
+        bail!("{path}: the directory has no .sheet or .homework files");
+    }
+    if size.len() > 4 * Homework::MAX_BYTES as u64 {
+        bail!("{path}: the file is too large to be a lab sheet or homework");
     }
     let text = text::read_file(path).with_context(|| path.to_owned())?;
+    if is_homework(&text) {
+        return verify_homework(&text).with_context(|| path.to_owned());
+    }
     let handed = Submission::parse(&text).map_err(|error| anyhow!("{path}:{error}"))?;
     let experiment = Experiment::new(handed.sheet, &handed.name);
     let database = experiment.task().and_then(Task::database_file_name);
@@ -100,6 +111,30 @@ fn verify(path: &str) -> Result<(bool, String)> {
         }
     }
     Ok((matches, line))
+}
+
+fn verify_homework(text: &str) -> Result<(bool, String)> {
+    let homework = Homework::parse(text)?;
+    let name = homework.lesson.as_deref().unwrap_or("custom");
+    let file = format!("{}.story", base_lesson_name(name));
+    let built_in = FILES.iter().find(|(candidate, _)| *candidate == file);
+    let grade = homework.grade(built_in.map_or("", |(_, text)| text), Some(&unpacked()?))?;
+    let lesson = homework
+        .parse_lesson(&grade.lesson_text)
+        .context("invalid lesson")?;
+    let (correct, questions) = homework.score(&lesson);
+    let done = grade.steps_done.iter().filter(|done| **done).count();
+    let line = format!(
+        "{:7} {name:9} {}: steps {done}/{} answers {correct}/{questions}",
+        if homework.is_edited {
+            "EDITED"
+        } else {
+            "matches"
+        },
+        homework.student,
+        lesson.steps.len(),
+    );
+    Ok((!homework.is_edited, line))
 }
 
 fn unpacked() -> Result<Bytes> {

@@ -1,4 +1,4 @@
-# 13: unknown condition peace: use one of put, there, deleted, expired, compacted, stopped, started, led, removed, joined, members, happened, logged, lost, unmet, printed, reached
+# 13: unknown condition peace: write, for example, put KEY = VALUE, printed "OK" or stopped infra1. The keyword reference lists all conditions
 title Tea
 world members=3
 

@@ -33,6 +33,9 @@ const DEFERRED_MODULES: &[&str] = &[
     "session::commands::join",
     "session::commands::spell",
     "session::errors",
+    "session::homework",
+    "session::lesson::draft",
+    "session::lesson::preview",
     "session::kubelet::api",
     "session::kubelet::diagnosis",
     "session::kubelet::flags",
@@ -75,6 +78,9 @@ const DEFERRED_MODULES: &[&str] = &[
     "ui::views::bar",
     "ui::platform::bridge::run",
     "ui::panel::checks",
+    "ui::features::class",
+    "ui::features::homework::assign",
+    "ui::features::homework::hand_in",
     "ui::features::errors",
     "ui::features::glossary::popover",
     "ui::views::frame",
@@ -124,7 +130,6 @@ const STARTUP_MODULES: &[&str] = &[
     "gateway::write",
     "ui::features::article::open_dialog",
     "ui::features::lesson::prose",
-    "ui::features::sheet::class",
 ];
 
 /// The minimum size of a function that is downloaded after startup. Each such function is replaced

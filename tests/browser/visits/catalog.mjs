@@ -92,7 +92,7 @@ async function doors(browser, base) {
   await student.page.locator(".sheet h2").waitFor();
   await student.button("All lessons").click();
   await student.button("Presentation mode").click();
-  await student.page.locator("[data-lecture=true]").waitFor();
+  await student.byTestId("room-partition").waitFor();
   await student.leave();
 }
 

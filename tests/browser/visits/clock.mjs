@@ -185,10 +185,9 @@ async function clicker(browser, base) {
   await visitor.byTestId("step-1").waitFor();
   await visitor.button("Menu").click();
   await visitor.page.getByRole("menuitem", { name: "Toggle presentation mode" }).click();
-  await visitor.page.locator("[data-lecture=true]").first().waitFor();
+  await visitor.page.locator("[data-clicker=forward]").waitFor();
   await visitor.page.keyboard.press("PageDown");
-  // What a line does is read in the terminal; there a room sees the line, too.
-  await visitor.page.locator('.lesson .chip[data-ran="true"]').waitFor({ state: "attached" });
+  await visitor.page.locator("#tour-button[data-playing=true]").waitFor();
   await visitor.page.keyboard.press("PageDown");
   await visitor.until(
     async () => (await visitor.byTestId("step-1").getAttribute("data-state")) === "done",

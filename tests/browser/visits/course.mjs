@@ -68,7 +68,7 @@ async function own(browser, base) {
   });
   await give(LESSON.replace("expect put", "expect to put"));
   const trouble = visitor.byTestId("story").getByRole("alert");
-  assert.match(await trouble.innerText(), /^Line 6: unknown condition to: use one of/);
+  assert.match(await trouble.innerText(), /^Line 6: unknown condition to: write, for example/);
   // It is mended where it stands.
   await visitor.page.getByRole("textbox", { name: "Lesson text" }).fill(LESSON);
   await visitor.button("Check and open").click();

@@ -31,13 +31,13 @@ const WORDS = {
     student: "Your name", run: "Measure", save: "Save lab sheet", title: "Network partition",
     explanation: "Your explanation", class: "Check submissions…", files: "Open files…",
     table: "Save as CSV", same: "matches", differs: /^differs: 10 · \d$/, all: /3 of 3 checked, 2 with problems/,
-    mistake: /line 1: not a valid lab sheet/, names: "Show names", predicted: /predicted: 0$/, copy: "Copy link",
+    mistake: /neither homework nor a lab sheet/, names: "Show names", predicted: /predicted: 0$/, copy: "Copy link",
   },
   zh: {
     student: "你的名字", run: "测量", save: "保存实验单", title: "网络分区",
     explanation: "你的解释", class: "检查学生的实验单…", files: "打开文件…",
     table: "保存为 CSV", same: "一致", differs: /^不一致：10 · \d$/, all: /3 \/ 3 份，2 份有问题/,
-    mistake: /第 1 行：不是有效的实验单/, names: "显示名字", predicted: /预测：0$/, copy: "复制链接",
+    mistake: /既不是作业，也不是实验单/, names: "显示名字", predicted: /预测：0$/, copy: "复制链接",
   },
 };
 
@@ -114,10 +114,9 @@ async function linked(browser, base) {
   const rows = teacher.page.getByRole("dialog").locator("tbody tr");
   await rows.filter({ hasText: words.same }).waitFor();
   assert.match(await rows.innerText(), /Ada Lovelace\s+No leader\s+100\sms\s+1\d{3}\sms/);
-  // The same sheet is no second one.
   await teacher.page.getByLabel("Or paste links").fill(`see ${link}`);
-  await teacher.keepDrawing(300);
-  assert.equal(await rows.count(), 1);
+  await rows.filter({ hasText: "duplicate of pasted #1" }).waitFor();
+  assert.equal(await rows.filter({ hasText: words.same }).count(), 1);
   await teacher.leave();
 }
 

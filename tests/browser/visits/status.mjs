@@ -161,25 +161,6 @@ async function thin(browser, base) {
   }
 }
 
-/** In the view for a room it is whole, too, and so is the way out of that view. */
-async function room(browser, base) {
-  for (const [width, height] of [[1920, 1080], [1280, 720], [1024, 768]]) {
-    const visitor = await Visitor.open(browser, base, { viewport: { width, height } });
-    for (const member of ["infra1", "infra2", "infra3"]) await visitor.exec(`sim kill ${member}`);
-    await visitor.advance(2_000);
-    await visitor.pause();
-    await visitor.button("Menu").click();
-    await visitor.page.getByRole("menuitem", { name: "Toggle presentation mode" }).click();
-    await visitor.page.evaluate(() => etcdscope.seek(etcdscope.position().end - 1_000_000));
-    await says(visitor, /^PAST .*no quorum: infra1, infra2, infra3 down/);
-    const how = visitor.page.locator(".banner .how");
-    assert.ok(await how.evaluate((it) => it.scrollWidth <= it.clientWidth + 1), `${width}: it is cut off`);
-    const menu = await visitor.button("Menu").boundingBox();
-    assert.ok(menu.x + menu.width <= width, `${width}: no way back`);
-    await visitor.leave();
-  }
-}
-
 /** Nothing jumps: while entries pile up for a member that is cut off, each part keeps its place. */
 async function standsStill(browser, base) {
   const visitor = await Visitor.open(browser, base);
@@ -297,7 +278,6 @@ export const visits = [
   ["status: thin lines on a telephone", thin, { full: true }],
   ["status: nothing jumps while time flows", standsStill, { full: true }],
   ["status: the sentence fits", fits, { full: true }],
-  ["status: in the past, in the view for a room", room, { full: true }],
   ["status: an alarm is red and names the way out", alarm, { full: true }],
   ["status: all members down are no new cluster", down, { full: true }],
   ["status: why a vote was given", vote, { full: true }],

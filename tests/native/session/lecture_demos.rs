@@ -67,7 +67,7 @@ fn split_vote_can_be_stepped_through_backward_and_forward() {
 }
 
 #[test]
-fn each_lecture_demo_completes_in_one_lesson_step() {
+fn each_classroom_demo_starts_before_its_events_and_plays_to_the_end() {
     for demo in CLASSROOM_DEMOS {
         let (name, step_index) = (demo.lesson, demo.step);
         let lesson = load_lesson(&format!("{}.story", base_lesson_name(name)));
@@ -84,13 +84,23 @@ fn each_lecture_demo_completes_in_one_lesson_step() {
             lesson.is_at_step(&session, step_index),
             "{name}: not at its beginning"
         );
-        session
-            .play_step(&lesson.steps[step_index])
-            .expect("the lesson's commands run");
         assert!(
-            session.progress(&lesson)[step_index],
-            "{name} does not come about"
+            session
+                .step_command_positions(&lesson, step_index)
+                .is_empty(),
+            "{name}"
         );
+        let last = lesson.steps.len() - 1;
+        assert!(!session.progress(&lesson).contains(&true), "{name}");
+        session = lesson
+            .open_at_step(last)
+            .expect("the lesson's commands run");
+        session
+            .play_step(&lesson.steps[last])
+            .expect("the lesson's commands run");
+        assert!(session.progress(&lesson)[last], "{name} does not finish");
+        let commands = session.step_command_positions(&lesson, last);
+        assert_eq!(commands.len(), lesson.steps[last].lines.len(), "{name}");
         assert_eq!(
             session.violation_observed_at(&lesson).is_some(),
             name.ends_with(DISABLED_RULE_SUFFIX)

@@ -9,7 +9,7 @@ use etcdscope::{
 };
 use ui::{
     drawing::geometry::{
-        Size, room,
+        Size,
         stage::{self, message_path_between},
     },
     i18n::Strings,
@@ -250,36 +250,6 @@ fn five_member_partition_is_drawn_with_one_line_and_one_caption() {
     let html = render_cluster_diagram(&view, english_strings());
     assert_eq!(count_matches(&html, "class=\"wall\""), 6);
     assert_eq!(count_matches(&html, " lost since 26.400</text>"), 1);
-}
-
-#[test]
-fn presentation_mode_shows_name_role_and_term_inside_each_member() {
-    let mut view = partitioned_five_member_cluster();
-    view.members[0].role = Role::Candidate;
-    view.members[0].votes = vec![0, 1];
-    view.members[4].power = Power::Down;
-    let layout = room::lay_out_for_presentation(Size::new(400.0, 380.0), 5);
-    let html = render_html(scene::render_scene(&Scene {
-        view: Rc::new(view),
-        layout: Rc::new(layout),
-        strings: english_strings(),
-        ..Scene::default()
-    }));
-    let labels = html.split("class=\"in-room\"").skip(1).map(|member| {
-        let texts = member.split("</text>").take(3);
-        let texts = texts.filter_map(|text| Some(text.rsplit_once('>')?.1));
-        texts.collect::<Vec<_>>().join(" ")
-    });
-    let labels: Vec<String> = labels.collect();
-    assert_eq!(labels[0], "2/3 infra1 t3");
-    assert!(labels[1].starts_with("infra2 t3"), "{labels:?}");
-    assert_eq!(labels[3], "leader infra4 t3");
-    assert_eq!(labels[4], "down infra5 t3");
-    assert_eq!(
-        count_matches(&html, "36 lost"),
-        1,
-        "a screen reader is told"
-    );
 }
 
 #[test]

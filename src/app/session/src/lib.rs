@@ -28,6 +28,7 @@ mod compat;
 mod digest;
 pub mod errors;
 mod files;
+pub mod homework;
 mod inputs;
 mod kubelet;
 pub mod lesson;

@@ -1,6 +1,9 @@
 //! The text protocol between the web app and the worker: requests, and the messages sent in reply.
 
-use session::sheet::{Attempt, Outcome, Sheet};
+use session::{
+    homework::Grade,
+    sheet::{Attempt, Outcome, Sheet},
+};
 use units::Micros;
 
 /// A request from the web app to the worker.
@@ -23,6 +26,16 @@ pub enum WorkerRequest {
     /// Validates a lesson file. The bytes are the members' initial database, if the lesson names
     /// one.
     ValidateLesson(String, Vec<u8>),
+    /// Validates a lesson like `ValidateLesson`, and also returns what its steps print.
+    PreviewLesson(String, Vec<u8>),
+    /// Replays a homework submission.
+    GradeHomework {
+        submission: String,
+        /// The text of the built-in lesson that the submission names. Empty for a custom lesson.
+        lesson: String,
+        /// The snapshot that the lesson starts from. Empty if it has none.
+        database: Vec<u8>,
+    },
     /// A request to run the experiment of a lab assignment (`Sheet`) for the named student, or to
     /// grade the student's attempt at the assignment's challenge.
     Measure(Sheet, String, Attempt),
@@ -57,6 +70,11 @@ pub enum WorkerMessage {
     /// The result of validating a lesson: the line number of the error, or 0 on success, and the
     /// error or summary in English and Chinese.
     LessonValidated(u64, [String; 2]),
+    /// The result of validating a lesson, as in `LessonValidated`, and the terminal's text for each
+    /// step that could be played.
+    LessonPreview(u64, [String; 2], Vec<String>),
+    /// The result of replaying homework, or the reason why that failed, in English and Chinese.
+    Graded(Result<Grade, [String; 2]>),
     /// The results of a lab assignment's experiment.
     Measured(Outcome),
     /// The request was invalid or couldn't be completed. The string is the reason, and may be
@@ -124,6 +142,23 @@ impl<'a> MessageParser<'a> {
     fn next_number(&mut self) -> Option<u64> {
         self.tokens.next()?.parse().ok()
     }
+
+    /// Returns the next of the texts that `encode_texts` wrote.
+    fn next_text(&mut self) -> Option<String> {
+        let length = usize::try_from(self.next_number()?).ok()?;
+        let (text, rest) = self.body.split_at_checked(length)?;
+        self.body = rest;
+        Some(text.to_owned())
+    }
+}
+
+/// Encodes a keyword and several texts. The first line lists the texts' lengths.
+fn encode_texts(keyword: &str, texts: &[&str]) -> String {
+    let lengths: String = texts
+        .iter()
+        .map(|text| format!(" {}", text.len()))
+        .collect();
+    format!("{keyword}{lengths}\n{}", texts.concat())
 }
 
 /// Maps each byte to the char with the same code point, because the app and the worker exchange
@@ -152,6 +187,14 @@ impl WorkerRequest {
             Self::ValidateLesson(text, database) => {
                 format!("prove {}\n{text}{}", text.len(), bytes_to_latin1(database))
             }
+            Self::PreviewLesson(text, database) => {
+                encode_texts("preview", &[text, &bytes_to_latin1(database)])
+            }
+            Self::GradeHomework {
+                submission,
+                lesson,
+                database,
+            } => encode_texts("grade", &[submission, lesson, &bytes_to_latin1(database)]),
             Self::Measure(sheet, student, attempt) => {
                 let Attempt { script, database } = attempt;
                 let bytes = bytes_to_latin1(database.as_deref().unwrap_or_default());
@@ -180,6 +223,14 @@ impl WorkerRequest {
                 let (text, database) = parser.body.split_at_checked(length)?;
                 Self::ValidateLesson(text.to_owned(), latin1_to_bytes(database)?)
             }
+            "preview" => {
+                Self::PreviewLesson(parser.next_text()?, latin1_to_bytes(&parser.next_text()?)?)
+            }
+            "grade" => Self::GradeHomework {
+                submission: parser.next_text()?,
+                lesson: parser.next_text()?,
+                database: latin1_to_bytes(&parser.next_text()?)?,
+            },
             "measure" => {
                 let sheet = Sheet::from_name(&parser.next_token()?)?;
                 let length = usize::try_from(parser.next_number()?).ok()?;
@@ -230,6 +281,23 @@ impl WorkerMessage {
             Self::LessonValidated(line, [english, chinese]) => {
                 format!("proven {line}\n{english}\n{chinese}")
             }
+            Self::LessonPreview(line, messages, transcripts) => {
+                let texts: Vec<&str> = messages
+                    .iter()
+                    .chain(transcripts)
+                    .map(String::as_str)
+                    .collect();
+                encode_texts(&format!("preview {line}"), &texts)
+            }
+            Self::Graded(Ok(grade)) => {
+                let done: String = grade
+                    .steps_done
+                    .iter()
+                    .map(|done| if *done { '1' } else { '0' })
+                    .collect();
+                encode_texts("graded", &[&grade.lesson_text, &done])
+            }
+            Self::Graded(Err([english, chinese])) => encode_texts("ungraded", &[english, chinese]),
             Self::Measured(Outcome { measured, hash }) => {
                 let line = |run: &Vec<u64>| run.iter().map(|number| format!(" {number}")).collect();
                 let lines: Vec<String> = measured.iter().map(line).collect();
@@ -281,6 +349,20 @@ impl WorkerMessage {
                 let reports = [english, chinese].map(str::to_owned);
                 Self::LessonValidated(parser.next_number()?, reports)
             }
+            "preview" => Self::LessonPreview(
+                parser.next_number()?,
+                [parser.next_text()?, parser.next_text()?],
+                std::iter::from_fn(|| parser.next_text()).collect(),
+            ),
+            "graded" => Self::Graded(Ok(Grade {
+                lesson_text: parser.next_text()?,
+                steps_done: parser
+                    .next_text()?
+                    .chars()
+                    .map(|done| done == '1')
+                    .collect(),
+            })),
+            "ungraded" => Self::Graded(Err([parser.next_text()?, parser.next_text()?])),
             "measured" => {
                 let numbers = |line: &str| {
                     line.split_whitespace()
@@ -327,6 +409,12 @@ mod tests {
                     database: Some(vec![0, 10, 255].into()),
                 },
             ),
+            WorkerRequest::PreviewLesson("title 一\n".to_owned(), vec![0, 200]),
+            WorkerRequest::GradeHomework {
+                submission: "name 王\n".to_owned(),
+                lesson: String::new(),
+                database: vec![10, 255],
+            },
             WorkerRequest::Continue,
         ] {
             assert_eq!(WorkerRequest::decode(&request.encode()), Some(request));
@@ -372,6 +460,16 @@ mod tests {
                 measured: vec![vec![1, 2], vec![3, 4]],
                 hash: u64::MAX,
             }),
+            WorkerMessage::LessonPreview(
+                3,
+                ["no".to_owned(), "不".to_owned()],
+                vec!["$ a\nb".to_owned(), String::new()],
+            ),
+            WorkerMessage::Graded(Ok(Grade {
+                lesson_text: "title 一\n".to_owned(),
+                steps_done: vec![true, false],
+            })),
+            WorkerMessage::Graded(Err(["no".to_owned(), "不".to_owned()])),
             WorkerMessage::Failed("no such rule".to_owned()),
         ] {
             assert_eq!(WorkerMessage::decode(&message.encode()), Some(message));

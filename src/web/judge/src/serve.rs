@@ -7,18 +7,19 @@ use js_sys::{Date, Function, Reflect};
 use qrcodegen::{QrCode, QrCodeEcc};
 use wasm_bindgen::{JsCast, JsValue, closure::Closure};
 
-use super::{Counterexample, InvariantViolation, Progress, WorkerMessage, WorkerRequest};
+use super::{
+    Counterexample, InvariantViolation, Progress, WorkerMessage, WorkerRequest,
+    lessons::{grade_homework, preview_lesson, validate_lesson},
+};
 use proof::{
-    lessons,
     search::{self, Faults, Mutant, Options, Search},
     trial::{Ending, Trial},
 };
 use session::{
-    lesson,
     script::{ScriptError, ScriptErrorKind},
     sheet::Experiment,
 };
-use units::{Say, Speech};
+use units::Say as _;
 
 /// The wall-clock duration of one slice of work, after which progress is reported to the app.
 const SLICE_MS: f64 = 150.0;
@@ -92,6 +93,12 @@ fn start_job(request: WorkerRequest) -> Result<Option<Job>, WorkerMessage> {
         WorkerRequest::Continue => Ok(None),
         WorkerRequest::DrawQrCode(link) => Err(draw_qr_code(&link)),
         WorkerRequest::ValidateLesson(text, database) => Err(validate_lesson(&text, database)),
+        WorkerRequest::PreviewLesson(text, database) => Err(preview_lesson(&text, database)),
+        WorkerRequest::GradeHomework {
+            submission,
+            lesson,
+            database,
+        } => Err(grade_homework(&submission, &lesson, database)),
         WorkerRequest::Measure(sheet, student, attempt) => {
             let experiment = Experiment::new(sheet, &student).with_attempt(attempt);
             Ok(Some(Job::Measure(experiment)))
@@ -134,29 +141,6 @@ fn draw_qr_code(link: &str) -> WorkerMessage {
     let dark = dark.filter(|(x, y)| code.get_module(*x, *y));
     let path = dark.map(|(x, y)| format!("M{x} {y}h1v1h-1z")).collect();
     WorkerMessage::QrCode(u64::from(side.unsigned_abs()), path)
-}
-
-/// Validates a lesson file with the same checks as `etcdscope lesson`.
-pub fn validate_lesson(text: &str, database: Vec<u8>) -> WorkerMessage {
-    let lesson = lesson::parse("lesson", text).map(|mut lesson| {
-        if let Some(named) = &mut lesson.database {
-            named.bytes = database;
-        }
-        lesson
-    });
-    let (line, report): (_, Box<dyn Say>) =
-        match lesson.and_then(|lesson| lessons::validate(&lesson)) {
-            Ok(summary) => (0, Box::new(summary)),
-            Err(error) => (error.line as u64, Box::new(error.wrong)),
-        };
-    let translations = [false, true].map(|chinese| {
-        let speech = Speech {
-            chinese,
-            ..Speech::ENGLISH
-        };
-        report.say(speech).replace('\n', " ")
-    });
-    WorkerMessage::LessonValidated(line, translations)
 }
 
 /// Converts the error from replaying a session's script into a message for the app.

@@ -6,7 +6,7 @@
   const { pages, drawings, learn } = given ? JSON.parse(given) : {};
   const root = document.documentElement;
   /** What is the visitor's own: another cluster's picture must not stand in for it. */
-  const OWN = /[?&](run|lesson|sheet|task|door|error|members|world|article)=|[?&]mode=(playground|lessons)/;
+  const OWN = /[?&](run|lesson|sheet|task|door|error|members|world|article|homework)=|[?&](present|editor|submissions)\b|[?&]mode=(playground|lessons)/;
   const ACTS = "button, summary, select, [role=button]";
 
   /** What earlier visits stored; a frame may have no storage. */
@@ -46,9 +46,9 @@
   function arrange(app, { views }) {
     const view = new URLSearchParams(location.search).get("view");
     const left = kept("etcdscope.frame").matchAll(/(\w+)=(.*)/g);
-    const { [app.dataset.shape]: shown, lecture } = Object.fromEntries([...left].map(([, name, it]) => [name, it]));
+    const { [app.dataset.shape]: shown } = Object.fromEntries([...left].map(([, name, it]) => [name, it]));
     if (view) Object.assign(app.dataset, views[view] ?? views.inspector);
-    else if (shown) Object.assign(app.dataset, { shown, lecture });
+    else if (shown) app.dataset.shown = shown;
   }
 
   function show(page) {
@@ -57,9 +57,7 @@
     document.body.insertAdjacentHTML("afterbegin", frame(page));
     const picture = document.body.firstElementChild;
     if (page.views) arrange(picture, page);
-    // A room sees other drawings.
-    const isKnown = !root.dataset.first && picture.dataset.lecture !== "true";
-    if (isKnown) [...picture.querySelectorAll("[data-sheets]")].forEach(draw);
+    if (!root.dataset.first) [...picture.querySelectorAll("[data-sheets]")].forEach(draw);
     return picture;
   }
 

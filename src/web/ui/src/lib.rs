@@ -60,8 +60,6 @@ pub struct PanelProps {
     pub words: &'static Strings,
     /// The selection that all panels share.
     pub follow: SharedSelection,
-    /// Whether presentation mode is on, in which panels show fewer and larger elements.
-    pub room: bool,
 }
 
 /// Returns the cluster settings from the URL, which uses script syntax: `?members=5` or

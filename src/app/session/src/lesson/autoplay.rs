@@ -53,16 +53,27 @@ impl Lesson {
 
     fn play_to_step(&self, step_index: usize, mut session: Session) -> Result<Session, Refusal> {
         for step in self.prerequisite_steps(step_index) {
-            let step = &self.steps[step];
-            for (name, text) in &self.programs {
-                if step.lines.iter().any(|line| line.runs_program(name)) {
-                    let (path, bytes) = (name.clone(), text.clone().into_bytes().into());
-                    session.apply(Action::File { path, bytes })?;
-                }
-            }
-            session.play_step(step)?;
+            self.play_step_with_programs(&self.steps[step], &mut session)?;
         }
         Ok(session)
+    }
+
+    /// Plays one of this lesson's steps, after creating the Go programs that the step runs.
+    ///
+    /// # Errors
+    /// Fails if the session rejects one of the commands.
+    pub fn play_step_with_programs(
+        &self,
+        step: &Step,
+        session: &mut Session,
+    ) -> Result<(), Refusal> {
+        for (name, text) in &self.programs {
+            if step.lines.iter().any(|line| line.runs_program(name)) {
+                let (path, bytes) = (name.clone(), text.clone().into_bytes().into());
+                session.apply(Action::File { path, bytes })?;
+            }
+        }
+        session.play_step(step)
     }
 }
 
@@ -111,19 +122,7 @@ impl Session {
     /// steps may start with the same command, so this picks the sequence of typed commands that
     /// matches the most of this step's commands.
     pub fn step_start_position(&self, step: &Step) -> Option<Position> {
-        let branch = &self.branches[self.current_branch];
-        let typed: Vec<(Position, &str)> = (branch.discarded_inputs..self.position().inputs)
-            .filter_map(|inputs| {
-                let entry = branch.input_at(inputs)?;
-                let stamp = entry.stamp;
-                match &entry.action {
-                    Action::Submit { line, .. } => {
-                        Some((Position { stamp, inputs }, line.as_str()))
-                    }
-                    _ => None,
-                }
-            })
-            .collect();
+        let typed = self.submitted_lines();
         let matching_lines = |index: usize| {
             let lines = typed[index..].iter().zip(&step.lines);
             lines
@@ -158,7 +157,7 @@ impl Session {
 
 impl LessonLine {
     /// Returns whether `typed` is this command, with any lease ID in place of `$LEASE`.
-    fn matches_typed(&self, typed: &str) -> bool {
+    pub(super) fn matches_typed(&self, typed: &str) -> bool {
         match self.text.split_once(LEASE) {
             Some((prefix, suffix)) => typed.starts_with(prefix) && typed.ends_with(suffix),
             None => typed == self.text,

@@ -1,49 +1,38 @@
-//! The classroom demos: standard Raft scenarios, each played by one step of a lesson.
+//! The classroom demos: standard Raft scenarios, each played by a lesson.
 
 use units::{Say, Speech};
 
-/// A classroom demo: a standard Raft scenario that one step of a lesson plays.
+/// A classroom demo: a standard Raft scenario that a lesson plays.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ClassroomDemo {
     /// The title in English and Chinese.
     titles: [&'static str; 2],
     /// The name of the lesson that contains the demo.
     pub lesson: &'static str,
+    /// The index of the step at which the demo starts. It comes before the demo's first fault.
     pub step: usize,
 }
 
-const fn demo(
-    lesson: &'static str,
-    step: usize,
-    en: &'static str,
-    zh: &'static str,
-) -> ClassroomDemo {
-    let says = [en, zh];
+const fn demo(lesson: &'static str, en: &'static str, zh: &'static str) -> ClassroomDemo {
     ClassroomDemo {
-        titles: says,
+        titles: [en, zh],
         lesson,
-        step,
+        step: 0,
     }
 }
 
 /// All demos, in teaching order.
 pub const CLASSROOM_DEMOS: [ClassroomDemo; 5] = [
-    demo("paper-election", 0, "An election", "一次选举"),
-    demo("paper-split", 0, "A split vote", "选票分散"),
-    demo(
-        "partition",
-        3,
-        "A write lost in a minority partition",
-        "少数派分区中的写入丢失",
-    ),
+    demo("paper-election", "An election", "一次选举"),
+    demo("paper-split", "A split vote", "选票分散"),
+    demo("partition", "A network partition", "网络分区"),
     demo(
         "paper-commit",
-        3,
-        "Figure 8: a replicated entry is overwritten",
-        "图 8：已复制到多数成员的条目被覆盖",
+        "Figure 8 of the Raft paper",
+        "Raft 论文的图 8",
     ),
     // Stale reads happen only with the rule disabled.
-    demo("paper-read-without", 1, "A stale read", "读到过时数据"),
+    demo("paper-read-without", "A stale read", "读到过时数据"),
 ];
 
 impl Say for ClassroomDemo {

@@ -14,15 +14,18 @@ mod awaited;
 mod course;
 mod demos;
 mod disabled_rule;
+mod draft;
 mod expectations;
 mod guide;
 mod highlights;
 mod hops;
+mod preview;
 mod progress;
 mod rejected;
 mod search;
 mod suggestions;
 mod text;
+mod typed;
 mod wrong;
 
 #[doc(hidden)]

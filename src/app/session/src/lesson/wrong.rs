@@ -1,6 +1,6 @@
 //! The error messages for an invalid lesson, shown by `etcdscope lesson` and by the app.
 
-use super::{LessonError, LessonErrorKind, text::EXPECTATION_KEYWORDS};
+use super::{LessonError, LessonErrorKind};
 use units::sentences;
 
 sentences! { LessonError:
@@ -33,9 +33,11 @@ sentences! { LessonErrorKind:
         "终端名称后缺少 ]";
     Self::Blank => "missing command after $", "$ 后面缺少命令";
     Self::Quote => "missing closing quote", "引号未闭合";
-    Self::Expectation(word) => [word, words = EXPECTATION_KEYWORDS.map(str::to_owned).to_vec()]
-        "unknown condition {word}: use one of {words}",
-        "未知的条件 {word}：请使用 {words} 之一";
+    Self::Expectation(word) => [word]
+        "unknown condition {word}: write, for example, put KEY = VALUE, printed \"OK\" or stopped \
+         infra1. The keyword reference lists all conditions",
+        "未知的条件 {word}：可以写成 put KEY = VALUE、printed \"OK\" 或 stopped infra1 等，\
+         全部条件见关键字参考";
     Self::Form(form) => [form]
         "invalid syntax, expected something like: {form}",
         "语法错误，正确写法示例：{form}";

@@ -59,6 +59,8 @@ pub enum Glyph {
     Replay,
     /// A framed landscape.
     Picture,
+    /// A projection screen.
+    Screen,
 }
 
 impl Glyph {
@@ -124,6 +126,10 @@ impl Glyph {
                 false,
             ),
             Self::Script => ("M3.5 1.5h9v13h-9zM6 5h4M6 8h4M6 11h2", false),
+            Self::Screen => (
+                "M1 2.5h14M2.5 2.5v8h11v-8M8 10.5v1.5M5.5 14.5L8 12l2.5 2.5",
+                false,
+            ),
             Self::Split => ("M2 3h12v10H2zM8 3v10", false),
             Self::StepBack => ("M12.5 3v10L6 8zM3 3h2v10H3z", true),
             Self::Left => ("M10 3L5 8l5 5", false),

@@ -2,7 +2,6 @@
 //! fork first.
 
 use super::{Action, Host, PlaybackClock, Seek, Session};
-use crate::platform::browser;
 use session::Refusal;
 use units::Micros;
 
@@ -26,11 +25,10 @@ impl Host {
         }
     }
 
-    /// Moves the playhead one step back or forward. In a lesson or in presentation mode, it skips
+    /// Moves the playhead one step back or forward. In a lesson, it skips
     /// individual messages and stops at the next visible state change.
     pub fn step_through_history(&self, forward: bool) {
-        let skips_messages =
-            browser::element_exists("[data-lecture=true]") || self.read(Session::is_lesson);
+        let skips_messages = self.read(Session::is_lesson);
         self.seek(match forward {
             _ if skips_messages => Seek::Change { forward },
             true => Seek::Forward,

@@ -52,7 +52,7 @@ texts! {
         "限时修好一个出故障的集群，没有提示。";
     demos: &'static str = "Classroom demos", "课堂演示";
     demos_about: &'static str =
-        "Each demo starts just before the critical moment.",
-        "每个演示都从关键事件发生前一刻开始。";
+        "Each demo starts before its fault. Any lesson can be presented, or assigned as homework.",
+        "每个演示都从故障发生之前开始。任何一课都可以演示，也可以布置为作业。";
     own_files: &'static str = "Your own files", "你自己的文件";
 }

@@ -54,13 +54,6 @@ texts! {
 
     edit_own: &'static str = "Edit this lesson", "编辑这一课";
 
-    /// Explains the lesson editor.
-    own_about: &'static str =
-        "Before your lesson opens, the app checks it by running each step's commands. Once it is \
-         open, click Share to get a link that contains it.",
-        "应用会先运行每一步的命令来检查课程，通过后再打开。\
-         之后可以通过“分享”获取包含这一课的链接。";
-
     /// The button that opens the lesson catalog.
     lessons: &'static str = "Lessons", "课程";
 

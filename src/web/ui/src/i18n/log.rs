@@ -68,15 +68,6 @@ texts! {
         |leader, term| format!(", overwritten by {leader} in term {term}"),
         |leader, term| format!("，被 {leader} 在任期 {term} 覆盖");
 
-    /// Legend in presentation mode: a committed entry.
-    committed: &'static str = "committed", "已提交";
-
-    /// Legend in presentation mode: an uncommitted entry.
-    not_committed: &'static str = "not committed", "未提交";
-
-    /// Legend in presentation mode: an entry that a member is missing.
-    not_received: &'static str = "not received yet", "尚未收到";
-
     /// Separator between two lost entries.
     separator: &'static str = "; ", "；";
 

@@ -17,7 +17,7 @@ texts! {
 
     off: &'static str = "off", "关";
 
-    /// The menu item that toggles presentation mode, which shows fewer panels in large type.
+    /// The menu item that toggles presentation mode, which shows the Learn view at projector size.
     presentation_mode: &'static str = "Toggle presentation mode", "切换演示模式";
 
     /// The menu item that opens the snapshot viewer.
@@ -81,7 +81,7 @@ texts! {
             "Cut network links, or heal all links",
             "On the timeline slider: move by one event (Shift: 100 ms, Ctrl: 1 s)",
             "On a branch: rename it",
-            "In presentation mode: step back, or advance the lesson or simulation",
+            "In presentation mode: step back or forward in the lesson",
             "Show this list",
         ],
         [

@@ -33,6 +33,7 @@ pub mod catalog;
 pub mod checks;
 pub mod database_copy;
 pub mod decisions;
+pub mod editor;
 pub mod errors;
 pub mod external_clients;
 pub mod follow;
@@ -60,6 +61,7 @@ pub mod status;
 pub mod storage;
 pub mod store;
 pub mod task;
+pub mod teaching;
 pub mod terminal;
 pub mod terms;
 pub mod timeline;
@@ -108,6 +110,8 @@ pub struct Strings {
     pub lesson: lesson::Lesson,
     pub catalog: catalog::Catalog,
     pub player: player::Player,
+    pub editor: editor::Editor,
+    pub teaching: teaching::Teaching,
     pub pictures: pictures::Pictures,
     /// Strings for sharing and exporting a session.
     pub share: share::Share,
@@ -181,6 +185,8 @@ static EN: Strings = Strings {
     lesson: lesson::EN,
     catalog: catalog::EN,
     player: player::EN,
+    editor: editor::EN,
+    teaching: teaching::EN,
     pictures: pictures::EN,
     share: share::EN,
     redis: redis::EN,
@@ -227,6 +233,8 @@ static ZH: Strings = Strings {
     lesson: lesson::ZH,
     catalog: catalog::ZH,
     player: player::ZH,
+    editor: editor::ZH,
+    teaching: teaching::ZH,
     pictures: pictures::ZH,
     share: share::ZH,
     redis: redis::ZH,

@@ -215,12 +215,12 @@ texts! {
     /// The button that opens the teacher's table of submissions.
     class: &'static str = "Check submissions…", "检查学生的实验单…";
 
-    class_title: &'static str = "Student submissions", "学生提交的实验单";
+    class_title: &'static str = "Student submissions", "学生的提交";
 
     class_about: &'static str =
-        "The app reruns each student's experiment and checks that the results match the \
-         submitted lab sheet. Nothing is uploaded.",
-        "应用会重新运行每位学生的实验，检查结果是否与提交的实验单一致。不会上传任何内容。";
+        "Add homework and lab sheets as files or links. The app replays each one to check it. \
+         Nothing is uploaded, and the table stays in this browser.",
+        "添加作业和实验单的文件或链接，应用会逐份重放检查。不会上传任何内容，此表只保存在本浏览器中。";
 
     files: &'static str = "Open files…", "打开文件…";
 
@@ -259,8 +259,6 @@ texts! {
         |found| format!("differs: {found}"),
         |found| format!("不一致：{found}");
 
-    unreadable: &'static str = "unreadable", "无法读取";
-
     pending: &'static str = "…", "…";
 
     /// The progress of checking submissions. Takes the total, the number checked, and the number
@@ -270,9 +268,6 @@ texts! {
         |all, done, wrong| format!("已检查 {done} / {all} 份，{wrong} 份有问题");
 
     save_table: &'static str = "Save as CSV", "保存为 CSV";
-
-    /// Shown for a file that is too large, or for a truncated link.
-    no_sheet: &'static str = "not a valid lab sheet", "不是有效的实验单";
 
     /// Formats an error in a lab sheet. Takes the line number and the error.
     line_error: fn(usize, &SubmissionErrorKind) -> String =

@@ -10,7 +10,7 @@ use crate::{
         go,
     },
 };
-use session::lesson::lesson_summaries;
+use session::lesson::{base_lesson_name, lesson_summaries};
 
 /// Fetches a file as text. Returns `None` if the request fails.
 pub(crate) async fn fetch_text(path: &str) -> Option<String> {
@@ -32,6 +32,11 @@ pub async fn fetch_body(path: &str, method: &str) -> Option<JsValue> {
     await_promise(body).await
 }
 
+/// Fetches the text of a built-in lesson, which its variant with a disabled rule shares.
+pub(crate) async fn fetch_lesson_text(name: &str) -> Option<String> {
+    fetch_text(&format!("./lessons/{}.story", base_lesson_name(name))).await
+}
+
 /// Fetches and decompresses a database that lessons start from. Returns `None` on failure.
 pub(crate) async fn fetch_lesson_database(name: &str) -> Option<Vec<u8>> {
     gunzip_if_needed(fetch_bytes(&format!("./lessons/{name}.gz")).await?).await
@@ -39,7 +44,7 @@ pub(crate) async fn fetch_lesson_database(name: &str) -> Option<Vec<u8>> {
 
 /// Returns the name of a lesson's database file that a recorded session needs. A recording refers
 /// to such a file with a `borrow NAME` line.
-fn referenced_database(recording: &str) -> Option<String> {
+pub(crate) fn referenced_database(recording: &str) -> Option<String> {
     let names = lesson_summaries()
         .into_iter()
         .filter_map(|head| head.database);

@@ -72,8 +72,19 @@ pub fn query_param(name: &str) -> Option<String> {
 /// choice.
 pub fn update_query_param(name: &str, value: &str) {
     if query_param(name).is_some_and(|text| text != value) {
-        // A failure only matters at the next reload, so ignore it.
-        let _unchanged = try_set_query_param(name, value);
+        set_query_param(name, value);
+    }
+}
+
+/// Sets a query parameter without adding a history entry.
+pub fn set_query_param(name: &str, value: &str) {
+    // A failure only matters at the next reload, so ignore it.
+    let _unchanged = try_set_query_param(name, value);
+}
+
+pub fn remove_url_fragment() {
+    if let Some(url) = url_without_fragment() {
+        replace_url(&url);
     }
 }
 

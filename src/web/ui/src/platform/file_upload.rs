@@ -6,7 +6,6 @@ use gloo::events::EventListener;
 use js_sys::{Array, Reflect, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::{
@@ -118,19 +117,15 @@ pub async fn read_file(file: &JsValue, max_bytes: usize) -> Option<(String, Vec<
     Some((field("name")?.as_string().unwrap_or_default(), bytes))
 }
 
-/// Reads the name and contents of each file chosen in a file input. The contents are `None` if the
-/// file is unreadable or larger than `max_bytes`.
-pub async fn read_chosen_files(
-    input: &HtmlInputElement,
-    max_bytes: usize,
-) -> Vec<(String, Option<Vec<u8>>)> {
-    let files = Reflect::get(input, &"files".into()).unwrap_or_default();
-    let mut contents = Vec::new();
-    for file in Array::from(&files).iter() {
-        let name = Reflect::get(&file, &"name".into()).ok();
-        let name = name.and_then(|value| value.as_string());
-        let bytes = read_file(&file, max_bytes).await.map(|file| file.1);
-        contents.push((name.unwrap_or_default(), bytes));
-    }
-    contents
+/// Returns the files of a file input or a `DataTransfer`.
+pub fn all_files(source: &JsValue) -> Vec<JsValue> {
+    Array::from(&Reflect::get(source, &"files".into()).unwrap_or_default()).to_vec()
+}
+
+/// Returns a file's name. For a file from a chosen directory, it includes the path below that directory.
+pub fn file_name(file: &JsValue) -> String {
+    let field = |name: &str| Reflect::get(file, &name.into()).ok()?.as_string();
+    let path =
+        field("webkitRelativePath").and_then(|path| Some(path.split_once('/')?.1.to_owned()));
+    path.or_else(|| field("name")).unwrap_or_default()
 }

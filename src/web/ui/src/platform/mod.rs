@@ -10,4 +10,5 @@ pub mod go;
 pub mod measure;
 pub mod prefs;
 pub(crate) mod rest;
+pub(crate) mod stored;
 pub mod work;

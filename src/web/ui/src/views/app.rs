@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::{
     PanelProps,
-    features::{outside, persistence, share::render_link_notice},
+    features::{outside, persistence, presentation, share::render_link_notice},
     follow::{SelectionAction, SelectionHistory, SharedSelection, TraceTarget},
     host::{Host, Session, use_host_updates},
     i18n::Strings,
@@ -58,11 +58,10 @@ pub fn App(props: &Props) -> Html {
         host: host.clone(),
         words: strings,
         follow: follow.clone(),
-        room: false,
     };
     let (pane, stable_pane) = (pane(&host), pane(&props.host));
     let notices = render_notices(&host, &props.host, strings);
-    if *mode == Mode::Workbench {
+    if mode.shown() == Mode::Workbench {
         let on_learn = (!browser::is_in_iframe()).then(|| switch(Mode::Learn));
         return html! {
             <Workbench {pane} {stable_pane} prefs={*prefs} on_prefs={choose} {on_learn}>
@@ -71,8 +70,12 @@ pub fn App(props: &Props) -> Html {
         };
     }
     let on_workbench_once = {
-        let mode = mode.setter();
-        Callback::from(move |()| mode.set(Mode::Workbench))
+        let (mode, host) = (mode.setter(), host.clone());
+        Callback::from(move |()| {
+            presentation::set_on(false);
+            mode.set(Mode::Workbench);
+            host.notify_changed();
+        })
     };
     html! {
         <Learn {pane} {stable_pane} prefs={*prefs} on_prefs={choose} {on_workbench_once}

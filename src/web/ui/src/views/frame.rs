@@ -24,9 +24,6 @@ const COLLAPSED_LESSON_BUTTON: &str = ".lesson[data-open=\"false\"] .fold";
 /// The selector for the menu item that resets all panels to their initial sizes.
 const RESET_LAYOUT_ITEM: &str = "[data-act=panels]";
 
-/// The selector for the menu item that toggles presentation mode.
-const PRESENTATION_MODE_ITEM: &str = "[data-act=lecture]";
-
 /// The selector for the buttons that move the inspector to the center and back.
 const CENTER_INSPECTOR_BUTTON: &str = "[data-act=middle]";
 
@@ -69,21 +66,14 @@ fn is_target_within(event: &MouseEvent, selector: &str) -> bool {
     target.is_some_and(|target| target.closest(selector).ok().flatten().is_some())
 }
 
-/// Returns the new layout if the click was on the button for resetting the layout, centering the
-/// inspector or toggling presentation mode.
+/// Returns the new layout if the click was on the button for resetting the layout or centering the
+/// inspector.
 fn handle_layout_button_click(event: &MouseEvent, current: PanelLayout) -> Option<PanelLayout> {
     if is_target_within(event, RESET_LAYOUT_ITEM) {
         splitters::reset_all_sizes();
         return Some(PanelLayout::default());
     }
-    if is_target_within(event, CENTER_INSPECTOR_BUTTON) {
-        return Some(current.toggle_inspector_centered());
-    }
-    is_target_within(event, PRESENTATION_MODE_ITEM).then_some(PanelLayout {
-        is_presenting: !current.is_presenting,
-        is_maximized: false,
-        ..current
-    })
+    is_target_within(event, CENTER_INSPECTOR_BUTTON).then(|| current.toggle_inspector_centered())
 }
 
 /// Returns the window's size class, and re-renders when a resize changes it.

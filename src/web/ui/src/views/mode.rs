@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use crate::{
+    features::presentation,
     host::{Host, SessionOrigin},
     platform::{browser, file_upload},
     views::learn,
@@ -34,6 +35,15 @@ impl Mode {
         }
     }
 
+    /// Returns the mode to show when this one is selected. Presentation mode is always the Learn view.
+    pub(crate) fn shown(self) -> Self {
+        if presentation::is_on() {
+            Self::Learn
+        } else {
+            self
+        }
+    }
+
     /// Stores this mode in the browser and the URL, so that later page loads start in it.
     pub(crate) fn save_as_default(self) {
         browser::storage_set(MODE_STORAGE_KEY, self.as_str());
@@ -58,11 +68,12 @@ pub(crate) fn use_mode(host: &Host) -> UseStateHandle<Mode> {
         }
     });
     let setter = mode.setter();
-    use_effect_with(*mode, move |mode| {
+    use_effect_with(mode.shown(), move |mode| {
         browser::set_root_attribute("data-mode", mode.as_str());
         // Store the mode, because a saved session without a stored mode predates the Learn view and
         // opens in the Workbench.
         if *mode == Mode::Learn
+            && !presentation::is_on()
             && !browser::is_in_iframe()
             && browser::storage_get(MODE_STORAGE_KEY).is_none()
         {
@@ -72,6 +83,7 @@ pub(crate) fn use_mode(host: &Host) -> UseStateHandle<Mode> {
             // The Lessons tab opens files itself.
             if !browser::element_exists("[data-tab=lessons]") {
                 file_upload::PENDING_FILES.set(Some(files));
+                presentation::set_on(false);
                 setter.set(Mode::Workbench);
             }
         };

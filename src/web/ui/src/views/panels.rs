@@ -138,18 +138,7 @@ pub struct PanelLayout {
     /// Whether the inspector takes the cluster's position, to make space for editing a program. The
     /// cluster then moves above the terminal, without its log.
     pub is_inspector_centered: bool,
-    /// Whether presentation mode is on, which shows few panels in large type.
-    pub is_presenting: bool,
 }
-
-/// The panels that are visible in presentation mode.
-const PRESENTATION_PANELS: [PanelId; 5] = [
-    PanelId::Cluster,
-    PanelId::Log,
-    PanelId::Lesson,
-    PanelId::Terminal,
-    PanelId::Timeline,
-];
 
 impl PanelLayout {
     /// Returns the panels that are visible in a window of this shape.
@@ -161,9 +150,6 @@ impl PanelLayout {
                 PanelId::Cluster => vec![PanelId::Cluster, PanelId::Log],
                 other => vec![other],
             };
-        }
-        if self.is_presenting {
-            return PRESENTATION_PANELS.to_vec();
         }
         // Without the inspector, a low window has room for all other panels.
         let has_room = shape == WindowShape::Low && self.is_collapsed(PanelId::Inspector);
@@ -207,7 +193,7 @@ impl PanelLayout {
         }
         let revealed = self.with_panel_shown(panel);
         Self {
-            is_maximized: self.is_maximized || revealed.is_maximized || shown.contains(&panel),
+            is_maximized: self.is_maximized || shown.contains(&panel),
             ..revealed
         }
     }
@@ -218,13 +204,11 @@ impl PanelLayout {
         let side = matches!(panel, PanelId::Terminal | PanelId::Inspector);
         Self {
             selected: Some(panel),
-            // A panel that is not part of presentation mode is shown maximized there.
-            is_maximized: self.is_presenting && !PRESENTATION_PANELS.contains(&panel),
+            is_maximized: false,
             is_side_collapsed: self.is_side_collapsed && !side,
             is_inspector_collapsed: self.is_inspector_collapsed && panel != PanelId::Inspector,
             is_timeline_collapsed: self.is_timeline_collapsed && panel != PanelId::Timeline,
             is_inspector_centered: self.is_inspector_centered && panel != PanelId::Log,
-            is_presenting: self.is_presenting,
         }
     }
 
@@ -263,7 +247,6 @@ impl PanelLayout {
             flag(self.is_inspector_collapsed, "inspector "),
             flag(self.is_timeline_collapsed, "time "),
             flag(self.is_inspector_centered, "middle "),
-            flag(self.is_presenting, "lecture "),
         ]
         .concat()
     }
@@ -278,8 +261,7 @@ impl PanelLayout {
             let shown: Vec<&str> = shown.iter().map(|panel| panel.as_str()).collect();
             format!("{}={}\n", shape.as_str(), shown.join(" "))
         };
-        let shapes: String = WindowShape::ALL.into_iter().map(line).collect();
-        format!("{shapes}lecture={}", next.is_presenting)
+        WindowShape::ALL.into_iter().map(line).collect()
     }
 
     /// Decodes layout flags from the space-separated keywords in browser storage.
@@ -291,7 +273,6 @@ impl PanelLayout {
             is_inspector_collapsed: has("inspector"),
             is_timeline_collapsed: has("time"),
             is_inspector_centered: has("middle"),
-            is_presenting: has("lecture"),
             ..Self::default()
         }
     }
@@ -306,7 +287,7 @@ mod tests {
         for shape in WindowShape::ALL {
             for before in PanelId::ALL {
                 for large in [false, true] {
-                    for stored in ["side inspector time", "lecture ", "middle "] {
+                    for stored in ["side inspector time", "middle "] {
                         let panels = PanelLayout {
                             selected: Some(before),
                             is_maximized: large,

@@ -11,6 +11,7 @@ use web_sys::{Document, Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::{
+    features::presentation,
     follow::{SharedSelection, TraceTarget},
     host::{Host, Session, Speed},
     platform::{
@@ -152,35 +153,6 @@ fn on_character_key(
     None
 }
 
-/// Handles Page Up and Page Down, the two keys of a presenter remote. They work in presentation
-/// mode only, regardless of the focus.
-///
-/// Page Up steps back in time. Page Down steps forward while the user views the past, and otherwise
-/// advances the lesson. An extra Page Down never pauses the clock or interrupts a running command.
-fn on_presenter_remote_key(host: &Host, document: &Document, key: &str) -> Option<()> {
-    document.query_selector("[data-lecture=true]").ok()??;
-    let clock = host.clock();
-    let is_running_or_resting = clock.is_advancing() || clock.auto_pauses;
-    let selectors: &[&str] = match key {
-        "PageUp" => &["[aria-keyshortcuts=\",\"]"],
-        "PageDown" if host.read(Session::is_in_past) => &["[aria-keyshortcuts=\".\"]"],
-        "PageDown" if host.read(Session::is_any_shell_busy) || clock.lesson_run.is_some() => {
-            &["[data-testid=run-on]"]
-        }
-        "PageDown" => &[
-            ".lesson [aria-current] .chip[data-ran=false]:not([aria-disabled])",
-            ".lesson [data-state=done][aria-current] ~ li h3 button",
-            "[aria-keyshortcuts=\".\"]",
-        ][..if is_running_or_resting { 2 } else { 3 }],
-        _ => return None,
-    };
-    // The key counts as handled even if there is no button to click.
-    let _ = selectors
-        .iter()
-        .find_map(|selector| click_first_match(document, selector));
-    Some(())
-}
-
 /// Handles a `keydown` event that no other handler has consumed. Returns `Some` if the browser's
 /// default action should be prevented.
 fn handle_global_keydown(
@@ -198,10 +170,10 @@ fn handle_global_keydown(
     if key == "F6" {
         return navigation::focus_adjacent_region(&document, event.shift_key());
     }
-    if let Some(handled) = on_presenter_remote_key(host, &document, &key) {
+    let target = event.target()?.dyn_into::<Element>().ok()?;
+    if let Some(handled) = presentation::on_clicker_key(&key, &target) {
         return Some(handled);
     }
-    let target = event.target()?.dyn_into::<Element>().ok()?;
     let keeps_input = is_text_field(&target) || target.closest("[popover]").ok()?.is_some();
     if event.ctrl_key() || event.meta_key() || event.alt_key() {
         let is_paste = !event.alt_key() && key.eq_ignore_ascii_case("v");

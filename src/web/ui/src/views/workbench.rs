@@ -42,16 +42,10 @@ pub(crate) fn Workbench(props: &Props) -> Html {
     let shown = frame.panels.visible_panels(frame.shape);
     let list: Vec<&str> = shown.iter().map(|panel| panel.as_str()).collect();
     let large = frame.panels.selected.filter(|_| frame.panels.is_maximized);
-    let [is_enlarged, is_presenting] =
-        [large.is_some(), frame.panels.is_presenting].map(|flag| flag.to_string());
-    let presented = |pane: &PanelProps| PanelProps {
-        room: frame.panels.is_presenting,
-        ..pane.clone()
-    };
-    let (pane, stable) = (presented(&props.pane), presented(&props.stable_pane));
+    let (pane, stable) = (props.pane.clone(), &props.stable_pane);
     html! {
         <div class="app" data-shape={frame.shape.as_str()} data-shown={list.join(" ")}
-            data-large={is_enlarged} data-lecture={is_presenting} onclick={frame.on_click.clone()}>
+            data-large={large.is_some().to_string()} onclick={frame.on_click.clone()}>
             <Bar host={stable.host.clone()} words={strings} prefs={props.prefs} choose={props.on_prefs.clone()}
                 on_learn={props.on_learn.clone()} />
             { render_status_bar(host, strings) }{ props.children.clone() }

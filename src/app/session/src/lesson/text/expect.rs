@@ -125,7 +125,7 @@ impl Hop {
 }
 
 /// The keywords that an expectation may start with.
-pub(in crate::lesson) const EXPECTATION_KEYWORDS: [&str; 17] = [
+const EXPECTATION_KEYWORDS: [&str; 17] = [
     "put",
     "there",
     "deleted",
@@ -147,7 +147,7 @@ pub(in crate::lesson) const EXPECTATION_KEYWORDS: [&str; 17] = [
 
 impl Expect {
     /// Parses the text after `expect` or `holds`.
-    pub(super) fn parse(text: &str) -> Result<Self, LessonErrorKind> {
+    pub(in crate::lesson) fn parse(text: &str) -> Result<Self, LessonErrorKind> {
         // `or` may also be a key, or part of a quoted text. Then one of the parts does not parse.
         let alternatives: Result<Vec<Self>, _> = text
             .split(" or ")

@@ -14,7 +14,6 @@ mod track;
 
 pub use door::Door;
 pub use error::{LessonError, LessonErrorKind, SourceLine};
-pub(super) use expect::EXPECTATION_KEYWORDS;
 pub use expect::{Expect, Hop};
 pub use figure::Figure;
 pub use parse::{parse, parse_head};
@@ -223,6 +222,12 @@ impl Lesson {
             .into_iter()
             .filter(|(name, _)| self.runs_program(name))
             .collect();
+    }
+
+    /// Returns the questions, each with the index of its step.
+    pub fn questions(&self) -> impl Iterator<Item = (usize, &Question)> {
+        let steps = self.steps.iter().enumerate();
+        steps.filter_map(|(index, step)| Some((index, step.question.as_ref()?)))
     }
 
     /// Returns the stages of all steps, each with the index of its step.

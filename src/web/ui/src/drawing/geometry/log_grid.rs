@@ -33,9 +33,6 @@ const NATURAL_WIDTH: f64 = 600.0;
 /// The maximum number of columns drawn. With seven members, this keeps the diagram under 2,000
 /// drawn shapes.
 pub const MAX_COLUMNS: u64 = 60;
-/// The column counts used in presentation mode. The smallest one that holds the log is chosen, so
-/// that the scale changes only in a few steps.
-const PRESENTATION_COLUMN_COUNTS: [u64; 4] = [3, 6, 9, 12];
 
 /// Returns the three canvas heights for `count` rows, in ascending order: minimal, with a header
 /// that shows each term's leader, and with the leader's replication progress markers as well.
@@ -44,7 +41,6 @@ pub fn canvas_heights(count: usize) -> [f64; 3] {
     let rows = |row_height: f64, bands: bool| RowLayout {
         row_height,
         shows_term_bands: bands,
-        revisions: true,
     };
     [
         rows(MIN_ROW_HEIGHT, false),
@@ -70,8 +66,6 @@ pub struct RowLayout {
     pub row_height: f64,
     /// Whether the header shows the leader of each term.
     pub shows_term_bands: bool,
-    /// Whether the header shows the revision that each entry created.
-    pub revisions: bool,
 }
 
 impl Default for RowLayout {
@@ -79,7 +73,6 @@ impl Default for RowLayout {
         Self {
             row_height: FULL_ROW_HEIGHT,
             shows_term_bands: true,
-            revisions: true,
         }
     }
 }
@@ -98,34 +91,6 @@ impl RowLayout {
         }
     }
 
-    /// Returns the canvas size and row layout for presentation mode, which has large rows and no
-    /// revisions or progress marks. The canvas is sized for a log of `entries` entries, up to the
-    /// largest column count.
-    #[must_use]
-    pub fn for_presentation(
-        panel: Size,
-        count: usize,
-        names_width: f64,
-        entries: u64,
-    ) -> (Size, Self) {
-        let rows = Self {
-            row_height: MIN_ROW_HEIGHT,
-            shows_term_bands: true,
-            revisions: false,
-        };
-        let steps = PRESENTATION_COLUMN_COUNTS.into_iter();
-        let columns = steps.clone().find(|step| *step >= entries);
-        let columns = columns.or(steps.last()).unwrap_or_default();
-        let width = names_width
-            + collapsed_column_width(columns)
-            + column_width(columns) * columns as f64
-            + RIGHT_MARGIN;
-        let scale = (panel.w / width).min(panel.h / rows.total_height(count));
-        let canvas = Size::new(panel.w / scale, panel.h / scale);
-        let row_height = rows.fit_row_height(canvas, count, 1.4 * MIN_ROW_HEIGHT);
-        (canvas, Self { row_height, ..rows })
-    }
-
     /// Returns the row height that fits `count` rows on the canvas, between the minimum and
     /// `max_height`.
     fn fit_row_height(self, canvas: Size, count: usize, max_height: f64) -> f64 {
@@ -135,7 +100,7 @@ impl RowLayout {
 
     /// Whether the marks for the leader's view of each member's progress are drawn below the rows.
     pub fn shows_progress_marks(self) -> bool {
-        self.revisions && self.row_height >= FULL_ROW_HEIGHT
+        self.row_height >= FULL_ROW_HEIGHT
     }
 
     /// Returns the y coordinate of the index header's baseline.
@@ -156,12 +121,7 @@ impl RowLayout {
     }
 
     fn header_height(self) -> f64 {
-        let revisions = if self.revisions {
-            REVISION_HEADER_HEIGHT
-        } else {
-            0.0
-        };
-        self.index_header_baseline() + 3.0 + revisions + HEADER_GAP
+        self.revisions() + 3.0 + HEADER_GAP
     }
 
     /// Returns the y coordinate of the top of a member's row.

@@ -70,9 +70,6 @@ pub struct Layout {
     pub has_short_labels: bool,
     /// Whether the canvas is narrow, in which case addresses are shown without their host.
     pub is_narrow: bool,
-    /// Whether this is the layout for presentation mode, in which names are drawn inside the
-    /// members.
-    pub is_presentation: bool,
     /// The position of each member, by member index.
     pub positions: Vec<MemberPosition>,
 }
@@ -155,7 +152,6 @@ pub fn lay_out_members(size: Size, members: usize) -> Layout {
         },
         has_short_labels: false,
         is_narrow: narrow,
-        is_presentation: false,
         positions: Vec::new(),
     };
     match shape {

@@ -10,7 +10,6 @@ pub mod labels;
 pub mod log_grid;
 pub mod members;
 pub mod menu;
-pub mod room;
 pub mod stage;
 pub mod text;
 pub mod time;

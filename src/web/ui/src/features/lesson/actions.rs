@@ -10,15 +10,16 @@ use super::{
     HEADING_SELECTOR, LessonState,
     cache::{LessonCache, fetch_lesson},
     challenge::ChallengeAction,
-    figure,
+    editor, figure,
     files::{is_ascii_armored, is_session_script, looks_like_lesson},
+    homework,
     panel::PanelView,
     question_key,
     saved_progress::SavedProgress,
 };
 use crate::{
     PanelProps,
-    features::{database_copy, share},
+    features::{database_copy, presentation, share},
     follow::TraceTarget,
     host::{PlaybackClock, Session},
     panel::program,
@@ -41,9 +42,6 @@ pub(super) enum LessonAction {
     SetExpanded(bool),
     /// Switches the panel to another view, such as the catalog.
     SetView(PanelView),
-    /// Shows the catalog in place of all other panels, because presentation mode leaves it little
-    /// space.
-    MaximizeCatalog,
     /// Searches the catalog for this query.
     Search(String),
     /// Shows the explanation of the error with this name.
@@ -79,8 +77,12 @@ pub(super) enum LessonAction {
     SkipAhead,
     /// Shows commands as their Go equivalents if `true`, or as etcdctl commands if `false`.
     ShowGo(bool),
-    /// Switches to presentation mode.
-    Present,
+    /// Goes back by one command or step, in presentation mode.
+    StepBack,
+    /// Opens the current lesson's first step in a new session.
+    RestartLesson,
+    /// Shows the dialog that saves the homework.
+    HandIn,
     /// Runs the current step's command with this index.
     RunCommand(usize),
     /// Answers the current step's question with the choice at this index.
@@ -100,6 +102,11 @@ pub(super) enum LessonAction {
     OpenText(String),
     /// Shows the editor for a user-written lesson.
     EditCustomLesson,
+    /// Shows the editor with the text of the open lesson.
+    EditOpenLesson,
+    /// Shows the editor with a lesson that repeats the session's commands.
+    DraftFromSession,
+    RestorePreviousDraft,
     /// Replaces the draft of the user-written lesson with this text.
     UpdateCustomLesson(String),
     /// Validates this text as a lesson, and opens the lesson if it passes.
@@ -125,11 +132,6 @@ pub(super) enum AutoplayPhase {
     /// A command has finished, and the user has a moment to look at its result.
     Pausing,
 }
-
-/// The CSS selector for the button that restores the other panels while one is maximized in
-/// presentation mode.
-const UNMAXIMIZE_BUTTON_SELECTOR: &str =
-    "[data-lecture=true][data-large=true] .places [data-large]";
 
 /// Brings the lesson panel into view if it is hidden. Phones show the cluster by default.
 pub(super) fn reveal_lesson_panel() {
@@ -163,11 +165,11 @@ impl LessonController {
         match action {
             LessonAction::SetExpanded(yes) => self.state.borrow_mut().is_expanded = yes,
             LessonAction::SetView(at) => {
+                browser::remove_query_params(&[editor::PARAMETER]);
                 let mut state = self.state.borrow_mut();
                 (state.view, state.is_expanded, state.pending_focus) =
                     (at, true, Some(HEADING_SELECTOR));
             }
-            LessonAction::MaximizeCatalog => self.maximize_catalog(),
             LessonAction::GoToStep(step) => self.go_to_step(step),
             LessonAction::RestartStep => {
                 let shown = self.state.borrow().progress.latest().current_step;
@@ -182,7 +184,9 @@ impl LessonController {
                 prefs::save_lessons_show_go_code(yes);
                 self.state.borrow_mut().shows_go = yes;
             }
-            LessonAction::Present => self.run_in_workbench(|| browser::click("[data-act=lecture]")),
+            LessonAction::StepBack => self.step_back(),
+            LessonAction::RestartLesson => self.restart_at_step(0),
+            LessonAction::HandIn => browser::click("[data-act=hand-in]"),
             LessonAction::SelectStep(step) if self.should_play_earlier_steps(step) => {
                 self.restart_at_step(step);
             }
@@ -212,7 +216,6 @@ impl LessonController {
                 self.reset_session_ui_state();
                 learn::leave_lesson(&self.pane.host);
                 self.pane.follow.select.emit(TraceTarget::Nothing);
-                browser::click_in_sequence(vec![UNMAXIMIZE_BUTTON_SELECTOR.to_owned()]);
                 if self.on_workbench.is_some() {
                     learn::show_lesson_catalog(&self.pane.host);
                 }
@@ -226,10 +229,13 @@ impl LessonController {
                 let error = self.open_text("", &text).err();
                 self.state.borrow_mut().error = error;
             }
-            LessonAction::EditCustomLesson => self.edit_custom_lesson(),
-            LessonAction::UpdateCustomLesson(text) => self.update_custom_lesson(&text),
-            LessonAction::ValidateCustomLesson(text) => self.validate_custom_lesson(text),
-            LessonAction::OpenWithoutValidation => self.open_custom_lesson_unvalidated(),
+            LessonAction::EditCustomLesson => self.open_editor(),
+            LessonAction::EditOpenLesson => self.edit_open_lesson(),
+            LessonAction::DraftFromSession => self.draft_from_session(),
+            LessonAction::RestorePreviousDraft => self.restore_previous_draft(),
+            LessonAction::UpdateCustomLesson(text) => self.update_draft(&text),
+            LessonAction::ValidateCustomLesson(text) => self.show_editor_with(&text, true),
+            LessonAction::OpenWithoutValidation => self.open_draft_unvalidated(),
         }
         self.redraw.force_update();
     }
@@ -237,8 +243,30 @@ impl LessonController {
     /// Opens the lab sheet, challenge, error explanation, track or lesson that the URL parameters
     /// name.
     pub(super) fn open_from_url(&self) {
-        let [sheet, task, error, door, lesson, released_step, step] =
-            learn::LESSON_PARAMETERS.map(browser::query_param);
+        let [
+            sheet,
+            task,
+            error,
+            door,
+            lesson,
+            released_step,
+            step,
+            assignment,
+            editor,
+            _submissions,
+        ] = learn::LESSON_PARAMETERS.map(browser::query_param);
+        if assignment.is_some() {
+            self.open_homework_from_url();
+            return reveal_lesson_panel();
+        }
+        if let Some(editor) = editor {
+            let from_session = editor == editor::FROM_SESSION;
+            return self.dispatch_and_show_panel(if from_session {
+                LessonAction::DraftFromSession
+            } else {
+                LessonAction::EditCustomLesson
+            });
+        }
         if let Some(sheet) = sheet.and_then(|text| Sheet::from_name(&text)) {
             self.dispatch(LessonAction::SetView(PanelView::Sheet(sheet)));
             reveal_lesson_panel();
@@ -266,14 +294,23 @@ impl LessonController {
             return self.show_raft_paper_lesson_index();
         }
         let source = self.pane.host.read(Session::lesson);
-        if is_in_course(&name) && source != Some(LessonSource::Course(name.clone())) {
+        // A presenter's link always starts at its step, even after a rehearsal. It is then removed
+        // from the URL, so that a reload continues instead.
+        let is_presenting = presentation::is_on();
+        if is_in_course(&name)
+            && (is_presenting || source != Some(LessonSource::Course(name.clone())))
+        {
             let index = |number: Option<String>| number?.parse::<usize>().ok()?.checked_sub(1);
             let head = self.find_summary(&name);
             let current = |released| {
                 head.as_ref()
                     .map_or(released, |head| head.current_index(released))
             };
-            self.open_lesson(name, index(step).or(index(released_step).map(current)));
+            let step = index(step).or(index(released_step).map(current));
+            if is_presenting {
+                return self.dispatch(LessonAction::OpenLessonAtStep(name, step.unwrap_or(0)));
+            }
+            self.open_lesson(name, step);
             // A URL with the `view` parameter asks for one panel only.
             if browser::query_param("view").is_none() {
                 reveal_lesson_panel();
@@ -359,12 +396,12 @@ impl LessonController {
         if !host.read(&is_target) && host.switch_session(is_target, new) {
             self.pane.follow.select.emit(TraceTarget::Nothing);
         }
-        browser::click_in_sequence(vec![UNMAXIMIZE_BUTTON_SELECTOR.to_owned()]);
     }
 
     /// Resets the UI state that belongs to the current session, such as the selected step, hints
     /// and challenge result.
     pub(super) fn reset_session_ui_state(&self) {
+        browser::remove_query_params(&[editor::PARAMETER]);
         let mut state = self.state.borrow_mut();
         (state.selected_step, state.hints_requested, state.view) = (None, 0, PanelView::Session);
         (state.pending_focus, state.error) = (Some(HEADING_SELECTOR), None);
@@ -405,8 +442,8 @@ impl LessonController {
             {
                 self.fork_at_step_start(&lesson.steps[after]);
             }
-            if host.read(Session::is_in_past) {
-                host.fork();
+            if !self.leave_the_past(step_index) {
+                return;
             }
             let shell = host.run_lesson_line(line);
             let mut state = self.state.borrow_mut();
@@ -439,8 +476,8 @@ impl LessonController {
             .latest()
             .next_command()
             .is_some();
-        if host.read(Session::is_in_past) {
-            host.fork();
+        if !self.leave_the_past(step_index) {
+            return;
         }
         host.run_lesson_clock_until(if has_more_lines {
             Vec::new()
@@ -490,6 +527,10 @@ impl LessonController {
 
     fn record_answer(&self, choice: usize) {
         if let Some((lesson, step_index)) = self.current_lesson_and_step() {
+            let source = self.pane.host.read(Session::lesson);
+            if let Some(mut answers) = source.as_ref().and_then(homework::load_answers) {
+                return answers.choose(step_index, choice);
+            }
             let mut state = self.state.borrow_mut();
             *state.guesses.entry(&question_key(&lesson.name, step_index)) = Some(choice);
         }
@@ -581,7 +622,7 @@ impl LessonController {
         if !looks_like_lesson(name, text) && parse(name, text).is_err() {
             return self.open_article(text);
         }
-        self.validate_custom_lesson(text.to_owned());
+        self.show_editor_with(text, true);
         Ok(())
     }
 }

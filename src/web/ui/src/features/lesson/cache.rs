@@ -46,10 +46,8 @@ impl LessonCache {
 /// Fetches and parses a built-in lesson, along with its programs and snapshot. Returns `None` if
 /// any of that fails.
 pub(super) async fn fetch_lesson(name: &str) -> Option<Lesson> {
-    // Lesson files have the extension `.story`.
-    let file = format!("{}.story", base_lesson_name(name));
-    let text = assets::fetch_text(&format!("./lessons/{file}")).await?;
-    let mut lesson = parse(&file, &text).ok()?;
+    let text = assets::fetch_lesson_text(name).await?;
+    let mut lesson = parse(base_lesson_name(name), &text).ok()?;
     if lesson.name != name {
         lesson = lesson.with_rule_disabled();
     }

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::{
     actions::LessonAction,
-    challenge, figure, files,
+    challenge, demos, files,
     panel::{PanelView, Props},
     prose::strip_markup,
     search,
@@ -118,7 +118,7 @@ fn render_sections(props: &Props) -> impl Iterator<Item = Html> {
             section(
                 strings.demos,
                 strings.demos_about,
-                figure::render_teacher_section(props),
+                demos::render_teacher_section(props),
             ),
         ),
         (

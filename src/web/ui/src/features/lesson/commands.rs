@@ -55,9 +55,12 @@ pub(super) fn render_command_card(props: &Props, lesson: &Lesson, step: &Step) -
         ),
         _ => (strings.resume, Glyph::Play, LessonAction::Continue),
     };
+    let is_end = is_finished && progress.current_step + 1 == lesson.steps.len();
+    let needs_answer = props.needs_answer();
     let shows_go = props.shows_go && !step.go.is_empty();
     let status = match progress.awaited.filter(|_| is_waiting) {
         Some(awaited) => (strings.waiting)(awaited),
+        None if needs_answer => props.words.teaching.answer_first,
         None => "",
     };
     html! {
@@ -74,10 +77,14 @@ pub(super) fn render_command_card(props: &Props, lesson: &Lesson, step: &Step) -
             }
             <div key="buttons" class="player-buttons">
                 <div>
+                    if props.is_presenting {
+                        <button type="button" class="button" data-clicker="back" aria-label={props.words.teaching.step_back}
+                            title={props.words.teaching.step_back} onclick={props.on_click(LessonAction::StepBack)}>{ icon(Glyph::Left) }</button>
+                    }
                     <p role="status" aria-live="off">{ announce::render_text_and_read_aloud(status) }</p>
                     if is_finished {
                         { render_up_next(props, lesson) }
-                    } else if !is_waiting {
+                    } else if !is_waiting && !needs_answer {
                         if !step.go.is_empty() { { render_etcdctl_or_go_toggle(props) } }
                         if remaining > 1 && !is_hidden && !props.shows {
                             <button type="button" class="player-link" onclick={props.on_click(LessonAction::RunAllCommands)}>{ (strings.run_all)(remaining) }</button>
@@ -89,7 +96,9 @@ pub(super) fn render_command_card(props: &Props, lesson: &Lesson, step: &Step) -
                     }
                 </div>
                 <button type="button" id={MAIN_BUTTON_ID} data-testid="player-button" data-playing={is_waiting.to_string()}
-                    data-finished={is_finished.to_string()} onclick={props.on_click(action)}>
+                    // A press too many on the clicker must not leave the lesson.
+                    data-clicker={(!is_end).then_some("forward")} aria-disabled={needs_answer.then_some("true")}
+                    data-finished={is_finished.to_string()} onclick={(!needs_answer).then(|| props.on_click(action))}>
                     { icon(glyph) }{ label }
                 </button>
             </div>
@@ -106,6 +115,16 @@ fn finished_step_button(props: &Props, lesson: &Lesson) -> (&'static str, Glyph,
             props.words.learn.next,
             Glyph::Right,
             LessonAction::GoToStep(next),
+        ),
+        _ if props.homework.is_some() => (
+            props.words.teaching.hand_in,
+            Glyph::Share,
+            LessonAction::HandIn,
+        ),
+        _ if props.is_presenting => (
+            props.words.teaching.all_demos,
+            Glyph::Book,
+            LessonAction::SetView(PanelView::Catalog),
         ),
         Some(head) => (
             props.words.player.next_lesson,
@@ -125,7 +144,10 @@ fn render_up_next(props: &Props, lesson: &Lesson) -> Html {
         Some(step) => (props.words.learn.up_next, Some(&step.title)),
         None => (
             props.words.player.lesson_done,
-            props.next_lesson().map(|head| &head.title),
+            props
+                .next_lesson()
+                .filter(|_| props.homework.is_none() && !props.is_presenting)
+                .map(|head| &head.title),
         ),
     };
     let title = title.map(|title| strip_markup((props.words.lesson.text)(title)));

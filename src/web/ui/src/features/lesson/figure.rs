@@ -17,8 +17,7 @@ use crate::drawing::{
     icon::{Glyph, icon},
 };
 use session::lesson::{
-    CLASSROOM_DEMOS, ClassroomDemo, FIGURES, Figure, Lesson, LessonSource, Step, base_lesson_name,
-    is_in_course,
+    FIGURES, Figure, Lesson, LessonSource, Step, base_lesson_name, is_in_course,
 };
 
 /// The value of the `lesson` URL parameter that opens the index of the Raft paper's figures.
@@ -110,61 +109,6 @@ pub(super) fn render_data_loss_button(
             { label }
         </button>
     })
-}
-
-/// Renders the list of classroom demos. Each button opens a lesson at the step that demonstrates
-/// one event.
-fn render_demo_list(props: &Props, list_name: &str) -> Html {
-    let row = |moment: ClassroomDemo| {
-        let ClassroomDemo { lesson, step, .. } = moment;
-        let open = props.on_click(LessonAction::OpenLessonAtStep(lesson.to_owned(), step));
-        html! {
-            <li key={lesson}>
-                <button class={(list_name == "room").then_some("button")} data-kind="small"
-                    data-testid={format!("{list_name}-{lesson}")} onclick={open}>
-                    <span>{ props.words.language.localize(&moment) }</span>
-                </button>
-            </li>
-        }
-    };
-    html! {
-        <ul class="moments" aria-label={props.words.lesson.demos}>
-            { for CLASSROOM_DEMOS.map(row) }
-        </ul>
-    }
-}
-
-/// Renders the menu that presentation mode shows in place of the catalog: the classroom demos and a
-/// button for all lessons.
-pub(super) fn render_presentation_menu(props: &Props) -> Html {
-    let strings = &props.words.lesson;
-    html! {
-        <nav class="for-room" aria-label={strings.lessons}>
-            { render_demo_list(props, "room") }
-            <button type="button" class="button" data-kind="small" data-act="all-lessons"
-                onclick={props.on_click(LessonAction::MaximizeCatalog)}>{ strings.all }</button>
-            if props.has_lesson_article_or_challenge() {
-                <button type="button" class="button" data-kind="small"
-                    onclick={props.on_click(LessonAction::SetView(PanelView::Session))}>{ strings.to_lesson }</button>
-            }
-        </nav>
-    }
-}
-
-/// Renders the classroom demos, and buttons for presentation mode and the index of the Raft paper's
-/// figures.
-pub(super) fn render_teacher_section(props: &Props) -> Html {
-    html! {
-        <>
-            { render_demo_list(props, "moment") }
-            <p class="besides">
-                <button type="button" class="button" data-kind="small" onclick={props.on_click(LessonAction::Present)}>
-                    { icon(Glyph::Eye) }{ props.words.lesson.presentation_mode }
-                </button>
-            </p>
-            { render_figure_index_link(props) }
-        </>
-    }
 }
 
 /// Renders the Raft rule that a lesson is about, a button to toggle the rule, and where etcd

@@ -89,6 +89,11 @@ pub(super) fn render_import_export_controls(props: &Props) -> Html {
             <button type="button" class="button" data-kind="small" onclick={props.on_click(LessonAction::EditCustomLesson)}>
                 { strings.own_lesson }
             </button>
+            if !props.has_lesson_article_or_challenge() {
+                <button type="button" class="button" data-kind="small" onclick={props.on_click(LessonAction::DraftFromSession)}>
+                    { props.words.editor.from_session }
+                </button>
+            }
             <label class="button" data-kind="small">
                 <input type="file" class="unseen" onchange={choose} />
                 { strings.open_file }

@@ -9,11 +9,14 @@ mod cache;
 mod catalog;
 mod challenge;
 mod chip;
+mod clicker;
 mod commands;
-mod custom;
+mod demos;
+mod editor;
 mod error;
 mod figure;
 mod files;
+mod homework;
 mod links;
 mod navigation;
 mod panel;
@@ -35,10 +38,11 @@ use crate::{
     drawing::memo::AlwaysEqual,
     features::{
         article::{StableHost, open_dialog},
+        class::ClassDialog,
         glossary::GlossaryPopover,
-        sheet::ClassDialog,
+        presentation,
     },
-    host::{Host, Session},
+    host::Session,
     name_map::NameMap,
     panel::terminal::{self, tab_id},
     platform::{browser, prefs, rest::use_is_fully_loaded},
@@ -47,8 +51,9 @@ use crate::{
 use ::article::ArticleChecker;
 use actions::{AutoplayPhase, LessonAction, LessonController};
 use cache::LessonCache;
-use custom::CustomLessonState;
-use panel::{ClockState, CustomLessonDraft, Panel, PanelView};
+use editor::EditorState;
+pub(crate) use editor::{FROM_SESSION, PARAMETER as EDITOR_PARAMETER};
+use panel::{ClockState, Panel, PanelView};
 use progress::ProgressTracker;
 use saved_progress::SavedProgress;
 use session::{
@@ -57,7 +62,7 @@ use session::{
 };
 
 /// The CSS selector for the heading that receives focus when the panel's content changes.
-const HEADING_SELECTOR: &str = "#player-title, .catalog-top [tabindex], .lesson [aria-current] h3 button, \
+const HEADING_SELECTOR: &str = "#player-title, .catalog-top [tabindex], .presentation-menu h1, .lesson [aria-current] h3 button, \
      .lesson .sheet h2, .lesson .error h2, .lesson .task h2, \
      .lesson .figures h3 button";
 
@@ -87,8 +92,7 @@ struct LessonState {
     search_results: Option<Rc<Vec<search::SearchResult>>>,
     corpus: Option<search::SearchCorpus>,
     is_fetching_corpus: bool,
-    /// The validation state of the user-written lesson.
-    custom_lesson: CustomLessonState,
+    editor: EditorState,
     /// The result of the challenge at the time it was submitted.
     challenge_result: Option<Rc<TaskResult>>,
     /// Whether the user has revealed the challenge's solution.
@@ -169,10 +173,21 @@ pub(crate) fn LessonPanel(Props { pane, learn }: &Props) -> Html {
         });
     }
     let mut state = state.borrow_mut();
+    let is_presenting = presentation::is_on();
+    if is_presenting && state.selected_step.is_none() {
+        state.selected_step = clicker::saved_step(&pane.host);
+    }
     let selected_step = state.selected_step;
     let progress = state
         .progress
         .refresh(&pane.host, lesson.as_deref(), selected_step);
+    let mut answers = source.as_ref().and_then(homework::load_answers);
+    if let Some(lesson) = &lesson {
+        clicker::save_step(&pane.host, is_presenting.then_some(progress.current_step));
+        if let Some(answers) = &mut answers {
+            homework::lock_revealed_answers(answers, lesson, &progress);
+        }
+    }
     let step = lesson
         .as_ref()
         .filter(|_| learn.is_none())
@@ -185,9 +200,7 @@ pub(crate) fn LessonPanel(Props { pane, learn }: &Props) -> Html {
         }),
         |tab| {
             if let Some(tab) = tab.filter(|_| browser::query_param("view").is_none()) {
-                browser::click_in_sequence(vec![format!(
-                    "[data-shown~=inspector][data-lecture=false] #tab-{tab}"
-                )]);
+                browser::click_in_sequence(vec![format!("[data-shown~=inspector] #tab-{tab}")]);
             }
         },
     );
@@ -200,9 +213,11 @@ pub(crate) fn LessonPanel(Props { pane, learn }: &Props) -> Html {
             Rc::make_mut(&mut state.saved_progress).record_lesson(head, steps);
         }
     }
-    let guess = lesson.as_ref().and_then(|lesson| {
-        let name = question_key(&lesson.name, progress.current_step);
-        *state.guesses.get(&name)?
+    let guess = lesson.as_ref().and_then(|lesson| match &answers {
+        Some(answers) => answers.choice(progress.current_step),
+        None => *state
+            .guesses
+            .get(&question_key(&lesson.name, progress.current_step))?,
     });
     let is_loading = missing.is_some() && state.error.is_none();
     let whole = pane.host.is_startup_complete();
@@ -238,7 +253,11 @@ pub(crate) fn LessonPanel(Props { pane, learn }: &Props) -> Html {
         guess,
         hints: state.hints_requested,
         shows: state.autoplay.is_some(),
-        own: custom_lesson_draft(&state, &pane.host),
+        editor: state.editor.view.clone(),
+        is_presenting,
+        is_editable: editor::editable_text(&pane.host, answers.is_some()).is_some(),
+        homework: answers,
+        source,
         trouble: state.error.clone(),
         past: pane.host.read(Session::is_in_past),
         time: ClockState::from_clock(&pane.host.clock()),
@@ -250,7 +269,7 @@ pub(crate) fn LessonPanel(Props { pane, learn }: &Props) -> Html {
         Some((stable_pane, _)) => render_panel_with_diagrams(panel, stable_pane),
         None => html! { <Panel ..panel /> },
     };
-    html! { <>{ panel }<ClassDialog words={pane.words} />{ deferred }</> }
+    html! { <>{ panel }<ClassDialog words={pane.words} host={StableHost(pane.host.clone())} />{ deferred }</> }
 }
 
 /// Returns the name of the Workbench inspector tab that corresponds to a lesson diagram, if there
@@ -286,18 +305,6 @@ fn render_panel_with_diagrams(panel: panel::Props, pane: &PanelProps) -> Html {
             <Panel ..panel />
             if !is_page { <pictures::Pictures pane={pane.clone()} visit={pane.host.session_id()} {lesson} seen={progress} /> }
         </main>
-    }
-}
-
-/// Returns the text and validation status of the user-written lesson, or an empty draft if its
-/// editor is not shown.
-fn custom_lesson_draft(state: &LessonState, host: &Host) -> CustomLessonDraft {
-    if state.view != PanelView::CustomLesson {
-        return CustomLessonDraft::default();
-    }
-    CustomLessonDraft {
-        text: custom::draft_text(host).into(),
-        validation: state.custom_lesson.validation.clone(),
     }
 }
 

@@ -5,31 +5,14 @@ use wasm_bindgen_futures::spawn_local;
 use super::{
     HEADING_SELECTOR,
     actions::{AutoplayPhase, LessonController, reveal_lesson_panel},
-    panel::PanelView,
+    homework,
 };
-use crate::platform::browser;
 use session::{
     Seek, Session,
     lesson::{DISABLED_RULE_SUFFIX, Lesson, LessonSource, Step},
 };
 
-/// The CSS selector for the button that maximizes the lesson panel in presentation mode.
-const MAXIMIZE_BUTTON_SELECTOR: &str =
-    "[data-lecture=true]:not([data-large=true]) [data-place=story]";
-
 impl LessonController {
-    /// Shows the lesson catalog in place of all other panels, because in presentation mode the
-    /// lesson panel is too small for the catalog.
-    pub(super) fn maximize_catalog(&self) {
-        let mut state = self.state.borrow_mut();
-        (state.is_expanded, state.view) = (true, PanelView::Catalog);
-        // Wait until the panel has been rendered expanded.
-        spawn_local(async {
-            browser::sleep_ms(0).await;
-            browser::click(MAXIMIZE_BUTTON_SELECTOR);
-        });
-    }
-
     /// Fetches a lesson and switches to its session, at the start of `step` if given. Otherwise, a
     /// lesson that the user started earlier resumes where they left off.
     pub(super) fn open_lesson(&self, name: String, step: Option<usize>) {
@@ -37,20 +20,29 @@ impl LessonController {
         spawn_local(async move {
             let source = LessonSource::Course(name.clone());
             if controller.ensure_lesson_loaded(&name).await {
+                // Opening homework at a later step would do the earlier steps for the student.
+                let is_homework = homework::load_answers(&source).is_some();
+                let step = step.filter(|_| !is_homework);
                 let lesson = controller.state.borrow_mut().lesson_cache.get(&source);
                 let is_at_step = |session: &Session| {
                     let lesson = lesson.as_ref().zip(step);
                     session.lesson().as_ref() == Some(&source)
-                        && lesson.is_none_or(|(lesson, step)| lesson.is_at_step(session, step))
+                        && lesson.is_none_or(|(lesson, step)| {
+                            lesson.is_at_step(session, step)
+                                && session.step_command_positions(lesson, step).is_empty()
+                        })
                 };
-                let saved = controller.find_summary(&name).map(|head| {
-                    controller
-                        .state
-                        .borrow()
-                        .saved_progress
-                        .completed_steps(&head)
-                        % head.steps
-                });
+                let saved = controller
+                    .find_summary(&name)
+                    .filter(|_| !is_homework)
+                    .map(|head| {
+                        controller
+                            .state
+                            .borrow()
+                            .saved_progress
+                            .completed_steps(&head)
+                            % head.steps
+                    });
                 let open = || {
                     lesson
                         .as_ref()?

@@ -8,7 +8,9 @@ use yew::prelude::*;
 
 use super::{
     actions::LessonAction,
-    catalog, challenge, custom, error, figure, files,
+    catalog, challenge, demos,
+    editor::{Editor, EditorView},
+    error, figure, files,
     player::render_step_player,
     progress::LessonProgress,
     prose::{render_prose, strip_markup},
@@ -24,6 +26,8 @@ use crate::{
     },
     features::{
         article::{Article, StableHost},
+        homework::{Answers, AssignButton, HomeworkBar},
+        presentation,
         sheet::Worksheet,
     },
     host::PlaybackClock,
@@ -32,7 +36,7 @@ use crate::{
 };
 use session::{
     errors::KnownError,
-    lesson::{Door, Lesson, LessonSummary, base_lesson_name},
+    lesson::{Door, Lesson, LessonSource, LessonSummary, base_lesson_name},
     sheet::Sheet,
     task::{Task, TaskResult},
 };
@@ -64,32 +68,16 @@ pub(super) enum PanelView {
     /// none.
     #[default]
     Session,
+    /// The catalog or, in presentation mode, the list of demos.
     Catalog,
+    /// The catalog, even in presentation mode.
+    AllLessons,
     Sheet(Sheet),
     Error(Rc<KnownError>),
     /// The index of lessons on the Raft paper's figures.
     Figures,
     /// The editor for a user-written lesson.
     CustomLesson,
-}
-
-/// The validation status of a user-written lesson.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) enum Validation {
-    /// The current text has not been validated.
-    #[default]
-    NotStarted,
-    /// Validation is running.
-    InProgress,
-    /// Validation failed at this line number, with the message in English and Chinese.
-    Failed(usize, [String; 2]),
-}
-
-/// The current text of a user-written lesson, and its validation status.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct CustomLessonDraft {
-    pub text: AttrValue,
-    pub validation: Validation,
 }
 
 #[derive(Clone, PartialEq, Properties)]
@@ -137,8 +125,13 @@ pub(super) struct Props {
     pub hints: usize,
     /// Whether the current step's commands are being run automatically.
     pub shows: bool,
-    /// The draft of the user-written lesson. Empty unless its editor is shown.
-    pub own: CustomLessonDraft,
+    pub editor: EditorView,
+    pub is_presenting: bool,
+    /// Whether the open lesson is a custom one that the user may edit.
+    pub is_editable: bool,
+    /// The student's answers, if the open lesson is homework.
+    pub homework: Option<Answers>,
+    pub source: Option<LessonSource>,
     /// The error message to show after a lesson, challenge or file failed to open.
     pub trouble: Option<String>,
     /// Whether the user has rewound the session and is viewing the past.
@@ -183,10 +176,47 @@ impl Props {
             .nth(1)
     }
 
+    /// Whether the lesson is homework, and the student must answer before running the step.
+    pub(super) fn needs_answer(&self) -> bool {
+        let step = self.seen.current_step;
+        let has_question = self
+            .lesson
+            .as_ref()
+            .and_then(|lesson| lesson.steps.get(step)?.question.as_ref())
+            .is_some();
+        has_question
+            && self.guess.is_none()
+            && self
+                .homework
+                .as_ref()
+                .is_some_and(|answers| !answers.is_locked(step))
+    }
+
+    /// Whether the user may go to a step. Homework is done in order, because a jump would play the
+    /// earlier steps for the student.
+    pub(super) fn can_go_to_step(&self, step: usize) -> bool {
+        self.homework.is_none() || self.seen.steps_done.iter().take(step).all(|done| *done)
+    }
+
+    /// Renders the student's bar if the open lesson is homework.
+    pub(super) fn render_homework_bar(&self) -> Option<Html> {
+        let lesson = self.homework.as_ref().and(self.lesson.clone())?;
+        let on_discard = self.on_click(LessonAction::RestartLesson);
+        Some(
+            html! { <HomeworkBar key="homework" words={self.words} host={self.host.clone()} {lesson} {on_discard} /> },
+        )
+    }
+
+    /// Renders the teacher's button, unless the open lesson is already homework.
+    pub(super) fn render_assign_button(&self) -> Option<Html> {
+        let source = self.source.clone().filter(|_| self.homework.is_none())?;
+        Some(html! { <AssignButton words={self.words} {source} /> })
+    }
+
     /// Whether the panel shows the catalog.
     pub(super) fn is_catalog(&self) -> bool {
         match self.look {
-            PanelView::Catalog => true,
+            PanelView::Catalog | PanelView::AllLessons => true,
             PanelView::Session => !self.has_lesson_article_or_challenge() && !self.comes,
             PanelView::Sheet(_)
             | PanelView::Error(_)
@@ -198,6 +228,7 @@ impl Props {
 
 #[component]
 pub(super) fn Panel(props: &Props) -> Html {
+    presentation::use_fitted_text(props.is_presenting);
     let announcement = html! { <p class="unseen" role="status" aria-live="off">{ announce::render_text_and_read_aloud(progress_announcement(props)) }</p> };
     let error = props.trouble.as_ref().map(|error| {
         html! {
@@ -227,7 +258,9 @@ pub(super) fn Panel(props: &Props) -> Html {
         (PanelView::Error(known), _) => html! {
             <div class="lesson-body">{ error::render_error_explanation(props, known) }</div>
         },
-        (PanelView::CustomLesson, _) => custom::render_custom_lesson_editor(props),
+        (PanelView::CustomLesson, _) => {
+            html! { <Editor words={props.words} view={props.editor.clone()} dispatch={props.act.clone()} /> }
+        }
         (PanelView::Figures, _) => figure::render_figure_index(props),
         (PanelView::Session, Some(lesson)) => render_lesson(props, lesson),
         _ if props.comes => html! {
@@ -237,9 +270,9 @@ pub(super) fn Panel(props: &Props) -> Html {
         },
         (PanelView::Session, None) => match props.task {
             Some(task) => challenge::render_challenge(props, task),
-            None => catalog::render_catalog(props),
+            None => render_catalog_or_demos(props),
         },
-        _ => catalog::render_catalog(props),
+        _ => render_catalog_or_demos(props),
     };
     html! {
         <aside class="panel lesson" aria-label={props.words.app.lesson} data-testid="story"
@@ -252,7 +285,6 @@ pub(super) fn Panel(props: &Props) -> Html {
                     { icon(Glyph::Left) }{ props.words.lesson.all }
                 </button>
             }
-            if props.whole && !props.is_in_learn && props.is_catalog() { { figure::render_presentation_menu(props) } }
             if props.open {
                 { error }
                 if let Some(text) = article {
@@ -264,6 +296,13 @@ pub(super) fn Panel(props: &Props) -> Html {
             }
             { announcement }
         </aside>
+    }
+}
+
+fn render_catalog_or_demos(props: &Props) -> Html {
+    match props.is_presenting && props.look != PanelView::AllLessons {
+        true => demos::render_presentation_menu(props),
+        false => catalog::render_catalog(props),
     }
 }
 
@@ -360,6 +399,7 @@ fn render_lesson(props: &Props, lesson: &Lesson) -> Html {
     html! {
         <>
             <div class="lesson-body">
+                { props.render_homework_bar() }
                 <h2>{ (strings.text)(&lesson.title) }</h2>
                 <p>{ render_prose((strings.text)(&lesson.about)) }</p>
                 if let Some(shown) = &lesson.figure { { figure::render_raft_rule_box(props, lesson, shown) } }
@@ -368,9 +408,10 @@ fn render_lesson(props: &Props, lesson: &Lesson) -> Html {
                     { catalog::render_references(props, &lesson.references) }
                     { render_lesson_end(props) }
                 }
-                if props.current_lesson_summary().is_none() && !lesson.is_rule_disabled() {
+                { props.render_assign_button() }
+                if props.is_editable {
                     <button type="button" class="button" data-kind="small"
-                        onclick={props.on_click(LessonAction::EditCustomLesson)}>
+                        onclick={props.on_click(LessonAction::EditOpenLesson)}>
                         { icon(Glyph::Pen) }{ strings.edit_own }
                     </button>
                 }
@@ -379,12 +420,6 @@ fn render_lesson(props: &Props, lesson: &Lesson) -> Html {
             <div class="lesson-foot">
                 <button class="button leave" data-kind="quiet" onclick={props.on_click(LessonAction::Leave)}>
                     { strings.leave }
-                </button>
-                // Presentation mode hides the header, so the footer has its own catalog button.
-                <button type="button" class="button others" data-kind="quiet" data-shape="square"
-                    aria-label={strings.lessons} title={strings.lessons} aria-description=""
-                    onclick={props.on_click(LessonAction::SetView(PanelView::Catalog))}>
-                    { icon(Glyph::Book) }
                 </button>
                 { render_adjacent_step_button(props, lesson, props.seen.current_step.checked_sub(1)) }
                 { render_adjacent_step_button(props, lesson, Some(props.seen.current_step + 1)) }
@@ -458,7 +493,7 @@ fn render_adjacent_step_button(props: &Props, lesson: &Lesson, step_index: Optio
     let is_primary = is_next && props.seen.steps_done.get(props.seen.current_step) == Some(&true);
     html! {
         <button class={classes!("button", if is_next { "after" } else { "before" })}
-            data-kind={is_primary.then_some("main")} aria-label={name(&strip_markup(title))}
+            disabled={!props.can_go_to_step(step_index)} data-kind={is_primary.then_some("main")} aria-label={name(&strip_markup(title))}
             onclick={props.on_click(LessonAction::SelectStep(step_index))}>
             if !is_next {
                 { icon(Glyph::Left) }

@@ -36,14 +36,15 @@ pub(super) fn render_step_player(props: &Props, lesson: &Lesson) -> Html {
     let hints = &step.hints[..props.hints.min(step.hints.len())];
     html! {
         <>
+            <div key="homework">{ props.render_homework_bar() }</div>
             { render_progress_bar(props, lesson) }
             <div key={format!("{} {index}", lesson.name)} class="player-text" tabindex="0" role="group"
-                aria-labelledby="player-title">
+                aria-labelledby="player-title" data-finished={is_finished.to_string()}>
                 <h1 id="player-title" tabindex="-1">{ render_prose((strings.text)(&step.title)) }</h1>
                 { for step.says.iter().chain(hints).map(paragraph) }
                 if let Some(asked) = &step.question { { render_question(props, asked, is_finished) } }
                 if is_finished || props.seen.data_loss_at.is_some() { { step::render_step_explanation(props, step) } }
-                if is_finished && props.seen.data_loss_at.is_none() && !step.damage.is_empty() {
+                if is_finished && props.homework.is_none() && props.seen.data_loss_at.is_none() && !step.damage.is_empty() {
                     { figure::render_data_loss_button(props, lesson, strings.see_failure) }
                 }
                 if let Some(shown) = lesson.figure.as_ref().filter(|_| lesson.is_rule_disabled() || (is_last && is_finished)) {
@@ -66,7 +67,7 @@ fn render_progress_bar(props: &Props, lesson: &Lesson) -> Html {
         html! {
             <li data-testid={format!("step-{}", index + 1)} data-state={props.seen.step_state_name(index)}
                 aria-current={(index == current_step).then_some("step")}>
-                <button type="button" aria-label={name.clone()} title={name} onclick={props.on_click(LessonAction::GoToStep(index))} />
+                <button type="button" aria-label={name.clone()} title={name} disabled={!props.can_go_to_step(index)} onclick={props.on_click(LessonAction::GoToStep(index))} />
             </li>
         }
     };
@@ -76,23 +77,25 @@ fn render_progress_bar(props: &Props, lesson: &Lesson) -> Html {
                 onclick={props.on_click(LessonAction::SetView(PanelView::Catalog))}>{ icon(Glyph::Left) }</button>
             <p>{ strip_markup((strings.text)(&lesson.title)) }</p>
             <small>{ format!("{}/{}", current_step + 1, lesson.steps.len()) }</small>
+            <div class="player-tools">
+                if props.is_editable {
+                    <button type="button" class="button" title={strings.edit_own} onclick={props.on_click(LessonAction::EditOpenLesson)}>
+                        { icon(Glyph::Pen) }<span>{ strings.edit_own }</span>
+                    </button>
+                }
+                { props.render_assign_button() }
+            </div>
             <ol>{ for lesson.steps.iter().enumerate().map(segment) }</ol>
         </nav>
     }
 }
 
-/// Renders the end of a finished lesson: its sources and a challenge on the same topic. A
-/// user-written lesson also gets an edit button.
+/// Renders the end of a finished lesson: its sources and a challenge on the same topic.
 fn render_lesson_end(props: &Props, lesson: &Lesson) -> Html {
     html! {
         <div class="player-ending">
             { catalog::render_references(props, &lesson.references) }
             { challenge::render_related_challenge_link(props, &lesson.name) }
-            if props.current_lesson_summary().is_none() && !lesson.is_rule_disabled() {
-                <button type="button" class="button" onclick={props.on_click(LessonAction::EditCustomLesson)}>
-                    { icon(Glyph::Pen) }{ props.words.lesson.edit_own }
-                </button>
-            }
         </div>
     }
 }

@@ -166,6 +166,26 @@ impl ProgressTracker {
     }
 }
 
+/// Returns the opening of a step whose first command has already been run, as after a reload or a rewind.
+fn opening_from_history(session: &Session, lesson: &Lesson, index: usize) -> Option<StepOpening> {
+    let (step, positions) = (
+        &lesson.steps[index],
+        session.step_command_positions(lesson, index),
+    );
+    let at = positions.first()?.stamp.time;
+    let already_run = &step.lines[..positions.len()];
+    let typed_earlier = |(line, times): (_, usize)| {
+        times.saturating_sub(already_run.iter().filter(|ran| *ran == line).count())
+    };
+    let times_typed = step
+        .lines
+        .iter()
+        .zip(session.times_typed(step, at))
+        .map(typed_earlier)
+        .collect();
+    Some(StepOpening { at, times_typed })
+}
+
 /// Computes the progress from the session, except for the last completed step. Records in
 /// `openings` when the current step was opened.
 fn read_progress(
@@ -181,12 +201,16 @@ fn read_progress(
     let step = &lesson.steps[current_step];
     let now = session.now();
     // A step that is already done counts every command since the start.
-    let opening = || match done[current_step] {
-        true => StepOpening {
+    let opening = || match (
+        opening_from_history(session, lesson, current_step),
+        done[current_step],
+    ) {
+        (Some(opening), _) => opening,
+        (None, true) => StepOpening {
             at: Micros::ZERO,
             times_typed: Vec::new(),
         },
-        false => StepOpening {
+        (None, false) => StepOpening {
             at: now,
             times_typed: session.times_typed(step, now),
         },

@@ -20,6 +20,7 @@ pub(super) fn render_question(props: &Props, question: &Question, reveals: bool)
     // correct. Reveal that as soon as the user has chosen.
     let (right, feedback) = match (question.is_conceptual(), props.guess) {
         (true, Some(guess)) => (Some(0), strings.quiz_feedback[usize::from(guess == 0)]),
+        (true, None) if reveals && props.is_presenting => (Some(0), ""),
         (false, Some(_)) if answer.is_none() => (None, strings.try_it),
         _ => (answer, ""),
     };
@@ -51,10 +52,14 @@ fn render_choice(props: &Props, choice: &Choice, index: usize, right: Option<usi
     let strings = &props.words.lesson;
     let guessed = props.guess == Some(index);
     let right = right.map(|right| right == index);
+    let is_locked = props
+        .homework
+        .as_ref()
+        .is_some_and(|answers| answers.is_locked(props.seen.current_step));
     let name = format!("guess-{}", props.seen.current_step);
     html! {
         <label key={index} data-right={right.map(|yes| yes.to_string())}>
-            <input type="radio" {name} checked={guessed} disabled={right.is_some()}
+            <input type="radio" {name} checked={guessed} disabled={right.is_some() || is_locked}
                 onclick={props.on_click(LessonAction::ChooseAnswer(index))} />
             <span>{ prose::render_prose((strings.text)(&choice.text)) }</span>
             if right == Some(true) {

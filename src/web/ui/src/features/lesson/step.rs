@@ -29,7 +29,7 @@ pub(super) fn render_step(props: &Props, lesson: &Lesson, index: usize) -> Html 
             aria-current={is_current.then_some("step")}>
             <h3>
                 <button id={format!("step-{}", index + 1)} aria-expanded={is_current.to_string()}
-                    onclick={props.on_click(LessonAction::SelectStep(index))}>
+                    disabled={!props.can_go_to_step(index)} onclick={props.on_click(LessonAction::SelectStep(index))}>
                     if is_done {
                         <i class="mark" role="img" aria-label={strings.done}>
                             { icon(Glyph::Check) }
@@ -128,6 +128,9 @@ fn render_correct_answer(props: &Props, step: &Step) -> Option<Html> {
 /// stay hidden until the user asks for them or has tried one.
 fn render_hints_and_commands(props: &Props, step: &Step, done: bool) -> Html {
     let strings = &props.words.lesson;
+    if props.needs_answer() {
+        return html! { <p class="aside">{ props.words.teaching.answer_first }</p> };
+    }
     let shown_hints = &step.hints[..props.hints.min(step.hints.len())];
     let tried = done || props.seen.command_runs.iter().any(Option::is_some);
     let shows_commands = tried || props.hints > step.hints.len() || step.hints.is_empty();

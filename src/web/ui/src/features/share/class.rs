@@ -58,8 +58,6 @@ struct QrCode {
 #[component]
 pub(super) fn ClassroomOptions(props: &Props) -> Html {
     let strings = &props.words.share;
-    let is_requested = use_state_eq(|| false);
-    let qr_code = use_qr_code(&props.link, *is_requested);
     // Save on every keystroke, because the dialog can re-render while the user is typing.
     let oninput = {
         let (host, on_edit) = (props.host.clone(), props.writes.clone());
@@ -72,10 +70,6 @@ pub(super) fn ClassroomOptions(props: &Props) -> Html {
         })
     };
     let onchange = props.remake.reform(|_: Event| ());
-    let request_qr_code = {
-        let is_requested = is_requested.setter();
-        Callback::from(move |_: MouseEvent| is_requested.set(true))
-    };
     html! {
         <>
             <label class="share-row">
@@ -84,15 +78,29 @@ pub(super) fn ClassroomOptions(props: &Props) -> Html {
                     {onchange}
                     value={link_question(&props.host)} placeholder={strings.question_placeholder} />
             </label>
-            { match &qr_code {
-                None => html! {
-                    <button type="button" class="button" onclick={request_qr_code}>{ strings.qr_code }</button>
-                },
-                Some(WorkerMessage::QrCode(side, path)) => render_qr_code(*side, path, props.words),
-                Some(WorkerMessage::TooLong) => html! { <p>{ strings.qr_too_long }</p> },
-                Some(_) => html! { <p>{ strings.qr_failed }</p> },
-            } }
+            <QrCodeButton words={props.words} link={props.link.clone()} />
         </>
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct QrCodeProps {
+    pub(crate) words: &'static Strings,
+    pub(crate) link: String,
+}
+
+/// A button that is replaced by the link's QR code when it is pressed.
+#[component]
+pub(crate) fn QrCodeButton(props: &QrCodeProps) -> Html {
+    let strings = &props.words.share;
+    let is_requested = use_state_eq(|| false);
+    match use_qr_code(&props.link, *is_requested) {
+        None => html! {
+            <button type="button" class="button" onclick={move |_| is_requested.set(true)}>{ strings.qr_code }</button>
+        },
+        Some(WorkerMessage::QrCode(side, path)) => render_qr_code(side, &path, props.words),
+        Some(WorkerMessage::TooLong) => html! { <p>{ strings.qr_too_long }</p> },
+        Some(_) => html! { <p>{ strings.qr_failed }</p> },
     }
 }
 

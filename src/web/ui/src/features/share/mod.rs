@@ -11,6 +11,7 @@ mod notice;
 mod offline;
 mod panel;
 
+pub(crate) use class::QrCodeButton;
 pub(crate) use compression::gunzip_if_needed;
 pub use notice::{render_link_notice, switch_session_label};
 pub(crate) use offline::{ID as OFFLINE, OfflineDialog};
@@ -203,4 +204,16 @@ pub(crate) async fn copy_to_clipboard(text: &str) -> bool {
         Some(promise) => JsFuture::from(promise).await.is_ok(),
         None => false,
     }
+}
+
+/// Returns a click handler that copies `text`, and tells `on_done` whether that worked.
+pub(crate) fn copy_handler(
+    text: String,
+    on_done: impl Fn(bool) + 'static,
+) -> yew::Callback<yew::MouseEvent> {
+    let on_done = Rc::new(on_done);
+    yew::Callback::from(move |_| {
+        let (text, on_done) = (text.clone(), on_done.clone());
+        spawn_local(async move { on_done(copy_to_clipboard(&text).await) });
+    })
 }

@@ -18,7 +18,7 @@ const TOP_MARGIN: u64 = 20;
 const BOTTOM_MARGIN: u64 = 26;
 
 /// Formats a measured value: a count as a plain number, and a time with the unit `ms`.
-pub(super) fn format_measurement(measure: &Measure, value: u64) -> String {
+pub(crate) fn format_measurement(measure: &Measure, value: u64) -> String {
     match measure.most {
         Some(_) => value.to_string(),
         None => format!("{value}\u{a0}ms"),
@@ -27,7 +27,7 @@ pub(super) fn format_measurement(measure: &Measure, value: u64) -> String {
 
 /// Returns the end of the axis: the measure's upper limit if it has one, or else `highest` rounded
 /// up to a round number.
-pub(super) fn axis_maximum(measure: &Measure, highest: u64) -> u64 {
+pub(crate) fn axis_maximum(measure: &Measure, highest: u64) -> u64 {
     measure.most.unwrap_or_else(|| {
         let mut step = 1;
         while highest > 10 * step {

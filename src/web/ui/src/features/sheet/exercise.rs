@@ -43,7 +43,7 @@ pub(crate) struct Props {
 
 /// Builds the worker request that runs a lab sheet for a student. Fetches the database file that
 /// the sheet's challenge needs, if any.
-pub(super) async fn build_measure_request(
+pub(crate) async fn build_measure_request(
     sheet: Sheet,
     student: &str,
     attempt: &str,
@@ -62,7 +62,7 @@ pub(super) async fn build_measure_request(
 
 /// Formats a challenge's outcome on one line: whether it was solved, the time taken, and all other
 /// nonzero counts.
-pub(super) fn summarize_outcome(strings: &Strings, sheet: Sheet, outcome: &Outcome) -> String {
+pub(crate) fn summarize_outcome(strings: &Strings, sheet: Sheet, outcome: &Outcome) -> String {
     let labels = strings.sheet.text_for(sheet).labels.iter();
     let counts = labels.zip(outcome.measured.iter().flatten());
     let solved = outcome.measured.iter().flatten().next() == Some(&0);

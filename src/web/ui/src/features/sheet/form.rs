@@ -8,8 +8,8 @@ use yew::prelude::*;
 use crate::platform::{browser, work::WorkerMessage};
 use session::sheet::{Outcome, Sheet, Submission};
 
-/// The browser storage key for the student's name, which all lab sheets share.
-const STUDENT_NAME_KEY: &str = "etcdscope.student";
+/// The browser storage key for the student's name, which all lab sheets and homework share.
+pub(crate) const STUDENT_NAME_KEY: &str = "etcdscope.student";
 
 /// The state of a lab sheet that a student is filling in.
 #[derive(Clone, Debug, PartialEq)]

@@ -1,20 +1,17 @@
-//! The UI for lab sheets: the list of sheets in the course map, the form that a student fills in,
-//! and the teacher's table, which reruns each submission to verify it.
+//! The UI for lab sheets: their list in the catalog, and the form that a student fills in. The
+//! teacher's table of submissions is in [`super::class`].
 //!
 //! The experiments run in a web worker ([`crate::platform::work`]). No data leaves the browser,
 //! except in the files and links that a student saves.
 
-mod class;
-mod class_chart;
-mod class_csv;
-mod class_table;
 mod dot_plot;
 mod exercise;
 mod form;
 mod worksheet;
 
-pub(crate) use class::ClassDialog;
-pub(crate) use exercise::Exercise;
+pub(crate) use dot_plot::{axis_maximum, format_measurement};
+pub(crate) use exercise::{Exercise, build_measure_request, summarize_outcome};
+pub(crate) use form::STUDENT_NAME_KEY;
 pub(crate) use worksheet::Worksheet;
 
 use yew::prelude::*;
@@ -31,6 +28,13 @@ pub(crate) fn sheet_title(strings: &Strings, sheet: Sheet) -> String {
         Sheet::Task(kind, _) => (strings.lesson.text)(&kind.title()).to_owned(),
         _ => strings.sheet.text_for(sheet).title.to_owned(),
     }
+}
+
+/// Returns the name under which a student's submission is saved.
+pub(crate) fn file_name_for(student: &str, assignment: &str, extension: &str) -> String {
+    // Replace characters that some systems don't allow in file names.
+    let student = student.replace(['/', '\\', ':', '*', '?', '"', '<', '>', '|', '.'], " ");
+    format!("{student} {assignment}.{extension}")
 }
 
 /// Renders the lesson catalog's list of lab sheets (student assignments), and the button that opens
@@ -60,7 +64,7 @@ pub(crate) fn render_sheet_list(
             <ul>{ for Sheet::ALL.map(row) }</ul>
             <p class="aside">{ strings.exercises }</p>
             <ul>{ for exercises.map(row) }</ul>
-            <button class="button" data-kind="small" popovertarget={class::ID}>
+            <button class="button" data-kind="small" popovertarget={super::class::DIALOG_ID}>
                 { strings.class }
             </button>
         </div>

@@ -5,11 +5,11 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::{
-    class, dot_plot,
+    dot_plot, file_name_for,
     form::{FormAction, SheetForm},
 };
 use crate::{
-    features::{lesson::prose::render_prose, share},
+    features::{class, lesson::prose::render_prose, share},
     i18n::Strings,
     platform::{
         announce::{self, Announcement},
@@ -254,7 +254,7 @@ impl SheetView<'_> {
             Callback::from(move |_: MouseEvent| {
                 let (form, text) = (form.clone(), text.clone());
                 spawn_local(async move {
-                    let copied = match class::submission_link(&text).await {
+                    let copied = match class::sheet_link(&text).await {
                         Some(link) => share::copy_to_clipboard(&link).await,
                         None => false,
                     };
@@ -264,14 +264,10 @@ impl SheetView<'_> {
         };
         let save =
             Callback::from(move |event: MouseEvent| browser::download_text_on_click(&event, &text));
-        // Replace characters that some systems don't allow in file names.
-        let name = submission
-            .name
-            .replace(['/', '\\', ':', '*', '?', '"', '<', '>', '|', '.'], " ");
         html! {
             <div class="act">
                 <a class="button" data-kind="main" href="#" onclick={save}
-                    download={format!("{name} {}.sheet", submission.sheet.name())}>{ strings.save }</a>
+                    download={file_name_for(&submission.name, &submission.sheet.name(), "sheet")}>{ strings.save }</a>
                 <button type="button" class="button" onclick={copy}>{ strings.copy }</button>
             </div>
         }

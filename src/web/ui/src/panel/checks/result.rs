@@ -49,6 +49,8 @@ impl CheckResult {
             | WorkerMessage::NotFound(_)
             | WorkerMessage::QrCode(..)
             | WorkerMessage::LessonValidated(..)
+            | WorkerMessage::LessonPreview(..)
+            | WorkerMessage::Graded(_)
             | WorkerMessage::Measured(_) => Self::Checking,
         }
     }

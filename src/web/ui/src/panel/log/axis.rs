@@ -117,13 +117,11 @@ pub fn render_axis(
                 { for view.terms.iter().map(|term| render_term_band(term, columns, width)) }
             }
             { render_index_labels(view, columns, rows, strings) }
-            if rows.revisions {
-                <text class="axis-name" x={svg_number(NAME_X)} y={y.clone()}
-                    data-explains={FieldTerm::Revision.name()}>
-                    { strings.log.revision }
-                </text>
-                { for revisions }
-            }
+            <text class="axis-name" x={svg_number(NAME_X)} y={y.clone()}
+                data-explains={FieldTerm::Revision.name()}>
+                { strings.log.revision }
+            </text>
+            { for revisions }
         </g>
     }
 }

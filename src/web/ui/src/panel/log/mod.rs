@@ -18,7 +18,6 @@ use crate::{
     },
     features::glossary::{FieldTerm, render_glossary_term},
     follow::TraceTarget,
-    i18n,
     platform::measure::use_size,
     use_panel_updates,
 };
@@ -109,39 +108,6 @@ fn render_legend_item(term: FieldTerm, glyph: Html, name: &'static str) -> Html 
     }
 }
 
-/// Renders the legend of entry states that presentation mode shows.
-fn render_presentation_legend(strings: &i18n::log::Log, view: &view::Log) -> Html {
-    let has = |state: view::EntryState| {
-        let mut all = view.rows.iter().flat_map(|row| &row.entries);
-        all.any(|entry| entry.state == state)
-    };
-    let kind = |state: &'static str, name: &'static str| {
-        html! {
-            <li>
-                <svg class="entry" data-state={state} data-term="even" viewBox="-1 -1 22 18">
-                    <rect width="20" height="16" rx="2" />
-                    if state == "conflict" {
-                        <path class="strike" d="M1 15L19 1" />
-                    }
-                </svg>
-                { name }
-            </li>
-        }
-    };
-    html! {
-        <ul class="room-key" aria-hidden="true">
-            { kind("committed", strings.committed) }
-            { kind("appended", strings.not_committed) }
-            if has(view::EntryState::Missing) {
-                { kind("missing", strings.not_received) }
-            }
-            if has(view::EntryState::Conflict) {
-                { kind("conflict", strings.is_conflict) }
-            }
-        </ul>
-    }
-}
-
 /// Renders the log panel's title row: the legend, a button that jumps to the newest entries, and
 /// the name of the leader whose replication progress is shown.
 fn render_header(
@@ -165,9 +131,6 @@ fn render_header(
     html! {
         <header class="log-head">
             <h3>{ render_glossary_term(FieldTerm::Log, strings.title) }</h3>
-            if pane.room {
-                { render_presentation_legend(strings, view) }
-            }
             <ul class="key" aria-hidden="true">
                 { render_legend_item(FieldTerm::Committed, commit, strings.commit) }
                 { render_legend_item(FieldTerm::Applied, html! { <path class="applied" d="M-8 0H8" /> },
@@ -269,16 +232,7 @@ pub fn tab_stop_cell(
 }
 
 /// Returns the canvas size and row layout for the log grid in a panel of the given size.
-fn canvas_size_and_row_layout(
-    pane: &PanelProps,
-    panel: Size,
-    view: &view::Log,
-    names_width: f64,
-) -> (Size, RowLayout) {
-    let count = view.rows.len();
-    if pane.room {
-        return RowLayout::for_presentation(panel, count, names_width, view.last.0 - view.start.0);
-    }
+fn canvas_size_and_row_layout(panel: Size, count: usize) -> (Size, RowLayout) {
     let canvas = log_canvas_sizes(&canvas_heights(count)).for_panel(panel);
     (canvas, RowLayout::new(canvas, count))
 }
@@ -297,7 +251,7 @@ pub fn Log(pane: &PanelProps) -> Html {
     let entries_to_read = scroll.offset_from_end + MAX_COLUMNS + 20;
     let view = Rc::new(pane.host.read(|session| session.log(entries_to_read)));
     let names_width = grid::member_name_column_width(&headers);
-    let (canvas, rows) = canvas_size_and_row_layout(pane, size, &view, names_width);
+    let (canvas, rows) = canvas_size_and_row_layout(size, view.rows.len());
     let shown = grid::visible_columns(&view, canvas.w, rows, names_width, *scroll);
     use_scroll_to_and_focus_entry(&pending_focus, &scroll, shown, view.last.0, &drawing);
     let on_earlier = {

@@ -15,7 +15,7 @@ use crate::{
     PanelProps,
     drawing::{
         geometry::{
-            Point, Size, room,
+            Point, Size,
             stage::{Layout, canvas_sizes, lay_out_members},
         },
         motion::use_animation,
@@ -52,11 +52,11 @@ pub mod node_menu;
 pub mod overlay;
 pub mod partition_dialog;
 pub mod popover;
-pub mod presentation;
 pub mod rendered_view;
 pub mod ring;
 pub mod role_glyph;
 pub mod scene;
+mod votes;
 pub mod walls;
 
 use animation::animate_frame;
@@ -214,11 +214,7 @@ pub fn Stage(pane: &PanelProps) -> Html {
     let stage = use_node_ref();
     let size = use_size(&body, DEFAULT_SIZE);
     let sheets = canvas_sizes(view.members.len());
-    let layout = Rc::new(if pane.room {
-        room::lay_out_for_presentation(size, view.members.len())
-    } else {
-        lay_out_members(sheets.for_panel(size), view.members.len())
-    });
+    let layout = Rc::new(lay_out_members(sheets.for_panel(size), view.members.len()));
     let tab_stop = use_state_eq(|| 0_usize);
     let open = use_state_eq(|| Overlay::Nothing);
     let pointer_state: Rc<RefCell<PointerState>> = use_mut_ref(PointerState::default);

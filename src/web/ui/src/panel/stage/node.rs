@@ -8,9 +8,9 @@ use yew::prelude::*;
 use super::{
     machine_faults,
     overlay::{Overlay, StageAction},
-    presentation,
     ring::{self, render_timer_ring},
     role_glyph::{membership_state, render_membership_glyph, render_role_glyph, role_state_name},
+    votes,
 };
 use crate::{
     drawing::{
@@ -196,7 +196,7 @@ fn render_member_label(node: &MemberNode, placement: &MemberPosition) -> Html {
         };
     }
     // The vote can replace the role, because the shape already identifies a follower.
-    let vote = presentation::voted_for_label(node).filter(|_| node.layout.has_short_labels);
+    let vote = votes::voted_for_label(node).filter(|_| node.layout.has_short_labels);
     let role_text = vote.unwrap_or_else(|| role_label(member, node.strings).to_owned());
     // In the short layout, a long role name leaves no space for the term.
     let fits_term = !node.layout.has_short_labels || text::sans_width(&role_text, 12.5) < 58.0;
@@ -244,7 +244,7 @@ fn render_member_label(node: &MemberNode, placement: &MemberPosition) -> Html {
 /// shape shows the vote tally instead, because the label has no space for the tally.
 fn render_last_index(node: &MemberNode) -> Html {
     let member = &node.member;
-    if let (true, Some(votes)) = (node.layout.has_short_labels, presentation::vote_tally(node)) {
+    if let (true, Some(votes)) = (node.layout.has_short_labels, votes::vote_tally(node)) {
         return html! { <text class="member-index" y="5">{ votes }</text> };
     }
     // Indexes with three or more digits use a smaller font, so that they fit inside the shape.
@@ -280,9 +280,7 @@ fn render_member_shape(node: &MemberNode) -> Html {
                 { render_role_glyph(member.role, member.power, node.layout.radius) }
             }
             // The smallest shapes have no space for a number.
-            if node.layout.is_presentation {
-                { presentation::render_member_text(node) }
-            } else if member.power != Power::Down && node.layout.label_lines > 1 {
+            if member.power != Power::Down && node.layout.label_lines > 1 {
                 { render_last_index(node) }
             }
             if member.power == Power::Frozen {
@@ -318,9 +316,7 @@ pub fn render_member_node(node: &MemberNode) -> Html {
             data-left={is_stale.to_string()}
             transform={format!("translate({})", placement.center.to_svg_coords())} {onclick}>
             <g aria-hidden="true">{ render_member_shape(node) }</g>
-            if !node.layout.is_presentation {
-                { render_member_label(node, placement) }
-            }
+            { render_member_label(node, placement) }
             // The button has no text content, so `aria-label` must describe the member completely.
             <circle class="member-hit" r={svg_number(node.layout.ring_radius + 5.0)}
                 data-member={index.to_string()} data-testid={format!("node-{}", node.member.name)}

@@ -41,14 +41,11 @@ fn caption_for_network_cut(lost: u64, since: Micros, backdrop: &Backdrop) -> Str
 }
 
 /// Renders one caption for all network cuts in a corner of the diagram. Only the circular layout
-/// needs this, because there the cuts are too close together for individual captions. Presentation
-/// mode relies on the status bar instead.
+/// needs this, because there the cuts are too close together for individual captions.
 fn render_cuts_summary(cuts: &[Cut], backdrop: &Backdrop) -> Html {
     let layout = &backdrop.layout;
     let since = cuts.iter().map(|cut| cut.since).min();
-    let Some(since) =
-        since.filter(|_| layout.arrangement == Arrangement::Ellipse && !layout.is_presentation)
-    else {
+    let Some(since) = since.filter(|_| layout.arrangement == Arrangement::Ellipse) else {
         return Html::default();
     };
     let lost = cuts.iter().map(|cut| cut.lost).sum();
@@ -87,7 +84,7 @@ fn render_wall(cut: &Cut, backdrop: &Backdrop) -> Html {
             <title>{ backdrop.strings.stage.click_heals }</title>
             <path class="wall-hit" d={cut.wall.svg_path()} />
             <path d={cut.wall.svg_path()} />
-            if backdrop.layout.arrangement != Arrangement::Ellipse && !backdrop.layout.is_presentation {
+            if backdrop.layout.arrangement != Arrangement::Ellipse {
                 <text x={svg_number(x)} y={svg_number(y)} text-anchor="middle">{ caption }</text>
             }
         </g>

@@ -29,11 +29,6 @@ pub const PANEL_SELECTOR: &str = ".bar, .lesson, .panel.cluster, .panel.inspecto
 /// The selector for elements that leave the focus on the prompt when clicked. Marks and dots are
 /// excluded: they keep the focus, so that arrow keys can navigate from them.
 const CLICK_RETURNS_TO_PROMPT: &str = "button, summary, a[href], .scene, [data-explains]";
-/// The selector for the cluster diagram in presentation mode. A presenter isn't typing commands, so
-/// a click on its background focuses the diagram.
-const PRESENTATION_STAGE: &str = "[data-lecture=true] .scene";
-/// The selector for the objects drawn in the cluster diagram, as opposed to its background.
-const STAGE_OBJECTS: &str = ".member, .message, .link, .wall, .client";
 /// The selector for menus and dialogs, which keep the focus while they are open.
 const POPOVER_SELECTOR: &str = "[popover]";
 /// The selector for the element that gets the focus when a menu or dialog opens.
@@ -215,7 +210,6 @@ pub struct FocusTracker {
     /// panel.
     focus_path: RefCell<Vec<Element>>,
     /// Whether the element in `focus_path` got the focus by something other than a mouse click.
-    /// Always `true` for the cluster diagram's background in presentation mode.
     focused_by_keyboard: Cell<bool>,
 }
 
@@ -238,8 +232,7 @@ impl FocusTracker {
             let path = std::iter::successors(Some(target.clone()), parent_in_panel);
             self.focus_path.replace(path.collect());
             let by_mouse = InputDevice::last_used() == Some(InputDevice::Mouse);
-            self.focused_by_keyboard
-                .set(!by_mouse || diagram_if_background_in_presentation(&target).is_some());
+            self.focused_by_keyboard.set(!by_mouse);
         }
         self.focused.replace(Some(target));
     }
@@ -287,11 +280,6 @@ impl FocusTracker {
     }
 }
 
-/// Returns the cluster diagram if `element` is its empty background and presentation mode is on.
-fn diagram_if_background_in_presentation(element: &Element) -> Option<Element> {
-    closest(element, PRESENTATION_STAGE).filter(|_| closest(element, STAGE_OBJECTS).is_none())
-}
-
 /// Handles a mouse press on a button. The focus stays in the dialog or search field that the button
 /// belongs to, and otherwise goes to the prompt.
 fn on_mouse_down(event: &MouseEvent) -> Option<()> {
@@ -313,10 +301,6 @@ fn on_mouse_down(event: &MouseEvent) -> Option<()> {
     event.prevent_default();
     // The press was canceled, so focus the window explicitly in case the app is in an iframe.
     browser::window()?.focus().ok()?;
-    if let Some(stage) = diagram_if_background_in_presentation(&target) {
-        focus_without_scrolling(&stage);
-        return Some(());
-    }
     let active = browser::document()?.active_element();
     let search = active.and_then(|active| closest(&active, "[role=search]"));
     if search.is_none_or(|search| !search.contains(Some(&target))) {

@@ -9,7 +9,7 @@ use crate::{
     drawing::icon::{Glyph, icon},
     features::{
         article::open_dialog,
-        persistence, save_picture,
+        persistence, presentation, save_picture,
         share::{OFFLINE, switch_session_label},
     },
     host::{Host, Session},
@@ -208,7 +208,7 @@ pub(super) fn render_menu(
                 </button>
                 { render_shortcuts_toggle(prefs, choose, all_strings) }{ render_verbosity_item(prefs, choose, all_strings) }
                 { render_small_screen_items(prefs, choose, all_strings) }
-                <button type="button" role="menuitem" tabindex="-1" data-act="lecture">
+                <button type="button" role="menuitem" tabindex="-1" data-act="lecture" onclick={presentation::toggle_handler(host)}>
                     <span>{ strings.presentation_mode }</span>
                 </button>
                 <button type="button" role="menuitem" tabindex="-1" data-act="panels">

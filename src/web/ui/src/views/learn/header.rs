@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::{Props, Tab};
 use crate::{
     drawing::icon::{Glyph, icon, logo},
-    features::save_picture,
+    features::{presentation, save_picture},
     platform::prefs::{Prefs, Theme},
 };
 
@@ -28,6 +28,12 @@ impl Header<'_> {
             Glyph::Sun
         };
         let save_label = props.pane.words.menu.save_picture;
+        let teaching = &props.pane.words.teaching;
+        let present_label = if presentation::is_on() {
+            teaching.stop_presenting
+        } else {
+            teaching.present
+        };
         let tab_button = |label: &'static str, tab: Tab| {
             let onclick = self.on_tab.reform(move |_| tab);
             html! { <button type="button" aria-current={(self.tab == tab).then_some("page")} {onclick}>{ label }</button> }
@@ -43,6 +49,8 @@ impl Header<'_> {
                 <button type="button" class="learn-workbench" title={strings.workbench_help} onclick={props.on_workbench.clone()}>
                     { icon(Glyph::Split) }<span>{ strings.workbench }</span>
                 </button>
+                <button type="button" class="learn-present" data-act="present" title={present_label}
+                    onclick={presentation::toggle_handler(&props.pane.host)}>{ icon(Glyph::Screen) }<span>{ present_label }</span></button>
                 <button type="button" class="learn-save" aria-label={save_label} title={save_label}
                     onclick={save_picture::open_dialog_handler(&props.pane.host)}>{ icon(Glyph::Picture) }</button>
                 <button type="button" lang={language.tag()} onclick={on_language}>{ strings.other_language }</button>

@@ -18,7 +18,13 @@ use yew::prelude::*;
 use crate::{
     PanelProps,
     drawing::memo::AlwaysEqual,
-    features::{glossary::GlossaryPopover, initial_session, lesson::LessonPanel},
+    features::{
+        class,
+        glossary::GlossaryPopover,
+        homework, initial_session,
+        lesson::{EDITOR_PARAMETER, LessonPanel},
+        presentation,
+    },
     host::{Host, OpenStatus, Session},
     panel::{
         store::Store,
@@ -37,8 +43,18 @@ use tour::Tour;
 const TAB_STATE_KEY: &str = "learn";
 
 /// The URL parameters that open something in the Lessons tab, or in the Workbench's lesson panel.
-pub(crate) const LESSON_PARAMETERS: [&str; 7] =
-    ["sheet", "task", "error", "door", "lesson", "step", "goto"];
+pub(crate) const LESSON_PARAMETERS: [&str; 10] = [
+    "sheet",
+    "task",
+    "error",
+    "door",
+    "lesson",
+    "step",
+    "goto",
+    homework::PARAMETER,
+    EDITOR_PARAMETER,
+    class::PARAMETER,
+];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Tab {
@@ -64,7 +80,7 @@ impl Tab {
         if LESSON_PARAMETERS
             .iter()
             .any(|name| browser::query_param(name).is_some())
-            && !is_staged
+            && (!is_staged || browser::query_param(homework::PARAMETER).is_some())
         {
             return Self::Lessons;
         }
@@ -76,6 +92,7 @@ impl Tab {
             _ if is_staged => Self::Tour,
             "" if is_in_url(Self::Playground) => Self::Playground,
             "" if is_in_url(Self::Lessons) => Self::Lessons,
+            "" if presentation::is_on() && can_start_tour(host) => Self::Lessons,
             _ if can_start_tour(host) => Self::Tour,
             _ => Self::Playground,
         }
@@ -236,6 +253,7 @@ pub(crate) fn Learn(props: &Props) -> Html {
             data-highlight={tour.map(Tour::highlighted_element_name)}>
             { header.render() }
             { props.children.clone() }
+            { tour.and_then(Tour::render_homework_bar) }
             if tab == Tab::Lessons {
                 <LessonPanel pane={pane.clone()} learn={(stable(), props.on_workbench_once.clone())} />
             } else {

@@ -3,7 +3,12 @@
 
 use yew::prelude::*;
 
-use crate::{PanelProps, host::Session};
+use crate::{
+    PanelProps,
+    features::lesson::{EDITOR_PARAMETER, FROM_SESSION},
+    host::Session,
+    platform::browser,
+};
 use session::view::{Cluster, Power};
 use sim::MembershipState;
 
@@ -11,12 +16,19 @@ use sim::MembershipState;
 const SAMPLE_VALUES: [&str; 4] = ["world", "etcd", "again", "there"];
 
 pub(super) fn render_playground_panel(pane: &PanelProps) -> Html {
-    let strings = &pane.words.learn;
+    let (strings, host) = (&pane.words.learn, pane.host.clone());
+    let draft_lesson = move |_| {
+        browser::set_query_param(EDITOR_PARAMETER, FROM_SESSION);
+        super::show_lesson_catalog(&host);
+    };
     html! {
         <section class="learn-guide" aria-label={strings.playground}>
             <h1>{ strings.playground }</h1>
             <p>{ strings.introduction }</p>
             { render_suggestions(pane) }
+            if pane.host.input_count() > 0 {
+                <button type="button" class="learn-to-lesson" onclick={draft_lesson}>{ pane.words.editor.from_session }</button>
+            }
         </section>
     }
 }

@@ -1,7 +1,7 @@
 //! The panel of the introductory tour, and the diagram settings for the current stage, which is one
 //! screen of the tour.
 
-use std::sync::Arc;
+use std::{rc::Rc, sync::Arc};
 
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
 use wasm_bindgen::JsCast;
@@ -12,7 +12,11 @@ use super::{Tab, cluster::LessonOptions, command::render_command};
 use crate::{
     PanelProps,
     drawing::icon::{Glyph, icon},
-    features::lesson::prose::{render_prose, strip_markup},
+    features::{
+        article::StableHost,
+        homework::{Answers, HomeworkBar},
+        lesson::prose::{render_prose, strip_markup},
+    },
     host::{Host, Session},
     panel::{store::callouts::LessonPresentation, terminal},
     platform::{announce::Announcement, browser},
@@ -131,7 +135,7 @@ impl Tour<'_> {
         );
         let segment = |index: usize| html! { <i data-done={(index <= current).to_string()} /> };
         let tool = |label: &'static str, glyph, onclick| {
-            html! { <button type="button" aria-label={label} title={label} {onclick}>{ icon(glyph) }</button> }
+            html! { <button type="button" data-clicker={(glyph == Glyph::Left).then_some("back")} aria-label={label} title={label} {onclick}>{ icon(glyph) }</button> }
         };
         let label = match self.is_first_screen() {
             true => strings.duration.to_owned(),
@@ -237,11 +241,21 @@ impl Tour<'_> {
                 } else {
                     { self.render_upcoming_commands_or_title() }
                 }
-                <button type="button" id={MAIN_BUTTON_ID} data-testid={MAIN_BUTTON_ID} data-playing={self.guide.is_playing().to_string()} {onclick}>
+                <button type="button" id={MAIN_BUTTON_ID} data-testid={MAIN_BUTTON_ID} data-playing={self.guide.is_playing().to_string()}
+                    data-clicker={(!self.guide.is_at_end()).then_some("forward")} {onclick}>
                     { icon(glyph) }{ label }
                 </button>
             </div>
         }
+    }
+
+    /// Renders the student's bar if this is a custom lesson that was assigned as homework.
+    pub(super) fn render_homework_bar(&self) -> Option<Html> {
+        Answers::load(&self.pane.host.read(Session::lesson)?)?;
+        Some(html! {
+            <HomeworkBar words={self.pane.words} host={StableHost(self.pane.host.clone())}
+                lesson={Rc::new((*self.lesson).clone())} on_discard={self.guide_action_click_handler(Guide::restart)} />
+        })
     }
 
     pub(super) fn render_panel(&self) -> Html {

@@ -3,11 +3,11 @@
 
 use yew::prelude::*;
 
-use super::{
-    class::{RerunState, SubmissionRow, SubmissionRows},
-    dot_plot::{axis_maximum, format_measurement},
+use super::rows::{Check, Row, Rows, Work};
+use crate::{
+    features::sheet::{axis_maximum, format_measurement},
+    i18n::Strings,
 };
-use crate::i18n::Strings;
 use session::sheet::{Measure, Sheet, median};
 
 const WIDTH: u64 = 380;
@@ -61,19 +61,16 @@ struct DataPoint {
 /// Returns one student's predicted and measured value for the quantity at `measure_index`, or
 /// `None` if the submission has no such values for `sheet`. If the experiment was rerun for
 /// verification, the rerun's measurement is used.
-fn data_point_for_submission(
-    row: &SubmissionRow,
-    sheet: Sheet,
-    measure_index: usize,
-) -> Option<DataPoint> {
-    let submission = row
-        .parsed
-        .as_ref()
-        .ok()
-        .filter(|submission| submission.sheet == sheet)?;
-    let outcome = match &row.rerun {
-        RerunState::Finished(found) => found,
-        RerunState::Pending | RerunState::Failed => &submission.outcome,
+fn data_point_for_submission(row: &Row, sheet: Sheet, measure_index: usize) -> Option<DataPoint> {
+    let submission = match &*row.work {
+        Work::Sheet(submission) if submission.sheet == sheet && row.duplicate_of.is_none() => {
+            submission
+        }
+        _ => return None,
+    };
+    let outcome = match &row.check {
+        Check::Measured(outcome) => outcome,
+        _ => &submission.outcome,
     };
     Some(DataPoint {
         name: submission.name.clone(),
@@ -158,7 +155,7 @@ fn merge_into_dots(points: &[DataPoint], axis_max: u64) -> Vec<Dot> {
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct Props {
-    pub(super) rows: SubmissionRows,
+    pub(super) rows: Rows,
     pub(super) words: &'static Strings,
 }
 
@@ -171,7 +168,7 @@ pub(super) fn PredictionCharts(props: &Props) -> Html {
     let charts = Sheet::ALL.into_iter().flat_map(|sheet| {
         let asked = sheet.predicted_measures().enumerate();
         asked.filter_map(move |(measure_index, measure)| {
-            let rows = props.rows.0.iter();
+            let rows = props.rows.all.iter();
             let points: Vec<DataPoint> = rows
                 .filter_map(|row| data_point_for_submission(row, sheet, measure_index))
                 .collect();

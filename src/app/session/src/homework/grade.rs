@@ -1,0 +1,106 @@
+//! Checks homework by replaying its session.
+
+use bytes::Bytes;
+
+use super::{Homework, is_within_time_limit};
+use crate::{
+    lesson::{CUSTOM_LESSON_FILE, Lesson, LessonSource, parse},
+    script::Playback,
+};
+use units::sentences;
+
+/// The result of replaying a student's session.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Grade {
+    /// The text of the lesson that the student worked through.
+    pub lesson_text: String,
+    /// For each step, whether the session completes it.
+    pub steps_done: Vec<bool>,
+}
+
+sentences! {
+    /// The reason why a student's session cannot be graded.
+    #[derive(Clone, Debug, PartialEq, Eq)]
+    pub enum ReplayError;
+
+    InvalidScript(line: usize)
+        "the session cannot be replayed beyond its line {line}",
+        "会话从第 {line} 行起无法重放";
+    TooLong
+        "the session lasts more than 12 simulated hours",
+        "会话的模拟时间超过 12 小时";
+    Diverged
+        "replaying the session gives a different result than the student saved",
+        "重放会话的结果与学生保存的不同";
+    WrongLesson
+        "the session does not belong to this lesson",
+        "会话不属于这一课";
+}
+
+impl std::error::Error for ReplayError {}
+
+impl Homework {
+    /// Replays the session to find the steps that it completes.
+    ///
+    /// `built_in_text` is the text of the built-in lesson that the homework names, if it names one.
+    /// `database` is the snapshot that the lesson starts from, if it has one.
+    ///
+    /// # Errors
+    /// Fails if the session cannot be reproduced, or belongs to something else.
+    pub fn grade(
+        &self,
+        built_in_text: &str,
+        database: Option<&Bytes>,
+    ) -> Result<Grade, ReplayError> {
+        let invalid = |error: crate::script::ScriptError| ReplayError::InvalidScript(error.line);
+        let mut playback = Playback::new(&self.script).map_err(invalid)?;
+        if !is_within_time_limit(playback.recording()) {
+            return Err(ReplayError::TooLong);
+        }
+        if let Some(file) = database {
+            playback.supply_file(file);
+        }
+        while !playback.play_next_events(u64::MAX).map_err(invalid)? {}
+        if playback.has_hash_mismatch() {
+            return Err(ReplayError::Diverged);
+        }
+        let session = playback.into_session();
+        let lesson_text = match (session.lesson(), &self.lesson) {
+            (Some(LessonSource::Own(text)), None) => text,
+            (Some(LessonSource::Course(name)), Some(named)) if name == *named => {
+                built_in_text.to_owned()
+            }
+            _ => return Err(ReplayError::WrongLesson),
+        };
+        let lesson = self
+            .parse_lesson(&lesson_text)
+            .ok_or(ReplayError::WrongLesson)?;
+        Ok(Grade {
+            steps_done: session.progress(&lesson),
+            lesson_text,
+        })
+    }
+
+    /// Parses the text of this homework's lesson, as the variant that the student worked through.
+    pub fn parse_lesson(&self, text: &str) -> Option<Lesson> {
+        let Some(name) = &self.lesson else {
+            return parse(CUSTOM_LESSON_FILE, text).ok();
+        };
+        let lesson = parse(crate::lesson::base_lesson_name(name), text).ok()?;
+        Some(if lesson.name == *name {
+            lesson
+        } else {
+            lesson.with_rule_disabled()
+        })
+    }
+
+    /// Returns how many of the lesson's questions the student answered correctly, and how many
+    /// questions there are.
+    pub fn score(&self, lesson: &Lesson) -> (usize, usize) {
+        let questions = || lesson.questions().map(|(step, _)| self.answer(step));
+        (
+            questions().filter(|answer| *answer == Some(0)).count(),
+            questions().count(),
+        )
+    }
+}

@@ -1,0 +1,120 @@
+//! The link that opens a lesson as homework, and the dialog that shows it to the teacher.
+//!
+//! The link is `?homework=NAME` for a built-in lesson. For a custom lesson it is `?homework=custom`,
+//! with the compressed lesson text in the fragment.
+
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+use crate::{
+    drawing::icon::{Glyph, icon},
+    features::{share, share_url},
+    i18n::Strings,
+    platform::{announce, browser},
+};
+use session::lesson::{LessonSource, is_in_course};
+
+pub(crate) const PARAMETER: &str = "homework";
+const CUSTOM_LESSON: &str = "custom";
+const FRAGMENT_PREFIX: &str = "#lesson-";
+const DIALOG_ID: &str = "assign";
+
+async fn assignment_link(source: &LessonSource) -> Option<String> {
+    let assignment = match source {
+        LessonSource::Course(name) => name.clone(),
+        LessonSource::Own(text) => {
+            format!(
+                "{CUSTOM_LESSON}{FRAGMENT_PREFIX}{}",
+                share::encode_fragment(text.as_bytes()).await?
+            )
+        }
+    };
+    Some(format!(
+        "{}?mode=learn&{PARAMETER}={assignment}",
+        share_url::public_app_url()?
+    ))
+}
+
+/// Returns the lesson that the URL assigns, or `None` if the link is truncated or names no lesson.
+pub(crate) async fn assignment_in_url() -> Option<LessonSource> {
+    let name = browser::query_param(PARAMETER)?;
+    if name != CUSTOM_LESSON {
+        return is_in_course(&name).then_some(LessonSource::Course(name));
+    }
+    let fragment = browser::url_fragment()?;
+    share::decode_fragment(fragment.strip_prefix(FRAGMENT_PREFIX)?)
+        .await
+        .map(LessonSource::Own)
+}
+
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct Props {
+    pub(crate) words: &'static Strings,
+    pub(crate) source: LessonSource,
+}
+
+#[derive(Clone, PartialEq)]
+enum Link {
+    NotRequested,
+    Ready(String),
+    Unavailable,
+}
+
+/// The button that assigns a lesson as homework, and its dialog.
+#[component]
+pub(crate) fn AssignButton(props: &Props) -> Html {
+    let strings = &props.words.teaching;
+    let link = use_state_eq(|| Link::NotRequested);
+    let status = use_state_eq(|| "");
+    let on_open = {
+        let (link, status, source) = (link.setter(), status.setter(), props.source.clone());
+        move |_| {
+            let (link, source) = (link.clone(), source.clone());
+            link.set(Link::NotRequested);
+            status.set("");
+            spawn_local(async move {
+                link.set(
+                    assignment_link(&source)
+                        .await
+                        .map_or(Link::Unavailable, Link::Ready),
+                )
+            });
+        }
+    };
+    let body = match &*link {
+        Link::NotRequested => Html::default(),
+        Link::Unavailable => html! { <p class="trouble">{ strings.no_assignment_link }</p> },
+        Link::Ready(link) => {
+            let messages = [strings.copy_by_hand, props.words.sheet.copied];
+            let on_copied = status.setter();
+            let copy = share::copy_handler(link.clone(), move |is_copied| {
+                on_copied.set(messages[usize::from(is_copied)])
+            });
+            html! {
+                <>
+                    <div class="act">
+                        <input type="text" class="field" readonly={true} aria-label={strings.assignment_link} value={link.clone()} />
+                        <button type="button" class="button" data-kind="main" onclick={copy}>{ props.words.sheet.copy }</button>
+                    </div>
+                    <p role="status" aria-live="off">{ announce::render_text_and_read_aloud(*status) }</p>
+                    <share::QrCodeButton words={props.words} link={link.clone()} />
+                </>
+            }
+        }
+    };
+    html! {
+        <>
+            <button type="button" class="button assign" data-kind="small" popovertarget={DIALOG_ID} title={strings.assign} onclick={on_open}>
+                { icon(Glyph::Share) }<span>{ strings.assign }</span>
+            </button>
+            <div class="map homework-dialog" id={DIALOG_ID} popover="auto" role="dialog" aria-label={strings.assign}>
+                <div class="map-head">
+                    <h2>{ strings.assign }</h2>
+                    <button type="button" class="button" popovertarget={DIALOG_ID} popovertargetaction="hide">{ props.words.menu.close }</button>
+                </div>
+                <p>{ strings.assign_about }</p>
+                { body }
+            </div>
+        </>
+    }
+}

@@ -1,0 +1,10 @@
+//! Lessons as homework: the teacher's assignment link, and the student's answers and submission.
+//! The teacher's table of submissions is in [`super::class`].
+
+mod answers;
+mod assign;
+mod hand_in;
+
+pub(crate) use answers::Answers;
+pub(crate) use assign::{AssignButton, PARAMETER, assignment_in_url};
+pub(crate) use hand_in::HomeworkBar;

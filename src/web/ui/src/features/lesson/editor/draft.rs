@@ -1,0 +1,51 @@
+//! The text in the lesson editor, which is kept in browser storage. The draft that it last replaced
+//! is kept too, so that opening a file or drafting from a session loses nothing.
+
+use crate::{host::Host, platform::stored};
+use session::lesson::LessonSource;
+
+const DRAFT_KEY: &str = "etcdscope.lesson-draft";
+const PREVIOUS_DRAFT_KEY: &str = "etcdscope.lesson-draft.previous";
+
+/// The key under which earlier versions saved the draft with a session's unsent input.
+const SESSION_DRAFT_KEY: &str = "lesson/text";
+
+/// Moves a draft that an earlier version saved with the session into browser storage.
+pub(super) fn migrate_from_session(host: &Host) {
+    let old = host.drafts().borrow().get(SESSION_DRAFT_KEY).cloned();
+    if let Some(old) = old.filter(|text| !text.is_empty()) {
+        replace(&old);
+        host.drafts().borrow_mut().remove(SESSION_DRAFT_KEY);
+    }
+}
+
+pub(super) fn load() -> String {
+    stored::load(DRAFT_KEY)
+}
+
+pub(super) fn load_previous() -> String {
+    stored::load(PREVIOUS_DRAFT_KEY)
+}
+
+pub(super) fn save(text: &str) {
+    stored::store(DRAFT_KEY, text);
+}
+
+/// Starts a new draft, and keeps the current one as the previous draft.
+pub(super) fn replace(text: &str) {
+    let current = load();
+    if current != text && !current.trim().is_empty() {
+        stored::store(PREVIOUS_DRAFT_KEY, &current);
+    }
+    save(text);
+}
+
+/// Returns the text of the open lesson if the user may edit it. A lesson from a link shows its
+/// answers in the editor, so only its author is offered that.
+pub(in crate::features::lesson) fn editable_text(host: &Host, is_homework: bool) -> Option<String> {
+    let Some(LessonSource::Own(text)) = host.read(session::Session::lesson) else {
+        return None;
+    };
+    let is_received = is_homework || host.is_foreign_session();
+    (!is_received || text == load()).then_some(text)
+}

@@ -1,0 +1,95 @@
+//! Opens a lesson as homework, and keeps the student's answers in step with the lesson.
+
+use wasm_bindgen_futures::spawn_local;
+
+use super::{actions::LessonController, cache::fetch_lesson_resources, progress::LessonProgress};
+use crate::{
+    features::{
+        homework::{self, Answers},
+        presentation,
+    },
+    host::{RestoreStatus, Session},
+    platform::browser,
+    views::learn,
+};
+use session::lesson::{Lesson, LessonSource, parse};
+
+const RESTORE_POLL_MS: i32 = 50;
+
+/// Returns the student's answers if the lesson is homework. A presented lesson never is.
+pub(super) fn load_answers(source: &LessonSource) -> Option<Answers> {
+    Answers::load(source).filter(|_| !presentation::is_on())
+}
+
+/// Locks the answer of every step whose result the student can have seen.
+pub(super) fn lock_revealed_answers(
+    answers: &mut Answers,
+    lesson: &Lesson,
+    progress: &LessonProgress,
+) {
+    for (step, question) in lesson.questions() {
+        let is_revealed = progress.steps_done.get(step) == Some(&true)
+            || (step == progress.current_step && progress.has_run_any_command())
+            || (question.is_conceptual() && answers.choice(step).is_some());
+        if is_revealed {
+            answers.lock(step);
+        }
+    }
+}
+
+impl LessonController {
+    /// Waits until the saved sessions are restored, so that a URL can resume one of them.
+    pub(super) async fn wait_for_restore(&self) {
+        while matches!(
+            self.pane.host.restore_status(),
+            RestoreStatus::Restoring { .. }
+        ) {
+            browser::sleep_ms(RESTORE_POLL_MS).await;
+        }
+    }
+
+    /// Opens the lesson that the URL assigns, or resumes it if the student has begun.
+    pub(super) fn open_homework_from_url(&self) {
+        let controller = self.clone();
+        spawn_local(async move {
+            controller.wait_for_restore().await;
+            let error = controller.open_assigned_lesson().await.err();
+            controller.state.borrow_mut().error = error.map(str::to_owned);
+            controller.redraw.force_update();
+        });
+    }
+
+    async fn open_assigned_lesson(&self) -> Result<(), &'static str> {
+        let (broken_link, load_failed) = (
+            self.pane.words.teaching.broken_assignment,
+            self.pane.words.lesson.load_failed,
+        );
+        let source = homework::assignment_in_url().await.ok_or(broken_link)?;
+        let new_session = match &source {
+            LessonSource::Course(name) => {
+                self.ensure_lesson_loaded(name).await;
+                let lesson = self.state.borrow_mut().lesson_cache.get(&source);
+                lesson.ok_or(load_failed)?.open()
+            }
+            LessonSource::Own(text) => {
+                let mut lesson = parse("lesson", text).map_err(|_| broken_link)?;
+                fetch_lesson_resources(&mut lesson)
+                    .await
+                    .then_some(())
+                    .ok_or(load_failed)?;
+                lesson.open_custom(text)
+            }
+        };
+        let new_session = new_session.map_err(|_| broken_link)?;
+        // Earlier practice in this lesson has no recorded answers, so it is not resumed.
+        let has_begun = Answers::load(&source).is_some();
+        let is_resumable =
+            |session: &Session| has_begun && session.lesson().as_ref() == Some(&source);
+        self.switch_session(is_resumable, || Some(new_session));
+        Answers::begin(&source);
+        browser::remove_query_params(&learn::LESSON_PARAMETERS);
+        browser::remove_url_fragment();
+        self.pane.host.notify_changed();
+        Ok(())
+    }
+}

@@ -1,0 +1,24 @@
+//! The text of the lesson editor.
+
+texts! {
+    pub struct Editor;
+
+    from_session: &'static str = "Turn this session into a lesson", "把本次会话变成一课";
+    nothing_to_draft: &'static str =
+        "This session has no commands to make steps from. Run some in the playground first.",
+        "本次会话中没有可以生成步骤的命令。请先在“自由练习”中运行几条。";
+    previous_draft: &'static str = "Switch to previous draft", "切换到上一份草稿";
+    passed: &'static str = "No errors. Every step works when its commands are run.", "没有错误，每一步都能用它的命令完成。";
+    side_panel: &'static str = "Preview and keywords", "预览和关键字";
+    preview: &'static str = "Preview", "预览";
+    reference: &'static str = "Keyword reference", "关键字参考";
+    no_preview: &'static str = "The preview appears once the text has no syntax errors.", "文本没有语法错误后，这里会显示预览。";
+    /// Precedes the names of a step's pictures.
+    pictures: &'static str = "Pictures: ", "配图：";
+    more_keywords: &'static str =
+        "Lines that start with # are comments. docs/writing-lessons.md also covers translations, Go programs and stages.",
+        "以 # 开头的行是注释。双语文本、Go 程序和阶段的写法见 docs/writing-lessons.md。";
+
+    /// The keyword reference. Each section is a heading, and rows of an example and its meaning.
+    keywords: &'static str = include_str!("keywords.en.txt"), include_str!("keywords.zh.txt");
+}

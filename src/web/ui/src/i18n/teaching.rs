@@ -1,0 +1,101 @@
+//! The text of presentation mode, of homework, and of the teacher's table of submissions.
+
+texts! {
+    pub struct Teaching;
+
+    present: &'static str = "Present this view on a projector", "用投影仪演示此页面";
+    stop_presenting: &'static str = "Exit presentation", "退出演示";
+    step_back: &'static str = "Step back", "后退一步";
+    all_demos: &'static str = "Demos", "演示列表";
+    clicker_help: &'static str =
+        "Use a clicker, or Page Down and Page Up, to step forward and back. F11 fills the screen.",
+        "用翻页笔或 Page Down、Page Up 前进和后退。按 F11 全屏。";
+    collect: &'static str = "Collect homework…", "收作业…";
+
+    assign: &'static str = "Assign as homework", "布置为作业";
+    assign_about: &'static str =
+        "Send this link to your students. Each of them works through the lesson, and sends you a file or a link. \
+         Open those with “Collect homework…” in the Lessons tab.",
+        "把这个链接发给学生。学生完成这一课后，会把文件或链接交给你。请在“课程”页用“收作业…”打开它们。";
+    assignment_link: &'static str = "Assignment link", "作业链接";
+    copy_by_hand: &'static str = "Couldn't copy the link. Select it and copy it yourself.", "无法复制链接，请手动选中并复制。";
+    no_assignment_link: &'static str =
+        "Couldn't create a link. Either the lesson is too long, or this copy of the app has no public URL.",
+        "无法生成链接：课程太长，或者这个应用没有公开的网址。";
+    broken_assignment: &'static str =
+        "This homework link is incomplete or invalid. Copy the whole link, or ask your teacher for it again.",
+        "作业链接不完整或无效。请复制完整的链接，或向老师重新索取。";
+
+    homework: &'static str = "Homework", "作业";
+    answer_first: &'static str = "Choose an answer first", "请先选择答案";
+    hand_in: &'static str = "Hand in…", "交作业…";
+    hand_in_title: &'static str = "Hand in your homework", "提交作业";
+    /// Takes the numbers of finished steps, steps, answered questions and questions.
+    hand_in_progress: fn(usize, usize, usize, usize) -> String =
+        |done, steps, answered, questions| format!("Steps done: {done} of {steps}. Questions answered: {answered} of {questions}."),
+        |done, steps, answered, questions| format!("已完成 {done} / {steps} 步，已回答 {answered} / {questions} 题。");
+    hand_in_about: &'static str =
+        "Nothing is uploaded. Send the file or the link to your teacher. Both contain your name, your answers and \
+         the commands that you ran.",
+        "不会上传任何内容。请把文件或链接发给老师，其中包含你的名字、答案和运行过的命令。";
+    name_needed: &'static str = "Enter your name first.", "请先填写名字。";
+    too_long: &'static str =
+        "This session is too long to hand in (over 1 MB, or 12 simulated hours). Discard your answers and start again.",
+        "本次会话太长，无法提交（超过 1 MB 或 12 个模拟小时）。请放弃答案后重做。";
+    save_file: &'static str = "Save file", "保存文件";
+    link_not_copied: &'static str = "Couldn't copy a link. Save the file instead.", "无法复制链接，请改为保存文件。";
+    discard: &'static str = "Discard my answers…", "放弃我的答案…";
+    confirm_discard: &'static str =
+        "Yes, discard them. The assignment link starts the homework again.",
+        "确认放弃。重新打开作业链接即可重做。";
+
+    add_links: &'static str = "Add", "添加";
+    remove: &'static str = "Remove", "移除";
+    remove_all: &'static str = "Remove all…", "全部移除…";
+    confirm_remove_all: &'static str = "Yes, remove all submissions", "确认移除全部";
+    open_session: &'static str = "Open session", "打开会话";
+    actions: &'static str = "Actions", "操作";
+    not_saved: &'static str =
+        "The browser has no room for this table, so it will not survive a reload. Save it as CSV.",
+        "浏览器没有空间保存此表，重新加载后会丢失。请保存为 CSV。";
+    /// Takes the number of inputs that were not added, and the limit.
+    over_limit: fn(usize, usize) -> String =
+        |count, limit| format!("The table holds {limit} submissions. Not added: {count}."),
+        |count, limit| format!("此表最多容纳 {limit} 份，有 {count} 份未添加。");
+    attention: &'static str = "Not counted", "未计入";
+    attention_columns: [&'static str; 3] = ["File or link", "Name", "Problem"], ["文件或链接", "名字", "问题"];
+    assignment: &'static str = "Assignment", "作业";
+    source: &'static str = "File or link", "文件或链接";
+    /// The label of a pasted link or line. Takes its row number in the order of import.
+    pasted: fn(usize) -> String = |number| format!("pasted #{number}"), |number| format!("粘贴 #{number}");
+    /// Takes the file name or label of the first copy.
+    duplicate_of: fn(&str) -> String = |first| format!("duplicate of {first}"), |first| format!("与 {first} 重复");
+    same_name: fn(usize) -> String =
+        |count| format!("{count} different submissions have this name"),
+        |count| format!("有 {count} 份不同的提交使用这个名字");
+    edited: &'static str = "edited after it was saved", "保存后被修改过";
+    too_large: &'static str = "the file is unreadable, or too large to be a submission", "文件无法读取，或者太大，不可能是作业";
+    skipped_file: &'static str = "skipped: not a .homework, .sheet or .txt file", "已跳过：不是 .homework、.sheet 或 .txt 文件";
+    broken_link: &'static str = "the link is cut off or damaged: ask for it again, or for the file", "链接不完整或已损坏：请让学生重发，或改交文件";
+    session_link: &'static str =
+        "a link to a shared session, without a name or answers: ask the student to use “Hand in…”",
+        "这是分享会话的链接，不含名字和答案：请让学生使用“交作业…”";
+    other_link: &'static str =
+        "not a link to a submission: ask the student to use “Hand in…”",
+        "不是提交作业的链接：请让学生使用“交作业…”";
+    no_link: &'static str = "this line has no link", "这一行没有链接";
+    not_a_submission: &'static str = "neither homework nor a lab sheet", "既不是作业，也不是实验单";
+    check_failed: &'static str = "Couldn't check this submission. Reload the page to try again.", "无法检查这份提交。请重新加载页面后重试。";
+    steps_done: &'static str = "Steps done", "完成步数";
+    steps: &'static str = "Steps", "总步数";
+    correct_answers: &'static str = "Correct answers", "答对题数";
+    questions: &'static str = "Questions", "总题数";
+    /// A column's heading. Takes the question's number.
+    question: fn(usize) -> String = |number| format!("Q{number}"), |number| format!("第 {number} 题");
+    correct: &'static str = "correct", "正确";
+    wrong: &'static str = "wrong", "错误";
+    no_answer: &'static str = "No answer", "未作答";
+    /// Distinguishes custom lessons that have the same title. Takes a short hash of the text.
+    version: fn(&str) -> String = |hash| format!(" (version {hash})"), |hash| format!("（版本 {hash}）");
+    by_question: &'static str = "Results by question", "按题统计";
+}

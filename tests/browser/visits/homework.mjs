@@ -1,0 +1,162 @@
+// A teacher drafts a lesson from a session and assigns it. Students hand it in, and the teacher collects it.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+
+import { violations } from "../axe.mjs";
+import { PHONE, Student } from "../lessons.mjs";
+
+const CLIPBOARD = { permissions: ["clipboard-read", "clipboard-write"] };
+
+async function download(user, linkName) {
+  const pending = user.page.waitForEvent("download");
+  await user.page.getByRole("link", { name: linkName }).click();
+  return readFileSync(await (await pending).path(), "utf8");
+}
+
+async function copyLink(user) {
+  await user.page.evaluate(() => navigator.clipboard.writeText(""));
+  await user.button("Copy link").click();
+  let link;
+  await user.until(async () => (link = await user.page.evaluate(() => navigator.clipboard.readText())), "no link was copied");
+  return link;
+}
+
+async function addFiles(teacher, files) {
+  const toFile = ([name, text]) => ({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
+  await teacher.page.getByLabel("Open files…").setInputFiles(Object.entries(files).map(toFile));
+}
+
+const summaryIs = (teacher, text) => teacher.page.locator(".class-summary").getByText(text, { exact: true }).waitFor();
+
+const rowsOf = (teacher, table) => teacher.byTestId(table).locator("tbody tr").evaluateAll((rows) =>
+  rows.map((row) => [...row.cells].slice(0, -1).map((cell) => cell.textContent).join(" | ")));
+
+async function assignAndCollect(browser, base) {
+  const teacher = await Student.open(browser, base, { query: "&mode=playground", ...CLIPBOARD });
+  await teacher.enter("etcdctl put tea green", "OK");
+  await teacher.enter("etcdctl get tea --print-value-only", "green");
+  await teacher.button("Turn this session into a lesson").click();
+  const field = teacher.page.getByRole("textbox", { name: "Lesson text" });
+  const draft = await field.inputValue();
+  assert.match(draft, /\$ etcdctl put tea green\nexpect put tea = green\n[^]*expect printed green\n/);
+  await field.fill(draft.replaceAll(/^# (ask|choice)/gm, "$1"));
+  await teacher.byTestId("lesson-preview").getByText("What does the command print?").waitFor();
+  await teacher.byTestId("lesson-preview").getByText(/put tea green\s+OK/).waitFor();
+  await teacher.button("Assign as homework").waitFor();
+  assert.deepEqual(await violations(teacher.page), []);
+  await teacher.button("Assign as homework").click();
+  const assignment = await copyLink(teacher);
+
+  const student = await Student.open(browser, base, { viewport: PHONE, ...CLIPBOARD });
+  await student.page.goto(assignment);
+  await student.byTestId("homework").getByLabel("Your name").fill("=王小明");
+  assert.equal(await student.button("Edit this lesson").count(), 0);
+  assert.ok(await student.page.getByRole("button", { name: /^Step 2:/ }).isDisabled());
+  await student.finishStep();
+  await student.mainButton().dispatchEvent("click");
+  await student.page.getByText("Choose an answer first").first().waitFor();
+  await student.page.getByRole("radio", { name: "A wrong answer" }).click();
+  await student.page.reload();
+  await student.page.getByRole("radio", { name: "A wrong answer", checked: true, disabled: true }).waitFor();
+  await student.finishStep();
+  await student.mainButton().dispatchEvent("click");
+  await student.page.getByText("Steps done: 2 of 2. Questions answered: 1 of 1.").waitFor();
+  assert.deepEqual(await violations(student.page), []);
+  const [file, link] = [await download(student, "Save file"), await copyLink(student)];
+  await student.page.goto(`${base}?lang=en&editor`);
+  assert.doesNotMatch(await student.page.getByRole("textbox", { name: "Lesson text" }).inputValue(), /A wrong answer/);
+  await student.leave();
+
+  await teacher.page.goto(`${base}?lang=en&submissions`);
+  await addFiles(teacher, { "a.homework": file.replaceAll("\n", "\r\n"), "b.homework": file.replace("answer 2 2", "answer 2 1") });
+  await summaryIs(teacher, "2 of 2 checked, 1 with problems");
+  await teacher.page.getByLabel("Or paste links").fill([link, link.slice(0, -20), `Bob ${base}#v1,abc`].join("\n"));
+  for (const isAfterReload of [false, true]) {
+    if (isAfterReload) await teacher.page.reload();
+    await summaryIs(teacher, "5 of 5 checked, 4 with problems");
+    assert.deepEqual(await rowsOf(teacher, "class-homework"), ["=王小明 | 2/2 | 0/1 | ✗ A wrong answer | matches"]);
+    const problems = (await rowsOf(teacher, "class-problems")).join("\n");
+    for (const problem of [/b.homework \| =王小明 \| edited/, /#3 \| =王小明 \| duplicate of a.homework/, /#4: =王小明 .*cut off/, /#5: Bob.*shared session/]) {
+      assert.match(problems, problem);
+    }
+  }
+  assert.match(await teacher.byTestId("class-question").innerText(), /green\s+0\s+A wrong answer\s+1/);
+  assert.deepEqual(await violations(teacher.page), []);
+  const lines = (await download(teacher, "Save as CSV")).trim().split("\r\n");
+  assert.equal(lines.length, 6);
+  assert.equal(lines[1], `"'=王小明","My lesson","matches",2,2,0,1,"A wrong answer",0,"","a.homework"`);
+
+  await teacher.button("Remove a.homework").click();
+  await summaryIs(teacher, "4 of 4 checked, 3 with problems");
+  await teacher.leave();
+}
+
+async function answerIsFinal(browser, base) {
+  const student = await Student.open(browser, base, { query: "&mode=learn&homework=partition" });
+  await student.page.getByRole("radio", { name: /^An error/ }).check();
+  await student.page.getByRole("radio", { name: /^OK/ }).check();
+  await student.finishStep();
+  await student.page.getByRole("button", { name: /^Step 1:/ }).click();
+  await student.page.locator("#tour-button[data-finished=false]").waitFor();
+  await student.page.getByRole("radio", { name: /^OK/, checked: true }).waitFor();
+  assert.ok(await student.page.getByRole("radio", { name: /^An error/ }).isDisabled());
+
+  await student.button("Hand in…").click();
+  await student.page.getByText("Enter your name first.").waitFor();
+  await student.button("Discard my answers…").click();
+  await student.page.getByRole("button", { name: /^Yes, discard/ }).click();
+  await student.byTestId("homework").waitFor({ state: "detached" });
+
+  await student.page.goto(`${base}?lang=en&mode=learn&homework=custom#lesson-v1,abcd`);
+  await student.page.getByRole("alert").getByText("This homework link is incomplete").first().waitFor();
+  await student.leave();
+}
+
+/** These lessons need a snapshot, a Go program, or a disabled rule when they are replayed. */
+async function lessonsWithResources(browser, base) {
+  const user = await Student.open(browser, base);
+  const files = {};
+  for (const lesson of ["pods", "go-register", "paper-read-without"]) {
+    await user.page.goto(`${base}?lang=en&mode=learn&homework=${lesson}`);
+    await user.byTestId("homework").getByLabel("Your name").fill("Ada");
+    await user.page.waitForFunction(() => !location.search.includes("homework"));
+    if (await user.page.getByRole("radio").count()) await user.page.getByRole("radio").first().click();
+    await user.finishStep();
+    await user.page.locator("[data-act=hand-in]").click();
+    files[lesson] = await download(user, "Save file");
+  }
+  await user.page.goto(`${base}?lang=en&submissions`);
+  await addFiles(user, files);
+  await summaryIs(user, "3 of 3 checked, 0 with problems");
+  for (const row of await rowsOf(user, "class-homework")) assert.match(row, /^Ada \| 1\/\d \|.* matches$/);
+  await user.leave();
+}
+
+async function editor(browser, base) {
+  const author = await Student.open(browser, base, { query: "&editor" });
+  const field = author.page.getByRole("textbox", { name: "Lesson text" });
+  assert.ok((await field.boundingBox()).width > 600);
+  const text = "title Mine\nstep\ntitle One\n$ etcdctl put a 1\nexpect put b\n";
+  await field.fill(text);
+  await author.page.getByRole("alert").getByText("Line 5: this condition is not met").first().waitFor();
+  assert.equal((await author.page.locator(".code-line[data-at=wrong]").innerText()).trim(), "expect put b");
+  await author.button("Keyword reference").click();
+  await author.byTestId("lesson-reference").getByText("failed with a timeout").waitFor();
+  await author.page.reload();
+  assert.equal(await field.inputValue(), text);
+
+  await author.button("Playground").click();
+  await author.enter("etcdctl put c 1", "OK");
+  await author.button("Turn this session into a lesson").click();
+  await author.button("Switch to previous draft").click();
+  await author.until(async () => (await field.inputValue()) === text, "the replaced draft is lost");
+  await author.leave();
+}
+
+export const visits = [
+  ["homework: a lesson is drafted from a session, assigned, handed in and collected", assignAndCollect],
+  ["homework: an answer is final once its step has run", answerIsFinal, { full: true }],
+  ["homework: lessons with a snapshot, a Go program or a disabled rule are checked", lessonsWithResources, { full: true }],
+  ["lesson editor: errors appear while typing, and drafts are never lost", editor, { full: true }],
+];

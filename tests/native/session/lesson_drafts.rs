@@ -1,0 +1,143 @@
+//! Tests for drafting a lesson from a session. Every draft must pass the lesson validator.
+
+use etcdscope::{
+    proof::lessons::validate,
+    session::{Action, FIRST_SHELL, Session, lesson::parse, script::parse_config},
+    sim::Config,
+    units::Micros,
+};
+
+fn submit(session: &mut Session, shell: &str, line: &str, seconds: u64) {
+    let submit = Action::Submit {
+        shell: shell.to_owned(),
+        line: line.to_owned(),
+    };
+    for action in [submit, Action::Advance(Micros::from_secs(seconds))] {
+        session
+            .apply(action)
+            .expect("the session accepts the input");
+    }
+}
+
+/// Types commands with a pause after each, as a person would.
+fn session_after(config: Config, commands: &[&str]) -> Session {
+    let mut session = Session::with_ready_cluster(config);
+    for line in commands {
+        submit(&mut session, FIRST_SHELL, line, 8);
+    }
+    session
+}
+
+fn validated_draft(session: &Session) -> String {
+    let text = session
+        .draft_lesson(false)
+        .expect("the session has effects");
+    let result = parse("lesson", &text).and_then(|lesson| validate(&lesson));
+    assert_eq!(result.err(), None, "\n{text}");
+    text
+}
+
+fn expectations(text: &str) -> Vec<&str> {
+    text.lines()
+        .filter_map(|line| line.strip_prefix("expect "))
+        .collect()
+}
+
+#[test]
+fn writes_reads_and_deletes_become_steps() {
+    let commands = [
+        "etcdctl put tea green",
+        "etcdctl putt tea",
+        "etcdctl put tea 'earl grey'",
+        "etcdctl get tea --rev=2",
+        "etcdctl del tea",
+    ];
+    let text = validated_draft(&session_after(Config::tutorial(), &commands));
+    assert_eq!(
+        expectations(&text),
+        [
+            "put tea = green",
+            "put tea = \"earl grey\" after r2",
+            "printed tea green",
+            "deleted tea after r3"
+        ]
+    );
+    assert!(
+        text.contains("# Left out: etcdctl putt tea (Error: unknown command"),
+        "{text}"
+    );
+}
+
+#[test]
+fn waiting_for_an_election_becomes_a_sleep() {
+    let config = parse_config("release=3.7 members=5").expect("valid settings");
+    let commands = [
+        "sim kill infra1",
+        "etcdctl put a 1",
+        "etcdctl put a 2 --endpoints=127.0.0.1:22379",
+    ];
+    let text = validated_draft(&session_after(config, &commands));
+    let expected = expectations(&text);
+    assert!(text.contains("members=5"), "{text}");
+    assert_eq!(
+        expected[..2],
+        ["happened \"infra1 killed\"", "led * after t2"],
+        "{text}"
+    );
+    assert!(expected[2].contains("deadline exceeded"), "{text}");
+    assert_eq!(expected[3..], ["put a = 2"]);
+}
+
+#[test]
+fn typed_lease_id_becomes_the_placeholder_and_the_lease_expires() {
+    let mut session = session_after(Config::tutorial(), &["etcdctl lease grant 20"]);
+    let lease = session.last_lease(Micros::ZERO).expect("a live lease");
+    submit(
+        &mut session,
+        FIRST_SHELL,
+        &format!("etcdctl put job 1 --lease={lease}"),
+        30,
+    );
+    let text = validated_draft(&session);
+    assert!(text.contains("put job 1 --lease=$LEASE"), "{text}");
+    assert_eq!(
+        expectations(&text),
+        ["put job = 1 leased", "deleted job after r2"]
+    );
+}
+
+#[test]
+fn watches_interactive_input_and_compaction_give_a_valid_draft() {
+    let mut session = session_after(Config::tutorial(), &["etcdctl watch a"]);
+    session
+        .apply(Action::OpenShell {
+            name: "shell 2".to_owned(),
+        })
+        .expect("a new shell");
+    for line in [
+        "etcdctl put a 1",
+        "etcdctl txn",
+        "value(\"a\") = \"1\"",
+        "",
+        "put a 2",
+        "",
+        "",
+        "etcdctl compact 3",
+        "etcdctl get a --rev=2",
+    ] {
+        submit(&mut session, "shell 2", line, 1);
+    }
+    let text = validated_draft(&session);
+    assert!(text.contains("$ [background] etcdctl watch a"), "{text}");
+    for expected in ["put a = 2 after r2", "compacted r3"] {
+        assert!(expectations(&text).contains(&expected), "{text}");
+    }
+}
+
+#[test]
+fn session_without_effects_has_no_draft() {
+    assert_eq!(
+        session_after(Config::tutorial(), &["true"]).draft_lesson(false),
+        None
+    );
+}
