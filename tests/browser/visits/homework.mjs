@@ -40,7 +40,7 @@ async function assignAndCollect(browser, base) {
   const field = teacher.page.getByRole("textbox", { name: "Lesson text" });
   const draft = await field.inputValue();
   assert.match(draft, /\$ etcdctl put tea green\nexpect put tea = green\n[^]*expect printed green\n/);
-  await field.fill(draft.replaceAll(/^# (ask|choice)/gm, "$1"));
+  await field.fill(draft.replaceAll(/^# (ask|choice)/gm, "$1").replace(/A wrong answer.*/, "A wrong answer"));
   await teacher.byTestId("lesson-preview").getByText("What does the command print?").waitFor();
   await teacher.byTestId("lesson-preview").getByText(/put tea green\s+OK/).waitFor();
   await teacher.button("Assign as homework").waitFor();
@@ -64,6 +64,12 @@ async function assignAndCollect(browser, base) {
   await student.page.getByText("Steps done: 2 of 2. Questions answered: 1 of 1.").waitFor();
   assert.deepEqual(await violations(student.page), []);
   const [file, link] = [await download(student, "Save file"), await copyLink(student)];
+  await student.button("Discard my answers…").click();
+  await student.page.getByRole("button", { name: /^Yes, discard/ }).click();
+  await student.byTestId("homework").waitFor({ state: "detached" });
+  assert.equal(await student.button("Edit this lesson").count(), 0);
+  await student.page.goto(assignment);
+  assert.equal(await student.byTestId("homework").getByLabel("Your name").inputValue(), "");
   await student.page.goto(`${base}?lang=en&editor`);
   assert.doesNotMatch(await student.page.getByRole("textbox", { name: "Lesson text" }).inputValue(), /A wrong answer/);
   await student.leave();
@@ -75,9 +81,9 @@ async function assignAndCollect(browser, base) {
   for (const isAfterReload of [false, true]) {
     if (isAfterReload) await teacher.page.reload();
     await summaryIs(teacher, "5 of 5 checked, 4 with problems");
-    assert.deepEqual(await rowsOf(teacher, "class-homework"), ["=王小明 | 2/2 | 0/1 | ✗ A wrong answer | matches"]);
+    assert.deepEqual(await rowsOf(teacher, "class-homework"), ["=王小明 | 2/2 | 0/1 | ✗ A wrong answer | verified"]);
     const problems = (await rowsOf(teacher, "class-problems")).join("\n");
-    for (const problem of [/b.homework \| =王小明 \| edited/, /#3 \| =王小明 \| duplicate of a.homework/, /#4: =王小明 .*cut off/, /#5: Bob.*shared session/]) {
+    for (const problem of [/b.homework \| =王小明 \| edited/, /#3 \| =王小明 \| duplicate of a.homework/, /#4 \| =王小明 \| .*cut off/, /#5: Bob.*shared session/]) {
       assert.match(problems, problem);
     }
   }
@@ -85,7 +91,7 @@ async function assignAndCollect(browser, base) {
   assert.deepEqual(await violations(teacher.page), []);
   const lines = (await download(teacher, "Save as CSV")).trim().split("\r\n");
   assert.equal(lines.length, 6);
-  assert.equal(lines[1], `"'=王小明","My lesson","matches",2,2,0,1,"A wrong answer",0,"","a.homework"`);
+  assert.equal(lines[1], `"'=王小明","My lesson","verified",2,2,0,1,"A wrong answer",0,"","a.homework"`);
 
   await teacher.button("Remove a.homework").click();
   await summaryIs(teacher, "4 of 4 checked, 3 with problems");
@@ -129,7 +135,7 @@ async function lessonsWithResources(browser, base) {
   await user.page.goto(`${base}?lang=en&submissions`);
   await addFiles(user, files);
   await summaryIs(user, "3 of 3 checked, 0 with problems");
-  for (const row of await rowsOf(user, "class-homework")) assert.match(row, /^Ada \| 1\/\d \|.* matches$/);
+  for (const row of await rowsOf(user, "class-homework")) assert.match(row, /^Ada \| 1\/\d \|.* verified$/);
   await user.leave();
 }
 

@@ -77,6 +77,10 @@ async function fromWorkbench(browser, base) {
   const name = visitor.page.locator(".learn-name", { hasText: "infra1" });
   assert.ok((await name.boundingBox()).height >= 24);
   assert.doesNotMatch(await visitor.page.evaluate(() => window.etcdscope.link()), /present/);
+  await visitor.page.locator(".learn-member").nth(1).click();
+  const menu = await visitor.page.getByRole("menu").boundingBox();
+  assert.ok(menu.y + menu.height <= LARGE.height, "the member's menu is off the screen");
+  await visitor.page.keyboard.press("Escape");
   await visitor.button("Exit presentation").click();
   await visitor.types("etcdctl get price", "price", "11");
   await visitor.button("Menu").waitFor();
@@ -87,6 +91,16 @@ async function fromWorkbench(browser, base) {
   await visitor.button("Exit presentation").waitFor();
   assert.equal(await visitor.page.evaluate(() => localStorage.getItem("etcdscope.panels")), "time ");
   await visitor.leave();
+}
+
+async function alternativeEnding(browser, base) {
+  const presenter = await Presenter.open(browser, base, { lesson: "paper-commit", query: "&goto=5", viewport: SMALL });
+  await presenter.screen();
+  const { title } = await presenter.press("PageDown");
+  await presenter.button("Exit presentation").click();
+  await presenter.page.reload();
+  assert.equal((await presenter.screen()).title, title);
+  await presenter.leave();
 }
 
 async function tour(browser, base) {
@@ -107,5 +121,6 @@ export const visits = [
   ["presentation: every demo of both plans fits 1024×768", plans(SMALL, "en"), { full: true }],
   ["presentation: every demo of both plans fits 1920×1080 in Chinese", plans(LARGE, "zh"), { full: true }],
   ["presentation: the Workbench's menu and stored setting open it", fromWorkbench, { full: true }],
+  ["presentation: the alternative ending of Figure 8 is restored in the normal view", alternativeEnding, { full: true }],
   ["presentation: the clicker moves through the tour", tour, { full: true }],
 ];

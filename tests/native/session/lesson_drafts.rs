@@ -70,15 +70,13 @@ fn writes_reads_and_deletes_become_steps() {
 
 #[test]
 fn waiting_for_an_election_becomes_a_sleep() {
-    let config = parse_config("release=3.7 members=5").expect("valid settings");
     let commands = [
         "sim kill infra1",
         "etcdctl put a 1",
         "etcdctl put a 2 --endpoints=127.0.0.1:22379",
     ];
-    let text = validated_draft(&session_after(config, &commands));
+    let text = validated_draft(&session_after(Config::tutorial(), &commands));
     let expected = expectations(&text);
-    assert!(text.contains("members=5"), "{text}");
     assert_eq!(
         expected[..2],
         ["happened \"infra1 killed\"", "led * after t2"],
@@ -132,6 +130,13 @@ fn watches_interactive_input_and_compaction_give_a_valid_draft() {
     for expected in ["put a = 2 after r2", "compacted r3"] {
         assert!(expectations(&text).contains(&expected), "{text}");
     }
+}
+
+#[test]
+fn cluster_settings_become_the_world_line() {
+    let config = parse_config("release=3.7 members=5").expect("valid settings");
+    let text = validated_draft(&session_after(config, &["etcdctl put a 1"]));
+    assert!(text.contains("\nworld members=5\n"), "{text}");
 }
 
 #[test]

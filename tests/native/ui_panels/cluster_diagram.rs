@@ -8,10 +8,7 @@ use etcdscope::{
     units::{Index, Micros, NodeId, Term},
 };
 use ui::{
-    drawing::geometry::{
-        Size,
-        stage::{self, message_path_between},
-    },
+    drawing::geometry::stage::{self, message_path_between},
     i18n::Strings,
     panel::stage::{
         in_flight, ring,

@@ -73,6 +73,8 @@ texts! {
     same_name: fn(usize) -> String =
         |count| format!("{count} different submissions have this name"),
         |count| format!("有 {count} 份不同的提交使用这个名字");
+    check: &'static str = "Check", "检查";
+    verified: &'static str = "verified", "已验证";
     edited: &'static str = "edited after it was saved", "保存后被修改过";
     too_large: &'static str = "the file is unreadable, or too large to be a submission", "文件无法读取，或者太大，不可能是作业";
     skipped_file: &'static str = "skipped: not a .homework, .sheet or .txt file", "已跳过：不是 .homework、.sheet 或 .txt 文件";

@@ -67,10 +67,10 @@ pub(super) fn recorded_inputs(session: &Session) -> Vec<RecordedInput> {
             Action::Endpoint { shell, endpoint } => endpoints.push((shell, endpoint)),
             Action::OpenShell { .. } | Action::CloseShell { .. } | Action::Interrupt { .. } => {}
             Action::File { path, .. } => {
-                inputs.push(RecordedInput::Unsupported(format!("the file {path}")))
+                inputs.push(RecordedInput::Unsupported(format!("the file {path}")));
             }
             Action::Borrow(_) => {
-                inputs.push(RecordedInput::Unsupported("a database file".to_owned()))
+                inputs.push(RecordedInput::Unsupported("a database file".to_owned()));
             }
             _ => inputs.push(RecordedInput::Unsupported(
                 "an input that is not a shell command".to_owned(),

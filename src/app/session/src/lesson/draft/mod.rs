@@ -6,9 +6,9 @@
 mod commands;
 mod effects;
 
-use super::{Expect, Lesson, LessonLine, Step, preview::TranscriptMarks};
+use super::{Expect, Lesson, LessonLine, POLL_INTERVAL, Step, preview::TranscriptMarks};
 use crate::{
-    Session, script,
+    Action, Session, script,
     view::{LineKind, ShellState},
 };
 use commands::{RecordedInput, recorded_inputs};
@@ -138,6 +138,46 @@ fn left_out(what: &str, in_chinese: bool) -> DraftedCommand {
     }
 }
 
+/// Joins a command that waits for more lines with the lines that the user typed next. They either
+/// complete the command, as in a loop, or become its here-document.
+fn join_typed_lines(
+    before: &Rehearsal,
+    line: &mut LessonLine,
+    next_line: &mut dyn FnMut() -> Option<String>,
+) -> Option<()> {
+    let is_reading = |after: &Rehearsal| {
+        after.count_shells(ShellState::Reading) > before.count_shells(ShellState::Reading)
+    };
+    let mut typing = before.clone();
+    if typing.run(line).is_err() || !is_reading(&typing) {
+        return Some(());
+    }
+    let mut shells = typing.0[0].shells().into_iter();
+    let shell = shells
+        .find(|shell| shell.state == ShellState::Reading)?
+        .name;
+    let mut rest = String::new();
+    while is_reading(&typing) {
+        let text = next_line()?;
+        rest += &format!("\n{text}");
+        let session = &mut typing.0[0];
+        session
+            .apply(Action::Submit {
+                shell: shell.clone(),
+                line: text,
+            })
+            .ok()?;
+        session.apply(Action::Advance(POLL_INTERVAL)).ok()?;
+    }
+    let command = line.text.clone();
+    line.text += &rest;
+    let mut joined = before.clone();
+    if joined.run(line).is_err() || is_reading(&joined) {
+        line.text = format!("{command} <<'EOF'{rest}\nEOF");
+    }
+    Some(())
+}
+
 /// Plays a command, and returns it with its effects. If the command reads more input, `next_line`
 /// supplies it. A rejected command leaves the rehearsal unchanged, and is returned with its error.
 fn rehearse(
@@ -146,21 +186,16 @@ fn rehearse(
     next_line: &mut dyn FnMut() -> Option<String>,
 ) -> Result<DraftedCommand, String> {
     let before = rehearsal.clone();
+    join_typed_lines(&before, &mut line, next_line).ok_or_else(|| line.text.clone())?;
     loop {
         let mut after = before.clone();
         after
             .run(&line)
             .map_err(|error| format!("{} ({error})", line.text))?;
         let has_more = |state| after.count_shells(state) > before.count_shells(state);
-        if has_more(ShellState::Reading) {
-            line.text = format!(
-                "{}\n{}",
-                line.text,
-                next_line().ok_or_else(|| line.text.clone())?
-            );
-        } else if has_more(ShellState::Holding) && line.shell.is_none() {
+        if has_more(ShellState::Holding) && line.shell.is_none() {
             line.shell = Some(BACKGROUND_SHELL.to_owned());
-        } else if after.0.iter().any(Session::is_any_shell_busy) {
+        } else if has_more(ShellState::Reading) || after.0.iter().any(Session::is_any_shell_busy) {
             return Err(line.text);
         } else {
             *rehearsal = after;
@@ -210,14 +245,14 @@ fn write_lesson(world: &str, commands: &[DraftedCommand], in_chinese: bool) -> O
             "我的课程",
             "说明这一步要做什么。",
             "这条命令会输出什么？",
-            "一个错误的答案",
+            "一个错误的答案（正确答案写在最前）",
         ]
     } else {
         [
             "My lesson",
             "Explain what this step does.",
             "What does the command print?",
-            "A wrong answer",
+            "A wrong answer (the correct one comes first)",
         ]
     };
     let has_effect = |command: &DraftedCommand| !command.expectations.is_empty();

@@ -61,7 +61,7 @@ pub(super) fn use_checks(rows: &UseReducerHandle<Rows>) {
             };
             let rows = rows.dispatcher();
             let on_message = Callback::from(move |message| {
-                rows.dispatch(RowsAction::Checked(generation, message))
+                rows.dispatch(RowsAction::Checked(generation, message));
             });
             spawn_local(async move {
                 let request = build_request(&work).await;
@@ -72,7 +72,7 @@ pub(super) fn use_checks(rows: &UseReducerHandle<Rows>) {
                 match (&request, &checker.worker) {
                     (Some(request), Some(worker)) => worker.send(request),
                     (Some(request), None) => {
-                        checker.worker = Worker::start(request, on_message.clone())
+                        checker.worker = Worker::start(request, on_message.clone());
                     }
                     (None, _) => checker.worker = None,
                 }

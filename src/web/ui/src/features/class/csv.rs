@@ -3,7 +3,7 @@
 
 use super::{
     report::{HomeworkLine, Report, SheetLine},
-    rows::Row,
+    rows::{Row, Work},
 };
 use crate::{features::sheet::sheet_title, i18n::Strings};
 use session::sheet::{Outcome, median};
@@ -77,6 +77,7 @@ struct Line<'a> {
 fn lines<'a>(report: &'a Report<'_>, strings: &Strings) -> Vec<Line<'a>> {
     let checked = |row: &'a Row, assignment, cells, explanation| {
         let result = match row.is_verified() {
+            Some(true) if matches!(*row.work, Work::Homework(_)) => strings.teaching.verified,
             Some(true) => strings.sheet.same,
             Some(false) => strings.sheet.other,
             None => "",
@@ -218,6 +219,7 @@ mod tests {
         let input = |(file_name, text): (&str, String)| Input {
             file_name: file_name.to_owned(),
             label: String::new(),
+            student: String::new(),
             content: Ok(text),
         };
         let mut rows = Rows::default();

@@ -8,7 +8,7 @@ use crate::{
     i18n::{Language, Strings},
     platform::file_upload,
 };
-use session::homework::Homework;
+use session::{homework::Homework, sheet::Submission};
 use units::{decode_text_file, strip_ansi_escapes};
 
 /// Precedes the compressed text in the link of a lab sheet.
@@ -38,6 +38,8 @@ pub(super) struct Input {
     pub(super) file_name: String,
     /// Text that identifies a link or line, such as the words around it.
     pub(super) label: String,
+    /// The student's name in a link that could not be decoded.
+    pub(super) student: String,
     /// The text of the submission, or the reason why there is none.
     pub(super) content: Result<String, Message>,
 }
@@ -181,6 +183,7 @@ pub(super) async fn read_text(file_name: &str, text: &str) -> Vec<Input> {
         Input {
             file_name: file_name.to_owned(),
             label,
+            student: String::new(),
             content,
         }
     };
@@ -218,10 +221,10 @@ pub(super) async fn read_text(file_name: &str, text: &str) -> Vec<Input> {
                     None => {
                         let name = js_sys::decode_uri_component(name)
                             .map_or_else(|_| name.to_owned(), String::from);
-                        input(
-                            &format!("{name} {label}"),
-                            problem(|strings| strings.teaching.broken_link),
-                        )
+                        Input {
+                            student: name.chars().take(Submission::NAME_MAX).collect(),
+                            ..input(&label, problem(|strings| strings.teaching.broken_link))
+                        }
                     }
                 });
                 inputs.extend(
@@ -262,6 +265,7 @@ pub(super) async fn read_files(files: Vec<JsValue>, is_directory: bool) -> Vec<I
             Err(problem) => inputs.push(Input {
                 file_name,
                 label: String::new(),
+                student: String::new(),
                 content: Err(problem),
             }),
         }

@@ -99,7 +99,7 @@ fn import_files(rows: &UseReducerDispatcher<Rows>, source: &JsValue, is_director
     spawn_local(async move {
         rows.dispatch(RowsAction::Add(
             import::read_files(files, is_directory).await,
-        ))
+        ));
     });
 }
 
@@ -181,7 +181,7 @@ fn render_summary(
             browser::download_text_on_click(
                 &event,
                 &csv::to_csv(&Report::new(&rows, strings), strings),
-            )
+            );
         }
     };
     let remove_all = {

@@ -90,14 +90,14 @@ impl<'a> Report<'a> {
             }
             match (&*row.work, &row.check) {
                 (Work::Unreadable(reason), _) | (_, Check::Failed(reason)) => {
-                    report.problems.push((row, reason[language].clone()))
+                    report.problems.push((row, reason[language].clone()));
                 }
                 (Work::Sheet(submission), Check::Measured(outcome)) => {
                     report.sheets.push(SheetLine {
                         row,
                         submission,
                         rerun: Some(outcome),
-                    })
+                    });
                 }
                 (Work::Sheet(submission), _) => report.sheets.push(SheetLine {
                     row,

@@ -1,6 +1,6 @@
 //! The rows of the teacher's table, and their copy in browser storage.
 //!
-//! Only the inputs are stored, as JSON: `[1, [FILE, LABEL, TEXT], [FILE, LABEL, ENGLISH, CHINESE], …]`,
+//! Only the inputs are stored, as JSON: `[1, [FILE, LABEL, NAME, TEXT], [FILE, LABEL, NAME, ENGLISH, CHINESE], …]`,
 //! where the longer form is an input that could not be read. They are checked again after a reload.
 
 use std::rc::Rc;
@@ -108,7 +108,7 @@ impl Row {
         match &*self.work {
             Work::Sheet(submission) => &submission.name,
             Work::Homework(homework) => &homework.student,
-            Work::Unreadable(_) => "",
+            Work::Unreadable(_) => &self.input.student,
         }
     }
 
@@ -171,7 +171,12 @@ fn stored_inputs() -> Vec<Input> {
             .as_array()?
             .iter()
             .filter_map(|field| Some(field.as_str()?.to_owned()));
-        let (file_name, label, first) = (fields.next()?, fields.next()?, fields.next()?);
+        let (file_name, label, student, first) = (
+            fields.next()?,
+            fields.next()?,
+            fields.next()?,
+            fields.next()?,
+        );
         let content = match fields.next() {
             Some(chinese) => Err([first, chinese]),
             None => Ok(first),
@@ -179,6 +184,7 @@ fn stored_inputs() -> Vec<Input> {
         Some(Input {
             file_name,
             label,
+            student,
             content,
         })
     });
@@ -199,7 +205,7 @@ impl Rows {
                 .content
                 .as_ref()
                 .map_or_else(|message| &message[..], std::slice::from_ref);
-            [&row.input.file_name, &row.input.label]
+            [&row.input.file_name, &row.input.label, &row.input.student]
                 .into_iter()
                 .chain(content)
                 .cloned()

@@ -104,7 +104,7 @@ impl Tables<'_> {
             first_columns
                 .into_iter()
                 .chain(questions)
-                .chain([self.strings.sheet.columns[4].to_owned()]),
+                .chain([strings.check.to_owned()]),
         );
         let lines = section
             .lines
@@ -140,7 +140,7 @@ impl Tables<'_> {
         }));
         cells.push(
             self.report
-                .with_name_warning(line.row, self.strings.sheet.same.to_owned(), self.strings)
+                .with_name_warning(line.row, strings.verified.to_owned(), self.strings)
                 .into(),
         );
         let (host, script) = (self.host.clone(), line.homework.script.clone());

@@ -2,7 +2,7 @@
 //! long as it has such a record.
 //!
 //! The record is the version, `1`, followed by one `STEP:CHOICE:LOCKED` word for each step that has
-//! an answer or is locked. Both numbers start at 0.
+//! an answer or is locked. Both numbers start at 0. Discarded answers leave the record `discarded`.
 
 use crate::platform::stored;
 use session::lesson::LessonSource;
@@ -69,7 +69,12 @@ impl Answers {
 
     /// Deletes the answers, so that the lesson is no longer homework.
     pub(crate) fn discard(source: &LessonSource) {
-        stored::store(&storage_key(source), "");
+        stored::store(&storage_key(source), "discarded");
+    }
+
+    /// Returns whether a lesson was ever homework in this browser.
+    pub(crate) fn was_assigned(source: &LessonSource) -> bool {
+        !stored::load(&storage_key(source)).is_empty()
     }
 
     fn entry(&mut self, step: usize) -> &mut Answer {

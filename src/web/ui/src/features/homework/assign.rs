@@ -77,7 +77,7 @@ pub(crate) fn AssignButton(props: &Props) -> Html {
                     assignment_link(&source)
                         .await
                         .map_or(Link::Unavailable, Link::Ready),
-                )
+                );
             });
         }
     };
@@ -88,7 +88,7 @@ pub(crate) fn AssignButton(props: &Props) -> Html {
             let messages = [strings.copy_by_hand, props.words.sheet.copied];
             let on_copied = status.setter();
             let copy = share::copy_handler(link.clone(), move |is_copied| {
-                on_copied.set(messages[usize::from(is_copied)])
+                on_copied.set(messages[usize::from(is_copied)]);
             });
             html! {
                 <>

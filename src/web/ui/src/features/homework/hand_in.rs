@@ -59,7 +59,7 @@ pub(crate) fn HomeworkBar(props: &Props) -> Html {
         move |_| {
             is_open.set(browser::element_exists(&format!(
                 "#{DIALOG_ID}:popover-open"
-            )))
+            )));
         }
     };
     html! {
@@ -103,7 +103,7 @@ fn HandIn(HandInProps { bar, name }: &HandInProps) -> Html {
     let buttons = match host.read(|session| Homework::new(session, name, answers)) {
         _ if name.is_empty() => html! { <p class="trouble">{ strings.name_needed }</p> },
         None => html! { <p class="trouble">{ strings.too_long }</p> },
-        Some(homework) => render_buttons(bar.words, &homework, status.setter()),
+        Some(homework) => render_buttons(bar, &homework, status.setter()),
     };
     let discard = {
         let (host, is_confirming, on_discard) =
@@ -111,6 +111,7 @@ fn HandIn(HandInProps { bar, name }: &HandInProps) -> Html {
         move |event| match host.read(Session::lesson).filter(|_| *is_confirming) {
             Some(source) => {
                 Answers::discard(&source);
+                stored::store(STUDENT_NAME_KEY, "");
                 on_discard.emit(event);
             }
             None => is_confirming.set(true),
@@ -129,14 +130,15 @@ fn HandIn(HandInProps { bar, name }: &HandInProps) -> Html {
     }
 }
 
-fn render_buttons(
-    strings: &'static Strings,
-    homework: &Homework,
-    status: UseStateSetter<&'static str>,
-) -> Html {
+fn render_buttons(bar: &Props, homework: &Homework, status: UseStateSetter<&'static str>) -> Html {
+    let strings = bar.words;
+    let title: String = (strings.lesson.text)(&bar.lesson.title)
+        .chars()
+        .take(40)
+        .collect();
     let file_name = file_name_for(
         &homework.student,
-        homework.lesson.as_deref().unwrap_or("lesson"),
+        homework.lesson.as_ref().unwrap_or(&title),
         "homework",
     );
     let text = homework.to_string();

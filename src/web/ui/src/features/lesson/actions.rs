@@ -308,7 +308,11 @@ impl LessonController {
             };
             let step = index(step).or(index(released_step).map(current));
             if is_presenting {
-                return self.dispatch(LessonAction::OpenLessonAtStep(name, step.unwrap_or(0)));
+                let controller = self.clone();
+                return spawn_local(async move {
+                    controller.wait_for_restore().await;
+                    controller.dispatch(LessonAction::OpenLessonAtStep(name, step.unwrap_or(0)));
+                });
             }
             self.open_lesson(name, step);
             // A URL with the `view` parameter asks for one panel only.

@@ -255,7 +255,7 @@ pub(crate) fn LessonPanel(Props { pane, learn }: &Props) -> Html {
         shows: state.autoplay.is_some(),
         editor: state.editor.view.clone(),
         is_presenting,
-        is_editable: editor::editable_text(&pane.host, answers.is_some()).is_some(),
+        is_editable: editor::editable_text(&pane.host).is_some(),
         homework: answers,
         source,
         trouble: state.error.clone(),

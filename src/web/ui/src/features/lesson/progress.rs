@@ -196,7 +196,15 @@ fn read_progress(
 ) -> LessonProgress {
     let done = session.progress(lesson);
     let last = lesson.steps.len().saturating_sub(1);
-    let next = done.iter().position(|done| !done);
+    // A step with `after` leaves the steps that it replaces undone while it is in progress.
+    let has_begun_alternative = |index: &usize| {
+        lesson.steps[*index].after.is_some()
+            && !done[*index]
+            && !session.step_command_positions(lesson, *index).is_empty()
+    };
+    let next = (0..done.len())
+        .find(has_begun_alternative)
+        .or_else(|| done.iter().position(|done| !done));
     let current_step = at.or(next).unwrap_or(last).min(last);
     let step = &lesson.steps[current_step];
     let now = session.now();

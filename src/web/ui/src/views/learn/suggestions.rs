@@ -26,9 +26,9 @@ pub(super) fn render_playground_panel(pane: &PanelProps) -> Html {
             <h1>{ strings.playground }</h1>
             <p>{ strings.introduction }</p>
             { render_suggestions(pane) }
-            if pane.host.input_count() > 0 {
-                <button type="button" class="learn-to-lesson" onclick={draft_lesson}>{ pane.words.editor.from_session }</button>
-            }
+            <button type="button" class="learn-to-lesson" disabled={pane.host.input_count() == 0} onclick={draft_lesson}>
+                { pane.words.editor.from_session }
+            </button>
         </section>
     }
 }

@@ -1,7 +1,7 @@
 //! The text in the lesson editor, which is kept in browser storage. The draft that it last replaced
 //! is kept too, so that opening a file or drafting from a session loses nothing.
 
-use crate::{host::Host, platform::stored};
+use crate::{features::homework::Answers, host::Host, platform::stored};
 use session::lesson::LessonSource;
 
 const DRAFT_KEY: &str = "etcdscope.lesson-draft";
@@ -42,10 +42,11 @@ pub(super) fn replace(text: &str) {
 
 /// Returns the text of the open lesson if the user may edit it. A lesson from a link shows its
 /// answers in the editor, so only its author is offered that.
-pub(in crate::features::lesson) fn editable_text(host: &Host, is_homework: bool) -> Option<String> {
-    let Some(LessonSource::Own(text)) = host.read(session::Session::lesson) else {
+pub(in crate::features::lesson) fn editable_text(host: &Host) -> Option<String> {
+    let source = host.read(session::Session::lesson)?;
+    let is_received = host.is_foreign_session() || Answers::was_assigned(&source);
+    let LessonSource::Own(text) = source else {
         return None;
     };
-    let is_received = is_homework || host.is_foreign_session();
     (!is_received || text == load()).then_some(text)
 }

@@ -11,9 +11,8 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use super::{actions::LessonController, cache::fetch_lesson_resources, homework, panel::PanelView};
+use super::{actions::LessonController, cache::fetch_lesson_resources, panel::PanelView};
 use crate::{
-    host::Session,
     i18n::Language,
     platform::{
         browser,
@@ -74,7 +73,7 @@ impl LessonController {
         draft::migrate_from_session(&self.pane.host);
         if draft::load().is_empty() {
             draft::save(
-                self.editable_lesson_text()
+                editable_text(&self.pane.host)
                     .as_deref()
                     .unwrap_or(self.pane.words.lesson.template),
             );
@@ -82,14 +81,9 @@ impl LessonController {
         self.show_editor_with(&draft::load(), false);
     }
 
-    fn editable_lesson_text(&self) -> Option<String> {
-        let source = self.pane.host.read(Session::lesson)?;
-        editable_text(&self.pane.host, homework::load_answers(&source).is_some())
-    }
-
     /// Shows the editor with the text of the open lesson.
     pub(super) fn edit_open_lesson(&self) {
-        if let Some(text) = self.editable_lesson_text() {
+        if let Some(text) = editable_text(&self.pane.host) {
             self.show_editor_with(&text, false);
         }
     }

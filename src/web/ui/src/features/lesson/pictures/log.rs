@@ -6,9 +6,14 @@ use yew::prelude::*;
 
 use crate::{
     PanelProps,
-    drawing::{formatting, geometry::text::elide_middle, spotlight::use_spotlight},
+    drawing::{
+        formatting,
+        geometry::{Size, text::elide_middle},
+        spotlight::use_spotlight,
+    },
     i18n::Strings,
     panel::store::labels,
+    platform::measure::use_size,
 };
 use session::{
     lesson::LOG_ENTRIES_SHOWN,
@@ -71,11 +76,16 @@ pub(super) fn LogPicture(pane: &PanelProps) -> Html {
     let columns = first_relevant.map_or(last, |index| index - 1).max(first)..=last;
     let is_compact = logs.len() > MAX_MEMBERS_WITH_LABELS;
     let scroller = use_node_ref();
-    use_effect_with((scroller.clone(), *columns.end()), |(scroller, _)| {
-        if let Some(scroller) = scroller.cast::<Element>() {
-            scroller.set_scroll_left(scroller.scroll_width());
-        }
-    });
+    let width = use_size(&scroller, Size::new(0.0, 0.0)).w;
+    // A new step can reorder the pictures, which resets the scroll position.
+    use_effect_with(
+        (scroller.clone(), *columns.end(), width, spotlight.clone()),
+        |(scroller, ..)| {
+            if let Some(scroller) = scroller.cast::<Element>() {
+                scroller.set_scroll_left(scroller.scroll_width());
+            }
+        },
+    );
     let cell = |log: &LogTail, index: u64| {
         let Some(entry) = log.entries.iter().find(|entry| entry.index.0 == index) else {
             let is_in_snapshot = index <= cluster.members[log.member].commit.0;
