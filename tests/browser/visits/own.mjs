@@ -45,7 +45,6 @@ const refused = (lang, names) => async (browser, base) => {
   // A reload loses nothing either.
   await visitor.page.reload();
   await visitor.settled();
-  await visitor.byTestId("story").locator(".files button").first().click();
   assert.equal(await field.inputValue(), mistaken(names.at(-1)));
   await visitor.leave();
 };

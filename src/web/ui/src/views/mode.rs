@@ -68,28 +68,31 @@ pub(crate) fn use_mode(host: &Host) -> UseStateHandle<Mode> {
         }
     });
     let setter = mode.setter();
-    use_effect_with(mode.shown(), move |mode| {
-        browser::set_root_attribute("data-mode", mode.as_str());
-        // Store the mode, because a saved session without a stored mode predates the Learn view and
-        // opens in the Workbench.
-        if *mode == Mode::Learn
-            && !presentation::is_on()
-            && !browser::is_in_iframe()
-            && browser::storage_get(MODE_STORAGE_KEY).is_none()
-        {
-            browser::storage_set(MODE_STORAGE_KEY, mode.as_str());
-        }
-        let open_in_workbench = move |files| {
-            // The Lessons tab opens files itself.
-            if !browser::element_exists("[data-tab=lessons]") {
-                file_upload::PENDING_FILES.set(Some(files));
-                presentation::set_on(false);
-                setter.set(Mode::Workbench);
+    use_effect_with(
+        (mode.shown(), presentation::is_on()),
+        move |(mode, is_presenting)| {
+            browser::set_root_attribute("data-mode", mode.as_str());
+            // Store the mode, because a saved session without a stored mode predates the Learn view and
+            // opens in the Workbench.
+            if *mode == Mode::Learn
+                && !is_presenting
+                && !browser::is_in_iframe()
+                && browser::storage_get(MODE_STORAGE_KEY).is_none()
+            {
+                browser::storage_set(MODE_STORAGE_KEY, mode.as_str());
             }
-        };
-        let listener = (*mode == Mode::Learn)
-            .then(|| file_upload::listen_for_dropped_files(open_in_workbench));
-        move || drop(listener)
-    });
+            let open_in_workbench = move |files| {
+                // The Lessons tab opens files itself.
+                if !browser::element_exists("[data-tab=lessons]") {
+                    file_upload::PENDING_FILES.set(Some(files));
+                    presentation::set_on(false);
+                    setter.set(Mode::Workbench);
+                }
+            };
+            let listener = (*mode == Mode::Learn)
+                .then(|| file_upload::listen_for_dropped_files(open_in_workbench));
+            move || drop(listener)
+        },
+    );
     mode
 }
