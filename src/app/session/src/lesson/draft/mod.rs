@@ -6,16 +6,20 @@
 mod commands;
 mod effects;
 
-use super::{Expect, Lesson, LessonLine, POLL_INTERVAL, Step, preview::TranscriptMarks};
+use super::{Expect, Lesson, LessonLine, Step, preview::TranscriptMarks};
 use crate::{
     Action, Session, script,
     view::{LineKind, ShellState},
 };
 use commands::{RecordedInput, recorded_inputs};
 use sim::Config;
+use units::Micros;
 
 /// The number of a session's inputs that a draft includes.
 const MAX_INPUTS: usize = 200;
+
+/// A command counts as reading until it exits, so it gets this long to finish after each line.
+const TIME_PER_TYPED_LINE: Micros = Micros::from_secs(1);
 
 /// The shell for a command that keeps running, such as a watch.
 const BACKGROUND_SHELL: &str = "background";
@@ -167,7 +171,7 @@ fn join_typed_lines(
                 line: text,
             })
             .ok()?;
-        session.apply(Action::Advance(POLL_INTERVAL)).ok()?;
+        session.apply(Action::Advance(TIME_PER_TYPED_LINE)).ok()?;
     }
     let command = line.text.clone();
     line.text += &rest;

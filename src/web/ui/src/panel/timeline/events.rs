@@ -58,8 +58,7 @@ fn parse_attribute<T: std::str::FromStr>(element: &Element, name: &str) -> Optio
 }
 
 impl TimelineEvents {
-    /// Returns the pointer's x within the timeline's drawing area, correcting for the scaling in
-    /// presentation mode.
+    /// Returns the pointer's x within the timeline's drawing area, correcting for any CSS scaling.
     fn pointer_x(&self, event: &MouseEvent) -> f64 {
         let Some(lanes) = self.drawing.cast::<Element>() else {
             return 0.0;
