@@ -145,8 +145,8 @@ fn ClassTable(props: &Props) -> Html {
         <div {ondrop}>
             <p>{ strings.sheet.class_about }</p>
             { render_import_controls(&rows.dispatcher(), &links_field, strings) }
-            if rows.is_unsaved { <p class="trouble" role="alert">{ strings.teaching.not_saved }</p> }
-            if rows.over_limit > 0 { <p class="trouble" role="alert">{ (strings.teaching.over_limit)(rows.over_limit, MAX_ROWS) }</p> }
+            if rows.is_unsaved { <p class="trouble" role="alert" aria-live="off">{ announce::render_error_and_read_aloud(strings.teaching.not_saved) }</p> }
+            if rows.over_limit > 0 { <p class="trouble" role="alert" aria-live="off">{ announce::render_error_and_read_aloud((strings.teaching.over_limit)(rows.over_limit, MAX_ROWS)) }</p> }
             if !rows.all.is_empty() {
                 { render_summary(&rows, &is_confirming, strings) }
                 { tables.render_problems() }
