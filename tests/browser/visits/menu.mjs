@@ -64,6 +64,7 @@ async function closes(browser, base) {
       await visitor.page.waitForTimeout(200);
       visitor.troubles.length = 0;
     }
+    if (/presentation/.test(name)) await visitor.button("Exit presentation").click();
     // What it opens is fetched first.
     if (/snapshot/.test(name)) await visitor.page.locator("dialog[open]").waitFor();
     assert.ok(!(await menu(visitor).isVisible()), `it stays open behind "${name}"`);
