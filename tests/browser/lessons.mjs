@@ -121,7 +121,8 @@ export class Student extends Learner {
       if (await choices.count()) await choices.first().check();
       await this.finishStep(async () => {
         const current = ".player-commands [data-current]";
-        if ((await this.page.locator(current).count()) > (await this.inView(current))) problem("the command is not in view");
+        // The list disappears when the step finishes, which can happen between the two counts.
+        if ((await this.inView(current)) < (await this.page.locator(current).count())) problem("the command is not in view");
         if (!(await this.inView("#tour-button"))) problem("the button is not in view");
       });
       const after = await this.marksInView(wanted);
