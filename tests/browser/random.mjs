@@ -93,8 +93,11 @@ async function step(page, random) {
   return `types ${JSON.stringify(text)}`;
 }
 
-const stands = () =>
-  Boolean(window.etcdscope?.fetch) && document.querySelector('[data-testid="health-leader"]') !== null;
+const stands = () => {
+  // Presentation mode can hide the status line and the Pause button, which this test needs.
+  document.querySelector("[data-presenting=true] [data-act=present]")?.click();
+  return Boolean(window.etcdscope?.fetch) && document.querySelector('[data-testid="health-leader"]') !== null;
+};
 
 /** The program stands; a press may have begun the page anew meanwhile, and each look at a page that
     goes fails. */
