@@ -40,7 +40,9 @@ function files(folder = "") {
 /** The first picture's style is asked for first, then the program, then what holds up the reading. */
 function ordered(page) {
   const links = page.match(/<link[^>]*id="?(?:glue|engine)[^>]*>/g);
-  const others = links.reduce((text, it) => text.replace(it, ""), page);
+  // Browsers request deferred scripts a round trip later, unless they have a high priority.
+  const prioritized = page.replace(/<script (?=[^>]*\bdefer\b)/g, '<script fetchpriority="high" ');
+  const others = links.reduce((text, it) => text.replace(it, ""), prioritized);
   return others.replace(/<link[^>]*rel="?stylesheet[^>]*>/, (style) => style + links.join(""));
 }
 
@@ -75,11 +77,15 @@ const glue = named(/<link[^>]*id="?glue[^>]*>/);
 const engine = named(/<link[^>]*id="?engine[^>]*>/);
 const style = named(/<link[^>]*rel="?stylesheet[^>]*>/);
 /** In the order in which they run. */
-const scripts = [named(/<script[^>]*first[^>]*>/), named(/<script[^>]*boot[^>]*>/)];
+const scripts = [named(/<script[^>]*first[^>]*>/), named(/<script[^>]*deferred[^>]*>/), named(/<script[^>]*boot[^>]*>/)];
 /** With the first pictures, which take the packages that the published page is built with. */
 async function withPictures() {
   const { pictures } = await import("./first.mjs");
-  const drawn = quoted(await pictures(dist, glue));
+  const { drawings, ...screens } = await pictures(dist, glue);
+  // Only the Workbench needs these, so they are a separate download.
+  const drawingsFile = glue.replace(/\.js$/, "_drawings.txt");
+  writeFileSync(join(dist, drawingsFile), JSON.stringify(drawings));
+  const drawn = quoted({ ...screens, drawingsFile });
   return before.replace(/(?=<\/body>)/, () => `<script type="application/json" id="pictures">${drawn}</script>`);
 }
 
@@ -103,7 +109,7 @@ function alone() {
   const meta = `<meta http-equiv="Content-Security-Policy" content="${policy}">`;
   const one = page
     .replace(/<link[^>]*id="?(?:glue|engine)[^>]*>/g, "")
-    .replace(/<script[^>]*(?:first|boot)[^>]*><\/script>/g, "")
+    .replace(/<script[^>]*(?:first|deferred|boot)[^>]*><\/script>/g, "")
     .replace(/<meta[^>]*http-equiv[^>]*>/, () => meta)
     .replace(/<link[^>]*rel="?stylesheet[^>]*>/, () => `<style>${css}</style>`)
     .replace(/<script[^>]*choice\.js[^>]*>/, () => `<script>${choice}`)

@@ -1,12 +1,11 @@
 // Starts the browser and opens pages that are watched: an error in the console or a request to
 // anywhere but the server's folder is remembered and fails the visit. Knows nothing of etcdscope.
 
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { brotliCompressSync, gzipSync } from "node:zlib";
 
 import { serve } from "../../scripts/server.mjs";
 import { findChromium } from "./chromium.mjs";
@@ -32,21 +31,6 @@ const OPTIONS = {
     "--disable-sync",
   ],
 };
-
-/** Sums the files of dist/ that were asked for, as a host with either compression would send them. */
-export function weight(requests, base) {
-  const sum = { raw: 0, gzip: 0, brotli: 0 };
-  // The program's second part comes behind the first answers.
-  const waited = requests.filter((it) => it.startsWith(base) && !/_rest\.wasm/.test(it));
-  for (const url of new Set(waited)) {
-    const path = new URL(url).pathname.slice(new URL(base).pathname.length) || "index.html";
-    const bytes = readFileSync(join(ROOT, "dist", path));
-    sum.raw += bytes.length;
-    sum.gzip += gzipSync(bytes, { level: 9 }).length;
-    sum.brotli += brotliCompressSync(bytes).length;
-  }
-  return sum;
-}
 
 export function launch() {
   return chromium.launch(OPTIONS);
@@ -97,7 +81,7 @@ export async function watchedPage(browser, base, { mode = "workbench", ...option
   page.on("requestfailed", (request) => {
     const why = request.failure()?.errorText;
     // What comes after the first answer is still on its way when a visitor reloads at once.
-    if (why === "net::ERR_ABORTED" && /_rest\.wasm$|\/errors\.txt$/.test(request.url())) return;
+    if (why === "net::ERR_ABORTED" && /_rest\.wasm$|_drawings\.txt$|\/errors\.txt$/.test(request.url())) return;
     troubles.push(`request failed: ${request.url()} ${why}`);
   });
   page.on("request", (request) => {

@@ -4,10 +4,9 @@
 //! minification or external tools. It follows the same `data-trunk` attributes, and expects one
 //! element per line. It must not depend on the contents of the files it copies.
 //!
-//! `split_wasm_in_directory` splits the app's wasm module in two, so that the app can start before
-//! all of it has downloaded.
+//! `parts` splits the app's wasm module in two, so that the app can start before all of it has
+//! downloaded.
 
-mod later;
 pub mod parts;
 
 use std::{error::Error, fs, path::Path, thread};
@@ -39,38 +38,6 @@ pub fn build_web_app(wasm_dir: &Path, out_dir: &Path) -> BuildResult {
     });
     fs::write(out_dir.join("index.html"), lines?.join("\n") + "\n")?;
     Ok(())
-}
-
-/// The file name suffixes of the two halves of the split wasm module: the part loaded at startup,
-/// then the part downloaded later.
-const PART_SUFFIXES: [&str; 2] = ["_bg.wasm", "_rest.wasm"];
-
-/// Splits the web app's wasm module in `directory`. The first part overwrites the original file,
-/// and the deferred part is written next to it.
-pub fn split_wasm_in_directory(directory: &Path) -> BuildResult {
-    for entry in fs::read_dir(directory)? {
-        let path = entry?.path();
-        let name = path.file_name().and_then(|name| name.to_str());
-        let name = name.unwrap_or_default();
-        if name.starts_with("etcdscope") && name.ends_with(PART_SUFFIXES[0]) {
-            let deferred = later::DeferralRules::from_workspace(Path::new("src"))?;
-            let parts = parts::split(&fs::read(&path)?, |name, bytes| {
-                deferred.can_defer(name, bytes)
-            })?;
-            fs::write(
-                path.with_file_name(name.replace(PART_SUFFIXES[0], PART_SUFFIXES[1])),
-                parts.rest,
-            )?;
-            fs::write(&path, parts.first)?;
-            return Ok(());
-        }
-    }
-    Err(format!(
-        "no etcdscope*{} file found in {}",
-        PART_SUFFIXES[0],
-        directory.display()
-    )
-    .into())
 }
 
 /// Builds or copies the asset that a `data-trunk` line refers to, and returns the HTML that
@@ -164,10 +131,7 @@ fn generate_wasm_bindings(
         return Ok(String::new());
     }
     // Write an empty deferred part: splitting takes longer than loading the whole module locally.
-    fs::write(
-        out_dir.join(format!("{name}{}", PART_SUFFIXES[1])),
-        EMPTY_WASM_MODULE,
-    )?;
+    fs::write(out_dir.join(format!("{name}_rest.wasm")), EMPTY_WASM_MODULE)?;
     let trunk_config = fs::read_to_string("Trunk.toml")?;
     let links = trunk_config
         .split("\"\"\"")

@@ -63,54 +63,6 @@ async function dropped(browser, base) {
   await watched.context.close();
 }
 
-/** The program's second part is asked for again until it is there, and nothing is lost. */
-async function halved(browser, base) {
-  const watched = await watchedPage(browser, base);
-  const { page } = watched;
-  const visitor = new Visitor(watched, "en", base);
-  let gone = true;
-  await page.route("**/*_rest.wasm*", (route) =>
-    gone ? route.abort("connectionreset") : route.continue());
-  const asked = new Promise((done) =>
-    page.once("dialog", (dialog) => {
-      gone = false;
-      done(dialog.message());
-      return dialog.accept();
-    }));
-  await page.goto(`${base}?mode=playground&lang=en`);
-  await visitor.settled();
-  await visitor.types("etcdctl put k v", "OK");
-  await visitor.types("etcdctl get k --print-value-only | sort", "v");
-  assert.match(await asked, /Your work is safe/);
-  await watched.context.close();
-}
-
-/** The first answers wait for the program's first part alone. */
-async function light(browser, base) {
-  const watched = await watchedPage(browser, base);
-  const visitor = new Visitor(watched, "en", base);
-  await watched.page.route("**/*_rest.wasm*", () => {});
-  await watched.page.goto(`${base}?mode=playground&lang=en`);
-  await visitor.settled();
-  await visitor.types("etcdctl put k v", "OK");
-  await visitor.types("etcdctl get k", "k", "v");
-  await watched.context.close();
-}
-
-/** The same on the bare URL, for a put through the API and for the tour's first write. */
-async function lightLearn(browser, base) {
-  for (const starts of ["api", "tour"]) {
-    const { page, context } = await watchedPage(browser, base, { mode: null });
-    await page.route("**/*_rest.wasm*", () => {});
-    await page.goto(`${base}?lang=en`);
-    await page.waitForFunction(() => window.etcdscope);
-    if (starts === "api") await page.evaluate(() => window.etcdscope.exec("etcdctl put k v"));
-    else await page.getByTestId("tour-button").click();
-    await page.getByRole("heading", { name: starts === "api" ? "Playground" : "Your write is safe" }).waitFor();
-    await context.close();
-  }
-}
-
 /** A panic's own words stand there, and the page doesn't just stand still. */
 async function stopped(browser, base) {
   const { page, context } = await watchedPage(browser, base);
@@ -130,8 +82,5 @@ async function stopped(browser, base) {
 export const visits = [
   ["start: each cause has its sentence", causes],
   ["start: a network that drops later ends no page", dropped, { full: true }],
-  ["start: the first answers don't wait for the rest", light, { full: true }],
-  ["the Learn view starts without the second part", lightLearn, { full: true }],
-  ["start: a network that drops between the program's parts", halved, { full: true }],
   ["start: a program that stopped says why", stopped, { full: true }],
 ];

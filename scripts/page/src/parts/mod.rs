@@ -1,23 +1,39 @@
 //! Splits a wasm module into a first part, which is needed at startup, and a deferred part ("the
 //! rest"), which is downloaded afterward.
 //!
+//! The split follows a recording of what startup executes (`coverage`). Functions that did not run
+//! are deferred, and so are the large unused branches of those that did (`outline`), and the static
+//! data that only deferred code refers to (`data`).
+//!
 //! Both parts share the same memory, tables and globals, so the split is invisible to the program.
 //! In the first part, each deferred function that is referenced is replaced by a stub that calls it
 //! through a table. The deferred part fills that table when it is instantiated. A stub that runs
 //! before then calls the program's own `LOADER_FUNCTION`, which blocks until the deferred part has
-//! loaded. Functions are selected for deferral by name and size.
+//! loaded. So an incomplete recording makes the program wait, but never changes what it does.
 
+mod coverage;
+mod data;
+mod link_map;
+mod outline;
 mod program;
 mod write;
 
 use std::collections::BTreeSet;
 
-use crate::{BuildResult, later};
+use crate::BuildResult;
+use coverage::Coverage;
+pub use coverage::instrument;
+use data::DataPlan;
 use program::WasmProgram;
 
-/// The name of the function that blocks until the deferred part has loaded
+/// The end of the name of the function that blocks until the deferred part has loaded
 /// (`src/web/ui/src/platform/rest.rs`).
-const LOADER_FUNCTION: &str = "ui::platform::rest::need";
+const LOADER_FUNCTION: &str = "::platform::rest::need";
+
+/// The minimum size of unused code that is deferred. Deferring costs about 30 bytes. Smaller pieces
+/// also tend to be rare cases of common work, such as growing a buffer, which should not have to
+/// wait for a download.
+const MIN_DEFERRED_BYTES: usize = 160;
 
 /// The two wasm modules that result from a split.
 pub struct SplitModule {
@@ -26,9 +42,11 @@ pub struct SplitModule {
     /// The encoded deferred module. It imports the first part's exports under the module name
     /// `first`.
     pub rest: Vec<u8>,
+    /// The size in bytes and the name of each function in the first part, largest first.
+    pub first_functions: Vec<(usize, String)>,
 }
 
-/// The assignment of a wasm module's functions to the first part and the deferred part.
+/// The assignment of a wasm module's functions and data to the first part and the deferred part.
 struct SplitPlan {
     /// For each function index, whether the function itself, rather than a stub, is in the first
     /// part.
@@ -40,56 +58,108 @@ struct SplitPlan {
     shared: Vec<u32>,
     /// The index of the function that blocks until the deferred part has loaded.
     loader: u32,
+    data: DataPlan,
 }
 
-/// Splits a wasm module in two. `can_defer` takes a function's name and size in bytes, and returns
-/// whether the function may be deferred.
+/// Splits a wasm module in two. `coverage` is the memory that `instrument(wasm)` exported after
+/// startup, and `link_map` is the linker's map of the module.
 ///
 /// # Errors
 ///
-/// Fails if the module cannot be parsed or re-encoded, has imports other than functions, or has no
-/// function named `LOADER_FUNCTION` in its name section.
-pub fn split(wasm: &[u8], can_defer: impl Fn(&str, usize) -> bool) -> BuildResult<SplitModule> {
-    let program = WasmProgram::parse(wasm)?;
-    let loader = program
-        .names
-        .iter()
-        .find(|(_, name)| later::normalize_function_name(name) == LOADER_FUNCTION);
-    let loader = *loader
-        .ok_or("cannot split the wasm module: the function that loads the second chunk is missing")?
-        .0;
-    let in_first_part = find_startup_functions(&program, can_defer);
-    let mut called: BTreeSet<u32> = program.callees_of(|program| in_first_part[program]);
+/// Fails if the module cannot be parsed or re-encoded, has imports other than functions, has no
+/// function named `LOADER_FUNCTION` in its name section, or does not match the other arguments.
+pub fn split(wasm: &[u8], coverage: &[u8], link_map: &str) -> BuildResult<SplitModule> {
+    let coverage = Coverage::new(wasm, coverage)?;
+    let original = WasmProgram::parse(wasm)?;
+    let mut names = original.names.iter();
+    let (&loader, _) = (names.find(|(_, name)| name.ends_with(LOADER_FUNCTION))).ok_or(
+        "cannot split the wasm module: the function that loads the second part is missing",
+    )?;
+
+    // Imports always belong to the first part, even if only the deferred part calls them.
+    let mut in_first_part = vec![true; original.import_count];
+    for body in &original.bodies {
+        in_first_part.push(coverage.was_called(body)?);
+    }
+    // The loader cannot wait for the part that it loads.
+    let loader_functions = original.reachable_from(loader);
+    for function in &loader_functions {
+        in_first_part[*function as usize] = true;
+    }
+    let outlined = outline::outline_unused_code(wasm, &original, coverage, |function| {
+        in_first_part[function]
+            && !loader_functions.contains(&(function as u32))
+            && !is_runtime_function(&original, function)
+    })?;
+    let program = WasmProgram::parse(&outlined)?;
+    keep_likely_callees(&original, &program, &mut in_first_part);
+
+    let mut called: BTreeSet<u32> = program.callees_of(|function| in_first_part[function]);
     called.extend(program.roots());
+    let called_later = program.callees_of(|function| !in_first_part[function]);
+    let is_first = |function: &u32| in_first_part[*function as usize];
     let plan = SplitPlan {
-        stubs: called
-            .into_iter()
-            .filter(|function| !in_first_part[*function as usize])
-            .collect(),
-        shared: (program
-            .callees_of(|program| !in_first_part[program])
-            .into_iter())
-        .filter(|function| in_first_part[*function as usize])
-        .collect(),
+        stubs: called.into_iter().filter(|each| !is_first(each)).collect(),
+        shared: called_later.into_iter().filter(is_first).collect(),
+        data: data::plan(&program, &in_first_part, coverage, link_map)?,
         in_first_part,
         loader,
     };
     Ok(SplitModule {
-        first: write::encode_first_part(&program, &plan, wasm)?,
+        first: write::encode_first_part(&program, &plan, &outlined)?,
         rest: write::encode_deferred_part(&program, &plan)?,
+        first_functions: first_function_sizes(&original, &program, &plan),
     })
 }
 
-/// Returns, for each function index, whether the function belongs in the first part: it is
-/// imported, or is reachable without entering a function that `can_defer` accepts.
-fn find_startup_functions(
-    program: &WasmProgram<'_>,
-    can_defer: impl Fn(&str, usize) -> bool,
-) -> Vec<bool> {
-    let mut deferred = vec![false; program.function_types.len()];
-    for (index, body) in (program.import_count..).zip(&program.bodies) {
-        let name = program.names.get(&(index as u32));
-        deferred[index] = name.is_some_and(|name| can_defer(name, body.range().len()));
+/// Returns whether a function is part of the allocator or of `core`, and not generic. Its rare
+/// paths, such as the slow way to print a float, depend on values that no recording can cover.
+fn is_runtime_function(program: &WasmProgram<'_>, function: usize) -> bool {
+    program.names.get(&(function as u32)).is_some_and(|name| {
+        name.contains("dlmalloc") || (name.starts_with("core[") && !name.contains('<'))
+    })
+}
+
+/// Adds the small functions and runtime functions that the first part calls to it, and extends
+/// `in_first_part` to the outlined functions, which are always deferred.
+fn keep_likely_callees(
+    original: &WasmProgram<'_>,
+    outlined: &WasmProgram<'_>,
+    in_first_part: &mut Vec<bool>,
+) {
+    in_first_part.resize(outlined.function_types.len(), false);
+    let is_likely = |function: usize| {
+        let body = original.bodies.get(function - original.import_count);
+        body.is_some_and(|body| body.range().len() < MIN_DEFERRED_BYTES)
+            || is_runtime_function(original, function)
+    };
+    loop {
+        let callees = outlined.callees_of(|function| in_first_part[function]);
+        let added: Vec<usize> = (callees.into_iter().map(|function| function as usize))
+            .filter(|&function| !in_first_part[function] && is_likely(function))
+            .collect();
+        if added.is_empty() {
+            return;
+        }
+        for function in added {
+            in_first_part[function] = true;
+        }
     }
-    program.reachable_functions(&deferred)
+}
+
+fn first_function_sizes(
+    original: &WasmProgram<'_>,
+    outlined: &WasmProgram<'_>,
+    plan: &SplitPlan,
+) -> Vec<(usize, String)> {
+    let mut sizes: Vec<_> = (outlined.import_count..)
+        .zip(&outlined.bodies)
+        .filter(|(index, _)| plan.in_first_part[*index])
+        .map(|(index, body)| {
+            let name = original.names.get(&(index as u32)).unwrap_or(&"(unnamed)");
+            (body.range().len(), (*name).to_owned())
+        })
+        .collect();
+    sizes.sort_by(|left, right| right.cmp(left));
+    sizes
 }

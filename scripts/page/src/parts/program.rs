@@ -3,18 +3,20 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use wasmparser::{
-    ElementItems, ExternalKind, FunctionBody, GlobalType, KnownCustom, MemoryType, Name, Operator,
-    Parser, Payload, TableType, TypeRef, TypeSectionReader,
+    DataKind, ElementItems, ExternalKind, FuncType, FunctionBody, GlobalType, KnownCustom,
+    MemoryType, Name, Operator, Parser, Payload, TableType, TypeRef, TypeSectionReader,
 };
 
 use crate::BuildResult;
+
+pub(super) const WASM_PAGE_BYTES: u64 = 65_536;
 
 /// A parsed wasm module with its call graph. Imported functions have the lowest function indexes.
 #[derive(Default)]
 pub(super) struct WasmProgram<'a> {
     pub(super) types: Option<TypeSectionReader<'a>>,
-    /// The number of parameters of each function type, by type index.
-    pub(super) parameter_counts: Vec<usize>,
+    /// The function types, by type index.
+    pub(super) signatures: Vec<FuncType>,
     /// The type index of each function, by function index.
     pub(super) function_types: Vec<u32>,
     /// The number of imported functions.
@@ -24,6 +26,8 @@ pub(super) struct WasmProgram<'a> {
     pub(super) memories: Vec<MemoryType>,
     pub(super) tables: Vec<TableType>,
     pub(super) globals: Vec<GlobalType>,
+    /// The address and contents of each data segment.
+    pub(super) data: Vec<(u32, &'a [u8])>,
     /// The functions that each function calls or references directly, by function index.
     callees: Vec<BTreeSet<u32>>,
     /// The entry points: exported functions, the start function and functions in tables.
@@ -43,9 +47,8 @@ impl<'a> WasmProgram<'a> {
         match payload {
             Payload::TypeSection(types) => {
                 for group in types.clone() {
-                    let parameters = |each: wasmparser::SubType| each.unwrap_func().params().len();
-                    self.parameter_counts
-                        .extend(group?.into_types().map(parameters));
+                    let signatures = group?.into_types().map(|each| each.unwrap_func().clone());
+                    self.signatures.extend(signatures);
                 }
                 self.types = Some(types);
             }
@@ -100,6 +103,13 @@ impl<'a> WasmProgram<'a> {
                 self.callees.push(find_callees(&body)?);
                 self.bodies.push(body);
             }
+            Payload::DataSection(segments) => {
+                for segment in segments {
+                    let segment = segment?;
+                    self.data
+                        .push((segment_address(&segment.kind)?, segment.data));
+                }
+            }
             Payload::CustomSection(section) => {
                 if let KnownCustom::Name(parts) = section.as_known() {
                     self.read_function_names(parts)?;
@@ -125,17 +135,17 @@ impl<'a> WasmProgram<'a> {
         Ok(())
     }
 
-    /// Returns, for each function index, whether the function is imported or is reachable from an
-    /// entry point without entering a function marked in `deferred`.
-    pub(super) fn reachable_functions(&self, deferred: &[bool]) -> Vec<bool> {
-        let mut reachable = vec![false; self.function_types.len()];
-        // Imports always belong to the first part, even if only the deferred part calls them.
-        reachable[..self.import_count].fill(true);
-        let mut worklist: Vec<u32> = self.roots.iter().copied().collect();
+    pub(super) fn initial_memory_bytes(&self) -> usize {
+        let pages = self.memories.first().map_or(0, |memory| memory.initial);
+        (pages * WASM_PAGE_BYTES) as usize
+    }
+
+    /// Returns `function` and every function that it can reach through direct calls.
+    pub(super) fn reachable_from(&self, function: u32) -> BTreeSet<u32> {
+        let (mut reachable, mut worklist) = (BTreeSet::new(), vec![function]);
         while let Some(function) = worklist.pop() {
-            let index = function as usize;
-            if !deferred[index] && !std::mem::replace(&mut reachable[index], true) {
-                worklist.extend(&self.callees[index]);
+            if reachable.insert(function) {
+                worklist.extend(&self.callees[function as usize]);
             }
         }
         reachable
@@ -175,4 +185,34 @@ fn find_callees(body: &FunctionBody<'_>) -> BuildResult<BTreeSet<u32>> {
         }
     }
     Ok(calls)
+}
+
+fn segment_address(kind: &DataKind<'_>) -> BuildResult<u32> {
+    if let DataKind::Active { offset_expr, .. } = kind
+        && let Operator::I32Const { value } = offset_expr.get_operators_reader().read()?
+    {
+        return Ok(value as u32);
+    }
+    Err("cannot split a wasm module whose data has no fixed address".into())
+}
+
+/// Returns the constant offset of a load instruction, or `None` for other instructions.
+pub(super) fn load_offset(operator: &Operator<'_>) -> Option<u32> {
+    match operator {
+        Operator::I32Load { memarg }
+        | Operator::I64Load { memarg }
+        | Operator::F32Load { memarg }
+        | Operator::F64Load { memarg }
+        | Operator::I32Load8S { memarg }
+        | Operator::I32Load8U { memarg }
+        | Operator::I32Load16S { memarg }
+        | Operator::I32Load16U { memarg }
+        | Operator::I64Load8S { memarg }
+        | Operator::I64Load8U { memarg }
+        | Operator::I64Load16S { memarg }
+        | Operator::I64Load16U { memarg }
+        | Operator::I64Load32S { memarg }
+        | Operator::I64Load32U { memarg } => Some(memarg.offset as u32),
+        _ => None,
+    }
 }

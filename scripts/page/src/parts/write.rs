@@ -3,17 +3,17 @@
 use std::convert::Infallible;
 
 use wasm_encoder::{
-    BlockType, CodeSection, ConstExpr, ElementSection, Elements, EntityType, ExportKind,
-    ExportSection, Function, FunctionSection, ImportSection, Module, RefType, TableSection,
-    TableType, TypeSection,
+    BlockType, CodeSection, ConstExpr, DataSection, ElementSection, Elements, EntityType,
+    ExportKind, ExportSection, Function, FunctionSection, ImportSection, Module, RefType,
+    TableSection, TableType, TypeSection,
     reencode::{Error, Reencode, utils},
 };
 use wasmparser::{
-    CodeSectionReader, CustomSectionReader, ExportSectionReader, FunctionSectionReader, Parser,
-    TableSectionReader,
+    CodeSectionReader, CustomSectionReader, DataSectionReader, ExportSectionReader,
+    FunctionSectionReader, Parser, TableSectionReader,
 };
 
-use super::{SplitPlan, program::WasmProgram};
+use super::{SplitPlan, data::Segment, program::WasmProgram};
 use crate::BuildResult;
 
 type ReencodeResult<T = ()> = Result<T, Error<Infallible>>;
@@ -79,10 +79,11 @@ pub(super) fn encode_first_part(
 ) -> BuildResult<Vec<u8>> {
     let imported = 0..program.import_count as u32;
     let defined = program.import_count as u32..program.function_types.len() as u32;
-    let included = |function: &u32| {
-        plan.in_first_part[*function as usize] || plan.stubs.binary_search(function).is_ok()
-    };
-    let included: Vec<u32> = defined.filter(included).collect();
+    let is_kept = |function: &u32| plan.in_first_part[*function as usize];
+    // The stubs are similar, so they compress best when they are adjacent.
+    let included: Vec<u32> = (defined.filter(is_kept))
+        .chain(plan.stubs.iter().copied())
+        .collect();
     let index_map = FunctionIndexMap::from_order(
         program.function_types.len(),
         imported.chain(included.iter().copied()),
@@ -123,7 +124,7 @@ impl FirstPartEncoder<'_> {
         let mut stub = Function::new([]);
         let mut code = stub.instructions();
         code.call(self.ensure_loaded_function_index());
-        for parameter in 0..self.program.parameter_counts[type_index as usize] {
+        for parameter in 0..self.program.signatures[type_index as usize].params().len() {
             code.local_get(parameter as u32);
         }
         code.i32_const(slot as i32)
@@ -211,6 +212,19 @@ impl Reencode for FirstPartEncoder<'_> {
         Ok(())
     }
 
+    fn data_count(&mut self, _: u32) -> ReencodeResult<u32> {
+        Ok(self.plan.data.first.len() as u32)
+    }
+
+    fn parse_data_section(
+        &mut self,
+        out: &mut DataSection,
+        _: DataSectionReader<'_>,
+    ) -> ReencodeResult {
+        *out = encode_data(&self.plan.data.first);
+        Ok(())
+    }
+
     /// Drops all custom sections, such as function names and producer metadata.
     fn parse_custom_section(
         &mut self,
@@ -222,7 +236,7 @@ impl Reencode for FirstPartEncoder<'_> {
 }
 
 /// Encodes the deferred part, which imports shared items from the first part and fills the stub
-/// table when it is instantiated.
+/// table and the deferred data when it is instantiated.
 pub(super) fn encode_deferred_part(
     program: &WasmProgram<'_>,
     plan: &SplitPlan,
@@ -284,6 +298,15 @@ pub(super) fn encode_deferred_part(
         .section(&imports)
         .section(&functions)
         .section(&elements)
-        .section(&code);
+        .section(&code)
+        .section(&encode_data(&plan.data.deferred));
     Ok(module.finish())
+}
+
+fn encode_data(segments: &[Segment]) -> DataSection {
+    let mut section = DataSection::new();
+    for Segment { address, bytes } in segments {
+        section.active(0, &ConstExpr::i32_const(*address as i32), bytes.clone());
+    }
+    section
 }
