@@ -37,7 +37,7 @@ async function early(browser, address = "", options = {}) {
 /** A press is answered once there is a program, and the page says so meanwhile. */
 async function pressed(browser) {
   const { visitor, page, go, leave } = await early(browser);
-  const waits = page.getByText("Anything you type will run once the app is ready");
+  const waits = page.getByText("Your commands and clicks will run in a moment");
   assert.equal(await waits.isVisible(), false);
   await page.getByRole("button", { name: "Run etcdctl put hello world" }).click();
   await waits.waitFor();
