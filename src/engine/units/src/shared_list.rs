@@ -32,8 +32,11 @@ const CHUNK_LEN: usize = BLOCK_LEN * BLOCKS_PER_CHUNK;
 /// link.
 type NextChunk<T> = OnceLock<Weak<Chunk<T>>>;
 
+/// `BLOCK_LEN` values. A full tail becomes a block without being copied.
+type Block<T> = Box<[T]>;
+
 struct Chunk<T> {
-    blocks: [OnceLock<[T; BLOCK_LEN]>; BLOCKS_PER_CHUNK],
+    blocks: [OnceLock<Block<T>>; BLOCKS_PER_CHUNK],
     next: NextChunk<T>,
 }
 
@@ -117,9 +120,11 @@ impl<T: Clone + PartialEq> SharedList<T> {
     }
 
     /// Appends `value` and returns its position.
+    // A call would pass the value through the stack, which costs more than the push itself.
+    #[inline(always)]
     pub fn push(&mut self, value: T) -> Position {
-        if self.tail.capacity() == 0 {
-            self.tail.reserve_exact(BLOCK_LEN);
+        if self.tail.len() == self.tail.capacity() {
+            self.tail.reserve_exact(BLOCK_LEN - self.tail.len());
         }
         self.tail.push(value);
         if self.tail.len() == BLOCK_LEN {
@@ -130,10 +135,9 @@ impl<T: Clone + PartialEq> SharedList<T> {
 
     /// Moves the full tail into the shared chunk, where other clones can reuse it. Forks the chunk
     /// if another clone has already stored different values there.
+    #[inline(never)]
     fn move_tail_to_shared_chunk(&mut self) {
-        let Ok(block) = <[T; BLOCK_LEN]>::try_from(mem::take(&mut self.tail)) else {
-            return;
-        };
+        let block = mem::take(&mut self.tail).into_boxed_slice();
         let chunk = self.shared_len / CHUNK_LEN - self.dropped_chunks;
         if chunk == self.chunks.len() {
             let next = self.next_chunk();
@@ -196,7 +200,7 @@ impl<T: Clone + PartialEq> SharedList<T> {
 
     /// Replaces a shared chunk with a private copy that ends in `block`, because another clone
     /// stored different values at that position.
-    fn fork_chunk(&mut self, chunk: usize, block_index: usize, block: [T; BLOCK_LEN]) {
+    fn fork_chunk(&mut self, chunk: usize, block_index: usize, block: Block<T>) {
         let copy = Chunk::new();
         let before = self.chunks[chunk].blocks[..block_index].iter();
         let blocks = before.filter_map(|lock| lock.get().cloned()).chain([block]);
