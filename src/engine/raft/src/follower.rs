@@ -1,6 +1,8 @@
 //! Follower behavior: waiting for a leader, accepting or rejecting entries, responding to
 //! heartbeats and installing snapshots.
 
+use std::mem;
+
 use super::{
     Body, Decision, Entry, Ignored, Message, Proposal, ProposalRefusal, Raft, ReadOnly, Rejection,
     Role, Snapshot, SnapshotRefusal, TransferRefusal, state::saturating_u32,
@@ -176,7 +178,7 @@ impl Raft {
     }
 
     /// Appends `entries[conflict..]`, first removing any log entries that they replace.
-    fn truncate_and_append(&mut self, entries: Vec<Entry>, conflict: usize) {
+    fn truncate_and_append(&mut self, mut entries: Vec<Entry>, conflict: usize) {
         let Some(first) = entries.get(conflict) else {
             return;
         };
@@ -194,16 +196,14 @@ impl Raft {
             });
             self.log.truncate(keep);
         }
-        for entry in entries.into_iter().skip(conflict) {
-            // Terms can only decrease along the log if a safety rule is disabled.
-            if entry.term < self.log.last_term() {
-                return;
-            }
-            if entry.is_conf_change() {
-                self.maybe_apply_change_on_append(entry.kind, &entry.data);
-            }
-            self.log.append([entry]);
+        entries.drain(..conflict);
+        // Terms can only decrease along the log if a safety rule is disabled.
+        let mut previous_term = self.log.last_term();
+        let decreases = |entry: &Entry| entry.term < mem::replace(&mut previous_term, entry.term);
+        if let Some(first_decrease) = entries.iter().position(decreases) {
+            entries.truncate(first_decrease);
         }
+        self.append_to_log(entries.into_iter());
     }
 
     fn handle_snapshot(&mut self, from: NodeId, snapshot: Snapshot) {

@@ -16,12 +16,9 @@ impl Raft {
         }
     }
 
-    /// Applies a configuration change as soon as it is appended, if the `changes_wait_for_commit`
-    /// rule is disabled.
-    pub(super) fn maybe_apply_change_on_append(&mut self, kind: EntryKind, data: &[u8]) {
-        if self.config.rules.changes_wait_for_commit {
-            return;
-        }
+    /// Applies a configuration change as soon as it is appended. This only happens if
+    /// the `changes_wait_for_commit` rule is disabled.
+    pub(super) fn apply_change_on_append(&mut self, kind: EntryKind, data: &[u8]) {
         if let Some(change) = ConfChange::decode(kind, data)
             && let Ok(changed) = self.configuration.with_change(&change)
         {

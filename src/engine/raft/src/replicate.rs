@@ -2,8 +2,8 @@
 //! responses.
 
 use super::{
-    Body, Decision, Entry, EntryKind, Ignored, ProgressState, Proposal, ProposalRefusal, Raft,
-    ReadRound, Rejection, state::saturating_u32,
+    Body, Decision, Entry, Ignored, ProgressState, Proposal, ProposalRefusal, Raft, ReadRound,
+    Rejection, state::saturating_u32,
 };
 use units::{Index, NodeId, Term};
 
@@ -50,22 +50,33 @@ impl Raft {
 
     pub(super) fn append(&mut self, proposals: Vec<Proposal>) {
         let term = self.term;
-        for Proposal { kind, data } in proposals {
-            let index = self.log.last_index().next();
-            if kind != EntryKind::Normal {
-                self.maybe_apply_change_on_append(kind, &data);
-            }
-            let entry = Entry {
+        let mut index = self.log.last_index();
+        self.append_to_log(proposals.into_iter().map(|Proposal { kind, data }| {
+            index = index.next();
+            Entry {
                 term,
                 index,
                 kind,
                 data,
-            };
-            self.log.append([entry]);
-        }
+            }
+        }));
         // The leader's own acknowledgment waits for its disk write, like a follower's.
         let index = self.log.last_index();
         self.send(self.id, Body::Appended { index });
+    }
+
+    /// Appends entries to the log. If the `changes_wait_for_commit` rule is disabled, each
+    /// configuration change is applied just before its entry is appended.
+    pub(super) fn append_to_log(&mut self, entries: impl Iterator<Item = Entry>) {
+        if self.config.rules.changes_wait_for_commit {
+            return self.log.append(entries);
+        }
+        for entry in entries {
+            if entry.is_conf_change() {
+                self.apply_change_on_append(entry.kind, &entry.data);
+            }
+            self.log.append([entry]);
+        }
     }
 
     pub(super) fn broadcast_append(&mut self) {

@@ -46,6 +46,7 @@ impl Entries {
     }
 
     /// Appends an entry, which must have the next index.
+    #[inline]
     pub fn push(&mut self, entry: Entry) {
         self.list.push(entry);
     }
