@@ -4,7 +4,6 @@
 use std::ops::Range;
 
 use bytes::Bytes;
-use prost::encoding::decode_varint;
 use units::Revision;
 
 /// One put or deletion of a key, as stored in the `key` bucket.
@@ -66,23 +65,39 @@ pub(super) enum KeyValueError {
 /// Parses a key of the `key` bucket into its revision and whether it marks a deletion. Returns
 /// `None` if it is malformed.
 pub(super) fn parse_revision_key(name: &[u8]) -> Option<(Revision, bool)> {
-    let revision = etcd::backend::revision(name)?;
-    let is_deletion = match &name[17..] {
-        b"" => false,
-        b"t" => true,
+    let (main, rest) = name.split_first_chunk()?;
+    let (sub, marker) = rest.strip_prefix(b"_")?.split_first_chunk()?;
+    let is_deletion = match marker {
+        [] => false,
+        [b't'] => true,
         _ => return None,
     };
-    // etcd reads the revision as a signed number, and rejects a negative one.
-    let is_negative = name[0] >= 0x80;
-    (name[8] == b'_' && !is_negative).then_some((revision, is_deletion))
+    let revision = Revision {
+        // etcd reads the revision as a signed number, and rejects a negative one.
+        main: u64::try_from(i64::from_be_bytes(*main)).ok()?,
+        sub: u32::try_from(u64::from_be_bytes(*sub)).ok()?,
+    };
+    Some((revision, is_deletion))
 }
 
 /// Decodes the varint at offset `at`, and advances `at` past it.
+///
+/// This runs ten times per change. The decoders in other crates are too slow for that in the web
+/// app, where those crates are optimized for size.
+#[inline]
 fn read_varint(wire: &[u8], at: &mut usize) -> Option<u64> {
-    let mut rest = wire.get(*at..)?;
-    let number = decode_varint(&mut rest).ok()?;
-    *at = wire.len() - rest.len();
-    Some(number)
+    let (mut number, mut end) = (0, *at);
+    for shift in (0..u64::BITS).step_by(7) {
+        let byte = *wire.get(end)?;
+        end += 1;
+        number |= u64::from(byte & 0x7f) << shift;
+        // The tenth byte has room for only one bit.
+        if byte < 0x80 && (shift < 63 || byte <= 1) {
+            *at = end;
+            return Some(number);
+        }
+    }
+    None
 }
 
 /// Parses the lease ID from the bytes that follow the value in an encoded `KeyValue` (see
@@ -185,6 +200,19 @@ mod tests {
             parse_key_value(&ENCODED_KEY_VALUE[..9], 9),
             Err(KeyValueError::Damaged)
         );
+    }
+
+    #[test]
+    fn varints_are_decoded_like_prost_decodes_them() {
+        for continuation_bytes in 0..12 {
+            for last in [0x00, 0x01, 0x02, 0x7f, 0x80] {
+                let wire = [vec![0xd5; continuation_bytes], vec![last]].concat();
+                let expected = prost::encoding::decode_varint(&mut &wire[..]).ok();
+                let mut at = 0;
+                assert_eq!(read_varint(&wire, &mut at), expected, "{wire:?}");
+                assert_eq!(at, expected.map_or(0, |_| wire.len()), "{wire:?}");
+            }
+        }
     }
 
     #[test]

@@ -22,7 +22,7 @@ impl DatabaseReader {
         let dates = self.clock.timeline();
         let row = |key: &IndexedKey| {
             let history = self.index.history(key);
-            let revision = history.first()?.revision.main;
+            let revision = history.first()?.revision().main;
             let value = history.get(1).filter(|change| !change.is_deletion());
             let (key, named) = describe_key(self.index.key_name(key));
             Some(DeletedRow {
@@ -30,7 +30,7 @@ impl DatabaseReader {
                 named,
                 revision,
                 at: dates.time_at(revision),
-                last_revision: value.map(|change| change.revision.main),
+                last_revision: value.map(|change| change.revision().main),
                 bytes: value.map_or(0, |change| change.bytes()),
             })
         };

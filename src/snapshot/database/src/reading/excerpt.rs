@@ -47,7 +47,7 @@ impl DatabaseReader {
         let changes = change_indexes
             .iter()
             .filter_map(|change_index| index.changes.get(*change_index));
-        let revisions = changes.map(|change| change.revision).collect();
+        let revisions = changes.map(|change| change.revision()).collect();
         let leaf = |change_index: &u32| {
             let next = self
                 .leaves

@@ -7,6 +7,7 @@ use super::{
     change::Change,
     chunked::{ChunkedVec, NameArena, NameRef},
     groups::Groups,
+    key_table::{KeyTable, are_names_equal, hash_name},
 };
 
 /// The sentinel index that refers to no entry.
@@ -15,7 +16,10 @@ const NO_INDEX: u32 = u32::MAX;
 /// The indexed metadata of one put or deletion.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct IndexedChange {
-    pub(super) revision: Revision,
+    /// The revision is stored in two fields, because the padding in a `Revision` would make this
+    /// struct a third larger.
+    main_revision: u64,
+    sub_revision: u32,
     /// The stored size of the entry in bytes. The top bit is set for a deletion.
     size: u32,
     key: u32,
@@ -27,7 +31,6 @@ pub(super) struct IndexedChange {
 /// The indexed metadata of one key.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct IndexedKey {
-    hash: u64,
     name: NameRef,
     pub(super) group: u32,
     /// The index of the key's change with the highest revision.
@@ -81,12 +84,18 @@ pub(super) struct Index {
     /// The revision of the last compaction. The file holds every change after it.
     pub(super) history_start: u64,
     names: NameArena,
-    /// An open-addressing hash table of indexes into the key list. It is kept at most half full.
-    table: Vec<u32>,
+    table: KeyTable,
 }
 
 impl IndexedChange {
     const DELETION_BIT: u32 = 1 << 31;
+
+    pub(super) const fn revision(&self) -> Revision {
+        Revision {
+            main: self.main_revision,
+            sub: self.sub_revision,
+        }
+    }
 
     pub(super) const fn is_deletion(&self) -> bool {
         self.size & Self::DELETION_BIT != 0
@@ -95,20 +104,6 @@ impl IndexedChange {
     pub(super) const fn bytes(&self) -> u64 {
         (self.size & !Self::DELETION_BIT) as u64
     }
-}
-
-/// Hashes a key name eight bytes at a time. The result is the same on native and WebAssembly
-/// targets.
-fn hash(name: &[u8]) -> u64 {
-    const FACTOR: u64 = 0x9e37_79b9_7f4a_7c15;
-    let mut hash = name.len() as u64;
-    for part in name.chunks(8) {
-        let mut word = [0; 8];
-        word[..part.len()].copy_from_slice(part);
-        hash = (hash ^ u64::from_le_bytes(word)).wrapping_mul(FACTOR);
-        hash ^= hash >> 32;
-    }
-    hash
 }
 
 impl Index {
@@ -137,51 +132,23 @@ impl Index {
         Some(self.keys.get(change.key)?.group)
     }
 
-    /// Looks up a key in the hash table. Returns `Ok` with the key's index, or `Err` with the empty
-    /// slot where the key would be inserted.
-    fn probe(&self, name: &[u8], hash: u64) -> Result<u32, usize> {
-        let mask = self.table.len().wrapping_sub(1);
-        let mut slot = hash as usize & mask;
-        while let Some(index) = self.table.get(slot).filter(|index| **index != NO_INDEX) {
-            let same = |key: &&IndexedKey| key.hash == hash && self.key_name(key) == name;
-            if self.keys.get(*index).filter(same).is_some() {
-                return Ok(*index);
-            }
-            slot = (slot + 1) & mask;
-        }
-        Err(slot)
+    /// Returns the index of the key with this name, given the name's hash.
+    fn find_key(&self, name: &[u8], hash: u32) -> Option<u32> {
+        let has_name = |key: &IndexedKey| are_names_equal(self.key_name(key), name);
+        self.table
+            .find(hash, |index| self.keys.get(index).is_some_and(has_name))
     }
 
     pub(super) fn key(&self, name: &[u8]) -> Option<&IndexedKey> {
-        self.keys.get(self.probe(name, hash(name)).ok()?)
-    }
-
-    /// Grows the hash table if one more key would make it more than half full.
-    fn grow_hash_table_if_needed(&mut self) {
-        if (self.keys.len() + 1) * 2 <= self.table.len() {
-            return;
-        }
-        let length = (self.table.len() * 2).max(64);
-        let mut table = vec![NO_INDEX; length];
-        for (index, key) in self.keys.iter().enumerate() {
-            let mut slot = key.hash as usize & (length - 1);
-            while table[slot] != NO_INDEX {
-                slot = (slot + 1) & (length - 1);
-            }
-            table[slot] = index as u32;
-        }
-        self.table = table;
+        self.keys.get(self.find_key(name, hash_name(name))?)
     }
 
     fn find_or_insert_key(&mut self, change: &Change) -> u32 {
-        let hash = hash(&change.key);
-        self.grow_hash_table_if_needed();
-        let slot = match self.probe(&change.key, hash) {
-            Ok(index) => return index,
-            Err(slot) => slot,
-        };
+        let hash = hash_name(&change.key);
+        if let Some(index) = self.find_key(&change.key, hash) {
+            return index;
+        }
         let index = self.keys.push(IndexedKey {
-            hash,
             name: self.names.push(&change.key),
             group: self.groups.index_for_key(&change.key),
             latest_change: NO_INDEX,
@@ -196,7 +163,7 @@ impl Index {
             kept_puts: 0,
             recent_puts: 0,
         });
-        self.table[slot] = index;
+        self.table.insert(hash, index);
         index
     }
 
@@ -207,9 +174,10 @@ impl Index {
             return;
         }
         let index = self.find_or_insert_key(change);
-        let lease = change.lease.cast_signed();
-        let lease = self.leases.binary_search_by_key(&lease, |lease| lease.id);
-        let lease = lease.ok().filter(|_| change.lease != 0);
+        let lease = match change.lease.cast_signed() {
+            0 => None,
+            id => self.leases.binary_search_by_key(&id, |lease| lease.id).ok(),
+        };
         if let Some(lease) = lease.and_then(|at| self.leases.get_mut(at)) {
             let first = Some(lease.first_revision).filter(|first| *first != 0);
             lease.first_revision = first.unwrap_or(u64::MAX).min(change.mod_revision.main);
@@ -223,7 +191,8 @@ impl Index {
             0
         };
         let indexed = IndexedChange {
-            revision: change.mod_revision,
+            main_revision: change.mod_revision.main,
+            sub_revision: change.mod_revision.sub,
             size: (change.bytes as u32).min(IndexedChange::DELETION_BIT - 1) | deletion,
             key: index,
             previous_seen: key.last_seen_change,
@@ -236,7 +205,7 @@ impl Index {
             key.kept_puts += 1;
             key.recent_puts += u32::from(change.mod_revision.main > self.history_start);
             let oldest = self.changes.get(key.oldest_put);
-            if oldest.is_none_or(|oldest| oldest.revision > change.mod_revision) {
+            if oldest.is_none_or(|oldest| oldest.revision() > change.mod_revision) {
                 (key.oldest_put, key.compacted_puts) =
                     (change_index, change.version.saturating_sub(1));
             }
@@ -244,7 +213,7 @@ impl Index {
         let totals = self.groups.totals_mut(key.group);
         totals.add_change(change, compacted);
         let last = self.changes.get(key.latest_change).copied();
-        if last.is_some_and(|last| last.revision > change.mod_revision) {
+        if last.is_some_and(|last| last.revision() > change.mod_revision) {
             return;
         }
         // This change supersedes the key's previous latest change.
@@ -303,7 +272,7 @@ impl Index {
             history.push(*change);
             next = change.previous_seen;
         }
-        history.sort_unstable_by_key(|change| std::cmp::Reverse(change.revision));
+        history.sort_unstable_by_key(|change| std::cmp::Reverse(change.revision()));
         history
     }
 
@@ -312,7 +281,7 @@ impl Index {
         let mut index = key.last_seen_change;
         loop {
             let change = self.changes.get(index)?;
-            if change.revision.main == revision {
+            if change.revision().main == revision {
                 return Some(index);
             }
             index = change.previous_seen;

@@ -15,6 +15,7 @@ mod excerpt;
 mod freelist;
 mod groups;
 mod index;
+mod key_table;
 mod order;
 mod pages;
 mod queries;
@@ -265,7 +266,7 @@ impl DatabaseReader {
     /// for leaves.
     fn finish_walk(&mut self, pages: u64) {
         if self.has_unreadable_keys() && self.salvaged_revisions.is_none() {
-            let known = self.index.changes.iter().map(|change| change.revision);
+            let known = self.index.changes.iter().map(|change| change.revision());
             self.salvaged_revisions = Some(known.collect());
             self.walk.start_scan_of_unused_pages(pages);
             if !self.walk.current_level().is_empty() {
@@ -304,7 +305,7 @@ impl DatabaseReader {
                 // Free pages may still hold revisions that a compaction deleted.
                 let key = self.index.key(&change.key);
                 let last = key.and_then(|key| self.index.changes.get(key.latest_change));
-                let is_superseded = last.is_some_and(|last| last.revision > change.mod_revision);
+                let is_superseded = last.is_some_and(|last| last.revision() > change.mod_revision);
                 let is_compacted = is_superseded && change.mod_revision.main <= compacted;
                 !is_compacted && known_revisions.insert(change.mod_revision)
             });

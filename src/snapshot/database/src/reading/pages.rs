@@ -43,6 +43,31 @@ pub(super) struct LoadedPage {
     pub(super) page_size: usize,
 }
 
+/// Some bytes of a page. Borrowing them, where possible, saves updating a reference count.
+enum PageRange<'a> {
+    /// The bytes lie within `LoadedPage::bytes`.
+    InPage(&'a [u8]),
+    /// The bytes extend into an overflow page.
+    InFile(Bytes),
+}
+
+impl PageRange<'_> {
+    fn as_slice(&self) -> &[u8] {
+        match self {
+            Self::InPage(bytes) => bytes,
+            Self::InFile(bytes) => bytes,
+        }
+    }
+
+    /// Returns a shared handle to a part of these bytes, which belong to `page`.
+    fn share(&self, page: &LoadedPage, part: Range<usize>) -> Bytes {
+        match self {
+            Self::InPage(bytes) => page.bytes.slice_ref(&bytes[part]),
+            Self::InFile(bytes) => bytes.slice(part),
+        }
+    }
+}
+
 /// The complete contents of the root bucket or of a bucket other than `key`.
 #[derive(Default)]
 pub(super) struct SmallBucket {
@@ -200,20 +225,21 @@ impl Pager<'_> {
 
     /// Returns up to `limit` bytes from a range within a page, and reads from the file if the
     /// page's loaded bytes don't cover them.
-    fn read_page_range(
+    fn read_page_range<'p>(
         &self,
-        found: &LoadedPage,
+        found: &'p LoadedPage,
         range: Range<usize>,
         limit: usize,
-    ) -> Result<Bytes, MissingBytes> {
+    ) -> Result<PageRange<'p>, MissingBytes> {
         let end = range.end.min(range.start.saturating_add(limit));
-        if end <= found.bytes.len() {
-            return Ok(found.bytes.slice(range.start..end));
+        if let Some(bytes) = found.bytes.get(range.start..end) {
+            return Ok(PageRange::InPage(bytes));
         }
-        self.file.read(ByteRange {
+        let bytes = self.file.read(ByteRange {
             from: found.offset + range.start as u64,
             bytes: (end - range.start) as u64,
-        })
+        });
+        bytes.map(PageRange::InFile)
     }
 
     /// Returns the value of a change on this page.
@@ -222,7 +248,8 @@ impl Pager<'_> {
         found: &LoadedPage,
         change: &Change,
     ) -> Result<Bytes, MissingBytes> {
-        self.read_page_range(found, change.value.clone(), usize::MAX)
+        let value = self.read_page_range(found, change.value.clone(), usize::MAX)?;
+        Ok(value.share(found, 0..change.value.len()))
     }
 
     /// Parses the changes on a leaf page, including any in overflow pages. Also returns the number
@@ -234,13 +261,19 @@ impl Pager<'_> {
         let Some(leaves) = found.parse().and_then(Page::leaf_elements) else {
             return Ok((Vec::new(), 1));
         };
-        let changes = try_map_collecting_missing_ranges(leaves, |leaf| match leaf {
-            Some(leaf) if !leaf.is_bucket => self.read_change(found, leaf),
-            _ => Ok(None),
+        let mut changes = Vec::with_capacity(leaves.size_hint().1.unwrap_or_default());
+        let mut unreadable = 0;
+        try_map_collecting_missing_ranges(leaves, |leaf| {
+            let change = match leaf {
+                Some(leaf) if !leaf.is_bucket => self.read_change(found, leaf)?,
+                _ => None,
+            };
+            match change {
+                Some(change) => changes.push(change),
+                None => unreadable += 1,
+            }
+            Ok(())
         })?;
-        let count = changes.len();
-        let changes: Vec<Change> = changes.into_iter().flatten().collect();
-        let unreadable = (count - changes.len()) as u64;
         Ok((changes, unreadable))
     }
 
@@ -250,14 +283,14 @@ impl Pager<'_> {
         leaf: bbolt::Leaf,
     ) -> Result<Option<Change>, MissingBytes> {
         let name = self.read_page_range(found, leaf.key.clone(), INITIAL_READ_BYTES)?;
-        let Some((revision, is_deletion)) = parse_revision_key(&name) else {
+        let Some((revision, is_deletion)) = parse_revision_key(name.as_slice()) else {
             return Ok(None);
         };
         let (from, total_len) = (leaf.value.start, leaf.value.len());
         let mut limit = INITIAL_READ_BYTES.max(found.bytes.len().saturating_sub(from));
         let (wire, head) = loop {
             let wire = self.read_page_range(found, leaf.value.clone(), limit)?;
-            match parse_key_value(&wire, total_len) {
+            match parse_key_value(wire.as_slice(), total_len) {
                 Ok(head) => break (wire, head),
                 Err(KeyValueError::NeedBytes(needed))
                     if needed > limit && needed < MAX_PAGE_READ_BYTES =>
@@ -270,11 +303,10 @@ impl Pager<'_> {
         let tail = from + head.tail.start..leaf.value.end;
         let lease = match head.tail.is_empty() {
             true => Some(head.lease),
-            false => parse_lease_id_after_value(&self.read_page_range(
-                found,
-                tail,
-                INITIAL_READ_BYTES,
-            )?),
+            false => {
+                let tail = self.read_page_range(found, tail, INITIAL_READ_BYTES)?;
+                parse_lease_id_after_value(tail.as_slice())
+            }
         };
         let Some(lease) = lease else {
             return Ok(None);
@@ -283,7 +315,7 @@ impl Pager<'_> {
             mod_revision: revision,
             is_deletion,
             bytes: (leaf.key.len() + total_len) as u64,
-            key: wire.slice(head.key),
+            key: wire.share(found, head.key),
             create_revision: head.create_revision,
             version: head.version,
             lease,

@@ -334,17 +334,17 @@ impl DatabaseReader {
     fn latest_writes_from_index(&self, limit: usize) -> QueryResult {
         let dates = self.clock.timeline();
         let mut found: Vec<&IndexedChange> = self.index.changes.iter().collect();
-        found.sort_unstable_by_key(|change| Reverse(change.revision));
+        found.sort_unstable_by_key(|change| Reverse(change.revision()));
         found.truncate(limit);
         let row = |change: &IndexedChange| {
             let (key, named) = describe_key(self.index.changed_key_name(change));
             Write {
-                revision: change.revision.main,
+                revision: change.revision().main,
                 key,
                 named,
                 is_deletion: change.is_deletion(),
                 bytes: change.bytes(),
-                at: dates.time_at(change.revision.main),
+                at: dates.time_at(change.revision().main),
                 source: Source::Database,
             }
         };
@@ -358,10 +358,10 @@ impl DatabaseReader {
         let key = self.index.key(&unescape_key(key));
         let history = key.map_or_else(Vec::new, |key| self.index.history(key));
         let rows = history.iter().map(|change| Version {
-            revision: change.revision.main,
+            revision: change.revision().main,
             is_deletion: change.is_deletion(),
             bytes: change.bytes(),
-            at: dates.time_at(change.revision.main),
+            at: dates.time_at(change.revision().main),
         });
         QueryResult::History {
             rows: rows.collect(),

@@ -222,7 +222,7 @@ impl DatabaseReader {
         let Some((key, last)) = last else {
             return Ok(None);
         };
-        let revision = last.revision.main;
+        let revision = last.revision().main;
         let value = self.value_at(file, self.index.key_name(key), revision)?;
         Ok(
             value.and_then(|value| match decode_stored_value(&value, revision) {
@@ -326,7 +326,7 @@ impl DatabaseReader {
         let mut leaves: Vec<(Leaf, u32)> = self.leaves.iter().copied().zip(ends).collect();
         let first_revision = |leaf: &Leaf| {
             let change = self.index.changes.get(leaf.first_change);
-            change.map_or(Revision::default(), |change| change.revision)
+            change.map_or(Revision::default(), |change| change.revision())
         };
         leaves.sort_by_cached_key(|(leaf, _)| first_revision(leaf));
         leaves

@@ -21,7 +21,7 @@ impl DatabaseReader {
         let last = self.index.changes.get(key.latest_change);
         last.map_or_else(KeyState::default, |last| KeyState {
             is_live: !last.is_deletion(),
-            revision: last.revision,
+            revision: last.revision(),
             bytes: if last.is_deletion() { 0 } else { last.bytes() },
         })
     }

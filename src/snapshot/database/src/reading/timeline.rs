@@ -1,6 +1,8 @@
 //! Estimates when each revision was written, using the creation times of Kubernetes objects and the
 //! renewal times of Leases.
 
+use super::groups::scale;
+
 /// The number of timestamp slots for each of two periods: up to the last compaction, and after it.
 /// The periods are separate because an old cluster has written billions of revisions but retains
 /// only the last few thousand.
@@ -46,8 +48,12 @@ impl TimelineBuilder {
 
     fn slot_for(&self, revision: u64) -> usize {
         let part = |part: u64, whole: u64| {
-            let slot = u128::from(part.min(whole)) * u128::from(POINTS_PER_PERIOD - 1);
-            (slot / u128::from(whole.max(1))) as u64
+            let (part, whole) = (part.min(whole), whole.max(1));
+            // This runs for every change, and 128-bit division is slow.
+            match part.checked_mul(POINTS_PER_PERIOD - 1) {
+                Some(scaled) => scaled / whole,
+                None => scale(part, (POINTS_PER_PERIOD - 1, whole)),
+            }
         };
         let slot = match revision.checked_sub(self.compacted) {
             Some(since @ 1..) => {

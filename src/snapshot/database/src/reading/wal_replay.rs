@@ -131,7 +131,7 @@ impl DatabaseReader {
     ) -> Result<(Bytes, Bytes), MissingBytes> {
         let name = self.index.key_name(key);
         let last = self.index.changes.get(key.latest_change);
-        let last_revision = last.map(|last| last.revision).unwrap_or_default();
+        let last_revision = last.map(|last| last.revision()).unwrap_or_default();
         let pair = KeyValue {
             key: Bytes::copy_from_slice(name),
             create_revision: key.create_revision.cast_signed(),
