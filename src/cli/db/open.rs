@@ -165,7 +165,7 @@ fn member_directory(path: &Path) -> Option<PathBuf> {
 
 fn read_span(source: &mut Disk, span: ByteRange) -> io::Result<Bytes> {
     source.seek(SeekFrom::Start(span.from))?;
-    let mut bytes = Vec::new();
+    let mut bytes = Vec::with_capacity(usize::try_from(span.bytes).unwrap_or_default());
     source.take(span.bytes).read_to_end(&mut bytes)?;
     Ok(bytes.into())
 }
