@@ -146,7 +146,10 @@ impl Decoder for RawCodec {
     type Error = Status;
 
     fn decode(&mut self, buffer: &mut DecodeBuf<'_>) -> Result<Option<Bytes>, Status> {
-        Ok(Some(buffer.copy_to_bytes(buffer.remaining())))
+        // The session's journal keeps every message. A slice of tonic's buffer would keep the whole
+        // buffer alive, which is at least 8 KiB per call.
+        let message = buffer.copy_to_bytes(buffer.remaining());
+        Ok(Some(Bytes::copy_from_slice(&message)))
     }
 }
 

@@ -50,7 +50,8 @@ pub(crate) async fn serve(
         program,
         token,
         wants_leader: false,
-        message: Some(body.to_bytes()),
+        // The journal keeps the body, and a slice of hyper's read buffer would keep the whole buffer.
+        message: Some(Bytes::copy_from_slice(&body.to_bytes())),
     };
     let Some(mut responses) = session.start_call(call) else {
         return error_response(StatusCode::SERVICE_UNAVAILABLE);
