@@ -41,7 +41,9 @@ pub(crate) struct Engine {
 }
 
 impl Engine {
-    pub(crate) fn new(session: Session) -> Self {
+    pub(crate) fn new(mut session: Session) -> Self {
+        // Virtual time follows the wall clock here, so the session is not expected to rewind.
+        session.prefer_memory_over_seek_speed();
         let pending =
             PendingRequests::new(member_statuses_if_changed(&session, 0, &[]).unwrap_or_default());
         let elapsed = Duration::from_micros(session.now().0);

@@ -32,6 +32,8 @@ pub(crate) struct Branch {
     pub(crate) entries: List<Entry>,
     pub(crate) discarded_inputs: usize,
     pub(super) keyframes: Keyframes,
+    /// Whether keyframes are stored rarely, which saves memory and makes seeks slower.
+    pub(super) has_sparse_keyframes: bool,
     pub(crate) chronicle: Chronicle,
     /// The state at the end of the branch. `None` while the playhead is at that end, because the
     /// session then holds the state itself.
@@ -46,6 +48,7 @@ impl Branch {
             entries: List::new(),
             discarded_inputs: 0,
             keyframes: Keyframes::new(first),
+            has_sparse_keyframes: false,
             chronicle: Chronicle::default(),
             tip: None,
         }
@@ -64,6 +67,7 @@ impl Branch {
             entries: self.entries.take(at.inputs - self.discarded_inputs),
             discarded_inputs: self.discarded_inputs,
             keyframes: self.keyframes.truncated_at(at),
+            has_sparse_keyframes: self.has_sparse_keyframes,
             chronicle: self.chronicle.truncated_at(scene),
             tip: None,
         }
@@ -84,7 +88,9 @@ impl Branch {
     /// one is due, and discards old history if a limit is exceeded.
     pub(crate) fn record_events_and_keyframe(&mut self, scene: &mut Scene) {
         self.chronicle.record_new_events(scene);
-        self.keyframes.store_if_due(scene);
+        if !self.has_sparse_keyframes || self.keyframes.is_sparse_keyframe_due(scene) {
+            self.keyframes.store_if_due(scene);
+        }
         if self.entries.len() > INPUTS_MAX || self.chronicle.commits.len() > COMMITS_MAX {
             self.discard_oldest_history();
         }

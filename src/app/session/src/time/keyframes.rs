@@ -6,7 +6,7 @@
 
 use std::sync::Arc;
 
-use super::Position;
+use super::{INPUTS_MAX, Position};
 use crate::scene::Scene;
 use units::Micros;
 
@@ -24,6 +24,11 @@ const COST_PER_CPU_SLICE: u64 = 250;
 /// commands they just typed.
 const RECENT_KEYFRAMES: usize = 16;
 const RECENT_KEYFRAME_SPACING: u64 = 1_000;
+
+/// The number of events, and of inputs, between keyframes in a session that is not expected to
+/// rewind. Such a session still needs keyframes, because old history is discarded up to a keyframe.
+const SPARSE_KEYFRAME_SPACING: u64 = 1_000_000;
+const SPARSE_KEYFRAME_INPUTS: usize = INPUTS_MAX / 8;
 
 /// The upper bound for the number of keyframes per branch. The actual limit is lower for states
 /// with many revisions and transcript lines, because those use more memory.
@@ -47,6 +52,13 @@ pub(super) struct Keyframes(Vec<Keyframe>);
 impl Keyframes {
     pub(super) fn new(first: &Scene) -> Self {
         Self(vec![capture_keyframe(first)])
+    }
+
+    /// Returns whether a session that is not expected to rewind needs another keyframe.
+    pub(super) fn is_sparse_keyframe_due(&self, scene: &Scene) -> bool {
+        let last = self.last();
+        scene.inputs - last.at.inputs >= SPARSE_KEYFRAME_INPUTS
+            || replay_cost(scene).abs_diff(last.replay_cost) >= SPARSE_KEYFRAME_SPACING
     }
 
     /// Stores the state as a new keyframe if enough has happened since the last one.
@@ -182,7 +194,7 @@ fn replay_cost(scene: &Scene) -> u64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{Action, Session};
+    use crate::{Action, ExternalAction, Session, time::Seek};
     use sim::Config;
 
     /// Builds the keyframes of a very long history, which has been thinned out many times.
@@ -241,6 +253,42 @@ mod tests {
             kept > 1_000 * COST_PER_CPU_SLICE / KEYFRAME_SPACING,
             "{kept}"
         );
+    }
+
+    #[test]
+    fn session_that_prefers_memory_has_fewer_keyframes_and_the_same_states() {
+        let mut sessions = [(); 2].map(|()| Session::new(Config::tutorial()));
+        sessions[1].prefer_memory_over_seek_speed();
+        let [dense, sparse] = sessions.map(|mut session| {
+            let (shell, line) = ("shell 1".to_owned(), "while :; do :; done".to_owned());
+            for action in [
+                Action::Submit { shell, line },
+                Action::Advance(Micros::from_secs(1)),
+                Action::Seek(Seek::To(Micros::from_ms(500))),
+            ] {
+                assert_eq!(session.apply(action), Ok(()));
+            }
+            (session.branches[0].keyframes.0.len(), session.hash())
+        });
+        assert!(sparse.0 * 10 < dense.0, "{sparse:?} and {dense:?}");
+        assert_eq!(sparse.1, dense.1);
+    }
+
+    #[test]
+    fn session_that_prefers_memory_still_discards_its_oldest_inputs() {
+        let mut session = Session::with_ready_cluster(Config::tutorial());
+        session.prefer_memory_over_seek_speed();
+        for _ in 0..=INPUTS_MAX {
+            let (call, does) = (1, ExternalAction::Gone);
+            for action in [
+                Action::Outside { call, does },
+                Action::Advance(Micros(5_000)),
+            ] {
+                assert_eq!(session.apply(action), Ok(()));
+            }
+        }
+        let discarded = session.branches[0].discarded_inputs;
+        assert!((1..INPUTS_MAX / 2).contains(&discarded), "{discarded}");
     }
 
     #[test]

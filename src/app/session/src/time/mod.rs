@@ -66,6 +66,14 @@ impl Session {
         self.branches[self.current_branch].tip.is_some()
     }
 
+    /// Stores fewer copies of past states from now on. The history then uses less memory, and a
+    /// seek has to replay more events. The states and their hashes are the same.
+    pub fn prefer_memory_over_seek_speed(&mut self) {
+        for branch in &mut self.branches {
+            branch.has_sparse_keyframes = true;
+        }
+    }
+
     /// Returns the session state at the end of the current branch.
     pub(super) fn scene_at_branch_end(&self) -> &Scene {
         self.branches[self.current_branch]
