@@ -39,6 +39,9 @@ struct State {
     command: Option<String>,
     /// Whether the last command's output has yet to be measured.
     awaits_output: bool,
+    /// Whether a new command has been rendered but not yet scrolled to. Yew can yield to the browser
+    /// in between, which adjusts the offset if old rows were removed. That is not the user scrolling.
+    is_scroll_pending: bool,
     /// Whether the user has yet to reach the end of a long output.
     has_more: bool,
     /// The line ID of the last command, and the first line ID that the user has not yet scrolled
@@ -93,6 +96,7 @@ pub(super) fn use_scroll(input: &ScrollInput<'_>) -> Scroll {
             // A user who starts a command wants to see what it prints.
             if id > state.seen.0 || state.has_more {
                 (state.anchor, state.has_more) = (Anchor::End, false);
+                state.is_scroll_pending = true;
             }
         }
         state.seen.0 = id;
@@ -114,6 +118,7 @@ pub(super) fn use_scroll(input: &ScrollInput<'_>) -> Scroll {
     let (is_idle, shows_welcome) = (input.is_idle, input.shows_welcome);
     let effect = scroll.clone();
     use_effect_with((sizes, lines.next_id, first_key, key, is_idle), move |_| {
+        effect.state.borrow_mut().is_scroll_pending = false;
         if !shows_welcome {
             effect.scroll_to_anchor(is_idle);
         }
@@ -185,7 +190,8 @@ impl Scroll {
             // The event for our own scrolling may arrive after the content has grown again.
             let is_own = {
                 let state = scroll.state.borrow();
-                state.anchor != Anchor::Free && top == state.last_scroll_top
+                state.is_scroll_pending
+                    || (state.anchor != Anchor::Free && top == state.last_scroll_top)
             };
             if !is_own {
                 let below = scroller.scroll_height() - top - scroller.client_height();
