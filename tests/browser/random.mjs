@@ -118,7 +118,9 @@ const left = async () => {
   // What waited for a command moves the playhead now that time stands still.
   const frame = () => new Promise((done) => requestAnimationFrame(done));
   let hash;
+  const deadline = performance.now() + 60_000;
   while (hash !== window.etcdscope.hash()) {
+    if (performance.now() > deadline) throw new Error("the session kept changing after Pause was pressed");
     hash = window.etcdscope.hash();
     for (let frames = 0; frames < 5; frames += 1) await frame();
   }
