@@ -93,10 +93,12 @@ async function step(page, random) {
   return `types ${JSON.stringify(text)}`;
 }
 
+const hasStarted = () => Boolean(window.etcdscope?.fetch) && document.querySelector(".app, .learn") !== null;
+
+/** Returns to the Workbench, because only it has the Pause button that this test needs. */
 const stands = () => {
-  // Presentation mode can hide the status line and the Pause button, which this test needs.
-  document.querySelector("[data-presenting=true] [data-act=present]")?.click();
-  return Boolean(window.etcdscope?.fetch) && document.querySelector('[data-testid="health-leader"]') !== null;
+  document.querySelector("[data-presenting=true] [data-act=present], [data-presenting=false] .learn-workbench")?.click();
+  return Boolean(window.etcdscope?.fetch) && document.querySelector('.app [data-testid="health-leader"]') !== null;
 };
 
 /** The program stands; a press may have begun the page anew meanwhile, and each look at a page that
@@ -104,7 +106,7 @@ const stands = () => {
 async function arrived(page) {
   for (let looks = 0; ; looks += 1) {
     try {
-      await page.until(stands);
+      await page.until(hasStarted);
       return await page.run(harmless);
     } catch (error) {
       if (looks === LOOKS) throw error;
@@ -158,6 +160,7 @@ export async function visit(browser, url, seed, told) {
       await arrived(page);
       await new Promise((done) => setTimeout(done, random.below(100)));
     }
+    await page.until(stands);
     const wanted = await page.run(left);
     // A page that nobody did anything in begins anew.
     if (wanted.inputs) {
