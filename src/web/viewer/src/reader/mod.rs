@@ -4,6 +4,7 @@ mod open;
 mod scan;
 mod serve;
 mod source;
+mod stream;
 mod unpack;
 
 pub(crate) use serve::serve_requests;

@@ -3,10 +3,11 @@
 
 use bytes::Bytes;
 use database::{
-    ByteRange, DatabaseReader, Digest, Query, QueryResult, Report, SelectedFiles, Stage, Tail,
-    unescape_key,
+    ByteRange, DatabaseReader, Digest, MissingBytes, Query, QueryResult, Report, SelectedFiles,
+    Stage, Tail, unescape_key,
 };
 use js_sys::Date;
+use web_sys::Blob;
 
 use super::{
     open::{Files, OpenedDatabase, READ_CHUNK_BYTES},
@@ -33,6 +34,8 @@ pub(super) struct DatabaseScan {
     digest: Digest,
     /// Whether the user stopped the scan, or the file became unreadable.
     stopped: bool,
+    /// The ranges that must be loaded before the next step.
+    wanted: Vec<ByteRange>,
 }
 
 impl DatabaseScan {
@@ -45,6 +48,7 @@ impl DatabaseScan {
             last_report: None,
             digest: Digest::Unchecked,
             stopped: false,
+            wanted: Vec::new(),
         }
     }
 
@@ -67,7 +71,8 @@ impl DatabaseScan {
                 || !self.wal_files.is_empty())
     }
 
-    /// Performs one step of the scan. Returns whether the result should be reported immediately.
+    /// Performs one step of the scan. Returns whether the time slice should end, because there is
+    /// a result to report or there are ranges to load.
     pub(super) fn step(&mut self) -> bool {
         let before = self.reading.stage();
         if before == Stage::Complete && !self.wal_files.is_empty() {
@@ -76,26 +81,50 @@ impl DatabaseScan {
             self.last_report = None;
             return true;
         }
-        let reading = &mut self.reading;
-        if before == Stage::Complete {
-            match self
-                .source
-                .run_with_on_demand_reads(|file| reading.check_digest(file))
-            {
-                Ok((digest, _)) => self.digest = digest,
-                Err(_) => self.stop(),
+        let file = &mut self.source.file;
+        let has_news = if before == Stage::Complete {
+            self.reading.check_digest(file).map(|(digest, _)| {
+                self.digest = digest;
+                digest != Digest::Unchecked
+            })
+        } else {
+            self.reading.step(file).map(|stage| stage != before)
+        };
+        match has_news {
+            Ok(has_news) => {
+                file.clear_chunks();
+                return has_news;
             }
-            return self.digest != Digest::Unchecked;
+            Err(MissingBytes::Wanted(ranges)) => self.wanted = ranges,
+            Err(MissingBytes::Beyond) => self.stop(),
         }
-        match self
-            .source
-            .run_with_on_demand_reads(|file| reading.step(file))
-        {
-            Ok(stage) => stage != before,
-            Err(_) => {
-                self.stop();
-                true
+        true
+    }
+
+    /// Returns the file and the ranges to pass to `source::read_ranges`, if the last step needs any.
+    pub(super) fn take_wanted_ranges(&mut self) -> Option<(Blob, Vec<ByteRange>)> {
+        let ranges = std::mem::take(&mut self.wanted);
+        (!ranges.is_empty()).then(|| (self.source.blob().clone(), ranges))
+    }
+
+    /// Stores the ranges that were loaded from `blob` for the next step, or stops the scan if they
+    /// were unreadable. Ignores them if the user has opened another file in the meantime.
+    pub(super) fn add_chunks(
+        &mut self,
+        blob: &Blob,
+        chunks: Result<Vec<(u64, Bytes)>, FileUnreadable>,
+    ) {
+        if blob != self.source.blob() {
+            return;
+        }
+        match chunks {
+            Ok(chunks) if !self.stopped => {
+                for (from, chunk) in chunks {
+                    self.source.file.add_chunk(from, chunk);
+                }
             }
+            Ok(_) => {}
+            Err(_) => self.stop(),
         }
     }
 

@@ -2,14 +2,17 @@
 
 use std::{cell::RefCell, mem, rc::Rc};
 
-use database::{DatabaseReader, compare};
+use database::{ByteRange, DatabaseReader, compare};
 use gloo::timers::callback::Timeout;
 use js_sys::{Array, Date, Function, Reflect};
 use wasm_bindgen::{JsCast, JsValue, closure::Closure};
+use wasm_bindgen_futures::spawn_local;
+use web_sys::Blob;
 
 use super::{
     open::{BilingualMessage, OpenedDatabase, OpenedInput, in_both_languages, open_input},
     scan::{DatabaseScan, PROGRESS_INTERVAL_MS},
+    source::read_ranges,
     unpack::{Extraction, to_blob},
 };
 use crate::{
@@ -207,6 +210,12 @@ impl ReaderState {
         post_report(database, scan);
         true
     }
+
+    /// Returns the index of a database whose scan waits for ranges, with its file and the ranges.
+    fn take_wanted_ranges(&mut self) -> Option<(usize, (Blob, Vec<ByteRange>))> {
+        let mut slots = self.slots.iter_mut().enumerate();
+        slots.find_map(|(database, slot)| Some((database, slot.scan_mut()?.take_wanted_ranges()?)))
+    }
 }
 
 /// Posts a database's report to the main thread, if one is due.
@@ -240,14 +249,30 @@ fn schedule_work(state: Rc<RefCell<ReaderState>>) {
     if mem::replace(&mut state.borrow_mut().is_work_scheduled, true) {
         return;
     }
-    Timeout::new(0, move || {
+    Timeout::new(0, move || spawn_local(run_time_slice_and_reads(state))).forget();
+}
+
+/// Runs one time slice, loads the ranges that it needs, and schedules the next slice.
+async fn run_time_slice_and_reads(state: Rc<RefCell<ReaderState>>) {
+    let deadline = Date::now() + TIME_SLICE_MS;
+    let has_more_work = loop {
         let has_more_work = state.borrow_mut().run_time_slice();
-        state.borrow_mut().is_work_scheduled = false;
-        if has_more_work {
-            schedule_work(state);
+        let Some((database, (blob, ranges))) = state.borrow_mut().take_wanted_ranges() else {
+            break has_more_work;
+        };
+        let chunks = read_ranges(&blob, &ranges).await;
+        if let Some(scan) = state.borrow_mut().slots[database].scan_mut() {
+            scan.add_chunks(&blob, chunks);
+            post_report(database, scan);
         }
-    })
-    .forget();
+        if Date::now() >= deadline {
+            break true;
+        }
+    };
+    state.borrow_mut().is_work_scheduled = false;
+    if has_more_work {
+        schedule_work(state);
+    }
 }
 
 /// Installs the worker's message handler and posts `Ready`.

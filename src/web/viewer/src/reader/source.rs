@@ -5,6 +5,11 @@ use database::{ByteRange, MissingBytes, PartialFile};
 use js_sys::Uint8Array;
 use web_sys::{Blob, FileReaderSync};
 
+use super::stream;
+
+/// The size from which a range is read through a stream. Smaller reads leave little garbage.
+const MIN_STREAMED_BYTES: u64 = 256 << 10;
+
 /// A file held by the browser, and the ranges that have been read from it.
 pub(super) struct BlobSource {
     blob: Blob,
@@ -42,11 +47,34 @@ impl BlobSource {
     }
 }
 
-fn read(blob: &Blob, span: ByteRange) -> Result<Bytes, FileUnreadable> {
+/// Reads byte ranges, and returns each with its offset. Uses less memory than `BlobSource::read`.
+pub(super) async fn read_ranges(
+    blob: &Blob,
+    spans: &[ByteRange],
+) -> Result<Vec<(u64, Bytes)>, FileUnreadable> {
+    let mut chunks = Vec::new();
+    for span in spans {
+        let streamed = match span.bytes >= MIN_STREAMED_BYTES {
+            true => stream::read_to_end(&slice(blob, *span)?).await.ok(),
+            false => None,
+        };
+        let chunk = streamed.map_or_else(|| read(blob, *span), Ok)?;
+        if (chunk.len() as u64) < span.bytes {
+            return Err(FileUnreadable);
+        }
+        chunks.push((span.from, chunk));
+    }
+    Ok(chunks)
+}
+
+fn slice(blob: &Blob, span: ByteRange) -> Result<Blob, FileUnreadable> {
     let (from, to) = (span.from as f64, (span.from + span.bytes) as f64);
-    let piece = blob
-        .slice_with_f64_and_f64(from, to)
-        .map_err(|_| FileUnreadable)?;
+    blob.slice_with_f64_and_f64(from, to)
+        .map_err(|_| FileUnreadable)
+}
+
+fn read(blob: &Blob, span: ByteRange) -> Result<Bytes, FileUnreadable> {
+    let piece = slice(blob, span)?;
     let reader = FileReaderSync::new().map_err(|_| FileUnreadable)?;
     let read = reader
         .read_as_array_buffer(&piece)
