@@ -35,13 +35,12 @@ struct State {
     anchor: Anchor,
     /// The scroll offset that this module last set.
     last_scroll_top: i32,
+    /// The height of the content at that time.
+    last_scroll_height: i32,
     /// The key of the last command's row.
     command: Option<String>,
     /// Whether the last command's output has yet to be measured.
     awaits_output: bool,
-    /// Whether a new command has been rendered but not yet scrolled to. Yew can yield to the browser
-    /// in between, which adjusts the offset if old rows were removed. That is not the user scrolling.
-    is_scroll_pending: bool,
     /// Whether the user has yet to reach the end of a long output.
     has_more: bool,
     /// The line ID of the last command, and the first line ID that the user has not yet scrolled
@@ -96,7 +95,6 @@ pub(super) fn use_scroll(input: &ScrollInput<'_>) -> Scroll {
             // A user who starts a command wants to see what it prints.
             if id > state.seen.0 || state.has_more {
                 (state.anchor, state.has_more) = (Anchor::End, false);
-                state.is_scroll_pending = true;
             }
         }
         state.seen.0 = id;
@@ -118,7 +116,6 @@ pub(super) fn use_scroll(input: &ScrollInput<'_>) -> Scroll {
     let (is_idle, shows_welcome) = (input.is_idle, input.shows_welcome);
     let effect = scroll.clone();
     use_effect_with((sizes, lines.next_id, first_key, key, is_idle), move |_| {
-        effect.state.borrow_mut().is_scroll_pending = false;
         if !shows_welcome {
             effect.scroll_to_anchor(is_idle);
         }
@@ -151,6 +148,7 @@ impl Scroll {
         let top = top.filter(|_| is_idle);
         scroller.set_scroll_top(top.unwrap_or_else(|| scroller.scroll_height()));
         state.last_scroll_top = scroller.scroll_top();
+        state.last_scroll_height = scroller.scroll_height();
         state.anchor = top.map_or(Anchor::End, |_| Anchor::OutputTop);
         let changed = std::mem::replace(&mut state.has_more, top.is_some()) != top.is_some();
         drop(state);
@@ -190,8 +188,12 @@ impl Scroll {
             // The event for our own scrolling may arrive after the content has grown again.
             let is_own = {
                 let state = scroll.state.borrow();
-                state.is_scroll_pending
-                    || (state.anchor != Anchor::Free && top == state.last_scroll_top)
+                // When old rows are removed, the browser moves the offset, often to the very end.
+                // Its event can arrive before `scroll_to_anchor` has run for the new content.
+                let is_resized = scroller.scroll_height() != state.last_scroll_height;
+                let shows_new_output = state.anchor == Anchor::OutputTop || state.awaits_output;
+                state.anchor != Anchor::Free
+                    && (top == state.last_scroll_top || (is_resized && shows_new_output))
             };
             if !is_own {
                 let below = scroller.scroll_height() - top - scroller.client_height();
