@@ -1,5 +1,5 @@
 // Records what the app executes at startup, by using an instrumented build in Chromium. The first
-// wasm file contains exactly this code. Until the second has loaded, src/web/ui/src/deferred.js
+// wasm file is built from this recording. Until the second has loaded, src/web/ui/src/deferred.js
 // holds back every action that these scenarios don't cover, so keep the two files in step.
 
 /* global document, dispatchEvent, requestAnimationFrame, window -- in the functions that run in the page */
@@ -11,7 +11,7 @@ import { serve } from "../server.mjs";
 /** @typedef {import("playwright-core").Page} Page */
 /** @typedef {import("playwright-core").BrowserContextOptions} Device */
 
-/** The build may run at a low priority beside the tests. */
+/** Generous, because the build may run at a low priority while the tests run. */
 const TIMEOUT_MS = 600_000;
 /** Long enough for animations to end and for the session to be saved. */
 const IDLE_MS = 6000;
@@ -112,7 +112,7 @@ function exposeCoverage() {
   };
 }
 
-/** Runs in the page, and stands in for src/web/ui/src/first.js. @param {{click?: string, text?: string}} early */
+/** Runs in the page, as a substitute for src/web/ui/src/first.js. @param {{click?: string, text?: string}} early */
 function actBeforeFirstFrame({ click, text = "" }) {
   const handOver = () => {
     if (click) /** @type {HTMLElement} */ (document.querySelector(click)).click();

@@ -1,4 +1,4 @@
-//! Moves code that did not run out of the functions that did, into new functions.
+//! Extracts the unexecuted branches of executed functions into new functions.
 //!
 //! Inlining makes the functions that run at startup large. The shell's main loop, for example,
 //! contains most of the shell. Outlining turns their unused branches into functions of their own,
