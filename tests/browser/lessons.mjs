@@ -142,7 +142,9 @@ export class Student extends Learner {
 
   /** Opens a lesson from the catalog. */
   async start(lesson) {
-    if (!(await this.byTestId("catalog").count())) await this.page.locator("[data-act=catalog]").click();
+    const back = this.page.locator("[data-act=catalog]");
+    await back.or(this.byTestId("catalog")).first().waitFor();
+    if (!(await this.byTestId("catalog").count())) await back.click();
     await this.byTestId(`lesson-${lesson}`).click();
     await this.page.locator(".player").waitFor();
   }
