@@ -23,7 +23,7 @@ pub(super) fn run() -> ExitCode {
         Ok(code) => code,
         Err(error) if error.kind() == ErrorKind::NotFound => failure(format_args!(
             "`serve` needs the {PROGRAM} binary, which is not installed. In a clone of the \
-             repository, run:\n  cargo install --locked --path src/serve"
+             repository, run:\n  scripts/install"
         )),
         Err(error) => failure(format_args!("{PROGRAM}: {error}")),
     }

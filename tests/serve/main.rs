@@ -15,7 +15,12 @@ use hyper::{Request, client::conn::http2};
 use hyper_util::rt::{TokioExecutor, TokioIo};
 use prost::Message;
 
+mod control;
+mod differential;
+mod guide;
 mod web_app;
+
+const SERVER_BINARY: &str = env!("CARGO_BIN_EXE_etcdscope-serve");
 
 /// A running `etcdscope-serve` process, which is killed on drop. Its ports are listed in order: the
 /// three members, the control port and, if it is served, the web app.
@@ -31,7 +36,11 @@ impl TestServer {
     }
 
     fn start_with_flags(flags: &[&str]) -> Self {
-        let mut child = Command::new(env!("CARGO_BIN_EXE_etcdscope-serve"))
+        Self::start_command(&mut Command::new(SERVER_BINARY), flags)
+    }
+
+    fn start_command(command: &mut Command, flags: &[&str]) -> Self {
+        let mut child = command
             .args(["--ports=0,0,0", "--control=0"])
             .args(flags)
             .stdout(Stdio::piped())
@@ -268,10 +277,35 @@ fn connection_over_the_limit_is_closed_and_others_keep_working() {
 }
 
 #[test]
+fn oversized_http_body_is_rejected_by_its_header() {
+    let server = TestServer::start_headless();
+    let headers = "Host: localhost\r\nContent-Length: 1000000000";
+    let status = server.request_status_line(headers, 0, "POST /v3/kv/put");
+    assert!(status.contains("413"), "{status}");
+}
+
+#[test]
+fn listener_survives_running_out_of_file_descriptors() {
+    let mut shell = Command::new("sh");
+    shell.args(["-c", r#"ulimit -n 40 && exec "$@""#, "sh", SERVER_BINARY]);
+    let mut server = TestServer::start_command(shell.stderr(Stdio::piped()), &["--headless"]);
+    let connect = |_| TcpStream::connect(("127.0.0.1", server.ports[0]));
+    let connections: Vec<_> = (0..50).map(connect).collect();
+    let mut log = BufReader::new(server.child.stderr.take().expect("stderr is piped")).lines();
+    let warning = log.next().and_then(Result::ok).unwrap_or_default();
+    assert!(warning.contains("cannot accept a connection"), "{warning}");
+    drop(connections);
+    let (status, _) = server
+        .request(0, "GET /version", "")
+        .expect("the member responds");
+    assert!(status.contains("200"), "{status}");
+}
+
+#[test]
 fn port_in_use_error_names_the_port_and_the_ports_flag() {
     let server = TestServer::start_headless();
     let port = server.ports[0];
-    let second = Command::new(env!("CARGO_BIN_EXE_etcdscope-serve"))
+    let second = Command::new(SERVER_BINARY)
         .args(["--headless", &format!("--ports={port},0,0"), "--control=0"])
         .output()
         .expect("the server binary starts");
@@ -321,9 +355,16 @@ fn server_prints_version_help_completions_and_usage_errors() {
         ("-h", "Examples:", 0),
         ("--completions=bash", "--control-port", 0),
         ("--hedless", "a similar argument exists: '--headless'", 2),
+        ("--headless --heartbeat-interval 500", "at least 5 times", 2),
+        (
+            "--headless --watch-progress-notify-interval 5",
+            "missing unit",
+            2,
+        ),
+        ("--app-dir nosuch", "not found in nosuch", 2),
         ("--headless --ports 1,2", "one port per member", 2),
     ] {
-        let mut server = Command::new(env!("CARGO_BIN_EXE_etcdscope-serve"));
+        let mut server = Command::new(SERVER_BINARY);
         let output = server
             .args(arguments.split(' '))
             .output()

@@ -97,7 +97,7 @@ fn websocket_requires_same_origin_and_the_key_cookie() {
 
 #[test]
 fn cluster_is_unavailable_until_the_web_app_is_open() {
-    let (server, _) = start_with_web_app();
+    let (server, key) = start_with_web_app();
     let member = std::net::TcpStream::connect(("127.0.0.1", server.ports[MEMBER_PORT_INDEX]));
     assert!(member.is_err());
     let response = server.request(3, "POST /", "sim kill infra1");
@@ -110,6 +110,10 @@ fn cluster_is_unavailable_until_the_web_app_is_open() {
         .request(3, "GET /visit", "")
         .expect("the server responds");
     assert!(visit.0.contains("503"), "{}", visit.0);
+    assert!(
+        !text.contains(&key) && !visit.1.contains(&key),
+        "the control API reveals the key"
+    );
 }
 
 #[test]

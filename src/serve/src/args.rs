@@ -11,17 +11,22 @@ use std::path::PathBuf;
 #[command(after_help = "\
 Examples:
   # Start a cluster for tests
-  etcdscope serve --headless
+  etcdscope serve --headless --fast
   # Kill its leader through the control API
   curl -d 'sim kill leader' 127.0.0.1:2378
   # Fast-forward the simulation by ten minutes
   curl -d 'sim run 10m' 127.0.0.1:2378
+  # Replace the cluster with an empty, healthy one
+  curl -d 'sim reset' 127.0.0.1:2378
   # Save a recording of the session, which you can open in the web app
   curl 127.0.0.1:2378/recording > session.txt")]
 pub(crate) struct Args {
     /// Run the cluster in this process, without a browser
     #[arg(long, conflicts_with_all = ["app_port", "app_dir", "public_url"])]
     pub(crate) headless: bool,
+    /// Remove the simulated network and disk delays
+    #[arg(long)]
+    pub(crate) fast: bool,
     /// The number of members, from 1 to 7. The default is 3
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=7))]
     pub(crate) members: Option<u32>,
@@ -48,8 +53,8 @@ pub(crate) struct Args {
     #[arg(long, alias = "page", value_name = "PORT", default_value_t = 2377)]
     #[arg(help_heading = "Browser mode")]
     pub(crate) app_port: u16,
-    /// The directory with the built web app. By default, the server looks for `./dist`, then for a
-    /// `page` directory next to its binary
+    /// The directory with the built web app. By default, the server looks for `./dist`, then for
+    /// the app that was installed with it
     #[arg(
         long,
         alias = "files",
@@ -65,6 +70,64 @@ pub(crate) struct Args {
         help_heading = "Browser mode"
     )]
     pub(crate) public_url: Option<String>,
+
+    #[command(flatten)]
+    pub(crate) etcd: EtcdFlags,
+}
+
+// The flags that have the same names, units and defaults as in etcd. They override `--settings`.
+#[derive(Debug, clap::Args)]
+#[command(next_help_heading = "etcd's flags")]
+pub(crate) struct EtcdFlags {
+    /// The time after which an unused auth token expires. The default is 300
+    #[arg(long, value_name = "SECONDS")]
+    pub(crate) auth_token_ttl: Option<u32>,
+    /// The election timeout. The default is 1000
+    #[arg(long, value_name = "MS")]
+    pub(crate) election_timeout: Option<u32>,
+    /// The minimum time between a client's pings. The default is 5s
+    #[arg(long, value_name = "DURATION")]
+    pub(crate) grpc_keepalive_min_time: Option<String>,
+    /// The time between the leader's heartbeats. The default is 100
+    #[arg(long, value_name = "MS")]
+    pub(crate) heartbeat_interval: Option<u32>,
+    /// The cluster token, from which the cluster and member IDs are derived
+    #[arg(long, value_name = "TOKEN")]
+    pub(crate) initial_cluster_token: Option<String>,
+    /// Whether a starting member shortens its first election timeout. The default is true
+    #[arg(long, value_name = "BOOL", num_args = 0..=1, default_missing_value = "true")]
+    pub(crate) initial_election_tick_advance: Option<bool>,
+    /// The maximum size of a request. The default is 1572864
+    #[arg(long, value_name = "BYTES")]
+    pub(crate) max_request_bytes: Option<u32>,
+    /// The maximum number of operations in a transaction. The default is 128
+    #[arg(long, value_name = "N")]
+    pub(crate) max_txn_ops: Option<u32>,
+    /// Whether members run a pre-vote before an election. The default is true
+    #[arg(long, value_name = "BOOL", num_args = 0..=1, default_missing_value = "true")]
+    pub(crate) pre_vote: Option<bool>,
+    /// The database size that raises the NOSPACE alarm. 0 is the default of 2 GiB, and a negative
+    /// value disables the quota
+    #[arg(long, value_name = "BYTES", allow_negative_numbers = true)]
+    pub(crate) quota_backend_bytes: Option<i64>,
+    /// The number of log entries that are kept for slow followers. The default is 5000
+    #[arg(
+        long,
+        alias = "experimental-snapshot-catchup-entries",
+        value_name = "N"
+    )]
+    pub(crate) snapshot_catchup_entries: Option<u64>,
+    /// The number of applied entries between snapshots. The default is 10000
+    #[arg(long, value_name = "N")]
+    pub(crate) snapshot_count: Option<u64>,
+    /// The time between progress notifications to idle watchers. The default is 200ms, whereas
+    /// etcd's is 10m
+    #[arg(
+        long,
+        alias = "experimental-watch-progress-notify-interval",
+        value_name = "DURATION"
+    )]
+    pub(crate) watch_progress_notify_interval: Option<String>,
 }
 
 fn port(text: &str) -> Result<u16, &'static str> {

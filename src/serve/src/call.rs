@@ -1,325 +1,219 @@
-//! Forwards the gRPC calls of real etcd clients to the simulation session, message by message. This
-//! module neither decodes the messages nor checks that a method exists.
+//! A client's call while the session serves it, independent of the protocol that carries it.
 
 use std::{
-    pin::Pin,
-    sync::{
-        Arc,
-        atomic::{AtomicU64, Ordering},
-    },
-    task::{Context, Poll},
+    sync::{Arc, Mutex, PoisonError},
+    time::Duration,
 };
 
-use bytes::{Buf, BufMut, Bytes};
-use etcd::api::METHODS;
-use gateway::grpc::{self, ResponsePart};
-use hyper::{Request, Response, body::Incoming};
+use bytes::Bytes;
+use gateway::grpc::ResponsePart;
+use hyper::HeaderMap;
 use session::{ExternalAction, ExternalCall};
-use tokio::sync::{
-    mpsc::{UnboundedReceiver, WeakUnboundedSender, unbounded_channel},
-    watch,
-};
-use tokio_stream::Stream;
-use tonic::{
-    Code, Status, Streaming,
-    body::Body,
-    codec::{Codec, DecodeBuf, Decoder, EncodeBuf, Encoder},
-    server::{Grpc, StreamingService},
+use tokio::{
+    sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel},
+    time::Instant,
 };
 
-use crate::pending::SessionRequest;
+use crate::{
+    grpc_metrics::CountedCall, member_connection::Connection, pending::SessionRequest,
+    session_handle::SessionHandle,
+};
 
-/// A cloneable handle for sending requests to the session. It also allocates call IDs.
-#[derive(Clone)]
-pub(crate) struct SessionHandle {
-    send_request: Arc<dyn Fn(SessionRequest) -> bool + Send + Sync>,
-    last_call_id: Arc<AtomicU64>,
-    /// The number of open client connections.
-    connection_count: watch::Sender<usize>,
-}
+/// The number of unsent responses at which a stream counts as blocked (`chanBufLen` in etcd's
+/// `watchable_store.go`). It resumes at half of that.
+const MAX_BACKLOG: usize = 128;
 
-/// Counts as one open client connection until it is dropped.
-pub(crate) struct ConnectionGuard(watch::Sender<usize>);
+/// Stands for an auth token that is present but empty. etcd rejects such a token as invalid, whereas
+/// the session takes an empty token for none.
+const EMPTY_TOKEN: &str = "(empty)";
 
-impl Drop for ConnectionGuard {
-    fn drop(&mut self) {
-        self.0.send_modify(|count| *count -= 1);
-    }
-}
-
-impl SessionHandle {
-    /// Creates a handle that delivers requests through `send_request`, which returns `false` if the
-    /// session has ended.
-    pub(crate) fn new(
-        send_request: impl Fn(SessionRequest) -> bool + Send + Sync + 'static,
-    ) -> Self {
-        Self {
-            send_request: Arc::new(send_request),
-            last_call_id: Arc::default(),
-            connection_count: watch::Sender::new(0),
-        }
-    }
-
-    /// Sends a request to the session. Returns `false` if the session has ended.
-    pub(crate) fn send(&self, request: SessionRequest) -> bool {
-        (self.send_request)(request)
-    }
-
-    /// Counts a new client connection until the returned guard is dropped.
-    pub(crate) fn track_connection(&self) -> ConnectionGuard {
-        self.connection_count.send_modify(|count| *count += 1);
-        ConnectionGuard(self.connection_count.clone())
-    }
-
-    /// Subscribes to the number of open client connections.
-    pub(crate) fn connection_count(&self) -> watch::Receiver<usize> {
-        self.connection_count.subscribe()
-    }
-
-    /// Starts a call and returns its response stream, or `None` if the session has ended.
-    pub(crate) fn start_call(&self, call: ExternalCall) -> Option<ResponseStream> {
-        let id = self.last_call_id.fetch_add(1, Ordering::Relaxed) + 1;
-        let (sender, receiver) = unbounded_channel();
-        let session = self.clone();
-        let error_sender = sender.downgrade();
-        self.send(SessionRequest::StartCall(id, call, sender))
-            .then_some(ResponseStream {
-                receiver,
-                guard: CallGuard { session, id },
-                error_sender,
-            })
-    }
-
-    fn send_call_event(&self, call_id: u64, event: ExternalAction) {
-        // If the session has ended, so has the call.
-        let _session_alive = self.send(SessionRequest::CallEvent(call_id, event));
-    }
-}
-
-/// Describes a client connection: the member endpoint it reached and the process that opened it.
+/// The request headers that affect a call.
 #[derive(Clone, Debug)]
-pub(crate) struct ConnectionInfo {
-    pub(crate) endpoint: String,
-    /// The name of the client's process, if the operating system reveals it.
-    pub(crate) process: Option<String>,
+pub(crate) struct Metadata {
+    pub(crate) token: Option<String>,
+    requires_leader: bool,
+    /// The product name in the `User-Agent` header.
+    agent: String,
+    pub(crate) deadline: Option<Instant>,
 }
 
-impl ConnectionInfo {
-    /// Returns the client's process name, falling back to the product name in its user agent.
-    pub(crate) fn program_name(&self, agent: Option<String>) -> String {
-        let agent = || agent?.split(['/', ' ']).next().map(str::to_owned);
-        self.process.clone().or_else(agent).unwrap_or_default()
+impl Metadata {
+    /// Reads the headers. `prefix` is what precedes the names of gRPC metadata in this protocol.
+    /// Fails with the value of an invalid `grpc-timeout` header.
+    pub(crate) fn parse(headers: &HeaderMap, prefix: &str) -> Result<Self, String> {
+        let header = |name: &str| headers.get(name)?.to_str().ok();
+        let metadata = |name: &str| header(&[prefix, name].concat());
+        let token = metadata("token").or_else(|| header("authorization"));
+        let timeout = header("grpc-timeout").map(|text| parse_timeout(text).ok_or(text));
+        let agent = header("user-agent").and_then(|agent| agent.split(['/', ' ']).next());
+        Ok(Self {
+            token: token
+                .or_else(|| metadata("authorization"))
+                .map(str::to_owned),
+            requires_leader: metadata("hasleader") == Some("true"),
+            agent: agent.unwrap_or_default().to_owned(),
+            deadline: timeout
+                .transpose()?
+                .and_then(|timeout| Instant::now().checked_add(timeout)),
+        })
     }
 }
 
-/// A gRPC codec that passes messages through as raw bytes.
-#[derive(Clone, Copy, Debug, Default)]
-struct RawCodec;
-
-impl Codec for RawCodec {
-    type Encode = Vec<u8>;
-    type Decode = Bytes;
-    type Encoder = Self;
-    type Decoder = Self;
-
-    fn encoder(&mut self) -> Self {
-        *self
-    }
-
-    fn decoder(&mut self) -> Self {
-        *self
-    }
-}
-
-impl Encoder for RawCodec {
-    type Item = Vec<u8>;
-    type Error = Status;
-
-    fn encode(&mut self, message: Vec<u8>, buffer: &mut EncodeBuf<'_>) -> Result<(), Status> {
-        buffer.put_slice(&message);
-        Ok(())
-    }
-}
-
-impl Decoder for RawCodec {
-    type Item = Bytes;
-    type Error = Status;
-
-    fn decode(&mut self, buffer: &mut DecodeBuf<'_>) -> Result<Option<Bytes>, Status> {
-        // The session's journal keeps every message. A slice of tonic's buffer would keep the whole
-        // buffer alive, which is at least 8 KiB per call.
-        let message = buffer.copy_to_bytes(buffer.remaining());
-        Ok(Some(Bytes::copy_from_slice(&message)))
-    }
-}
-
-/// The largest gRPC message that a member accepts: the default `--max-request-bytes` plus 512 KiB
-/// of overhead.
-const MAX_MESSAGE_BYTES: usize = 2 << 20;
-
-/// Serves one gRPC call to a member.
-pub(crate) async fn serve(
-    session: SessionHandle,
-    connection: ConnectionInfo,
-    request: Request<Incoming>,
-) -> Response<Body> {
-    let method = request.uri().path().trim_start_matches('/').to_owned();
-    let handler = CallHandler {
-        session,
-        connection,
-        method,
+/// Parses gRPC's notation for a timeout: a number and a one-letter unit, such as `1500m`.
+fn parse_timeout(text: &str) -> Option<Duration> {
+    let (number, unit) = text.split_at_checked(text.len().checked_sub(1)?)?;
+    let unit = match unit {
+        "H" => Duration::from_secs(3_600),
+        "M" => Duration::from_secs(60),
+        "S" => Duration::from_secs(1),
+        "m" => Duration::from_millis(1),
+        "u" => Duration::from_micros(1),
+        "n" => Duration::from_nanos(1),
+        _ => return None,
     };
-    // Lift tonic's limits, so that an oversized message gets etcd's error text instead.
-    let mut grpc = Grpc::new(RawCodec)
-        .max_decoding_message_size(usize::MAX)
-        .max_encoding_message_size(usize::MAX);
-    grpc.streaming(handler, request).await
+    unit.checked_mul(number.parse().ok()?)
 }
 
-#[derive(Clone)]
-struct CallHandler {
-    session: SessionHandle,
-    connection: ConnectionInfo,
-    method: String,
-}
-
-impl StreamingService<Bytes> for CallHandler {
-    type Response = Vec<u8>;
-    type ResponseStream = ResponseStream;
-    type Future = Pin<
-        Box<dyn Future<Output = Result<tonic::Response<ResponseStream>, Status>> + Send + 'static>,
-    >;
-
-    fn call(&mut self, request: tonic::Request<Streaming<Bytes>>) -> Self::Future {
-        let handler = self.clone();
-        Box::pin(async move { handler.start_call(request).await.map(tonic::Response::new) })
+/// Completes at the deadline, or never if there is none.
+pub(crate) async fn reach(deadline: Option<Instant>) {
+    match deadline {
+        Some(deadline) => tokio::time::sleep_until(deadline).await,
+        None => std::future::pending().await,
     }
 }
 
-impl CallHandler {
-    /// Waits for the client's first message and starts the call. If the method is client-streaming,
-    /// a task forwards the remaining messages.
-    async fn start_call(
-        self,
-        request: tonic::Request<Streaming<Bytes>>,
-    ) -> Result<ResponseStream, Status> {
-        let metadata_value = |name: &str| {
-            let value = request.metadata().get(name)?;
-            value.to_str().ok().map(str::to_owned)
-        };
-        let token = metadata_value("token").or_else(|| metadata_value("authorization"));
-        let requires_leader = metadata_value("hasleader").as_deref() == Some("true");
-        let program = self.connection.program_name(metadata_value("user-agent"));
-        let mut messages = request.into_inner();
-        let message = messages.message().await?;
-        // Reject an oversized message here, so that it never becomes an input of the session.
-        if let Some(reason) = message.as_ref().and_then(oversize_error) {
-            return Err(Status::resource_exhausted(reason));
-        }
-        let is_stream_empty = message.is_none();
-        let is_client_streaming = METHODS
-            .iter()
-            .any(|method| method.name == self.method && method.streams[0]);
+/// A call that the session is serving. Dropping it cancels the call.
+pub(crate) struct Call {
+    responses: UnboundedReceiver<ResponsePart>,
+    backlog: Arc<Backlog>,
+    counted: CountedCall,
+    has_ended: bool,
+}
+
+impl Call {
+    /// Starts a call. `method` is a gRPC method, or an HTTP method and target.
+    pub(crate) fn start(
+        connection: &Arc<Connection>,
+        method: String,
+        metadata: &Metadata,
+        message: Option<Bytes>,
+    ) -> Self {
+        let session = &connection.member.session;
+        let id = session.next_call_id();
+        let (parts, responses) = unbounded_channel();
+        let backlog = Arc::new(Backlog {
+            session: session.clone(),
+            call_id: id,
+            state: Mutex::default(),
+        });
+        let counted = connection.member.call_counts.start(&method);
+        let program = connection.program_name(&metadata.agent);
+        let is_unidentified = program.is_none();
         let call = ExternalCall {
-            program,
-            endpoint: self.connection.endpoint,
-            method: self.method,
-            token: token.unwrap_or_default(),
-            wants_leader: requires_leader,
+            endpoint: connection.endpoint.clone(),
+            method,
+            program: program.unwrap_or_default(),
+            token: match metadata.token.as_deref() {
+                Some("") => EMPTY_TOKEN.to_owned(),
+                token => token.unwrap_or_default().to_owned(),
+            },
+            wants_leader: metadata.requires_leader,
             message,
         };
-        let responses = self.session.start_call(call);
-        let responses =
-            responses.ok_or_else(|| Status::unavailable("etcdscope-serve is shutting down"))?;
-        let id = responses.guard.id;
-        if is_stream_empty {
-            self.session.send_call_event(id, ExternalAction::End);
-        } else if is_client_streaming {
-            tokio::spawn(forward_client_stream(
-                self.session,
-                id,
-                messages,
-                responses.error_sender.clone(),
-            ));
+        let sender = ResponseSender {
+            parts,
+            backlog: Arc::clone(&backlog),
+        };
+        // If the session has ended, this drops the sender, and `next` returns `None`.
+        session.send(SessionRequest::StartCall(id, call, sender));
+        if is_unidentified {
+            tokio::spawn(Arc::clone(connection).identify(id, metadata.agent.clone()));
         }
-        Ok(responses)
+        Self {
+            responses,
+            backlog,
+            counted,
+            has_ended: false,
+        }
+    }
+
+    pub(crate) fn send(&self, action: ExternalAction) {
+        self.backlog
+            .session
+            .send_call_event(self.backlog.call_id, action);
+    }
+
+    /// Returns the next part of the response, or `None` if there are no more. This function is
+    /// cancel safe.
+    pub(crate) async fn next(&mut self) -> Option<ResponsePart> {
+        let part = self.responses.recv().await?;
+        self.has_ended = matches!(part, ResponsePart::End(_));
+        self.backlog.update(|length| length - 1);
+        self.counted.observe(&part);
+        Some(part)
     }
 }
 
-/// Returns gRPC's error text if the message exceeds the size limit.
-fn oversize_error(message: &Bytes) -> Option<String> {
-    let size = Some(message.len()).filter(|size| *size > MAX_MESSAGE_BYTES)?;
-    Some(format!(
-        "grpc: received message larger than max ({size} vs. {MAX_MESSAGE_BYTES})"
-    ))
+impl Drop for Call {
+    fn drop(&mut self) {
+        if !self.has_ended {
+            self.send(ExternalAction::Gone);
+        }
+    }
 }
 
-/// Forwards the messages that a client streams after its first one to the session.
-async fn forward_client_stream(
+/// The session's end of a call's response queue.
+pub(crate) struct ResponseSender {
+    parts: UnboundedSender<ResponsePart>,
+    backlog: Arc<Backlog>,
+}
+
+impl ResponseSender {
+    pub(crate) fn send(&self, part: ResponsePart) {
+        self.backlog.update(|length| length + 1);
+        // A client that has disconnected needs no response.
+        let _sent = self.parts.send(part);
+    }
+}
+
+/// Counts a call's unsent responses, and tells the session to pause while there are too many. This
+/// is what bounds the queue.
+struct Backlog {
     session: SessionHandle,
     call_id: u64,
-    mut messages: Streaming<Bytes>,
-    error_sender: WeakUnboundedSender<ResponsePart>,
-) {
-    while let Ok(message) = messages.message().await {
-        let Some(message) = message else {
-            return session.send_call_event(call_id, ExternalAction::End);
+    /// The number of responses, and whether the session was told to pause.
+    state: Mutex<(usize, bool)>,
+}
+
+impl Backlog {
+    fn update(&self, change: impl FnOnce(usize) -> usize) {
+        // The session is notified under the lock, so that it sees the changes in order.
+        let mut state = self.state.lock().unwrap_or_else(PoisonError::into_inner);
+        let (length, is_blocked) = &mut *state;
+        *length = change(*length);
+        let action = match *is_blocked {
+            false if *length >= MAX_BACKLOG => ExternalAction::Block,
+            true if *length <= MAX_BACKLOG / 2 => ExternalAction::Resume,
+            _ => return,
         };
-        if let Some(text) = oversize_error(&message) {
-            let code = Code::ResourceExhausted as u32;
-            if let Some(error_sender) = error_sender.upgrade() {
-                // A client that has disconnected needs no response.
-                let _sent = error_sender.send(ResponsePart::End(grpc::Status { code, text }));
-            }
-            return session.send_call_event(call_id, ExternalAction::Gone);
+        *is_blocked = !*is_blocked;
+        self.session.send_call_event(self.call_id, action);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn timeout_needs_a_number_and_a_unit() {
+        assert_eq!(parse_timeout("1500m"), Some(Duration::from_millis(1_500)));
+        assert_eq!(
+            parse_timeout("99999999H"),
+            Some(Duration::from_secs(99_999_999 * 3_600))
+        );
+        for invalid in ["", "S", "1", "1s", "-1S", "1é"] {
+            assert_eq!(parse_timeout(invalid), None, "{invalid}");
         }
-        session.send_call_event(call_id, ExternalAction::Message(message));
-    }
-}
-
-/// Notifies the session, when dropped, that the client has abandoned the call.
-struct CallGuard {
-    session: SessionHandle,
-    id: u64,
-}
-
-impl Drop for CallGuard {
-    fn drop(&mut self) {
-        self.session.send_call_event(self.id, ExternalAction::Gone);
-    }
-}
-
-/// The stream of responses from the session for one call.
-pub(crate) struct ResponseStream {
-    receiver: UnboundedReceiver<ResponsePart>,
-    /// Lets this server end the stream with an error of its own.
-    error_sender: WeakUnboundedSender<ResponsePart>,
-    guard: CallGuard,
-}
-
-impl ResponseStream {
-    pub(crate) async fn next(&mut self) -> Option<ResponsePart> {
-        self.receiver.recv().await
-    }
-
-    pub(crate) fn poll(&mut self, cx: &mut Context<'_>) -> Poll<Option<ResponsePart>> {
-        self.receiver.poll_recv(cx)
-    }
-}
-
-impl Stream for ResponseStream {
-    type Item = Result<Vec<u8>, Status>;
-
-    fn poll_next(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<Option<Self::Item>> {
-        self.poll(cx).map(|item| match item? {
-            ResponsePart::Message(message) => Some(Ok(message)),
-            // Only HTTP responses have a head.
-            ResponsePart::Head(_) => None,
-            ResponsePart::End(status) if status.code == 0 => None,
-            ResponsePart::End(status) => {
-                let code = i32::try_from(status.code).map_or(Code::Unknown, Code::from_i32);
-                Some(Err(Status::new(code, status.text)))
-            }
-        })
     }
 }

@@ -42,14 +42,19 @@ fn is_disconnect(error: &anyhow::Error) -> bool {
     let cause = error
         .chain()
         .find_map(|cause| cause.downcast_ref::<io::Error>());
-    matches!(
-        cause.map(io::Error::kind),
-        Some(
-            ErrorKind::BrokenPipe
-                | ErrorKind::ConnectionAborted
-                | ErrorKind::ConnectionReset
-                | ErrorKind::NotConnected
-                | ErrorKind::UnexpectedEof
+    let mut http_errors = error
+        .chain()
+        .filter_map(|cause| cause.downcast_ref::<hyper::Error>());
+    http_errors.any(hyper::Error::is_incomplete_message)
+        || matches!(
+            cause.map(io::Error::kind),
+            Some(
+                ErrorKind::BrokenPipe
+                    | ErrorKind::ConnectionAborted
+                    | ErrorKind::ConnectionReset
+                    | ErrorKind::Interrupted
+                    | ErrorKind::NotConnected
+                    | ErrorKind::UnexpectedEof
+            )
         )
-    )
 }

@@ -17,14 +17,11 @@ use hyper::{
     service::service_fn,
 };
 use hyper_util::rt::TokioIo;
-use ports::MemberPortStatus;
-use tokio::{
-    net::TcpListener,
-    sync::{oneshot, watch},
-};
+use ports::{MemberPortStatus, is_reset_command};
+use tokio::{net::TcpListener, sync::oneshot};
 use tracing::{debug, info, warn};
 
-use crate::{call::SessionHandle, connection, flags, member::PortStates, pending::SessionRequest};
+use crate::{connection, flags, member::Members, pending::SessionRequest};
 
 /// The maximum size of a posted command.
 const MAX_BODY_BYTES: usize = 1 << 20;
@@ -32,19 +29,11 @@ const MAX_BODY_BYTES: usize = 1 << 20;
 /// The response header that carries the exit code of the last command.
 const EXIT_CODE_HEADER: &str = "x-exit-code";
 
-/// The state that the control API's request handlers share.
-#[derive(Clone)]
-pub(crate) struct ControlContext {
-    pub(crate) session: SessionHandle,
-    pub(crate) members: watch::Receiver<Vec<MemberPortStatus>>,
-    pub(crate) ports: PortStates,
-}
-
-pub(crate) async fn listen(listener: TcpListener, control: ControlContext) {
+pub(crate) async fn listen(listener: TcpListener, members: Members) {
     loop {
         let (stream, peer) = connection::accept(&listener, "control").await;
-        let control = control.clone();
-        let service = service_fn(move |request| handle_request(control.clone(), request));
+        let members = members.clone();
+        let service = service_fn(move |request| handle_request(members.clone(), request));
         let served = http1::Builder::new().serve_connection(TokioIo::new(stream), service);
         let served = served.map_err(anyhow::Error::new);
         tokio::spawn(served.map(move |result| connection::log_closed(peer, result)));
@@ -52,10 +41,10 @@ pub(crate) async fn listen(listener: TcpListener, control: ControlContext) {
 }
 
 async fn handle_request(
-    control: ControlContext,
+    members: Members,
     request: Request<Incoming>,
 ) -> Result<Response<Full<Bytes>>, Infallible> {
-    let (status, text, exit_code) = route_request(&control, request).await;
+    let (status, text, exit_code) = route_request(&members, request).await;
     debug!(%status, exit_code, "finished a control request");
     let mut response = Response::new(Full::from(text));
     *response.status_mut() = status;
@@ -68,7 +57,7 @@ async fn handle_request(
 }
 
 async fn route_request(
-    control: &ControlContext,
+    members: &Members,
     request: Request<Incoming>,
 ) -> (StatusCode, String, Option<i32>) {
     let reject = |status, reason: &str| (status, format!("{reason}\n"), None);
@@ -79,7 +68,7 @@ async fn route_request(
     match (request.method(), request.uri().path()) {
         (&Method::GET, "/recording" | "/visit") => {
             let (sender, receiver) = oneshot::channel();
-            control.session.send(SessionRequest::GetRecording(sender));
+            members.session.send(SessionRequest::GetRecording(sender));
             let script = receiver.await;
             match script {
                 Ok((script, 0)) => (StatusCode::OK, script, None),
@@ -100,13 +89,7 @@ async fn route_request(
             };
             let command = String::from_utf8_lossy(&body.to_bytes()).trim().to_owned();
             info!(?command, "running a control command");
-            let (sender, receiver) = oneshot::channel();
-            control
-                .session
-                .send(SessionRequest::RunCommand(command, sender));
-            let result = receiver.await;
-            control.ports.wait_until_synced(&control.members).await;
-            match result {
+            match run_command(members, command).await {
                 Ok((text, 0)) => (StatusCode::OK, text, Some(0)),
                 // Use an error status, so that `curl --fail` reports the failure.
                 Ok((text, exit_code)) => (StatusCode::UNPROCESSABLE_ENTITY, text, Some(exit_code)),
@@ -119,6 +102,38 @@ async fn route_request(
             "not found. Use POST / to run a command, or GET /recording to download the session.",
         ),
     }
+}
+
+/// Runs a command, and returns its output and exit code once clients can observe its whole effect.
+async fn run_command(
+    members: &Members,
+    command: String,
+) -> Result<(String, i32), oneshot::error::RecvError> {
+    let mut statuses = members.statuses.clone();
+    let was_stopping: Vec<bool> = statuses
+        .borrow()
+        .iter()
+        .map(|status| status.is_stopping)
+        .collect();
+    let is_reset = is_reset_command(&command);
+    let (sender, receiver) = oneshot::channel();
+    members
+        .session
+        .send(SessionRequest::RunCommand(command, sender));
+    let result = receiver.await?;
+    let stops_here = |(status, was): (&MemberPortStatus, &bool)| status.is_stopping && !was;
+    let is_done = |statuses: &Vec<_>| !statuses.iter().zip(&was_stopping).any(stops_here);
+    if !is_done(&statuses.borrow()) {
+        // A background tab advances its clock only while it has clients.
+        let _client = members.session.track_connection();
+        // An error means that the session has ended, and the shutdown with it.
+        let _has_stopped = statuses.wait_for(is_done).await.is_ok();
+    }
+    if is_reset {
+        members.clear_call_counts();
+    }
+    members.wait_until_synced().await;
+    Ok(result)
 }
 
 /// Whether the `Host` header is `127.0.0.1` or `localhost`. This guards against DNS rebinding, in

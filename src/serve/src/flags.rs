@@ -1,12 +1,12 @@
 //! Turns the command line into the server's configuration.
 
-use std::{env, path::PathBuf};
+use std::{env, path::PathBuf, time::Duration};
 
 use anyhow::{Context as _, Result, anyhow, bail};
 use clap::{CommandFactory as _, Parser};
 use clap_complete::Shell;
 use session::script;
-use sim::{Config, MemberConfig, normalized_host_port};
+use sim::{Config, Delay, Delays, MemberConfig, normalized_host_port};
 
 use crate::args::Args;
 
@@ -42,9 +42,25 @@ pub(crate) struct AppConfig {
     pub(crate) public_url: String,
 }
 
+/// The limits that the network code enforces before a request reaches the session.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Limits {
+    pub(crate) message_bytes: usize,
+    pub(crate) min_ping_interval: Duration,
+}
+
+impl Limits {
+    /// Returns the maximum size of a JSON request, which is far larger than the same request in
+    /// protobuf.
+    pub(crate) const fn body_bytes(&self) -> usize {
+        self.message_bytes.saturating_mul(8)
+    }
+}
+
 #[derive(Debug)]
 pub(crate) struct ServerConfig {
     pub(crate) cluster: Config,
+    pub(crate) limits: Limits,
     /// One client port per member.
     pub(crate) ports: Vec<u16>,
     pub(crate) control_port: u16,
@@ -69,7 +85,6 @@ impl ServerConfig {
         };
         let mut settings = args.settings.unwrap_or_default();
         settings.extend(args.members.map(|members| format!(" members={members}")));
-        let is_custom = !settings.is_empty() || args.seed.is_some() || !args.ports.is_empty();
         // Progress notifications are as frequent as in etcd's own integration tests.
         let cluster =
             script::parse_config(&format!("release=3.7 watch-progress=200000 {settings}"));
@@ -77,7 +92,18 @@ impl ServerConfig {
         if cluster.kubeadm {
             bail!("--settings: kubeadm=true needs TLS, which is not supported");
         }
+        let without_flags = cluster.clone();
         cluster.seed = args.seed.unwrap_or(cluster.seed);
+        args.etcd.apply_to(&mut cluster)?;
+        if args.fast {
+            cluster.delays = Delays {
+                peer_link: Delay::default(),
+                client_link: Delay::default(),
+                wal_sync: Delay::default(),
+                apply_entry: units::Micros::ZERO,
+            };
+        }
+        let is_custom = !settings.is_empty() || cluster != without_flags || !args.ports.is_empty();
         let ports = match args.ports.is_empty() {
             true => cluster.members.iter().filter_map(default_port).collect(),
             false => args.ports,
@@ -87,6 +113,10 @@ impl ServerConfig {
             bail!("--ports needs one port per member, but it lists {given} for {members} members");
         }
         Ok(Self {
+            limits: Limits {
+                message_bytes: cluster.flags.max_message_bytes(),
+                min_ping_interval: args.etcd.min_ping_interval()?,
+            },
             cluster,
             ports,
             control_port: args.control_port,
@@ -107,10 +137,15 @@ fn default_port(member: &MemberConfig) -> Option<u16> {
 
 /// Returns the directory that contains the built app.
 fn find_app(given: Option<PathBuf>) -> Result<PathBuf> {
+    let program = env::current_exe().ok().filter(|_| given.is_none());
+    let directory = program.as_ref().and_then(|program| program.parent());
+    // Release archives use the first location, and `scripts/install` the second.
+    let installed =
+        directory.map(|directory| ["page", "../share/etcdscope"].map(|path| directory.join(path)));
     let first = given.unwrap_or_else(|| PathBuf::from("dist"));
-    let program = env::current_exe().ok();
-    let bundled = program.and_then(|program| Some(program.parent()?.join("page")));
-    let mut candidates = [first.clone()].into_iter().chain(bundled);
+    let mut candidates = [first.clone()]
+        .into_iter()
+        .chain(installed.into_iter().flatten());
     let found = candidates.find(|directory| directory.join("index.html").exists());
     found.with_context(|| {
         format!(

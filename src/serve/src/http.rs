@@ -1,108 +1,132 @@
-//! Forwards plain HTTP requests on a member's client port to the session: `/metrics`, `/version`
-//! and the JSON gateway.
+//! Serves plain HTTP requests on a member's client port: `/metrics`, `/version` and the JSON
+//! gateway.
 
-use std::{
-    pin::Pin,
-    task::{Context, Poll},
-};
+use std::sync::Arc;
 
+use anyhow::anyhow;
 use bytes::Bytes;
+use futures_util::{StreamExt as _, stream};
 use gateway::grpc::ResponsePart;
-use http_body_util::{BodyExt, Limited};
+use http_body_util::{BodyExt, Full, Limited, StreamBody};
 use hyper::{
     Request, Response, StatusCode,
-    body::{Body, Frame, Incoming},
+    body::{Body as _, Frame, Incoming},
     header::TRANSFER_ENCODING,
 };
-use tonic::Status;
-use tracing::warn;
+use session::ExternalAction;
+use tokio::time::Instant;
+use tracing::debug;
 
-use crate::call::{ConnectionInfo, ResponseStream, SessionHandle};
+use crate::{
+    call::{Call, Metadata, reach},
+    member_connection::{Body, Connection},
+    websocket,
+};
 
-/// The maximum size of a request body. It is far above what a member accepts.
-const MAX_BODY_BYTES: usize = 16 << 20;
+/// The prefix of the headers that the gateway passes on as gRPC metadata.
+const METADATA_PREFIX: &str = "grpc-metadata-";
 
-/// Serves one HTTP request to a member.
+/// Serves one HTTP request to a member. An error closes the connection.
 pub(crate) async fn serve(
-    session: SessionHandle,
-    connection: ConnectionInfo,
+    connection: Arc<Connection>,
     request: Request<Incoming>,
-) -> Response<tonic::body::Body> {
-    let target = request.uri().path_and_query();
-    let target = target.map_or("/", |target| target.as_str());
-    let method = format!("{} {target}", request.method());
-    let header_value = |name: &str| {
-        let value = request.headers().get(name)?;
-        value.to_str().ok().map(str::to_owned)
+) -> anyhow::Result<Response<Body>> {
+    let metadata = match Metadata::parse(request.headers(), METADATA_PREFIX) {
+        Ok(metadata) => metadata,
+        Err(timeout) => {
+            let text = format!("invalid grpc-timeout: {timeout}");
+            return Ok(text_response(StatusCode::BAD_REQUEST, &text));
+        }
     };
-    let token = header_value("authorization").unwrap_or_default();
-    let program = connection.program_name(header_value("user-agent"));
-    let body = Limited::new(request.into_body(), MAX_BODY_BYTES)
-        .collect()
-        .await;
-    let body = body.inspect_err(|error| warn!(%error, "cannot read an HTTP request body"));
-    let Ok(body) = body else {
-        return error_response(StatusCode::PAYLOAD_TOO_LARGE);
+    if websocket::is_gateway_upgrade(&request) {
+        return Ok(websocket::upgrade(connection, metadata, request));
+    }
+    let (head, body) = request.into_parts();
+    let Some(body) = read_body(body, connection.member.limits.body_bytes()).await? else {
+        let text = "the request body is too large";
+        return Ok(text_response(StatusCode::PAYLOAD_TOO_LARGE, text));
     };
-    let call = session::ExternalCall {
-        endpoint: connection.endpoint,
-        method,
-        program,
-        token,
-        wants_leader: false,
+    let target = head
+        .uri
+        .path_and_query()
+        .map_or("/", |target| target.as_str());
+    let method = format!("{} {target}", head.method);
+    let mut call = HttpCall {
+        call: Call::start(&connection, method, &metadata, Some(body)),
+        deadline: metadata.deadline,
+    };
+    let Some(ResponsePart::Head(response_head)) = call.next().await else {
+        return Err(member_gone());
+    };
+    let is_metrics = head.uri.path() == "/metrics";
+    let suffix = is_metrics.then(|| Ok(connection.member.call_counts.format().into()));
+    let chunks = stream::unfold(call, async |mut call| match call.next().await {
+        Some(ResponsePart::Message(chunk)) => Some((Ok(Bytes::from(chunk)), call)),
+        Some(ResponsePart::End(status)) if status.code == 0 => None,
+        _ => Some((Err(member_gone().into()), call)),
+    });
+    let frames = chunks
+        .chain(stream::iter(suffix))
+        .map(|chunk| chunk.map(Frame::data));
+    Ok(parse_head(&response_head).body(StreamBody::new(frames).boxed_unsync())?)
+}
+
+fn member_gone() -> anyhow::Error {
+    anyhow!(std::io::Error::from(std::io::ErrorKind::ConnectionAborted))
+}
+
+/// Returns the body, or `None` if it exceeds `max_bytes`. A body whose `Content-Length` is too large
+/// is not read at all.
+async fn read_body(body: Incoming, max_bytes: usize) -> anyhow::Result<Option<Bytes>> {
+    if body.size_hint().lower() > max_bytes as u64 {
+        return Ok(None);
+    }
+    match Limited::new(body, max_bytes).collect().await {
         // The journal keeps the body, and a slice of hyper's read buffer would keep the whole buffer.
-        message: Some(Bytes::copy_from_slice(&body.to_bytes())),
-    };
-    let Some(mut responses) = session.start_call(call) else {
-        return error_response(StatusCode::SERVICE_UNAVAILABLE);
-    };
-    match responses.next().await {
-        Some(ResponsePart::Head(head)) => response_from_head(&head, responses),
-        _ => error_response(StatusCode::SERVICE_UNAVAILABLE),
+        Ok(body) => Ok(Some(Bytes::copy_from_slice(&body.to_bytes()))),
+        Err(error) if error.is::<http_body_util::LengthLimitError>() => Ok(None),
+        Err(error) => {
+            debug!(%error, "cannot read an HTTP request body");
+            Err(member_gone())
+        }
     }
 }
 
-fn error_response(status: StatusCode) -> Response<tonic::body::Body> {
-    let mut response = Response::new(tonic::body::Body::empty());
+struct HttpCall {
+    call: Call,
+    deadline: Option<Instant>,
+}
+
+impl HttpCall {
+    /// Returns the next part of the response. At the deadline, the session produces the gateway's
+    /// error, whose format depends on the etcd release.
+    async fn next(&mut self) -> Option<ResponsePart> {
+        tokio::select! {
+            part = self.call.next() => return part,
+            () = reach(self.deadline) => self.deadline = None,
+        }
+        self.call.send(ExternalAction::Timeout);
+        self.call.next().await
+    }
+}
+
+fn text_response(status: StatusCode, text: &str) -> Response<Body> {
+    let body = Full::from(format!("{text}\n")).map_err(Into::into);
+    let mut response = Response::new(body.boxed_unsync());
     *response.status_mut() = status;
     response
 }
 
-/// Builds a response from the status line and headers that the member wrote, with a streaming body.
-fn response_from_head(head: &str, responses: ResponseStream) -> Response<tonic::body::Body> {
+/// Parses the status line and headers that the member wrote.
+fn parse_head(head: &str) -> hyper::http::response::Builder {
     let mut lines = head.lines();
     let status = lines.next().and_then(|line| line.split(' ').nth(1));
-    let status = status.and_then(|code| code.parse().ok());
-    let mut response = Response::builder().status(status.unwrap_or(StatusCode::OK));
+    let mut response = Response::builder().status(status.unwrap_or_default());
     for (name, value) in lines.filter_map(|line| line.split_once(": ")) {
         // hyper chooses the transfer encoding for the real connection.
         if !name.eq_ignore_ascii_case(TRANSFER_ENCODING.as_str()) {
             response = response.header(name, value);
         }
     }
-    let body = tonic::body::Body::new(ResponseBody { responses });
     response
-        .body(body)
-        .inspect_err(|error| warn!(%error, "a member sent invalid HTTP response headers"))
-        .unwrap_or_else(|_| error_response(StatusCode::INTERNAL_SERVER_ERROR))
-}
-
-/// An HTTP response body that streams chunks from the session.
-struct ResponseBody {
-    responses: ResponseStream,
-}
-
-impl Body for ResponseBody {
-    type Data = Bytes;
-    type Error = Status;
-
-    fn poll_frame(
-        mut self: Pin<&mut Self>,
-        cx: &mut Context<'_>,
-    ) -> Poll<Option<Result<Frame<Bytes>, Status>>> {
-        self.responses.poll(cx).map(|item| match item? {
-            ResponsePart::Message(chunk) => Some(Ok(Frame::data(chunk.into()))),
-            ResponsePart::Head(_) | ResponsePart::End(_) => None,
-        })
-    }
 }

@@ -2,9 +2,10 @@
 //!
 //! Without the web app, one thread owns the session ([`engine`]) and advances it with the wall
 //! clock. With the web app ([`web_app`]), the session runs in a browser tab and is reached over a
-//! WebSocket ([`tab`]). Each member has a listener ([`member`]) that mirrors its state: serving,
-//! unresponsive or closed. Calls are forwarded to the session as raw bytes ([`call`]), so the
-//! network code never decodes an etcd message.
+//! WebSocket ([`tab`]). Each member has a listener ([`member`]) and connections
+//! ([`member_connection`]) that mirror its state: serving, unresponsive, shutting down or closed.
+//! Calls arrive over [`grpc`], [`http`] or [`websocket`] and are forwarded to the session as raw
+//! bytes ([`call`]), so the network code never decodes an etcd message.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod args;
@@ -17,7 +18,15 @@ mod control;
 #[cfg(not(target_arch = "wasm32"))]
 mod engine;
 #[cfg(not(target_arch = "wasm32"))]
+mod etcd_flags;
+#[cfg(not(target_arch = "wasm32"))]
 mod flags;
+#[cfg(not(target_arch = "wasm32"))]
+mod framing;
+#[cfg(not(target_arch = "wasm32"))]
+mod grpc;
+#[cfg(not(target_arch = "wasm32"))]
+mod grpc_metrics;
 #[cfg(not(target_arch = "wasm32"))]
 mod http;
 #[cfg(not(target_arch = "wasm32"))]
@@ -25,15 +34,23 @@ mod logging;
 #[cfg(not(target_arch = "wasm32"))]
 mod member;
 #[cfg(not(target_arch = "wasm32"))]
+mod member_connection;
+#[cfg(not(target_arch = "wasm32"))]
 mod pending;
+#[cfg(not(target_arch = "wasm32"))]
+mod pings;
 #[cfg(not(target_arch = "wasm32"))]
 mod process;
 #[cfg(not(target_arch = "wasm32"))]
 mod run;
 #[cfg(not(target_arch = "wasm32"))]
+mod session_handle;
+#[cfg(not(target_arch = "wasm32"))]
 mod tab;
 #[cfg(not(target_arch = "wasm32"))]
 mod web_app;
+#[cfg(not(target_arch = "wasm32"))]
+mod websocket;
 
 #[cfg(not(target_arch = "wasm32"))]
 fn main() -> std::process::ExitCode {

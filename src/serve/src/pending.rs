@@ -2,19 +2,20 @@
 
 use std::collections::HashMap;
 
-use gateway::grpc::ResponsePart;
+use gateway::grpc::{ResponsePart, Status};
 use ports::{MemberPortStatus, PortEvent, PortRequest, PortState};
 use session::{ExternalAction, ExternalCall};
-use tokio::sync::{mpsc::UnboundedSender, oneshot, watch};
+use tokio::sync::{oneshot, watch};
+
+use crate::call::ResponseSender;
 
 /// The channel on which a request receives its output text and exit code.
 pub(crate) type ReplySender = oneshot::Sender<(String, i32)>;
 
 /// A request to the session, with the channel for its response if it has one.
-#[derive(Debug)]
 pub(crate) enum SessionRequest {
     /// Starts the call with this ID. Its responses go to the sender.
-    StartCall(u64, ExternalCall, UnboundedSender<ResponsePart>),
+    StartCall(u64, ExternalCall, ResponseSender),
     /// Reports a further client event on the call with this ID: a message, the end of the stream,
     /// or a disconnect.
     CallEvent(u64, ExternalAction),
@@ -27,7 +28,7 @@ pub(crate) enum SessionRequest {
 /// The calls and requests that await a response from the session, and the last reported member
 /// status.
 pub(crate) struct PendingRequests {
-    calls: HashMap<u64, UnboundedSender<ResponsePart>>,
+    calls: HashMap<u64, ResponseSender>,
     replies: HashMap<u64, ReplySender>,
     last_reply_id: u64,
     members: watch::Sender<Vec<MemberPortStatus>>,
@@ -84,6 +85,13 @@ impl PendingRequests {
         !self.replies.is_empty()
     }
 
+    /// Routes events that happened together. A change of the members' status comes first, so that a
+    /// crashed member sends nothing more, and a command's reply follows its effects.
+    pub(crate) fn dispatch_batch(&mut self, mut events: Vec<PortEvent>) {
+        events.sort_by_key(|event| !matches!(event, PortEvent::Members(_)));
+        events.into_iter().for_each(|event| self.dispatch(event));
+    }
+
     /// Routes an event from the session to its receiver. Send errors are ignored, because the
     /// connection's own task handles a client that has disconnected.
     pub(crate) fn dispatch(&mut self, event: PortEvent) {
@@ -91,13 +99,22 @@ impl PendingRequests {
             PortEvent::Down(call_id, response) => {
                 let is_end = matches!(response, ResponsePart::End(_));
                 if let Some(sender) = self.calls.get(&call_id) {
-                    let _sent = sender.send(response);
+                    sender.send(response);
                 }
                 if is_end {
                     self.calls.remove(&call_id);
                 }
             }
-            PortEvent::Members(members) => {
+            PortEvent::Members(mut members) => {
+                // A new cluster may have fewer members. The ports of the others stay closed.
+                let mut former = self
+                    .members
+                    .borrow()
+                    .get(members.len()..)
+                    .unwrap_or_default()
+                    .to_vec();
+                former.iter_mut().for_each(close_port);
+                members.extend(former);
                 self.members.send_replace(members);
             }
             PortEvent::Answer(id, text, exit_code) => {
@@ -112,10 +129,18 @@ impl PendingRequests {
     pub(crate) fn close_all(&mut self) {
         self.calls.clear();
         self.replies.clear();
-        self.members.send_modify(|members| {
-            for member in members {
-                member.port = PortState::Closed;
-            }
-        });
+        self.members
+            .send_modify(|members| members.iter_mut().for_each(close_port));
     }
+
+    /// Ends every open call as if its connection had been lost.
+    pub(crate) fn end_calls(&mut self) {
+        for (_, sender) in self.calls.drain() {
+            sender.send(ResponsePart::End(Status::connection_broken()));
+        }
+    }
+}
+
+const fn close_port(member: &mut MemberPortStatus) {
+    (member.port, member.is_stopping) = (PortState::Closed, false);
 }

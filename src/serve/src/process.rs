@@ -1,10 +1,9 @@
 //! Finds the name of the process that opened a TCP connection, using Linux's `/proc`. This only
 //! works for processes that the current user may inspect.
 
-use std::{collections::BTreeMap, fs, net::SocketAddr, path::PathBuf, time::Duration};
+use std::{collections::BTreeMap, fs, path::PathBuf, time::Duration};
 
 use tokio::{
-    net::TcpStream,
     sync::Mutex,
     task::spawn_blocking,
     time::{Instant, sleep_until},
@@ -20,9 +19,8 @@ const MIN_SCAN_INTERVAL: Duration = Duration::from_millis(50);
 
 /// Returns the name of the process at the other end of the connection, or `None` if the system
 /// doesn't reveal it.
-pub(crate) async fn peer_process_name(stream: &TcpStream) -> Option<String> {
-    let (local, peer) = (stream.local_addr().ok()?, stream.peer_addr().ok()?);
-    let socket = spawn_blocking(move || peer_socket_link(local, peer))
+pub(crate) async fn peer_process_name(local_port: u16, peer_port: u16) -> Option<String> {
+    let socket = spawn_blocking(move || peer_socket_link(local_port, peer_port))
         .await
         .ok()??;
     let mut cache = SOCKET_OWNERS.lock().await;
@@ -39,10 +37,10 @@ pub(crate) async fn peer_process_name(stream: &TcpStream) -> Option<String> {
 }
 
 /// Returns the peer's socket as it appears in `/proc/PID/fd` links: `socket:[INODE]`.
-fn peer_socket_link(local: SocketAddr, peer: SocketAddr) -> Option<PathBuf> {
+fn peer_socket_link(local_port: u16, peer_port: u16) -> Option<PathBuf> {
     let tables = ["/proc/net/tcp", "/proc/net/tcp6"].map(fs::read_to_string);
     let mut tables = tables.iter().flatten();
-    let inode = tables.find_map(|table| find_socket_inode(table, peer.port(), local.port()))?;
+    let inode = tables.find_map(|table| find_socket_inode(table, peer_port, local_port))?;
     Some(PathBuf::from(format!("socket:[{inode}]")))
 }
 

@@ -7,35 +7,29 @@ use std::{
     process::ExitCode,
     sync::{Arc, mpsc},
     thread,
-    time::{Duration, SystemTime, UNIX_EPOCH},
 };
 
 use anyhow::{Context as _, Result, anyhow, bail};
 use clap::Parser as _;
 use ports::MemberPortStatus;
-use session::{Action, Session, script};
+use session::script;
 use tokio::{
     net::TcpListener,
     sync::{oneshot, watch},
 };
 use tracing::warn;
-use units::Micros;
 
 use crate::{
-    call::SessionHandle,
-    control::{self, ControlContext},
+    control,
     engine::Engine,
     flags::{self, AppConfig, Cli, ServerConfig},
     logging,
-    member::{self, PortStates},
+    member::Members,
     pending::{PendingRequests, SessionRequest},
+    session_handle::SessionHandle,
     tab::TabBridge,
     web_app::{self, WebAppServer},
 };
-
-/// The virtual time that passes before the ports are served. etcd accepts membership changes only
-/// after the members have been connected for this long.
-const WARM_UP_TIME: Micros = Micros::from_secs(5);
 
 pub(crate) fn main() -> ExitCode {
     let cli = Cli::parse();
@@ -84,7 +78,8 @@ fn bind_port(port: u16, flag: &str) -> Result<(Bound, u16)> {
     Ok((bound, port))
 }
 
-#[tokio::main]
+// One thread for the network is enough, and is faster than several that wake each other up.
+#[tokio::main(flavor = "current_thread")]
 async fn serve(mut options: ServerConfig) -> Result<()> {
     let mut listeners = Vec::new();
     for (port, member) in options.ports.iter().zip(&mut options.cluster.members) {
@@ -96,7 +91,7 @@ async fn serve(mut options: ServerConfig) -> Result<()> {
     let control = TcpListener::from_std(control)?;
 
     let member_configs = options.cluster.members.clone();
-    let (session, members, url) = match options.app.take() {
+    let (session, statuses, url) = match options.app.take() {
         None => start_headless(options.cluster),
         Some(app) => {
             // Member ports stay closed until a browser tab runs the cluster.
@@ -104,16 +99,15 @@ async fn serve(mut options: ServerConfig) -> Result<()> {
             start_with_web_app(app, &options.cluster, options.is_custom)?
         }
     };
-    let ports = PortStates::default();
-    let member_listeners =
-        member::listen(members.clone(), session.clone(), ports.clone(), listeners);
-    tokio::spawn(member_listeners);
-    let context = ControlContext {
+    let members = Members {
         session: session.clone(),
-        members,
-        ports,
+        statuses,
+        limits: options.limits,
+        has_web_app: url.is_some(),
+        listeners: watch::Sender::default(),
     };
-    tokio::spawn(control::listen(control, context));
+    tokio::spawn(members.clone().listen(listeners));
+    tokio::spawn(control::listen(control, members));
 
     for member in member_configs {
         print(format!("{}  {}\n", member.name, member.client_url));
@@ -129,7 +123,7 @@ async fn serve(mut options: ServerConfig) -> Result<()> {
         session.send(SessionRequest::GetRecording(sender));
         let (script, exit_code) = receiver.await?;
         if exit_code != 0 {
-            bail!("{}: {script}", path.display());
+            bail!("{}: {}", path.display(), script.trim_end());
         }
         fs::write(&path, script).with_context(|| path.display().to_string())?;
     }
@@ -146,7 +140,7 @@ type Backend = (
 
 /// Runs the session on a thread of this process, without the web app.
 fn start_headless(config: sim::Config) -> Backend {
-    let engine = Engine::new(create_ready_session(config));
+    let engine = Engine::new(config);
     let members = engine.subscribe_to_port_statuses();
     let (request_sender, request_receiver) = mpsc::channel();
     thread::spawn(move || engine.run(&request_receiver));
@@ -178,7 +172,6 @@ fn start_with_web_app(
         requests: request_receiver,
         pending,
         connection_count: session.connection_count(),
-        app_url: url.clone(),
     };
     tokio::spawn(tab.run());
     let server = WebAppServer {
@@ -206,17 +199,6 @@ fn percent_encode(text: &str) -> String {
         byte => format!("%{byte:02X}"),
     });
     bytes.collect()
-}
-
-/// Creates a session whose cluster is ready for clients and whose clocks start from the real time.
-fn create_ready_session(mut config: sim::Config) -> Session {
-    let now = SystemTime::now().duration_since(UNIX_EPOCH);
-    let now = now.unwrap_or(Duration::ZERO).as_secs();
-    config.unix = Micros::from_secs(now);
-    let mut session = Session::with_ready_cluster(config);
-    // Advancing time can't be rejected here.
-    let _result = session.apply(Action::Advance(WARM_UP_TIME));
-    session
 }
 
 /// Waits for Ctrl-C or, on Unix, `SIGTERM`.

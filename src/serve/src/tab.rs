@@ -4,8 +4,6 @@
 use std::time::Duration;
 
 use futures_util::{SinkExt, StreamExt};
-use hyper::upgrade::Upgraded;
-use hyper_util::rt::TokioIo;
 use ports::{PortEvent, PortRequest, decode, encode};
 use tokio::{
     sync::{
@@ -14,19 +12,16 @@ use tokio::{
     },
     time::{MissedTickBehavior, interval},
 };
-use tokio_tungstenite::{
-    WebSocketStream,
-    tungstenite::{
-        Message,
-        protocol::{CloseFrame, frame::coding::CloseCode},
-    },
+use tokio_tungstenite::tungstenite::{
+    Message,
+    protocol::{CloseFrame, frame::coding::CloseCode},
 };
 use tracing::{info, warn};
 
-use crate::pending::{PendingRequests, SessionRequest};
-
-/// The WebSocket connection to a browser tab.
-pub(crate) type TabSocket = WebSocketStream<TokioIo<Upgraded>>;
+use crate::{
+    pending::{PendingRequests, SessionRequest},
+    websocket::Socket,
+};
 
 /// The interval between clock ticks sent to the tab while clients are connected or waiting. It
 /// bounds the delay of a response.
@@ -42,13 +37,11 @@ const CLOSE_CODE_ALREADY_RUNNING: u16 = 4001;
 /// session.
 pub(crate) struct TabBridge {
     /// The WebSockets of newly opened tabs.
-    pub(crate) sockets: Receiver<TabSocket>,
+    pub(crate) sockets: Receiver<Socket>,
     pub(crate) requests: UnboundedReceiver<SessionRequest>,
     pub(crate) pending: PendingRequests,
     /// The number of open client connections.
     pub(crate) connection_count: watch::Receiver<usize>,
-    /// The URL of the web app, for the error message shown while no tab is open.
-    pub(crate) app_url: String,
 }
 
 impl TabBridge {
@@ -72,15 +65,15 @@ impl TabBridge {
         else {
             return self.pending.close_all();
         };
-        let message = format!(
-            "no page is open: open {} in your browser to start the cluster\n",
-            self.app_url
-        );
-        self.pending.dispatch(PortEvent::Answer(id, message, 1));
+        // The URL must not be repeated here: it contains the key, and anyone can use the control API.
+        let message = "no page is open: to start the cluster, open the URL that etcdscope-serve \
+                       printed at startup\n";
+        self.pending
+            .dispatch(PortEvent::Answer(id, message.to_owned(), 1));
     }
 
     /// Relays requests to the tab and responses from it, until the tab disconnects.
-    async fn relay_messages(&mut self, socket: TabSocket) {
+    async fn relay_messages(&mut self, socket: Socket) {
         info!("browser tab connected");
         let (mut sink, mut stream) = socket.split();
         let mut tick_timer = interval(TICK_INTERVAL);
@@ -101,7 +94,7 @@ impl TabBridge {
                 told = stream.next() => match told {
                     Some(Ok(Message::Binary(bytes))) => {
                         if let Some(events) = decode::<Vec<PortEvent>>(&bytes) {
-                            events.into_iter().for_each(|event| self.pending.dispatch(event));
+                            self.pending.dispatch_batch(events);
                         } else {
                             warn!("ignoring an invalid message from the browser tab");
                         }
@@ -146,7 +139,7 @@ impl TabBridge {
 }
 
 /// Closes the WebSocket of an additional tab, because only one tab can run the cluster at a time.
-async fn reject_second_tab(mut socket: TabSocket) {
+async fn reject_second_tab(mut socket: Socket) {
     info!("rejecting a second browser tab");
     let frame = CloseFrame {
         code: CloseCode::from(CLOSE_CODE_ALREADY_RUNNING),

@@ -9,23 +9,24 @@ use hyper::{
     Method, Request, Response, StatusCode,
     body::Incoming,
     header::{
-        CACHE_CONTROL, CONNECTION, CONTENT_TYPE, COOKIE, HeaderValue, LOCATION, ORIGIN,
-        SEC_WEBSOCKET_ACCEPT, SEC_WEBSOCKET_KEY, SET_COOKIE, UPGRADE,
+        CACHE_CONTROL, CONTENT_TYPE, COOKIE, HeaderValue, LOCATION, ORIGIN, SEC_WEBSOCKET_KEY,
+        SET_COOKIE,
     },
     server::conn::http1,
     service::service_fn,
 };
 use hyper_util::rt::TokioIo;
 use tokio::{net::TcpListener, sync::mpsc::Sender};
-use tokio_tungstenite::{
-    WebSocketStream,
-    tungstenite::{handshake::derive_accept_key, protocol::Role},
-};
+use tokio_tungstenite::{WebSocketStream, tungstenite::protocol::Role};
 use tonic::body::Body;
 use tower_http::services::ServeDir;
 use tracing::warn;
 
-use crate::{connection, control::has_localhost_host_header, tab::TabSocket};
+use crate::{
+    connection,
+    control::has_localhost_host_header,
+    websocket::{self, Socket},
+};
 
 const WEBSOCKET_PATH: &str = "/ports";
 
@@ -48,7 +49,7 @@ pub(crate) struct WebAppServer {
     pub(crate) secret: String,
     /// The base URL for share links (`--public-url`). Empty if none was given.
     pub(crate) public_url: String,
-    pub(crate) sockets: Sender<TabSocket>,
+    pub(crate) sockets: Sender<Socket>,
 }
 
 impl WebAppServer {
@@ -187,16 +188,7 @@ impl WebAppServer {
                 let _sent = sockets.send(socket).await;
             }
         });
-        let mut response = text_response(StatusCode::SWITCHING_PROTOCOLS, "");
-        let accept = HeaderValue::try_from(derive_accept_key(key.as_bytes()));
-        let headers = response.headers_mut();
-        headers.remove(CONTENT_TYPE);
-        headers.insert(CONNECTION, HeaderValue::from_static("Upgrade"));
-        headers.insert(UPGRADE, HeaderValue::from_static("websocket"));
-        if let Ok(accept) = accept {
-            headers.insert(SEC_WEBSOCKET_ACCEPT, accept);
-        }
-        response
+        websocket::accept_response(key.as_bytes())
     }
 }
 

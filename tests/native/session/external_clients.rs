@@ -475,3 +475,64 @@ fn call_id_cannot_be_reused_while_the_call_is_open() {
     client.send(3, ExternalAction::Gone);
     assert_eq!(begin(&mut client), Ok(()), "its number is free again");
 }
+
+#[test]
+fn every_kind_of_external_action_survives_a_script() {
+    let mut client = ExternalClient::new();
+    let create = RequestUnion::CreateRequest(WatchCreateRequest {
+        key: "a".into(),
+        ..WatchCreateRequest::default()
+    });
+    let watch = client.start_call(2, "etcdserverpb.Watch/Watch", &wrap_watch_request(create));
+    let identify = ExternalAction::Identify {
+        endpoint: "127.0.0.1:32379".to_owned(),
+        program: "my program".to_owned(),
+    };
+    let mut received = Vec::new();
+    for action in [
+        identify,
+        ExternalAction::Block,
+        ExternalAction::Resume,
+        ExternalAction::Timeout,
+    ] {
+        client.send(watch, action);
+        client.put("a", "1");
+        let (responses, end) = client.received_messages_and_status::<WatchResponse>(watch);
+        let events: usize = responses.iter().map(|response| response.events.len()).sum();
+        received.push((events, end.map(|status| status.code)));
+    }
+    assert_eq!(received, [(1, None), (1, None), (3, None), (3, Some(4))]);
+    let replayed = Session::from_script(&client.session.script());
+    let replayed = replayed.expect("the session's own script replays");
+    assert_eq!(replayed.journal(), client.session.journal());
+    assert_eq!(replayed.hash(), client.session.hash());
+}
+
+#[test]
+fn simulated_curl_can_require_a_leader() {
+    let mut client = ExternalClient::new();
+    inject_process_fault(&mut client, 0, ProcessFault::Kill);
+    inject_process_fault(&mut client, 1, ProcessFault::Kill);
+    client.advance_ms(5_000);
+    for (request, expected) in [
+        (r#"v3/kv/put -d '{"key":"YQ=="}'"#, "etcdserver: no leader"),
+        (
+            r#"v3/watch -d '{"create_request":{"key":"YQ=="}}'"#,
+            "etcdserver: no leader",
+        ),
+        ("version", "etcdcluster"),
+    ] {
+        let line = format!("curl -s -H 'Grpc-Metadata-hasleader: true' 127.0.0.1:32379/{request}");
+        let ticket = client
+            .session
+            .exec("curl", &line, None)
+            .expect("the command is accepted");
+        client.advance_ms(100);
+        let report = client.session.exec_poll(&ticket);
+        let output = String::from_utf8_lossy(&report.stdout);
+        assert!(
+            report.exit.is_some() && output.contains(expected),
+            "{request}: {output}"
+        );
+    }
+}

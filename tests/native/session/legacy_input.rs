@@ -124,3 +124,12 @@ fn old_sessions_keep_the_old_rules_for_rejoining_and_for_manifests() {
         assert_eq!([has_key(&old), has_key(&current)], [true, false], "{name}");
     }
 }
+
+/// Commit 474a7b4b recorded this session with a clientv3 program. It has calls and streams that
+/// require a leader, puts that time out at a frozen member, a graceful stop and a loss of quorum.
+#[test]
+fn old_recording_of_external_clients_reaches_its_original_hash() {
+    let script = include_str!("external-clients-v4.txt");
+    let session = Session::from_script(script).expect("the recording replays");
+    assert_eq!(session.hash(), 0xfb3a_625e_235c_65f2);
+}

@@ -8,8 +8,9 @@
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 
 use gateway::grpc::ResponsePart;
-use session::{ExternalAction, Report, Session};
-use sim::{Node, Power, normalized_host_port};
+use session::{Action, ExternalAction, Report, Session, script::Style};
+use sim::{Exit, Node, Power, normalized_host_port};
+use units::Micros;
 
 /// A request from the server to the session.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -52,6 +53,8 @@ pub struct MemberPortStatus {
     pub epoch: u32,
     /// A counter that identifies the web app's current session. Connections close when it changes.
     pub visit: u32,
+    /// Whether the member is running, and is in the middle of a graceful shutdown.
+    pub is_stopping: bool,
 }
 
 /// The way a member's client port responds to connections.
@@ -60,15 +63,25 @@ pub enum PortState {
     Answers,
     /// The port accepts connections but sends nothing.
     Silent,
-    /// The port refuses connections.
+    /// The port refuses connections, and existing ones are cut.
     Closed,
+    /// The member is shutting down. The port refuses connections, and existing ones are told to
+    /// finish their calls and go away.
+    Draining,
+    /// The member has shut down gracefully. The port refuses connections, and existing ones close
+    /// after their last responses.
+    Stopped,
 }
 
-fn port_state(session: &Session, node: &Node) -> PortState {
+fn port_state(session: &Session, member: usize, node: &Node) -> PortState {
+    let world = session.world();
     match node.power() {
         // No member is reachable while the playhead is in the past.
         _ if session.is_in_past() => PortState::Closed,
+        Power::Down if node.exit() == Some(Exit::Stopped) => PortState::Stopped,
         Power::Down => PortState::Closed,
+        Power::Up if world.is_draining(member) => PortState::Draining,
+        Power::Up if world.rejects_new_clients(member) => PortState::Stopped,
         // Until the member is ready for clients, its port behaves like that of a frozen process.
         Power::Up if node.server().is_some_and(etcd::Server::is_serving) => PortState::Answers,
         Power::Up | Power::Frozen => PortState::Silent,
@@ -82,21 +95,58 @@ pub fn member_statuses_if_changed(
     session_number: u32,
     known: &[MemberPortStatus],
 ) -> Option<Vec<MemberPortStatus>> {
-    let nodes = || session.world().nodes();
-    let is_known = |(node, known): (&Node, &MemberPortStatus)| {
-        (port_state(session, node), node.epoch(), session_number)
-            == (known.port, known.epoch, known.visit)
-    };
-    if nodes().count() == known.len() && nodes().zip(known).all(is_known) {
-        return None;
-    }
-    let status = |node: &Node| MemberPortStatus {
-        address: normalized_host_port(&node.member().client_url),
-        port: port_state(session, node),
+    let world = session.world();
+    let status = |member: usize, node: &Node, address: String| MemberPortStatus {
+        address,
+        port: port_state(session, member, node),
         epoch: node.epoch(),
         visit: session_number,
+        is_stopping: node.power() == Power::Up && world.is_stopping(member),
     };
-    Some(nodes().map(status).collect())
+    let is_known = |((member, node), known): ((usize, &Node), &MemberPortStatus)| {
+        status(member, node, known.address.clone()) == *known
+    };
+    if world.nodes().len() == known.len() && world.nodes().enumerate().zip(known).all(is_known) {
+        return None;
+    }
+    let statuses = world.nodes().enumerate().map(|(member, node)| {
+        status(
+            member,
+            node,
+            normalized_host_port(&node.member().client_url),
+        )
+    });
+    Some(statuses.collect())
+}
+
+/// Whether a line from the control API is `sim reset`, which replaces the cluster with a new one.
+#[must_use]
+pub fn is_reset_command(line: &str) -> bool {
+    line.split_whitespace().eq(["sim", "reset"])
+}
+
+/// Creates a session whose cluster is ready for clients.
+#[must_use]
+pub fn ready_session(config: sim::Config) -> Session {
+    // etcd accepts membership changes only after the members have been connected for this long.
+    const WARM_UP_TIME: Micros = Micros::from_secs(5);
+    let mut session = Session::with_ready_cluster(config);
+    // Advancing time can't be rejected.
+    let _result = session.apply(Action::Advance(WARM_UP_TIME));
+    session
+}
+
+/// Why a session that has discarded its oldest inputs has no recording.
+pub const RECORDING_CUT: &str = "the session has outgrown its recording, so it can no longer be \
+                                 saved. `sim reset` starts a new cluster and a new recording";
+
+/// Returns the answer to [`PortRequest::Visit`]: the session's script, or why there is none.
+#[must_use]
+pub fn recording_answer(session: &Session, request_id: u64) -> PortEvent {
+    match session.to_recording() {
+        Some(recording) => PortEvent::Answer(request_id, recording.to_script(Style::Readable), 0),
+        None => PortEvent::Answer(request_id, format!("{RECORDING_CUT}\n"), 1),
+    }
 }
 
 /// Replaces the argument `leader` in a `sim` command, such as `sim kill leader`, with the current

@@ -277,6 +277,7 @@ impl Scene {
                 self.deliver_to_external_call(run, event);
             }
         }
+        self.end_leaderless_external_streams();
         self.announce_exits();
         self.record_timed_out_waits(waits);
         happened

@@ -14,9 +14,6 @@ const HASH_BYTES: usize = 32;
 /// The maximum number of keys in the first chunk of a range (etcd's `initialStreamChunkLimit`).
 const FIRST_CHUNK_KEYS: usize = 10;
 
-/// The target size of a range chunk in bytes (etcd's `--max-request-bytes`).
-const RANGE_CHUNK_BYTES: usize = 1_536 * 1_024;
-
 /// Splits a snapshot into encoded messages: chunks of the database file, followed by its hash.
 pub(super) fn split_snapshot(snapshot: &SnapshotResponse) -> impl Iterator<Item = Vec<u8>> + '_ {
     let length = snapshot.blob.len();
@@ -30,7 +27,8 @@ pub(super) fn split_snapshot(snapshot: &SnapshotResponse) -> impl Iterator<Item 
             let chunk = SnapshotResponse {
                 remaining_bytes: remaining as u64,
                 blob: blob.to_vec().into(),
-                ..Default::default()
+                version: snapshot.version.clone(),
+                header: None,
             };
             chunk.encode_to_vec()
         })
@@ -40,8 +38,8 @@ pub(super) fn split_snapshot(snapshot: &SnapshotResponse) -> impl Iterator<Item 
 /// fields that describe the whole range.
 ///
 /// The number of keys per chunk doubles while chunks are small and halves when they are large
-/// (etcd's `adjustChunkLimit`).
-pub(super) fn split_range(range: RangeResponse) -> Vec<Vec<u8>> {
+/// (etcd's `adjustChunkLimit`). `target_bytes` is the member's `--max-request-bytes`.
+pub(super) fn split_range(range: RangeResponse, target_bytes: usize) -> Vec<Vec<u8>> {
     let mut keys = range.kvs.clone().into_iter().peekable();
     let (mut chunks, mut limit) = (Vec::new(), FIRST_CHUNK_KEYS);
     loop {
@@ -60,9 +58,9 @@ pub(super) fn split_range(range: RangeResponse) -> Vec<Vec<u8>> {
         if is_last {
             return chunks;
         }
-        if bytes < RANGE_CHUNK_BYTES / 2 {
+        if bytes < target_bytes / 2 {
             limit *= 2;
-        } else if bytes > RANGE_CHUNK_BYTES * 2 {
+        } else if bytes > target_bytes.saturating_mul(2) {
             limit = (limit / 2).max(1);
         }
     }

@@ -15,9 +15,10 @@ use units::Micros;
 use super::{
     RoutedRequest, chunks,
     health::{self, Checkup},
+    metrics,
     probes::Probe,
     quirks::Quirks,
-    recipe::{RecipeCall, RecipeOutput},
+    recipe::{self, RecipeCall, RecipeOutput},
     reply::{Reply, error_description},
     write::{escape_html_in_json, response_json as json},
 };
@@ -130,6 +131,29 @@ impl Exchange {
         }
     }
 
+    pub(crate) const fn has_sent_head(&self) -> bool {
+        self.head_sent
+    }
+
+    /// Sends further requests on a watch, and opens its stream if there have been none before.
+    pub(crate) fn send_watch_requests(
+        &mut self,
+        context: &mut JobContext,
+        requests: Vec<StreamRequest>,
+    ) {
+        match self.state {
+            ExchangeState::Watch(stream) => {
+                for request in requests {
+                    context.send_on_stream(stream, request);
+                }
+            }
+            ExchangeState::Idle | ExchangeState::Reachability(_, None) => {
+                self.state = open_watch_stream(context, requests);
+            }
+            _ => {}
+        }
+    }
+
     /// Handles a client disconnect. Returns `true` if the member still has to clean up a pending
     /// lock or campaign, in which case `step` reports when that is done.
     pub(crate) fn cancel(&mut self, context: &mut JobContext) -> bool {
@@ -215,7 +239,7 @@ impl Exchange {
                 health::version_reply(self.quirks, context.release, &status)
             }
             (ExchangeState::Metrics(_), Ok(Response::Metrics(metrics))) => {
-                health::metrics_reply(self.quirks, &metrics)
+                metrics::metrics_reply(context, &metrics)
             }
             (ExchangeState::Health(_, checkup), Ok(Response::Status(status))) => {
                 let serializable = checkup.serializable;
@@ -272,9 +296,8 @@ impl Exchange {
                 if let Some(output) = connection_failure(&error) {
                     return vec![output];
                 }
-                // The member's in-process client drops the gRPC code, so it is always 2
-                // (`Unknown`).
-                Reply::grpc_error(self.quirks, 2, &error_description(&error))
+                let code = recipe::status_code(self.quirks, &error);
+                Reply::grpc_error(self.quirks, code, &error_description(&error))
             }
             RecipeOutput::Failed(concurrency::Error::Said(why)) => {
                 Reply::grpc_error(self.quirks, 2, &why)

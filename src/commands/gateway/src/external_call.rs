@@ -3,11 +3,14 @@
 //! transported.
 
 use super::{
-    Exchange, ExchangeOutput, format_http_date,
+    Exchange, ExchangeOutput, Reply, RoutedRequest, format_http_date,
     grpc::{GrpcCall, ResponsePart, Status},
+    method_at_target,
+    quirks::Quirks,
     route_request,
 };
 use ctl::{context::JobContext, job::Event};
+use etcd::api::{Error, schema::Method};
 
 /// A gRPC call or HTTP request in progress from a real program outside the simulation.
 #[derive(Clone, Debug, PartialEq)]
@@ -45,6 +48,52 @@ impl Carried {
         }))
     }
 
+    /// Applies the member's `--max-request-bytes`, which sets the chunk size of `RangeStream`.
+    pub const fn set_max_request_bytes(&mut self, bytes: usize) {
+        if let Self::Grpc(call) = self {
+            call.range_chunk_bytes = bytes;
+        }
+    }
+
+    /// Whether this is a gRPC call or a request that the gateway turns into one, as opposed to a
+    /// request such as `GET /health`.
+    pub fn is_rpc(&self) -> bool {
+        match self {
+            Self::Grpc(_) => true,
+            Self::Http(call) => call.method().is_some(),
+        }
+    }
+
+    /// Whether this is an RPC whose responses are a stream.
+    pub fn is_stream(&self) -> bool {
+        match self {
+            Self::Grpc(call) => call.is_stream(),
+            Self::Http(call) => call.method().is_some_and(|method| method.streams[1]),
+        }
+    }
+
+    /// Returns the output that ends the call with `error`. The caller must then cancel the call.
+    pub fn error_response(&self, context: &JobContext, error: &Error) -> Vec<ResponsePart> {
+        let status = Status::from_error(error);
+        let Self::Http(call) = self else {
+            return vec![ResponsePart::End(status)];
+        };
+        let quirks = Quirks::for_release(context.release);
+        let reply = match self.is_stream() {
+            true => Reply::stream_error(quirks, error),
+            false => Reply::grpc_error(quirks, status.code, &status.text),
+        };
+        let head = match call.exchange.as_ref().is_some_and(Exchange::has_sent_head) {
+            true => None,
+            false => Some(call.head(context, &reply)),
+        };
+        let rest = [
+            ResponsePart::Message(reply.body),
+            ResponsePart::End(Status::default()),
+        ];
+        head.into_iter().chain(rest).collect()
+    }
+
     /// Returns whether the call has ended.
     pub fn is_over(&self) -> bool {
         match self {
@@ -63,14 +112,18 @@ impl Carried {
     }
 
     /// Handles a gRPC message or an HTTP request body from the client, and returns the output to
-    /// send back.
+    /// send back. A watch over WebSocket has one body per message.
     pub fn handle_message(&mut self, context: &mut JobContext, bytes: &[u8]) -> Vec<ResponsePart> {
         match self {
             Self::Grpc(call) => call.handle_message(context, bytes),
             Self::Http(call) => {
-                if call.exchange.is_none() {
-                    let routed = route_request(context.release, &call.verb, &call.target, bytes);
-                    call.exchange = Some(Exchange::begin(context, routed));
+                let routed = route_request(context.release, &call.verb, &call.target, bytes);
+                match (&mut call.exchange, routed) {
+                    (None, routed) => call.exchange = Some(Exchange::begin(context, routed)),
+                    (Some(exchange), RoutedRequest::Watch(requests)) if !context.legacy => {
+                        exchange.send_watch_requests(context, requests);
+                    }
+                    (Some(_), _) => {}
                 }
                 Vec::new()
             }
@@ -107,6 +160,14 @@ impl Carried {
 }
 
 impl HttpCall {
+    fn method(&self) -> Option<&'static Method> {
+        method_at_target(&self.target).filter(|_| self.verb == "POST")
+    }
+
+    fn head(&self, context: &JobContext, reply: &Reply) -> ResponsePart {
+        ResponsePart::Head(reply.format_head(&self.verb, &format_http_date(context.now)))
+    }
+
     fn step(&mut self, context: &mut JobContext, event: Event) -> Vec<ResponsePart> {
         let Some(exchange) = &mut self.exchange else {
             return Vec::new();
@@ -115,9 +176,7 @@ impl HttpCall {
         for output in exchange.step(context, event) {
             match output {
                 ExchangeOutput::Reply(reply) => {
-                    down.push(ResponsePart::Head(
-                        reply.format_head(&self.verb, &format_http_date(context.now)),
-                    ));
+                    down.push(self.head(context, &reply));
                     down.push(ResponsePart::Message(reply.body));
                 }
                 ExchangeOutput::Chunk(more) => down.push(ResponsePart::Message(more)),

@@ -8,7 +8,9 @@ use serde::{Deserialize, Serialize};
 
 use super::{
     chunks,
-    recipe::{Recipe, RecipeCall, RecipeOutput},
+    grpc_health::{self, HealthMethod},
+    quirks::Quirks,
+    recipe::{self, Recipe, RecipeCall, RecipeOutput},
     reply::error_description,
 };
 use ctl::{concurrency, context::JobContext, job::Event};
@@ -17,7 +19,7 @@ use etcd::api::{
     SortTarget, StreamRequest, StreamResponse, WatchRequest, schema::Method,
     watch_request::RequestUnion,
 };
-use units::{Micros, Release};
+use units::Micros;
 
 /// One part of the response to a gRPC or HTTP call, sent from the member to the client.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -43,16 +45,15 @@ pub struct Status {
 pub struct GrpcCall {
     method: GrpcMethod,
     state: CallState,
+    /// The size that the chunks of a `RangeStream` response aim for.
+    pub(super) range_chunk_bytes: usize,
 }
 
 /// The gRPC method that a client called.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum GrpcMethod {
     Etcd(Rpc),
-    /// The standard gRPC health check: `Watch` if `is_watch` is set, otherwise `Check`.
-    Health {
-        is_watch: bool,
-    },
+    Health(HealthMethod),
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -60,6 +61,8 @@ enum CallState {
     /// Waiting for the client's first message.
     AwaitingRequest,
     Call(u32),
+    /// Waiting for a call that only checks that the member is reachable. Also holds the response.
+    Health(u32, Result<&'static [u8], Status>),
     Service(Box<RecipeCall>),
     Watch(u32),
     /// A lease keep-alive stream is open. `unanswered` counts the pending renewals, and
@@ -74,19 +77,13 @@ enum CallState {
     Finished,
 }
 
-/// The name of the standard gRPC health service.
-const HEALTH_SERVICE: &str = "grpc.health.v1.Health";
-
-/// An encoded `HealthCheckResponse` with the status `SERVING`.
-const SERVING_RESPONSE: [u8; 2] = [8, 1];
-
 impl Status {
-    fn new(code: u32, text: impl Into<String>) -> Self {
+    pub(super) fn new(code: u32, text: impl Into<String>) -> Self {
         let text = text.into();
         Self { code, text }
     }
 
-    fn from_error(error: &Error) -> Self {
+    pub(super) fn from_error(error: &Error) -> Self {
         Self::new(error.code() as u32, error_description(error))
     }
 
@@ -109,29 +106,25 @@ impl Status {
 
 impl GrpcMethod {
     /// Looks up a method by its full name, such as `etcdserverpb.KV/Put`.
-    fn from_name(release: Release, name: &str) -> Result<Self, Status> {
+    fn from_name(context: &JobContext, name: &str) -> Result<Self, Status> {
         let (service, method) = name.split_once('/').unwrap_or((name, ""));
         let is_available = |method: &&Method| {
             let since = method.response.since;
-            method.name == name && since.is_none_or(|since| since <= release.name())
+            method.name == name && since.is_none_or(|since| since <= context.release.name())
         };
-        match METHODS.iter().find(is_available) {
-            Some(known) => return Ok(Self::Etcd(known.rpc)),
-            _ if name == format!("{HEALTH_SERVICE}/Check") => {
-                return Ok(Self::Health { is_watch: false });
-            }
-            _ if name == format!("{HEALTH_SERVICE}/Watch") => {
-                return Ok(Self::Health { is_watch: true });
-            }
-            _ => {}
+        if let Some(known) = METHODS.iter().find(is_available) {
+            return Ok(Self::Etcd(known.rpc));
+        }
+        let is_health = service == grpc_health::SERVICE;
+        if is_health && let Some(method) = HealthMethod::from_name(context, method) {
+            return Ok(Self::Health(method));
         }
         let is_in_service = |known: &str| {
             known
                 .split_once('/')
                 .is_some_and(|known| known.0 == service)
         };
-        let is_known =
-            service == HEALTH_SERVICE || METHODS.iter().any(|known| is_in_service(known.name));
+        let is_known = is_health || METHODS.iter().any(|known| is_in_service(known.name));
         Err(Status::unimplemented(match is_known {
             true => format!("unknown method {method} for service {service}"),
             false => format!("unknown service {service}"),
@@ -145,9 +138,20 @@ impl GrpcCall {
     /// # Errors
     /// Returns `Unimplemented` if the member's release has no such service or method.
     pub fn begin(context: &JobContext, name: &str) -> Result<Self, Status> {
-        let method = GrpcMethod::from_name(context.release, name)?;
-        let state = CallState::AwaitingRequest;
-        Ok(Self { method, state })
+        let method = GrpcMethod::from_name(context, name)?;
+        Ok(Self {
+            method,
+            state: CallState::AwaitingRequest,
+            range_chunk_bytes: etcd::Flags::default().request_bytes_max,
+        })
+    }
+
+    /// Whether the method's responses are a stream.
+    pub(super) fn is_stream(&self) -> bool {
+        match self.method {
+            GrpcMethod::Etcd(rpc) => rpc.method().streams[1],
+            GrpcMethod::Health(method) => method == HealthMethod::Watch,
+        }
     }
 
     /// Whether the call has finished.
@@ -158,7 +162,10 @@ impl GrpcCall {
     /// Whether the call is waiting for the result of a single request, or of a lock or election
     /// call. This is `false` for watch and keep-alive streams.
     pub fn awaits_response(&self) -> bool {
-        matches!(self.state, CallState::Call(_) | CallState::Service(_))
+        matches!(
+            self.state,
+            CallState::Call(_) | CallState::Health(..) | CallState::Service(_)
+        )
     }
 
     /// Handles a protobuf message from the client and returns any response parts that it produces.
@@ -169,8 +176,9 @@ impl GrpcCall {
             GrpcMethod::Etcd(Rpc::LeaseKeepAlive) => self.handle_keep_alive(context, wire),
             // The remaining methods take a single request, so further messages are ignored.
             _ if self.state != CallState::AwaitingRequest => Ok(()),
-            GrpcMethod::Health { .. } => {
-                self.state = CallState::Call(context.call(Request::Vitals, Micros::MAX));
+            GrpcMethod::Health(method) => {
+                let call = context.call(Request::Vitals, Micros::MAX);
+                self.state = CallState::Health(call, method.respond(wire));
                 Ok(())
             }
             GrpcMethod::Etcd(rpc) => self.start_request(context, rpc, wire),
@@ -207,9 +215,12 @@ impl GrpcCall {
 
     /// Handles an event and returns any response parts that it produces.
     pub fn step(&mut self, context: &mut JobContext, event: Event) -> Vec<ResponsePart> {
+        if is_connection_failure(&event) && !context.legacy {
+            return self.finish(Status::connection_broken());
+        }
         if let CallState::Service(service) = &mut self.state {
             let progress = service.step(context, &event);
-            return self.handle_lock_or_election_output(progress);
+            return self.handle_lock_or_election_output(context, progress);
         }
         match (&mut self.state, event) {
             (CallState::Call(expected_id), Event::Response { call, result, .. })
@@ -218,6 +229,15 @@ impl GrpcCall {
                 match result {
                     Ok(reply) => self.handle_response(reply),
                     Err(error) => self.finish(Status::from_error(&error)),
+                }
+            }
+            (CallState::Health(expected_id, response), Event::Response { call, result, .. })
+                if *expected_id == call =>
+            {
+                let reached = result.map_err(|error| Status::from_error(&error));
+                match reached.and_then(|_| response.clone()) {
+                    Ok(message) => self.send_health_response(message),
+                    Err(status) => self.finish(status),
                 }
             }
             (CallState::Watch(expected_id), Event::Message { stream, message })
@@ -338,18 +358,19 @@ impl GrpcCall {
         Ok(())
     }
 
+    fn send_health_response(&mut self, message: &[u8]) -> Vec<ResponsePart> {
+        let mut parts = vec![ResponsePart::Message(message.to_vec())];
+        match self.is_stream() {
+            true => self.state = CallState::HeldOpen,
+            false => parts.extend(self.finish(Status::default())),
+        }
+        parts
+    }
+
     fn handle_response(&mut self, reply: Response) -> Vec<ResponsePart> {
         let mut parts = match (self.method, reply) {
-            (GrpcMethod::Health { is_watch }, _) => {
-                let serving = ResponsePart::Message(SERVING_RESPONSE.to_vec());
-                if is_watch {
-                    self.state = CallState::HeldOpen;
-                    return vec![serving];
-                }
-                vec![serving]
-            }
             (GrpcMethod::Etcd(Rpc::RangeStream), Response::Range(range)) => {
-                chunks::split_range(range)
+                chunks::split_range(range, self.range_chunk_bytes)
                     .into_iter()
                     .map(ResponsePart::Message)
                     .collect()
@@ -364,7 +385,11 @@ impl GrpcCall {
     }
 
     /// Converts the output of a lock or election call to response parts.
-    fn handle_lock_or_election_output(&mut self, progress: RecipeOutput) -> Vec<ResponsePart> {
+    fn handle_lock_or_election_output(
+        &mut self,
+        context: &JobContext,
+        progress: RecipeOutput,
+    ) -> Vec<ResponsePart> {
         match progress {
             RecipeOutput::Messages(messages) => {
                 messages.into_iter().map(ResponsePart::Message).collect()
@@ -375,13 +400,31 @@ impl GrpcCall {
                 parts
             }
             RecipeOutput::End => self.finish(Status::default()),
-            // The member's in-process client drops the gRPC code, so it is always 2 (`Unknown`).
             RecipeOutput::Failed(concurrency::Error::Refused(error)) => {
-                self.finish(Status::new(2, error_description(&error)))
+                let code = recipe::status_code(Quirks::for_release(context.release), &error);
+                self.finish(Status::new(code, error_description(&error)))
             }
             RecipeOutput::Failed(concurrency::Error::Said(why)) => self.finish(Status::new(2, why)),
         }
     }
+}
+
+/// Whether the event means that the member's process has ended or has closed its connections. That
+/// ends the call itself, even if it reaches only the in-process client of a lock or an election.
+fn is_connection_failure(event: &Event) -> bool {
+    let (Event::Response {
+        result: Err(error), ..
+    }
+    | Event::Closed { error, .. }) = event
+    else {
+        return false;
+    };
+    let failures = [
+        Error::CONNECTION_BROKEN,
+        Error::CONNECTION_REFUSED,
+        Error::MEMBER_CLOSING,
+    ];
+    failures.contains(error)
 }
 
 fn encode_stream_response(response: &StreamResponse) -> Option<ResponsePart> {

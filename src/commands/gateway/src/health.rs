@@ -1,11 +1,9 @@
-//! Builds the responses of `/version`, `/health` and `/metrics` from a member's status. This module
-//! must not depend on the HTTP transport.
+//! Builds the responses of `/version` and `/health` from a member's status. This module must not
+//! depend on the HTTP transport.
 
-use std::fmt::Write as _;
+use etcd::api::{self, Error, Request, StatusResponse};
 
-use etcd::api::{self, Durations, Error, Metrics, Request, StatusResponse};
-
-use units::{Micros, Release};
+use units::Release;
 
 use super::http_paths::query_values;
 use super::quirks::Quirks;
@@ -113,113 +111,4 @@ fn unhealthy_reply(reason: &str) -> Reply {
         503,
         &format!("{{\"health\":\"false\",\"reason\":\"{reason}\"}}"),
     )
-}
-
-/// Builds the response to `/metrics`: a subset of etcd's metrics, with their real names and help
-/// texts.
-pub(super) fn metrics_reply(quirks: &Quirks, metrics: &Metrics) -> Reply {
-    let Metrics { status, log_syncs } = metrics;
-    let member = status.header.map_or(0, |header| header.member_id);
-    let is_leader = status.leader == member && member != 0;
-    let gauges: [(&str, &str, &str, u64); 7] = [
-        (
-            "etcd_mvcc_db_total_size_in_bytes",
-            "gauge",
-            "Total size of the underlying database physically allocated in bytes.",
-            status.db_size.cast_unsigned(),
-        ),
-        (
-            "etcd_mvcc_db_total_size_in_use_in_bytes",
-            "gauge",
-            "Total size of the underlying database logically in use in bytes.",
-            status.db_size_in_use.cast_unsigned(),
-        ),
-        (
-            "etcd_server_has_leader",
-            "gauge",
-            "Whether or not a leader exists. 1 is existence, 0 is not.",
-            u64::from(status.leader != 0),
-        ),
-        (
-            "etcd_server_is_leader",
-            "gauge",
-            "Whether or not this member is a leader. 1 if is, 0 otherwise.",
-            u64::from(is_leader),
-        ),
-        (
-            "etcd_server_is_learner",
-            "gauge",
-            "Whether or not this member is a learner. 1 if is, 0 otherwise.",
-            u64::from(status.is_learner),
-        ),
-        (
-            "etcd_server_proposals_applied_total",
-            "gauge",
-            "The total number of consensus proposals applied.",
-            status.raft_applied_index,
-        ),
-        (
-            "etcd_server_proposals_committed_total",
-            "gauge",
-            "The total number of consensus proposals committed.",
-            status.raft_index,
-        ),
-    ];
-    let mut out = format_histogram(
-        "etcd_disk_wal_fsync_duration_seconds",
-        "The latency distributions of fsync called by WAL.",
-        log_syncs,
-    );
-    for (name, kind, help, value) in gauges {
-        let value = format_go_float(value);
-        let text = format_args!("# HELP {name} {help}\n# TYPE {name} {kind}\n{name} {value}\n");
-        out.write_fmt(text)
-            .expect("writing to a String cannot fail");
-    }
-    let kind = if quirks.reports_metric_escaping {
-        "text/plain; version=0.0.4; charset=utf-8; escaping=underscores"
-    } else {
-        "text/plain; version=0.0.4; charset=utf-8"
-    };
-    Reply::new(200, BodyKind::Chunked(kind), out)
-}
-
-/// Formats a histogram in the Prometheus text format.
-fn format_histogram(name: &str, help: &str, durations: &Durations) -> String {
-    let mut out = format!("# HELP {name} {help}\n# TYPE {name} histogram\n");
-    let bounds = durations.cumulative_buckets();
-    let bounds = bounds.map(|(bound, count)| (format_seconds(bound), count));
-    let total = durations.count();
-    for (bound, count) in bounds.chain(Some(("+Inf".to_owned(), total))) {
-        out += &format!(
-            "{name}_bucket{{le=\"{bound}\"}} {}\n",
-            format_go_float(count)
-        );
-    }
-    let sum = format_seconds(durations.sum());
-    out + &format!(
-        "{name}_sum {sum}\n{name}_count {}\n",
-        format_go_float(total)
-    )
-}
-
-/// Formats a duration in seconds without trailing zeros. For a few milliseconds or more, this
-/// matches how Go formats a float.
-pub(super) fn format_seconds(duration: Micros) -> String {
-    let (whole, micros) = (duration.0 / 1_000_000, duration.0 % 1_000_000);
-    let text = format!("{whole}.{micros:06}");
-    text.trim_end_matches('0').trim_end_matches('.').to_owned()
-}
-
-/// Formats an integer as Go formats a float, in scientific notation from one million up.
-pub(super) fn format_go_float(value: u64) -> String {
-    let digits = value.to_string();
-    let power = digits.len() - 1;
-    if value < 1_000_000 {
-        return digits;
-    }
-    let (first, rest) = digits.split_at(1);
-    let rest = rest.trim_end_matches('0');
-    let point = if rest.is_empty() { "" } else { "." };
-    format!("{first}{point}{rest}e+{power:02}")
 }

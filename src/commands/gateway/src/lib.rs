@@ -15,12 +15,14 @@ mod date;
 mod exchange;
 mod external_call;
 pub mod grpc;
+mod grpc_health;
 mod health;
 mod http_paths;
 mod integer;
 mod json;
 mod jsonpb;
 mod messages;
+mod metrics;
 mod probes;
 mod protojson;
 mod quirks;
@@ -130,6 +132,13 @@ fn route_v3_request(quirks: &Quirks, verb: &str, path: &str, body: &[u8]) -> Rou
 /// Returns the RPC method served at `path`, which is relative to `/v3/`.
 pub fn method_at_path(path: &str) -> Option<&'static Method> {
     METHODS.iter().find(|method| method.paths.contains(&path))
+}
+
+/// Returns the RPC method served at a request target such as `/v3/kv/put?pretty`.
+pub fn method_at_target(target: &str) -> Option<&'static Method> {
+    let path = target.split_once('?').map_or(target, |(path, _)| path);
+    let mut prefixes = ["/v3/", "/v3beta/"].into_iter();
+    method_at_path(prefixes.find_map(|prefix| path.strip_prefix(prefix))?)
 }
 
 /// Returns the gateway path of an RPC, relative to `/v3/`, or `None` if the release doesn't serve

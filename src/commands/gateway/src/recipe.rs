@@ -3,6 +3,7 @@
 
 use prost::Message as _;
 
+use super::quirks::Quirks;
 use ctl::concurrency::{
     self, Election, Error, Mutex, NO_LEADER, NOT_LEADER, Observer, response_to,
 };
@@ -252,4 +253,14 @@ fn encode_leader_response(range: &api::RangeResponse) -> Vec<u8> {
         kv: range.kvs.first().cloned(),
     };
     response.encode_to_vec()
+}
+
+/// Returns the gRPC code with which a lock or election call reports an error of its in-process
+/// client. That client drops the code, which makes it `Unknown`, but newer releases of gRPC recognize
+/// Go's own deadline error.
+pub(super) fn status_code(quirks: &Quirks, error: &api::Error) -> u32 {
+    match error {
+        api::Error::DeadlineExceeded if quirks.keeps_deadline_code => 4,
+        _ => 2,
+    }
 }

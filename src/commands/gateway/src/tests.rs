@@ -226,10 +226,10 @@ fn wal_fsync_durations_are_a_prometheus_histogram() {
         log_syncs.observe(units::Micros::from_ms(ms));
     }
     let metrics = api::Metrics {
-        status: api::StatusResponse::default(),
         log_syncs,
+        ..api::Metrics::default()
     };
-    let reply = health::metrics_reply(Quirks::for_release(Release::V3_7), &metrics);
+    let reply = metrics::metrics_reply(&ctl::context::JobContext::default(), &metrics);
     let text = String::from_utf8(reply.body).expect("the body is UTF-8");
     for (end, value) in [
         ("bucket{le=\"0.001\"}", "1"),
@@ -254,6 +254,6 @@ fn metric_values_use_go_float_formatting() {
         (2_147_483_648, "2.147483648e+09"),
     ];
     for (value, expected) in table {
-        assert_eq!(health::format_go_float(value), expected);
+        assert_eq!(metrics::format_go_float(value), expected);
     }
 }

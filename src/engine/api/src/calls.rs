@@ -117,11 +117,38 @@ pub enum Response {
 }
 
 /// The data that a member exports on `/metrics`.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Metrics {
     pub status: StatusResponse,
     /// A histogram of WAL fsync durations.
     pub log_syncs: Durations,
+    pub counters: Counters,
+    /// The proposals that wait for their entry to be applied.
+    pub pending_proposals: u64,
+    pub quota_bytes: u64,
+    /// The number of keys that currently exist.
+    pub keys: u64,
+    /// The revision of the last compaction, or -1 if there was none.
+    pub compact_revision: i64,
+    pub watch_streams: u64,
+    pub watchers: u64,
+    /// The watchers that have not caught up with the store.
+    pub slow_watchers: u64,
+}
+
+/// Counts of what has happened since a member's process started.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Counters {
+    pub leader_changes: u64,
+    /// The proposals of clients that were dropped or timed out.
+    pub failed_proposals: u64,
+}
+
+impl Request {
+    /// Whether this request stands for an HTTP endpoint such as `/health`, rather than for an RPC.
+    pub const fn is_monitoring(&self) -> bool {
+        matches!(self, Self::Vitals | Self::Metrics | Self::Health(_))
+    }
 }
 
 /// A request to etcd's Auth service, which manages logins, users, roles and permissions.

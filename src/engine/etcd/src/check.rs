@@ -3,22 +3,19 @@
 use bytes::Bytes;
 
 use super::{
+    Flags,
     api::{Error, RequestOp, SortOrder, SortTarget, TxnRequest, request_op::Request},
     quirks::Quirks,
 };
 use units::Set;
-
-/// The maximum number of comparisons, or of operations in one branch (`--max-txn-ops`). A nested
-/// transaction gets only what its parents leave unused.
-const MAX_TXN_OPS: usize = 128;
 
 /// Validates a transaction without looking at the store.
 ///
 /// # Errors
 /// Returns the first error that etcd would find: [`Error::TooManyOps`], the error of an invalid
 /// operation, [`Error::KeyNotFound`] for an empty operation, or [`Error::DuplicateKey`].
-pub(super) fn check_txn(txn: &TxnRequest, quirks: &Quirks) -> Result<(), Error> {
-    check_txn_op_count_and_fields(txn, MAX_TXN_OPS, quirks)?;
+pub(super) fn check_txn(txn: &TxnRequest, flags: &Flags) -> Result<(), Error> {
+    check_txn_op_count_and_fields(txn, flags.max_txn_ops, flags.quirks())?;
     check_no_conflicting_writes(&txn.success)?;
     check_no_conflicting_writes(&txn.failure)?;
     Ok(())

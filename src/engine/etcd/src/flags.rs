@@ -30,6 +30,11 @@ pub struct Flags {
     pub catch_up_entries: u64,
     /// The maximum size of a request in bytes (`--max-request-bytes`).
     pub request_bytes_max: usize,
+    /// The maximum number of comparisons, or of operations in one branch of a transaction
+    /// (`--max-txn-ops`). A nested transaction gets only what its parents leave unused.
+    pub max_txn_ops: usize,
+    /// The time after which an unused auth token expires (`--auth-token-ttl`).
+    pub auth_token_ttl: Micros,
     /// The backend quota (`--quota-backend-bytes`). 0 selects the default, and `u64::MAX` disables
     /// the quota.
     pub quota_bytes: u64,
@@ -62,6 +67,9 @@ pub struct Flags {
 /// The default backend quota, 2 GiB (`DefaultQuotaBytes`).
 const DEFAULT_QUOTA_BYTES: u64 = 2 << 30;
 
+/// The bytes by which a gRPC message may exceed `--max-request-bytes` (`grpcOverheadBytes`).
+const GRPC_OVERHEAD_BYTES: usize = 512 * 1024;
+
 impl Default for Flags {
     fn default() -> Self {
         Self {
@@ -75,6 +83,8 @@ impl Default for Flags {
             snapshot_count: 0,
             catch_up_entries: 5_000,
             request_bytes_max: 1_572_864,
+            max_txn_ops: 128,
+            auth_token_ttl: Micros::from_secs(300),
             quota_bytes: DEFAULT_QUOTA_BYTES,
             watch_progress: Micros::from_secs(600),
             read_only: raft::ReadOnly::Safe,
@@ -115,6 +125,12 @@ impl Flags {
     /// Returns the server-side request timeout: 5 s plus two election timeouts (`ReqTimeout`).
     pub const fn request_timeout(&self) -> Micros {
         Micros(5_000_000 + 2 * self.election.0)
+    }
+
+    /// Returns the size of the largest gRPC message that a member reads. Watch responses are split
+    /// into fragments at the same size (`MaxRequestBytesWithOverhead`).
+    pub const fn max_message_bytes(&self) -> usize {
+        self.request_bytes_max.saturating_add(GRPC_OVERHEAD_BYTES)
     }
 
     /// Returns the effective backend quota in bytes.

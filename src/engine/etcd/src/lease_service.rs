@@ -263,6 +263,12 @@ impl Server {
                     ));
                 }
             }
+            (Requester::Stream(stream), Some(Err(error)))
+                if self.streams_ending_on_error.contains(&stream) =>
+            {
+                self.remove_stream(stream);
+                out.push(Output::Close(stream, error));
+            }
             // The client reopens a failed keep-alive stream and retries on its own.
             (Requester::Stream(_), Some(Err(_))) | (_, None) => {}
         }
@@ -379,8 +385,8 @@ impl Server {
         }
     }
 
-    /// Fails a forwarded request that timed out. A renewal from a keep-alive stream is queued again
-    /// instead, because its client would retry immediately.
+    /// Fails a forwarded request that timed out. A renewal from a simulated client's keep-alive
+    /// stream is queued again instead, because that client would retry immediately.
     fn handle_forwarded_request_timeout(
         &mut self,
         number: u64,
@@ -388,7 +394,9 @@ impl Server {
         out: &mut Vec<Output>,
     ) {
         self.forwarded.remove(&number);
-        if let Requester::Stream(_) = forwarded.requester {
+        if let Requester::Stream(stream) = forwarded.requester
+            && !self.streams_ending_on_error.contains(&stream)
+        {
             let since = self.now;
             let again = ForwardedRequest {
                 started_at: since,

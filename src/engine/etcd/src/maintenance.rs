@@ -38,14 +38,21 @@ impl Server {
         }
     }
 
-    /// Responds with the member's status. A request for `/metrics` also gets the WAL sync
-    /// durations.
+    /// Responds with the member's status, or with its metrics, which include the status.
     pub(super) fn handle_status(&self, call: CallKey, with_metrics: bool, out: &mut Vec<Output>) {
         let status = self.status_response();
         let response = if with_metrics {
             Response::Metrics(Box::new(api::Metrics {
                 status,
                 log_syncs: self.log_syncs.clone(),
+                counters: self.counters,
+                pending_proposals: self.waiters.len() as u64,
+                quota_bytes: self.flags.quota(),
+                keys: self.state.store.alive() as u64,
+                compact_revision: self.state.store.compacted(),
+                watch_streams: self.hub.streams().len() as u64,
+                watchers: self.hub.len() as u64,
+                slow_watchers: (self.hub.unsynced() + self.hub.victims()) as u64,
             }))
         } else {
             Response::Status(status)

@@ -23,12 +23,8 @@ impl Server {
     /// Dispatches a client call, or defers it until this member is ready and has applied the
     /// caller's login.
     pub(super) fn receive_call(&mut self, caller: Caller, request: Request, out: &mut Vec<Output>) {
-        let is_monitoring = matches!(
-            request,
-            Request::Vitals | Request::Metrics | Request::Health(_)
-        );
         let needs_token =
-            uses_auth_token(&request) || self.quirks().guards_all_calls && !is_monitoring;
+            uses_auth_token(&request) || self.quirks().guards_all_calls && !request.is_monitoring();
         if !self.is_serving() || (needs_token && self.is_login_for_token_unapplied(&caller.token)) {
             self.deferred.push(DeferredRequest::Call(caller, request));
             return;
@@ -131,7 +127,7 @@ impl Server {
 
     /// Serves a read-only transaction as a read, and proposes any other through Raft.
     fn handle_txn(&mut self, caller: Caller, request: api::TxnRequest, out: &mut Vec<Output>) {
-        let checked = check_txn(&request, self.quirks());
+        let checked = check_txn(&request, &self.flags);
         if checked.is_ok() && request.is_read_only() {
             let serializable = txn::is_serializable(&request);
             return self.serve_read_or_wait_for_read_index(
@@ -235,6 +231,7 @@ impl Server {
         let asker = self.waiters.get(&id).map(|waiter| waiter.proposer);
         if has_leader && asker.is_some_and(Proposer::is_external) {
             self.waiters.remove(&id);
+            self.counters.failed_proposals += 1;
             return Err(Error::ProposalDropped);
         }
         self.blocked.push_back((id, proposal));
@@ -355,6 +352,7 @@ impl Server {
                     } else {
                         self.timeout_error(waiter.started_at)
                     };
+                    self.counters.failed_proposals += 1;
                     self.fail_request(waiter.proposer, error, out);
                 }
                 Proposer::Publish => self.publish_attributes(),

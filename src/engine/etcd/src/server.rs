@@ -78,6 +78,11 @@ pub enum Input {
     /// A notice that the client opened this stream without requiring a leader, so its watches
     /// continue while the member has no leader.
     Lone(StreamKey),
+    /// A notice that this stream ends if a lease renewal on it fails. On other streams, the member
+    /// retries the renewal in place of the client.
+    EndsOnError(StreamKey),
+    /// The client has stopped reading this stream (`true`), or has caught up again (`false`).
+    StreamBlocked(StreamKey, bool),
     /// The client closed this stream or disconnected.
     StreamGone(StreamKey),
     /// A sync of the write-ahead log has completed.
@@ -180,6 +185,8 @@ pub struct Server {
     pub(super) watch_loop_scheduled: bool,
     /// The watch streams that stay open when there is no leader.
     pub(super) leader_optional_streams: Set<StreamKey>,
+    /// The keep-alive streams that end when a renewal fails.
+    pub(super) streams_ending_on_error: Set<StreamKey>,
     /// The watch streams that have a progress notification timer running.
     pub(super) progress_streams: Set<StreamKey>,
     /// The wall clock minus the simulated time.
@@ -199,6 +206,7 @@ pub struct Server {
     pub(super) sync_start_times: VecDeque<Micros>,
     /// The durations of completed WAL syncs, for `/metrics`.
     pub(super) log_syncs: api::Durations,
+    pub(super) counters: api::Counters,
     /// The KV hashes recorded by recent compactions, oldest first.
     pub(super) hashes: VecDeque<api::HashKvResponse>,
 }
@@ -232,7 +240,7 @@ impl Server {
         // Lease expiry times exist only in the primary's memory and do not survive a restart.
         state.lessor.demote();
         state.store.release = flags.release;
-        let tokens = Tokens::new(state.auth.enabled);
+        let tokens = Tokens::new(state.auth.enabled, flags.auth_token_ttl);
         let raft = Raft::new(identity.id, flags.raft(), seed, recovered);
         let mut server = Self {
             identity,
@@ -241,7 +249,7 @@ impl Server {
             raft,
             applier: Applier::from_state(&state),
             state,
-            hub: Hub::default(),
+            hub: Hub::with_fragment_bytes(flags.max_message_bytes()),
             ids,
             waiters: Map::new(),
             blocked: VecDeque::new(),
@@ -264,6 +272,7 @@ impl Server {
             revoking: Set::new(),
             watch_loop_scheduled: false,
             leader_optional_streams: Set::new(),
+            streams_ending_on_error: Set::new(),
             progress_streams: Set::new(),
             unix_offset: Micros(unix.0 - now.0),
             transfers: Vec::new(),
@@ -274,6 +283,7 @@ impl Server {
             logins: Map::new(),
             sync_start_times: VecDeque::new(),
             log_syncs: api::Durations::default(),
+            counters: api::Counters::default(),
             hashes: VecDeque::new(),
         };
         if !server.can_skip_publish() {
@@ -313,6 +323,12 @@ impl Server {
             }
             Input::Lone(stream) => {
                 self.leader_optional_streams.insert(stream);
+            }
+            Input::EndsOnError(stream) => {
+                self.streams_ending_on_error.insert(stream);
+            }
+            Input::StreamBlocked(stream, is_blocked) => {
+                self.set_stream_blocked(stream, is_blocked, out);
             }
             Input::StreamGone(stream) => self.remove_stream(stream),
             Input::Synced => {
@@ -371,6 +387,7 @@ impl Server {
         self.leaderless_since = (leader == NodeId::NONE).then_some(self.now);
         if leader != NodeId::NONE {
             self.leader_since = self.now;
+            self.counters.leader_changes += 1;
             if leader == self.identity.id {
                 self.became_leader_at = Some(self.now);
             }

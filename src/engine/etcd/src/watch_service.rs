@@ -8,8 +8,8 @@ use super::{
 };
 use units::Micros;
 
-/// The number of election timeouts without a leader after which watch streams are closed
-/// (`maxNoLeaderCnt`).
+/// The number of election timeouts without a leader after which streams that require one are
+/// closed (`maxNoLeaderCnt`).
 const MAX_LEADERLESS_ELECTION_TIMEOUTS: u64 = 3;
 
 impl Server {
@@ -145,6 +145,7 @@ impl Server {
     /// Removes the watchers and unanswered requests of a stream whose client has gone away.
     pub(super) fn remove_stream(&mut self, stream: StreamKey) {
         self.leader_optional_streams.remove(&stream);
+        self.streams_ending_on_error.remove(&stream);
         self.hub.close(StreamId(stream.0));
         self.deferred
             .retain(|early| !matches!(early, DeferredRequest::Stream(key, ..) if *key == stream));
@@ -158,12 +159,36 @@ impl Server {
         out.push(Output::Close(stream, Error::NoLeader));
     }
 
-    /// Closes the watch streams that require a leader once this member has had none for three
-    /// election timeouts (`v3rpc/interceptor.go`, `monitorLeader`).
+    /// Pauses or resumes delivery on a stream. While it is paused, its watchers fall behind, and a
+    /// compaction can cancel them (`watchable_store.go`).
+    pub(super) fn set_stream_blocked(
+        &mut self,
+        stream: StreamKey,
+        is_blocked: bool,
+        out: &mut Vec<Output>,
+    ) {
+        if is_blocked {
+            return self.hub.block(StreamId(stream.0));
+        }
+        self.hub.unblock(StreamId(stream.0));
+        let deliveries = self.hub.retry(&self.state.store);
+        self.send_watch_responses(deliveries, out);
+        self.schedule_watch_loop(out);
+    }
+
+    const fn max_leaderless_time(&self) -> Micros {
+        Micros(MAX_LEADERLESS_ELECTION_TIMEOUTS * self.flags.election.0)
+    }
+
+    /// Whether this member has had no leader for so long that it closes the streams that require
+    /// one (`v3rpc/interceptor.go`, `monitorLeader`).
+    pub fn has_lost_leader_for_long(&self) -> bool {
+        let is_overdue = |since| self.now.since(since) >= self.max_leaderless_time();
+        self.leaderless_since.is_some_and(is_overdue)
+    }
+
     pub(super) fn close_watches_if_leaderless(&mut self, out: &mut Vec<Output>) {
-        let limit = Micros(MAX_LEADERLESS_ELECTION_TIMEOUTS * self.flags.election.0);
-        let is_overdue = |since| self.now.since(since) >= limit;
-        if self.hub.is_empty() || !self.leaderless_since.is_some_and(is_overdue) {
+        if self.hub.is_empty() || !self.has_lost_leader_for_long() {
             return;
         }
         let mut streams = self.hub.streams();
@@ -174,7 +199,7 @@ impl Server {
         out.push(Output::Trace(TraceEvent::Server(Decision::WatchesEnd {
             streams: u32::try_from(streams.len()).unwrap_or(u32::MAX),
             leaderless: self.now.since(self.leaderless_since.unwrap_or(self.now)),
-            patience: limit,
+            patience: self.max_leaderless_time(),
         })));
         for stream in streams {
             self.close_stream_without_leader(StreamKey(stream.0), out);

@@ -168,7 +168,12 @@ impl World {
             caller,
         };
         self.calls.insert(key, call);
-        if size > MAX_SEND_BYTES {
+        // An external client has applied its own limit already.
+        let max_bytes = match self.external_calls.contains(owner) {
+            true => self.config.flags.max_message_bytes(),
+            false => MAX_SEND_BYTES,
+        };
+        if size > max_bytes {
             let error = Error::MessageTooLarge(size as u64);
             return self.schedule_response(key, 0, self.now, Err(error));
         }
@@ -196,7 +201,7 @@ impl World {
         };
         let plain = call.caller.plain;
         let to = if plain {
-            self.connect_plain_http(&call.caller, &call.endpoints)
+            self.connect_plain_http(call.owner, &call.caller, &call.endpoints)
         } else {
             let client = call.caller.persistent_client_key(call.owner);
             self.pick_reachable_process(
@@ -237,11 +242,16 @@ impl World {
     }
 
     pub(super) fn on_call_arrived(&mut self, call: CallKey, attempt: u32, to: Process) {
+        let lacks_leader = self.lacks_leader(to.member);
         let Some(pending) = self.calls.get_mut(&call) else {
             return;
         };
         if pending.attempt != attempt {
             return;
+        }
+        let is_rpc = !pending.request.as_ref().is_some_and(Request::is_monitoring);
+        if lacks_leader && is_rpc && pending.caller.requires_leader() {
+            return self.send_response(call, Err(Error::NoLeader));
         }
         let quirks = self.config.flags.quirks();
         let may_retry = quirks.tells_deadlines && !pending.caller.plain;
@@ -449,6 +459,7 @@ impl World {
         self.calls.retain(|_, call| call.owner != owner);
         self.clients.retain(|client, _| client.0 != owner);
         self.cut_off.remove(&owner);
+        self.external_calls.remove(owner);
         self.timers
             .retain(|(timer_owner, _), _| *timer_owner != owner);
         let streams = self

@@ -2,7 +2,7 @@
 //! depend on the contents of requests.
 
 use super::{
-    Caller, World,
+    Caller, Owner, World,
     client_conn::ClientKey,
     config::normalized_host_port,
     event_queue::Process,
@@ -23,6 +23,7 @@ impl World {
     /// connections.
     pub(super) fn connect_plain_http(
         &self,
+        owner: Owner,
         caller: &Caller,
         endpoints: &[String],
     ) -> Option<Process> {
@@ -32,8 +33,11 @@ impl World {
             return None;
         }
         let node = &self.nodes[member];
-        let runs = node.power != Power::Down && !self.rejects_new_clients(member);
-        runs.then(|| node.process(member))
+        let is_closed = match self.external_calls.contains(owner) {
+            true => self.has_disconnected_clients(node.process(member)),
+            false => self.rejects_new_clients(member),
+        };
+        (node.power != Power::Down && !is_closed).then(|| node.process(member))
     }
 
     /// Returns the process at the first endpoint that is ready, trying endpoints round-robin from

@@ -81,6 +81,12 @@ pub(super) enum Event {
         to: Process,
         request: Box<StreamRequest>,
     },
+    /// A member learns that the client has stopped reading a stream, or has caught up again.
+    StreamBlocked {
+        stream: StreamKey,
+        to: Process,
+        is_blocked: bool,
+    },
     /// A member learns that the client has closed a stream.
     StreamGone { stream: StreamKey, to: Process },
     /// A member's message on a stream arrives at the client.

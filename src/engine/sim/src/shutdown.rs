@@ -19,6 +19,8 @@ const SHUTDOWN_TIMEOUT: Micros = Micros::from_secs(10);
 pub(super) struct Shutdown {
     process: Process,
     phase: ShutdownPhase,
+    /// The earliest time at which the process stops serving its clients.
+    serves_until: Micros,
     /// Whether to start the process again after it exits.
     restart: bool,
     /// The job timers to fire when the process has exited.
@@ -56,6 +58,7 @@ impl World {
         self.shutdowns.push(Shutdown {
             process,
             phase: ShutdownPhase::Signaled,
+            serves_until: self.now,
             restart,
             waiting_timers: Vec::new(),
         });
@@ -108,6 +111,7 @@ impl World {
                     return self.disconnect_and_transfer_leadership(process);
                 }
                 shutdown.phase = ShutdownPhase::Draining;
+                shutdown.serves_until = self.now + self.external_calls.min_drain_time(member);
                 let at = self.time_after_local_delay(member, self.config.flags.request_timeout());
                 self.event_queue.schedule(at, Event::Stop(process));
                 self.finish_draining_if_idle();
@@ -136,6 +140,8 @@ impl World {
             let at = Some(shutdown.process);
             if shutdown.phase == ShutdownPhase::Draining
                 && self.nodes[shutdown.process.member].power == Power::Up
+                && self.now >= shutdown.serves_until
+                && !self.external_calls.has_call_at(shutdown.process)
                 && !self.calls.values().any(|value| value.at == at)
                 && !self.streams.values().any(|value| value.at == at)
             {
@@ -229,8 +235,16 @@ impl World {
         self.shutdowns.iter().any(is_transferring)
     }
 
+    /// Whether the member is shutting down, and accepts no new connections but still serves its
+    /// existing ones.
+    pub fn is_draining(&self, member: usize) -> bool {
+        let process = self.nodes.get(member).map(|node| node.process(member));
+        self.rejects_new_clients(member)
+            && process.is_some_and(|process| !self.has_disconnected_clients(process))
+    }
+
     /// Whether the member is shutting down and no longer accepts new clients.
-    pub(super) fn rejects_new_clients(&self, member: usize) -> bool {
+    pub fn rejects_new_clients(&self, member: usize) -> bool {
         let is_closing = |shutdown: &Shutdown| {
             shutdown.process.member == member && shutdown.phase != ShutdownPhase::Signaled
         };

@@ -54,6 +54,8 @@ pub(super) struct Stream {
     pub(super) at: Option<Process>,
     pub(super) connection: u32,
     pub(super) failed_connects: u32,
+    /// Whether a request on this stream has reached a member.
+    has_reached_member: bool,
     /// The arrival time of the last request. Together with `last_response_arrival`, it keeps
     /// messages in order in both directions.
     pub(super) last_request_arrival: Micros,
@@ -107,6 +109,7 @@ impl World {
             at: None,
             connection: 0,
             failed_connects: 0,
+            has_reached_member: false,
             last_request_arrival: self.now,
             last_response_arrival: self.now,
             watches: Vec::new(),
@@ -179,7 +182,7 @@ impl World {
         let plain = stream.caller.plain;
         let client = stream.caller.persistent_client_key(stream.owner);
         let to = if plain {
-            self.connect_plain_http(&stream.caller, &stream.endpoints)
+            self.connect_plain_http(stream.owner, &stream.caller, &stream.endpoints)
         } else {
             self.pick_reachable_process(client, &stream.caller, &stream.endpoints, 0)
         };
@@ -247,13 +250,21 @@ impl World {
         to: Process,
         request: StreamRequest,
     ) {
-        if let Some(known) = self.streams.get(&stream) {
-            let Caller { token, lone, .. } = known.caller.clone();
-            if lone {
-                self.step_server(to, etcd::Input::Lone(stream));
-            }
-            self.step_server(to, etcd::Input::Stream(stream, request, token));
+        let Some(known) = self.streams.get_mut(&stream) else {
+            return;
+        };
+        let is_new = !std::mem::replace(&mut known.has_reached_member, true);
+        let (owner, caller) = (known.owner, known.caller.clone());
+        if is_new && caller.requires_leader() && self.lacks_leader(to.member) {
+            return self.end_stream_without_leader(stream, to);
         }
+        if is_new && self.external_calls.contains(owner) {
+            self.step_server(to, etcd::Input::EndsOnError(stream));
+        }
+        if caller.lone {
+            self.step_server(to, etcd::Input::Lone(stream));
+        }
+        self.step_server(to, etcd::Input::Stream(stream, request, caller.token));
     }
 
     /// Sends a response from `member` to the client of a stream.

@@ -10,6 +10,7 @@ use super::{
     election::AwaitedElection,
     event_queue::{Event, EventQueue, Happened, Process},
     exit::CrashPoints,
+    external_calls::ExternalCalls,
     members::{self, member_addresses},
     network::Network,
     node::{ClusterBootstrap, Node, Power},
@@ -46,6 +47,7 @@ pub struct World {
     /// The clients whose connections persist across calls.
     pub(super) clients: Map<ClientKey, PersistentClient>,
     pub(super) streams: Map<StreamKey, Stream>,
+    pub(super) external_calls: ExternalCalls,
     /// The client jobs that are partitioned from all members, each with the events that are held
     /// until the job reconnects.
     pub(super) cut_off: Map<Owner, Vec<Event>>,
@@ -92,6 +94,7 @@ impl World {
             calls: Map::new(),
             clients: Map::new(),
             streams: Map::new(),
+            external_calls: ExternalCalls::default(),
             cut_off: Map::new(),
             timers: Map::new(),
             next_deadline: Micros::MAX,
@@ -246,6 +249,13 @@ impl World {
                 to,
                 request,
             } => self.deliver_stream_request(stream, to, *request),
+            Event::StreamBlocked {
+                stream,
+                to,
+                is_blocked,
+            } => {
+                return self.step_server(to, etcd::Input::StreamBlocked(stream, is_blocked));
+            }
             Event::StreamGone { stream, to } => {
                 return self.step_server(to, etcd::Input::StreamGone(stream));
             }
@@ -294,6 +304,7 @@ impl World {
             | Event::Versions(process)
             | Event::CallArrives { to: process, .. }
             | Event::StreamUp { to: process, .. }
+            | Event::StreamBlocked { to: process, .. }
             | Event::StreamGone { to: process, .. }
             | Event::Progress { at: process, .. } => *process,
             Event::AnswerArrives { .. }
@@ -347,7 +358,9 @@ impl World {
             self.exit_as_removed(process);
             return Happened::Something;
         }
-        self.step_server(process, etcd::Input::Tick)
+        let happened = self.step_server(process, etcd::Input::Tick);
+        self.end_streams_if_leaderless(process);
+        happened
     }
 
     fn deliver_packet(&mut self, packet: Packet) {

@@ -52,9 +52,10 @@ impl GoProgram {
                 message,
                 patience,
                 token,
-                client,
+                mut client,
                 line,
             } => {
+                client.requires_leader &= !context.legacy;
                 (context.token, context.client) = (token, Some(client));
                 if let Some(request) = decode_request(&method, &message) {
                     let call = context.call_at_endpoints(endpoints, request, patience);
@@ -70,10 +71,12 @@ impl GoProgram {
                 endpoints,
                 message,
                 token,
-                client,
+                mut client,
                 line,
                 method,
             } => {
+                // clientv3 requires a leader on every keep-alive stream (`NewLeaseFromLeaseClient`).
+                client.requires_leader = method == "lease/keepalive" && !context.legacy;
                 (context.token, context.client) = (token, Some(client));
                 context.endpoints = endpoints;
                 context.lone = method == "watch";

@@ -43,6 +43,7 @@ fn encode_client_settings(client: ClientConn) -> Vec<u64> {
         always,
         tries,
         pause,
+        requires_leader,
     } = client;
     vec![
         number.into(),
@@ -51,6 +52,7 @@ fn encode_client_settings(client: ClientConn) -> Vec<u64> {
         tries.into(),
         pause.0,
         always.into(),
+        requires_leader.into(),
     ]
 }
 
@@ -65,6 +67,7 @@ fn decode_client_settings(numbers: &[u64]) -> ClientConn {
         always: value(5) > 0,
         tries: value(3) as u32,
         pause: Micros(value(4)),
+        requires_leader: value(6) > 0,
     }
 }
 

@@ -102,8 +102,11 @@ pub fn read(text: &str) -> Result<Plan, String> {
                 }
             }
             other => {
+                let keyword = session::script::Keyword::for_action(other);
                 return Err(format!(
-                    "the checker does not support this action: {other:?}"
+                    "the checker does not support `{}` lines. To replay the script, open it in the \
+                     app or run `etcdscope hash`",
+                    keyword.map_or("such", |keyword| keyword.word())
                 ));
             }
         };

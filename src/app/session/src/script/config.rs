@@ -47,6 +47,8 @@ fn named_settings_mut(config: &mut Config) -> Vec<(&'static str, Setting<'_>)> {
         snapshot_count,
         catch_up_entries,
         request_bytes_max,
+        max_txn_ops,
+        auth_token_ttl,
         quota_bytes,
         watch_progress,
         read_only,
@@ -73,6 +75,8 @@ fn named_settings_mut(config: &mut Config) -> Vec<(&'static str, Setting<'_>)> {
         ("campaigns", Setting::Flag(campaigns)),
         ("tick-advance", Setting::Flag(tick_advance)),
         ("request-bytes", Setting::Size(request_bytes_max)),
+        ("max-txn-ops", Setting::Size(max_txn_ops)),
+        ("auth-token-ttl", Setting::Time(auth_token_ttl)),
         ("quota-bytes", Setting::Number(quota_bytes)),
         ("watch-progress", Setting::Time(watch_progress)),
     ];

@@ -94,6 +94,10 @@ words! {
         Message "message",
         End "end",
         Gone "gone",
+        Timeout "timeout",
+        Block "block",
+        Resume "resume",
+        Identify "identify",
     }
 }
 

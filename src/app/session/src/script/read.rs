@@ -458,7 +458,17 @@ fn parse_external_action(rest: &str) -> ScriptResult<Action> {
         Some(ExternalCallKeyword::Message) => ExternalAction::Message(bytes(rest)?.0),
         Some(ExternalCallKeyword::End) => ExternalAction::End,
         Some(ExternalCallKeyword::Gone) => ExternalAction::Gone,
-        None => return syntax_error("expected call, message, end or gone after the call number"),
+        Some(ExternalCallKeyword::Timeout) => ExternalAction::Timeout,
+        Some(ExternalCallKeyword::Block) => ExternalAction::Block,
+        Some(ExternalCallKeyword::Resume) => ExternalAction::Resume,
+        Some(ExternalCallKeyword::Identify) => {
+            let (endpoint, rest) = next_text_token(rest)?;
+            let (program, _) = next_text_token(rest)?;
+            ExternalAction::Identify { endpoint, program }
+        }
+        None => {
+            return syntax_error("expected an action such as call or gone after the call number");
+        }
     };
     let call = parse_number(call.as_bytes())?;
     Ok(Action::Outside { call, does: action })

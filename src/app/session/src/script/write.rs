@@ -297,6 +297,13 @@ fn format_external_action(action: &ExternalAction) -> String {
         ExternalAction::Message(wire) => (ExternalCallKeyword::Message, quote_if_needed(wire)),
         ExternalAction::End => (ExternalCallKeyword::End, String::new()),
         ExternalAction::Gone => (ExternalCallKeyword::Gone, String::new()),
+        ExternalAction::Timeout => (ExternalCallKeyword::Timeout, String::new()),
+        ExternalAction::Block => (ExternalCallKeyword::Block, String::new()),
+        ExternalAction::Resume => (ExternalCallKeyword::Resume, String::new()),
+        ExternalAction::Identify { endpoint, program } => {
+            let args = [endpoint, program].map(|text| quote_if_needed(text.as_bytes()));
+            (ExternalCallKeyword::Identify, args.join(" "))
+        }
     };
     format!("{} {rest}", keyword.word()).trim_end().to_owned()
 }

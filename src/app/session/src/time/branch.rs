@@ -98,6 +98,16 @@ impl Branch {
 
     fn discard_oldest_history(&mut self) {
         let first = self.keyframes.discard_oldest_quarter();
+        self.discard_inputs_and_events_before(first);
+    }
+
+    /// Makes `scene`, which is the state at the end of the branch, the start of its history.
+    pub(super) fn discard_history_before(&mut self, scene: &Scene) {
+        self.keyframes = Keyframes::new(scene);
+        self.discard_inputs_and_events_before(scene.position());
+    }
+
+    fn discard_inputs_and_events_before(&mut self, first: Position) {
         self.entries = self.entries.skip(first.inputs - self.discarded_inputs);
         self.discarded_inputs = first.inputs;
         self.chronicle.discard_before(first);

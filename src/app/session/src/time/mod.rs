@@ -74,6 +74,14 @@ impl Session {
         }
     }
 
+    /// Frees the current branch's history. The session can then neither rewind to before this moment
+    /// nor be saved as a script. Does nothing while the playhead is in the past.
+    pub fn discard_history(&mut self) {
+        if !self.is_in_past() {
+            self.branches[self.current_branch].discard_history_before(&self.scene);
+        }
+    }
+
     /// Returns the session state at the end of the current branch.
     pub(super) fn scene_at_branch_end(&self) -> &Scene {
         self.branches[self.current_branch]

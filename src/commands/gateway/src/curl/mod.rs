@@ -18,6 +18,7 @@ use ctl::{
     context::{Failure, JobContext},
     job::{Event, Signal},
 };
+use units::ClientConn;
 
 /// The maximum number of redirects to follow.
 const REDIRECTS_MAX: u32 = 50;
@@ -79,6 +80,12 @@ pub fn begin(context: &mut JobContext, args: &[Vec<u8>]) -> NextState {
     };
     (context.plain, context.lone) = (true, true);
     context.token = options.auth_token().to_owned();
+    if options.header("Grpc-Metadata-hasleader") == Some("true") && !context.legacy {
+        context.client = Some(ClientConn {
+            requires_leader: true,
+            ..ClientConn::from_config_values(&[])
+        });
+    }
     let mut remaining_urls = options.urls.clone();
     remaining_urls.reverse();
     let mut curl = Curl {

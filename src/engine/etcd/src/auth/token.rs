@@ -4,9 +4,6 @@
 
 use units::{Index, Map, Micros, Rng, StateHash};
 
-/// The time after which an unused token expires (`simpleTokenTTLDefault`).
-const TTL: Micros = Micros::from_secs(300);
-
 /// The number of random letters before the index in a token (`defaultSimpleTokenLength`).
 const PREFIX_LEN: usize = 16;
 
@@ -27,21 +24,24 @@ pub(crate) struct Tokens {
     /// stays `false` if authentication was enabled by installing a snapshot, and the member then
     /// rejects every token.
     enabled: bool,
+    /// The time after which an unused token expires.
+    ttl: Micros,
     by_token: Map<String, TokenInfo>,
 }
 
 impl Tokens {
     /// Creates an empty token store, which records logins only if `enabled` is set.
-    pub(crate) const fn new(enabled: bool) -> Self {
+    pub(crate) const fn new(enabled: bool, ttl: Micros) -> Self {
         Self {
             enabled,
+            ttl,
             by_token: Map::new(),
         }
     }
 
     /// Discards all tokens and sets whether future logins are recorded.
     pub(crate) fn reset(&mut self, enabled: bool) {
-        *self = Self::new(enabled);
+        *self = Self::new(enabled, self.ttl);
     }
 
     /// Records a new token for `user` and drops expired tokens. Does nothing while the store is
@@ -51,7 +51,7 @@ impl Tokens {
             return;
         }
         self.by_token.retain(|_, info| info.expires_at >= now);
-        let expires_at = now + TTL;
+        let expires_at = now + self.ttl;
         self.by_token.insert(token, TokenInfo { user, expires_at });
     }
 
@@ -63,7 +63,7 @@ impl Tokens {
             return None;
         }
         if self.enabled {
-            info.expires_at = now + TTL;
+            info.expires_at = now + self.ttl;
         }
         Some(info.user.clone())
     }
@@ -102,9 +102,11 @@ pub(crate) fn random_prefix(rng: &mut Rng) -> String {
 mod tests {
     use super::*;
 
+    const TTL: Micros = Micros::from_secs(300);
+
     #[test]
     fn using_a_token_extends_its_ttl() {
-        let mut tokens = Tokens::new(true);
+        let mut tokens = Tokens::new(true, TTL);
         let at = Micros::from_secs;
         tokens.assign("a.5".to_owned(), "u".to_owned(), at(0));
         assert_eq!(tokens.authenticate("a.5", at(300)).as_deref(), Some("u"));
@@ -115,7 +117,7 @@ mod tests {
 
     #[test]
     fn tokens_are_invalidated_per_user_and_when_auth_is_disabled() {
-        let mut tokens = Tokens::new(true);
+        let mut tokens = Tokens::new(true, TTL);
         let now = Micros::ZERO;
         for (token, user) in [("a.1", "u"), ("b.2", "v"), ("c.3", "u")] {
             tokens.assign(token.to_owned(), user.to_owned(), now);
@@ -125,7 +127,7 @@ mod tests {
         assert_eq!(["a.1", "b.2", "c.3"].map(&mut known), [false, true, false]);
         tokens.reset(false);
         tokens.assign("d.4".to_owned(), "u".to_owned(), now);
-        assert_eq!(tokens, Tokens::new(false));
+        assert_eq!(tokens, Tokens::new(false, TTL));
     }
 
     #[test]

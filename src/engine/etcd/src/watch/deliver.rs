@@ -12,9 +12,8 @@ use crate::{
 };
 use units::Map;
 
-/// The size at which a response is split if the watcher requested fragments: etcd's request size
-/// limit plus the gRPC overhead.
-const FRAGMENT_BYTES: usize = 1_536 * 1_024 + 512 * 1_024;
+/// etcd's default request size limit plus the gRPC overhead.
+const DEFAULT_FRAGMENT_BYTES: usize = 1_536 * 1_024 + 512 * 1_024;
 
 impl Hub {
     /// Returns the responses for synced watchers after `store` has created revision `main`.
@@ -204,7 +203,7 @@ impl Hub {
             ..WatchResponse::default()
         };
         let limit = if watcher.fragment {
-            FRAGMENT_BYTES
+            self.fragment_bytes.unwrap_or(DEFAULT_FRAGMENT_BYTES)
         } else {
             usize::MAX
         };

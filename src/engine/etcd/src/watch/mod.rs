@@ -66,6 +66,9 @@ pub struct Hub {
     /// The next watch ID to assign on each stream.
     next_ids: Map<StreamId, i64>,
     next_ticket: u64,
+    /// The size at which a response is split if the watcher requested fragments. `None` stands for
+    /// etcd's default.
+    fragment_bytes: Option<usize>,
 }
 
 impl Hub {
@@ -73,6 +76,13 @@ impl Hub {
     #[must_use]
     pub fn new() -> Self {
         Self::default()
+    }
+
+    pub(crate) fn with_fragment_bytes(bytes: usize) -> Self {
+        Self {
+            fragment_bytes: Some(bytes),
+            ..Self::default()
+        }
     }
 
     /// Creates a watcher and returns the `created` response. If the request is invalid, the

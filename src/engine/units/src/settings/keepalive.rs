@@ -60,6 +60,8 @@ pub struct ClientConn {
     pub tries: u32,
     /// The delay between attempts.
     pub pause: Micros,
+    /// Whether the call or stream fails at a member that has no leader (`WithRequireLeader`).
+    pub requires_leader: bool,
 }
 
 impl ClientConn {
@@ -70,8 +72,9 @@ impl ClientConn {
     pub const DEFAULT_BACKOFF: Micros = Micros::from_ms(25);
 
     /// Builds the settings from the values that a Go program passes: client number, keepalive time,
-    /// keepalive timeout, maximum attempts, retry delay and `PermitWithoutStream`, in that order.
-    /// Durations are in nanoseconds. A zero or missing value selects the default.
+    /// keepalive timeout, maximum attempts, retry delay, `PermitWithoutStream` and
+    /// `WithRequireLeader`, in that order. Durations are in nanoseconds. A zero or missing value
+    /// selects the default.
     pub fn from_config_values(values: &[i64]) -> Self {
         let value = |index: usize| values.get(index).map_or(0, |value| (*value).max(0)) as u64;
         let time = |index| Micros(value(index) / 1_000);
@@ -82,6 +85,7 @@ impl ClientConn {
             always: value(5) > 0,
             tries: or(value(3), Self::DEFAULT_MAX_ATTEMPTS.into()).min(u32::MAX.into()) as u32,
             pause: Micros(or(time(4).0, Self::DEFAULT_BACKOFF.0)),
+            requires_leader: value(6) > 0,
         }
     }
 }

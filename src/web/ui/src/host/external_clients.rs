@@ -7,8 +7,8 @@
 use std::cell::{Cell, RefCell};
 
 use ports::{
-    MemberPortStatus, PortEvent, PortRequest, combined_output, member_statuses_if_changed,
-    substitute_leader_name,
+    MemberPortStatus, PortEvent, PortRequest, combined_output, is_reset_command,
+    member_statuses_if_changed, ready_session, recording_answer, substitute_leader_name,
 };
 use wasm_bindgen_futures::spawn_local;
 
@@ -174,7 +174,7 @@ impl Host {
                     events.extend(self.run_external_command(request_id, &line));
                 }
                 PortRequest::Visit(request_id) => {
-                    events.push(PortEvent::Answer(request_id, self.read(Session::script), 0));
+                    events.push(self.read(|session| recording_answer(session, request_id)));
                 }
             }
         }
@@ -202,6 +202,12 @@ impl Host {
     }
 
     fn run_external_command(&self, request_id: u64, line: &str) -> Option<PortEvent> {
+        if is_reset_command(line) {
+            let config = self.read(|session| session.world().config().clone());
+            self.replace_session(ready_session(config));
+            self.disconnect_if_timeline_changed();
+            return Some(PortEvent::Answer(request_id, String::new(), 0));
+        }
         let line = self.read(|session| substitute_leader_name(session, line));
         let (text, exit) = match parse_clock_command(&line) {
             Some(ClockCommand::Run(span)) => {

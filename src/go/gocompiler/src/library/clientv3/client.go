@@ -181,7 +181,7 @@ func (c *Client) autoSync() {
 
 type leaderKey struct{}
 
-// WithRequireLeader has a watch ended by a member that knows no leader; others wait.
+// WithRequireLeader makes calls and streams fail with ErrNoLeader at a member that has no leader.
 func WithRequireLeader(ctx context.Context) context.Context {
 	return context.WithValue(ctx, leaderKey{}, true)
 }
@@ -225,6 +225,9 @@ func (c *Client) rpc(ctx context.Context, endpoints []string, manner []int64, me
 	}
 	if deadline, ok := ctx.Deadline(); ok {
 		patience = int64(time.Until(deadline))
+	}
+	if ctx.Value(leaderKey{}) != nil {
+		manner = append(append([]int64{}, manner...), 1)
 	}
 	var r reply
 	if ctx.Done() == nil {

@@ -369,7 +369,7 @@ func (l *lessor) take(r renewal) {
 
 // closeRequireLeader ends the channels of those who want to hear that there is no leader.
 func (l *lessor) closeRequireLeader() {
-	for id, k := range l.kept {
+	for _, k := range l.kept {
 		var chs []chan *LeaseKeepAliveResponse
 		var ctxs []context.Context
 		for i, ctx := range k.ctxs {
@@ -380,9 +380,6 @@ func (l *lessor) closeRequireLeader() {
 			chs, ctxs = append(chs, k.chs[i]), append(ctxs, ctx)
 		}
 		k.chs, k.ctxs = chs, ctxs
-		if len(chs) == 0 {
-			l.end(id, k)
-		}
 	}
 }
 

@@ -5,6 +5,8 @@
 //! clients. Responses leave the session through [`Session::take_external_responses`], and are
 //! delivered once.
 
+mod abort;
+
 use std::sync::Arc;
 
 use bytes::Bytes;
@@ -15,6 +17,7 @@ use ctl::{
     context::JobContext,
     job::{Effect, Event},
 };
+use etcd::api::Error;
 use gateway::{Carried, grpc::ResponsePart};
 use sim::Owner;
 use units::{LeaseId, Micros, StateHash};
@@ -31,6 +34,15 @@ pub enum ExternalAction {
     End,
     /// The client canceled the call, or its connection closed.
     Gone,
+    /// The deadline that the client sent with the call has passed.
+    Timeout,
+    /// The client has stopped reading responses, and the buffers on the way to it are full.
+    Block,
+    /// The client has caught up after [`ExternalAction::Block`].
+    Resume,
+    /// Names the program that started the call, if that was not known at the time. The call may
+    /// have ended since.
+    Identify { endpoint: String, program: String },
 }
 
 /// The parameters of a gRPC or HTTP call that a real program makes to a simulated member.
@@ -44,7 +56,7 @@ pub struct ExternalCall {
     pub program: String,
     /// The auth token, or empty if there is none.
     pub token: String,
-    /// Whether the call requires a leader, so that its streams end when the member has none.
+    /// Whether the call requires a leader, so that it fails when the member has none.
     pub wants_leader: bool,
     /// The first request message, if it arrived together with the call.
     pub message: Option<Bytes>,
@@ -59,6 +71,10 @@ pub(crate) struct ExternalJob {
     client: ExternalClient,
     /// Whether the client has canceled or disconnected, in which case responses are dropped.
     disconnected: bool,
+    /// For a stream that requires a leader, the index of its member.
+    leader_required_at: Option<usize>,
+    /// For a canceled request that is still on its way to the member, the timer that ends the job.
+    linger_timer: Option<u32>,
 }
 
 /// Identifies a real program connected to the simulator, by its name and the endpoint that it
@@ -102,33 +118,26 @@ impl Scene {
         action: &ExternalAction,
     ) -> Result<(), Refusal> {
         let owner = FIRST_EXTERNAL_OWNER + number;
-        if let ExternalAction::Call(call) = action {
-            return self.start_external_call(number, call);
-        }
-        // The call may have ended in the meantime.
-        let Some(mut job) = self.external_calls.get(&owner).cloned() else {
-            return Ok(());
-        };
-        let ExternalJob {
-            context,
-            call,
-            disconnected,
-            ..
-        } = Arc::make_mut(&mut job);
-        let responses = match action {
-            ExternalAction::Call(_) => Vec::new(),
-            ExternalAction::Message(wire) => call.handle_message(context, wire),
-            ExternalAction::End => call.half_close(context),
-            ExternalAction::Gone => {
-                *disconnected = true;
-                if !call.cancel(context) {
-                    self.remove_external_call(owner);
-                    return Ok(());
-                }
-                Vec::new()
+        match action {
+            ExternalAction::Call(call) => return self.start_external_call(number, call),
+            ExternalAction::Message(wire) => {
+                self.step_external_call(owner, |call, context| call.handle_message(context, wire));
             }
-        };
-        self.update_external_call(owner, job, responses);
+            ExternalAction::End => self.step_external_call(owner, Carried::half_close),
+            ExternalAction::Gone => self.abort_external_call(owner, None),
+            ExternalAction::Timeout => {
+                self.abort_external_call(owner, Some(&Error::DeadlineExceeded));
+            }
+            ExternalAction::Block => self.world.set_streams_blocked(Owner(owner), true),
+            ExternalAction::Resume => self.world.set_streams_blocked(Owner(owner), false),
+            ExternalAction::Identify { endpoint, program } => {
+                let client = (program.clone(), endpoint.clone());
+                self.record_external_client(&client);
+                if let Some(job) = self.external_calls.get_mut(&owner) {
+                    Arc::make_mut(job).client = client;
+                }
+            }
+        }
         Ok(())
     }
 
@@ -137,46 +146,85 @@ impl Scene {
         if number >= FIRST_EXTERNAL_OWNER || self.external_calls.contains_key(&owner) {
             return Err(Refusal::CallExists(number));
         }
-        let release = self.world.config().flags.release;
-        let mut context = JobContext::for_external_client(release, request.endpoint.clone());
+        let flags = self.world.config().flags;
+        let mut context = JobContext::for_external_client(flags.release, request.endpoint.clone());
         context.token.clone_from(&request.token);
-        context.lone = !request.wants_leader;
+        context.legacy = self.legacy_input;
+        // Old scripts leave the leader requirement to the member, which applies it only to watches.
+        context.lone = !(request.wants_leader && context.legacy);
         let client = (request.program.clone(), request.endpoint.clone());
-        if !client.0.is_empty() {
-            self.external_call_times
-                .insert(client.clone(), self.world.now());
-        }
+        self.record_external_client(&client);
         let mut call = match Carried::begin(&context, &request.method) {
             Ok(call) => call,
             Err(status) => {
-                self.external_responses
-                    .push((number, ResponsePart::End(status)));
+                self.queue_external_responses(owner, vec![ResponsePart::End(status)]);
                 return Ok(());
             }
         };
+        call.set_max_request_bytes(flags.request_bytes_max);
+        let member = self.world.member_at(&request.endpoint);
+        let member = member.filter(|_| !context.legacy);
+        let leader_required_at = member.filter(|_| request.wants_leader && call.is_rpc());
+        if leader_required_at.is_some_and(|member| self.world.lacks_leader(member)) {
+            context.now = self.world.config().unix + self.world.now();
+            self.queue_external_responses(owner, call.error_response(&context, &Error::NoLeader));
+            return Ok(());
+        }
+        if let Some(member) = member {
+            self.world.open_external_call(Owner(owner), member);
+        }
         let message = request.message.as_ref();
         let responses =
             message.map_or_else(Vec::new, |wire| call.handle_message(&mut context, wire));
-        let disconnected = false;
         let job = ExternalJob {
+            leader_required_at: leader_required_at.filter(|_| call.is_stream()),
             context,
             call,
             client,
-            disconnected,
+            disconnected: false,
+            linger_timer: None,
         };
         self.update_external_call(owner, Arc::new(job), responses);
         Ok(())
     }
 
+    /// Notes that a client has just made a call, so that the cluster diagram shows it.
+    fn record_external_client(&mut self, client: &ExternalClient) {
+        if !client.0.is_empty() {
+            self.external_call_times
+                .insert(client.clone(), self.world.now());
+        }
+    }
+
     /// Delivers `event` to the external call with this owner ID, if there is one.
     pub(crate) fn deliver_to_external_call(&mut self, owner: u64, event: Event) {
-        let Some(mut job) = self.external_calls.get(&owner).cloned() else {
+        let job = self.external_calls.get(&owner);
+        match job.and_then(|job| job.linger_timer) {
+            None => self.step_external_call(owner, |call, context| call.step(context, event)),
+            Some(timer) if event == (Event::Timer { timer }) => self.remove_external_call(owner),
+            Some(_) => {}
+        }
+    }
+
+    /// Advances a call with `step`, which returns the responses. Does nothing if the call has ended.
+    fn step_external_call(
+        &mut self,
+        owner: u64,
+        step: impl FnOnce(&mut Carried, &mut JobContext) -> Vec<ResponsePart>,
+    ) {
+        let Some(mut job) = self.external_calls.remove(&owner) else {
             return;
         };
         let ExternalJob { context, call, .. } = Arc::make_mut(&mut job);
         context.now = self.world.config().unix + self.world.now();
-        let responses = call.step(context, event);
+        let responses = step(call, context);
         self.update_external_call(owner, job, responses);
+    }
+
+    fn queue_external_responses(&mut self, owner: u64, responses: Vec<ResponsePart>) {
+        let number = owner - FIRST_EXTERNAL_OWNER;
+        let responses = responses.into_iter().map(|response| (number, response));
+        self.external_responses.extend(responses);
     }
 
     /// Applies an external call's pending effects and queues its responses. Stores the job, or
@@ -195,10 +243,7 @@ impl Scene {
             self.apply_external_effect(Owner(owner), effect);
         }
         if !disconnected {
-            let told = responses
-                .into_iter()
-                .map(|responses| (owner - FIRST_EXTERNAL_OWNER, responses));
-            self.external_responses.extend(told);
+            self.queue_external_responses(owner, responses);
         }
         if is_over {
             self.remove_external_call(owner);
