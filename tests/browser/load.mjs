@@ -78,6 +78,8 @@ const MEASUREMENTS = [
   { name: "Run pressed until OK, full speed", measure: pressRun },
   { name: "Run pressed until OK, slow phone", measure: pressRun, slowNetwork: true, slowCpu: true },
   { name: "First screen, slow phone", measure: firstScreen, slowNetwork: true, slowCpu: true },
+  { name: "First put in the Workbench, slow phone", measure: putThroughApi, slowNetwork: true, slowCpu: true, query: "?mode=workbench" },
+  { name: "First put in a lesson, slow phone", measure: putThroughApi, slowNetwork: true, slowCpu: true, query: "?lesson=election" },
   { name: "First put on a second visit, offline, slow CPU", measure: putThroughApi, slowCpu: true, cached: true },
 ];
 
@@ -96,7 +98,7 @@ async function cacheApp(context, url) {
 }
 
 /** Runs one measurement in a new browser. Returns NaN for a second visit to a build that cannot be cached. */
-async function measureOnce(url, { measure, slowNetwork, slowCpu, cached }) {
+async function measureOnce(url, { measure, slowNetwork, slowCpu, cached, query = "" }) {
   const browser = await launch();
   const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, serviceWorkers: cached ? "allow" : "block" });
   if (cached && !(await cacheApp(context, url))) return browser.close().then(() => NaN);
@@ -106,7 +108,7 @@ async function measureOnce(url, { measure, slowNetwork, slowCpu, cached }) {
   await devtools.send("Network.enable");
   if (slowNetwork) await devtools.send("Network.emulateNetworkConditions", SLOW_NETWORK);
   if (slowCpu) await devtools.send("Emulation.setCPUThrottlingRate", { rate: CPU_SLOWDOWN });
-  await page.goto(url, { waitUntil: "commit" });
+  await page.goto(url + query, { waitUntil: "commit" });
   const milliseconds = await page.evaluate(measure);
   await browser.close();
   return Math.round(milliseconds);

@@ -176,19 +176,22 @@ impl Server {
         self.schedule_watch_loop(out);
     }
 
-    const fn max_leaderless_time(&self) -> Micros {
-        Micros(MAX_LEADERLESS_ELECTION_TIMEOUTS * self.flags.election.0)
-    }
-
     /// Whether this member has had no leader for so long that it closes the streams that require
-    /// one (`v3rpc/interceptor.go`, `monitorLeader`).
+    /// one. etcd checks once per election timeout, and closes them at the third failed check
+    /// (`v3rpc/interceptor.go`, `monitorLeader`).
     pub fn has_lost_leader_for_long(&self) -> bool {
-        let is_overdue = |since| self.now.since(since) >= self.max_leaderless_time();
-        self.leaderless_since.is_some_and(is_overdue)
+        let checks_until = |time: Micros| time.0 / self.flags.election.0.max(1);
+        self.leaderless_since.is_some_and(|since| {
+            checks_until(self.now) >= checks_until(since) + MAX_LEADERLESS_ELECTION_TIMEOUTS
+        })
     }
 
+    /// Closes the watch streams of simulated clients that require a leader. This uses the latest
+    /// time at which etcd's check can do so, which saved sessions depend on.
     pub(super) fn close_watches_if_leaderless(&mut self, out: &mut Vec<Output>) {
-        if self.hub.is_empty() || !self.has_lost_leader_for_long() {
+        let limit = Micros(MAX_LEADERLESS_ELECTION_TIMEOUTS * self.flags.election.0);
+        let is_overdue = |since| self.now.since(since) >= limit;
+        if self.hub.is_empty() || !self.leaderless_since.is_some_and(is_overdue) {
             return;
         }
         let mut streams = self.hub.streams();
@@ -199,7 +202,7 @@ impl Server {
         out.push(Output::Trace(TraceEvent::Server(Decision::WatchesEnd {
             streams: u32::try_from(streams.len()).unwrap_or(u32::MAX),
             leaderless: self.now.since(self.leaderless_since.unwrap_or(self.now)),
-            patience: self.max_leaderless_time(),
+            patience: limit,
         })));
         for stream in streams {
             self.close_stream_without_leader(StreamKey(stream.0), out);
