@@ -192,7 +192,7 @@ impl Engine {
                 self.spend_history_budget(command.len());
             }
             Some(PortRequest::Visit(id)) => {
-                self.pending.dispatch(recording_answer(&self.session, id))
+                self.pending.dispatch(recording_answer(&self.session, id));
             }
             // Only the web app needs these notifications.
             Some(PortRequest::Beat | PortRequest::Connected(_)) | None => {}

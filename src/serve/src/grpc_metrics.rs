@@ -122,7 +122,7 @@ impl CountedCall {
     pub(crate) fn observe(&mut self, part: &ResponsePart) {
         match part {
             ResponsePart::Head(head) if !head.starts_with("HTTP/1.1 200") => {
-                self.is_http_error = true
+                self.is_http_error = true;
             }
             // hyper drops a body of known length without reading it to its end.
             ResponsePart::Head(head) if head.contains("Content-Length") => self.code = Some(0),

@@ -129,7 +129,7 @@ impl Member {
             .statuses
             .wait_for(|statuses| statuses[self.index] != *previous);
         if changed.await.is_err() {
-            std::future::pending().await
+            std::future::pending::<()>().await;
         }
     }
 
