@@ -255,7 +255,7 @@ mod tests {
             let (mut scanner, mut frames) = (FrameScanner::default(), Vec::new());
             for chunk in bytes.chunks(size) {
                 scanner.scan(chunk, |kind, flags, stream| {
-                    frames.push((kind, flags, stream))
+                    frames.push((kind, flags, stream));
                 });
             }
             assert_eq!(

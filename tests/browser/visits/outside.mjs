@@ -74,6 +74,9 @@ async function outside(browser) {
   const said = await fetch(control, { method: "POST", body: "sim kill infra1" });
   assert.equal(said.status, 200);
   await visitor.until(refused, "a killed member answers");
+  assert.equal((await fetch(control, { method: "POST", body: "sim reset" })).status, 200);
+  await visitor.until(async () => !(await refused()), "the reset did not restart the member");
+  assert.equal((await post(members[0], "kv/range", { key: "YQ==" })).header.revision, "1");
   child.kill();
   await visitor.until(async () => /has stopped/.test(await notice.innerText().catch(() => "")), "nobody ended");
   // It looks for its program, which is gone.
