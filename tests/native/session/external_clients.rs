@@ -536,3 +536,38 @@ fn simulated_curl_can_require_a_leader() {
         );
     }
 }
+
+#[test]
+fn discarding_history_frees_compacted_revisions_and_changes_no_response() {
+    let run = |client: &mut ExternalClient, line: &str| {
+        let ticket = client.session.exec("load", line, None);
+        let ticket = ticket.expect("the command is accepted");
+        client.advance_ms(20_000);
+        let report = client.session.exec_poll(&ticket);
+        assert_eq!(report.exit, Some(0), "{line}: {report:?}");
+        String::from_utf8_lossy(&report.stdout).into_owned()
+    };
+    let [kept, freed] = [false, true].map(|discards| {
+        let mut client = ExternalClient::new();
+        run(&mut client, "put old 1; put gone 1; for i in $(seq 40); do put a $i; done");
+        run(&mut client, "del gone; put a last; put b 1; compaction 44");
+        if discards {
+            client.session.discard_history();
+        }
+        let store = &client.session.world().node(0).expect("the member exists").state().store;
+        let versions = store.history(b"a").len();
+        let reads = "get '' --prefix -w json; get '' --prefix --rev 44 -w json; endpoint hashkv; \
+                     timeout 1 etcdctl watch '' --prefix --rev 44 --prev-kv; get a --rev 43 2>&1 | tail -1";
+        let before = run(&mut client, &format!("{{ {reads}; }} || true"));
+        run(&mut client, "put a again; compaction 47; sim kill infra2; sim restart infra2");
+        let after = run(&mut client, "get '' --prefix; endpoint hashkv --cluster");
+        (versions, before, after)
+    });
+    assert_eq!((kept.0, freed.0), (41, 2));
+    assert!(
+        kept.1.contains("DELETE") && kept.1.contains("compacted"),
+        "{}",
+        kept.1
+    );
+    assert_eq!((kept.1, kept.2), (freed.1, freed.2));
+}

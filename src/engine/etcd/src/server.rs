@@ -438,6 +438,11 @@ impl Server {
         Arc::new(self.state.clone())
     }
 
+    /// Frees the memory of compacted revisions, which are otherwise kept for diagrams.
+    pub fn free_compacted_history(&mut self) {
+        self.state.free_compacted_history();
+    }
+
     /// Returns the number of entries that wrote to the backend since the last call, and resets it.
     ///
     /// An entry that writes nothing, such as a rejected transaction, does not start a batch, so it

@@ -9,7 +9,7 @@ use super::{
     api::{AlarmMember, Member},
     auth::Auth,
     lease::Lessor,
-    pages::{Layout, PageKind, Pages, estimate_other_pages},
+    pages::{Layout, PAGE_BYTES, PageKind, Pages, estimate_other_pages},
     record::MemberAttributesSet,
     store::Store,
 };
@@ -173,6 +173,16 @@ impl State {
     /// Rewrites the backend file compactly and pads it to at least `pages` pages.
     pub(super) fn rewrite_backend(&mut self, pages: u64) {
         self.pages = Pages::packed(&self.store, estimate_other_pages(self), pages);
+    }
+
+    /// Frees the changes that compaction has dropped, and the origins of all revisions so far. Only
+    /// diagrams need them. The backend file keeps its size, but its pages are laid out anew.
+    pub(super) fn free_compacted_history(&mut self) {
+        if let Some(store) = self.store.without_compacted_changes() {
+            self.store = store;
+            self.rewrite_backend(self.file_bytes() / PAGE_BYTES);
+            (self.first_origin, self.origins) = (self.store.revision() + 1, SharedList::new());
+        }
     }
 
     /// Uses the page layout of an existing backend file. If the layout is missing or does not match

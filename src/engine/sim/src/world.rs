@@ -457,6 +457,16 @@ impl World {
         std::mem::take(&mut self.notices)
     }
 
+    /// Frees the memory of the running members' compacted revisions. This changes the state hash, so
+    /// a simulation that must replay cannot use it.
+    pub fn free_compacted_history(&mut self) {
+        for member in 0..self.nodes.len() {
+            if let Some(server) = &mut self.node_mut(member).server {
+                server.free_compacted_history();
+            }
+        }
+    }
+
     /// Returns the cluster's configuration.
     pub fn config(&self) -> &Config {
         &self.config

@@ -74,10 +74,12 @@ impl Session {
         }
     }
 
-    /// Frees the current branch's history. The session can then neither rewind to before this moment
-    /// nor be saved as a script. Does nothing while the playhead is in the past.
+    /// Frees the current branch's history and the members' compacted revisions. The session can then
+    /// neither rewind to before this moment nor be saved as a script. Does nothing while the playhead
+    /// is in the past.
     pub fn discard_history(&mut self) {
         if !self.is_in_past() {
+            self.scene.world.free_compacted_history();
             self.branches[self.current_branch].discard_history_before(&self.scene);
         }
     }

@@ -7,7 +7,7 @@
 //! history (see [`Generation`] and [`Store::changes_in_revision_range`]).
 //!
 //! Compaction is only logical: compacted changes can't be read by clients, but stay in the history
-//! so that diagrams can show them.
+//! so that diagrams can show them. A long-running server frees them by rebuilding the store.
 
 mod bucket;
 mod count;

@@ -31,6 +31,30 @@ impl Store {
         Some(store)
     }
 
+    /// Returns a copy that holds only the changes that compaction has kept. It serves the same reads
+    /// and watches, and has the same hashes. Returns `None` if that would free too little to be worth
+    /// the copy.
+    pub(crate) fn without_compacted_changes(&self) -> Option<Self> {
+        // Compaction keeps at most one change per key.
+        let dropped = (self.compacted_through as usize).saturating_sub(self.total_keys_written());
+        if dropped <= self.last_position() as usize / 4 {
+            return None;
+        }
+        let changes = self.changes_in_revision_range(0..=self.revision);
+        let kept = changes
+            .filter(|change| !change.is_compacted())
+            .map(|change| {
+                let pair = change.event().kv.filter(|_| !change.is_tombstone());
+                (change.revision(), change.key().clone(), pair)
+            });
+        Some(Self {
+            revision: self.revision,
+            hash: self.hash,
+            release: self.release,
+            ..Self::restore(kept, self.compacted.cast_unsigned())?
+        })
+    }
+
     /// Raises the current revision to at least `revision`, for a store that was restored from only
     /// some of its changes.
     pub fn advance_revision_to(&mut self, revision: u64) {
