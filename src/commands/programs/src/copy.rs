@@ -275,7 +275,8 @@ fn print_statistics(work: &mut Work<'_>, block_size: usize, bytes: usize) {
     let nanos = bytes.max(100_000);
     let seconds = format!("{}.{:09}", nanos / 1_000_000_000, nanos % 1_000_000_000);
     let seconds = seconds.trim_end_matches('0').trim_end_matches('.');
-    let speed = format_dd_size(bytes.saturating_mul(1_000_000_000) / nanos, 1_000);
+    // Multiplying by 10^9 before dividing by `nanos` would overflow the 32-bit `usize` of wasm.
+    let speed = format_dd_size(bytes.min(100_000) * 10_000, 1_000);
     let text = format!(
         "{full}+{partial} records in\n{full}+{partial} records out\n{bytes} byte{plural}{sizes} copied, \
          {seconds} s, {speed}/s\n"

@@ -44,7 +44,7 @@ pub(super) fn format_dd_size(bytes: usize, base: usize) -> String {
     } else {
         format!("{prefix}B")
     };
-    let tenths = (bytes * 10 + unit / 2) / unit;
+    let tenths = (bytes as u64 * 10 + unit as u64 / 2) / unit as u64;
     if tenths < 100 {
         return format!("{}.{} {prefix}", tenths / 10, tenths % 10);
     }
