@@ -7,6 +7,7 @@ pub(crate) mod command_runner;
 pub(crate) mod exec;
 pub(crate) mod hints;
 pub(crate) mod precheck;
+pub(crate) mod released_wording;
 pub(crate) mod shell;
 pub(crate) mod shell_kinds;
 pub(crate) mod transcript;

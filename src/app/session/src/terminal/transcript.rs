@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use super::released_wording::released_wording;
 use crate::view::{CommandSummary, Diagnostic, FaultEvent, Line, LineKind};
 use ctl::Note;
 use units::{List, Micros, StateHash};
@@ -218,6 +219,11 @@ impl Transcript {
     }
 
     fn update_hash(&mut self, kind: LineKind, bytes: &[u8]) {
+        let released = match kind {
+            LineKind::Err | LineKind::Note => str::from_utf8(bytes).ok().and_then(released_wording),
+            _ => None,
+        };
+        let bytes = released.as_ref().map_or(bytes, String::as_bytes);
         let mut hash = StateHash::new();
         hash.u64(self.hash).u64(kind as u64).bytes(bytes);
         self.hash = hash.finish();

@@ -5,9 +5,10 @@
 //! wording.
 
 use super::FaultEvent;
+use crate::terminal::released_wording::released_wording;
 
-/// Pairs of a current notice phrase and its original wording. When you reword a [`FaultEvent`], add
-/// it here.
+/// Pairs of a notice phrase of commit `2926b7da` and its original wording. Later changes go in
+/// [`released_wording`], like those of any other message.
 const REWORDED: &[(&str, &str)] = &[
     ("shut down gracefully", "stopped in order"),
     ("restarted gracefully", "restarted in order"),
@@ -37,6 +38,7 @@ impl FaultEvent {
     /// hashes depend on.
     pub(crate) fn legacy_text(&self) -> String {
         let notice = self.to_string();
+        let notice = released_wording(&notice).unwrap_or(notice);
         old_wording(&notice).unwrap_or(notice)
     }
 }
