@@ -137,7 +137,11 @@ export class Visitor {
     const fresh = this.page.getByRole("log").locator('[data-kind="command"]:not([data-seen])');
     await fresh.evaluateAll((rows) => rows.forEach((row) => row.setAttribute("data-seen", "")));
     await this.prompt().focus();
-    await this.page.keyboard.type(line);
+    // Each key press renders the prompt, so only the last character is a real one.
+    const characters = [...line];
+    const typed = characters.splice(/[\n\t]/.test(line) ? 0 : -1);
+    if (characters.length) await this.page.keyboard.insertText(characters.join(""));
+    await this.page.keyboard.type(typed.join(""));
     await this.page.keyboard.press("Enter");
     await this.until(async () => {
       if ((await fresh.count()) > 0) return true;
@@ -149,7 +153,8 @@ export class Visitor {
     await this.until(async () => {
       state = await this.shellState();
       if (state === "running") await this.runOn();
-      return state !== "running";
+      // Yew may yield to the browser after it has updated the shell's tab, but before the output.
+      return state !== "running" && !(await this.page.locator("#shell-panel[data-running]").count());
     }, () => `"${line}" did not end: ${state}`);
     return { ...(await this.lastAnswer()), state };
   }

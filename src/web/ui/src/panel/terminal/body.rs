@@ -111,6 +111,7 @@ pub(super) fn ShellBody(props: &Props) -> Html {
         <>
         { find_bar }
         <div class="shell" role="tabpanel" id={panel} onkeydown={key_down_callback(&scroll, &props.on_find)}
+            data-running={(shell.state == ShellState::Running).then_some("true")}
             aria-labelledby={tabs::tab_id(&shell.name)} ref={scroller.clone()}
             onscroll={scroll.on_scroll()} oninput={on_edit.reform(InputEvent::into)}
             onpaste={on_edit}>
