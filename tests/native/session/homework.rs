@@ -55,13 +55,14 @@ fn every_truncation_and_edit_is_detected() {
         ("answer 3 2\n", ""),
         ("price 20", "price 21"),
         ("lesson partition", "lesson reads"),
+        ("\nedition ", "\nedition 1"),
     ] {
         assert!(
             text.contains(from) && !is_accepted(&text.replace(from, to)),
             "{from}"
         );
     }
-    let newer = text.replace("homework 1", "homework 2");
+    let newer = text.replace("homework 2", "homework 3");
     assert_eq!(
         Homework::parse(&newer),
         Err(HomeworkError::UnsupportedVersion)

@@ -287,6 +287,7 @@ impl CommandSplitter {
                 self.go_shells.push(name.clone());
                 Vec::new()
             }
+            action if action.lesson_edition().is_some() => Vec::new(),
             Action::File { path, bytes }
             | Action::Borrow(Borrowed {
                 path,

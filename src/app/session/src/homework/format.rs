@@ -1,9 +1,10 @@
 //! Reads and writes the text of a homework submission.
 //!
 //! ```text
-//! etcdscope homework 1
+//! etcdscope homework 2
 //! name Ada Lovelace
 //! lesson partition            or `lesson custom`
+//! edition 1                   the edition of the lesson; version 1 has no such line
 //! answer 3 2                  in step 3, the second choice of the lesson file
 //! | etcdscope 5 seed=1 …      the session, as a script
 //! checksum 0123456789abcdef
@@ -12,11 +13,13 @@
 use std::fmt;
 
 use super::Homework;
-use crate::sheet::Submission;
+use crate::{
+    lesson::{FIRST_EDITION, current_edition},
+    sheet::Submission,
+};
 use units::{StateHash, sentences};
 
 const HEADER: &str = "etcdscope homework";
-const VERSION: &str = "1";
 const CUSTOM_LESSON: &str = "custom";
 
 sentences! {
@@ -25,8 +28,8 @@ sentences! {
     pub enum HomeworkError;
 
     NotHomework
-        "not homework: the first line must be \"etcdscope homework 1\"",
-        "不是作业：第一行应为 etcdscope homework 1";
+        "not homework: the first line must start with \"etcdscope homework\"",
+        "不是作业：第一行应以 etcdscope homework 开头";
     UnsupportedVersion
         "this homework was saved by a newer version of etcdscope",
         "这份作业由更新版本的 etcdscope 保存";
@@ -61,10 +64,12 @@ impl Homework {
         let lines = (1..).zip(text.lines().map(str::trim));
         let mut lines = lines.filter(|(_, line)| !line.is_empty());
         let version = lines.next().and_then(|(_, line)| line.strip_prefix(HEADER));
-        if version.ok_or(HomeworkError::NotHomework)?.trim() != VERSION {
-            return Err(HomeworkError::UnsupportedVersion);
-        }
-        let (mut student, mut lesson, mut checksum) = (None, None, None);
+        let has_edition = match version.ok_or(HomeworkError::NotHomework)?.trim() {
+            "1" => false,
+            "2" => true,
+            _ => return Err(HomeworkError::UnsupportedVersion),
+        };
+        let (mut student, mut lesson, mut edition, mut checksum) = (None, None, None, None);
         let (mut answers, mut script) = (Vec::new(), String::new());
         for (number, line) in lines {
             let (keyword, rest) = line.split_once(' ').unwrap_or((line, ""));
@@ -75,6 +80,9 @@ impl Homework {
                 }
                 "name" => is_valid_name(rest) && student.replace(rest).is_none(),
                 "lesson" => is_valid_lesson_name(rest) && lesson.replace(rest).is_none(),
+                "edition" if has_edition => rest
+                    .parse()
+                    .is_ok_and(|number| edition.replace(number).is_none()),
                 "answer" => parse_answer(rest)
                     .map(|answer| answers.push(answer))
                     .is_some(),
@@ -88,6 +96,9 @@ impl Homework {
         let student = student.ok_or(HomeworkError::Missing("name"))?;
         let lesson = lesson.ok_or(HomeworkError::Missing("lesson"))?;
         let checksum = checksum.ok_or(HomeworkError::Missing("checksum"))?;
+        if has_edition && edition.is_none() {
+            return Err(HomeworkError::Missing("edition"));
+        }
         let mut homework = Self {
             lesson: (lesson != CUSTOM_LESSON).then(|| lesson.to_owned()),
             student: student.to_owned(),
@@ -95,17 +106,26 @@ impl Homework {
             script,
             is_edited: false,
         };
-        homework.is_edited = checksum != checksum_of(&homework.body());
+        homework.is_edited = checksum != checksum_of(&homework.body(edition));
+        let edition = edition.unwrap_or(FIRST_EDITION);
+        if !homework.is_edited && edition > current_edition(lesson) {
+            return Err(HomeworkError::UnsupportedVersion);
+        }
+        homework.is_edited |= edition != homework.edition();
         Ok(homework)
     }
 
-    /// Returns the text above the checksum line.
-    fn body(&self) -> String {
+    /// Returns the text above the checksum line. Without an edition, the text has version 1.
+    fn body(&self, edition: Option<u32>) -> String {
+        let version = if edition.is_some() { 2 } else { 1 };
         let lesson = self.lesson.as_deref().unwrap_or(CUSTOM_LESSON);
         let mut text = format!(
-            "{HEADER} {VERSION}\nname {}\nlesson {lesson}\n",
+            "{HEADER} {version}\nname {}\nlesson {lesson}\n",
             self.student
         );
+        if let Some(edition) = edition {
+            text += &format!("edition {edition}\n");
+        }
         for (step, choice) in &self.answers {
             text += &format!("answer {} {}\n", step + 1, choice + 1);
         }
@@ -118,7 +138,8 @@ impl Homework {
 
 impl fmt::Display for Homework {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let body = self.body();
+        // A custom lesson has no editions, because its text is in the session.
+        let body = self.body(self.lesson.is_some().then(|| self.edition()));
         writeln!(f, "{body}checksum {}", checksum_of(&body))
     }
 }

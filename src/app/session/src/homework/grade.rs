@@ -4,7 +4,9 @@ use bytes::Bytes;
 
 use super::{Homework, is_within_time_limit};
 use crate::{
-    lesson::{CUSTOM_LESSON_FILE, Lesson, LessonSource, parse},
+    lesson::{
+        CUSTOM_LESSON_FILE, Lesson, LessonSource, current_edition, earlier_edition_text, parse,
+    },
     script::Playback,
 };
 use units::sentences;
@@ -42,7 +44,8 @@ impl std::error::Error for ReplayError {}
 impl Homework {
     /// Replays the session to find the steps that it completes.
     ///
-    /// `built_in_text` is the text of the built-in lesson that the homework names, if it names one.
+    /// `built_in_text` is the current text of the built-in lesson that the homework names, if it
+    /// names one. Homework for an earlier edition is graded with that edition's text instead.
     /// `database` is the snapshot that the lesson starts from, if it has one.
     ///
     /// # Errors
@@ -68,7 +71,10 @@ impl Homework {
         let lesson_text = match (session.lesson(), &self.lesson) {
             (Some(LessonSource::Own(text)), None) => text,
             (Some(LessonSource::Course(name)), Some(named)) if name == *named => {
-                built_in_text.to_owned()
+                let edition = session.lesson_edition();
+                let current = (edition == current_edition(&name)).then_some(built_in_text);
+                let text = current.or_else(|| earlier_edition_text(&name, edition));
+                text.ok_or(ReplayError::WrongLesson)?.to_owned()
             }
             _ => return Err(ReplayError::WrongLesson),
         };
@@ -87,6 +93,7 @@ impl Homework {
             return parse(CUSTOM_LESSON_FILE, text).ok();
         };
         let lesson = parse(crate::lesson::base_lesson_name(name), text).ok()?;
+        let lesson = lesson.with_edition(self.edition());
         Some(if lesson.name == *name {
             lesson
         } else {

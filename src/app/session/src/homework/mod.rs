@@ -12,7 +12,7 @@ pub use grade::{Grade, ReplayError};
 
 use crate::{
     Session,
-    lesson::LessonSource,
+    lesson::{FIRST_EDITION, LessonSource},
     script::{Recording, Style},
 };
 use units::Micros;
@@ -54,6 +54,11 @@ impl Homework {
             is_edited: false,
         };
         (homework.to_string().len() <= Self::MAX_BYTES).then_some(homework)
+    }
+
+    /// Returns the edition of the lesson that the student worked through.
+    pub fn edition(&self) -> u32 {
+        Recording::parse(&self.script).map_or(FIRST_EDITION, |script| script.lesson_edition())
     }
 
     /// Returns the choice that the student made in a step.

@@ -55,12 +55,13 @@ impl Lesson {
     /// # Errors
     /// Returns the invalid cluster setting.
     pub fn config(&self) -> Result<Config, String> {
+        let settings = self.cluster_settings();
         // Links to this lesson predate the use of the lesson name as the cluster token.
-        if self.world == "article" {
+        if settings == "article" {
             return Ok(Config::tutorial_with_article_start_time());
         }
         let release = Release::default().name();
-        let mut config = script::parse_config(&format!("release={release} {}", self.world))?;
+        let mut config = script::parse_config(&format!("release={release} {settings}"))?;
         self.name.clone_into(&mut config.token);
         Ok(config)
     }
@@ -72,7 +73,9 @@ impl Lesson {
     /// Fails if the lesson's snapshot cannot be loaded, or the session rejects a command.
     pub fn open(&self) -> Result<Session, Refusal> {
         let config = self.config().unwrap_or_else(|_| Config::tutorial());
-        self.run_prelude(self.create_session(config)?)
+        let mut session = self.create_session(config)?;
+        session.record_lesson_edition(self.edition())?;
+        self.run_prelude(session)
     }
 
     /// Creates a session with `config`, starting from the lesson's snapshot if it has one.

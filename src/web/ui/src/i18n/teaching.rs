@@ -22,6 +22,8 @@ texts! {
     no_assignment_link: &'static str =
         "Couldn't create a link. Either the lesson is too long, or this copy of the app has no public URL.",
         "无法生成链接：课程太长，或者这个应用没有公开的网址。";
+    lesson_revised: &'static str = "This lesson has been revised.", "这一课已修订。";
+    start_new_edition: &'static str = "Start the new edition", "开始学习新版";
     broken_assignment: &'static str =
         "This homework link is incomplete or invalid. Copy the whole link, or ask your teacher for it again.",
         "作业链接不完整或无效。请复制完整的链接，或向老师重新索取。";

@@ -10,7 +10,7 @@ use crate::{
         go,
     },
 };
-use session::lesson::{base_lesson_name, lesson_summaries};
+use session::lesson::{edition_file_name, lesson_summaries};
 
 /// Fetches a file as text. Returns `None` if the request fails.
 pub(crate) async fn fetch_text(path: &str) -> Option<String> {
@@ -33,8 +33,8 @@ pub async fn fetch_body(path: &str, method: &str) -> Option<JsValue> {
 }
 
 /// Fetches the text of a built-in lesson, which its variant with a disabled rule shares.
-pub(crate) async fn fetch_lesson_text(name: &str) -> Option<String> {
-    fetch_text(&format!("./lessons/{}.story", base_lesson_name(name))).await
+pub(crate) async fn fetch_lesson_text(name: &str, edition: u32) -> Option<String> {
+    fetch_text(&format!("./lessons/{}", edition_file_name(name, edition))).await
 }
 
 /// Fetches and decompresses a database that lessons start from. Returns `None` on failure.

@@ -66,6 +66,7 @@ pub(super) fn recorded_inputs(session: &Session) -> Vec<RecordedInput> {
             }
             Action::Endpoint { shell, endpoint } => endpoints.push((shell, endpoint)),
             Action::OpenShell { .. } | Action::CloseShell { .. } | Action::Interrupt { .. } => {}
+            action if action.lesson_edition().is_some() => {}
             Action::File { path, .. } => {
                 inputs.push(RecordedInput::Unsupported(format!("the file {path}")));
             }

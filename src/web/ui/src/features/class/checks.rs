@@ -13,7 +13,7 @@ use crate::{
         work::{Worker, WorkerMessage, WorkerRequest},
     },
 };
-use session::lesson::is_in_course;
+use session::lesson::{current_edition, is_in_course};
 
 /// Fetches what the worker needs to check a submission. Returns `None` if a download fails.
 async fn build_request(work: &Work) -> Option<WorkerRequest> {
@@ -24,7 +24,7 @@ async fn build_request(work: &Work) -> Option<WorkerRequest> {
         Work::Homework(homework) => Some(WorkerRequest::GradeHomework {
             submission: homework.to_string(),
             lesson: match homework.lesson.as_deref().filter(|name| is_in_course(name)) {
-                Some(name) => assets::fetch_lesson_text(name).await?,
+                Some(name) => assets::fetch_lesson_text(name, current_edition(name)).await?,
                 None => String::new(),
             },
             database: match assets::referenced_database(&homework.script) {

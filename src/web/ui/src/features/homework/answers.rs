@@ -1,11 +1,11 @@
 //! A student's answers to one lesson, in browser storage. A lesson is homework in a browser for as
-//! long as it has such a record.
+//! long as it has such a record. Each edition of a lesson has its own.
 //!
 //! The record is the version, `1`, followed by one `STEP:CHOICE:LOCKED` word for each step that has
 //! an answer or is locked. Both numbers start at 0. Discarded answers leave the record `discarded`.
 
-use crate::platform::stored;
-use session::lesson::LessonSource;
+use crate::{features::lesson::LessonVersion, platform::stored};
+use session::lesson::{FIRST_EDITION, LessonSource};
 use units::StateHash;
 
 const VERSION: &str = "1";
@@ -26,8 +26,11 @@ pub(crate) struct Answers {
     by_step: Vec<Answer>,
 }
 
-fn storage_key(source: &LessonSource) -> String {
-    match source {
+fn storage_key(lesson: &LessonVersion) -> String {
+    match &lesson.source {
+        LessonSource::Course(name) if lesson.edition != FIRST_EDITION => {
+            format!("etcdscope.homework.{name}.{}", lesson.edition)
+        }
         LessonSource::Course(name) => format!("etcdscope.homework.{name}"),
         LessonSource::Own(text) => format!(
             "etcdscope.homework.{:016x}",
@@ -38,8 +41,8 @@ fn storage_key(source: &LessonSource) -> String {
 
 impl Answers {
     /// Returns the answers to a lesson, or `None` if the lesson is not homework.
-    pub(crate) fn load(source: &LessonSource) -> Option<Self> {
-        let key = storage_key(source);
+    pub(crate) fn load(lesson: &LessonVersion) -> Option<Self> {
+        let key = storage_key(lesson);
         let text = stored::load(&key);
         let mut words = text.split(' ');
         words.next().filter(|version| *version == VERSION)?;
@@ -61,20 +64,20 @@ impl Answers {
     }
 
     /// Makes a lesson homework. Earlier answers are kept.
-    pub(crate) fn begin(source: &LessonSource) {
-        if Self::load(source).is_none() {
-            stored::store(&storage_key(source), VERSION);
+    pub(crate) fn begin(lesson: &LessonVersion) {
+        if Self::load(lesson).is_none() {
+            stored::store(&storage_key(lesson), VERSION);
         }
     }
 
     /// Deletes the answers, so that the lesson is no longer homework.
-    pub(crate) fn discard(source: &LessonSource) {
-        stored::store(&storage_key(source), "discarded");
+    pub(crate) fn discard(lesson: &LessonVersion) {
+        stored::store(&storage_key(lesson), "discarded");
     }
 
     /// Returns whether a lesson was ever homework in this browser.
-    pub(crate) fn was_assigned(source: &LessonSource) -> bool {
-        !stored::load(&storage_key(source)).is_empty()
+    pub(crate) fn was_assigned(lesson: &LessonVersion) -> bool {
+        !stored::load(&storage_key(lesson)).is_empty()
     }
 
     fn entry(&mut self, step: usize) -> &mut Answer {

@@ -8,10 +8,12 @@ use super::Answers;
 use crate::{
     features::{
         article::StableHost,
-        class, share,
+        class,
+        lesson::LessonVersion,
+        share,
         sheet::{STUDENT_NAME_KEY, file_name_for},
     },
-    host::{Host, Session},
+    host::Host,
     i18n::Strings,
     platform::{announce, browser, stored},
 };
@@ -30,8 +32,8 @@ pub(crate) struct Props {
 
 fn current_answers(host: &Host) -> Vec<(usize, usize)> {
     let answers = host
-        .read(Session::lesson)
-        .and_then(|source| Answers::load(&source));
+        .read(LessonVersion::of)
+        .and_then(|version| Answers::load(&version));
     answers
         .map(|answers| answers.to_pairs())
         .unwrap_or_default()
@@ -108,9 +110,9 @@ fn HandIn(HandInProps { bar, name }: &HandInProps) -> Html {
     let discard = {
         let (host, is_confirming, on_discard) =
             (host.clone(), is_confirming.clone(), bar.on_discard.clone());
-        move |event| match host.read(Session::lesson).filter(|_| *is_confirming) {
-            Some(source) => {
-                Answers::discard(&source);
+        move |event| match host.read(LessonVersion::of).filter(|_| *is_confirming) {
+            Some(version) => {
+                Answers::discard(&version);
                 stored::store(STUDENT_NAME_KEY, "");
                 on_discard.emit(event);
             }

@@ -7,8 +7,8 @@ use wasm_bindgen_futures::spawn_local;
 use yew::{Callback, functional::UseForceUpdateHandle};
 
 use super::{
-    HEADING_SELECTOR, LessonState,
-    cache::{LessonCache, fetch_lesson},
+    HEADING_SELECTOR, LessonState, LessonVersion,
+    cache::fetch_lesson,
     challenge::ChallengeAction,
     editor, figure,
     files::{is_ascii_armored, is_session_script, looks_like_lesson},
@@ -185,7 +185,7 @@ impl LessonController {
                 self.state.borrow_mut().shows_go = yes;
             }
             LessonAction::StepBack => self.step_back(),
-            LessonAction::RestartLesson => self.restart_at_step(0),
+            LessonAction::RestartLesson => self.restart_lesson(),
             LessonAction::HandIn => browser::click("[data-act=hand-in]"),
             LessonAction::SelectStep(step) if self.should_play_earlier_steps(step) => {
                 self.restart_at_step(step);
@@ -359,31 +359,28 @@ impl LessonController {
     }
 
     /// Fetches a built-in lesson in the background, then redraws the panel.
-    pub(super) fn load_lesson_in_background(&self, name: String) {
+    pub(super) fn load_lesson_in_background(&self, version: LessonVersion) {
         let controller = self.clone();
         spawn_local(async move {
             // Redraw either way: the panel shows the lesson or the error.
-            let _is_loaded = controller.ensure_lesson_loaded(&name).await;
+            controller.load_lesson(&version).await;
             controller.redraw.force_update();
         });
     }
 
-    /// Fetches a built-in lesson unless it is cached. If that fails, sets the panel's error message
-    /// and returns `false`.
-    pub(super) async fn ensure_lesson_loaded(&self, name: &str) -> bool {
-        let source = LessonSource::Course(name.to_owned());
-        let has = |texts: &mut LessonCache| texts.get(&source).is_some();
-        if has(&mut self.state.borrow_mut().lesson_cache) {
-            return true;
-        }
-        let lesson = fetch_lesson(name).await;
+    /// Returns a lesson, and fetches it first if it is built in and not cached. If that fails, sets
+    /// the panel's error message.
+    pub(super) async fn load_lesson(&self, version: &LessonVersion) -> Option<Rc<Lesson>> {
+        let cached = self.state.borrow_mut().lesson_cache.get(version);
+        let (None, LessonSource::Course(name)) = (&cached, &version.source) else {
+            return cached;
+        };
+        let lesson = fetch_lesson(name, version.edition).await;
         let mut state = self.state.borrow_mut();
         let missing = self.pane.words.lesson.load_failed;
         state.error = lesson.is_none().then(|| missing.to_owned());
-        if let Some(lesson) = lesson {
-            state.lesson_cache.insert(lesson);
-        }
-        has(&mut state.lesson_cache)
+        state.lesson_cache.insert(lesson?);
+        state.lesson_cache.get(version)
     }
 
     /// Switches to a session that satisfies `is_target`, calling `new` to create one if none is
@@ -415,9 +412,9 @@ impl LessonController {
 
     /// Returns the open lesson and the index of its current step.
     pub(super) fn current_lesson_and_step(&self) -> Option<(Rc<Lesson>, usize)> {
-        let source = self.pane.host.read(Session::lesson)?;
+        let version = self.pane.host.read(LessonVersion::of)?;
         let mut state = self.state.borrow_mut();
-        let lesson = state.lesson_cache.get(&source)?;
+        let lesson = state.lesson_cache.get(&version)?;
         let step_index = state.progress.latest().current_step;
         (step_index < lesson.steps.len()).then_some((lesson, step_index))
     }
@@ -531,12 +528,12 @@ impl LessonController {
 
     fn record_answer(&self, choice: usize) {
         if let Some((lesson, step_index)) = self.current_lesson_and_step() {
-            let source = self.pane.host.read(Session::lesson);
-            if let Some(mut answers) = source.as_ref().and_then(homework::load_answers) {
+            let version = self.pane.host.read(LessonVersion::of);
+            if let Some(mut answers) = version.as_ref().and_then(homework::load_answers) {
                 return answers.choose(step_index, choice);
             }
             let mut state = self.state.borrow_mut();
-            *state.guesses.entry(&question_key(&lesson.name, step_index)) = Some(choice);
+            *state.guesses.entry(&question_key(&lesson, step_index)) = Some(choice);
         }
     }
 

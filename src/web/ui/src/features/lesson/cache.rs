@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use super::LessonVersion;
 use crate::{
     name_map::NameMap,
     platform::{assets, go},
@@ -19,9 +20,12 @@ pub(super) struct LessonCache {
 impl LessonCache {
     /// Returns a cached built-in lesson, or parses and caches a user-written one. Returns `None` if
     /// the lesson has not been fetched or doesn't parse.
-    pub(super) fn get(&mut self, source: &LessonSource) -> Option<Rc<Lesson>> {
-        match source {
-            LessonSource::Course(name) => self.built_in.get(name).cloned(),
+    pub(super) fn get(&mut self, version: &LessonVersion) -> Option<Rc<Lesson>> {
+        match &version.source {
+            LessonSource::Course(name) => self
+                .built_in
+                .get(&cache_key(name, version.edition))
+                .cloned(),
             LessonSource::Own(text) => {
                 if self
                     .custom
@@ -38,16 +42,22 @@ impl LessonCache {
 
     /// Adds a fetched built-in lesson to the cache.
     pub(super) fn insert(&mut self, lesson: Lesson) {
-        let name = lesson.name.clone();
-        *self.built_in.entry(&name) = Rc::new(lesson);
+        let key = cache_key(&lesson.name, lesson.edition());
+        *self.built_in.entry(&key) = Rc::new(lesson);
     }
+}
+
+fn cache_key(name: &str, edition: u32) -> String {
+    format!("{name} {edition}")
 }
 
 /// Fetches and parses a built-in lesson, along with its programs and snapshot. Returns `None` if
 /// any of that fails.
-pub(super) async fn fetch_lesson(name: &str) -> Option<Lesson> {
-    let text = assets::fetch_lesson_text(name).await?;
-    let mut lesson = parse(base_lesson_name(name), &text).ok()?;
+pub(super) async fn fetch_lesson(name: &str, edition: u32) -> Option<Lesson> {
+    let text = assets::fetch_lesson_text(name, edition).await?;
+    let mut lesson = parse(base_lesson_name(name), &text)
+        .ok()?
+        .with_edition(edition);
     if lesson.name != name {
         lesson = lesson.with_rule_disabled();
     }

@@ -3,7 +3,7 @@
 //! Each step has one screen before its commands and one after each command. Going back moves the
 //! playhead and the shown step together, so the text always describes the picture.
 
-use super::actions::LessonController;
+use super::{LessonVersion, actions::LessonController};
 use crate::host::{Host, Session};
 use session::{
     Action, Seek,
@@ -52,16 +52,16 @@ impl LessonController {
 
     /// Switches to a session in which `step` has just been completed.
     fn open_at_end_of_step(&self, lesson: &Lesson, step: usize) {
-        let source = self.pane.host.read(Session::lesson);
+        let version = self.pane.host.read(LessonVersion::of);
         let is_at_end = |session: &Session| {
             let has_run_all = session.step_command_positions(lesson, step).len()
                 == lesson.steps[step].lines.len();
-            session.lesson() == source
+            LessonVersion::of(session) == version
                 && has_run_all
                 && session.progress(lesson).get(step..step + 2) == Some(&[true, false])
         };
         let play = || {
-            let mut session = match &source {
+            let mut session = match version.as_ref().map(|version| &version.source) {
                 Some(LessonSource::Own(text)) => lesson.open_custom_at_step(text, step).ok()?,
                 _ => lesson.open_at_step(step).ok()?,
             };

@@ -7,7 +7,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::{
-    HEADING_SELECTOR,
+    HEADING_SELECTOR, LessonVersion,
     actions::{LessonAction, LessonController, reveal_lesson_panel},
     panel::{PanelView, Props},
     prose::{render_prose, strip_markup},
@@ -43,10 +43,8 @@ impl LessonController {
     async fn fetch_raft_paper_lessons(&self) {
         let mut figures = Vec::new();
         for name in FIGURES {
-            if self.ensure_lesson_loaded(name).await {
-                let source = LessonSource::Course((*name).to_owned());
-                figures.extend(self.state.borrow_mut().lesson_cache.get(&source));
-            }
+            let version = LessonVersion::current(LessonSource::Course((*name).to_owned()));
+            figures.extend(self.load_lesson(&version).await);
         }
         self.state.borrow_mut().figures = Rc::new(figures);
     }

@@ -2,7 +2,10 @@
 
 use wasm_bindgen_futures::spawn_local;
 
-use super::{actions::LessonController, cache::fetch_lesson_resources, progress::LessonProgress};
+use super::{
+    LessonVersion, actions::LessonController, cache::fetch_lesson_resources,
+    progress::LessonProgress,
+};
 use crate::{
     features::{
         homework::{self, Answers},
@@ -17,8 +20,8 @@ use session::lesson::{Lesson, LessonSource, parse};
 const RESTORE_POLL_MS: i32 = 50;
 
 /// Returns the student's answers if the lesson is homework. A presented lesson never is.
-pub(super) fn load_answers(source: &LessonSource) -> Option<Answers> {
-    Answers::load(source).filter(|_| !presentation::is_on())
+pub(super) fn load_answers(version: &LessonVersion) -> Option<Answers> {
+    Answers::load(version).filter(|_| !presentation::is_on())
 }
 
 /// Locks the answer of every step whose result the student can have seen.
@@ -65,12 +68,10 @@ impl LessonController {
             self.pane.words.lesson.load_failed,
         );
         let source = homework::assignment_in_url().await.ok_or(broken_link)?;
-        let new_session = match &source {
-            LessonSource::Course(name) => {
-                self.ensure_lesson_loaded(name).await;
-                let lesson = self.state.borrow_mut().lesson_cache.get(&source);
-                lesson.ok_or(load_failed)?.open()
-            }
+        let version = LessonVersion::begun_as_homework(&source)
+            .unwrap_or_else(|| LessonVersion::current(source));
+        let new_session = match &version.source {
+            LessonSource::Course(_) => self.load_lesson(&version).await.ok_or(load_failed)?.open(),
             LessonSource::Own(text) => {
                 let mut lesson = parse("lesson", text).map_err(|_| broken_link)?;
                 fetch_lesson_resources(&mut lesson)
@@ -82,11 +83,11 @@ impl LessonController {
         };
         let new_session = new_session.map_err(|_| broken_link)?;
         // Earlier practice in this lesson has no recorded answers, so it is not resumed.
-        let has_begun = Answers::load(&source).is_some();
+        let has_begun = Answers::load(&version).is_some();
         let is_resumable =
-            |session: &Session| has_begun && session.lesson().as_ref() == Some(&source);
+            |session: &Session| has_begun && LessonVersion::of(session).as_ref() == Some(&version);
         self.switch_session(is_resumable, || Some(new_session));
-        Answers::begin(&source);
+        Answers::begin(&version);
         browser::remove_query_params(&learn::LESSON_PARAMETERS);
         browser::remove_url_fragment();
         self.pane.host.notify_changed();

@@ -28,6 +28,7 @@ mod question;
 mod saved_progress;
 mod search;
 mod step;
+mod version;
 
 use std::rc::Rc;
 
@@ -60,6 +61,7 @@ use session::{
     lesson::{Door, Lesson, LessonSource, LessonSummary, Picture, Track, lesson_summaries},
     task::TaskResult,
 };
+pub(crate) use version::LessonVersion;
 
 /// The CSS selector for the heading that receives focus when the panel's content changes.
 const HEADING_SELECTOR: &str = "#player-title, .catalog-top [tabindex], .presentation-menu h1, .lesson [aria-current] h3 button, \
@@ -156,19 +158,19 @@ pub(crate) fn LessonPanel(Props { pane, learn }: &Props) -> Html {
         });
     }
     let is_fully_loaded = use_is_fully_loaded();
-    let source = pane.host.read(Session::lesson);
-    let lesson = source
+    let version = pane.host.read(LessonVersion::of);
+    let lesson = version
         .as_ref()
-        .and_then(|source| state.borrow_mut().lesson_cache.get(source));
-    let missing = source.clone().filter(|_| lesson.is_none());
+        .and_then(|version| state.borrow_mut().lesson_cache.get(version));
+    let missing = version.clone().filter(|_| lesson.is_none());
     // The Learn view plays a lesson with stages in its Tour tab.
     let lesson = lesson.filter(|lesson| learn.is_none() || lesson.stages().next().is_none());
     let article = pane.host.read(ArticleChecker::article_text_of);
     {
         let controller = controller.clone();
         use_effect_with(missing.clone(), move |missing| {
-            if let Some(LessonSource::Course(name)) = missing {
-                controller.load_lesson_in_background(name.clone());
+            if let Some(version) = missing {
+                controller.load_lesson_in_background(version.clone());
             }
         });
     }
@@ -181,7 +183,8 @@ pub(crate) fn LessonPanel(Props { pane, learn }: &Props) -> Html {
     let progress = state
         .progress
         .refresh(&pane.host, lesson.as_deref(), selected_step);
-    let mut answers = source.as_ref().and_then(homework::load_answers);
+    let mut answers = version.as_ref().and_then(homework::load_answers);
+    let source = version.map(|version| version.source);
     if let Some(lesson) = &lesson {
         clicker::save_step(&pane.host, is_presenting.then_some(progress.current_step));
         if let Some(answers) = &mut answers {
@@ -217,7 +220,7 @@ pub(crate) fn LessonPanel(Props { pane, learn }: &Props) -> Html {
         Some(answers) => answers.choice(progress.current_step),
         None => *state
             .guesses
-            .get(&question_key(&lesson.name, progress.current_step))?,
+            .get(&question_key(lesson, progress.current_step))?,
     });
     let is_loading = missing.is_some() && state.error.is_none();
     let whole = pane.host.is_startup_complete();
@@ -360,8 +363,8 @@ fn render_open_article_dialog(controller: &LessonController) -> Html {
 }
 
 /// Returns the key under which the answer to a step's question is stored.
-fn question_key(lesson: &str, step: usize) -> String {
-    format!("{lesson} {step}")
+fn question_key(lesson: &Lesson, step: usize) -> String {
+    format!("{} {} {step}", lesson.name, lesson.edition())
 }
 
 /// Applies the pending shell selection, focus and scrolling, which need the rendered DOM.

@@ -3,13 +3,13 @@
 use wasm_bindgen_futures::spawn_local;
 
 use super::{
-    HEADING_SELECTOR,
+    HEADING_SELECTOR, LessonVersion,
     actions::{AutoplayPhase, LessonController, reveal_lesson_panel},
     homework,
 };
 use session::{
     Seek, Session,
-    lesson::{DISABLED_RULE_SUFFIX, Lesson, LessonSource, Step},
+    lesson::{DISABLED_RULE_SUFFIX, Lesson, LessonSource, Step, current_edition},
 };
 
 impl LessonController {
@@ -19,17 +19,21 @@ impl LessonController {
         let controller = self.clone();
         spawn_local(async move {
             let source = LessonSource::Course(name.clone());
-            if controller.ensure_lesson_loaded(&name).await {
+            let homework = LessonVersion::begun_as_homework(&source)
+                .filter(|version| homework::load_answers(version).is_some());
+            let is_homework = homework.is_some();
+            let version = homework.unwrap_or_else(|| LessonVersion::current(source));
+            if let Some(lesson) = controller.load_lesson(&version).await {
                 // Opening homework at a later step would do the earlier steps for the student.
-                let is_homework = homework::load_answers(&source).is_some();
                 let step = step.filter(|_| !is_homework);
-                let lesson = controller.state.borrow_mut().lesson_cache.get(&source);
+                // Step numbers and answers refer to one edition, but practice resumes in any.
+                let needs_same_edition = is_homework || step.is_some();
                 let is_at_step = |session: &Session| {
-                    let lesson = lesson.as_ref().zip(step);
-                    session.lesson().as_ref() == Some(&source)
-                        && lesson.is_none_or(|(lesson, step)| {
+                    session.lesson().as_ref() == Some(&version.source)
+                        && (!needs_same_edition || session.lesson_edition() == version.edition)
+                        && step.is_none_or(|step| {
                             lesson.is_at_step(session, step)
-                                && session.step_command_positions(lesson, step).is_empty()
+                                && session.step_command_positions(&lesson, step).is_empty()
                         })
                 };
                 let saved = controller
@@ -43,12 +47,7 @@ impl LessonController {
                             .completed_steps(&head)
                             % head.steps
                     });
-                let open = || {
-                    lesson
-                        .as_ref()?
-                        .open_at_step(step.or(saved).unwrap_or(0))
-                        .ok()
-                };
+                let open = || lesson.open_at_step(step.or(saved).unwrap_or(0)).ok();
                 controller.switch_session(is_at_step, open);
                 controller.state.borrow_mut().selected_step = step;
             }
@@ -59,20 +58,20 @@ impl LessonController {
     /// Switches to the lesson variant `name`, which differs from the current lesson in whether a
     /// Raft rule is enabled. The variant opens in a new session, at the start of the same step.
     pub(super) fn switch_rule_variant(&self, name: String) {
-        let Some((_, current_step)) = self.current_lesson_and_step() else {
+        let Some((shown, current_step)) = self.current_lesson_and_step() else {
             return;
         };
         let controller = self.clone();
         spawn_local(async move {
-            if controller.ensure_lesson_loaded(&name).await {
-                let source = LessonSource::Course(name);
-                let lesson = controller.state.borrow_mut().lesson_cache.get(&source);
-                if let Some(lesson) = lesson {
-                    controller.open_new_session_at_step(
-                        &lesson,
-                        current_step.min(lesson.steps.len().saturating_sub(1)),
-                    );
-                }
+            let version = LessonVersion {
+                source: LessonSource::Course(name),
+                edition: shown.edition(),
+            };
+            if let Some(lesson) = controller.load_lesson(&version).await {
+                controller.open_new_session_at_step(
+                    &lesson,
+                    current_step.min(lesson.steps.len().saturating_sub(1)),
+                );
             }
             controller.redraw.force_update();
         });
@@ -148,6 +147,17 @@ impl LessonController {
     pub(super) fn restart_at_step(&self, step: usize) {
         if let Some((lesson, _)) = self.current_lesson_and_step() {
             self.open_new_session_at_step(&lesson, step);
+        }
+    }
+
+    /// Opens the current edition of the open lesson at its first step.
+    pub(super) fn restart_lesson(&self) {
+        match self.pane.host.read(LessonVersion::of) {
+            Some(LessonVersion {
+                source: LessonSource::Course(name),
+                edition,
+            }) if edition != current_edition(&name) => self.open_lesson(name, Some(0)),
+            _ => self.restart_at_step(0),
         }
     }
 

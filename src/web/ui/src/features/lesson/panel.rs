@@ -36,7 +36,7 @@ use crate::{
 };
 use session::{
     errors::KnownError,
-    lesson::{Door, Lesson, LessonSource, LessonSummary, base_lesson_name},
+    lesson::{Door, Lesson, LessonSource, LessonSummary, base_lesson_name, current_edition},
     sheet::Sheet,
     task::{Task, TaskResult},
 };
@@ -205,6 +205,19 @@ impl Props {
         Some(
             html! { <HomeworkBar key="homework" words={self.words} host={self.host.clone()} {lesson} {on_discard} /> },
         )
+    }
+
+    /// Offers the current edition to a user who is practicing with an earlier one.
+    pub(super) fn render_edition_notice(&self) -> Option<Html> {
+        let lesson = self.lesson.as_ref().filter(|_| self.homework.is_none())?;
+        let strings = &self.words.teaching;
+        (lesson.edition() < current_edition(&lesson.name)).then(|| html! {
+            <div class="homework-bar edition-notice" data-testid="edition-notice">
+                { strings.lesson_revised }
+                <button type="button" class="button" data-kind="small"
+                    onclick={self.on_click(LessonAction::RestartLesson)}>{ strings.start_new_edition }</button>
+            </div>
+        })
     }
 
     /// Renders the teacher's button, unless the open lesson is already homework.
@@ -399,7 +412,7 @@ fn render_lesson(props: &Props, lesson: &Lesson) -> Html {
     html! {
         <>
             <div class="lesson-body">
-                { props.render_homework_bar() }
+                { props.render_homework_bar().or_else(|| props.render_edition_notice()) }
                 <h2>{ (strings.text)(&lesson.title) }</h2>
                 <p>{ render_prose((strings.text)(&lesson.about)) }</p>
                 if let Some(shown) = &lesson.figure { { figure::render_raft_rule_box(props, lesson, shown) } }

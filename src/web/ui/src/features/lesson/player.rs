@@ -36,7 +36,7 @@ pub(super) fn render_step_player(props: &Props, lesson: &Lesson) -> Html {
     let hints = &step.hints[..props.hints.min(step.hints.len())];
     html! {
         <>
-            <div key="homework">{ props.render_homework_bar() }</div>
+            <div key="homework">{ props.render_homework_bar().or_else(|| props.render_edition_notice()) }</div>
             { render_progress_bar(props, lesson) }
             <div key={format!("{} {index}", lesson.name)} class="player-text" tabindex="0" role="group"
                 aria-labelledby="player-title" data-finished={is_finished.to_string()}>

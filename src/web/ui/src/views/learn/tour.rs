@@ -9,6 +9,7 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use super::{Tab, cluster::LessonOptions, command::render_command};
+use crate::features::lesson::LessonVersion;
 use crate::{
     PanelProps,
     drawing::icon::{Glyph, icon},
@@ -251,7 +252,7 @@ impl Tour<'_> {
 
     /// Renders the student's bar if this is a custom lesson that was assigned as homework.
     pub(super) fn render_homework_bar(&self) -> Option<Html> {
-        Answers::load(&self.pane.host.read(Session::lesson)?)?;
+        Answers::load(&self.pane.host.read(LessonVersion::of)?)?;
         Some(html! {
             <HomeworkBar words={self.pane.words} host={StableHost(self.pane.host.clone())}
                 lesson={Rc::new((*self.lesson).clone())} on_discard={self.guide_action_click_handler(Guide::restart)} />

@@ -1,6 +1,7 @@
 //! The text in the lesson editor, which is kept in browser storage. The draft that it last replaced
 //! is kept too, so that opening a file or drafting from a session loses nothing.
 
+use crate::features::lesson::LessonVersion;
 use crate::{features::homework::Answers, host::Host, platform::stored};
 use session::lesson::LessonSource;
 
@@ -43,9 +44,9 @@ pub(super) fn replace(text: &str) {
 /// Returns the text of the open lesson if the user may edit it. A lesson from a link shows its
 /// answers in the editor, so only its author is offered that.
 pub(in crate::features::lesson) fn editable_text(host: &Host) -> Option<String> {
-    let source = host.read(session::Session::lesson)?;
-    let is_received = host.is_foreign_session() || Answers::was_assigned(&source);
-    let LessonSource::Own(text) = source else {
+    let version = host.read(LessonVersion::of)?;
+    let is_received = host.is_foreign_session() || Answers::was_assigned(&version);
+    let LessonSource::Own(text) = version.source else {
         return None;
     };
     (!is_received || text == load()).then_some(text)
