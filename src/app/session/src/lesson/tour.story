@@ -196,8 +196,8 @@ stage
 show cluster
 title en A new leader
 title zh 新的 Leader
-say en Two votes win. Every committed write was on at least two servers, so it survived. Now switch to $LEADER, as client libraries do by themselves.
-say zh 两票即当选。已提交的写入都至少存了两份，坏一台也不会丢。现在改连 $LEADER，实际的客户端库会自动切换。
+say en Two votes win. Every committed write was on at least two servers, so it survived. Now use $LEADER. Client libraries switch to any reachable server.
+say zh 两票即当选。已提交的写入都至少存了两份，坏一台也不会丢。现在改连 $LEADER，客户端库会自动换到任意一台连得上的。
 connect $LEADER
 $ etcdctl put hello again
 
@@ -267,8 +267,8 @@ stage
 show cluster
 title en All three agree again
 title zh 三台恢复一致
-say en $ISOLATED dropped “left” and copied “right”. You never got `OK` for “left”, so no promise was broken. After a timeout, read to learn the outcome.
-say zh $ISOLATED 丢弃了 `left`，复制了 `right`。`left` 从未返回 `OK`，所以不算丢数据。超时之后，要再读一次才知道结果。
+say en $ISOLATED dropped “left” and copied “right”. You never got `OK` for “left”, so no promise was broken. But a write that times out can also commit later.
+say zh $ISOLATED 丢弃了 `left`，复制了 `right`。`left` 从未返回 `OK`，所以不算丢数据。不过，超时的写入也可能稍后才提交。
 pace fast
 close [client 2]
 $ etcdctl get hello
