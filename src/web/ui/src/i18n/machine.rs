@@ -134,12 +134,12 @@ texts! {
                  that its database has already applied. Try that flag on another member."
             }
             Exit::LogDamaged => {
-                "This member's data is corrupted. Wipe the disk, then remove the member from the \
-                 cluster and add it again. It will get a full copy of the data from the leader."
+                "This member's data is corrupted. Remove the member from the cluster, then wipe \
+                 its disk and add it again. It will get a full copy of the data from the leader."
             }
             Exit::Bootstrapped(_) => {
-                "This member has lost its data, so it can't rejoin with its old ID. Remove it from \
-                 the cluster and add it again."
+                "This member has lost its data, so it must not rejoin with its old ID. Remove it \
+                 from the cluster and add it again."
             }
             Exit::Removed => {
                 "To bring this member back, wipe its disk and add it again. It will get a new ID."
@@ -157,10 +157,10 @@ texts! {
                  请改在其他成员上使用该参数。"
             }
             Exit::LogDamaged => {
-                "该成员的数据已损坏。请清空磁盘，将其移出集群后重新添加，Leader 会同步全部数据。"
+                "该成员的数据已损坏。请将其移出集群，清空磁盘后重新添加，Leader 会同步全部数据。"
             }
             Exit::Bootstrapped(_) => {
-                "该成员的数据已丢失，无法用原来的 ID 重新加入。请将其移出集群后重新添加。"
+                "该成员的数据已丢失，不该用原来的 ID 重新加入。请将其移出集群后重新添加。"
             }
             Exit::Removed => "要恢复该成员，请清空磁盘后重新添加。它会获得新的 ID。",
             Exit::LogLost { .. } => {
