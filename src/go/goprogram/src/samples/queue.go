@@ -1,4 +1,4 @@
-// A distributed queue: two workers take the oldest job; a transaction sees that nobody takes it twice.
+// A distributed queue: a job stays in etcd until it is done, so a worker's crash cannot lose it.
 package main
 
 import (
@@ -9,29 +9,55 @@ import (
 	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
+	"go.etcd.io/etcd/client/v3/concurrency"
 )
 
-// take deletes the oldest job and gives it back; nothing if there is none.
-func take(cli *clientv3.Client) string {
+// work runs unclaimed jobs, oldest first, until the queue is empty.
+func work(cli *clientv3.Client, name string) {
+	ctx := context.Background()
+	session, err := concurrency.NewSession(cli, concurrency.WithTTL(5))
+	if err != nil {
+		log.Fatal(err)
+	}
+	defer session.Close()
+
+	oldestFirst := clientv3.WithSort(clientv3.SortByCreateRevision, clientv3.SortAscend)
 	for {
-		oldest, err := cli.Get(context.Background(), "jobs/", clientv3.WithFirstCreate()...)
+		jobs, err := cli.Get(ctx, "jobs/", clientv3.WithPrefix(), oldestFirst)
 		if err != nil {
 			log.Fatal(err)
 		}
-		if len(oldest.Kvs) == 0 {
-			return ""
+		if len(jobs.Kvs) == 0 {
+			return
 		}
-		key := string(oldest.Kvs[0].Key)
-		done, err := cli.Txn(context.Background()).
-			If(clientv3.Compare(clientv3.Version(key), ">", 0)).
-			Then(clientv3.OpDelete(key)).
-			Commit()
-		if err != nil {
-			log.Fatal(err)
+		for _, job := range jobs.Kvs {
+			key := string(job.Key)
+			claim := "running/" + key
+			unchanged := clientv3.Compare(clientv3.ModRevision(key), "=", job.ModRevision)
+			// The claim has a lease and the job has none. If this worker crashes, another one takes over.
+			claimed, err := cli.Txn(ctx).
+				If(unchanged, clientv3.Compare(clientv3.CreateRevision(claim), "=", 0)).
+				Then(clientv3.OpPut(claim, name, clientv3.WithLease(session.Lease()))).
+				Commit()
+			if err != nil {
+				log.Fatal(err)
+			}
+			if !claimed.Succeeded {
+				continue
+			}
+			fmt.Println(name, "does:", string(job.Value))
+			time.Sleep(400 * time.Millisecond)
+
+			// Delete the finished job, unless the claim has expired in the meantime.
+			_, err = cli.Txn(ctx).
+				If(clientv3.Compare(clientv3.CreateRevision(claim), "=", claimed.Header.Revision)).
+				Then(clientv3.OpDelete(key), clientv3.OpDelete(claim)).
+				Commit()
+			if err != nil {
+				log.Fatal(err)
+			}
 		}
-		if done.Succeeded {
-			return string(oldest.Kvs[0].Value)
-		}
+		time.Sleep(200 * time.Millisecond)
 	}
 }
 
@@ -52,12 +78,9 @@ func main() {
 		workers.Add(1)
 		go func(name string) {
 			defer workers.Done()
-			for job := take(cli); job != ""; job = take(cli) {
-				fmt.Println(name, "does:", job)
-				time.Sleep(100 * time.Millisecond)
-			}
+			work(cli, name)
 		}(name)
-		time.Sleep(50 * time.Millisecond)
+		time.Sleep(200 * time.Millisecond)
 	}
 	workers.Wait()
 }
