@@ -70,13 +70,13 @@ sentences! {
     #[derive(Clone, Debug, PartialEq, Eq)]
     pub enum JoinError;
 
-    /// Real etcd would start a separate cluster with these flags, but the simulation supports only
-    /// one cluster.
+    /// Real etcd would exit or run with a different cluster ID with these flags. The simulation
+    /// supports only one cluster.
     NewCluster(name: String)
-        "{name} was not started: without --initial-cluster-state=existing it would create a \
-         separate cluster. Run sim start {name}, or start etcd with the settings printed by \
+        "{name} was not started: without --initial-cluster-state=existing it would fail to \
+         join the cluster. Run sim start {name}, or start etcd with the settings printed by \
          etcdctl member add",
-        "{name} 没有启动：缺少 --initial-cluster-state=existing，它会另建一个集群。请把 member add \
+        "{name} 没有启动：缺少 --initial-cluster-state=existing，它无法加入集群。请把 member add \
          输出的设置传给 etcd，或者输入 sim start {name}，效果相同";
     /// etcd rejects the flags. Holds the member's name and etcd's error message.
     Rejected(name: String, error: String) "{name} exited: {error}", "{name} 退出：{error}";
@@ -123,10 +123,10 @@ sentences! { Remedy<'_>:
         "free up disk space with sim disk {name} free, then run sim restart {name}",
         "请先腾出空间：sim disk {name} free，再输入 sim restart {name}";
     Self(name, Exit::Bootstrapped(id)) => [name, id]
-        "this member has lost its data and can't rejoin with its old ID. To replace it, run \
+        "this member has lost its data and must not rejoin with its old ID. To replace it, run \
          etcdctl member remove {id}, then etcdctl member add {name} --peer-urls=…, then sim start \
          {name}",
-        "这个成员的数据已丢失，不能再用原来的 ID 加入集群。请依次运行 etcdctl member remove {id}、\
+        "这个成员的数据已丢失，不应再用原来的 ID 加入集群。请依次运行 etcdctl member remove {id}、\
          etcdctl member add {name} --peer-urls=… 和 sim start {name} 来替换它";
     Self(name, Exit::LogDamaged) => [name]
         "this member's data is corrupt. To rebuild it from the other members, run sim disk {name} \
