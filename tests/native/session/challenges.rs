@@ -149,7 +149,8 @@ fn backup_challenge_is_solvable() {
 /// Returns a backup challenge's restore command as courses teach it, without the cluster flags.
 fn short_restore_command(task: Task, directory: &str) -> String {
     let solution = task.solution();
-    let full = solution.iter().find(|line| line.starts_with("etcdutl"));
+    let mut commands = solution.iter().flat_map(|line| line.split(" && "));
+    let full = commands.find(|command| command.starts_with("etcdutl"));
     let (start, _) = full
         .and_then(|line| line.split_once(" --"))
         .expect("the restore command has flags");

@@ -4,7 +4,10 @@
 //!
 //! A line of `procedures.txt` is `procedure/step COMMAND`, or `PLACEHOLDER DEFAULT`. Placeholders
 //! are words in capitals. One that has neither a value nor a default stays for the reader to fill
-//! in. The file has no comments because it is compiled into the app, so the reasons are here:
+//! in. A default may contain other placeholders. Lesson files refer to steps and placeholders by
+//! name and run them in the simulator's shell, so keep the names, and use only what that shell has.
+//!
+//! The file has no comments because it is compiled into the app, so the reasons are here:
 //!
 //! * **`reclaim-space/compact`**: without `--physical`, etcd responds before it has deleted
 //!   anything, and the defragmentation that follows frees almost nothing. etcdctl's default timeout
@@ -22,7 +25,21 @@
 //! * **`restore/restore`**: without the three cluster flags, each member becomes a separate cluster
 //!   with the peer URL `http://localhost:2380`. The last two flags make clients discard their
 //!   caches instead of keeping objects that the backup lacks.
-//! * **`move-data`** renames the data directory instead of deleting it, so a mistake loses nothing.
+//! * **The staging directory in that step**: etcdutl rejects a directory that contains anything,
+//!   even `lost+found`, and leaves files behind when it fails. `chown` runs only if the data
+//!   directory belongs to another user, which is never the case in the simulator.
+//! * **`move-data`** renames the data instead of deleting it, so a mistake loses nothing. It
+//!   renames `member`, because the data directory may be a mount point. Pasted lines run even after
+//!   an earlier one has failed, so the step itself checks that no process has the database open.
+//!   `-ef` compares inodes, so it also finds an etcd in a container, and needs no `fuser` or `lsof`.
+//! * **`replace-member/start`**: `MEMBER_FLAGS` stands for the member's existing flags, including
+//!   its TLS and listen flags. The default fits only a member with plain HTTP and IP addresses, as
+//!   in the simulator. Advice for real clusters must override it.
+//! * **`compare-hashes`**: without `--rev`, each member hashes its own latest revision, so healthy
+//!   members differ while clients write.
+//! * **`stop-control-plane`** tries crictl before it stops anything, and the wait fails if crictl
+//!   does. The spaces in the pattern exclude containers such as `etcd-backup`. The wait names bash
+//!   because a shell without `[[` would end the loop at once and report success.
 
 const PROCEDURES: &str = include_str!("procedures.txt");
 
@@ -88,8 +105,13 @@ fn fill_placeholders(command: &str, values: &[(&str, &str)]) -> String {
     for part in command.split_inclusive(|ch| !is_placeholder_char(ch)) {
         let word = part.trim_end_matches(|ch| !is_placeholder_char(ch));
         let given = values.iter().find(|(name, _)| *name == word).copied();
-        let value = given.or_else(|| procedure_entries().find(|(name, _)| *name == word));
-        filled += value.map_or(word, |(_, value)| value);
+        if let Some((_, value)) = given {
+            filled += value;
+        } else if let Some((_, default)) = procedure_entries().find(|(name, _)| *name == word) {
+            filled += &fill_placeholders(default, values);
+        } else {
+            filled += word;
+        }
         filled += &part[word.len()..];
     }
     filled
@@ -121,6 +143,37 @@ mod tests {
             expand_procedure_reference("reclaim-space").map(|all| all.len()),
             Some(3)
         );
+    }
+
+    #[test]
+    fn placeholders_are_filled_in_defaults_but_not_in_given_values() {
+        let start = |values| command("replace-member/start", values);
+        assert!(start(&[("NAME", "a")]).starts_with("etcd --name=a "));
+        assert!(start(&[("NAME", "a"), ("MEMBER_FLAGS", "NAME")]).starts_with("etcd NAME "));
+    }
+
+    #[test]
+    fn references_in_existing_lesson_files_stay_valid() {
+        for reference in [
+            "reclaim-space/compact REVISION=1",
+            "reclaim-space/defragment",
+            "reclaim-space/disarm",
+            "log-in/root PASSWORD=a",
+            "replace-member/remove MEMBER_ID=a",
+            "replace-member/move-data DATA_DIR=a",
+            "replace-member/add NAME=a PEER_URL=b",
+            "replace-member/start NAME=a DATA_DIR=b INITIAL_CLUSTER=c PEER_URL=d CLIENT_URL=e",
+            "restore/move-data DATA_DIR=a",
+            "restore/restore SNAPSHOT=a DATA_DIR=b NAME=c INITIAL_CLUSTER=d PEER_URL=e",
+            "restore-single-node/restore SNAPSHOT=a NEW_DATA_DIR=b",
+            "move-leader/move LEADER_URL=a MEMBER_ID=b",
+            "stop-control-plane/stop",
+            "stop-control-plane/wait",
+            "start-control-plane/start",
+        ] {
+            let commands = expand_procedure_reference(reference);
+            assert_eq!(commands.map(|all| all.len()), Some(1), "{reference}");
+        }
     }
 
     #[test]
