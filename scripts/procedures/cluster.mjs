@@ -30,10 +30,13 @@ const START_TIMEOUT_MS = 60_000;
 
 /**
  * @param {number} count
+ * @param {number} [firstPort] The first of `count` consecutive ports. By default, the system picks them.
  * @returns {Promise<string[]>} URLs of distinct unused ports.
  */
-async function unusedUrls(count) {
-  const servers = Array.from({ length: count }, () => createServer().listen(0, "127.0.0.1"));
+export async function unusedUrls(count, firstPort) {
+  const servers = Array.from({ length: count }, (_, index) =>
+    createServer().listen(firstPort ? firstPort + index : 0, "127.0.0.1"),
+  );
   await Promise.all(servers.map((server) => once(server, "listening")));
   const ports = servers.map((server) => /** @type {import("node:net").AddressInfo} */ (server.address()).port);
   await Promise.all(servers.map((server) => once(server.close(), "close")));
@@ -76,16 +79,6 @@ export class Cluster {
   }
 
   /**
-   * Creates a cluster without starting it.
-   * @param {string} bin
-   * @param {number} size
-   * @param {string} flags
-   */
-  static async create(bin, size, flags) {
-    return new Cluster(bin, await unusedUrls(2 * size), flags);
-  }
-
-  /**
    * Runs a script in bash.
    * @param {string} script
    * @param {Record<string, string>} [env]
@@ -95,6 +88,8 @@ export class Cluster {
     const { status, stdout, stderr } = spawnSync("bash", ["-c", script], {
       cwd: this.directory,
       env: { ...this.env, ...env },
+      // With a socket as its input, bash reads ~/.bashrc, which may point etcdctl at another cluster.
+      stdio: ["ignore", "pipe", "pipe"],
       encoding: "utf8",
       maxBuffer: 1 << 26,
     });
@@ -113,17 +108,27 @@ export class Cluster {
   }
 
   /**
+   * Returns the flags that the member's unit or manifest would contain.
+   * @param {Member} member
+   */
+  flagsOf({ name, dataDir, clientUrl, peerUrl }) {
+    /** @param {string} url */
+    const listenUrl = (url) => url.replace(new URL(url).hostname, "127.0.0.1");
+    return (
+      `--name=${name} --data-dir=${dataDir} --initial-cluster=${this.initialCluster} --initial-cluster-state=new ` +
+      `--initial-advertise-peer-urls=${peerUrl} --listen-peer-urls=${listenUrl(peerUrl)} ` +
+      `--advertise-client-urls=${clientUrl} --listen-client-urls=${listenUrl(clientUrl)} ${this.flags}`
+    );
+  }
+
+  /**
    * Starts a member, by default with its original command line.
    * @param {Member} member
    * @param {string} [command]
    */
   start(member, command) {
-    const { name, dataDir, clientUrl, peerUrl } = member;
-    const original =
-      `etcd --name=${name} --data-dir=${dataDir} --initial-cluster=${this.initialCluster} ${this.flags} ` +
-      `--initial-advertise-peer-urls=${peerUrl} --listen-peer-urls=${peerUrl} ` +
-      `--advertise-client-urls=${clientUrl} --listen-client-urls=${clientUrl}`;
-    const log = openSync(join(this.directory, `${name}.log`), "w");
+    const original = `etcd ${this.flagsOf(member)}`;
+    const log = openSync(join(this.directory, `${member.name}.log`), "w");
     member.process = spawn("bash", ["-c", `exec ${command ?? original}`], {
       cwd: this.directory,
       env: { PATH: this.env.PATH },
@@ -193,23 +198,5 @@ export class Cluster {
         clusterId: field("ClusterID"),
       };
     });
-  }
-
-  /**
-   * Writes values of 1 kB, 100 in each transaction, until the NOSPACE alarm is raised.
-   * @param {(count: number) => string} keyOf Returns the key of the nth write.
-   */
-  async fill(keyOf) {
-    const value = btoa("x".repeat(1000));
-    for (let count = 0; ; count += 100) {
-      const success = Array.from({ length: 100 }, (_, offset) => ({
-        requestPut: { key: btoa(keyOf(count + offset)), value },
-      }));
-      const request = { method: "POST", body: JSON.stringify({ success }) };
-      const response = await fetch(`${this.members[0].clientUrl}/v3/kv/txn`, request);
-      const body = await response.text();
-      if (body.includes("database space exceeded")) return;
-      if (!response.ok) throw new Error(body);
-    }
   }
 }

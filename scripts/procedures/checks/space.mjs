@@ -1,0 +1,132 @@
+// Checks of reclaim-space and log-in.
+
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+
+import { waitFor } from "../cluster.mjs";
+import { putAll } from "../gateway.mjs";
+import { options } from "../options.mjs";
+import { procedure, withoutFlag } from "../runbook.mjs";
+
+/** @typedef {import("../deployment.mjs").Deployment} Deployment */
+
+const ROOT = fileURLToPath(new URL("../../..", import.meta.url));
+
+/**
+ * Writes values of 1 kB, 100 in each transaction, until the NOSPACE alarm is raised.
+ * @param {Deployment} cluster
+ * @param {(count: number) => string} keyOf Returns the key of the nth write.
+ */
+async function fill(cluster, keyOf) {
+  for (let count = 0; ; count += 100) {
+    const keys = Array.from({ length: 100 }, (_, offset) => keyOf(count + offset));
+    const { ok, body } = await putAll(cluster.members[0].clientUrl, cluster.tls, keys, "x".repeat(1000));
+    if (body.includes("database space exceeded")) return;
+    assert.ok(ok, body);
+  }
+}
+
+/**
+ * Checks that the members were defragmented one at a time, with the leader last.
+ * @param {Deployment} cluster
+ * @param {string | undefined} leaderUrl
+ */
+function assertDefragmentedInTurn(cluster, leaderUrl) {
+  const spans = cluster.members.map((member) => {
+    /** @param {string} message */
+    const time = (message) => new RegExp(`"ts":"([^"]+)".*"msg":"${message}"`).exec(cluster.log(member))?.[1] ?? "";
+    return { url: member.clientUrl, start: time("starting defragment"), end: time("finished defragment") };
+  });
+  spans.sort((a, b) => a.start.localeCompare(b.start));
+  assert.ok(spans[0].start, "a member was not defragmented");
+  spans.slice(1).forEach(({ start }, index) => assert.ok(start >= spans[index].end, "defragmentations overlapped"));
+  assert.equal(spans.at(-1)?.url, leaderUrl, "the leader was not defragmented last");
+}
+
+/**
+ * Checks each member's size, and that writes succeed without raising the alarm again.
+ * @param {Deployment} cluster
+ * @param {number} maxBytes
+ * @param {Record<string, string>} [env]
+ */
+function assertReclaimed(cluster, maxBytes, env) {
+  const sizes = cluster.status(env).map(({ bytes }) => bytes);
+  console.log(`  sizes afterwards: ${sizes.join(", ")} bytes; allowed: ${maxBytes}`);
+  assert.ok(sizes.every((bytes) => bytes <= maxBytes), "a member's database is larger than predicted");
+  assert.equal(cluster.must("etcdctl put a 1; etcdctl put a 2; etcdctl alarm list", env), "OK\nOK\n");
+}
+
+/** @param {Deployment} cluster */
+export async function reportShrinksFullDatabaseWithAuth(cluster) {
+  // The writer has no password, and the predicted size holds only for the data in the snapshot.
+  await cluster.stopWriter();
+  const root = { ETCDCTL_USER: "root:PASSWORD" };
+  await fill(cluster, (count) => `/key/${count % 100}`);
+  cluster.must("etcdctl user add root:PASSWORD; etcdctl user grant-role root root; etcdctl auth enable");
+  cluster.must("etcdctl snapshot save full.db", root);
+  const [program, ...prefix] = options.etcdscope ? [options.etcdscope] : ["cargo", "run", "--quiet", "--"];
+  const args = [...prefix, "db", join(cluster.directory, "full.db"), "--json"];
+  const json = execFileSync(program, args, { cwd: ROOT, encoding: "utf8", maxBuffer: 1 << 26 });
+  /** @type {{fileBytes: number, advice: {line: string, leavesBytes: number}[]}} */
+  const { fileBytes, advice } = JSON.parse(json);
+  const promised = advice[advice.length - 1].leavesBytes;
+  console.log(`  the report predicts that the file shrinks from ${fileBytes} to ${promised} bytes`);
+  assert.ok(fileBytes >= 0.9 * cluster.quotaBytes);
+  // With TLS, the report starts with kubeadm's settings, which a reader replaces with their own.
+  const lines = advice.map(({ line }) => line).filter((line) => !line.includes("/etc/kubernetes/pki"));
+  const script = withoutFlag(lines.join("\n"));
+  assert.doesNotMatch(script, /:2379\b/, "the commands must not reach another cluster");
+  assert.ok(script.includes(procedure("log-in")));
+  const leader = cluster.status(root).find(({ isLeader }) => isLeader);
+  cluster.must(script);
+  assertReclaimed(cluster, Math.round(promised * 1.1), root);
+  assertDefragmentedInTurn(cluster, leader?.url);
+}
+
+/** @param {Deployment} cluster */
+export async function reclaimSpaceAfterDeletingKeys(cluster) {
+  // This member compacts more slowly than the one that receives the request.
+  await cluster.kill(cluster.members[2]);
+  cluster.flags += " --compaction-sleep-interval=100ms";
+  cluster.start(cluster.members[2]);
+  await cluster.waitUntilHealthy();
+  await fill(cluster, (count) => `/key/${count}`);
+  cluster.must("etcdctl del /key/ --prefix --command-timeout=10m");
+  const leader = cluster.status().find(({ isLeader }) => isLeader);
+  cluster.must(procedure("reclaim-space"));
+  // etcd 3.7 keeps the tombstones of the compacted revision itself: 40 bytes or so for each key.
+  assertReclaimed(cluster, cluster.quotaBytes / 10);
+  assertDefragmentedInTurn(cluster, leader?.url);
+}
+
+/** @param {Deployment} cluster */
+export async function largerQuotaThenDisarm(cluster) {
+  await fill(cluster, (count) => `/key/${count}`);
+  cluster.flags += ` --quota-backend-bytes=${2 * cluster.quotaBytes}`;
+  for (const member of cluster.members) {
+    await cluster.kill(member);
+    cluster.start(member);
+    await waitFor(member.name, () => cluster.run("etcdctl get a", { ETCDCTL_ENDPOINTS: member.clientUrl }).ok);
+  }
+  cluster.must(procedure("reclaim-space/disarm"));
+  assertReclaimed(cluster, 2 * cluster.quotaBytes);
+}
+
+/** @param {Deployment} cluster */
+export async function defragmentDoesNotStartWhileMemberIsDown(cluster) {
+  await cluster.kill(cluster.members[2]);
+  assert.equal(cluster.run(procedure("reclaim-space/defragment")).ok, false);
+  for (const member of cluster.members) assert.doesNotMatch(cluster.log(member), /starting defragment/);
+}
+
+/** @param {Deployment} cluster */
+export async function reclaimSpaceDiscardsNothingWithoutAwk(cluster) {
+  cluster.must("etcdctl put a 1; etcdctl put a 2");
+  const env = cluster.withoutProgram("awk");
+  assert.equal(cluster.run(procedure("reclaim-space/compact"), env).ok, false);
+  assert.match(cluster.run(procedure("reclaim-space/defragment"), env).output, /awk: command not found/);
+  cluster.must("etcdctl get a --rev=1");
+  for (const member of cluster.members) assert.doesNotMatch(cluster.log(member), /starting defragment/);
+}

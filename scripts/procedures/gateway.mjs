@@ -1,0 +1,25 @@
+// Writes keys through etcd's JSON gateway, which is much cheaper than one etcdctl process per write.
+
+import { once } from "node:events";
+import http from "node:http";
+import https from "node:https";
+import { text } from "node:stream/consumers";
+
+/** @typedef {{ca: string, cert: string, key: string}} Credentials */
+
+const TIMEOUT_MS = 10_000;
+
+/**
+ * Sets all `keys` to `value` in one transaction. Throws if the member can't be reached.
+ * @param {string} url
+ * @param {Credentials | undefined} tls
+ * @param {string[]} keys
+ * @param {string} value
+ */
+export async function putAll(url, tls, keys, value) {
+  const success = keys.map((key) => ({ requestPut: { key: btoa(key), value: btoa(value) } }));
+  const settings = { method: "POST", agent: false, signal: AbortSignal.timeout(TIMEOUT_MS), ...tls };
+  const request = (tls ? https : http).request(`${url}/v3/kv/txn`, settings);
+  const [response] = await once(request.end(JSON.stringify({ success })), "response");
+  return { ok: response.statusCode === 200, body: await text(response) };
+}
