@@ -127,6 +127,14 @@ fn log_line_matches_exactly_one_catalog_entry() {
             "database-damaged",
         ),
         (
+            "panic: assertion failed: Page expected to be: 4, but self identifies as 0",
+            "database-damaged",
+        ),
+        (
+            r#"{"level":"panic","msg":"failed to open database","error":"invalid database"}"#,
+            "database-damaged",
+        ),
+        (
             r#"{"level":"warn","msg":"lease keepalive response queue is full; dropping response send"}"#,
             "keep-alive-queue-full",
         ),
