@@ -19,6 +19,7 @@ mod lab_sheets;
 mod lecture_demos;
 mod legacy_input;
 mod lesson_drafts;
+mod lesson_editions;
 mod lesson_programs;
 mod lesson_search;
 mod lessons;

@@ -34,7 +34,27 @@ macro_rules! earlier_editions {
 }
 
 // One line per lesson, such as `"quorum" 1 2;`.
-earlier_editions! {}
+earlier_editions! {
+    "alone" 1;
+    "backup" 1;
+    "damaged" 1;
+    "disk" 1;
+    "election" 1;
+    "full" 1;
+    "go-register" 1;
+    "go-retry" 1;
+    "leases" 1;
+    "outage-partition" 1;
+    "paper-client" 1;
+    "paper-lease" 1;
+    "queue" 1;
+    "quorum" 1;
+    "redis-disk" 1;
+    "repair" 1;
+    "replace" 1;
+    "space" 1;
+    "watch" 1;
+}
 
 /// Returns the edition that new sessions of a built-in lesson use.
 pub fn current_edition(name: &str) -> u32 {

@@ -5,7 +5,16 @@
 
 /// Pairs of a current phrase and its released wording. A phrase has no placeholder, and is long
 /// enough not to occur in any other output.
-const REWORDED: &[(&str, &str)] = &[];
+const REWORDED: &[(&str, &str)] = &[
+    (
+        "has lost its data and must not rejoin",
+        "has lost its data and can't rejoin",
+    ),
+    (
+        "existing it would fail to join the cluster",
+        "existing it would create a separate cluster",
+    ),
+];
 
 /// Converts a message to its released wording. Returns `None` if it was never reworded.
 pub(crate) fn released_wording(message: &str) -> Option<String> {

@@ -1,0 +1,74 @@
+// Sessions and homework that began with an earlier edition of a lesson keep that edition.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { deflateRawSync } from "node:zlib";
+
+import { Student } from "../lessons.mjs";
+
+const read = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
+const releasedHomework = (lesson) => read(`homework/2926b7da/${lesson}.homework`);
+const scriptOf = (homework) => [...homework.matchAll(/^\| ?(.*\n)/gm)].map(([, line]) => line).join("");
+
+/** The queue lesson has three steps in its first edition. */
+const RELEASED_STEPS = 3;
+const CURRENT_STEPS = read("../src/app/session/src/lesson/course/queue.story").match(/^step$/gm).length;
+
+function hasSteps(user, count) {
+  const steps = user.page.getByRole("button", { name: /^Step \d+:/ });
+  return user.until(async () => (await steps.count()) === count, `the lesson does not have ${count} steps`);
+}
+
+async function savedSession(browser, base) {
+  const link = deflateRawSync(scriptOf(releasedHomework("queue"))).toString("base64url");
+  const user = await Student.open(browser, base, { query: `&mode=lessons#v1,${link}` });
+  await hasSteps(user, RELEASED_STEPS);
+  await user.button("Start the new edition").click();
+  await hasSteps(user, CURRENT_STEPS);
+  assert.equal(await user.byTestId("edition-notice").count(), 0);
+  await user.leave();
+}
+
+async function handIn(browser, base, { name, storedAnswers, steps }) {
+  const prepare = (page) => storedAnswers && page.addInitScript((answers) => (localStorage["etcdscope.homework.queue"] ??= answers), storedAnswers);
+  const student = await Student.open(browser, base, { query: "&mode=learn&homework=queue", prepare });
+  await student.byTestId("homework").getByLabel("Your name").fill(name);
+  await student.finishStep();
+  await student.page.reload();
+  await hasSteps(student, steps);
+  await student.page.locator("[data-act=hand-in]").click();
+  const download = student.page.waitForEvent("download");
+  await student.page.getByRole("link", { name: "Save file" }).click();
+  const file = readFileSync(await (await download).path(), "utf8");
+  await student.leave();
+  return file;
+}
+
+async function mixedClass(browser, base) {
+  const begun = await handIn(browser, base, { name: "Bo", storedAnswers: "1 1:0:1", steps: RELEASED_STEPS });
+  const fresh = await handIn(browser, base, { name: "Cy", steps: CURRENT_STEPS });
+  assert.match(begun, /^edition 1\nanswer 2 1$/m);
+  assert.match(fresh, /^edition [2-9]$/m);
+
+  const teacher = await Student.open(browser, base, { query: "&submissions" });
+  const toFile = (text, index) => ({ name: `${index}.homework`, mimeType: "text/plain", buffer: Buffer.from(text) });
+  await teacher.page.getByLabel("Open files…").setInputFiles([releasedHomework("queue"), begun, fresh].map(toFile));
+  await teacher.page.locator(".class-summary").getByText("3 of 3 checked, 0 with problems", { exact: true }).waitFor();
+  const tables = await teacher.byTestId("class-homework").evaluateAll((all) =>
+    all.map((table) => [...table.querySelectorAll("tbody tr")].map(({ cells }) => `${cells[0].textContent} ${cells[1].textContent}`)));
+  assert.deepEqual(tables, [["Ada 2/3", "Bo 1/3"], [`Cy 1/${CURRENT_STEPS}`]]);
+  await teacher.leave();
+}
+
+async function ddMatchesNativeBuild(browser, base) {
+  const user = await Student.open(browser, base, { query: "&mode=workbench" });
+  await user.page.evaluate((script) => window.etcdscope.open(script), read("scripts/released/dd.txt"));
+  assert.equal(await user.hash(), read("scripts/editions.txt").match(/dd\.txt \w+ (\w+)/)[1]);
+  await user.leave();
+}
+
+export const visits = [
+  ["editions: a saved session keeps its edition, and offers the new one", savedSession],
+  ["editions: homework of two editions is graded separately", mixedClass],
+  ["editions: a session that runs dd has the same hash as natively", ddMatchesNativeBuild, { replay: true }],
+];

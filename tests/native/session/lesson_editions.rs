@@ -1,0 +1,189 @@
+//! Tests that homework and sessions keep the edition of their lesson. `tests/homework` has a
+//! directory of submissions for each release, and its files must never change.
+
+use std::{
+    fs,
+    path::{Path, PathBuf},
+    process::Command,
+};
+
+use bytes::Bytes;
+use etcdscope::{
+    cli::lesson::whole,
+    proof::lessons,
+    session::{
+        Action, Seek, Session,
+        homework::{Homework, HomeworkError},
+        lesson::{FILES, FIRST_EDITION, base_lesson_name, current_edition, edition_file_name},
+        script::Playback,
+    },
+    units::Micros,
+};
+use sha2::{Digest, Sha256};
+
+use super::{lessons::all_lessons, run};
+
+fn list(directory: &Path, is_wanted: impl Fn(&PathBuf) -> bool) -> Vec<PathBuf> {
+    let entries = fs::read_dir(directory).expect("the directory exists");
+    let paths: Vec<_> = entries
+        .flatten()
+        .map(|entry| entry.path())
+        .filter(is_wanted)
+        .collect();
+    assert!(!paths.is_empty(), "{} is empty", directory.display());
+    paths
+}
+
+fn releases() -> Vec<PathBuf> {
+    list(Path::new("tests/homework"), |path| path.is_dir())
+}
+
+fn read(path: &Path) -> String {
+    fs::read_to_string(path).expect("the file is readable")
+}
+
+fn submissions(release: &Path) -> Vec<Homework> {
+    let paths = list(release, |path| {
+        path.extension() == Some("homework".as_ref())
+    });
+    paths
+        .iter()
+        .map(|path| Homework::parse(&read(path)).expect("valid homework"))
+        .collect()
+}
+
+fn lesson_database() -> Bytes {
+    let database = all_lessons().into_iter().find_map(|lesson| lesson.database);
+    database
+        .expect("a lesson starts from a snapshot")
+        .bytes
+        .into()
+}
+
+#[test]
+fn released_homework_keeps_its_verdict_steps_and_score() {
+    for release in releases() {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_etcdscope"));
+        let output = command
+            .arg("sheet")
+            .arg(&release)
+            .output()
+            .expect("the binary starts");
+        assert_eq!(String::from_utf8_lossy(&output.stderr), "");
+        assert_eq!(
+            String::from_utf8_lossy(&output.stdout),
+            read(&release.join("results.log"))
+        );
+    }
+}
+
+#[test]
+fn released_homework_is_graded_with_the_released_text() {
+    let (database, mut changed) = (lesson_database(), Vec::new());
+    for release in releases() {
+        let digests = read(&release.join("lessons.sha256"));
+        for homework in submissions(&release) {
+            let name = base_lesson_name(homework.lesson.as_ref().expect("a built-in lesson"));
+            let file = format!("{name}.story");
+            let (_, current) = FILES.iter().find(|(name, _)| *name == file).expect(&file);
+            let grade = homework.grade(current, Some(&database)).expect(&file);
+            if !digests.contains(&format!(
+                "{:x}  {file}\n",
+                Sha256::digest(grade.lesson_text)
+            )) {
+                changed.push(file);
+            }
+        }
+    }
+    assert!(
+        changed.is_empty(),
+        "These lessons changed, but their released edition was not kept: {changed:?}. See \"Change \
+         a lesson\" in docs/contributing.md."
+    );
+}
+
+/// Grading ignores a hash from another engine edition, so this compares the hashes directly.
+#[test]
+fn released_homework_replays_to_its_state_hash() {
+    let (database, mut diverged) = (lesson_database(), Vec::new());
+    for homework in releases().iter().flat_map(|release| submissions(release)) {
+        let mut playback = Playback::new(&homework.script).expect("a valid script");
+        playback.supply_file(&database);
+        while !playback
+            .play_next_events(u64::MAX)
+            .expect("the script replays")
+        {}
+        let recorded = playback.recording().hash.expect("the script has a hash");
+        if playback.into_session().hash() != recorded.state {
+            diverged.extend(homework.lesson);
+        }
+    }
+    // In the browser, `dd` of release 2926b7da printed a wrong speed.
+    assert_eq!(diverged, ["space"]);
+}
+
+#[test]
+fn session_and_homework_keep_their_edition() {
+    let mut revised = all_lessons();
+    revised.retain(|lesson| lesson.edition() > FIRST_EDITION);
+    assert!(!revised.is_empty());
+    for lesson in revised {
+        let current = current_edition(&lesson.name);
+        assert_eq!(
+            edition_file_name(&lesson.name, current),
+            format!("{}.story", lesson.name)
+        );
+        for edition in [FIRST_EDITION, current, current + 1] {
+            let mut session = lesson
+                .clone()
+                .with_edition(edition)
+                .open()
+                .expect("the lesson opens");
+            run(&mut session, "rm -f .lesson-edition");
+            session
+                .apply(Action::Seek(Seek::To(Micros::ZERO)))
+                .expect("the session rewinds");
+            assert_eq!(session.lesson_edition(), edition, "{}", lesson.name);
+
+            let homework = Homework::new(&session, "Ada", Vec::new()).expect("a short session");
+            let text = homework.to_string();
+            assert!(text.contains(&format!("\nedition {edition}\n")), "{text}");
+            if lesson.database.is_none() {
+                let restored = Session::from_script(&homework.script).expect("the session replays");
+                assert_eq!(restored.lesson_edition(), edition, "{}", lesson.name);
+            }
+            let expected = (edition <= current).then_some(homework);
+            assert_eq!(
+                Homework::parse(&text),
+                expected.ok_or(HomeworkError::UnsupportedVersion)
+            );
+        }
+    }
+}
+
+/// An earlier edition uses today's procedures and Go programs.
+#[test]
+fn earlier_editions_can_still_be_finished() {
+    let source = Path::new("src/app/session/src/lesson");
+    let directory = tempfile::tempdir().expect("a temporary directory");
+    let copy = |from: &Path, name: &str| {
+        let to = directory.path().join(name);
+        fs::copy(from, &to).expect("the file can be copied");
+        to
+    };
+    copy(&source.join("course/shop.db.gz"), "shop.db.gz");
+    for path in list(&source.join("editions"), |_| true) {
+        let stem = path.file_stem().expect("a file").to_string_lossy();
+        let (name, edition) = stem.split_once('.').expect("NAME.NUMBER.story");
+        let edition = edition.parse().expect("an edition number");
+        assert!(
+            edition < current_edition(name),
+            "{stem} is missing from edition.rs"
+        );
+        let file = copy(&path, &format!("{name}.story"));
+        let lesson = whole(&file.to_string_lossy())
+            .expect(&stem)
+            .with_edition(edition);
+        lessons::check_main_solution(&lesson).expect(&stem);
+    }
+}
