@@ -1,4 +1,4 @@
-//! Plays every probe (a small client program) against every fault. The probes of one fault share a
+//! Plays every probe (a small client program) against every fault. The probes of one group share a
 //! cluster: they all prepare, then the fault is injected, and then they all continue.
 
 use std::{cell::RefCell, path::Path, time::Duration};
@@ -110,10 +110,9 @@ impl Client {
 }
 
 impl Fault {
-    /// Runs all probes. Real etcd waits for its HTTP requests before it starts to drain its gRPC
-    /// connections, so the two protocols get separate clusters.
+    /// Runs each group of probes on a cluster of its own.
     pub(super) async fn run(&self, etcd: Option<&Path>) -> Vec<Outcome> {
-        let runs = [probes::GRPC, probes::GATEWAY].map(|probes| self.run_probes(etcd, probes));
+        let runs = probes::GROUPS.map(|probes| self.run_probes(etcd, probes));
         join_all(runs).await.concat()
     }
 

@@ -2,9 +2,9 @@
 //! `etcdscope-serve` as against three real etcd processes.
 //!
 //! The outcomes of real etcd are kept in the `.recorded` files, one `SCENARIO => OUTCOME` per line.
-//! If `ETCD` names an etcd binary, the tests run against that instead and add its outcomes to the
-//! files. A scenario whose outcome depends on a race in real etcd thus gets several lines, and the
-//! server must match one of them.
+//! If `RECORD_FROM_ETCD` names an etcd binary, the tests run against that instead, add its outcomes
+//! to the files, and fail. A scenario whose outcome depends on a race in real etcd thus gets several
+//! lines, and the server must match one of them.
 
 mod cluster;
 mod faults;
@@ -29,7 +29,7 @@ type Outcome = (String, String);
 const SEPARATOR: &str = " => ";
 
 fn real_etcd() -> Option<PathBuf> {
-    env::var_os("ETCD").map(PathBuf::from)
+    env::var_os("RECORD_FROM_ETCD").map(PathBuf::from)
 }
 
 /// Compares the outcomes with a recording, or adds them to it if they come from real etcd.
@@ -48,7 +48,8 @@ fn compare_or_record(file: &str, outcomes: &[Outcome]) {
         let lines = recorded
             .iter()
             .map(|(name, seen)| [name, SEPARATOR, seen, "\n"].concat());
-        return fs::write(path, lines.collect::<String>()).expect("the recording is writable");
+        fs::write(path, lines.collect::<String>()).expect("the recording is writable");
+        panic!("recorded {file} without testing the server: unset RECORD_FROM_ETCD to test it");
     }
     let mut differences = Vec::new();
     for (name, seen) in outcomes {

@@ -23,8 +23,15 @@ type ProbeResult = Result<String, String>;
 /// A response that takes longer than this waited for etcd's request timeout of 7 s.
 const SLOW_RESPONSE: Duration = Duration::from_secs(5);
 
+/// The probes, in groups that can share a cluster without affecting each other.
+///
+/// * etcd waits for its HTTP requests before it starts to drain its gRPC connections.
+/// * A member has one read index request in flight at a time. Without a quorum, the second of two
+///   linearizable reads waits for two request timeouts, so a group may send only one.
+pub(super) const GROUPS: [&[(&str, Probe)]; 3] = [GRPC, GATEWAY, SECOND_GATEWAY_READ];
+
 #[rustfmt::skip]
-pub(super) const GRPC: &[(&str, Probe)] = &[
+const GRPC: &[(&str, Probe)] = &[
     ("put", |c| Box::pin(unary(c, method::PUT, put(&c.key, 1)))),
     ("get", |c| Box::pin(unary(c, method::RANGE, get(&c.key)))),
     ("serializable get", |c| Box::pin(unary(c, method::RANGE, RangeRequest { serializable: true, ..get(&c.key) }))),
@@ -46,12 +53,16 @@ pub(super) const GRPC: &[(&str, Probe)] = &[
 ];
 
 #[rustfmt::skip]
-pub(super) const GATEWAY: &[(&str, Probe)] = &[
+const GATEWAY: &[(&str, Probe)] = &[
     ("gateway put", |c| Box::pin(gateway_call(c, "/v3/kv/put", None))),
     ("gateway get", |c| Box::pin(gateway_call(c, "/v3/kv/range", None))),
-    ("gateway get with a timeout", |c| Box::pin(gateway_call(c, "/v3/kv/range", Some("3S")))),
     ("new gateway watch", |c| Box::pin(new_gateway_watch(c))),
     ("open gateway watch", |c| Box::pin(open_gateway_watch(c))),
+];
+
+#[rustfmt::skip]
+const SECOND_GATEWAY_READ: &[(&str, Probe)] = &[
+    ("gateway get with a timeout", |c| Box::pin(gateway_call(c, "/v3/kv/range", Some("3S")))),
 ];
 
 fn txn(key: &str) -> TxnRequest {

@@ -14,7 +14,10 @@ use futures_util::{
 };
 use hyper::Method;
 use prost::Message;
-use tokio::{net::TcpStream, time::timeout};
+use tokio::{
+    net::TcpStream,
+    time::{Instant, timeout},
+};
 
 use super::{
     Outcome,
@@ -35,6 +38,7 @@ pub(super) struct Scenario(
 
 #[rustfmt::skip]
 pub(super) const SCENARIOS: &[Scenario] = &[
+    Scenario("a read behind another read, without a quorum", &[], |s| Box::pin(queued_read(s))),
     Scenario("an error before any message", &[], |s| Box::pin(trailers_only(s))),
     Scenario("gzip", &[], |s| Box::pin(compression(s))),
     Scenario("an oversized message header", &[], |s| Box::pin(oversized_header(s))),
@@ -110,6 +114,38 @@ impl Setup {
 
 fn status<T>(result: Result<T, String>) -> String {
     result.map_or_else(|error| error, |_| "OK".to_owned())
+}
+
+/// The first read gives up after a second, but the member's read index request goes on.
+async fn queued_read(setup: &Setup) -> Observed {
+    const REQUEST_TIMEOUT_SECONDS: u64 = 7;
+    let Setup {
+        cluster,
+        index,
+        port,
+        member,
+    } = setup;
+    for other in (0..3).filter(|other| other != index) {
+        cluster.signal(other, Signal::Kill).await;
+    }
+    poll_until(async || {
+        cluster
+            .status(*index)
+            .await
+            .filter(|status| status.leader == 0)
+    })
+    .await;
+    let start = Instant::now();
+    http::post(
+        *port,
+        "/v3/kv/range",
+        &[("Grpc-Timeout", "1S")],
+        r#"{"key":"YQ=="}"#,
+    )
+    .await?;
+    let second = status(member.unary::<()>(method::RANGE, &get("a")).await);
+    let timeouts = (start.elapsed().as_secs() + 1) / REQUEST_TIMEOUT_SECONDS;
+    Ok(format!("{second} after {timeouts} request timeouts"))
 }
 
 async fn trailers_only(setup: &Setup) -> Observed {

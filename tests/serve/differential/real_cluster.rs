@@ -35,7 +35,7 @@ impl RealCluster {
                 .args(flags)
                 .stderr(Stdio::null())
                 .spawn()
-                .expect("ETCD names an etcd binary")
+                .expect("the etcd binary starts")
         };
         Self {
             processes: (0..3).map(spawn).collect(),
