@@ -10,30 +10,37 @@ env:
   # Keep this equal to rust-version in Cargo.toml. tests/tooling checks that.
   RUSTUP_TOOLCHAIN: 1.95.0
 jobs:
+  # Runs the full tier, and uploads the zip of the site that it tested.
   site:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 60
-    steps:
-      - uses: actions/checkout@v6
-      - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --target wasm32-unknown-unknown
-      - run: scripts/build
-      - uses: actions/upload-artifact@v6
-        with:
-          name: site
-          path: dist/etcdscope.zip
+    uses: ./.github/workflows/test.yml
+    # A caller must grant what any called job declares, although a tag does not publish to Pages.
+    permissions:
+      contents: read
+      pages: write
+      id-token: write
   binaries:
     needs: site
     strategy:
       matrix:
-        # The oldest Linux runners, so that the binaries also run with an older glibc.
-        runner: [ubuntu-22.04, ubuntu-22.04-arm, macos-15, macos-15-intel]
+        include:
+          # Ubuntu 22.04 in a container, so that the binaries run with glibc 2.35.
+          - { runner: ubuntu-24.04, container: "buildpack-deps:jammy" }
+          - { runner: ubuntu-24.04-arm, container: "buildpack-deps:jammy" }
+          - { runner: macos-15 }
+          - { runner: macos-15-intel }
     runs-on: ${{ matrix.runner }}
+    container: ${{ matrix.container }}
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v6
       - uses: actions/download-artifact@v7
         with:
           name: site
+      - name: Install rustup
+        if: matrix.container
+        run: |
+          curl --proto '=https' -sSf https://sh.rustup.rs | sh -s -- -y --default-toolchain none
+          echo "$HOME/.cargo/bin" >>"$GITHUB_PATH"
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
       - run: scripts/pack-tool --site etcdscope.zip
       - uses: actions/upload-artifact@v6

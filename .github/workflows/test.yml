@@ -1,10 +1,13 @@
 # Runs the default test tier on pull requests and branches. On main it runs the full tier, and then
-# publishes the build that was tested to GitHub Pages.
+# publishes the build that was tested to GitHub Pages. release.yml calls it for a tag, and ships
+# the build that passed the full tier.
 name: test
 on:
   push:
+    branches: ["**"]
   pull_request:
   workflow_dispatch:
+  workflow_call:
 permissions:
   contents: read
 # One run per branch at a time, so that an older commit is never published after a newer one.
@@ -14,16 +17,30 @@ concurrency:
 env:
   # Keep this equal to rust-version in Cargo.toml. tests/tooling checks that.
   RUSTUP_TOOLCHAIN: 1.95.0
-  TEST_TIER: ${{ github.ref == 'refs/heads/main' && 'full' || 'default' }}
+  TEST_TIER: ${{ (github.ref == 'refs/heads/main' || github.ref_type == 'tag') && 'full' || 'default' }}
 jobs:
   test:
     runs-on: ubuntu-24.04
+    # Debian packages Firefox ESR and WebKit's WebDriver. Without them, the full tier skips tests and fails.
+    container:
+      image: rust:1.95.0-bookworm
+      options: --init --shm-size=2g
     timeout-minutes: 90
     permissions:
       contents: read
       pages: read
     steps:
       - uses: actions/checkout@v6
+        with:
+          # scripts/check-api reads the commit of the last release.
+          fetch-depth: 0
+      # The runner's user owns both directories, and git and Firefox refuse that when they run as root.
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE" && chown root "$HOME"
+      - uses: actions/setup-go@v6
+        if: env.TEST_TIER == 'full'
+        with:
+          go-version: stable
+          cache: false
       - uses: actions/setup-node@v6
         with:
           node-version: 22
@@ -56,6 +73,12 @@ jobs:
         uses: actions/upload-pages-artifact@v5
         with:
           path: dist
+      - if: github.ref_type == 'tag'
+        uses: actions/upload-artifact@v6
+        with:
+          name: site
+          path: dist/etcdscope.zip
+          if-no-files-found: error
   publish:
     needs: test
     if: github.ref == 'refs/heads/main'
