@@ -1,9 +1,7 @@
 // Starts the browser and opens pages that are watched: an error in the console or a request to
 // anywhere but the server's folder is remembered and fails the visit. Knows nothing of etcdscope.
 
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
@@ -36,19 +34,9 @@ export function launch() {
   return chromium.launch(OPTIONS);
 }
 
-/** A browser whose visitor has chosen another type size, in pixels. It has one context. */
-export async function launchWithFont(size) {
-  const profile = mkdtempSync(join(tmpdir(), "etcdscope-"));
-  mkdirSync(join(profile, "Default"));
-  const preferences = { webkit: { webprefs: { default_font_size: size } } };
-  writeFileSync(join(profile, "Default", "Preferences"), JSON.stringify(preferences));
-  const context = await chromium.launchPersistentContext(profile, { ...OPTIONS, viewport: null });
-  const close = async () => {
-    await context.close();
-    rmSync(profile, { recursive: true, force: true });
-  };
-  // A page opens beside its others; only the last closes the browser.
-  return { newContext: async () => ({ newPage: () => context.newPage(), close: async () => {} }), close };
+/** A browser whose visitor has chosen another type size, in pixels. */
+export function launchWithFont(size) {
+  return chromium.launch({ ...OPTIONS, args: [...OPTIONS.args, `--blink-settings=defaultFontSize=${size}`] });
 }
 
 /** A page whose console and network are watched; `troubles` lists what must not have happened. */

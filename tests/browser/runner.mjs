@@ -1,4 +1,4 @@
-// Runs browser tests on two workers, retries failures once, and reports the result.
+// Runs browser tests on several workers, retries failures once, and reports the result.
 //
 // A test that passes only on retry is reported as flaky. A replay test is never retried: it compares
 // state hashes or replays a link, so an intermittent failure is exactly the bug it looks for.
@@ -14,8 +14,8 @@ import { AsyncLocalStorage } from "node:async_hooks";
  * @typedef {{ passed: string[], flaky: string[], failed: string[], skipped: string[] }} Results
  */
 
-/** Pages spend much of their time waiting for their own clocks, so two share two cores well. */
-const WORKERS = 2;
+/** Pages spend much of their time waiting for their own clocks, so it takes three to fill two cores. */
+const WORKERS = 3;
 
 /** The options of the test that the calling code belongs to. */
 const currentOptions = new AsyncLocalStorage();

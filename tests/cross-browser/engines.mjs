@@ -27,7 +27,8 @@ const PROGRAMS = {
   webkit: process.env.WEBKIT || "/usr/bin/WebKitWebDriver",
 };
 
-export const found = () => Object.keys(PROGRAMS).filter((it) => existsSync(PROGRAMS[it]));
+export const ENGINES = Object.keys(PROGRAMS);
+export const found = () => ENGINES.filter((it) => existsSync(PROGRAMS[it]));
 
 /** Where the middle of the first visible thing lies that matches, or null while there is none, or
     something covers it. */

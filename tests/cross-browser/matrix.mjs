@@ -9,7 +9,7 @@ import { pathToFileURL } from "node:url";
 
 import { ROOT } from "../browser/browser.mjs";
 import { PRINTED, STRICT, build, hasHugo, host } from "../browser/post.mjs";
-import { found, launch } from "./engines.mjs";
+import { ENGINES, found, launch } from "./engines.mjs";
 
 const DIST = join(ROOT, "dist");
 const policy = (text) => ({ "content-security-policy": text });
@@ -77,7 +77,7 @@ async function isKept() {
 
 const words = process.argv.slice(2);
 const chosen = (it) => !words.length || words.some((part) => it.includes(part));
-const counts = { passed: 0, failed: 0 };
+const counts = { passed: 0, failed: 0, skipped: 0 };
 
 async function judge(browser, engine, name) {
   const start = Date.now();
@@ -91,13 +91,17 @@ async function judge(browser, engine, name) {
   console.log(`${missing.length ? "FAILED" : "ok    "}  ${engine}: post, ${name} ${took}`, ...missing);
 }
 
-if (!hasHugo()) console.log("SKIPPED: the post in each place, for hugo is not installed");
-for (const engine of hasHugo() ? found() : []) {
+for (const engine of ENGINES) {
   const places = Object.keys(PLACES).filter((it) => chosen(`${engine}: ${it}`));
   if (!places.length) continue;
+  if (!hasHugo() || !found().includes(engine)) {
+    console.log(`skipped: ${engine}: post, because ${hasHugo() ? engine : "Hugo"} is not installed`);
+    counts.skipped += places.length;
+    continue;
+  }
   const browser = await launch(engine);
   for (const name of places) await judge(browser, engine, name);
   await browser.close();
 }
-console.log(`${counts.passed} passed, ${counts.failed} failed`);
-process.exitCode = counts.failed ? 1 : 0;
+console.log(`${counts.passed} passed, ${counts.failed} failed, ${counts.skipped} skipped`);
+process.exitCode = counts.failed || !(counts.passed + counts.skipped) ? 1 : 0;

@@ -13,7 +13,7 @@ import { inflateRawSync } from "node:zlib";
 
 import { ROOT, serveDist } from "../browser/browser.mjs";
 import { standsStill } from "../browser/still.mjs";
-import { found, launch } from "./engines.mjs";
+import { ENGINES, found, launch } from "./engines.mjs";
 import { scripts, style, unknown, unknownInScripts } from "./oldest.mjs";
 import { enter, visits } from "./visits.mjs";
 
@@ -21,10 +21,14 @@ const TOOL = join(process.env.CARGO_TARGET_DIR ?? join(ROOT, "target"), "debug/e
 /** How it looked when a visit failed. */
 const PICTURES = join(ROOT, "target/engines");
 const words = process.argv.slice(2);
-const named = found().filter((it) => words.includes(it));
-const engines = named.length ? named : found();
+const named = ENGINES.filter((it) => words.includes(it));
+const wanted = named.length ? named : ENGINES;
+const engines = wanted.filter((it) => found().includes(it));
+const missing = wanted.filter((it) => !engines.includes(it));
 const parts = words.filter((it) => !named.includes(it));
 const chosen = visits.filter(([name]) => !parts.length || parts.some((it) => name.includes(it)));
+for (const part of parts) assert.ok(chosen.some(([name]) => name.includes(part)), `no test is named "${part}"`);
+for (const it of missing) console.log(`skipped: ${it} is not installed`);
 mkdirSync(PICTURES, { recursive: true });
 const server = await serveDist();
 const file = pathToFileURL(join(ROOT, "dist/etcdscope.html")).href;
@@ -119,5 +123,5 @@ if (!parts.length) {
 }
 for (const it of Object.values(browsers)) await it.close();
 server.close();
-console.log(`${counts.passed} passed, ${counts.failed} failed`);
+console.log(`${counts.passed} passed, ${counts.failed} failed, ${missing.length} skipped`);
 process.exitCode = counts.failed || !counts.passed ? 1 : 0;

@@ -1,5 +1,5 @@
 //! Runs the examples in `docs/outside.md`, the way its CI job does. They download packages, so they
-//! run only in the full tier, and only if their language is installed.
+//! run only in the `examples` step of the full tier.
 
 use std::{
     env, fs,
@@ -43,44 +43,36 @@ fn ci_command(program: &str) -> &'static str {
         .expect("the job has such a step")
 }
 
-fn run_example(language: &str, probe: &str, script: &str) {
+fn run_example(language: &str, script: &str) {
     let directory = write_project(language);
     let binaries = Path::new(SERVER_BINARY).parent().map(Path::to_owned);
     let path = env::var_os("PATH").unwrap_or_default();
     let path = env::join_paths(binaries.into_iter().chain(env::split_paths(&path)));
     let path = path.expect("the directories are valid");
-    let run = |script: &str| {
-        let mut shell = Command::new("sh");
-        shell
-            .args(["-ec", script])
-            .current_dir(&directory)
-            .env("PATH", &path);
-        shell.output().expect("sh can be started")
-    };
-    if env::var_os("TEST_TIER").is_none_or(|tier| tier != "full") || !run(probe).status.success() {
-        return eprintln!("skipped: the guide's {language} example");
-    }
-    let output = run(script);
+    let mut shell = Command::new("sh");
+    shell
+        .args(["-ec", script])
+        .current_dir(&directory)
+        .env("PATH", &path);
+    let output = shell.output().expect("sh can be started");
     let text = String::from_utf8_lossy(&output.stdout) + String::from_utf8_lossy(&output.stderr);
     assert!(output.status.success(), "{text}");
 }
 
 #[test]
+#[ignore = "downloads packages; run scripts/test examples"]
 fn go_example_passes() {
     let setup = "go mod init example; go get go.etcd.io/etcd/client/v3@v3.7.4; go mod tidy";
     let lint = r#"test -z "$(gofmt -l .)"; go vet ./..."#;
-    run_example(
-        "go",
-        "go version",
-        &format!("{setup}; {lint}; {}", ci_command("go test")),
-    );
+    run_example("go", &format!("{setup}; {lint}; {}", ci_command("go test")));
 }
 
 #[test]
+#[ignore = "downloads packages; run scripts/test examples"]
 fn python_example_passes() {
     let script = format!(
         "python3 -m venv .venv; . .venv/bin/activate; {}",
         ci_command("pytest")
     );
-    run_example("python", "python3 -c 'import ensurepip'", &script);
+    run_example("python", &script);
 }

@@ -9,9 +9,10 @@ import { test } from "node:test";
 import { readProjectFile, sandbox } from "./sandbox.mjs";
 
 const STEPS = `
-LINT_STEPS="fmt clippy" TEST_STEPS="unit build browser" EXTRA_STEPS=long
+LINT_STEPS="fmt clippy" TEST_STEPS="unit build browser" FULL_STEPS=api EXTRA_STEPS=long
 setup_wasm() { cd "$HERE"; }
 rustc() { echo "rustc $RUST (stand-in)"; }
+step_api() { echo "7 passed, 0 failed"; }
 step_fmt() { true; }
 step_clippy() { true; }
 step_unit() { echo "test result: ok. 3 passed; 0 failed; 0 ignored; 0 measured; 0 filtered out"; }
@@ -70,6 +71,20 @@ test("a failed test fails the run even if its runner exits with 0", (context) =>
   });
   assert.deepEqual([status, lastLine], [1, "4 passed, 1 failed"]);
   assert.match(output, /To repeat: node tests\/browser\/run.mjs "a test"/);
+});
+
+test("a skipped test fails the run in CI, whichever runner reports it", (context) => {
+  for (const report of ["1 passed, 0 failed, 0 flaky, 1 skipped", "test result: ok. 1 passed; 0 failed; 1 ignored", "# pass 1\n# skipped 1"]) {
+    const steps = `step_browser() { echo "${report}"; }`;
+    assert.equal(run(context, { steps }).status, 0);
+    const { status, output } = run(context, { steps, env: { CI: "true" } });
+    assert.equal(status, 1);
+    assert.match(output, /browser failed: it skipped tests/);
+  }
+});
+
+test("the full tier adds its own steps", (context) => {
+  assert.equal(run(context, { args: ["full"] }).lastLine, "12 passed, 0 failed");
 });
 
 test("flaky tests are named and counted in the summary", (context) => {

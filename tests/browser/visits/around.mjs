@@ -180,6 +180,6 @@ export const visits = [
   ["around: in each kind of frame", frames],
   ["around: without a network", offline],
   ["around: blocks of a post", blocks],
-  ["around: a post by Hugo", hugo, { full: true }],
+  ["around: a post by Hugo", hugo],
   ["around: what an address asks for", address, { full: true }],
 ];

@@ -126,6 +126,7 @@ async function largeType(_, base) {
     const browser = await launchWithFont(size);
     try {
       const visitor = await Visitor.open(browser, base);
+      assert.ok(await visitor.page.evaluate((size) => matchMedia(`(width: ${innerWidth / size}em)`).matches, size));
       await visitor.pause();
       for (const [width, height] of [[390, 844], [1280, 720], [1440, 900], [1920, 1080]]) {
         await visitor.page.setViewportSize({ width, height });

@@ -11,9 +11,13 @@ const BANNED_PREFIXES: &[(&str, &str)] = &[
 /// Patterns that match a closure parameter named `it`, a name that does not describe its value.
 const VAGUE_CLOSURE_PARAMETERS: [&str; 3] = ["|it|", "|it:", ", it|"];
 
-/// The only file exempt from `BANNED_PREFIXES`. It has to sleep because it waits for a real etcd
-/// process.
-const FILE_ALLOWED_TO_SLEEP: &str = "src/cli/record/process.rs";
+/// The exceptions to `BANNED_PREFIXES`, as `(path, prefix)`.
+const ALLOWED_PREFIXES: &[(&str, &str)] = &[
+    // It waits for a real etcd process.
+    ("src/cli/record/process.rs", "thread::sleep("),
+    // The `examples` step of `scripts/test` runs these tests.
+    ("tests/serve/guide.rs", "#[ignore"),
+];
 
 /// The path of this file, which is exempt from the closure parameter check because it contains the
 /// patterns.
@@ -50,7 +54,7 @@ pub(super) fn find_violations(path: &str, text: &str) -> Vec<String> {
         }
         for (name, reason) in BANNED_PREFIXES {
             if (code.starts_with(name) || code.starts_with(&format!("std::{name}")))
-                && path != FILE_ALLOWED_TO_SLEEP
+                && !ALLOWED_PREFIXES.contains(&(path, name))
             {
                 found.push(format!("{path}:{line_number}: `{name}`: {reason}"));
             }
