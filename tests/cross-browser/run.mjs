@@ -68,7 +68,7 @@ async function visitAll(engine, browser) {
         left.push({ by: engine, name, ...(await leftBehind(page)) });
         assert.deepEqual(page.troubles, []);
       } catch (error) {
-        await page.picture(`${PICTURES}/${engine}-${name.replace(/\W+/g, "-")}.png`);
+        await page.picture(`${PICTURES}/${engine}-${name.replace(/\W+/g, "-")}.png`).catch(console.log);
         throw error;
       } finally {
         await page.close();

@@ -68,9 +68,9 @@ async function walkStep(page, at) {
 
 /** Walks a lesson from its first step, to its end or so far. */
 export async function walk(page, most = Infinity) {
-  const steps = await page.until(() => document.querySelectorAll(".story ol > li").length);
+  const steps = await page.until(() => document.querySelectorAll('[data-testid^="step-"]').length);
   for (let at = 1; at <= Math.min(steps, most); at += 1) {
-    if (at > 1) await page.click(".story-foot .after");
+    if (at > 1) await page.click(".lesson-foot .after");
     await walkStep(page, at);
   }
   return steps;

@@ -40,8 +40,12 @@ function start(program, args, options) {
   return child;
 }
 
+/** The driver sometimes never answers, for example a request for a screenshot. */
+const COMMAND_TIMEOUT_MS = 310_000;
+const QUICK_TIMEOUT_MS = 20_000;
+
 /** Sends one command; an error of the browser is thrown with its words. */
-async function ask(url, method, body, signal) {
+async function ask(url, method, body, signal = AbortSignal.timeout(body ? COMMAND_TIMEOUT_MS : QUICK_TIMEOUT_MS)) {
   const answer = await fetch(url, { method, body: body && JSON.stringify(body), signal });
   const { value } = await answer.json();
   if (!answer.ok) throw new Error(`${value.error}: ${value.message}`);

@@ -36,7 +36,7 @@ async function question(browser, base) {
 
 /** The author's own link asks its question too, and a class reads of no visit but this one. */
 async function own(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { permissions: ["clipboard-read", "clipboard-write"] });
   await visitor.types("etcdctl put price 11", "OK");
   await visitor.button("Share").click();
   const asks = visitor.page.getByLabel("Your question");
