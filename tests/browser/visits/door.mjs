@@ -33,6 +33,17 @@ async function promises(browser, base) {
   await visitor.leave();
 }
 
+async function pausedWithoutLeader(browser, base) {
+  const visitor = await Visitor.open(browser, base);
+  await visitor.pause();
+  await visitor.exec("for n in 1 2 3; do sim kill infra$n; done; sim restart infra1");
+  const watch = await visitor.exec("etcdctl watch k", { shell: "w" });
+  assert.deepEqual([watch.status, watch.exitCode], ["holding", null]);
+  const long = await visitor.exec("echo begun; sleep 3600");
+  assert.deepEqual([long.status, long.stdout], ["running", "begun\n"]);
+  await visitor.leave();
+}
+
 async function state(browser, base) {
   const visitor = await Visitor.open(browser, base);
   await visitor.pause();
@@ -84,6 +95,7 @@ async function sameAsNative(browser, base) {
 
 export const visits = [
   ["exec, output, interrupt", promises],
+  ["exec resolves while paused without a leader", pausedWithoutLeader],
   ["state, advance, hash", state, { full: true, replay: true }],
   ["a new cluster is of today's release", newest, { full: true }],
   ["the same script, the same hash, in the page and natively", sameAsNative, { replay: true }],

@@ -283,3 +283,19 @@ fn lease_variable_is_not_exported_to_child_processes() {
         "{printed:?}"
     );
 }
+
+#[test]
+fn exec_result_stops_waiting_for_a_watch_without_a_leader() {
+    let mut session = ready_session();
+    stdout_of(
+        &mut session,
+        "for n in 1 2 3; do sim kill infra$n; done; sim restart infra1",
+    );
+    let ticket = session.exec("w", "sleep 20; etcdctl watch bell | cat", None);
+    let ticket = ticket.expect("the command is accepted");
+    advance(&mut session, Micros::from_secs(21));
+    assert_eq!(session.exec_result(&ticket), None);
+    advance(&mut session, Micros::from_secs(10));
+    let status = session.exec_result(&ticket).map(|report| report.status);
+    assert_eq!(status, Some(Status::Holding));
+}

@@ -269,6 +269,13 @@ impl Job {
             && self.running.runs_until_interrupted()
     }
 
+    /// Returns the Unix time at which the job started, if it is a watch or a lease keep-alive.
+    fn stream_command_start_time(&self) -> Option<Micros> {
+        use ctl::CommandState::{KeepAlive, Watch};
+        matches!(self.running, ProgramState::Ctl(Watch(_) | KeepAlive(_)))
+            .then_some(self.context.unix)
+    }
+
     /// Returns whether the job is waiting for standard input.
     pub fn is_reading_stdin(&self) -> bool {
         self.context.login.awaits_password()

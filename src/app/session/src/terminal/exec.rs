@@ -7,11 +7,16 @@
 use std::sync::Arc;
 
 use ctl::job::Output;
+use units::Micros;
 
 use crate::{
     Action, Command, Refusal, Session, commands::CommandError, scene::Scene,
     terminal::shell::RunningCommand,
 };
+
+/// How long a watch or keep-alive may take to be established before a caller stops waiting for it.
+/// This is longer than an election, and than etcdctl's default timeouts.
+const STREAM_SETUP_LIMIT: Micros = Micros::from_secs(10);
 
 /// The execution state of a command.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -165,6 +170,24 @@ impl Session {
         self.scene
             .report(&ticket.shell, ticket.run)
             .unwrap_or_default()
+    }
+
+    /// Like [`Self::exec_poll`], but returns `None` while the command is worth waiting for.
+    ///
+    /// A member that is frozen, or has had no leader since it started, never responds to a watch or
+    /// keep-alive. After ten seconds, such a command counts as [`Status::Holding`].
+    pub fn exec_result(&mut self, ticket: &Ticket) -> Option<Report> {
+        let report = self.exec_poll(ticket);
+        if report.status != Status::Running {
+            return Some(report);
+        }
+        let running = self.scene.shell(&ticket.shell)?.running.as_ref()?;
+        let started = running.program.stream_command_start_time()?;
+        let waited = (self.world().config().unix + self.now()).since(started);
+        (running.run == ticket.run && waited >= STREAM_SETUP_LIMIT).then_some(Report {
+            status: Status::Holding,
+            ..report
+        })
     }
 
     /// Removes and returns the output that background jobs (`&`) printed while the shell had no

@@ -8,6 +8,7 @@ use super::{
 use crate::Job;
 use ctl::job::Output;
 use goprogram::GoProgram;
+use units::Micros;
 
 impl Interpreter {
     /// Returns the jobs that are running in foreground processes.
@@ -90,6 +91,13 @@ impl Interpreter {
     /// Whether a foreground job, such as a watch, blocks the shell until it is interrupted.
     pub fn blocks_until_interrupted(&self) -> bool {
         self.foreground_jobs().any(Job::runs_until_interrupted)
+    }
+
+    /// Returns the Unix time at which a foreground `etcdctl watch` or `lease keep-alive` started,
+    /// whether or not its stream is established.
+    pub fn stream_command_start_time(&self) -> Option<Micros> {
+        self.foreground_jobs()
+            .find_map(Job::stream_command_start_time)
     }
 
     /// Returns the PID (as in `$!`) and exit status of each finished child process whose status is

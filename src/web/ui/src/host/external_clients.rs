@@ -263,7 +263,7 @@ impl Host {
             .borrow_mut()
             .retain(|(ticket, request_id)| {
                 let report = self
-                    .exec_poll(ticket)
+                    .exec_result(ticket)
                     .filter(|report| report.exit.is_some());
                 if let Some(report) = &report {
                     let exit = report.exit.unwrap_or_default();

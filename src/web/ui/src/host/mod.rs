@@ -30,7 +30,7 @@ use crate::{
     drawing::motion::{AnimationFrame, Animations},
     platform::browser,
 };
-use session::{Refusal, Report, Status, Ticket, view::Cluster};
+use session::{Refusal, Report, Ticket, view::Cluster};
 use units::Micros;
 
 pub use batches::PasteBatch;
@@ -245,9 +245,13 @@ impl Host {
 
     /// Returns a command's report once it has exited, keeps running indefinitely (as a watch does)
     /// or is reading input. Returns `None` until then.
-    pub(super) fn exec_poll(&self, ticket: &Ticket) -> Option<Report> {
-        let report = self.inner.session.borrow_mut().exec_poll(ticket);
-        (report.status != Status::Running).then_some(report)
+    pub(super) fn exec_result(&self, ticket: &Ticket) -> Option<Report> {
+        self.inner.session.borrow_mut().exec_result(ticket)
+    }
+
+    /// Returns a command's report so far, whatever its status.
+    pub(super) fn exec_poll(&self, ticket: &Ticket) -> Report {
+        self.inner.session.borrow_mut().exec_poll(ticket)
     }
 
     /// Pauses the clock and advances to the next event with a visible effect.

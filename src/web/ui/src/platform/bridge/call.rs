@@ -106,14 +106,17 @@ pub(super) fn exec_clock_command(host: &Host, shell: &str, command: ClockCommand
 }
 
 /// Advances virtual time until the command identified by `ticket` exits, waits for input, or starts
-/// running indefinitely, as a watch does. Returns the command's output and status.
+/// running indefinitely, as a watch does. Returns the command's output and status. If the clock is
+/// paused when fast-forwarding stops, the command cannot go on, and is reported as still running.
 async fn advance_until_command_result(host: &Host, ticket: &Ticket) -> Report {
     let until = host.now() + MAX_FAST_FORWARD;
     let passing = host.mark_time_as_advancing();
     loop {
         let deadline = browser::wall_ms() + FRAME_BUDGET_MS;
         while browser::wall_ms() < deadline {
-            if let Some(report) = host.exec_poll(ticket) {
+            let is_stalled = host.now() >= until && !host.clock().playing;
+            let result = host.exec_result(ticket);
+            if let Some(report) = result.or_else(|| is_stalled.then(|| host.exec_poll(ticket))) {
                 drop(passing);
                 // During startup, return the result first and leave rendering for later.
                 if host.is_startup_complete() {
