@@ -1,5 +1,7 @@
 //! Tests for what a test suite relies on: `sim reset`, `sim stop`, `--fast` and long recordings.
 
+use std::{io::Write as _, net::TcpStream};
+
 use etcd::api::{PutResponse, RangeResponse};
 
 use super::{
@@ -118,4 +120,16 @@ async fn recording_is_cut_when_it_grows_too_large_and_the_cluster_goes_on() {
     assert_eq!(put_revision(&member, 1).await, Ok(2));
     server.run_command("sim reset");
     assert!(server.recording().0.contains("200"));
+}
+
+#[test]
+fn command_ends_when_its_client_disconnects() {
+    let server = TestServer::start_with_flags(&["--headless", "--fast"]);
+    let command = "etcdctl lock gate";
+    let mut client = TcpStream::connect(("127.0.0.1", server.ports[3])).expect("the port is open");
+    let head = format!("Host: localhost\r\nContent-Length: {}", command.len());
+    write!(client, "POST / HTTP/1.1\r\n{head}\r\n\r\n{command}").expect("the request is written");
+    assert!((0..10_000).any(|_| server.recording().1.contains(command)));
+    drop(client);
+    server.run_command("etcdctl put gate open");
 }

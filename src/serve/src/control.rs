@@ -104,6 +104,22 @@ async fn route_request(
     }
 }
 
+/// The reply that a command's client waits for. Dropping it early cancels the command, and hyper
+/// drops it when the client disconnects.
+struct CommandReply<'a> {
+    members: &'a Members,
+    receiver: oneshot::Receiver<(String, i32)>,
+}
+
+impl Drop for CommandReply<'_> {
+    fn drop(&mut self) {
+        if !self.receiver.is_terminated() {
+            self.receiver.close();
+            self.members.session.send(SessionRequest::AbandonCommand);
+        }
+    }
+}
+
 /// Runs a command, and returns its output and exit code once clients can observe its whole effect.
 async fn run_command(
     members: &Members,
@@ -120,7 +136,8 @@ async fn run_command(
     members
         .session
         .send(SessionRequest::RunCommand(command, sender));
-    let result = receiver.await?;
+    let mut reply = CommandReply { members, receiver };
+    let result = (&mut reply.receiver).await?;
     let stops_here = |(status, was): (&MemberPortStatus, &bool)| status.is_stopping && !was;
     let is_done = |statuses: &Vec<_>| !statuses.iter().zip(&was_stopping).any(stops_here);
     if !is_done(&statuses.borrow()) {

@@ -8,14 +8,12 @@ use std::{
 };
 
 use ports::{
-    MemberPortStatus, PortEvent, PortRequest, PortState, RECORDING_CUT, combined_output,
-    is_reset_command, member_statuses_if_changed, ready_session, recording_answer,
-    substitute_leader_name,
+    ControlQueue, HistoryBudget, MemberPortStatus, PortEvent, PortRequest, PortState,
+    RECORDING_CUT, is_reset_command, member_statuses_if_changed, ready_session, recording_answer,
 };
 use session::{
-    Action, ExternalAction, Session, Ticket,
+    Action, Session,
     commands::{ClockCommand, parse_clock_command},
-    script::INPUTS_MAX,
 };
 use tokio::sync::watch;
 use tracing::warn;
@@ -23,32 +21,11 @@ use units::Micros;
 
 use crate::pending::{PendingRequests, SessionRequest};
 
-/// The name of the shell in which commands from the control API run.
-const CONTROL_SHELL: &str = "control";
-
 /// The longest that the engine sleeps before it advances virtual time again.
 const MAX_SLEEP: Duration = Duration::from_millis(50);
 
 /// The virtual time that passes between updates to clients while `sim run` skips ahead.
 const SKIP_STEP: Micros = Micros::from_ms(100);
-
-/// How much history the session keeps before it is discarded.
-struct HistoryBudget {
-    inputs: usize,
-    message_bytes: usize,
-}
-
-/// The budget while the session can still be saved as a recording.
-const RECORDING_BUDGET: HistoryBudget = HistoryBudget {
-    inputs: INPUTS_MAX,
-    message_bytes: 128 << 20,
-};
-
-/// The budget once the recording has been cut. The history is then of no use to anyone.
-const SCRAP_BUDGET: HistoryBudget = HistoryBudget {
-    inputs: 5_000,
-    message_bytes: 8 << 20,
-};
 
 pub(crate) struct Engine {
     session: Session,
@@ -64,8 +41,7 @@ pub(crate) struct Engine {
     statuses: Vec<MemberPortStatus>,
     /// What is added to each member's epoch, so that a reset doesn't look like a restart.
     epoch_offsets: Vec<u32>,
-    /// The commands that are still running, each with the ID of the request that awaits its output.
-    running_commands: Vec<(Ticket, u64)>,
+    commands: ControlQueue,
 }
 
 /// Creates a session whose cluster is ready for clients and whose clocks start from the real time.
@@ -86,12 +62,12 @@ impl Engine {
             created_at: Instant::now(),
             skipped_time: session.now(),
             session,
-            budget: RECORDING_BUDGET,
+            budget: HistoryBudget::HEADLESS,
             is_recording_cut: false,
             pending: PendingRequests::new(statuses.clone()),
             statuses,
             epoch_offsets: Vec::new(),
-            running_commands: Vec::new(),
+            commands: ControlQueue::default(),
         }
     }
 
@@ -102,12 +78,12 @@ impl Engine {
     fn reset(&mut self) {
         self.session = new_session(self.session.world().config().clone());
         (self.created_at, self.skipped_time) = (Instant::now(), self.session.now());
-        (self.budget, self.is_recording_cut) = (RECORDING_BUDGET, false);
+        (self.budget, self.is_recording_cut) = (HistoryBudget::HEADLESS, false);
         self.pending.end_calls();
-        for (_, id) in std::mem::take(&mut self.running_commands) {
-            let text = "the command was ended by `sim reset`\n".to_owned();
-            self.pending.dispatch(PortEvent::Answer(id, text, 1));
-        }
+        self.pending.dispatch_batch(
+            self.commands
+                .fail_all("the command was ended by `sim reset`"),
+        );
         let offset = |(old, new): (&MemberPortStatus, &sim::Node)| {
             let epoch = old
                 .epoch
@@ -175,46 +151,22 @@ impl Engine {
     }
 
     fn handle_request(&mut self, request: SessionRequest) {
-        match self.pending.register(request) {
-            Some(PortRequest::Does(call, event)) => {
-                let message_bytes = match &event {
-                    ExternalAction::Call(call) => {
-                        call.message.as_ref().map_or(0, |message| message.len())
-                    }
-                    ExternalAction::Message(message) => message.len(),
-                    _ => 0,
-                };
-                self.apply(Action::Outside { call, does: event });
-                self.spend_history_budget(message_bytes);
-            }
-            Some(PortRequest::Line(id, command)) => {
-                self.run_command(id, &command);
-                self.spend_history_budget(command.len());
-            }
-            Some(PortRequest::Visit(id)) => {
-                self.pending.dispatch(recording_answer(&self.session, id));
-            }
-            // Only the web app needs these notifications.
-            Some(PortRequest::Beat | PortRequest::Connected(_)) | None => {}
-        }
-    }
-
-    /// Accounts for one input, and frees the session's history when that has grown too large.
-    fn spend_history_budget(&mut self, message_bytes: usize) {
-        let inputs = self.budget.inputs.checked_sub(1);
-        let message_bytes = self.budget.message_bytes.checked_sub(message_bytes);
-        if let Some((inputs, message_bytes)) = inputs.zip(message_bytes) {
-            self.budget = HistoryBudget {
-                inputs,
-                message_bytes,
-            };
+        let Some(request) = self.pending.register(request) else {
             return;
-        }
-        if !std::mem::replace(&mut self.is_recording_cut, true) {
+        };
+        if self.budget.spend(&mut self.session, &request)
+            && !std::mem::replace(&mut self.is_recording_cut, true)
+        {
             warn!("{RECORDING_CUT}");
         }
-        self.session.discard_history();
-        self.budget = SCRAP_BUDGET;
+        match request {
+            PortRequest::Does(call, does) => self.apply(Action::Outside { call, does }),
+            PortRequest::Line(id, command) => self.run_command(id, &command),
+            PortRequest::Abandon(id) => self.commands.abandon(&mut self.session, id),
+            PortRequest::Visit(id) => self.pending.dispatch(recording_answer(&self.session, id)),
+            // Only the web app needs these notifications.
+            PortRequest::Beat | PortRequest::Connected(_) => {}
+        }
     }
 
     fn run_command(&mut self, id: u64, command: &str) {
@@ -233,11 +185,8 @@ impl Engine {
                 (message.to_owned(), 1)
             }
             None => {
-                let command = substitute_leader_name(&self.session, command);
-                match self.session.exec(CONTROL_SHELL, &command, None) {
-                    Ok(ticket) => return self.running_commands.push((ticket, id)),
-                    Err(error) => (format!("{error}\n"), 1),
-                }
+                self.commands.push(id, command.to_owned());
+                return self.publish_updates();
             }
         };
         self.pending
@@ -258,6 +207,7 @@ impl Engine {
 
     /// Delivers new call responses, member status changes and the output of finished commands.
     fn publish_updates(&mut self) {
+        let answers = self.commands.poll(&mut self.session);
         // The status comes first, so that a crashed member sends nothing more.
         if let Some(mut statuses) = member_statuses_if_changed(&self.session, 0, &self.statuses) {
             self.statuses.clone_from(&statuses);
@@ -269,15 +219,6 @@ impl Engine {
         for (call, response) in self.session.take_external_responses() {
             self.pending.dispatch(PortEvent::Down(call, response));
         }
-        for (ticket, id) in std::mem::take(&mut self.running_commands) {
-            let report = self.session.exec_poll(&ticket);
-            match report.exit {
-                Some(code) => {
-                    self.pending
-                        .dispatch(PortEvent::Answer(id, combined_output(&report), code));
-                }
-                None => self.running_commands.push((ticket, id)),
-            }
-        }
+        self.pending.dispatch_batch(answers);
     }
 }

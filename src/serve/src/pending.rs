@@ -21,6 +21,8 @@ pub(crate) enum SessionRequest {
     CallEvent(u64, ExternalAction),
     /// Runs a command line.
     RunCommand(String, ReplySender),
+    /// Reports that the receiver of one `RunCommand` reply has been closed.
+    AbandonCommand,
     /// Requests the session's recording as a script.
     GetRecording(ReplySender),
 }
@@ -55,7 +57,7 @@ impl PendingRequests {
     }
 
     /// Stores the request's response channel and returns the message to send to the session.
-    /// Returns `None` for a disconnect from a call that has already ended.
+    /// Returns `None` for a disconnect from a call or command that has already ended.
     pub(crate) fn register(&mut self, request: SessionRequest) -> Option<PortRequest> {
         Some(match request {
             SessionRequest::StartCall(call_id, outside_call, sender) => {
@@ -69,6 +71,12 @@ impl PendingRequests {
             SessionRequest::CallEvent(call_id, event) => PortRequest::Does(call_id, event),
             SessionRequest::RunCommand(command, reply) => {
                 PortRequest::Line(self.register_reply(reply), command)
+            }
+            SessionRequest::AbandonCommand => {
+                let closed = self.replies.iter().filter(|(_, reply)| reply.is_closed());
+                let id = closed.map(|(id, _)| *id).min()?;
+                self.replies.remove(&id);
+                PortRequest::Abandon(id)
             }
             SessionRequest::GetRecording(reply) => PortRequest::Visit(self.register_reply(reply)),
         })

@@ -11,7 +11,7 @@ import { Visitor } from "../visitor.mjs";
 const TOOL = join(process.env.CARGO_TARGET_DIR ?? join(ROOT, "target"), "debug/etcdscope-serve");
 
 /** The program with free ports: where its members, its control and its page are. */
-async function served() {
+export async function served() {
   const free = ["--ports=0,0,0", "--control=0", "--page=0"];
   const child = spawn(TOOL, [...free, `--files=${join(ROOT, "dist")}`]);
   process.once("exit", () => child.kill());
@@ -25,7 +25,7 @@ async function served() {
 }
 
 /** A program outside: it writes and reads as any client of the JSON gateway does. */
-const post = async (member, path, body) => {
+export const post = async (member, path, body) => {
   const answer = await fetch(`${member}/v3/${path}`, { method: "POST", body: JSON.stringify(body) });
   return answer.json();
 };
@@ -71,6 +71,12 @@ async function outside(browser) {
   await second.getByTestId("outside").getByText("another browser tab").waitFor();
   await second.close();
 
+  // A watch ends with its client, so the next command can run.
+  const client = new AbortController();
+  const watch = fetch(control, { method: "POST", body: "etcdctl watch a", signal: client.signal });
+  await visitor.page.waitForFunction(() => window.etcdscope.output("control")?.status === "holding");
+  client.abort();
+  await assert.rejects(watch);
   const said = await fetch(control, { method: "POST", body: "sim kill infra1" });
   assert.equal(said.status, 200);
   await visitor.until(refused, "a killed member answers");

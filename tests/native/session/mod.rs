@@ -39,6 +39,7 @@ mod request_trace;
 mod request_waterfall;
 mod script;
 mod script_round_trip;
+mod server_ports;
 mod share_links;
 mod sheet_challenges;
 mod shells;

@@ -5,6 +5,12 @@
 //!
 //! This crate must not depend on the listener, or interpret the contents of a gRPC call.
 
+mod control;
+mod history;
+
+pub use control::{CONTROL_SHELL, ControlQueue};
+pub use history::HistoryBudget;
+
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 
 use gateway::grpc::ResponsePart;
@@ -29,6 +35,8 @@ pub enum PortRequest {
     /// A request for the recording of the session. Holds a request number, which the
     /// `PortEvent::Answer` repeats.
     Visit(u64),
+    /// The client of the `Line` request with this number has disconnected.
+    Abandon(u64),
 }
 
 /// An event or response that the session sends to the server.
@@ -151,8 +159,7 @@ pub fn recording_answer(session: &Session, request_id: u64) -> PortEvent {
 
 /// Replaces the argument `leader` in a `sim` command, such as `sim kill leader`, with the current
 /// leader's name.
-#[must_use]
-pub fn substitute_leader_name(session: &Session, line: &str) -> String {
+fn substitute_leader_name(session: &Session, line: &str) -> String {
     let world = session.world();
     let leader = world
         .leader()
@@ -171,8 +178,7 @@ pub fn substitute_leader_name(session: &Session, line: &str) -> String {
 }
 
 /// Returns a command's stdout and stderr, interleaved in the order they were printed.
-#[must_use]
-pub fn combined_output(report: &Report) -> String {
+fn combined_output(report: &Report) -> String {
     let pieces = report.output_chunks();
     let bytes: Vec<u8> = pieces.iter().flat_map(|piece| piece.1).copied().collect();
     String::from_utf8_lossy(&bytes).into_owned()

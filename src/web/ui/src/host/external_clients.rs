@@ -7,8 +7,8 @@
 use std::cell::{Cell, RefCell};
 
 use ports::{
-    MemberPortStatus, PortEvent, PortRequest, combined_output, is_reset_command,
-    member_statuses_if_changed, ready_session, recording_answer, substitute_leader_name,
+    CONTROL_SHELL, ControlQueue, HistoryBudget, MemberPortStatus, PortEvent, PortRequest,
+    is_reset_command, member_statuses_if_changed, ready_session, recording_answer,
 };
 use wasm_bindgen_futures::spawn_local;
 
@@ -16,13 +16,10 @@ use super::{Action, Host, Session, frame_loop::ms_to_micros};
 use crate::platform::browser;
 use gateway::grpc::{ResponsePart, Status};
 use session::{
-    ExternalAction, Ticket,
+    ExternalAction,
     commands::{ClockCommand, parse_clock_command},
 };
 use units::{LeaseId, Micros};
-
-/// The name of the shell that runs the commands posted to the control API of `etcdscope-serve`.
-const CONTROL_SHELL: &str = "control";
 
 /// The state of the app's connection to `etcdscope-serve`, which forwards requests from real etcd
 /// clients.
@@ -48,6 +45,8 @@ pub enum SizeWarning {
     Link,
     /// The session will soon be too large for browser storage.
     BrowserStorage,
+    /// The history has been discarded, so the session can no longer be saved.
+    HistoryDiscarded,
 }
 
 /// The information shown in the notices about real programs connected through `etcdscope-serve`.
@@ -89,8 +88,9 @@ pub(super) struct ExternalClients {
     size_warning: Cell<(u32, SizeWarning, bool)>,
     /// The member states that were last reported to the server.
     reported_members: RefCell<Vec<MemberPortStatus>>,
-    /// The running commands, each with the request ID to respond to.
-    pending_commands: RefCell<Vec<(Ticket, u64)>>,
+    commands: RefCell<ControlQueue>,
+    /// The ID of the session that clients last used, and what they may still add to its history.
+    history_budget: Cell<Option<(u32, HistoryBudget)>>,
     /// The request IDs of commands that advance time and have finished, but have not been answered
     /// yet.
     finished_waits: RefCell<Vec<u64>>,
@@ -109,7 +109,7 @@ impl Host {
             return;
         }
         state.reported_members.borrow_mut().clear();
-        state.pending_commands.borrow_mut().clear();
+        state.commands.take();
         self.set_external_client_count(0);
         self.end_external_calls();
         self.notify_changed();
@@ -161,9 +161,9 @@ impl Host {
         if !requests.is_empty() {
             self.advance_without_frame();
         }
-        self.disconnect_if_timeline_changed();
-        let mut events = Vec::new();
+        let mut events = self.disconnect_if_timeline_changed();
         for request in requests {
+            self.spend_history_budget(&request);
             match request {
                 PortRequest::Beat => {}
                 PortRequest::Connected(count) => self.set_external_client_count(count),
@@ -173,6 +173,9 @@ impl Host {
                 PortRequest::Line(request_id, line) => {
                     events.extend(self.run_external_command(request_id, &line));
                 }
+                PortRequest::Abandon(request_id) => {
+                    self.with_control_queue(|queue, session| queue.abandon(session, request_id));
+                }
                 PortRequest::Visit(request_id) => {
                     events.push(self.read(|session| recording_answer(session, request_id)));
                 }
@@ -181,6 +184,36 @@ impl Host {
         events.extend(self.take_external_events());
         self.update_pause_countdown();
         events
+    }
+
+    /// Discards the session's history, and tells the user, if `request` would make it too large.
+    fn spend_history_budget(&self, request: &PortRequest) {
+        let stored = &self.inner.external_clients.history_budget;
+        let budget = stored.get().filter(|(id, _)| *id == self.session_id());
+        let mut budget = budget.map_or(HistoryBudget::BROWSER, |(_, budget)| budget);
+        let is_discarded = budget.spend(&mut self.inner.session.borrow_mut(), request);
+        stored.set(Some((self.session_id(), budget)));
+        if is_discarded {
+            self.raise_size_warning(SizeWarning::HistoryDiscarded);
+        }
+    }
+
+    /// Calls `update` with the control API's commands, and redraws if it changed the session.
+    fn with_control_queue<T>(
+        &self,
+        update: impl FnOnce(&mut ControlQueue, &mut Session) -> T,
+    ) -> T {
+        let version = self.read(Session::version);
+        let queue = &self.inner.external_clients.commands;
+        let result = update(
+            &mut queue.borrow_mut(),
+            &mut self.inner.session.borrow_mut(),
+        );
+        if self.read(Session::version) != version {
+            self.notify_changed();
+            self.request_frame();
+        }
+        result
     }
 
     fn set_external_client_count(&self, count: usize) {
@@ -201,15 +234,16 @@ impl Host {
         is_rejected.then(|| PortEvent::Down(call, ResponsePart::End(Status::connection_broken())))
     }
 
-    fn run_external_command(&self, request_id: u64, line: &str) -> Option<PortEvent> {
+    fn run_external_command(&self, request_id: u64, line: &str) -> Vec<PortEvent> {
+        let success = PortEvent::Answer(request_id, String::new(), 0);
         if is_reset_command(line) {
             let config = self.read(|session| session.world().config().clone());
             self.replace_session(ready_session(config));
-            self.disconnect_if_timeline_changed();
-            return Some(PortEvent::Answer(request_id, String::new(), 0));
+            let mut answers = self.disconnect_if_timeline_changed();
+            answers.push(success);
+            return answers;
         }
-        let line = self.read(|session| substitute_leader_name(session, line));
-        let (text, exit) = match parse_clock_command(&line) {
+        match parse_clock_command(line) {
             Some(ClockCommand::Run(span)) => {
                 let host = self.clone();
                 spawn_local(async move {
@@ -220,28 +254,24 @@ impl Host {
                         .borrow_mut()
                         .push(request_id);
                 });
-                return None;
+                Vec::new()
             }
             Some(command) => {
                 self.run_clock_command(CONTROL_SHELL, command);
-                (String::new(), 0)
+                vec![success]
             }
-            None => match self.exec(CONTROL_SHELL, &line, None) {
-                Ok(ticket) => {
-                    let lines = &self.inner.external_clients.pending_commands;
-                    lines.borrow_mut().push((ticket, request_id));
-                    return None;
-                }
-                Err(error) => (format!("{error}\n"), 1),
-            },
-        };
-        Some(PortEvent::Answer(request_id, text, exit))
+            None => self.with_control_queue(|queue, session| {
+                queue.push(request_id, line.to_owned());
+                queue.poll(session)
+            }),
+        }
     }
 
     /// Collects the pending messages for the server: call responses, member changes and the output
     /// of finished commands.
     fn take_external_events(&self) -> Vec<PortEvent> {
         let state = &self.inner.external_clients;
+        let answers = self.with_control_queue(ControlQueue::poll);
         let responses = self.inner.session.borrow_mut().take_external_responses();
         let responses = responses
             .into_iter()
@@ -258,28 +288,13 @@ impl Host {
         events.extend(
             finished_waits.map(|request_id| PortEvent::Answer(request_id, String::new(), 0)),
         );
-        state
-            .pending_commands
-            .borrow_mut()
-            .retain(|(ticket, request_id)| {
-                let report = self
-                    .exec_result(ticket)
-                    .filter(|report| report.exit.is_some());
-                if let Some(report) = &report {
-                    let exit = report.exit.unwrap_or_default();
-                    events.push(PortEvent::Answer(
-                        *request_id,
-                        combined_output(report),
-                        exit,
-                    ));
-                }
-                report.is_none()
-            });
+        events.extend(answers);
         events
     }
 
     /// Closes client connections if the session, the branch or the rewind state has changed.
-    fn disconnect_if_timeline_changed(&self) {
+    /// Returns the answers to the control commands that this ends.
+    fn disconnect_if_timeline_changed(&self) -> Vec<PortEvent> {
         let state = &self.inner.external_clients;
         let current = self.read(|session| {
             let branch = session.branch_name().to_owned();
@@ -287,7 +302,7 @@ impl Host {
         });
         let previous = state.active_timeline.replace(current.clone());
         if previous == current {
-            return;
+            return Vec::new();
         }
         state.connection_epoch.set(state.connection_epoch.get() + 1);
         let was_rewound = current.2 && state.client_count.get() > 0;
@@ -296,6 +311,8 @@ impl Host {
             .set(was_rewound || (state.disconnected_by_rewind.get() && previous.0 == current.0));
         self.end_external_calls();
         self.notify_changed();
+        let reason = "the command was ended because the app shows another cluster or moment";
+        state.commands.borrow_mut().fail_all(reason)
     }
 
     /// Discards the pending responses to real clients and, unless the session is rewound, ends

@@ -43,6 +43,12 @@ texts! {
             format!("此会话即将{place}。请保存为文件，拖到任意 etcdscope 页面即可打开。")
         };
 
+    history_discarded: &'static str =
+        "To limit memory use, the earlier history was discarded. The cluster keeps running, but \
+         this session can no longer be saved, and you can rewind only through recent requests.",
+        "为限制内存占用，较早的历史已被丢弃。集群继续运行，但此会话无法再保存，\
+         并且只能回退到最近的请求。";
+
     save: &'static str = "Save file", "保存文件";
 
     dismiss: &'static str = "Got it", "知道了";

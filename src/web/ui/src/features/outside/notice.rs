@@ -15,6 +15,9 @@ fn status_message(
     programs: &ExternalClientStatus,
     strings: &ExternalClientStrings,
 ) -> Option<String> {
+    if programs.size_warning == SizeWarning::HistoryDiscarded {
+        return Some(strings.history_discarded.to_owned());
+    }
     if programs.size_warning != SizeWarning::Nothing {
         return Some((strings.size_warning)(programs.size_warning));
     }
@@ -61,7 +64,7 @@ pub(crate) fn render_external_clients_notice(host: &Host, strings: &'static Stri
     html! {
         <div class="notice" data-testid="outside" data-shown="true">
             <p role="status" aria-live="off">{ text }<Announcement text={announcement} /></p>
-            if is_too_large {
+            if is_too_large && programs.size_warning != SizeWarning::HistoryDiscarded {
                 <a class="button" href="#" download="etcdscope.txt" onclick={save}>
                     { strings.external_clients.save }
                 </a>

@@ -1,0 +1,88 @@
+//! Tests for the logic that both modes of `etcdscope-serve` share: the queue of control commands,
+//! and the limit on history.
+
+use etcdscope::{
+    etcd::api::PutRequest,
+    session::{Action, ExternalAction, ExternalCall, Seek, Session},
+    units::Micros,
+};
+use ports::{ControlQueue, HistoryBudget, PortEvent, PortRequest};
+use prost::Message;
+
+use super::{advance, ready_session, stdout_of};
+
+/// Polls the queue for two simulated seconds, and returns its answers.
+fn answers(queue: &mut ControlQueue, session: &mut Session) -> Vec<PortEvent> {
+    let step = |_| {
+        advance(session, Micros::from_ms(100));
+        queue.poll(session)
+    };
+    (0..20).flat_map(step).collect()
+}
+
+#[test]
+fn abandoned_control_command_makes_way_for_the_next_one() {
+    for endless in [
+        "etcdctl watch --prefix jobs/ | grep x",
+        "etcdctl lock door",
+        "trap '' INT; while :; do sleep 9; done",
+    ] {
+        let (mut queue, mut session) = (ControlQueue::default(), ready_session());
+        for (id, line) in (1..).zip([endless, "put never 1", "get '' --prefix; echo end"]) {
+            queue.push(id, line.to_owned());
+        }
+        assert_eq!(answers(&mut queue, &mut session), [], "{endless}");
+        queue.abandon(&mut session, 2);
+        queue.abandon(&mut session, 1);
+        let expected = PortEvent::Answer(3, "end\n".to_owned(), 0);
+        assert_eq!(
+            answers(&mut queue, &mut session).pop(),
+            Some(expected),
+            "{endless}"
+        );
+    }
+}
+
+#[test]
+fn control_command_reads_empty_input_instead_of_the_next_command() {
+    let (mut queue, mut session) = (ControlQueue::default(), ready_session());
+    queue.push(1, "wc -l".to_owned());
+    queue.push(2, "echo next".to_owned());
+    let expected =
+        [(1, "0\n"), (2, "next\n")].map(|(id, text)| PortEvent::Answer(id, text.to_owned(), 0));
+    assert_eq!(answers(&mut queue, &mut session), expected);
+}
+
+#[test]
+fn browser_history_stays_bounded_under_writes_with_compaction() {
+    let (mut budget, mut session) = (HistoryBudget::BROWSER, ready_session());
+    let put = PutRequest {
+        key: "blob".into(),
+        value: vec![7; 1_000_000].into(),
+        ..PutRequest::default()
+    };
+    let does = ExternalAction::Call(ExternalCall {
+        endpoint: "127.0.0.1:2379".to_owned(),
+        method: "etcdserverpb.KV/Put".to_owned(),
+        message: Some(put.encode_to_vec().into()),
+        ..ExternalCall::default()
+    });
+    for call in 1..=40 {
+        let does = does.clone();
+        budget.spend(&mut session, &PortRequest::Does(call, does.clone()));
+        assert_eq!(session.apply(Action::Outside { call, does }), Ok(()));
+        advance(&mut session, Micros::from_ms(200));
+        stdout_of(&mut session, &format!("compaction {}", call + 1));
+        for node in session.world().nodes() {
+            assert!(node.state().store.history(b"blob").len() <= 18, "{call}");
+        }
+        assert!(session.journal().entries.len() <= 34, "{call}");
+    }
+    // The remaining history still replays to the present.
+    let (position, hash) = (session.position(), session.hash());
+    advance(&mut session, Micros::from_secs(1));
+    for seek in [Seek::To(Micros(0)), Seek::At(position)] {
+        assert_eq!(session.apply(Action::Seek(seek)), Ok(()));
+    }
+    assert_eq!(session.hash(), hash);
+}
