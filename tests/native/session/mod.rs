@@ -6,6 +6,7 @@ mod challenges;
 mod cluster_from_snapshot;
 mod commands;
 mod control_plane;
+mod delete_guard;
 mod error_catalog;
 mod external_clients;
 mod goshell;

@@ -371,6 +371,7 @@ impl Scene {
             let running = self.shells[shell_index].running.as_ref();
             let sim_command = running.and_then(|running| running.program.pending_sim_command());
             let Some((sim_command, errors_shown)) = sim_command else {
+                self.report_stopped_deletion(shell_index, exit);
                 return exit;
             };
             effects.extend(self.serve_sim_request(shell_index, &sim_command, errors_shown));

@@ -227,7 +227,11 @@ impl Scene {
             run: location.run,
             others: !shell.background.is_empty(),
         };
-        let (program, effects) = Interpreter::start(begin, &mut self.files);
+        let (program, effects) = if self.legacy_input || shell.name == shell::SCRIPT_SHELL {
+            Interpreter::start(begin, &mut self.files)
+        } else {
+            Interpreter::start_guarded(begin, &mut self.files)
+        };
         if should_record {
             self.record_command_start(location, text);
         }
@@ -389,6 +393,18 @@ impl Scene {
             self.shell_mut(shell_index).running = Some(running);
             effects
         })
+    }
+
+    /// Reports a deletion that the interpreter has stopped, if any. If that ended the command line
+    /// with `exit_code`, the rest of the paste is skipped.
+    pub(crate) fn report_stopped_deletion(&mut self, shell_index: usize, exit_code: Option<i32>) {
+        let running = self.shell_mut(shell_index).running.as_mut();
+        if let Some(warning) = running.and_then(|running| running.program.take_warning()) {
+            self.print_diagnostic(shell_index, &Diagnostic::Doubt(warning));
+            if let Some(code) = exit_code {
+                self.cancel_queued_lines(shell_index, code);
+            }
+        }
     }
 
     /// Prints a diagnostic to the shell's transcript and adds it to the running command's stderr.

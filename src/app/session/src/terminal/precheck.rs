@@ -3,7 +3,8 @@
 //! An interactive shell rejects a few single commands that are almost certainly mistakes. These
 //! checks skip lines with `||`, `&&` or `if`, whose conditions have to run. Input replayed from
 //! sessions saved in older file formats (versions 1 to 4) still gets the broader checks that those
-//! versions applied.
+//! versions applied. In any other line, the interpreter stops a range deletion that uses an unset
+//! variable: see `Interpreter::start_guarded`.
 
 use crate::{
     SCRIPT_SHELL,

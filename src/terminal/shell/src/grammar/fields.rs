@@ -89,6 +89,11 @@ impl FieldBuilder {
         }
     }
 
+    /// Returns the text of the current word, if one has been started.
+    pub(crate) fn current_text(&self) -> Option<&[u8]> {
+        self.current.as_ref().map(|field| field.text.as_slice())
+    }
+
     /// Finishes the current word, if one has been started.
     pub fn finish_word(&mut self) {
         self.finished.extend(self.current.take());

@@ -76,6 +76,9 @@ impl Process {
                 );
             }
             "eval" | "." | "source" => {
+                if name == "eval" && args.iter().any(|arg| !arg.is_empty()) {
+                    self.unset_uses.pending = self.unset_uses.running.take();
+                }
                 return self.eval_or_source(name, args, streams, shared, files);
             }
             "sudo" => return self.run_bare_sudo(words, streams, shared, files),

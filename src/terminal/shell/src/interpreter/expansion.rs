@@ -307,7 +307,12 @@ impl Process {
 
     /// Whether a parameter is set. With `require_nonempty`, an empty value counts as unset, as in
     /// `${X:-…}`.
-    fn has_value(&self, name: &str, require_nonempty: bool, shared: &SharedState) -> bool {
+    pub(super) fn has_value(
+        &self,
+        name: &str,
+        require_nonempty: bool,
+        shared: &SharedState,
+    ) -> bool {
         let value = match self.list_values(name) {
             Some((all, _)) => (!all.is_empty()).then(|| all.concat()),
             None => self.parameter_value(name, shared),

@@ -8,6 +8,7 @@
 mod assign;
 mod builtins;
 mod declare;
+mod delete_guard;
 mod directory;
 mod execute;
 mod expansion;
@@ -39,6 +40,7 @@ use std::sync::Arc;
 
 use crate::grammar::{Code, Op};
 use ctl::job::{Effect, Event, Launch, Signal, YIELD_INTERVAL};
+use delete_guard::DeleteGuard;
 use etcd::api::Response;
 use process::{MAX_EXPANSION_BYTES, Process, ProcessState};
 use shared::SharedState;
@@ -121,6 +123,20 @@ impl Interpreter {
     /// Starts a script and runs it until it blocks or yields. Returns the interpreter and its first
     /// effects.
     pub fn start(options: StartOptions, files: &mut Files) -> (Self, Vec<Effect>) {
+        Self::start_with_guard(options, None, files)
+    }
+
+    /// Like [`Self::start`], but ends the script instead of deleting a range of keys whose bounds
+    /// came from an unset variable. [`Self::take_warning`] then returns the reason.
+    pub fn start_guarded(options: StartOptions, files: &mut Files) -> (Self, Vec<Effect>) {
+        Self::start_with_guard(options, Some(DeleteGuard::default()), files)
+    }
+
+    fn start_with_guard(
+        options: StartOptions,
+        guard: Option<DeleteGuard>,
+        files: &mut Files,
+    ) -> (Self, Vec<Effect>) {
         let StartOptions {
             code,
             memory,
@@ -130,6 +146,7 @@ impl Interpreter {
             others,
         } = options;
         let mut shared = SharedState::new(launch, run);
+        shared.delete_guard = guard;
         shared.share_seed = code.is_pipeline();
         let mut main_process = Process::new(MAIN_PROCESS_ID, Arc::new(code), 0, memory);
         main_process.status = status;
@@ -276,6 +293,7 @@ impl Interpreter {
                 .close_unused_pipes_and_files(&self.processes, files);
             let mut progressed = false;
             for index in 0..self.processes.len() {
+                self.end_line_after_stopped_deletion();
                 progressed |= self.poll_process(index, files, &mut steps_left);
             }
             progressed |= !self.shared.spawned.is_empty();
@@ -543,6 +561,7 @@ impl Process {
                 return;
             };
             self.pc += 1;
+            self.track_unset_variables(op, shared);
             if *op == Op::Run {
                 self.run_simple_command(shared, files);
                 *steps_left = steps_left.saturating_sub(STEPS_PER_COMMAND);

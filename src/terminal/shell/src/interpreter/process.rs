@@ -4,6 +4,7 @@
 use std::sync::Arc;
 
 use super::{
+    delete_guard::UnsetUses,
     memory::Memory,
     shared::{Descriptor, InputSource, ReadLimit, SharedState, Streams},
     timeout::TimeoutState,
@@ -60,6 +61,7 @@ pub(super) struct Process {
     /// The start times of the active `time` commands, innermost last.
     pub(super) time_starts: Vec<Micros>,
     pub(super) memory: Memory,
+    pub(super) unset_uses: UnsetUses,
     /// The nesting depth of `$(…)` and `eval` inherited from the parent process, used for the
     /// `set -x` prefix.
     pub(super) depth: usize,
@@ -229,6 +231,7 @@ impl Process {
             output_substitutions: Vec::new(),
             pending_traps: Vec::new(),
             time_starts: Vec::new(),
+            unset_uses: UnsetUses::default(),
             depth: 0,
             memory,
             status: 0,
@@ -249,6 +252,10 @@ impl Process {
         let id = shared.allocate_id();
         let mut child = Self::new(id, Arc::clone(&self.code), pc, self.memory.clone());
         child.case_subjects.clone_from(&self.case_subjects);
+        child
+            .unset_uses
+            .inherited
+            .clone_from(&self.unset_uses.inherited);
         let inherits = self.memory.state.errtrace;
         let traps = &mut child.memory.state.traps;
         let trap = traps.remove("ERR").filter(|_| inherits);

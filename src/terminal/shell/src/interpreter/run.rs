@@ -363,6 +363,9 @@ impl Process {
         shared: &mut SharedState,
         files: &mut Files,
     ) {
+        if self.stop_suspect_deletion(&effects, shared) {
+            return;
+        }
         let ProcessState::RunningJob(work) = &mut self.state else {
             return;
         };
@@ -385,6 +388,10 @@ impl Process {
                                 child.memory.state = self.memory.state.for_new_process();
                             }
                             child.background = background;
+                            child
+                                .unset_uses
+                                .inherited
+                                .clone_from(&self.unset_uses.running);
                             child.streams = Streams {
                                 input: InputSource::Null,
                                 ..streams

@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::delete_guard::DeleteGuard;
 use super::output_file::OutputFile;
 use super::process::Process;
 use crate::grammar::MAX_FILE_DESCRIPTORS;
@@ -232,6 +233,8 @@ pub(super) struct SharedState {
     pub(super) exit_statuses: BTreeMap<u32, i32>,
     /// The template from which each program's `Launch` is built.
     pub(super) launch: Launch,
+    /// `None` if deletions run as in bash.
+    pub(super) delete_guard: Option<DeleteGuard>,
     pub(super) rng: Rng,
     /// Whether every program gets the command line's RNG seed instead of a fresh one. Set for a
     /// single command or a plain pipeline.
@@ -325,6 +328,7 @@ impl SharedState {
             spawned: Vec::new(),
             exit_statuses: BTreeMap::new(),
             rng: Rng::new(launch.chance),
+            delete_guard: None,
             share_seed: false,
             launch,
             process_count: 1,

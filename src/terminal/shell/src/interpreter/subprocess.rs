@@ -190,6 +190,7 @@ impl Process {
         } else if name != b"xargs" {
             memory.state = InterpreterState::default();
         }
+        let mut unset_use = self.unset_uses.running.clone();
         let read = if name == b"xargs" {
             let commands = xargs_commands(words, &text);
             if let Ok([first, ..]) = commands.as_deref()
@@ -206,6 +207,8 @@ impl Process {
                 if !shell_args.needs_stdin() {
                     child_streams.input = streams.input;
                 }
+                // A script file may not use its arguments as keys.
+                unset_use.take_if(|_| shell_args.file.is_some());
                 let text = shell_args.script(&text, files)?;
                 memory.set("0", to_string_lossy(&shell_args.name));
                 memory.state.arguments = Arc::new(shell_args.arguments);
@@ -221,6 +224,7 @@ impl Process {
                 let id = shared.allocate_id();
                 let mut child = Self::new(id, Arc::new(code), 0, memory);
                 (child.streams, child.background) = (child_streams, self.background);
+                child.unset_uses.inherited = unset_use;
                 shared.spawned.push(child);
                 self.state = ProcessState::WaitingForChildren(vec![id]);
             }

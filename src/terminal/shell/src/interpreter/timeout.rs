@@ -158,6 +158,10 @@ impl Process {
                 (process.streams, process.background) = (streams, self.background);
                 process.memory.state.working_directory =
                     self.memory.state.working_directory.clone();
+                process
+                    .unset_uses
+                    .inherited
+                    .clone_from(&self.unset_uses.running);
                 timeout.child = process.id;
                 shared.spawned.push(process);
                 if after > Micros::ZERO {
