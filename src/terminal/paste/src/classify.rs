@@ -1,5 +1,6 @@
 //! Classifies a pasted line by its words, as a command or as text such as prose and program output.
 
+use super::words::strip_comment;
 use ctl::{table::Program, tree};
 use shell::{grammar::is_assignment, wrapper};
 use units::Release;
@@ -71,6 +72,7 @@ impl LineClassifier {
     /// command even if the simulator lacks its program: dropping it would let the following lines
     /// run unguarded.
     pub(super) fn classify(&self, line: &str) -> LineClass {
+        let line = strip_comment(line);
         let class = self.classify_by_first_words(line);
         let starts_command = |ch: char| ch.is_ascii_lowercase() || "./$".contains(ch);
         let guards = self.errexit || line.contains(" || ");
@@ -81,7 +83,10 @@ impl LineClassifier {
     }
 
     fn classify_by_first_words(&self, line: &str) -> LineClass {
-        let mut words = line.split_whitespace().peekable();
+        let mut words = line
+            .split_whitespace()
+            .filter(|word| *word != "\\")
+            .peekable();
         let Some(first) = words.peek().copied() else {
             return LineClass::Text;
         };
@@ -98,13 +103,7 @@ impl LineClassifier {
             "etcdctl" | "etcdutl" if self.looks_like_etcdctl_args(&rest) => LineClass::Command,
             "etcd" if next.starts_with('-') => LineClass::Command,
             "etcd" if next.is_empty() || next == "&" => LineClass::HostCommand,
-            "curl"
-                if rest
-                    .iter()
-                    .any(|word| word.contains("79") || word.contains("ENDPOINT")) =>
-            {
-                LineClass::Command
-            }
+            "curl" if rest.iter().any(|word| may_be_member_url(word)) => LineClass::Command,
             "sim" | "goreman" | "redis-cli" if !is_prose(line) => LineClass::Command,
             "go" if next == "run" => LineClass::Command,
             "kill" if next.starts_with('$') => LineClass::LikelyCommand,
@@ -114,7 +113,13 @@ impl LineClassifier {
             }
             _ if is_wrapper(name) => self.classify_wrapped_command(name, &rest),
             "watch" if self.is_unix_watch(&rest) => LineClass::HostCommand,
-            "export" | "alias" if next.contains('=') => LineClass::Command,
+            "export" | "alias" | "readonly" | "declare" | "typeset" if next.contains('=') => {
+                LineClass::Command
+            }
+            "declare" | "typeset" if next.starts_with('-') => LineClass::Command,
+            // The variable holds the program, as in `$ETCDCTL put a 1`.
+            _ if is_variable(first) && self.etcdctl_commands.contains(&next) => LineClass::Command,
+            "for" if rest.get(1) == Some(&"in") && line.ends_with(';') => LineClass::LikelyCommand,
             _ if line.starts_with("$env:") => LineClass::HostCommand,
             _ if is_prose(line) => LineClass::Text,
             "echo" | "printf" => LineClass::Command,
@@ -144,13 +149,19 @@ impl LineClassifier {
     /// just as well be program output.
     fn classify_assignment(&self, line: &str, first: &str) -> LineClass {
         let name = first.split('=').next().unwrap_or_default();
-        let rest = line.trim_start()[first.len()..].trim_start();
+        let rest = line.split_once(first).map_or("", |(_, rest)| rest);
+        let rest = rest.trim_start_matches(['\\', '\n', ' ', '\t']);
         if first.contains("=<") && line.trim_end().ends_with('>') {
             return LineClass::Command;
         }
         let substitutes = ["$(", "`", "=$"].iter().any(|marker| line.contains(marker));
-        if !rest.is_empty() && !substitutes && !first.contains(['"', '\'']) {
-            return self.classify(rest);
+        let is_list = first.ends_with(';') || rest.starts_with([';', '&', '|']);
+        let continues_value = first.contains(['"', '\'', '(', '\\']);
+        if !rest.is_empty() && !substitutes && !continues_value {
+            let class = self.classify(rest.trim_start_matches([';', '&', '|']));
+            if class == LineClass::Command || !(is_list || is_assignment(rest.as_bytes())) {
+                return class;
+            }
         }
         let is_uppercase = !name.bytes().any(|byte| byte.is_ascii_lowercase());
         if is_uppercase
@@ -234,6 +245,34 @@ impl LineClassifier {
             }
         })
     }
+}
+
+fn is_variable(word: &str) -> bool {
+    word.trim_start_matches('"').starts_with('$') && !referenced_variables(word).is_empty()
+}
+
+/// Whether an argument of curl may be the URL of an etcd member.
+pub(super) fn may_be_member_url(word: &str) -> bool {
+    let has_variable_host = is_variable(word.split_once("://").map_or(word, |(_, rest)| rest));
+    let names_etcd = word.contains("/v3/") || word.contains("ETCD");
+    word.contains("79")
+        || word.contains("ENDPOINT")
+        || (has_variable_host && names_etcd && !word.contains(".tar"))
+}
+
+/// Whether a line that names no known program still has the form of a command: it is an assignment,
+/// runs a script, or has a flag or a shell operator.
+pub(super) fn has_command_syntax(line: &str) -> bool {
+    let line = strip_comment(line).trim();
+    let is_syntax = |word: &str| {
+        let is_flag = word.starts_with('-') && word.contains(char::is_alphabetic);
+        is_flag || is_variable(word) || ["|", "&&", ">", ">>"].contains(&word)
+    };
+    let starts_with_name =
+        line.starts_with(|ch: char| ch.is_ascii_lowercase() || "/$".contains(ch));
+    is_assignment(line.as_bytes())
+        || line.starts_with("./")
+        || (starts_with_name && !is_prose(line) && line.split_whitespace().any(is_syntax))
 }
 
 fn is_wrapper(name: &str) -> bool {

@@ -5,6 +5,7 @@
 //! rewritten to run in the simulator and lists the `Change`s made to it. This crate must not depend
 //! on a cluster or run any command.
 
+mod addresses;
 mod calls;
 mod change;
 mod classify;
@@ -22,14 +23,20 @@ mod rewrite;
 mod tests;
 #[cfg(test)]
 mod tests_block;
+mod words;
 
+use std::collections::BTreeSet;
+
+pub use addresses::find_addresses;
 pub use change::Change;
 pub use classify::referenced_variables;
 pub use cluster_values::{ClusterValue, ClusterValueKind, find_cluster_values, replace_ranges};
 #[doc(hidden)]
 pub use compat::root::*;
 pub use interactive_input::clean_program_input;
+pub use pieces::defined_names;
 pub use program::extract_go_program;
+pub use words::{find_placeholders, is_usage_synopsis, strip_comment};
 
 /// A run of consecutive pasted lines that form one command, its output or other text.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -70,32 +77,63 @@ pub struct Command {
     pub needs: Option<String>,
 }
 
-/// Splits pasted text into pieces, in order. Every line belongs to exactly one piece.
+/// Splits the texts of one article into pieces.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Parser {
+    on_node: bool,
+    /// The aliases and functions that earlier texts defined.
+    defined_names: BTreeSet<String>,
+}
+
+/// The result of splitting a text.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ParsedText {
+    /// The pieces, in order. Every line belongs to exactly one.
+    pub pieces: Vec<Piece>,
+    /// The 0-based indexes of the lines that could be commands, but were not taken as commands.
+    pub skipped: Vec<usize>,
+}
+
+impl Parser {
+    /// If `on_node` is true, the shell is on a Kubernetes control-plane node, so certificate
+    /// options and programs such as `kubectl` are kept.
+    pub const fn new(on_node: bool) -> Self {
+        Self {
+            on_node,
+            defined_names: BTreeSet::new(),
+        }
+    }
+
+    /// Recognizes calls of the aliases and functions that `command` defines in all later texts.
+    pub fn add_definitions(&mut self, command: &str) {
+        self.defined_names
+            .extend(defined_names(command).map(str::to_owned));
+    }
+
+    /// Splits text that may contain prose, and etcdctl commands without the program's name.
+    pub fn parse_paste(&self, text: &str) -> ParsedText {
+        pieces::PasteReader::new(text, false, self).split_into_pieces()
+    }
+
+    /// Splits a code block. Commands that need another machine are returned too, with
+    /// [`Command::needs`] set.
+    pub fn parse_code_block(&self, text: &str) -> ParsedText {
+        pieces::PasteReader::new(text, true, self).split_into_pieces()
+    }
+}
+
+/// Returns the pieces of [`Parser::parse_paste`] for an ordinary cluster.
 pub fn parse_paste(text: &str) -> Vec<Piece> {
-    pieces::PasteReader::new(text, false).split_into_pieces()
+    parse_paste_for_node(text, false)
 }
 
-/// Splits pasted text into pieces. If `node` is true, the shell is on a Kubernetes control-plane
-/// node, so certificate flags and programs such as `kubectl` are kept.
+/// Returns the pieces of [`Parser::parse_paste`].
 pub fn parse_paste_for_node(text: &str, node: bool) -> Vec<Piece> {
-    let reader = pieces::PasteReader::new(text, false);
-    if node {
-        reader.with_node_programs()
-    } else {
-        reader
-    }
-    .split_into_pieces()
+    Parser::new(node).parse_paste(text).pieces
 }
 
-/// Splits a code block from an article into pieces. Commands that need another machine are returned
-/// too, so that the article checker can report them. `node` is true if the article is about a
-/// Kubernetes control-plane node.
+/// Returns the pieces of [`Parser::parse_code_block`].
 pub fn parse_code_block(text: &str, node: bool) -> Vec<Piece> {
-    let reader = pieces::PasteReader::new(text, true);
-    if node {
-        reader.with_node_programs()
-    } else {
-        reader
-    }
-    .split_into_pieces()
+    Parser::new(node).parse_code_block(text).pieces
 }

@@ -4,10 +4,10 @@
 use std::cell::Cell;
 
 use super::{
-    Command, Piece, PieceKind, calls,
+    Command, ParsedText, Parser, Piece, PieceKind, calls,
     change::{Change, record_change},
     classify::{
-        LineClass, LineClassifier, is_prose, missing_dependency, sets_errexit,
+        LineClass, LineClassifier, has_command_syntax, is_prose, missing_dependency, sets_errexit,
         starts_with_ambiguous_name,
     },
     cluster_values::mask_placeholders,
@@ -16,14 +16,18 @@ use super::{
     normalize::normalize_punctuation,
     prompt::PromptKind,
     rewrite::rewrite_for_simulator,
+    words::strip_comment,
 };
-use shell::grammar::is_incomplete_script;
+use shell::grammar::{is_assignment, is_incomplete_script};
 
 /// The maximum number of lines searched for the end of an open quote, loop or similar construct.
 const MAX_CONTINUATION_LINES: usize = 300;
 /// The total number of bytes that may be parsed to find where commands end. After that, each
 /// command ends with its line, so that many unclosed constructs can't freeze the web app.
 const MAX_PARSED_BYTES: usize = 4_000_000;
+
+/// The programs that exist only on a control-plane node.
+const NODE_PROGRAMS: [&str; 6] = ["cd", "crictl", "journalctl", "k", "kubectl", "systemctl"];
 
 pub(super) struct PasteReader<'a> {
     lines: Vec<Line<'a>>,
@@ -41,8 +45,16 @@ pub(super) struct PasteReader<'a> {
 }
 
 impl<'a> PasteReader<'a> {
-    pub(super) fn new(text: &'a str, is_code_block: bool) -> Self {
-        let (lines, classifier) = lines::split_lines(text);
+    pub(super) fn new(text: &'a str, is_code_block: bool, parser: &Parser) -> Self {
+        let (lines, mut classifier) = lines::split_lines(text);
+        classifier
+            .defined_names
+            .extend(parser.defined_names.iter().cloned());
+        if parser.on_node {
+            classifier
+                .defined_names
+                .extend(NODE_PROGRAMS.map(str::to_owned));
+        }
         let has_prompts = lines.iter().any(Line::has_prompt);
         Self {
             lines,
@@ -51,28 +63,20 @@ impl<'a> PasteReader<'a> {
             after_skipped_prompt: false,
             classifier,
             pieces: Vec::new(),
-            on_node: false,
+            on_node: parser.on_node,
             read: Cell::new(0),
         }
     }
 
-    /// Configures the reader for a control-plane node, where programs such as `kubectl` exist and
-    /// certificates are needed.
-    pub(super) fn with_node_programs(mut self) -> Self {
-        let programs = ["cd", "crictl", "journalctl", "k", "kubectl", "systemctl"];
-        self.classifier
-            .defined_names
-            .extend(programs.map(str::to_owned));
-        self.on_node = true;
-        self
-    }
-
-    pub(super) fn split_into_pieces(mut self) -> Vec<Piece> {
+    pub(super) fn split_into_pieces(mut self) -> ParsedText {
+        let mut skipped = Vec::new();
         let mut index = 0;
         while index < self.lines.len() {
             if let Some((command, lines)) = self.parse_command(index) {
                 let output_lines = self.count_get_output_lines(&command.line, index + lines);
-                self.record_definitions(&command.line);
+                self.classifier
+                    .defined_names
+                    .extend(defined_names(&command.line).map(str::to_owned));
                 // In an article, a command that cannot run here is reported instead.
                 self.classifier.errexit |= !self.is_code_block && sets_errexit(&command.line);
                 self.after_skipped_prompt = false;
@@ -85,6 +89,16 @@ impl<'a> PasteReader<'a> {
                 continue;
             }
             self.after_skipped_prompt |= self.lines[index].prompt.is_some();
+            if self.could_be_command(index) {
+                skipped.push(index);
+                // A command that has no purpose in the simulator is skipped whole.
+                if self.starts_command(index) || self.lines[index].text.ends_with('\\') {
+                    let (_, lines) = self.join_command_lines(index);
+                    self.push_piece(index, lines, PieceKind::Aside);
+                    index += lines;
+                    continue;
+                }
+            }
             let part = if self.is_code_block {
                 self.classify_non_command_in_block(index)
             } else {
@@ -93,7 +107,10 @@ impl<'a> PasteReader<'a> {
             self.push_piece(index, 1, part);
             index += 1;
         }
-        self.pieces
+        ParsedText {
+            pieces: self.pieces,
+            skipped,
+        }
     }
 
     /// Appends a piece. Lines that aren't a command are merged into the previous piece if it is of
@@ -129,7 +146,11 @@ impl<'a> PasteReader<'a> {
         if rest.trim().is_empty() || rest.trim_start().starts_with('#') {
             return false;
         }
-        let class = self.classifier.classify(&rest);
+        let mut class = self.classifier.classify(&rest);
+        // The words that identify the command, as in `docker exec etcd \`, may be on a later line.
+        if class == LineClass::HostCommand && rest.trim_end().ends_with('\\') {
+            class = class.max(self.classifier.classify(&self.join_command_lines(index).0));
+        }
         let has_no_prompt = line.prompt.is_none();
         if class == LineClass::HostCommand {
             // A line without a prompt may be output that happens to start with a program name.
@@ -145,7 +166,7 @@ impl<'a> PasteReader<'a> {
             LineClass::LikelyCommand => {
                 !(self.is_code_block && self.classifier.starts_with_etcdctl_command(&rest))
             }
-            _ => class == LineClass::Command,
+            _ => class == LineClass::Command || self.is_separate_assignment(index),
         }
     }
 
@@ -355,7 +376,7 @@ impl<'a> PasteReader<'a> {
         if text.is_empty() || line.prompt.is_some() || is_markup {
             return PieceKind::Aside;
         }
-        let strict = self.lines[index].requires_prompt;
+        let strict = self.lines[index].requires_prompt || is_etcdctl_message(text);
         if !strict && (is_prose(text) || self.classifier.classify(text) > LineClass::Text) {
             return PieceKind::Aside;
         }
@@ -385,8 +406,11 @@ impl<'a> PasteReader<'a> {
         let text = line.text.trim();
         let is_metrics_comment = text.starts_with("# HELP") || text.starts_with("# TYPE");
         let is_comment = text.starts_with('#') && !is_metrics_comment || text.starts_with("//");
+        let after_blank_line = index > 0 && self.lines[index - 1].is_blank();
+        let introduces_command =
+            || after_blank_line && index + 1 < self.lines.len() && self.starts_command(index + 1);
         let is_lead_in = text.ends_with(['：', '。'])
-            || text.ends_with(':') && is_prose(text) && !self.has_prompts;
+            || text.ends_with(':') && (is_prose(text) && !self.has_prompts || introduces_command());
         if text.is_empty()
             || line.prompt.is_some()
             || is_comment
@@ -395,7 +419,6 @@ impl<'a> PasteReader<'a> {
         {
             return PieceKind::Aside;
         }
-        let after_blank_line = index > 0 && self.lines[index - 1].is_blank();
         match self
             .pieces
             .iter()
@@ -414,31 +437,53 @@ impl<'a> PasteReader<'a> {
         }
     }
 
-    /// Records the functions and aliases that a command defines, so that later calls are recognized
-    /// as commands.
-    fn record_definitions(&mut self, command: &str) {
-        let name = |text: &str| {
-            text.split(['=', '(', ' '])
-                .next()
-                .unwrap_or_default()
-                .to_owned()
-        };
-        for line in command.lines() {
-            let line = line.trim_start();
-            if let Some(rest) = line
-                .strip_prefix("alias ")
-                .or(line.strip_prefix("function "))
-            {
-                self.classifier.defined_names.push(name(rest));
-            } else if line
-                .split('(')
-                .nth(1)
-                .is_some_and(|text| text.starts_with(')'))
-            {
-                self.classifier.defined_names.push(name(line));
-            }
+    /// Whether a line that was not taken as a command might have been meant as one.
+    fn could_be_command(&self, index: usize) -> bool {
+        let line = &self.lines[index];
+        let text = line.after_prompt().trim();
+        if text.is_empty() || text.starts_with('#') {
+            return false;
         }
+        let class = self.classifier.classify(text);
+        if line.requires_prompt {
+            return line.prompt.is_some() || class == LineClass::Command;
+        }
+        class > LineClass::Text || has_command_syntax(text)
     }
+
+    /// Whether line `index` is an assignment that cannot be the output of the command above it. A
+    /// later code block may use the variable.
+    fn is_separate_assignment(&self, index: usize) -> bool {
+        let text = strip_comment(&self.lines[index].text).trim();
+        let is_one_word = !text.contains(' ') || text.ends_with(['"', '\'']);
+        let may_be_output = self.pieces.last().is_some_and(|piece| match &piece.part {
+            PieceKind::Command(command) => {
+                !is_assignment(command.line.as_bytes()) && !command.line.contains("put ")
+            }
+            PieceKind::Output => true,
+            PieceKind::Aside => false,
+        });
+        is_assignment(text.as_bytes()) && is_one_word && !may_be_output
+    }
+}
+
+/// Returns the names of the functions and aliases that a command defines.
+pub fn defined_names(command: &str) -> impl Iterator<Item = &str> {
+    command.lines().filter_map(|line| {
+        let line = line.trim_start();
+        let declared = line
+            .strip_prefix("alias ")
+            .or(line.strip_prefix("function "));
+        let function = line.split_once("()").map(|(name, _)| name.trim_end());
+        let function = function.filter(|name| !name.contains([' ', '=']));
+        declared.or(function)?.split(['=', '(', ' ']).next()
+    })
+}
+
+/// Whether a line that reads like a sentence is one of etcdctl's: an error, or a message with an ID.
+fn is_etcdctl_message(text: &str) -> bool {
+    let is_id = |word: &str| word.len() >= 12 && word.bytes().all(|byte| byte.is_ascii_hexdigit());
+    text.starts_with("Error") || text.split_whitespace().any(is_id)
 }
 
 /// Returns whether `text` starts like typical etcdctl output, such as JSON, a table or `OK`.

@@ -137,7 +137,6 @@ impl SimpleCommand<'_> {
         self.remove_wrapper()
             .or_else(|| self.unwrap_inner_shell())
             .or_else(|| self.normalize_program_name())
-            .or_else(|| self.replace_json_tool())
             .or_else(|| self.remove_env_assignment())
             .or_else(|| match first {
                 "etcdctl" | "etcdutl" | "curl" => self.remove_certificate_flag(),
@@ -235,18 +234,6 @@ impl SimpleCommand<'_> {
         Some(self.remove_words(self.words, verbatim, 1, Change::Path("--%".to_owned())))
     }
 
-    /// Returns an edit that replaces the JSON formatter `python3 -m json.tool` with `jq`.
-    fn replace_json_tool(&self) -> Option<Edit> {
-        let python = ["python", "python2", "python3"].contains(&self.word_at(0));
-        let is_json_tool = python && self.word_at(1) == "-m" && self.word_at(2) == "json.tool";
-        let text = &self.text[self.words[0].start..self.words.last()?.end];
-        (is_json_tool && self.words.len() == 3).then(|| Edit {
-            range: self.words[0].start..self.words[2].end,
-            replacement: "jq --indent 4 .".to_owned(),
-            change: Change::Path(text.to_owned()),
-        })
-    }
-
     /// Returns an edit that removes `ETCDCTL_API=3` or a certificate variable from before the
     /// program name.
     fn remove_env_assignment(&self) -> Option<Edit> {
@@ -259,6 +246,9 @@ impl SimpleCommand<'_> {
         });
         if let Some(index) = api {
             return Some(self.remove_words(&all, index, 1, Change::Api));
+        }
+        if self.on_node {
+            return None;
         }
         let is_certificate_variable = |range: &Range<usize>| {
             CERTIFICATE_VARIABLES

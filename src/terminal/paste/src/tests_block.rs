@@ -146,6 +146,6 @@ fn continuation_lines_are_joined_into_one_command() {
     let json = "$ etcdctl get a -w json | python3 -m json.tool\n";
     assert_eq!(
         block_commands(json)[0].0,
-        "etcdctl get a -w json | jq --indent 4 ."
+        "etcdctl get a -w json | python3 -m json.tool"
     );
 }

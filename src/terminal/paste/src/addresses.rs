@@ -1,0 +1,100 @@
+//! Finds the parts of a command that address etcd members, whether they are literal or use
+//! variables.
+
+use std::ops::Range;
+
+use super::{
+    calls::parse_invocations,
+    classify::{may_be_member_url, referenced_variables},
+};
+
+const FLAG: &str = "--endpoints";
+
+/// Returns the byte ranges of the member addresses in a command, without surrounding quotes. A range
+/// may hold a comma-separated list.
+pub fn find_addresses(command: &str) -> Vec<Range<usize>> {
+    let lowercase = command.to_ascii_lowercase();
+    if !lowercase.contains("endpoint") && !lowercase.contains("curl") {
+        return Vec::new();
+    }
+    let mut found = Vec::new();
+    for call in parse_invocations(command) {
+        let defines = ["export", "alias", "readonly", "declare"].contains(&call.program());
+        for word in call.assignments.iter().chain(&call.words) {
+            let text = &lowercase[word.clone()];
+            let is_definition = defines || call.assignments.contains(word);
+            if let Some(at) = text.find(FLAG).filter(|at| *at == 0 || is_definition) {
+                found.push(value_at(command, word.start + at + FLAG.len()));
+            } else if is_definition && let Some((name, value)) = text.split_once('=') {
+                if name.contains("endpoint")
+                    && (name.contains("etcd") || value.contains("79"))
+                    && !value.is_empty()
+                {
+                    found.push(value_at(command, word.start + name.len()));
+                }
+            } else if call.program() == "curl" {
+                found.extend(url_authority(command, word));
+            }
+        }
+    }
+    let variables = found
+        .iter()
+        .flat_map(|range| referenced_variables(&command[range.clone()]));
+    let listed: Vec<_> = variables
+        .flat_map(|name| loop_items(command, &name))
+        .collect();
+    found.extend(listed);
+    found.retain(|range| !range.is_empty());
+    found.sort_by_key(|range| range.start);
+    found.dedup();
+    found
+}
+
+/// Returns the range of the value after the flag or name that ends at `from`. The range is empty if
+/// only a part of the value is quoted.
+fn value_at(command: &str, from: usize) -> Range<usize> {
+    let rest = command[from..].trim_start_matches(['=', ' ', '\\', '\n', '\t', '"', '\'']);
+    let length = rest.find(|ch: char| ch.is_whitespace() || ";|&)".contains(ch));
+    let value = rest[..length.unwrap_or(rest.len())].trim_end_matches(['"', '\'', '\\']);
+    let start = command.len() - rest.len();
+    start
+        ..start
+            + if value.contains(['"', '\'']) {
+                0
+            } else {
+                value.len()
+            }
+}
+
+/// Returns the range of the host and port, if an argument of curl is a member's URL.
+fn url_authority(command: &str, word: &Range<usize>) -> Option<Range<usize>> {
+    let url = command[word.clone()].trim_start_matches(['"', '\'']);
+    let rest = url
+        .trim_start_matches("http://")
+        .trim_start_matches("https://");
+    let (authority, _) = rest.split_once('/')?;
+    let has_client_port = authority.contains(':') && authority.ends_with("79");
+    let is_member = has_client_port || (authority.starts_with('$') && may_be_member_url(url));
+    let start = word.end - rest.len();
+    (is_member && !authority.contains(['"', '\'', ' '])).then_some(start..start + authority.len())
+}
+
+/// Returns the ranges of the words in `for NAME in WORDS`.
+fn loop_items(command: &str, name: &str) -> Vec<Range<usize>> {
+    let Some((_, rest)) = command.split_once(&format!("for {name} in ")) else {
+        return Vec::new();
+    };
+    let list = rest.split([';', '\n']).next().unwrap_or_default();
+    if list.contains(['(', '`', '"', '\'']) {
+        return Vec::new();
+    }
+    let mut start = command.len() - rest.len();
+    let ranges = list.split(' ').map(|item| {
+        let range = start..start + item.len();
+        start = range.end + 1;
+        range
+    });
+    ranges
+        .filter(|range| command[range.clone()].contains(['.', ':', '$']))
+        .collect()
+}
