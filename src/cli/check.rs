@@ -10,7 +10,7 @@ use anyhow::Result;
 
 use super::{USAGE_ERROR, args::release_parser, output};
 use crate::{
-    article::{ArticleChecker, Difference, PlannedCommand, Summary, Verdict},
+    article::{ArticleChecker, Difference, Summary, Verdict},
     units::{Release, decode_text_file},
 };
 
@@ -26,8 +26,8 @@ const TITLE_MAX: usize = 90;
 /// Check the etcd commands and output in an article
 ///
 /// Runs the article's commands in a simulated cluster, and compares their output with the output
-/// shown in the article. The exit code is 1 if there are any differences, or if a line looks like a
-/// command but was not checked.
+/// shown in the article. The exit code is 1 if there are any differences, if a line looks like an
+/// etcdctl command but could not be parsed, or if no command could be checked.
 #[derive(clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -45,11 +45,13 @@ pub(super) struct Args {
 }
 
 pub(super) fn run(args: &Args) -> ExitCode {
-    let mut code = 0;
+    let (mut code, mut checked_any) = (0, false);
     for file in &args.files {
         code = code.max(match read(file) {
             Ok(text) => {
-                let (report, matches) = check(file, &text, args.release);
+                let checker = checked(&text, args.release);
+                checked_any |= ran_a_command(&checker.summary());
+                let (report, matches) = report(file, &text, &checker, args.release);
                 output::stdout(report);
                 u8::from(!matches)
             }
@@ -59,7 +61,11 @@ pub(super) fn run(args: &Args) -> ExitCode {
             }
         });
     }
-    ExitCode::from(code)
+    ExitCode::from(code.max(u8::from(!checked_any)))
+}
+
+const fn ran_a_command(summary: &Summary) -> bool {
+    summary.commands > summary.elsewhere
 }
 
 fn read(file: &str) -> Result<String> {
@@ -74,34 +80,33 @@ fn read(file: &str) -> Result<String> {
 }
 
 fn checked(text: &str, release: Release) -> ArticleChecker {
-    let mut doctor = ArticleChecker::new(text, release);
-    while doctor.run_steps(TURNS) {}
-    doctor
+    let mut checker = ArticleChecker::new(text, release);
+    while checker.run_steps(TURNS) {}
+    checker
 }
 
 /// Returns the report for one article, and whether all of its output matches etcd's.
-fn check(file: &str, text: &str, release: Release) -> (String, bool) {
+fn report(file: &str, text: &str, checker: &ArticleChecker, release: Release) -> (String, bool) {
     let mut lines: Vec<String> = Vec::new();
-    let doctor = checked(text, release);
-    let summary = doctor.summary();
+    let summary = checker.summary();
     let other = Release::ALL.into_iter().find(|other| *other != release);
     // Output that differs is often correct for the release that the article was written for.
     let other = other.filter(|_| !summary.passed());
     let other = other.map(|release| (release, checked(text, release)));
-    for place in 0..doctor.article().steps.len() {
+    for place in 0..checker.article().steps.len() {
         let agrees = other
             .as_ref()
             .filter(|(_, other)| matches!(other.verdict(place), Verdict::Equal(_)));
         // Another release's table differs in every row, and one row is enough to show that.
         let most = if agrees.is_some() { 1 } else { PARTS_MAX };
-        for line in findings(&doctor, place, most) {
+        for line in findings(checker, place, most) {
             lines.push(format!("{file}:{line}"));
         }
         let differs = matches!(
-            doctor.verdict(place),
+            checker.verdict(place),
             Verdict::Different(_) | Verdict::Impossible(..)
         );
-        for carried in doctor.substitutions(place).iter().filter(|_| differs) {
+        for carried in checker.substitutions(place).iter().filter(|_| differs) {
             lines.push(format!(
                 "    {} in the article corresponds to {} in this run",
                 carried.from, carried.to
@@ -114,7 +119,7 @@ fn check(file: &str, text: &str, release: Release) -> (String, bool) {
             ));
         }
     }
-    let overlooked = &doctor.article().overlooked;
+    let overlooked = &checker.article().overlooked;
     for line in overlooked {
         lines.push(format!(
             "{file}:{}: this looks like a command, but it was not checked. Put it in a code block \
@@ -122,13 +127,26 @@ fn check(file: &str, text: &str, release: Release) -> (String, bool) {
             line + 1
         ));
     }
+    for (line, text) in checker.ignored_lines() {
+        let text = shorten(text.trim_end_matches('\\').trim());
+        lines.push(format!(
+            "{file}:{}: {text}: neither run nor compared with any output",
+            line + 1
+        ));
+    }
+    if !ran_a_command(&summary) {
+        let reason = if summary.commands == 0 {
+            "no commands were found"
+        } else {
+            "every command was skipped"
+        };
+        lines.push(format!("{file}: nothing was checked, because {reason}"));
+    }
     lines.push(format!("{file}: {}\n", describe_summary(&summary, release)));
     (lines.join("\n"), summary.passed() && overlooked.is_empty())
 }
 
-/// Returns the command as one short line.
-fn title(step: &PlannedCommand) -> String {
-    let line = step.title();
+fn shorten(line: &str) -> String {
     match line.char_indices().nth(TITLE_MAX) {
         Some((end, _)) => format!("{}…", &line[..end]),
         None => line.to_owned(),
@@ -136,11 +154,11 @@ fn title(step: &PlannedCommand) -> String {
 }
 
 /// Returns at most `most` findings for a command, each starting with its line number.
-fn findings(doctor: &ArticleChecker, place: usize, most: usize) -> Vec<String> {
-    let step = &doctor.article().steps[place];
+fn findings(checker: &ArticleChecker, place: usize, most: usize) -> Vec<String> {
+    let step = &checker.article().steps[place];
     let line = step.line + 1;
-    let first = &title(step);
-    match doctor.verdict(place) {
+    let first = &shorten(step.title());
+    match checker.verdict(place) {
         Verdict::Different(parts) => {
             let shown = parts.iter().take(most);
             let mut findings: Vec<String> = shown
@@ -170,7 +188,7 @@ fn findings(doctor: &ArticleChecker, place: usize, most: usize) -> Vec<String> {
             )]
         }
         Verdict::Elsewhere => {
-            let needs = doctor
+            let needs = checker
                 .missing_requirement(place)
                 .unwrap_or("another machine");
             vec![format!(

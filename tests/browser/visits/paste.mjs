@@ -78,7 +78,7 @@ async function english(browser, base) {
   assert.ok(!text.includes("compares:") && !text.includes("granted with"), text);
   // The author's lease is the one that these lines grant, and says so.
   const lease = panel.getByRole("combobox", { name: /32695410dcc0ca06/ });
-  assert.match(await lease.locator("option:checked").innerText(), /^\$LEASE/);
+  assert.match(await lease.locator("option:checked").innerText(), /matching result/);
   assert.ok(await panel.getByRole("checkbox", { name: /shell 2/ }).isChecked());
   await visitor.page.keyboard.press("Enter");
   // The watch in the one shell sees what the other writes.
@@ -180,7 +180,42 @@ async function twoThousandLines(browser, base) {
   await visitor.leave();
 }
 
+const LEASE_BLOCKS = [
+  `$ etcdctl --endpoints=$ENDPOINTS lease grant 500
+lease 5b1c00aa00bb0001 granted with TTL(500s)
+$ etcdctl lease grant 900
+lease 5b1c00aa00bb0007 granted with TTL(900s)
+$ systemctl status etcd
+$ etcdctl watch seat/ --prefix`,
+  `$ etcdctl --endpoints=$ENDPOINTS put seat/1 kim --lease=5b1c00aa00bb0001
+$ etcdctl put seat/2 lee --lease=5b1c00aa00bb0007
+$ etcdctl lease revoke 5b1c00aa00bb0001`,
+];
+
+const blockByBlock = (isPasted) => async (browser, base) => {
+  const visitor = await Visitor.open(browser, base);
+  const skipped = [];
+  for (const block of LEASE_BLOCKS) {
+    if (isPasted) {
+      await visitor.paste(block);
+      await visitor.page.locator("#run-lines:focus").waitFor();
+      skipped.push(...await visitor.byTestId("paste-skipped").locator("li").allInnerTexts());
+      await visitor.page.keyboard.press("Enter");
+      await visitor.page.waitForFunction(() => window.etcdscope.output("shell 1")?.status === "holding");
+    } else {
+      skipped.push(...await visitor.page.evaluate(async (text) => (await window.etcdscope.run(text)).skipped ?? [], block));
+    }
+  }
+  await visitor.health("revision", /r4$/);
+  const read = await visitor.page.evaluate(() => window.etcdscope.exec("etcdctl get seat/ --prefix", { shell: "test" }));
+  assert.equal(read.stdout, "seat/2\nlee\n");
+  assert.deepEqual(skipped, ["$ systemctl status etcd"]);
+  await visitor.leave();
+};
+
 export const visits = [
+  ["paste: two leases keep their keys from block to block", blockByBlock(true)],
+  ["paste: the same blocks run through the API", blockByBlock(false)],
   ["paste: a task page in English", english],
   ["paste: an article in Chinese", chinese, { full: true }],
   ["paste: a lab sheet in a fresh cluster", sheet, { full: true }],

@@ -1,20 +1,15 @@
 //! Runs an article's commands in order, in a simulation created for that article.
 
-use std::collections::BTreeSet;
-
 use bytes::Bytes;
 
 use super::{
-    comments,
-    compare::{AuthorCluster, CompareOptions, Comparison, compare_output},
-    plan::{Article, PlannedCommand},
-    requirements,
-    substitute::{FallbackIds, Substitution, substitute_cluster_values},
+    Adapter, Instruction, Mode, Outcome, Runner, Substitution,
+    compare::Comparison,
+    evaluate::read_output,
+    pause::{MAX_WAIT_SECS, seconds_to_expiries},
+    plan::Article,
 };
-use session::{
-    Action, Refusal, Report, Session, Status, Ticket,
-    view::{Hint, Line, LineKind},
-};
+use session::{Action, Refusal, Session, Ticket, view::Hint};
 use sim::Config;
 use units::{Micros, Release};
 
@@ -27,6 +22,9 @@ const COMMAND_PAUSE: Micros = Micros::from_ms(200);
 /// The simulated time after which a running command is interrupted.
 const COMMAND_TIMEOUT: Micros = Micros::from_secs(400);
 
+/// The simulated time after which a setup command is left running. It exceeds the longest pause.
+const SETUP_TIMEOUT: Micros = Micros::from_secs(MAX_WAIT_SECS + 10);
+
 /// The simulated time after which an infinite loop such as `while true` is interrupted.
 const INFINITE_LOOP_TIMEOUT: Micros = Micros::from_secs(2);
 
@@ -38,21 +36,12 @@ const MAX_POLLS_PER_COMMAND: u32 = 60_000;
 const BUSY_POLL_THRESHOLD: u32 = 2_000;
 const BUSY_POLL_INTERVAL: Micros = Micros::from_ms(20);
 
-/// The time that the cluster gets to settle after a `sim` or `goreman` command, and after the last
-/// command.
+/// The time that the cluster gets to settle after the last command.
 const SETTLE_TIME: Micros = Micros::from_secs(3);
 
 /// The maximum number of blocking commands, such as watches, that are left running in their own
 /// shells.
 const MAX_BLOCKING_COMMANDS: usize = 40;
-
-/// The threshold for suspecting that the author counted revisions by hand. It applies when an
-/// article's output is just a revision number: a difference from the simulated revision below this
-/// limit is suspect.
-const REVISION_MISCOUNT_LIMIT: i64 = 3;
-
-/// The password to type when the article doesn't reveal one.
-const DEFAULT_PASSWORD: &str = "123";
 
 /// Runs an article's commands in a simulated cluster and compares their output with the output that
 /// the article shows.
@@ -60,13 +49,12 @@ const DEFAULT_PASSWORD: &str = "123";
 pub struct ArticleChecker {
     pub(super) article: Article,
     pub(super) session: Session,
-    pub(super) author: AuthorCluster,
+    pub(super) adapter: Adapter,
+    pub(super) runner: Runner,
     pub(super) runs: Vec<CommandRun>,
     current: Option<RunningCommand>,
-    blocking: Vec<RunningCommand>,
-    pub(super) foreground_shell: String,
-    /// The alias and function definitions to replay in every new shell.
-    setup_lines: Vec<String>,
+    /// The commands that were left running, whose output is evaluated at the end.
+    blocking: Vec<Outcome>,
     finished: bool,
 }
 
@@ -76,10 +64,12 @@ pub(super) struct CommandRun {
     /// The command line as it was run, after substitutions.
     pub(super) command_line: String,
     pub(super) substitutions: Vec<Substitution>,
-    /// Whether the command was started in a shell of its own because it blocks.
+    /// Whether the command was left running, so that later commands used another shell.
     pub(super) has_own_shell: bool,
     /// The lines that were typed into the command's stdin.
     pub(super) stdin_lines: Vec<String>,
+    /// For a watch, the length of its output when the article showed it last and now.
+    pub(super) watch_offsets: Vec<usize>,
     pub(super) output: Vec<String>,
     pub(super) exit: Option<i32>,
     /// Whether the shell or the session rejected the command.
@@ -96,14 +86,10 @@ pub(super) struct CommandRun {
 /// A command that has been started and whose output hasn't been evaluated yet.
 #[derive(Clone, Debug)]
 struct RunningCommand {
-    step: usize,
-    ticket: Ticket,
-    /// The number of the first transcript line that can belong to the command.
-    first_line: u64,
-    started_at: Micros,
-    /// Whether the command has been sent its stdin.
-    input_sent: bool,
+    ticket: Result<Ticket, Refusal>,
+    deadline: Micros,
     polls: u32,
+    was_interrupted: bool,
 }
 
 /// Creates a session with a fresh three-member cluster, or a Kubernetes control plane node if the
@@ -147,14 +133,13 @@ impl ArticleChecker {
         drop(store_article_file(&mut session, text));
         let front = session.shells().first().map(|shell| shell.name.clone());
         Self {
+            runner: Runner::new(&article, &front.unwrap_or_default(), Mode::Check),
             article,
             session,
-            author: AuthorCluster::default(),
+            adapter: Adapter::default(),
             runs: Vec::new(),
             current: None,
             blocking: Vec::new(),
-            foreground_shell: front.unwrap_or_default(),
-            setup_lines: Vec::new(),
             finished: false,
         }
     }
@@ -177,8 +162,8 @@ impl ArticleChecker {
     }
 
     /// Returns the number of commands processed so far, not counting the one in progress.
-    pub fn completed_count(&self) -> usize {
-        self.runs.len() - usize::from(self.current.is_some())
+    pub const fn completed_count(&self) -> usize {
+        self.runs.len()
     }
 
     /// Whether all commands have run and all verdicts are final.
@@ -198,16 +183,17 @@ impl ArticleChecker {
     }
 
     fn step_once(&mut self) {
-        if let Some(running) = self.current.take() {
-            self.poll_command(running);
-        } else if self.runs.len() < self.article.steps.len() {
-            self.start_next_command();
-        } else {
-            self.advance_time(SETTLE_TIME);
-            for held in std::mem::take(&mut self.blocking) {
-                self.evaluate_output(&held, true);
+        match self.runner.poll(&mut self.adapter, &self.session) {
+            Instruction::Apply(action) => self.apply_action(action),
+            Instruction::Prepare(step) => {
+                self.advance_time(COMMAND_PAUSE);
+                self.set_up_keys(step);
             }
-            self.finished = true;
+            Instruction::Run(line) => self.start_command(&line),
+            Instruction::Wait => self.wait(),
+            Instruction::Report(outcome) => self.record_outcome(outcome),
+            Instruction::Skip(_, requirement) => self.skip_command(requirement),
+            Instruction::Abort | Instruction::Done => self.finish(),
         }
     }
 
@@ -221,162 +207,6 @@ impl ArticleChecker {
         self.apply_action(Action::Advance(span));
     }
 
-    fn start_next_command(&mut self) {
-        let step = self.runs.len();
-        if let Some(needs) = self.article.steps[step].command.needs.clone() {
-            self.runs.push(CommandRun {
-                missing_requirement: Some(needs),
-                done: true,
-                ..CommandRun::default()
-            });
-            return;
-        }
-        let previous = self.runs.last().map_or("", |run| run.command_line.as_str());
-        // After an injected fault, wait for its consequences, usually an election.
-        let after_fault = previous.starts_with("sim ") || previous.starts_with("goreman ");
-        self.advance_time(if after_fault {
-            SETTLE_TIME
-        } else {
-            COMMAND_PAUSE
-        });
-        self.set_up_preconditions(step);
-        let command = self.article.steps[step].command.clone();
-        let fallback = self.fallback_ids();
-        let (mut line, substitutions) =
-            substitute_cluster_values(&command.line, &mut self.author, fallback);
-        let uses_job_control = |step: &PlannedCommand| {
-            let words = ["$!", "kill ", "wait", "jobs", "fg"];
-            words.iter().any(|word| step.command.line.contains(word))
-        };
-        let has_own_shell =
-            command.holds && !self.article.steps[step..].iter().any(uses_job_control);
-        if has_own_shell && let Some(command_only) = line.trim_end().strip_suffix('&') {
-            line = command_only.trim_end().to_owned();
-        }
-        if line.starts_with("alias ") || line.contains("() {") || line.contains("(){") {
-            self.setup_lines.push(line.clone());
-        }
-        let shell = if has_own_shell {
-            self.open_extra_shell()
-        } else {
-            self.foreground_shell.clone()
-        };
-        let first_line = self.next_line_number(&shell);
-        let started = self.session.exec(&shell, &line, None);
-        self.runs.push(CommandRun {
-            command_line: line,
-            substitutions,
-            has_own_shell,
-            ..CommandRun::default()
-        });
-        match started {
-            Ok(ticket) => {
-                self.current = Some(RunningCommand {
-                    step,
-                    ticket,
-                    first_line,
-                    started_at: self.session.now(),
-                    input_sent: false,
-                    polls: 0,
-                });
-            }
-            Err(error) => self.record_rejection(step, &error),
-        }
-    }
-
-    /// Returns the IDs to substitute for unknown leases and members: the last lease granted and a
-    /// member that is not the leader.
-    fn fallback_ids(&self) -> FallbackIds {
-        let cluster = self.session.cluster();
-        let mut members = cluster.members.iter().enumerate().rev();
-        let member = members.find(|(index, _)| Some(*index) != cluster.leader);
-        FallbackIds {
-            last_lease: self.session.last_lease(Micros::ZERO),
-            follower: member.map_or(0, |(_, member)| member.id.0),
-        }
-    }
-
-    fn record_rejection(&mut self, step: usize, error: &Refusal) {
-        let run = &mut self.runs[step];
-        (run.output, run.rejected, run.done) = (vec![error.to_string()], true, true);
-    }
-
-    /// Opens a new shell with the foreground shell's variables, aliases and functions, and returns
-    /// its name.
-    fn open_extra_shell(&mut self) -> String {
-        if self.blocking.len() >= MAX_BLOCKING_COMMANDS {
-            let held = self.blocking.remove(0);
-            self.evaluate_output(&held, true);
-            let name = held.ticket.shell;
-            self.apply_action(Action::CloseShell { name });
-        }
-        let name = self.session.free_shell_name();
-        self.apply_action(Action::OpenShell { name: name.clone() });
-        let variables = self.session.variables(&self.foreground_shell);
-        let quoted = |value: &str| value.replace('\'', r"'\''");
-        let lines = variables.iter().map(|(name, value, exported)| {
-            let export = if *exported { "export " } else { "" };
-            format!("{export}{name}='{}'", quoted(value))
-        });
-        let lines: Vec<String> = lines.chain(self.setup_lines.iter().cloned()).collect();
-        for line in lines {
-            let shell = name.clone();
-            self.apply_action(Action::Submit { shell, line });
-        }
-        name
-    }
-
-    /// Returns the number that the next line in a shell's transcript will have.
-    fn next_line_number(&self, shell: &str) -> u64 {
-        self.session.next_line_number(shell)
-    }
-
-    /// Polls the running command once: finishes it, sends it input, interrupts it or advances time.
-    fn poll_command(&mut self, mut running: RunningCommand) {
-        let report = self.session.exec_poll(&running.ticket);
-        running.polls += 1;
-        let loops = ["while true", "while :", "while sleep", "for ((;;))"];
-        let loops = loops
-            .iter()
-            .any(|head| self.runs[running.step].command_line.contains(head));
-        let timeout = if loops {
-            INFINITE_LOOP_TIMEOUT
-        } else {
-            COMMAND_TIMEOUT
-        };
-        let timed_out = self.session.now() >= running.started_at + timeout
-            || running.polls > MAX_POLLS_PER_COMMAND;
-        match report.status {
-            Status::Done => return self.record_exit_and_evaluate_output(&running, &report),
-            Status::Holding => return self.leave_blocking_command_running(running),
-            Status::Reading if !running.input_sent => {
-                self.send_input(&running);
-                running.input_sent = true;
-            }
-            // An interactive command such as `watch -i` keeps running, so don't close its stdin.
-            Status::Reading if self.has_interactive_input(running.step) => {
-                return self.leave_blocking_command_running(running);
-            }
-            Status::Reading => {
-                let shell = running.ticket.shell.clone();
-                self.apply_action(Action::EndOfInput { shell });
-            }
-            Status::Running if timed_out => return self.interrupt_command(&running),
-            Status::Running => {}
-        }
-        if running.polls < BUSY_POLL_THRESHOLD {
-            self.advance_to_next_event();
-        } else {
-            self.advance_time(BUSY_POLL_INTERVAL);
-        }
-        self.current = Some(running);
-    }
-
-    /// Whether the article shows lines typed into the command at index `step`, as for `watch -i`.
-    fn has_interactive_input(&self, step: usize) -> bool {
-        !self.article.steps[step].command.typed.is_empty()
-    }
-
     /// Advances simulated time to the next event, but by no more than `COMMAND_PAUSE`.
     pub(super) fn advance_to_next_event(&mut self) {
         let next = self.session.next_event_time().unwrap_or_default();
@@ -384,116 +214,130 @@ impl ArticleChecker {
         self.advance_time(span.min(COMMAND_PAUSE));
     }
 
-    /// Interrupts a command that has run for too long, and evaluates its output so far.
-    fn interrupt_command(&mut self, running: &RunningCommand) {
-        let shell = running.ticket.shell.clone();
-        self.apply_action(Action::Interrupt { shell });
-        self.evaluate_output(running, true);
+    fn skip_command(&mut self, requirement: String) {
+        self.runs.push(CommandRun {
+            missing_requirement: Some(requirement),
+            done: true,
+            ..CommandRun::default()
+        });
+    }
+
+    fn start_command(&mut self, line: &str) {
+        let loops = ["while true", "while :", "while sleep", "for ((;;))"];
+        let is_loop = loops.iter().any(|head| line.contains(head));
+        let timeout = if is_loop {
+            INFINITE_LOOP_TIMEOUT
+        } else {
+            COMMAND_TIMEOUT
+        };
+        self.current = Some(RunningCommand {
+            ticket: self.session.exec(self.runner.shell(), line, None),
+            deadline: self.session.now() + timeout,
+            polls: 0,
+            was_interrupted: false,
+        });
+    }
+
+    /// Advances time for the running command, or interrupts it if it has run for too long.
+    fn wait(&mut self) {
+        let now = self.session.now();
+        let Some(running) = &mut self.current else {
+            if self.runner.running_time(now) > SETUP_TIMEOUT {
+                self.runner.stop_waiting();
+            }
+            return self.advance_time(self.runner.poll_interval(now));
+        };
+        running.polls += 1;
+        if now >= running.deadline || running.polls > MAX_POLLS_PER_COMMAND {
+            running.was_interrupted = true;
+            self.runner.stop_waiting();
+            let shell = self.runner.shell().to_owned();
+            self.apply_action(Action::Interrupt { shell });
+        } else if running.polls < BUSY_POLL_THRESHOLD {
+            self.advance_to_next_event();
+        } else {
+            self.advance_time(BUSY_POLL_INTERVAL);
+        }
+    }
+
+    fn record_outcome(&mut self, mut outcome: Outcome) {
+        let mut run = CommandRun {
+            command_line: outcome.line.clone(),
+            substitutions: outcome.substitutions.clone(),
+            has_own_shell: outcome.is_running,
+            stdin_lines: outcome.input.clone(),
+            ..CommandRun::default()
+        };
+        // A repeated watch starts no command.
+        let current = self.current.take();
+        let was_interrupted = current
+            .as_ref()
+            .is_some_and(|current| current.was_interrupted);
+        match current.map(|current| current.ticket) {
+            Some(Err(error)) => {
+                (run.output, run.rejected, run.done) = (vec![error.to_string()], true, true);
+                return self.runs.push(run);
+            }
+            Some(Ok(ticket)) if !was_interrupted => run.exit = self.session.exec_poll(&ticket).exit,
+            _ => {}
+        }
+        self.runs.push(run);
+        if outcome.is_running && !was_interrupted {
+            return self.leave_running(outcome);
+        }
+        outcome.is_running = was_interrupted;
+        self.evaluate_output(&outcome);
     }
 
     /// Leaves a blocking command, such as a watch, running in its shell. Then runs any commands
-    /// that the article tells the reader to type in another terminal. Later commands use a
-    /// different shell.
-    fn leave_blocking_command_running(&mut self, running: RunningCommand) {
-        if running.ticket.shell == self.foreground_shell {
-            self.foreground_shell = self.open_extra_shell();
-        }
-        for line in self.article.steps[running.step].meanwhile.clone() {
-            self.run_setup_command(&line);
-        }
-        self.blocking.push(running);
-    }
-
-    /// Writes to a command's stdin. Sends the input lines that the article shows, or, if there are
-    /// none, a password followed by its confirmation.
-    fn send_input(&mut self, running: &RunningCommand) {
-        let step = &self.article.steps[running.step];
-        let mut text = step.command.typed.join("\n");
-        if text.is_empty() {
-            let password = self.guess_password(running.step);
-            text = format!("{password}\n{password}");
-        }
-        let shell = running.ticket.shell.clone();
-        self.runs[running.step].stdin_lines = text.lines().map(str::to_owned).collect();
-        text.push('\n');
-        self.apply_action(Action::Input { shell, text });
-    }
-
-    /// Returns the password for the user named in a command, taken from a `user:password` argument
-    /// later in the article, or else the default password.
-    fn guess_password(&self, step: usize) -> String {
-        let steps = &self.article.steps;
-        let words = steps[step].command.line.split([' ', '=']);
-        let words: BTreeSet<&str> = words.filter(|word| !word.is_empty()).collect();
-        let later = steps[step..]
+    /// that the article tells the reader to type in another terminal.
+    fn leave_running(&mut self, outcome: Outcome) {
+        let shown_last = self
+            .blocking
             .iter()
-            .flat_map(|step| step.command.line.split([' ', '=']));
-        let login = |word: &str| {
-            let (name, password) = word.split_once(':')?;
-            words.contains(name).then(|| password.to_owned())
+            .rfind(|other| other.shell == outcome.shell);
+        if let Some(shown_last) = shown_last {
+            let before = self.runs[shown_last.step].watch_offsets.last().copied();
+            let now = read_output(&self.session, &outcome.shell, outcome.first_line).len();
+            self.runs[outcome.step].watch_offsets = before.into_iter().chain([now]).collect();
+        }
+        self.runner
+            .insert_setup(&self.article.steps[outcome.step].meanwhile);
+        self.blocking.push(outcome);
+        if self.blocking.len() > MAX_BLOCKING_COMMANDS {
+            let oldest = self.blocking.remove(0);
+            self.evaluate_output(&oldest);
+            if self
+                .blocking
+                .iter()
+                .all(|other| other.shell != oldest.shell)
+            {
+                self.apply_action(Action::CloseShell { name: oldest.shell });
+            }
+        }
+    }
+
+    /// Evaluates the commands that are still running.
+    fn finish(&mut self) {
+        while self.runs.len() < self.article.steps.len() {
+            self.skip_command("more shells than a session can have".to_owned());
+        }
+        self.advance_time(SETTLE_TIME);
+        // A watch may show the deletion of a key whose lease expires after the last command.
+        let awaits_deletion = |outcome: &Outcome| {
+            let output = read_output(&self.session, &outcome.shell, outcome.first_line);
+            let mut shown = self.article.steps[outcome.step].printed.iter();
+            shown.any(|(_, row)| row.contains("DELETE"))
+                && !self.best_comparison(outcome, &output).has_no_differences()
         };
-        let found = later.into_iter().find_map(login);
-        found.unwrap_or_else(|| DEFAULT_PASSWORD.to_owned())
-    }
-
-    fn record_exit_and_evaluate_output(&mut self, running: &RunningCommand, report: &Report) {
-        self.runs[running.step].exit = report.exit;
-        self.evaluate_output(running, false);
-    }
-
-    /// Collects a command's output, compares it with the article's, and updates the model of the
-    /// author's cluster. `still_running` means that the command had not exited by itself.
-    fn evaluate_output(&mut self, running: &RunningCommand, still_running: bool) {
-        let lines = self
-            .session
-            .shell_lines_from(&running.ticket.shell, running.first_line);
-        let hint = self.session.hint(&running.ticket.shell, running.first_line);
-        let is_output = |line: &&Line| matches!(line.kind, LineKind::Out | LineKind::Err);
-        let step = &mut self.article.steps[running.step];
-        let run = &mut self.runs[running.step];
-        let diagnostics: Vec<_> = lines
-            .iter()
-            .filter_map(|line| line.objection.as_ref())
-            .collect();
-        run.rejected = !diagnostics.is_empty();
-        run.output = lines
-            .iter()
-            .filter(is_output)
-            .map(|line| line.text.clone())
-            .collect();
-        comments::drop_comment_lines_about_next_command(step, run.output.len());
-        let step = &self.article.steps[running.step];
-        let expected: Vec<&str> = step.printed.iter().map(|(_, row)| row.as_str()).collect();
-        let actual: Vec<&str> = run.output.iter().map(String::as_str).collect();
-        let options = CompareOptions {
-            bare_revisions: run.command_line.contains("revision"),
-            ignore_dates: run.command_line.contains("date"),
-            ignore_trailing_output: still_running,
-        };
-        run.hint = hint;
-        run.comparison = compare_output(&expected, &actual, options);
-        run.done = true;
-        let writes = self.session.cluster().revision.cast_signed() - 1;
-        if let Some(revision) = run.comparison.revision_if_sole_output(&expected) {
-            // A large offset means that the author's cluster had earlier writes; a small one
-            // suggests miscounting by hand.
-            let limit = if self.article.prose_mentions_revision(revision) {
-                writes
-            } else {
-                writes.min(REVISION_MISCOUNT_LIMIT)
-            };
-            self.author.flag_suspect_offset(&run.comparison, limit);
+        if self.blocking.iter().any(awaits_deletion)
+            && let Some(seconds) = seconds_to_expiries(&self.session).pop()
+        {
+            self.advance_time(Micros::from_secs(seconds));
         }
-        self.author.record_id_mappings_and_revision_offsets(
-            &mut run.comparison,
-            run.command_line.contains("lease grant"),
-        );
-        let missing = self.session.missing_program(&running.ticket.shell);
-        let needs = diagnostics
-            .iter()
-            .find_map(|diagnostic| requirements::requirement_from_diagnostic(&diagnostic.0))
-            .or_else(|| requirements::requirement_from_diagnostic(&missing?.clone().into()));
-        self.runs[running.step].missing_requirement =
-            needs.or_else(|| self.find_missing_requirement(running.step));
+        for outcome in std::mem::take(&mut self.blocking) {
+            self.evaluate_output(&outcome);
+        }
+        self.finished = true;
     }
 }

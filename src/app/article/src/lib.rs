@@ -1,4 +1,4 @@
-//! Checks the commands in an article about etcd against a simulated cluster.
+//! Runs the commands of an article about etcd in a simulated cluster, and checks their output.
 //!
 //! The input is a blog post or documentation page in Markdown, HTML or plain text. [`Article`]
 //! holds its blocks and the commands in them. [`ArticleChecker`] runs those commands in order in a
@@ -6,22 +6,30 @@
 //! the article shows. Values specific to the author's cluster, such as IDs or a constant revision
 //! offset, don't count as differences.
 //!
+//! The checker, the terminal's paste and embedded code blocks all run commands through one
+//! [`Runner`], which asks an [`Adapter`] to rewrite each command for the simulated cluster.
+//!
 //! This crate must not access the host's file system or depend on how its results are displayed.
 
+mod adapter;
 mod checker;
 mod comments;
 mod compare;
 mod compat;
+mod evaluate;
 mod other_terminal;
+mod output_block;
 mod output_markers;
 mod overlooked;
+mod pause;
 mod plan;
 mod preconditions;
 mod requirements;
-mod substitute;
+mod runner;
 mod text;
 mod verdict;
 
+pub use adapter::{Adapter, Preview, Proposal, Substitution};
 pub use checker::{ARTICLE_FILE, ArticleChecker};
 pub use comments::CommentStyle;
 pub use compare::{ClusterValueKind, Difference};
@@ -29,6 +37,6 @@ pub use compare::{ClusterValueKind, Difference};
 pub use compat::root::*;
 pub use plan::{Article, BlockSpan, OutputPlacement, PlannedCommand, SpanKind};
 pub use preconditions::PreexistingKey;
-pub use substitute::Substitution;
+pub use runner::{Instruction, Mode, Outcome, Runner};
 pub use text::{Block, BlockKind, Row};
 pub use verdict::{CannotRunReason, ReplayCommand, Summary, Verdict};

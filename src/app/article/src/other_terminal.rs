@@ -26,12 +26,36 @@ fn parse_first_command(text: &str) -> Option<Command> {
     })
 }
 
-/// Whether any command in `steps` contains a line, such as a key, from the expected output of
-/// `reader`.
+fn words(line: &str) -> impl Iterator<Item = &str> {
+    line.split([' ', '\n', '"', '\'', ':'])
+        .filter(|word| !word.is_empty())
+}
+
+/// Whether a command in `steps` that may write mentions the key that `reader` gets, or a line of its
+/// expected output.
 fn any_command_mentions_output(steps: &[PlannedCommand], reader: &PlannedCommand) -> bool {
+    let mut arguments = words(&reader.command.line)
+        .skip_while(|word| !["get", "key"].contains(word))
+        .skip(1);
+    let key = arguments.find(|word| !word.starts_with('-') && !["json", "fields"].contains(word));
     let rows = reader.printed.iter().map(|(_, row)| row.trim());
-    let mut words = rows.filter(|row| !["", "PUT", "DELETE"].contains(row));
-    words.any(|word| steps.iter().any(|step| step.command.line.contains(word)))
+    let rows: Vec<&str> = rows
+        .filter(|row| !["", "PUT", "DELETE", "{", "}"].contains(row))
+        .collect();
+    let only_reads = |line: &str| {
+        [" get ", " watch ", "/kv/range"]
+            .iter()
+            .any(|verb| line.contains(verb))
+            && !line.contains("put")
+    };
+    let mut writes = steps
+        .iter()
+        .map(|step| &step.command.line)
+        .filter(|line| !only_reads(line));
+    writes.any(|line| {
+        rows.iter().any(|row| line.contains(row))
+            || key.is_some_and(|key| words(line).any(|word| word.starts_with(key)))
+    })
 }
 
 impl Article {

@@ -2,7 +2,7 @@
 //! isn't told that an article passed when parts of it never ran.
 
 use super::{
-    plan::{BlockSpan, is_usage_synopsis},
+    plan::BlockSpan,
     text::{Block, BlockKind, Row},
 };
 
@@ -53,7 +53,7 @@ fn looks_like_command(row: &str) -> bool {
         .is_some_and(|word| *word == "-" || word.ends_with(':'));
     let usage = row
         .find("etcdctl")
-        .is_some_and(|offset| is_usage_synopsis(&row[offset..]));
+        .is_some_and(|offset| paste::is_usage_synopsis(&row[offset..]));
     let is_etcd_tool = |word: &str| {
         let name = word
             .rsplit(['/', '$', '#', '%', '>'])

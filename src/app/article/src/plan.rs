@@ -1,15 +1,18 @@
 //! Parses an article into its commands, in order, each with the output that the article shows for
 //! it.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use super::{
     comments::{self, CommentStyle},
     other_terminal::command_in_comment,
     output_markers::strip_output_markers,
     overlooked::{find_command_in_prose, first_command_like_line},
+    pause::{Pause, find_pauses},
     preconditions::{PreexistingKey, parse_key_listing},
     text::{self, Block, BlockKind, Row},
 };
-use paste::{Change, Command, PieceKind};
+use paste::{Change, Command, ParsedText, Parser, PieceKind, is_usage_synopsis};
 
 /// A parsed article: its blocks and the commands that they contain.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -23,6 +26,11 @@ pub struct Article {
     pending_keys: Vec<PreexistingKey>,
     /// Whether the article's commands are meant for a Kubernetes control plane node.
     pub(super) targets_control_plane: bool,
+    skipped: Vec<Row>,
+    /// The indexes of the commands whose separate block of output is introduced as output.
+    pub(super) labeled_outputs: BTreeSet<usize>,
+    /// The pauses that the text describes, by the index of the command that they precede.
+    pub(super) pauses: BTreeMap<usize, Pause>,
 }
 
 /// The directory of kubeadm's certificates and manifests. An article that mentions it may target a
@@ -91,9 +99,6 @@ pub enum OutputPlacement {
 const SHELL_LANGUAGES: &str = " sh bash shell zsh fish console shellsession shsession bashsession \
     terminal text txt plain plaintext output powershell bat cmd ps1 none nohighlight ";
 
-/// The maximum number of prose lines between a command and a separate block that shows its output.
-const MAX_LINES_BEFORE_OUTPUT: usize = 3;
-
 impl Article {
     /// Parses an article written in Markdown, HTML or plain text.
     pub fn parse(text: &str) -> Self {
@@ -102,6 +107,26 @@ impl Article {
             .then(|| Self::parse_for_target(text, true));
         let on_node = on_node.filter(Self::all_commands_use_client_cert);
         on_node.unwrap_or_else(|| Self::parse_for_target(text, false))
+    }
+
+    /// Parses pasted text as an article with one code block.
+    pub(super) fn from_paste(text: &str, parser: &Parser) -> Self {
+        let block = Block {
+            kind: BlockKind::Code(String::new()),
+            rows: text.lines().map(str::to_owned).enumerate().collect(),
+        };
+        let mut article = Self::default();
+        let spans = article.add_pieces(&block, parser.parse_paste(text));
+        article.blocks.push((block, spans));
+        strip_output_markers(&mut article.steps);
+        article.pauses = find_pauses(&article);
+        article
+    }
+
+    /// Returns the lines that could be commands but are not among the steps, in order. Tell the user
+    /// about them.
+    pub fn skipped_lines(&self) -> &[Row] {
+        &self.skipped
     }
 
     /// Whether every etcdctl command that contacts a server passes a client certificate, as a
@@ -122,12 +147,18 @@ impl Article {
             targets_control_plane,
             ..Self::default()
         };
+        let mut parser = Parser::new(targets_control_plane);
         for block in text::parse_blocks(text) {
-            let items = article.parse_block(&block);
+            let first_step = article.steps.len();
+            let items = article.parse_block(&block, &parser);
+            for step in &article.steps[first_step..] {
+                parser.add_definitions(&step.command.line);
+            }
             article.blocks.push((block, items));
         }
         strip_output_markers(&mut article.steps);
         article.find_concurrent_commands();
+        article.pauses = find_pauses(&article);
         if article.steps.is_empty() && article.overlooked.is_empty() {
             article.overlooked = find_command_in_prose(&article.blocks);
         }
@@ -154,26 +185,43 @@ impl Article {
     }
 
     /// Splits a block into spans, and appends the commands that it contains to `steps`.
-    fn parse_block(&mut self, block: &Block) -> Vec<BlockSpan> {
+    fn parse_block(&mut self, block: &Block, parser: &Parser) -> Vec<BlockSpan> {
         let whole = |what| BlockSpan {
             from: 0,
             count: block.rows.len(),
             what,
         };
-        if !may_contain_commands(block) || self.take_key_listing(block) {
+        let is_output = self.is_labeled_output(block);
+        let is_json = matches!(&block.kind, BlockKind::Code(language) if language == "json");
+        if !(may_contain_commands(block) || is_json && is_output) || self.take_key_listing(block) {
             return vec![whole(SpanKind::Aside)];
         }
-        let pieces = paste::parse_code_block(&block.text(), self.targets_control_plane);
-        if !pieces
-            .iter()
-            .any(|piece| matches!(piece.part, PieceKind::Command(_)))
+        let parsed = parser.parse_code_block(&block.text());
+        // `mode=fast` below "Output:" is a value.
+        let follows_prose = self
+            .blocks
+            .last()
+            .is_some_and(|(previous, _)| previous.kind == BlockKind::Text);
+        let is_shell = matches!(&block.kind, BlockKind::Code(language) if language.contains("sh"));
+        let is_value = |line: &str| {
+            is_output && follows_prose && !is_shell && line.contains('=') && !line.contains(' ')
+        };
+        let mut parts = parsed.pieces.iter().map(|piece| &piece.part);
+        if !parts
+            .any(|part| matches!(part, PieceKind::Command(command) if !is_value(&command.line)))
         {
-            let step = self.attach_output_block(block);
-            if step.is_none() {
-                self.overlooked.extend(first_command_like_line(block));
+            let has_skipped_command = !parsed.skipped.is_empty() && (is_shell || !follows_prose);
+            if !has_skipped_command && let Some(step) = self.attach_output_block(block) {
+                return vec![whole(SpanKind::Output(step))];
             }
-            return vec![whole(step.map_or(SpanKind::Aside, SpanKind::Output))];
+            self.overlooked.extend(first_command_like_line(block));
         }
+        self.add_pieces(block, parsed)
+    }
+
+    /// Appends the commands of a parsed block to `steps`, and returns the block's spans.
+    fn add_pieces(&mut self, block: &Block, parsed: ParsedText) -> Vec<BlockSpan> {
+        let (pieces, mut skipped) = (parsed.pieces, BTreeSet::from_iter(parsed.skipped));
         let prompted = pieces.iter().any(|piece| has_prompt(&piece.part));
         // `last_step` is the index of the command that any following output belongs to.
         let (mut items, mut last_step) = (Vec::new(), None);
@@ -182,7 +230,12 @@ impl Article {
             let end = (piece.line + piece.lines).min(block.rows.len());
             let rows = &block.rows[piece.line.min(end)..end];
             let what = match (piece.part, last_step) {
-                (PieceKind::Command(command), _) if !is_usage_synopsis(&command.line) => {
+                (PieceKind::Command(command), _) if is_usage_synopsis(&command.line) => {
+                    skipped.insert(piece.line);
+                    last_step = None;
+                    SpanKind::Aside
+                }
+                (PieceKind::Command(command), _) => {
                     last_step = Some(self.add_command(rows, command));
                     SpanKind::Command(self.steps.len() - 1)
                 }
@@ -195,6 +248,13 @@ impl Article {
                 }
                 (_, last_step) => {
                     items.extend(self.parse_comment_rows(piece.line, rows, last_step));
+                    let has_command = skipped
+                        .range(piece.line..piece.line + piece.lines)
+                        .next()
+                        .is_some();
+                    if let Some(step) = last_step.filter(|_| !has_command) {
+                        self.steps[step].add_detached_output(rows);
+                    }
                     blank_rows = if is_blank(rows) { rows } else { &[] };
                     continue;
                 }
@@ -206,6 +266,12 @@ impl Article {
                 what,
             });
         }
+        self.skipped.extend(
+            skipped
+                .iter()
+                .filter_map(|row| block.rows.get(*row))
+                .cloned(),
+        );
         items
     }
 
@@ -280,54 +346,6 @@ impl Article {
         self.pending_keys.extend(keys.into_iter().flatten());
         is_listing
     }
-
-    /// Attaches a block without commands to an earlier command as its expected output. Returns that
-    /// command's index, or `None` if no command fits.
-    fn attach_output_block(&mut self, block: &Block) -> Option<usize> {
-        let index = self
-            .find_watch_for_events(block)
-            .or_else(|| self.last_command_without_output())?;
-        let step = &mut self.steps[index];
-        (step.printed, step.shown) = (block.rows.clone(), OutputPlacement::Apart);
-        Some(index)
-    }
-
-    /// Finds the watch that a block of `PUT` or `DELETE` events belongs to, and returns its index.
-    /// This is the last blocking command that has no output yet, because the writes that caused the
-    /// events may stand between the watch and the block.
-    fn find_watch_for_events(&self, block: &Block) -> Option<usize> {
-        let first = block.rows.first()?.1.trim();
-        let awaits_output = |step: &PlannedCommand| step.command.holds && step.printed.is_empty();
-        let watch = || self.steps.iter().rposition(awaits_output);
-        ["PUT", "DELETE"].contains(&first).then(watch)?
-    }
-
-    fn last_command_without_output(&self) -> Option<usize> {
-        let index = self.steps.len().checked_sub(1)?;
-        let step = &self.steps[index];
-        let between = self.blocks.get(step.block + 1..)?;
-        let is_code = |block: &Block| matches!(block.kind, BlockKind::Code(_));
-        let lines: usize = between.iter().map(|(block, _)| block.rows.len()).sum();
-        let has_output = !step.printed.is_empty() && step.shown != OutputPlacement::Remark;
-        let is_unrelated = has_output
-            || lines > MAX_LINES_BEFORE_OUTPUT
-            || between.iter().any(|(block, _)| is_code(block));
-        (!is_unrelated).then_some(index)
-    }
-}
-
-/// Whether a line is a usage synopsis rather than a real command, such as
-/// `etcdctl del [options] KEY [END_KEY]`.
-pub(super) fn is_usage_synopsis(line: &str) -> bool {
-    let starts_name = |ch: char| ch.is_ascii_alphabetic() || "$<-".contains(ch);
-    let is_optional_argument = |word: &str| {
-        let inner = word
-            .strip_prefix('[')
-            .filter(|word| word.starts_with(starts_name));
-        word.starts_with("(-") || inner.is_some_and(|inner| !inner.contains(['*', '?']))
-    };
-    let mut words = line.split_whitespace();
-    words.next() == Some("etcdctl") && !line.contains("[[") && words.any(is_optional_argument)
 }
 
 fn has_prompt(part: &PieceKind) -> bool {

@@ -27,6 +27,14 @@ const NEEDS_AUTHOR_MEMBERS: &str = "the author's own etcd members";
 /// The requirement reported for a read that expects keys written outside the article.
 const NEEDS_EXISTING_KEYS: &str = "keys that the article never creates";
 
+/// Whether the output of a read has no keys, in any output format.
+fn is_empty_result<'a>(rows: impl Iterator<Item = &'a String>) -> bool {
+    let text: String = rows.flat_map(|row| row.split_whitespace()).collect();
+    let is_empty_json =
+        text.starts_with("{\"header\"") && !text.contains("\"kvs\"") && !text.contains("\"count\"");
+    is_empty_json || text.ends_with("\"Count\":0") || ["", "null"].contains(&text.as_str())
+}
+
 impl ArticleChecker {
     /// Returns the resource that a finished command needed and the article doesn't create, if any.
     pub(super) fn find_missing_requirement(&self, index: usize) -> Option<String> {
@@ -34,12 +42,16 @@ impl ArticleChecker {
         if run.rejected && step.command.changes.contains(&Change::Member) {
             return Some(NEEDS_AUTHOR_MEMBERS.to_owned());
         }
-        let is_read = ["get ", "watch "]
+        let is_read = ["get ", "watch ", "/kv/range"]
             .iter()
             .any(|word| step.command.line.contains(word));
-        let expects_output = step.printed.iter().any(|(_, row)| !row.trim().is_empty());
-        let empty = run.output.iter().all(|row| row.trim().is_empty());
-        if is_read && expects_output && empty && !self.article.creates_expected_data(index) {
+        let expects_keys = !step.command.line.contains("--count-only")
+            && !is_empty_result(step.printed.iter().map(|(_, row)| row));
+        if is_read
+            && expects_keys
+            && is_empty_result(run.output.iter())
+            && !self.article.creates_expected_data(index)
+        {
             return Some(NEEDS_EXISTING_KEYS.to_owned());
         }
         self.missing_requirement_inherited_through_variable(index)

@@ -1,12 +1,12 @@
 //! Derives a verdict for each of an article's commands from the result of running it.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::{
+    Row, Substitution,
     checker::{ArticleChecker, CommandRun},
     compare::{ClusterValueKind, Difference},
-    plan::{OutputPlacement, PlannedCommand},
-    substitute::Substitution,
+    plan::OutputPlacement,
 };
 use paste::Change;
 use session::{lesson::LEASE, view::HintKind};
@@ -76,11 +76,11 @@ impl ArticleChecker {
         if !run.done {
             return Verdict::Waits;
         }
-        if step.command.needs.is_some() {
+        if run.command_line.is_empty() {
             return Verdict::Elsewhere;
         }
-        let has_expected = has_expected_output(self, step, run);
-        let checked = self.author.check_consistency(&run.comparison);
+        let has_expected = has_expected_output(self, index);
+        let checked = self.adapter.author.check_consistency(&run.comparison);
         // If the article shows the same error, the failure is intended.
         if run.missing_requirement.is_some() && !(has_expected && checked.is_ok()) {
             return Verdict::Elsewhere;
@@ -140,7 +140,8 @@ impl ArticleChecker {
     }
 
     /// Returns the command at `index`, rewritten so that the user's own session for this article
-    /// can run it. Returns `None` if the command needs the author's environment.
+    /// can run it. Returns `None` if the command needs the author's environment. Every lease becomes
+    /// `$LEASE`, so use a [`Runner`](crate::Runner) for articles with several leases.
     pub fn replay_command(&self, index: usize) -> Option<ReplayCommand> {
         let step = self.article.steps.get(index)?;
         if step.command.needs.is_some() {
@@ -162,6 +163,28 @@ impl ArticleChecker {
             holds: run.map_or(step.command.holds, |run| run.has_own_shell),
             answers: run.map_or_else(Vec::new, |run| run.stdin_lines.clone()),
         })
+    }
+
+    /// Returns the lines that were neither run nor compared, although they could be commands or the
+    /// start of a block of output.
+    pub fn ignored_lines(&self) -> Vec<&Row> {
+        let mut ignored: BTreeMap<usize, &Row> = self
+            .article
+            .skipped_lines()
+            .iter()
+            .map(|row| (row.0, row))
+            .collect();
+        for (index, step) in self.article.steps.iter().enumerate() {
+            if self.verdict(index) != Verdict::Ran {
+                for (line, _) in &step.printed {
+                    ignored.remove(line);
+                }
+            } else if step.shown == OutputPlacement::Apart {
+                ignored.extend(step.printed.first().map(|row| (row.0, row)));
+            }
+        }
+        ignored.retain(|line, _| !self.article.overlooked.contains(line));
+        ignored.into_values().collect()
     }
 
     /// Counts the verdicts of all commands.
@@ -215,18 +238,20 @@ fn has_node_specific_output(line: &str) -> bool {
 
 /// Whether the article shows output to compare for a command. Text in a separate block or a comment
 /// counts only if it looks like output.
-fn has_expected_output(checker: &ArticleChecker, step: &PlannedCommand, run: &CommandRun) -> bool {
+fn has_expected_output(checker: &ArticleChecker, index: usize) -> bool {
+    let (step, run) = (&checker.article.steps[index], &checker.runs[index]);
     if has_node_specific_output(&run.command_line) {
         return false;
     }
-    let has_text = step.printed.iter().any(|(_, row)| !row.trim().is_empty());
     // An assignment prints nothing, so the lines below it can't be its output.
     let is_silent_assignment = run.output.is_empty() && is_assignment(run.command_line.as_bytes());
-    has_text
+    step.shows_output()
         && !is_silent_assignment
         && match step.shown {
             OutputPlacement::Beneath => true,
-            OutputPlacement::Apart => run.comparison.resembles,
+            OutputPlacement::Apart => {
+                run.comparison.resembles || checker.article.labeled_outputs.contains(&index)
+            }
             OutputPlacement::Remark => checker.comment_is_output(step, run),
         }
 }

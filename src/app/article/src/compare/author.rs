@@ -48,9 +48,9 @@ impl AuthorCluster {
                     else {
                         continue;
                     };
-                    if is_lease_grant {
+                    if is_lease_grant && pair.kind == ClusterValueKind::Id {
                         // Articles often reuse one lease ID for different grants.
-                        self.id_map.remove(&expected);
+                        self.remap_id(expected, actual);
                     }
                     self.map_id(expected, actual);
                     if pair.kind == ClusterValueKind::Id
@@ -90,6 +90,17 @@ impl AuthorCluster {
         if !self.id_map.contains_key(&author_id) && self.mapped_ids.insert(simulated_id) {
             self.id_map.insert(author_id, simulated_id);
         }
+    }
+
+    /// Maps one of the author's IDs to a simulated ID, replacing any earlier mapping.
+    pub(crate) fn remap_id(&mut self, author_id: u64, simulated_id: u64) {
+        self.mapped_ids.insert(simulated_id);
+        self.id_map.insert(author_id, simulated_id);
+    }
+
+    /// Whether the article has used this address before.
+    pub(crate) fn knows_host(&self, name: &str) -> bool {
+        self.hosts.iter().any(|host| host == name)
     }
 
     /// Returns the simulated ID that corresponds to one of the author's IDs, if known.

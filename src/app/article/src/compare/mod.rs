@@ -275,6 +275,10 @@ impl Comparison {
         self.differences.is_empty()
     }
 
+    pub(super) const fn difference_count(&self) -> usize {
+        self.differences.len()
+    }
+
     /// Returns the revision number if the article's output consists of nothing else.
     pub(super) fn revision_if_sole_output(&self, expected: &[&str]) -> Option<&str> {
         let [(_, pair)] = self.value_pairs.as_slice() else {

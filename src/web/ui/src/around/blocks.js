@@ -142,7 +142,12 @@
     const id = ++last;
     await new Promise((done) => {
       // What a watch prints later comes with the same number.
-      heard.set(id, (answer) => done((out.textContent = printed(answer))));
+      let skipped = [];
+      heard.set(id, (answer) => {
+        skipped = answer.skipped ?? skipped;
+        const notes = skipped.map((line) => `# ${block.zh ? "未运行：" : "Not run: "}${line}\n`);
+        done((out.textContent = notes.join("") + printed(answer)));
+      });
       say({ type: "run", id, text: block.code.textContent });
     });
     block.button.ariaBusy = "false";

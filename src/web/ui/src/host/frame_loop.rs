@@ -237,7 +237,8 @@ impl Host {
         } else if clock.slowed_for.is_some() || awaited {
             FINE_CHUNK
         } else {
-            self.inner.driver.chunk_size.get().max(FINE_CHUNK)
+            let chunk = self.inner.driver.chunk_size.get().max(FINE_CHUNK);
+            chunk.min(self.runner_poll_interval().unwrap_or(chunk))
         }
     }
 

@@ -2,9 +2,9 @@
 //! `sim pause` go to the app's playback clock.
 //!
 //! The session queues commands for busy shells itself. Input waits here only behind something that
-//! the app handles: a clock command, an editor, a download, or a condition that pasted commands
-//! wait for (`Gate`). Clock commands are not session inputs. They never enter the journal, and
-//! their output is stored separately from the session's transcript.
+//! the app handles: a clock command, an editor or a download. Clock commands are not session
+//! inputs. They never enter the journal, and their output is stored separately from the session's
+//! transcript.
 
 use std::{
     cell::{Cell, RefCell},
@@ -44,21 +44,6 @@ enum QueuedInput {
     Edit((String, String), String),
     /// Blocks the queue until the flag is set, which happens when the Go compiler's download ends.
     GoDownload(Rc<Cell<bool>>),
-    /// A queue item that holds back later input until its condition is met, such as the shell
-    /// becoming idle.
-    Gate(Gate),
-}
-
-/// A condition that pasted commands wait for before they are submitted.
-#[derive(Clone, Debug)]
-pub(super) enum Gate {
-    /// The shell is at its prompt and has no queued commands.
-    ShellIdle,
-    /// A program in the shell is reading input, or the shell is back at its prompt.
-    ShellReading,
-    /// The commands in the named shell have exited or are blocking, as `watch` does. The listed
-    /// variables are then copied from that shell.
-    OtherShellSettled(String, Vec<String>),
 }
 
 /// A transcript line printed by the app rather than by the session, paired with the ID of the
@@ -73,6 +58,7 @@ pub(crate) type Drafts = Rc<RefCell<NameMap<String>>>;
 #[derive(Debug, Default)]
 pub(super) struct TerminalState {
     pub(super) drafts: Drafts,
+    pub(super) runs: super::article_runs::ArticleRuns,
     queues: NameMap<VecDeque<QueuedInput>>,
     /// The value of [`Session::cancellations`] for each shell when its queue was last checked.
     cancellations: NameMap<u64>,
@@ -113,40 +99,45 @@ impl Host {
     /// commands, such as `sim pause`, cause no fork.
     pub fn type_lines(&self, shell: &str, lines: impl IntoIterator<Item = String>) {
         let lines: Vec<String> = lines.into_iter().collect();
-        self.drop_canceled_input(shell);
         if self.read(Session::is_in_past)
             && !lines.iter().all(|line| parse_clock_command(line).is_some())
         {
             self.fork();
         }
-        let download = self.needs_go_download(shell, &lines.join("\n"));
-        let download = download.then(|| self.start_go_download());
-        let inputs = split_at_app_commands(lines);
-        {
-            let queue = &mut self.inner.typed.borrow_mut().queues;
-            let queue = queue.entry(shell);
-            queue.extend(download);
-            queue.extend(inputs);
-        }
+        self.enqueue_lines(shell, lines);
         self.process_input_queues();
         self.notify_changed();
         self.request_frame();
     }
 
-    /// Queues lines in a shell. They run after the input that is already queued, and once the
-    /// condition `gate` is met.
-    pub(super) fn type_lines_after_condition(
-        &self,
-        shell: &str,
-        gate: Option<Gate>,
-        lines: Vec<String>,
-    ) {
+    pub(super) fn enqueue_lines(&self, shell: &str, lines: Vec<String>) {
         self.drop_canceled_input(shell);
-        if let Some(gate) = gate {
-            let queue = &mut self.inner.typed.borrow_mut().queues;
-            queue.entry(shell).push_back(QueuedInput::Gate(gate));
-        }
-        self.type_lines(shell, lines);
+        let download = self.needs_go_download(shell, &lines.join("\n"));
+        let download = download.then(|| self.start_go_download());
+        let queues = &mut self.inner.typed.borrow_mut().queues;
+        queues
+            .entry(shell)
+            .extend(download.into_iter().chain(split_at_app_commands(lines)));
+    }
+
+    /// Returns whether the app is still handling earlier input for a shell.
+    pub(super) fn is_app_handling_input(&self, shell: &str) -> bool {
+        let typed = self.inner.typed.borrow();
+        typed
+            .queues
+            .get(shell)
+            .is_some_and(|queue| !queue.is_empty())
+            || typed.edited_files.get(shell).is_some()
+            || self.is_running_ahead()
+    }
+
+    /// Returns whether `sim run` is advancing time.
+    fn is_running_ahead(&self) -> bool {
+        let clock = self.inner.clock.borrow();
+        clock
+            .goal_run
+            .as_ref()
+            .is_some_and(|run| run.goal == Goal::Time)
     }
 
     /// Clears the app's queue for a shell if the session has canceled its own queue since the last
@@ -165,34 +156,6 @@ impl Host {
             drop(typed);
             self.print_skipped_note(shell);
         }
-    }
-
-    /// Returns whether the condition `gate` is met, so that the pasted commands waiting in `shell`
-    /// can proceed.
-    fn is_wait_condition_met(&self, shell: &str, gate: &Gate) -> bool {
-        let state = |name: &str| self.read(|session| session.shell_state(name));
-        match gate {
-            Gate::ShellIdle => {
-                state(shell) == Some(ShellState::Idle) && self.session_queue_len(shell) == 0
-            }
-            Gate::ShellReading => {
-                matches!(state(shell), Some(ShellState::Reading | ShellState::Idle))
-            }
-            Gate::OtherShellSettled(other, _) => {
-                state(other) != Some(ShellState::Running) && self.queued_command_count(other) == 0
-            }
-        }
-    }
-
-    fn wait_condition_at_queue_front(&self, shell: &str) -> Option<Gate> {
-        match self.inner.typed.borrow().queues.get(shell)?.front()? {
-            QueuedInput::Gate(gate) => Some(gate.clone()),
-            _ => None,
-        }
-    }
-
-    fn session_queue_len(&self, shell: &str) -> usize {
-        self.read(|session| session.queued_command_count(shell))
     }
 
     /// Returns whether the Go compiler must be downloaded before `shell` can run `lines`.
@@ -270,15 +233,16 @@ impl Host {
             .borrow()
             .queues
             .get(shell)
-            .map_or(0, |queue| {
-                queue.iter().map(QueuedInput::command_count).sum()
-            });
-        queued_in_app + self.read(|session| session.queued_command_count(shell))
+            .map_or(0, VecDeque::len);
+        queued_in_app
+            + self.runner_queue_len(shell)
+            + self.read(|session| session.queued_command_count(shell))
     }
 
     /// Sends Ctrl-C to a shell and drops its queued input, as a terminal does.
     pub fn interrupt(&self, shell: &str) {
         self.inner.typed.borrow_mut().queues.remove(shell);
+        self.stop_runners(|runner| runner.shell() == shell);
         self.apply(Action::Interrupt {
             shell: shell.to_owned(),
         });
@@ -298,18 +262,25 @@ impl Host {
             let ran = shell
                 .since
                 .map_or(FAST_FORWARD_TIMEOUT, |since| self.now().since(since));
-            shell.queued >= FAST_FORWARD_QUEUE_LEN && ran < FAST_FORWARD_TIMEOUT
+            shell.queued + self.runner_queue_len(&shell.name) >= FAST_FORWARD_QUEUE_LEN
+                && ran < FAST_FORWARD_TIMEOUT
         })
     }
 
     /// Runs all queued input that is ready, in every shell.
     pub(super) fn process_input_queues(&self) {
+        self.drain_input_queues();
+        while self.step_runners() {
+            self.drain_input_queues();
+        }
+    }
+
+    fn drain_input_queues(&self) {
         let names = self.inner.typed.borrow().queues.names();
         for shell in names {
             while let Some(input) = self.pop_ready_input(&shell) {
                 match input {
                     QueuedInput::GoDownload(_) => {}
-                    QueuedInput::Gate(gate) => self.copy_shell_variables(&shell, &gate),
                     QueuedInput::Lines(lines) => self.submit_to_session(&shell, lines),
                     QueuedInput::ClockCommand(command, line) => {
                         self.echo_and_run_clock_command(&shell, command, &line);
@@ -329,16 +300,8 @@ impl Host {
         let state = self.read(|session| session.shell_state(shell));
         let is_idle = state == Some(ShellState::Idle)
             && self.read(|session| session.queued_command_count(shell)) == 0;
-        let runs_ahead = matches!(
-            self.inner.clock.borrow().goal_run,
-            Some(GoalRun {
-                goal: Goal::Time,
-                ..
-            })
-        );
+        let runs_ahead = self.is_running_ahead();
         let is_blocked = self.is_blocked_by_pause(shell);
-        let gate = self.wait_condition_at_queue_front(shell);
-        let is_gate_open = gate.is_none_or(|gate| self.is_wait_condition_met(shell, &gate));
         let mut typed = self.inner.typed.borrow_mut();
         if state.is_none() {
             typed.queues.remove(shell);
@@ -349,7 +312,6 @@ impl Host {
         }
         let queue = typed.queues.get_mut(shell)?;
         let ready = match queue.front()? {
-            QueuedInput::Gate(_) => is_gate_open,
             QueuedInput::Lines(_) => true,
             QueuedInput::GoDownload(done) => done.get(),
             QueuedInput::ClockCommand(..) => is_idle || is_blocked,
@@ -391,7 +353,7 @@ impl Host {
 
     /// Returns whether the app has no queued input for any shell.
     pub(super) fn are_input_queues_empty(&self) -> bool {
-        self.inner.typed.borrow().queues.iter().next().is_none()
+        self.inner.typed.borrow().queues.iter().next().is_none() && !self.has_runner(|_| true)
     }
 
     /// Slows the clock down until the shell's command gets its response. Does nothing if auto
@@ -401,7 +363,7 @@ impl Host {
         let is_single_command = |session: &Session| {
             session.queued_command_count(shell) == 0 && session.task().is_none()
         };
-        let should_slow = self.read(is_single_command);
+        let should_slow = self.read(is_single_command) && self.runner_queue_len(shell) == 0;
         let mut clock = self.inner.clock.borrow_mut();
         if clock.auto_slow && should_slow {
             clock.slowed_for = Some((shell.to_owned(), now));
@@ -459,17 +421,6 @@ impl Host {
     }
 }
 
-impl QueuedInput {
-    /// Returns how much this item adds to the count of queued commands: 0 for a wait condition,
-    /// otherwise 1.
-    const fn command_count(&self) -> usize {
-        match self {
-            Self::Lines(_) | Self::ClockCommand(..) | Self::Edit(..) | Self::GoDownload(_) => 1,
-            Self::Gate(_) => 0,
-        }
-    }
-}
-
 /// Converts lines to queue items. Each clock or editor command becomes its own item, and
 /// consecutive other lines are joined into one.
 fn split_at_app_commands(lines: impl IntoIterator<Item = String>) -> Vec<QueuedInput> {
@@ -503,7 +454,7 @@ mod tests {
                 QueuedInput::Lines(text) => text,
                 QueuedInput::ClockCommand(_, line) => format!("clock: {line}"),
                 QueuedInput::Edit(_, line) => format!("editor: {line}"),
-                QueuedInput::GoDownload(_) | QueuedInput::Gate(_) => "a gate".to_owned(),
+                QueuedInput::GoDownload(_) => "a download".to_owned(),
             })
             .collect();
         assert_eq!(shape, ["put a 1\nput b 2", "clock: sim pause", "put c 3"]);

@@ -3,7 +3,7 @@
 //! This module must not implement any etcd behavior. A `Host` is a pointer and a change stamp: it
 //! is cheap to clone, and it compares unequal once the session or its clock has changed.
 
-mod batches;
+mod article_runs;
 mod bench;
 mod clock;
 mod editing;
@@ -33,7 +33,6 @@ use crate::{
 use session::{Refusal, Report, Ticket, view::Cluster};
 use units::Micros;
 
-pub use batches::PasteBatch;
 pub(super) use bench::run_benchmark;
 pub use clock::{Goal, GoalRun, LessonRun, PlaybackClock, Speed};
 pub(super) use editing::EditedFile;

@@ -76,10 +76,23 @@ texts! {
     /// The option that keeps the original value.
     keep_original: &'static str = "don't replace", "不替换";
 
-    /// Describes `$LEASE` if an earlier pasted command grants a lease.
-    granted: &'static str = "the lease granted above", "上面的命令创建的租约";
+    /// Introduces the lines that could be commands but will not run. Takes their number.
+    skipped: fn(usize) -> String =
+        |lines| match lines {
+            1 => "This line looks like a command, but will not run:".to_owned(),
+            _ => format!("These {lines} lines look like commands, but will not run:"),
+        },
+        |lines| format!("以下 {lines} 行看起来像命令，但不会运行：");
 
-    /// Describes `$LEASE` if a lease must be granted before the pasted commands run.
+    /// Reports a command that was skipped because of a placeholder. Takes the command.
+    unfilled: fn(&str) -> String =
+        |line| format!("Not run, because a placeholder needs a value: {line}"),
+        |line| format!("占位符尚未填写，因此未运行：{line}");
+
+    /// The option for a value that an earlier pasted command will print.
+    from_above: &'static str = "the matching result from above", "上面命令的对应结果";
+
+    /// The option for a lease that has to be granted before the command runs.
     grants: &'static str = "grant a new lease first", "先创建一个新租约";
 
     /// Warns that a pasted revision comes from another cluster. Takes that revision and this

@@ -8,7 +8,7 @@ use yew::prelude::*;
 use super::{
     Props,
     check::CheckState,
-    run::{self, Runner},
+    run::{self, RunningSteps},
 };
 use crate::{
     drawing::icon::{Glyph, icon},
@@ -26,7 +26,7 @@ pub(super) struct ArticleView<'a> {
     pub(super) props: &'a Props,
     pub(super) check: &'a CheckState,
     pub(super) shared_check: &'a Rc<RefCell<CheckState>>,
-    pub(super) runner: &'a Rc<RefCell<Runner>>,
+    pub(super) runner: &'a RunningSteps,
     pub(super) redraw: UseForceUpdateHandle,
 }
 
@@ -255,21 +255,23 @@ impl ArticleView<'_> {
     /// running.
     fn render_run_button(&self, steps: Range<usize>, name: &'static str, is_primary: bool) -> Html {
         let strings = &self.props.words.article;
-        let is_running = self.runner.borrow().running_steps.as_ref() == Some(&steps);
+        let is_running = self.runner.borrow().as_ref() == Some(&steps);
         let (check, runner) = (self.shared_check.clone(), self.runner.clone());
         let (host, redraw) = (self.props.host.0.clone(), self.redraw.clone());
         let onclick = Callback::from(move |_: MouseEvent| {
             if is_running {
-                runner.borrow_mut().stop();
+                run::stop(&host);
             } else if let Some(doctor) = &check.borrow().checker {
-                let lines = steps
-                    .clone()
-                    .filter_map(|step| doctor.replay_command(step))
-                    .collect();
                 let on_finish = redraw.clone();
-                run::run_commands(&runner, host.clone(), steps.clone(), lines, move || {
-                    on_finish.force_update();
-                });
+                run::run_commands(
+                    &runner,
+                    host.clone(),
+                    doctor.article(),
+                    steps.clone(),
+                    move || {
+                        on_finish.force_update();
+                    },
+                );
             }
             redraw.force_update();
         });

@@ -16,7 +16,6 @@ use yew::prelude::*;
 
 use crate::{host::Host, i18n::Strings, platform::browser};
 use check::CheckState;
-use run::Runner;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct Props {
@@ -44,7 +43,7 @@ impl PartialEq for StableHost {
 pub(crate) fn Article(props: &Props) -> Html {
     let redraw = use_force_update();
     let check = use_mut_ref(CheckState::default);
-    let runner = use_mut_ref(Runner::default);
+    let runner = use_mut_ref(|| None);
     {
         let (check, host, redraw) = (check.clone(), props.host.0.clone(), redraw.clone());
         use_effect_with(props.text.clone(), move |text| {
@@ -58,8 +57,8 @@ pub(crate) fn Article(props: &Props) -> Html {
         });
     }
     {
-        let runner = runner.clone();
-        use_effect_with((), move |()| move || runner.borrow_mut().stop());
+        let host = props.host.0.clone();
+        use_effect_with((), move |()| move || run::stop(&host));
     }
     let view = body::ArticleView {
         props,

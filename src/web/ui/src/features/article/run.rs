@@ -1,10 +1,6 @@
-//! Runs an article's commands one after another in the visible session.
+//! Runs an article's commands in the visible session, and tracks which of them are running.
 
-use std::{
-    cell::{Cell, RefCell},
-    ops::Range,
-    rc::Rc,
-};
+use std::{cell::RefCell, ops::Range, rc::Rc};
 
 use wasm_bindgen_futures::spawn_local;
 
@@ -12,68 +8,44 @@ use crate::{
     host::{Host, Session},
     platform::browser,
 };
-use ::article::ReplayCommand;
-use session::{lesson::LessonLine, view::ShellState};
+use ::article::{Article, Mode, Runner};
+use session::view::ShellKind;
 
-/// The interval between checks of whether a command has finished.
+/// The interval between checks of whether the commands have finished.
 const POLL_INTERVAL_MS: i32 = 60;
 
-/// Tracks which of the article's commands are being run, and allows stopping them.
-#[derive(Default)]
-pub(super) struct Runner {
-    pub(super) running_steps: Option<Range<usize>>,
-    is_active: Rc<Cell<bool>>,
+/// The indexes of the commands that the user started, until they have finished.
+pub(super) type RunningSteps = Rc<RefCell<Option<Range<usize>>>>;
+
+fn runs_article(runner: &Runner) -> bool {
+    runner.mode() == Mode::Article
 }
 
-impl Runner {
-    pub(super) fn stop(&mut self) {
-        self.running_steps = None;
-        self.is_active.set(false);
-    }
+pub(super) fn stop(host: &Host) {
+    host.stop_runners(runs_article);
 }
 
-/// Types each command into the terminal once the previous one has finished. Calls `on_finish` after
-/// the last one, unless the run is stopped first.
+/// Runs the commands in the terminal. Calls `on_finish` once they have finished or were stopped.
 pub(super) fn run_commands(
-    runner: &Rc<RefCell<Runner>>,
+    running: &RunningSteps,
     host: Host,
+    article: &Article,
     steps: Range<usize>,
-    lines: Vec<ReplayCommand>,
     on_finish: impl Fn() + 'static,
 ) {
-    let is_active = Rc::new(Cell::new(true));
-    {
-        let mut runner = runner.borrow_mut();
-        runner.stop();
-        runner.running_steps = Some(steps);
-        runner.is_active = is_active.clone();
-    }
+    stop(&host);
+    let mut shells = host.read(Session::shells).into_iter();
+    let shell = shells.find(|shell| shell.kind == ShellKind::Etcdctl);
+    let shell = shell.map_or_else(|| host.read(Session::free_shell_name), |shell| shell.name);
+    running.replace(Some(steps.clone()));
+    host.start_runner(Runner::new(article, &shell, Mode::Article).with_steps(steps));
     host.set_clock(|clock| clock.playing = true);
-    let runner = runner.clone();
+    let running = running.clone();
     spawn_local(async move {
-        for (index, line) in lines.into_iter().enumerate() {
-            let lesson_line = LessonLine {
-                shell: line.holds.then(|| format!("article {}", index + 1)),
-                text: line.text,
-                ..LessonLine::default()
-            };
-            let shell = host.run_lesson_line(&lesson_line);
-            loop {
-                browser::sleep_ms(POLL_INTERVAL_MS).await;
-                if !is_active.get() {
-                    return;
-                }
-                let Some(shell) = &shell else { break };
-                match host.read(|session: &Session| session.shell_state(shell)) {
-                    Some(ShellState::Running) => {}
-                    Some(ShellState::Reading) if !line.answers.is_empty() => {
-                        host.type_lines(shell, line.answers.clone());
-                    }
-                    _ => break,
-                }
-            }
+        while host.has_runner(runs_article) {
+            browser::sleep_ms(POLL_INTERVAL_MS).await;
         }
-        runner.borrow_mut().stop();
+        running.take();
         on_finish();
     });
 }

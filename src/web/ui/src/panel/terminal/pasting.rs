@@ -12,7 +12,7 @@ use super::{
 };
 use crate::{
     features::initial_session,
-    host::{OpenStatus, PasteBatch, PlaybackClock, Session},
+    host::{OpenStatus, PlaybackClock, Session},
     panel::program,
     platform::browser,
 };
@@ -76,6 +76,7 @@ impl PromptEvents {
         } = &self.props;
         PendingPaste::parse(
             text,
+            &self.props.shell,
             &CompletionContext {
                 host,
                 strings,
@@ -200,19 +201,13 @@ impl PromptEvents {
         let Some(pasted) = self.take_paste() else {
             return;
         };
-        self.run_batches(&pasted.lines(), pasted.batches(), pasted.is_deferred());
-    }
-
-    fn run_batches(&self, lines: &[String], batches: Vec<PasteBatch>, waits: bool) {
         let (host, shell) = (&self.props.host, &self.props.shell);
         self.props
             .memory
             .borrow_mut()
-            .record_submission(shell, lines);
+            .record_submission(shell, &pasted.lines());
         self.props.on_enter.emit(());
-        let beside = batches.iter().any(|batch| batch.needs_new_shell);
-        host.run_pasted_batches(shell, batches, waits);
-        if beside && browser::matches_media("(min-width: 40.01em)") {
+        if pasted.run(host, shell) && browser::matches_media("(min-width: 40.01em)") {
             // Show both shells, because one observes what the other does.
             wasm_bindgen_futures::spawn_local(async {
                 // Yield, so that the other shell's tab is rendered first.
@@ -244,7 +239,7 @@ impl PromptEvents {
         host.set_clock(PlaybackClock::play);
         let first = host.read(Session::shells).into_iter().next();
         let shell = first.map_or_else(|| self.props.shell.clone(), |shell| shell.name);
-        host.run_pasted_batches(&shell, pasted.batches(), false);
+        pasted.run(host, &shell);
     }
 
     fn edit_paste(&self) {

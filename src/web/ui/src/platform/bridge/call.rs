@@ -47,7 +47,7 @@ pub(super) fn exec(host: &Host, line: &JsValue, options: &JsValue) -> JsValue {
     to_promise(async move { exec_line(&host, &shell, &line, endpoint.as_deref()).await })
 }
 
-pub(super) async fn exec_line(
+async fn exec_line(
     host: &Host,
     shell: &str,
     line: &str,
@@ -109,20 +109,29 @@ pub(super) fn exec_clock_command(host: &Host, shell: &str, command: ClockCommand
 /// running indefinitely, as a watch does. Returns the command's output and status. If the clock is
 /// paused when fast-forwarding stops, the command cannot go on, and is reported as still running.
 async fn advance_until_command_result(host: &Host, ticket: &Ticket) -> Report {
+    let poll = |is_stalled: bool| {
+        host.exec_result(ticket)
+            .or_else(|| is_stalled.then(|| host.exec_poll(ticket)))
+    };
+    advance_until(host, poll).await
+}
+
+/// Advances virtual time until `poll` returns a value. Its argument says whether time has stopped,
+/// because fast-forwarding has ended and the clock is paused.
+pub(super) async fn advance_until<T>(host: &Host, mut poll: impl FnMut(bool) -> Option<T>) -> T {
     let until = host.now() + MAX_FAST_FORWARD;
     let passing = host.mark_time_as_advancing();
     loop {
         let deadline = browser::wall_ms() + FRAME_BUDGET_MS;
         while browser::wall_ms() < deadline {
             let is_stalled = host.now() >= until && !host.clock().playing;
-            let result = host.exec_result(ticket);
-            if let Some(report) = result.or_else(|| is_stalled.then(|| host.exec_poll(ticket))) {
+            if let Some(result) = poll(is_stalled) {
                 drop(passing);
                 // During startup, return the result first and leave rendering for later.
                 if host.is_startup_complete() {
                     host.show_frame(false);
                 }
-                return report;
+                return result;
             }
             if host.now() < until {
                 host.advance(POLL_STEP);

@@ -1,4 +1,4 @@
-//! Implements `etcdscope.run`, which runs the commands in a pasted text one after another.
+//! Implements `etcdscope.run`, which runs the commands of a code block as fast as possible.
 
 use js_sys::{Array, Promise, Reflect};
 use wasm_bindgen::JsValue;
@@ -6,103 +6,127 @@ use wasm_bindgen_futures::JsFuture;
 
 use super::{
     DEFAULT_SHELL, Host,
-    call::{exec_clock_command, exec_line, to_promise},
+    call::{advance_until, exec_clock_command, to_promise},
     reply, set_property,
 };
-use paste::PieceKind;
-use session::{Report, Session, Status, commands, view::ShellState};
+use crate::platform::go;
+use article::{Instruction, Mode, Runner};
+use session::{Refusal, Report, Status, Ticket, commands};
 
 /// The exit code reported for a rejected command line. bash uses the same code for syntax errors.
 const REJECTED_EXIT_CODE: i32 = 2;
 
-/// Runs the commands in a pasted text. Returns a promise of their reports, each with its command
-/// line and shell.
+/// A command that has been submitted.
+enum Started {
+    Running(Ticket),
+    /// The command has this report already.
+    Ended(JsValue),
+}
+
+/// Runs the commands in a text. Returns a promise of their reports, each with its command line and
+/// shell. The array's `skipped` property lists the lines that could be commands but did not run.
 pub(super) fn run_pasted_text(host: &Host, text: &JsValue, options: &JsValue) -> JsValue {
     let text = text.as_string().unwrap_or_default();
-    let first_shell = Reflect::get(options, &"shell".into()).ok();
-    let first_shell = first_shell.and_then(|value| value.as_string());
-    let first_shell = first_shell.unwrap_or_else(|| DEFAULT_SHELL.to_owned());
+    let shell = Reflect::get(options, &"shell".into()).ok();
+    let shell = shell.and_then(|value| value.as_string());
+    let shell = shell.unwrap_or_else(|| DEFAULT_SHELL.to_owned());
     let host = host.clone();
     to_promise(async move {
-        let reports = Array::new();
-        let is_kubeadm = host.read(|session| session.world().config().kubeadm);
-        for piece in paste::parse_paste_for_node(&text, is_kubeadm) {
-            if let PieceKind::Command(command) = piece.part {
-                let shell = find_idle_shell(&host, &first_shell, &command.line).await;
-                let report = run_command(&host, &shell, &command.line).await;
-                set_property(&report, "line", &command.line.into());
-                set_property(&report, "shell", &shell.into());
-                reports.push(&report);
+        let article = host.read_adapter(|adapter, session| adapter.parse(&text, session));
+        let mut runner = Runner::new(&article, &shell, Mode::Embed);
+        let mut skipped: Vec<&str> = article
+            .skipped_lines()
+            .iter()
+            .map(|(_, line)| line.trim())
+            .collect();
+        let (reports, mut started, mut refusal) = (Array::new(), None, None);
+        let add_report = |report: JsValue, line: &str, shell: &str| {
+            set_property(&report, "line", &line.into());
+            set_property(&report, "shell", &shell.into());
+            reports.push(&report);
+        };
+        loop {
+            match next_instruction(&host, &mut runner).await {
+                Instruction::Apply(action) => refusal = host.try_apply(action).err(),
+                Instruction::Run(line) => {
+                    started = Some(start_command(&host, runner.shell(), &line).await)
+                }
+                Instruction::Report(outcome) => {
+                    add_report(
+                        collect_report(&host, started.take(), &outcome.shell),
+                        &outcome.line,
+                        &outcome.shell,
+                    );
+                }
+                Instruction::Skip(step, _) => skipped.push(article.steps[step].title()),
+                Instruction::Abort | Instruction::Done => break,
+                _ => {}
             }
         }
+        // Commands remain if their shell could not be opened, or was closed.
+        for step in &article.steps[article.steps.len() - runner.queued_count()..] {
+            match &refusal {
+                Some(refusal) => add_report(rejection(refusal), &step.command.line, runner.shell()),
+                None => skipped.push(step.title()),
+            }
+        }
+        let skipped: Array = skipped.into_iter().map(JsValue::from).collect();
+        if skipped.length() > 0 {
+            set_property(&reports, "skipped", &skipped);
+        }
+        host.notify_changed();
         Ok(reports.into())
     })
 }
 
-/// Runs one command and returns its report. A rejection becomes a failed report, so that later
-/// commands still run, as in a shell.
-async fn run_command(host: &Host, shell: &str, line: &str) -> JsValue {
-    let result = match commands::parse_clock_command(line) {
-        Some(command) => {
-            JsFuture::from(Promise::from(exec_clock_command(host, shell, command))).await
+/// Advances time until the runner has something to do.
+async fn next_instruction(host: &Host, runner: &mut Runner) -> Instruction {
+    let mut poll = |is_stalled: bool| {
+        if is_stalled {
+            runner.stop_waiting();
         }
-        None => exec_line(host, shell, line, None).await,
+        Some(host.poll_runner(runner)).filter(|next| !matches!(next, Instruction::Wait))
     };
-    result.unwrap_or_else(|error| {
-        let message = Reflect::get(&error, &"message".into()).ok();
-        let message = message
-            .and_then(|value| value.as_string())
-            .unwrap_or_default();
-        reply::report_to_js(&Report {
-            stderr: format!("{message}\n").into_bytes(),
-            exit: Some(REJECTED_EXIT_CODE),
-            status: Status::Done,
-            ..Report::default()
-        })
+    match poll(false) {
+        Some(instruction) => instruction,
+        None => advance_until(host, poll).await,
+    }
+}
+
+/// Submits a command. A rejection becomes a failed report, so that later commands still run, as in a
+/// shell.
+async fn start_command(host: &Host, shell: &str, line: &str) -> Started {
+    if let Some(command) = commands::parse_clock_command(line) {
+        let report = JsFuture::from(Promise::from(exec_clock_command(host, shell, command))).await;
+        return Started::Ended(report.unwrap_or_else(|error| error));
+    }
+    if host.needs_go_download(shell, line) {
+        go::load_runner().await;
+    }
+    match host.exec(shell, line, None) {
+        Ok(ticket) => Started::Running(ticket),
+        Err(refusal) => Started::Ended(rejection(&refusal)),
+    }
+}
+
+/// `started` is `None` for a watch that an earlier block started in `shell`.
+fn collect_report(host: &Host, started: Option<Started>, shell: &str) -> JsValue {
+    reply::report_to_js(&match started {
+        Some(Started::Ended(report)) => return report,
+        Some(Started::Running(ticket)) => host
+            .exec_result(&ticket)
+            .unwrap_or_else(|| host.exec_poll(&ticket)),
+        None => host
+            .read(|session| session.output(shell))
+            .unwrap_or_default(),
     })
 }
 
-/// Returns `first_shell` if it is idle, or else the first idle shell with a numbered name, such as
-/// `api 2`. Copies the variables that `line` uses to the chosen shell, unless they are already set
-/// there.
-async fn find_idle_shell(host: &Host, first_shell: &str, line: &str) -> String {
-    let mut shell = first_shell.to_owned();
-    for number in 2.. {
-        let state = host.read(Session::shells).into_iter();
-        let state = state
-            .filter(|candidate| candidate.name == shell)
-            .map(|state| state.state)
-            .next();
-        if state.is_none_or(|state| state == ShellState::Idle) {
-            break;
-        }
-        let next = numbered_shell_name(first_shell, number);
-        for (name, value) in host.read(|session| missing_variables(session, line, &shell, &next)) {
-            let value = value.replace('\'', r"'\''");
-            drop(exec_line(host, &next, &format!("{name}='{value}'"), None).await);
-        }
-        shell = next;
-    }
-    shell
-}
-
-/// Returns the name of an additional shell: `shell 2` for `shell 1`, and `api 2` for `api`.
-fn numbered_shell_name(first_shell: &str, number: u32) -> String {
-    let name = first_shell.strip_suffix(" 1").unwrap_or(first_shell);
-    format!("{name} {number}")
-}
-
-/// Returns the names and values of the variables that `line` uses and that are set in the `source`
-/// shell but not in `target`.
-fn missing_variables(
-    session: &Session,
-    line: &str,
-    source: &str,
-    target: &str,
-) -> Vec<(String, String)> {
-    let names = paste::referenced_variables(line).into_iter();
-    let names = names.filter(|name| session.variable(target, name).is_none());
-    names
-        .filter_map(|name| session.variable(source, &name).map(|text| (name, text)))
-        .collect()
+fn rejection(refusal: &Refusal) -> JsValue {
+    reply::report_to_js(&Report {
+        stderr: format!("{refusal}\n").into_bytes(),
+        exit: Some(REJECTED_EXIT_CODE),
+        status: Status::Done,
+        ..Report::default()
+    })
 }

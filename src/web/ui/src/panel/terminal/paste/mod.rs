@@ -117,9 +117,13 @@ fn render_preview_lines(paste: &PastePreview<'_>, count: usize) -> Html {
             ),
         );
     }
-    let first = pasted.setup_command();
-    shown.extend(first.map(|text| html! { <li><mark>{ text }</mark></li> }));
-    let (mut remaining, mut rows) = (count - usize::from(first.is_some()), 0);
+    let setup = &pasted.preview.setup;
+    shown.extend(
+        setup
+            .iter()
+            .map(|text| html! { <li><mark>{ text }</mark></li> }),
+    );
+    let (mut remaining, mut rows) = (count - setup.len(), 0);
     let (mut reported, mut command_index) = (Vec::new(), 0);
     for piece in &pasted.pieces {
         if rows >= MAX_PREVIEW_LINES {
@@ -272,6 +276,7 @@ fn render_paste_remarks(paste: &PastePreview<'_>) -> Html {
     });
     html! {
         <>
+            { render_skipped_commands(paste) }
             { for pasted.substitutions.iter().enumerate().map(|(index, each)| render_substitution_picker(paste, index, each)) }
             if blocked_lines > 0 {
                 <label class="remark">
@@ -291,6 +296,20 @@ fn render_paste_remarks(paste: &PastePreview<'_>) -> Html {
                 <p class="remark">{ strings.paste.command_is_reading }</p>
             }
         </>
+    }
+}
+
+/// Lists the lines that could be commands but will not run.
+fn render_skipped_commands(paste: &PastePreview<'_>) -> Html {
+    let skipped = paste.pasted.article.skipped_lines();
+    let row = |(_, line): &article::Row| html! { <li>{ truncate_line(line.trim()) }</li> };
+    html! {
+        if !skipped.is_empty() {
+            <div class="skipped" data-testid="paste-skipped">
+                <p class="remark">{ (paste.strings.paste.skipped)(skipped.len()) }</p>
+                <ol lang="en">{ for skipped.iter().take(MAX_PREVIEW_LINES).map(row) }</ol>
+            </div>
+        }
     }
 }
 

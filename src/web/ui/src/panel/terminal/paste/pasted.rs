@@ -2,8 +2,10 @@
 //! replacements for values, such as lease IDs, that belong to the cluster that the text was copied
 //! from.
 
-use crate::host::PasteBatch;
-use paste::{ClusterValue, Command, Piece, PieceKind, find_cluster_values};
+use crate::host::{Action, Host};
+use article::{Article, Mode, Preview, Runner, SpanKind};
+use paste::{Command, Piece, PieceKind};
+use session::view::ShellState;
 
 use super::{
     super::{completion::CompletionContext, events::split_commands},
@@ -12,6 +14,9 @@ use super::{
 
 /// The size of the largest paste that is parsed, in bytes. Larger text runs verbatim.
 const MAX_PARSED_BYTES: usize = 1_000_000;
+
+/// The number of values for which the preview offers a choice. The others get the proposal.
+const MAX_SUBSTITUTIONS: usize = 30;
 
 /// Pasted text that the user has not confirmed yet.
 #[derive(Debug, Default)]
@@ -23,8 +28,10 @@ pub(in super::super) struct PendingPaste {
     /// The placeholders and foreign values, such as another cluster's lease IDs, that need a
     /// replacement.
     pub(super) substitutions: Vec<Substitution>,
-    /// For each command, its references to leases, members, addresses, keys and revisions.
-    references: Vec<Vec<ClusterValue>>,
+    pub(super) article: Article,
+    pub(super) preview: Preview,
+    /// Whether a command such as `watch` already occupies the shell.
+    is_shell_blocked: bool,
     /// A revision in the text that means something else in this cluster, paired with this cluster's
     /// latest revision.
     pub(super) revision_mismatch: Option<(u64, u64)>,
@@ -36,31 +43,39 @@ pub(in super::super) struct PendingPaste {
 
 impl PendingPaste {
     /// Parses copied text, and looks up replacement values in the current cluster.
-    pub(in super::super) fn parse(text: String, context: &CompletionContext<'_>) -> Self {
-        let pieces = if text.len() > MAX_PARSED_BYTES {
-            Vec::new()
-        } else {
-            let is_kubeadm = context
-                .host
-                .read(|session| session.world().config().kubeadm);
-            paste::parse_paste_for_node(&text, is_kubeadm)
-        };
-        let mut pasted = Self {
-            text,
-            pieces,
-            split_shells: true,
-            ..Self::default()
-        };
-        if pasted.commands().next().is_none() {
-            pasted.pieces.clear();
+    pub(in super::super) fn parse(
+        text: String,
+        shell: &str,
+        context: &CompletionContext<'_>,
+    ) -> Self {
+        if text.len() > MAX_PARSED_BYTES {
+            return Self::raw(text);
         }
-        pasted.references = pasted
-            .commands()
-            .map(|command| find_cluster_values(&command.line))
-            .collect();
-        let (ties, revision) = substitutions::find_substitutions(&pasted, context);
-        (pasted.substitutions, pasted.revision_mismatch) = (ties, revision);
-        pasted
+        let (article, preview, state) = context.host.read_adapter(|adapter, session| {
+            let article = adapter.parse(&text, session);
+            let preview = adapter.preview(&article, session, shell);
+            (article, preview, session.shell_state(shell))
+        });
+        if article.steps.is_empty() {
+            return Self::raw(text);
+        }
+        let proposals = preview.proposals.iter().take(MAX_SUBSTITUTIONS);
+        let offers = proposals.map(|(value, proposal)| Substitution::new(value, proposal, context));
+        let newest = context.revision();
+        let revision = substitutions::find_foreign_revision(&article, &preview, newest);
+        Self {
+            text,
+            pieces: pieces_of(&article),
+            substitutions: offers
+                .filter(|offer| !offer.choices.is_empty() || !offer.is_placeholder)
+                .collect(),
+            revision_mismatch: revision.map(|revision| (revision, newest)),
+            article,
+            preview,
+            is_shell_blocked: state == Some(ShellState::Holding),
+            split_shells: true,
+            is_deferred: false,
+        }
     }
 
     /// Wraps text that runs verbatim, without being parsed as shell commands.
@@ -80,10 +95,7 @@ impl PendingPaste {
     }
 
     pub(super) fn commands(&self) -> impl Iterator<Item = &Command> {
-        self.pieces.iter().filter_map(|piece| match &piece.part {
-            PieceKind::Command(command) => Some(command),
-            PieceKind::Output | PieceKind::Aside => None,
-        })
+        self.article.steps.iter().map(|step| &step.command)
     }
 
     /// Whether the commands to run may differ from the copied text, because of rewrites, skipped
@@ -100,83 +112,70 @@ impl PendingPaste {
         self.commands().any(changed)
             || self.pieces.iter().any(is_skipped)
             || !self.substitutions.is_empty()
+            || !self.preview.setup.is_empty()
     }
 
     /// Returns a command's text with the chosen substitutions applied.
     pub(super) fn substituted_command(&self, index: usize, command: &Command) -> String {
-        substitutions::apply_substitutions(
-            &command.line,
-            self.references_of(index),
-            &self.substitutions,
-        )
+        let edits = self.preview.values[index].iter().filter_map(|value| {
+            let offer = self
+                .substitutions
+                .iter()
+                .find(|offer| offer.text == value.text)?;
+            Some((value.range.clone(), offer.replacement()))
+        });
+        paste::replace_ranges(&command.line, &edits.collect::<Vec<_>>())
     }
 
-    /// Returns the cluster references in the command with the given index.
-    pub(super) fn references_of(&self, index: usize) -> &[ClusterValue] {
-        self.references.get(index).map_or(&[], Vec::as_slice)
+    /// Runs the commands, starting in `shell`. Returns whether they use a second shell, which is
+    /// then open.
+    pub(in super::super) fn run(&self, host: &Host, shell: &str) -> bool {
+        let uses_second_shell = self.split_shells && self.lines_after_blocking_command() > 0;
+        let must_wait = self.is_deferred || host.has_runner(|runner| runner.shell() == shell);
+        // Lines that are typed ahead are one input in the journal, which keeps share links short.
+        if self.pieces.is_empty() || (self.preview.is_plain && !uses_second_shell && !must_wait) {
+            host.type_lines(shell, self.lines());
+            return false;
+        }
+        let mode = if self.split_shells {
+            Mode::Paste
+        } else {
+            Mode::PasteInOneShell
+        };
+        let mut runner = Runner::new(&self.article, shell, mode);
+        for offer in self
+            .substitutions
+            .iter()
+            .filter(|offer| !offer.follows_proposal())
+        {
+            runner.choose(&offer.text, offer.replacement());
+        }
+        let name = host.next_available_shell(shell);
+        host.start_runner(runner);
+        if uses_second_shell && host.read(|session| session.shell_state(&name)).is_none() {
+            host.apply(Action::OpenShell { name });
+        }
+        uses_second_shell
     }
 
-    /// Groups the commands into batches. A new batch starts after a command that reads input, or
-    /// after a blocking command if the rest runs in another shell.
-    pub(in super::super) fn batches(&self) -> Vec<PasteBatch> {
+    /// Returns all lines to run, in order, with the replacements that are known so far.
+    pub(in super::super) fn lines(&self) -> Vec<String> {
         if self.pieces.is_empty() {
-            let lines = split_commands(&self.text)
+            return split_commands(&self.text)
                 .into_iter()
                 .map(str::to_owned)
                 .collect();
-            return vec![PasteBatch {
-                lines,
-                ..PasteBatch::default()
-            }];
         }
-        let mut batches = vec![PasteBatch::default()];
-        batches[0]
-            .lines
-            .extend(self.setup_command().map(str::to_owned));
-        let (mut needs_new_batch, mut defined) = (false, Vec::new());
+        let mut lines = self.preview.setup.clone();
         for (index, command) in self.commands().enumerate() {
-            if std::mem::take(&mut needs_new_batch) {
-                let defined = if self.split_shells {
-                    defined.clone()
-                } else {
-                    Vec::new()
-                };
-                let beside = self.split_shells;
-                batches.push(PasteBatch {
-                    needs_new_shell: beside,
-                    definitions: defined,
-                    ..PasteBatch::default()
-                });
-            }
-            let lines = self.substituted_command(index, command);
-            if defines_alias_or_function(&lines) {
-                defined.extend(lines.split('\n').map(str::to_owned));
-            }
-            if let Some(batch) = batches.last_mut() {
-                batch.lines.extend(lines.split('\n').map(str::to_owned));
-                batch.stdin_lines.clone_from(&command.typed);
-            }
-            needs_new_batch = (command.holds && self.split_shells) || !command.typed.is_empty();
+            lines.extend(
+                self.substituted_command(index, command)
+                    .split('\n')
+                    .map(str::to_owned),
+            );
+            lines.extend(command.typed.iter().cloned());
         }
-        batches
-    }
-
-    /// Returns the `lease grant` command to run first, if the paste assumes a lease that does not
-    /// exist.
-    pub(super) fn setup_command(&self) -> Option<&'static str> {
-        let grants = |tie: &Substitution| tie.needs_lease_grant && tie.chosen == Some(0);
-        self.substitutions
-            .iter()
-            .any(grants)
-            .then_some(substitutions::GRANT_LEASE_COMMAND)
-    }
-
-    /// Returns all lines to run, in order, regardless of shell.
-    pub(in super::super) fn lines(&self) -> Vec<String> {
-        let batches = self.batches().into_iter();
-        batches
-            .flat_map(|batch| batch.lines.into_iter().chain(batch.stdin_lines))
-            .collect()
+        lines
     }
 
     /// Returns the text as it was copied.
@@ -184,14 +183,12 @@ impl PendingPaste {
         &self.text
     }
 
-    /// Whether the commands wait for the program that is reading input to exit.
-    pub(in super::super) const fn is_deferred(&self) -> bool {
-        self.is_deferred
-    }
-
     /// Returns the number of command lines after the first blocking command.
     pub(super) fn lines_after_blocking_command(&self) -> usize {
-        let commands = self.commands().skip_while(|command| !command.holds).skip(1);
+        let commands = self
+            .commands()
+            .skip_while(|command| !command.holds && !self.is_shell_blocked);
+        let commands = commands.skip(usize::from(!self.is_shell_blocked));
         commands.map(|command| command.line.lines().count()).sum()
     }
 
@@ -207,48 +204,76 @@ impl PendingPaste {
     }
 }
 
-/// Whether the command defines an alias or a function. Such definitions must be repeated in any
-/// other shell.
-fn defines_alias_or_function(line: &str) -> bool {
-    let has_keyword = line.starts_with("alias ") || line.starts_with("function ");
-    has_keyword
-        || line
-            .split_once("()")
-            .is_some_and(|pair| !pair.0.contains(' '))
+/// Returns the commands, output and other text of a paste, in order.
+fn pieces_of(article: &Article) -> Vec<Piece> {
+    let spans = article
+        .blocks
+        .iter()
+        .flat_map(|(block, spans)| spans.iter().map(move |span| (block, span)));
+    spans
+        .map(|(block, span)| {
+            let rows = block.rows.iter().skip(span.from).take(span.count);
+            Piece {
+                line: span.from,
+                lines: span.count,
+                text: rows
+                    .map(|(_, row)| row.as_str())
+                    .collect::<Vec<_>>()
+                    .join("\n"),
+                part: match span.what {
+                    SpanKind::Command(index) => {
+                        PieceKind::Command(article.steps[index].command.clone())
+                    }
+                    SpanKind::Output(_) => PieceKind::Output,
+                    SpanKind::Aside => PieceKind::Aside,
+                },
+            }
+        })
+        .collect()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::i18n::Language;
+    use session::Session;
+    use sim::Config;
 
-    fn batches(text: &str, split_shells: bool) -> Vec<(bool, usize, usize, usize)> {
-        let (text, pieces) = (text.to_owned(), paste::parse_paste(text));
-        let pasted = PendingPaste {
-            text,
-            pieces,
-            split_shells,
-            ..PendingPaste::default()
+    fn parse(text: &str) -> PendingPaste {
+        let host = Host::new(Session::with_ready_cluster(Config::tutorial()));
+        let context = CompletionContext {
+            host: &host,
+            strings: Language::En.strings(),
+            lease: None,
         };
-        let summarize = |batch: &PasteBatch| {
-            (
-                batch.needs_new_shell,
-                batch.lines.len(),
-                batch.stdin_lines.len(),
-                batch.definitions.len(),
-            )
-        };
-        pasted.batches().iter().map(summarize).collect()
+        PendingPaste::parse(text.to_owned(), "shell 1", &context)
     }
 
     #[test]
-    fn commands_after_a_watch_run_in_another_shell() {
-        let text =
-            "alias e=etcdctl\ne get a\netcdctl watch a\ne put a 1\netcdctl watch b\ne put b 1\n";
-        let split_shells = [(false, 3, 0, 0), (true, 2, 0, 1), (true, 1, 0, 1)];
-        assert_eq!(batches(text, true), split_shells);
-        assert_eq!(batches(text, false), [(false, 6, 0, 0)]);
-        let typed = "etcdctl watch -i\nwatch a\nwatch b\n\netcdctl put a 1\n";
-        assert_eq!(batches(typed, true), [(false, 1, 2, 0), (true, 1, 0, 0)]);
-        assert_eq!(batches(typed, false), [(false, 1, 2, 0), (false, 1, 0, 0)]);
+    fn the_preview_shows_the_addresses_that_will_be_used() {
+        let mut pasted = parse("etcdctl --endpoints=10.0.0.1:2379,10.0.0.2:2379 get a");
+        assert_eq!(
+            pasted.lines(),
+            ["etcdctl --endpoints=127.0.0.1:2379,127.0.0.1:22379 get a"]
+        );
+        pasted.choose_replacement(0, None);
+        assert_eq!(pasted.lines(), [pasted.text()]);
+        assert_eq!(
+            parse("etcdctl --endpoints=$URL get a").lines()[0],
+            "URL=127.0.0.1:2379"
+        );
+        assert!(!parse("etcdctl --endpoints=localhost:22379 get a").differs_from_copied_text());
+    }
+
+    #[test]
+    fn a_revision_that_this_cluster_lacks_is_pointed_out() {
+        assert_eq!(
+            parse("etcdctl get a --rev=41").revision_mismatch,
+            Some((41, 1))
+        );
+        assert_eq!(
+            parse("etcdctl put a 1\netcdctl get a --rev=2").revision_mismatch,
+            None
+        );
     }
 }

@@ -1,0 +1,162 @@
+//! Maps the author's lease and member IDs to simulated ones.
+//!
+//! Most IDs are learned from the output that the article shows. This module guesses the others.
+
+use std::{collections::BTreeSet, ops::Range};
+
+use super::{Adapter, Context, grants_lease};
+use crate::compare::parse_id;
+use paste::{ClusterValue, ClusterValueKind};
+use session::Session;
+use sim::MembershipState;
+use units::Micros;
+
+/// Output with which an article shows, on purpose, that an ID does not exist.
+const NOT_FOUND: [&str; 2] = ["not found", "already expired"];
+
+/// The number of later commands that are searched for further unknown lease IDs.
+const LOOKAHEAD: usize = 50;
+
+/// The most digits of a hexadecimal ID. The JSON gateway's decimal IDs are longer.
+const HEX_DIGITS: usize = 16;
+
+fn id_of(text: &str) -> Option<u64> {
+    parse_id(text).or_else(|| u64::from_str_radix(text, 16).ok())
+}
+
+/// Formats `id` in the radix of the value that it replaces.
+fn format_like(value: &ClusterValue, id: u64) -> String {
+    if value.text.len() > HEX_DIGITS && !value.gap {
+        id.to_string()
+    } else {
+        format!("{id:x}")
+    }
+}
+
+fn live_leases(session: &Session) -> BTreeSet<u64> {
+    let leases = session.leases().leases;
+    leases
+        .iter()
+        .map(|lease| lease.id.0.cast_unsigned())
+        .collect()
+}
+
+/// Whether the article expects a command to attach a key to a lease.
+fn attaches_key(context: &Context<'_>) -> bool {
+    context.line().contains("put") && !context.shows(&NOT_FOUND)
+}
+
+impl Adapter {
+    /// Returns the ranges of the author's known IDs anywhere in a command, as in `ID=694d…`.
+    pub(super) fn find_known_ids(&self, line: &str) -> impl Iterator<Item = Range<usize>> {
+        let mut start = 0;
+        let words = line.as_bytes().split(|byte| !byte.is_ascii_alphanumeric());
+        words.filter_map(move |word| {
+            let range = start..start + word.len();
+            start = range.end + 1;
+            self.author
+                .simulated_id(parse_id(line.get(range.clone())?)?)?;
+            Some(range)
+        })
+    }
+
+    /// Remembers the session's newest lease, and returns its ID.
+    pub(crate) fn note_newest_lease(&mut self, session: &Session) -> Option<u64> {
+        let id = session.last_lease(Micros::ZERO)?.0.cast_unsigned();
+        if !self.granted.contains(&id) {
+            self.granted.push(id);
+        }
+        Some(id)
+    }
+
+    /// Remembers an ID that the user chose for later code blocks. Returns the text to insert.
+    pub(super) fn adopt_choice(&mut self, value: &ClusterValue, choice: String) -> String {
+        let is_id = matches!(value.of, ClusterValueKind::Lease | ClusterValueKind::Member);
+        match id_of(&value.text).zip(id_of(&choice)) {
+            Some((from, to)) if is_id && from != to => {
+                self.author.remap_id(from, to);
+                format_like(value, to)
+            }
+            _ => choice,
+        }
+    }
+
+    pub(super) fn needs_new_lease(&mut self, value: &ClusterValue, context: &Context<'_>) -> bool {
+        value.of == ClusterValueKind::Lease
+            && attaches_key(context)
+            && self.map_lease(value, context).is_none()
+    }
+
+    pub(super) fn map_lease(
+        &mut self,
+        value: &ClusterValue,
+        context: &Context<'_>,
+    ) -> Option<String> {
+        let newest = self.note_newest_lease(context.session);
+        if value.gap {
+            return newest.map(|id| format_like(value, id));
+        }
+        let (id, live) = (id_of(&value.text)?, live_leases(context.session));
+        let is_own = live.contains(&id) || self.granted.contains(&id);
+        let known = self.author.simulated_id(id).or(is_own.then_some(id));
+        let should_guess = match known {
+            // A code block that runs a second time has granted a new lease.
+            Some(lease) => {
+                self.granted.contains(&lease) && !live.contains(&lease) && attaches_key(context)
+            }
+            None => !context.shows(&NOT_FOUND),
+        };
+        let guess = should_guess.then(|| self.guess_lease(id, &live, context));
+        let lease = guess.flatten().or(known)?;
+        self.author.remap_id(id, lease);
+        Some(format_like(value, lease))
+    }
+
+    /// Chooses a lease for an ID whose grant the article shows without output. A member's lease IDs
+    /// increase, so the highest ID that is used before the next grant is the newest lease.
+    fn guess_lease(&self, id: u64, live: &BTreeSet<u64>, context: &Context<'_>) -> Option<u64> {
+        let later = context.later_steps.iter().take(LOOKAHEAD);
+        let newer: BTreeSet<u64> = later
+            .map(|step| step.command.line.as_str())
+            .take_while(|line| !grants_lease(line))
+            .chain([context.line()])
+            .flat_map(paste::find_cluster_values)
+            .filter(|value| value.of == ClusterValueKind::Lease)
+            .filter_map(|value| id_of(&value.text))
+            .filter(|other| *other > id && self.author.simulated_id(*other).is_none())
+            .collect();
+        let newest_first = self.granted.iter().rev().copied();
+        let free =
+            newest_first.filter(|lease| live.contains(lease) && !self.author.is_mapped(*lease));
+        free.take(newer.len() + 1).last()
+    }
+
+    /// An unknown member ID stands for the last follower that no other ID stands for.
+    pub(super) fn map_member(
+        &mut self,
+        value: &ClusterValue,
+        context: &Context<'_>,
+    ) -> Option<String> {
+        let cluster = context.session.cluster();
+        let mut followers = (cluster.members.iter().enumerate().rev())
+            .filter(|(index, member)| {
+                Some(*index) != cluster.leader && member.standing != MembershipState::Removed
+            })
+            .map(|(_, member)| member.id.0);
+        if value.gap {
+            return followers.next().map(|id| format_like(value, id));
+        }
+        let id = parse_id(&value.text)?;
+        if cluster.members.iter().any(|member| member.id.0 == id) {
+            return Some(value.text.clone());
+        }
+        if !context.shows(&NOT_FOUND)
+            && let Some(follower) = followers.find(|member| !self.author.is_mapped(*member))
+        {
+            self.author.map_id(id, follower);
+        }
+        self.author
+            .simulated_id(id)
+            .map(|id| format_like(value, id))
+    }
+}

@@ -1,0 +1,126 @@
+//! Collects a command's output from the session, and compares it with the article's.
+
+use crate::{
+    ArticleChecker, Outcome, OutputPlacement, PlannedCommand, comments,
+    compare::{CompareOptions, Comparison, compare_output},
+    requirements::requirement_from_diagnostic,
+};
+use session::{Session, view::LineKind};
+
+/// The threshold for suspecting that the author counted revisions by hand. It applies when an
+/// article's output is just a revision number: a difference from the simulated revision below this
+/// limit is suspect.
+const REVISION_MISCOUNT_LIMIT: i64 = 3;
+
+/// Returns the output in a shell's transcript, starting at the line `first_line`.
+pub(crate) fn read_output(session: &Session, shell: &str, first_line: u64) -> Vec<String> {
+    let lines = session.shell_lines_from(shell, first_line).into_iter();
+    let output = lines.filter(|line| matches!(line.kind, LineKind::Out | LineKind::Err));
+    output.map(|line| line.text).collect()
+}
+
+impl PlannedCommand {
+    /// Whether the article shows text that may be the command's output.
+    pub(crate) fn shows_output(&self) -> bool {
+        self.printed.iter().any(|(_, row)| !row.trim().is_empty())
+    }
+
+    fn expected_rows(&self) -> Vec<&str> {
+        self.printed.iter().map(|(_, row)| row.as_str()).collect()
+    }
+
+    /// Compares `output` with the article's. A command that is still running may have printed more.
+    pub(crate) fn compare(&self, output: &[String], is_running: bool) -> Comparison {
+        let actual: Vec<&str> = output.iter().map(String::as_str).collect();
+        let options = CompareOptions {
+            bare_revisions: self.command.line.contains("revision"),
+            ignore_dates: self.command.line.contains("date"),
+            ignore_trailing_output: is_running,
+        };
+        compare_output(&self.expected_rows(), &actual, options)
+    }
+}
+
+impl ArticleChecker {
+    /// Compares a command's output with the article's, and learns from it about the author's
+    /// cluster.
+    pub(super) fn evaluate_output(&mut self, outcome: &Outcome) {
+        let (index, shell) = (outcome.step, &outcome.shell);
+        let output = read_output(&self.session, shell, outcome.first_line);
+        comments::drop_comment_lines_about_next_command(
+            &mut self.article.steps[index],
+            output.len(),
+        );
+        let mut comparison = self.best_comparison(outcome, &output);
+        self.flag_miscounted_revision(index, &comparison);
+        self.adapter.learn(&outcome.line, &mut comparison);
+
+        let lines = self.session.shell_lines_from(shell, outcome.first_line);
+        let mut diagnostics = lines
+            .iter()
+            .filter_map(|line| line.objection.as_ref())
+            .peekable();
+        let run = &mut self.runs[index];
+        (run.output, run.comparison, run.done) = (output, comparison, true);
+        run.rejected = diagnostics.peek().is_some();
+        run.hint = self.session.hint(shell, outcome.first_line);
+        let missing = self.session.missing_program(shell);
+        self.runs[index].missing_requirement = diagnostics
+            .find_map(|diagnostic| requirement_from_diagnostic(&diagnostic.0))
+            .or_else(|| requirement_from_diagnostic(&missing?.clone().into()))
+            .or_else(|| self.find_missing_requirement(index));
+    }
+
+    /// Compares each stretch of output that the article may mean, and returns the closest match.
+    pub(super) fn best_comparison(&self, outcome: &Outcome, output: &[String]) -> Comparison {
+        let step = &self.article.steps[outcome.step];
+        let mut best = step.compare(output, outcome.is_running);
+        let mut consider = |output: &[String]| {
+            if !best.has_no_differences() {
+                let other = step.compare(output, outcome.is_running);
+                if other.matching_rows > 0 && other.difference_count() < best.difference_count() {
+                    best = other;
+                }
+            }
+        };
+        // A repeated watch may show only the events since it was last shown, or since now.
+        for shown in &self.runs[outcome.step].watch_offsets {
+            consider(output.get(*shown..).unwrap_or_default());
+        }
+        // One block of output may belong to several commands.
+        if step.shown == OutputPlacement::Apart {
+            let earlier = self.article.steps[..outcome.step].iter().rev();
+            let count = earlier
+                .take_while(|other| {
+                    other.block == step.block && other.shown != OutputPlacement::Apart
+                })
+                .count();
+            let runs = self.runs[outcome.step - count..outcome.step].iter();
+            let all: Vec<String> = runs
+                .flat_map(|run| &run.output)
+                .chain(output)
+                .cloned()
+                .collect();
+            consider(&all);
+            consider(
+                &all[all
+                    .len()
+                    .saturating_sub(step.printed.len().max(output.len()))..],
+            );
+        }
+        best
+    }
+
+    /// A large revision offset means that the author's cluster had earlier writes. A small one
+    /// suggests that the author counted by hand.
+    fn flag_miscounted_revision(&mut self, index: usize, comparison: &Comparison) {
+        let expected = self.article.steps[index].expected_rows();
+        if let Some(revision) = comparison.revision_if_sole_output(&expected) {
+            let mut limit = self.session.cluster().revision.cast_signed() - 1;
+            if !self.article.prose_mentions_revision(revision) {
+                limit = limit.min(REVISION_MISCOUNT_LIMIT);
+            }
+            self.adapter.author.flag_suspect_offset(comparison, limit);
+        }
+    }
+}

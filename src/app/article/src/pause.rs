@@ -1,0 +1,241 @@
+//! Finds the places where an article's prose or comments let time pass for a lease, and decides how
+//! long to wait there.
+
+use std::collections::BTreeMap;
+
+use crate::{Article, BlockKind, PlannedCommand, SpanKind};
+use session::{Action, Session, Status};
+use units::Micros;
+
+/// The longest wait, in seconds. Simulating more would take noticeable time.
+pub(crate) const MAX_WAIT_SECS: u64 = 3_600;
+
+/// The number of upcoming lease expiries at which a command is tried.
+const MAX_TRIALS: usize = 8;
+
+/// The simulated time that a command gets in a trial.
+const TRIAL_TIME: Micros = Micros::from_ms(200);
+
+const WAIT_WORDS: [&str; 4] = ["wait", "sleep", "等待", "等"];
+const EXPIRY_WORDS: [&str; 8] = [
+    "expir", "ttl", "runs out", "elapse", "过期", "到期", "失效", "超时",
+];
+const LATER_WORDS: [&str; 5] = ["after", "later", "wait", "后", "等"];
+const FILLER_WORDS: [&str; 9] = [
+    "now ", "then ", "and ", "let's ", "we ", "just ", "现在", "然后", "再",
+];
+
+/// Time that passes, or may pass, before a command.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Pause {
+    /// The stated duration. Without one, the pause lasts until a lease expires.
+    seconds: Option<u64>,
+    /// Whether the text tells the reader to wait. Otherwise it only mentions time, as in "the key
+    /// expires after 10 seconds", and the next output shows whether that time has passed.
+    is_instruction: bool,
+}
+
+/// Returns the pause before each command that has one, by the command's index.
+pub(crate) fn find_pauses(article: &Article) -> BTreeMap<usize, Pause> {
+    let (mut pauses, mut pending) = (BTreeMap::new(), None);
+    let stronger = |earlier: Option<Pause>, text: &str| {
+        earlier
+            .into_iter()
+            .chain(Pause::parse(text))
+            .max_by_key(|pause| pause.is_instruction)
+    };
+    for (block, spans) in &article.blocks {
+        for span in spans {
+            let rows = block
+                .rows
+                .iter()
+                .skip(span.from)
+                .take(span.count)
+                .map(|(_, row)| row.as_str());
+            let SpanKind::Command(index) = span.what else {
+                let is_remark =
+                    |row: &&str| span.what == SpanKind::Aside || row.starts_with(['(', '（']);
+                pending = rows.filter(is_remark).fold(pending, stronger);
+                continue;
+            };
+            let line = &article.steps[index].command.line;
+            let (command, comment) = line.split_at(paste::strip_comment(line).len());
+            // The text describes a command that does the waiting.
+            if ["sleep ", "sim run ", "until ", "while ", "timeout"]
+                .iter()
+                .any(|word| command.contains(word))
+            {
+                pending = None;
+                continue;
+            }
+            // A comment after a command may be about the time before it or after it.
+            let beside = Pause::parse(comment).map(|pause| Pause {
+                is_instruction: false,
+                ..pause
+            });
+            pauses.extend(pending.or(beside).map(|pause| (index, pause)));
+            // A mention of time may be about any command in the rest of the block.
+            pending = beside.or(pending.filter(|pause| !pause.is_instruction));
+        }
+        if block.kind != BlockKind::Text
+            && spans
+                .last()
+                .is_some_and(|span| span.what != SpanKind::Aside)
+        {
+            pending = pending.filter(|pause| pause.is_instruction);
+        }
+    }
+    pauses
+}
+
+impl Pause {
+    /// Returns the pause that a line of prose or a comment describes.
+    fn parse(line: &str) -> Option<Self> {
+        let line = line.to_lowercase();
+        let clauses = line
+            .split([',', ';', ':', '，', '。', '：'])
+            .flat_map(|part| part.split(". "));
+        clauses
+            .filter_map(Self::parse_clause)
+            .max_by_key(|pause| pause.is_instruction)
+    }
+
+    fn parse_clause(clause: &str) -> Option<Self> {
+        let clause = clause.trim_matches(|ch: char| !ch.is_alphanumeric());
+        let clause = FILLER_WORDS
+            .iter()
+            .fold(clause, |rest, word| rest.trim_start_matches(word));
+        let mentions = |words: &[&str]| words.iter().any(|word| clause.contains(word));
+        let seconds = parse_duration(clause);
+        let says_wait = WAIT_WORDS.iter().any(|word| clause.starts_with(word));
+        let is_instruction = (says_wait || clause.ends_with("later"))
+            && (seconds.is_some() || mentions(&EXPIRY_WORDS));
+        (is_instruction
+            || mentions(&EXPIRY_WORDS)
+            || mentions(&LATER_WORDS)
+                && (seconds.is_some() || says_wait || mentions(&["while", "later", "一会"])))
+        .then_some(Self {
+            seconds: seconds.filter(|_| is_instruction || mentions(&LATER_WORDS)),
+            is_instruction,
+        })
+    }
+
+    /// Returns the seconds to wait before `step`, which is about to run in `shell` as `line`.
+    pub(crate) fn seconds_before(
+        self,
+        step: &PlannedCommand,
+        line: &str,
+        session: &Session,
+        shell: &str,
+    ) -> Option<u64> {
+        let mut waits = seconds_to_expiries(session);
+        waits.first()?;
+        if let Some(seconds) = self.seconds {
+            // The leader looks for expired leases only twice per second.
+            waits = vec![seconds + 1];
+        }
+        if self.is_instruction {
+            return waits.first().copied();
+        }
+        let matches = |session: &Session| prints_shown_output(session.clone(), shell, step, line);
+        if !step.shows_output() || step.command.holds || matches(session) {
+            return None;
+        }
+        let mut trial = session.clone();
+        waits.into_iter().take(MAX_TRIALS).find(|seconds| {
+            let span = (session.now() + Micros::from_secs(*seconds)).since(trial.now());
+            trial.apply(Action::Advance(span)).is_ok() && matches(&trial)
+        })
+    }
+}
+
+/// Returns the seconds until each lease that nothing keeps alive is gone, in ascending order.
+pub(crate) fn seconds_to_expiries(session: &Session) -> Vec<u64> {
+    let leases = session.leases().leases;
+    let expiries = leases
+        .iter()
+        .filter(|lease| !lease.kept_alive)
+        .filter_map(|lease| lease.expires);
+    let seconds = expiries.map(|time| time.since(session.now()).as_secs());
+    let mut waits: Vec<u64> = seconds
+        .filter(|seconds| *seconds <= MAX_WAIT_SECS)
+        .map(|seconds| seconds + 2)
+        .collect();
+    waits.sort_unstable();
+    waits.dedup();
+    waits
+}
+
+fn prints_shown_output(
+    mut session: Session,
+    shell: &str,
+    step: &PlannedCommand,
+    line: &str,
+) -> bool {
+    let first_line = session.next_line_number(shell);
+    let Ok(ticket) = session.exec(shell, line, None) else {
+        return false;
+    };
+    session.apply(Action::Advance(TRIAL_TIME)).is_ok()
+        && session.exec_poll(&ticket).status == Status::Done
+        && step
+            .compare(
+                &crate::evaluate::read_output(&session, shell, first_line),
+                false,
+            )
+            .has_no_differences()
+}
+
+/// Parses the first duration in lowercase text, such as `10s`, `two minutes` or `30 秒`.
+fn parse_duration(text: &str) -> Option<u64> {
+    const NUMBERS: [(&str, u64); 13] = [
+        ("a", 1),
+        ("an", 1),
+        ("one", 1),
+        ("two", 2),
+        ("three", 3),
+        ("five", 5),
+        ("ten", 10),
+        ("fifteen", 15),
+        ("twenty", 20),
+        ("thirty", 30),
+        ("sixty", 60),
+        ("一", 1),
+        ("十", 10),
+    ];
+    let mut previous = ' ';
+    let mut spaced = String::new();
+    for ch in text.chars() {
+        if !ch.is_ascii() || ch.is_ascii_digit() != previous.is_ascii_digit() {
+            spaced.push(' ');
+        }
+        spaced.push(ch);
+        previous = ch;
+    }
+    // Compound numbers in words are not parsed, so the pause then lasts until the expiry.
+    if text.contains(['二', '三', '四', '五', '六', '几']) || text.contains("half") {
+        spaced = spaced.replace(['十', '一'], "").replace(" a ", " ");
+    }
+    let words: Vec<&str> = spaced
+        .split(|ch: char| !ch.is_alphanumeric())
+        .filter(|word| !["", "more"].contains(word))
+        .collect();
+    words.windows(2).find_map(|pair| {
+        let named = NUMBERS
+            .iter()
+            .find(|(name, _)| *name == pair[0])
+            .map(|(_, number)| *number);
+        let unit = match pair[1] {
+            "s" | "sec" | "secs" | "second" | "seconds" | "秒" => 1,
+            "m" | "min" | "mins" | "minute" | "minutes" | "分" => 60,
+            "h" | "hour" | "hours" | "小" => 3_600,
+            _ => return None,
+        };
+        Some(
+            named
+                .or(pair[0].parse().ok())?
+                .saturating_mul(unit)
+                .min(MAX_WAIT_SECS),
+        )
+    })
+}
