@@ -128,6 +128,10 @@ impl Host {
                 self.next_time_step().min(remaining)
             };
             self.advance(self.clamp_chunk_to_goal(chunk));
+            // The shell is not done while a paste has further commands.
+            if self.has_runner(|_| true) {
+                self.process_input_queues();
+            }
             remaining = remaining.since(chunk);
             if (awaits_votes && self.update_election_slowdown())
                 || self.end_finished_runs()

@@ -207,13 +207,11 @@ impl PromptEvents {
             .borrow_mut()
             .record_submission(shell, &pasted.lines());
         self.props.on_enter.emit(());
-        if pasted.run(host, shell) && browser::matches_media("(min-width: 40.01em)") {
+        if let Some(second_shell) = pasted.run(host, shell)
+            && browser::matches_media("(min-width: 40.01em)")
+        {
             // Show both shells, because one observes what the other does.
-            wasm_bindgen_futures::spawn_local(async {
-                // Yield, so that the other shell's tab is rendered first.
-                browser::sleep_ms(0).await;
-                browser::click_then_focus(".terminal .tools [aria-pressed=\"false\"]", "command");
-            });
+            super::show_shells(host, shell, Some(&second_shell));
         }
         self.set_text("", "");
     }

@@ -127,15 +127,14 @@ impl PendingPaste {
         paste::replace_ranges(&command.line, &edits.collect::<Vec<_>>())
     }
 
-    /// Runs the commands, starting in `shell`. Returns whether they use a second shell, which is
-    /// then open.
-    pub(in super::super) fn run(&self, host: &Host, shell: &str) -> bool {
+    /// Runs the commands, starting in `shell`. Returns the second shell, if they use one.
+    pub(in super::super) fn run(&self, host: &Host, shell: &str) -> Option<String> {
         let uses_second_shell = self.split_shells && self.lines_after_blocking_command() > 0;
         let must_wait = self.is_deferred || host.has_runner(|runner| runner.shell() == shell);
         // Lines that are typed ahead are one input in the journal, which keeps share links short.
         if self.pieces.is_empty() || (self.preview.is_plain && !uses_second_shell && !must_wait) {
             host.type_lines(shell, self.lines());
-            return false;
+            return None;
         }
         let mode = if self.split_shells {
             Mode::Paste
@@ -153,9 +152,9 @@ impl PendingPaste {
         let name = host.next_available_shell(shell);
         host.start_runner(runner);
         if uses_second_shell && host.read(|session| session.shell_state(&name)).is_none() {
-            host.apply(Action::OpenShell { name });
+            host.apply(Action::OpenShell { name: name.clone() });
         }
-        uses_second_shell
+        uses_second_shell.then_some(name)
     }
 
     /// Returns all lines to run, in order, with the replacements that are known so far.
