@@ -346,7 +346,12 @@ impl Scene {
     /// Applies a command line's effects until the command blocks or exits, then delivers any
     /// deferred events.
     pub(super) fn drive_command(&mut self, shell_index: usize, effects: Vec<Effect>) {
-        match self.apply_effects(shell_index, effects) {
+        let exit = self.apply_effects(shell_index, effects);
+        self.deliver_pipe_writes(shell_index);
+        if exit.is_some() {
+            self.release_closed_pipes(shell_index);
+        }
+        match exit {
             Some(code) => self.finish_command(shell_index, code),
             None => self.forward_kill_signals(shell_index),
         }
@@ -372,6 +377,7 @@ impl Scene {
             let sim_command = running.and_then(|running| running.program.pending_sim_command());
             let Some((sim_command, errors_shown)) = sim_command else {
                 self.report_stopped_deletion(shell_index, exit);
+                self.collect_pipe_writes(shell_index);
                 return exit;
             };
             effects.extend(self.serve_sim_request(shell_index, &sim_command, errors_shown));

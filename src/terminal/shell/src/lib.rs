@@ -24,7 +24,9 @@ pub mod wrapper;
 #[doc(hidden)]
 pub use compat::root::*;
 pub use complete::{CompletionItem, CompletionSource, Completions, complete, complete_path};
-pub use interpreter::{Interpreter, InterpreterState, Memory, SimCommandResult, StartOptions};
+pub use interpreter::{
+    Interpreter, InterpreterState, Memory, PipeWrite, SimCommandResult, StartOptions,
+};
 pub use known::{is_known_command, is_kubernetes_node_program};
 pub use variables::Variable;
 

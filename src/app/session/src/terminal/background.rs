@@ -7,9 +7,10 @@ use crate::{scene::Scene, terminal::shell::RunningCommand};
 use ::shell::Interpreter;
 use ctl::{
     Note,
-    job::{Effect, Event, Signal},
+    job::{Effect, Event, Output, Signal},
 };
 use sim::Owner;
+use units::Files;
 
 impl Scene {
     /// Finishes a foreground command. The shell keeps the script's variables, and jobs started with
@@ -72,13 +73,76 @@ impl Scene {
         job_index: usize,
         event: Event,
     ) {
+        self.resume_background_job((shell_index, job_index), |job, files| {
+            job.track_leases(&event);
+            job.program.step(event, files)
+        });
+        self.deliver_pipe_writes(shell_index);
+        self.deliver_deferred_events();
+    }
+
+    fn resume_background_job(
+        &mut self,
+        (shell_index, job_index): (usize, usize),
+        resume: impl FnOnce(&mut RunningCommand, &mut Files) -> Vec<Effect>,
+    ) {
         let unix = self.world.config().unix + self.world.now();
         let mut running = self.shell_mut(shell_index).background.remove(job_index);
         running.program.set_clock(unix);
-        running.track_leases(&event);
-        let effects = running.program.step(event, &mut self.files);
+        let effects = resume(&mut running, &mut self.files);
         self.apply_background_effects((shell_index, job_index), running, effects);
-        self.deliver_deferred_events();
+    }
+
+    /// Queues what the running command wrote to the `>(…)` of an earlier `exec`.
+    pub(crate) fn collect_pipe_writes(&mut self, shell_index: usize) {
+        let shell = self.shell_mut(shell_index);
+        if let Some(running) = &mut shell.running {
+            shell.pipe_writes.extend(running.program.take_pipe_writes());
+        }
+    }
+
+    /// Passes the queued output to the background jobs that read it.
+    pub(crate) fn deliver_pipe_writes(&mut self, shell_index: usize) {
+        while !self.shells[shell_index].pipe_writes.is_empty() {
+            let shell = self.shell_mut(shell_index);
+            let write = shell.pipe_writes.remove(0);
+            let reader = shell
+                .background
+                .iter()
+                .position(|job| job.program.reads_pipe_of(&write));
+            if let Some(job_index) = reader {
+                self.resume_background_job((shell_index, job_index), |job, files| {
+                    job.program.receive_pipe_write(&write, files)
+                });
+            } else {
+                let (to, text) = (Output::Err, b"bash: write error: Broken pipe\n".to_vec());
+                self.apply_effect(shell_index, Effect::Print { to, text });
+            }
+        }
+    }
+
+    /// Ends the input of each `>(…)` that the foreground command, which has just exited, closed.
+    pub(crate) fn release_closed_pipes(&mut self, shell_index: usize) {
+        while let Some((job_index, pipe)) = self.find_closed_pipe(shell_index) {
+            self.resume_background_job((shell_index, job_index), |job, files| {
+                job.program.release_pipe(pipe, files)
+            });
+            self.deliver_pipe_writes(shell_index);
+        }
+    }
+
+    /// Returns the index of a background job and the ID of its pipe that has lost its last writer.
+    fn find_closed_pipe(&self, shell_index: usize) -> Option<(usize, u32)> {
+        let shell = &self.shells[shell_index];
+        let foreground = &shell.running.as_ref()?.program;
+        let memory = foreground.final_memory()?;
+        let jobs = || shell.background.iter().map(|job| &job.program);
+        jobs().enumerate().find_map(|(index, job)| {
+            Some((
+                index,
+                job.find_closed_pipe(memory, jobs().chain([foreground]))?,
+            ))
+        })
     }
 
     fn apply_background_effects(
@@ -109,7 +173,7 @@ impl Scene {
         }
         // The foreground command may be waiting for this job.
         let shell = Arc::make_mut(&mut self.shells[shell_index]);
-        let has_background_jobs = !shell.background.is_empty();
+        let has_background_jobs = shell.has_background_jobs();
         let foreground = shell.running.as_mut().map(|running| &mut running.program);
         let needs_notice = |interpreter: &&mut Interpreter| {
             finished || (!ended.is_empty() && interpreter.is_waiting_for_jobs())

@@ -225,7 +225,7 @@ impl Scene {
             status: shell.last_exit_code(),
             launch: self.launch_settings(location.shell_index),
             run: location.run,
-            others: !shell.background.is_empty(),
+            others: shell.has_background_jobs(),
         };
         let (program, effects) = if self.legacy_input || shell.name == shell::SCRIPT_SHELL {
             Interpreter::start(begin, &mut self.files)

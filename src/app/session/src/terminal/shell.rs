@@ -10,7 +10,7 @@ use crate::{
     view::{ShellKind, ShellState},
 };
 pub(crate) use ::shell::LEASE;
-use ::shell::{Interpreter, InterpreterState, Memory};
+use ::shell::{Interpreter, InterpreterState, Memory, PipeWrite};
 use ctl::job::Event;
 use etcd::api::{KeyValue, Response, StreamResponse};
 use sim::Notice;
@@ -98,6 +98,8 @@ pub(crate) struct Shell {
     pub(crate) background: Vec<RunningCommand>,
     /// The output that background jobs printed while there was no foreground command.
     pub(crate) background_output: CommandOutput,
+    /// Output on its way to a background reader, as after `exec > >(tee log)`.
+    pub(crate) pipe_writes: Vec<PipeWrite>,
     /// Whether the last command line terminated the shell, as `exit` does.
     pub(crate) quit: bool,
     /// The number of text lines in the most recent command.
@@ -136,6 +138,13 @@ impl Shell {
     /// Returns the exit code of the last finished command, or 0 if there is none.
     pub(crate) fn last_exit_code(&self) -> i32 {
         self.last.as_ref().map_or(0, |(.., code)| *code)
+    }
+
+    /// Returns whether an earlier command line still runs something that `wait` waits for.
+    pub(crate) fn has_background_jobs(&self) -> bool {
+        self.background
+            .iter()
+            .any(|job| !job.program.only_reads_shell_output())
     }
 
     /// Returns the value of a shell variable, or `None` if it is unset.

@@ -13,6 +13,7 @@ mod directory;
 mod execute;
 mod expansion;
 mod jobs;
+mod lasting_pipes;
 mod legacy;
 mod lookup;
 mod memory;
@@ -33,6 +34,7 @@ mod timeout;
 mod transform;
 mod traps;
 
+pub use lasting_pipes::PipeWrite;
 pub use memory::{InterpreterState, Memory};
 pub(crate) use options::is_builtin;
 
@@ -43,7 +45,7 @@ use ctl::job::{Effect, Event, Launch, Signal, YIELD_INTERVAL};
 use delete_guard::DeleteGuard;
 use etcd::api::Response;
 use process::{MAX_EXPANSION_BYTES, Process, ProcessState};
-use shared::SharedState;
+use shared::{OutputTarget, SavedDescriptor, SharedState};
 use units::{DEFAULT_WORKING_DIR, Files, Micros, StateHash};
 
 /// The maximum number of steps that a script executes in response to one event before it yields.
@@ -373,10 +375,15 @@ impl Interpreter {
                 let errexit = process.memory.state.errexit && !self.shared.launch.legacy;
                 let mut memory = process.memory;
                 memory.state.saved_streams = self.shared.save_streams(&process.streams);
-                self.final_memory = Some(memory);
                 (self.pending_exit_code, self.terminated_early) =
                     (Some(status), process.terminated_early);
                 self.ended_by_error = process.ended_by_error && !errexit;
+                if self.exits_shell() {
+                    let saved = &mut memory.state.saved_streams;
+                    saved.retain(|(_, saved)| !matches!(saved, SavedDescriptor::Pipe(_)));
+                }
+                self.shared.held_pipes = memory.open_pipes_of(self.shared.run_id);
+                self.final_memory = Some(memory);
             } else {
                 self.shared.exit_statuses.insert(process.id, status);
             }
@@ -387,12 +394,23 @@ impl Interpreter {
         self.processes.len() < count
     }
 
+    /// Whether a process, such as a `>(…)`, can still add to the output that `reader` is capturing.
+    fn has_capture_writer(&self, reader: &Process) -> bool {
+        reader.captured_pipe().is_some_and(|pipe| {
+            self.processes.iter().any(|writer| {
+                writer.background == reader.background
+                    && writer.streams.outputs[0] == OutputTarget::Pipe(pipe)
+            })
+        })
+    }
+
     /// Advances the process at index `index` if it is not blocked. Returns `true` if it made
     /// progress.
     fn poll_process(&mut self, index: usize, files: &mut Files, steps_left: &mut u32) -> bool {
         if *steps_left == 0 {
             return false;
         }
+        let is_capture_open = self.has_capture_writer(&self.processes[index]);
         let (process, shared) = (&mut self.processes[index], &mut self.shared);
         process.apply_working_directory(files);
         let busy = matches!(
@@ -420,6 +438,7 @@ impl Interpreter {
         };
         match &mut process.state {
             ProcessState::Runnable if output_blocked => false,
+            ProcessState::CapturingOutput { .. } if is_capture_open => false,
             ProcessState::Runnable if !process.pending_traps.is_empty() => {
                 let text = process.pending_traps.remove(0);
                 process.run_trap(&text, shared, files);

@@ -47,9 +47,9 @@ pub(super) struct Process {
     /// The stack of array literals that are being built, innermost last.
     pub(super) array_stack: Vec<ArrayElements>,
     pub(super) deferred_arrays: Vec<(String, bool, ArrayElements)>,
-    /// The pipe end of a process substitution that the next redirection uses, as in `< <(…)` or
-    /// `> >(…)`.
-    pub(super) substitution_descriptor: Option<Descriptor>,
+    /// The pipe ends of the process substitutions that the pending redirections use, in order, as
+    /// in `< <(…)` or `> >(…)`.
+    pub(super) substitution_descriptors: Vec<Descriptor>,
     /// The `/dev/fd/N` files created for process substitutions, each with whether its command has
     /// started.
     pub(super) substitution_files: Vec<(Vec<u8>, bool)>,
@@ -226,7 +226,7 @@ impl Process {
             resolved_names: Vec::new(),
             array_stack: Vec::new(),
             deferred_arrays: Vec::new(),
-            substitution_descriptor: None,
+            substitution_descriptors: Vec::new(),
             substitution_files: Vec::new(),
             output_substitutions: Vec::new(),
             pending_traps: Vec::new(),
@@ -374,6 +374,7 @@ impl Process {
         self.restore_depths(depths);
         self.assignments.clear();
         self.redirections.clear();
+        self.substitution_descriptors.clear();
         self.status = 1;
         let next = self.code.lines.iter().find(|line| **line >= self.pc);
         self.pc = next.copied().unwrap_or(self.code.ops.len());

@@ -15,6 +15,9 @@ const URANDOM_BYTES: usize = 64 * 1024;
 /// The prefix of the paths that bash passes to a command for process substitutions.
 const DEV_FD_PREFIX: &str = "/dev/fd/";
 
+/// The operand of a redirection to or from a process substitution. No file has this name.
+const SUBSTITUTION_OPERAND: &[u8] = b"\0";
+
 impl Process {
     /// Applies the pending redirections in order to a copy of the file descriptor table, and
     /// returns that copy or an error message.
@@ -25,6 +28,7 @@ impl Process {
     ) -> Result<Streams, String> {
         let mut streams = self.streams;
         let mut allocated_fd = None;
+        let mut substitutions = std::mem::take(&mut self.substitution_descriptors).into_iter();
         for (redirect, text) in std::mem::take(&mut self.redirections) {
             let resolve_fd = |byte: u8| {
                 allocated_fd
@@ -32,6 +36,12 @@ impl Process {
                     .unwrap_or(byte)
             };
             match redirect {
+                Redirect::Read(fd) | Redirect::Update(fd) | Redirect::Write(fd, _)
+                    if text == SUBSTITUTION_OPERAND =>
+                {
+                    let descriptor = substitutions.next().ok_or("ambiguous redirect")?;
+                    streams.set_descriptor(resolve_fd(fd), descriptor);
+                }
                 // `{NAME}>`: allocate a file descriptor and store its number in `NAME`.
                 Redirect::Named(NAMED_DESCRIPTOR) => {
                     let free = streams.first_free_fd().ok_or("too many open files")?;
@@ -74,15 +84,9 @@ impl Process {
                     streams.set_descriptor(resolve_fd(fd), descriptor);
                 }
                 Redirect::Write(fd, append) => {
-                    let descriptor = match self.substitution_descriptor.take() {
-                        Some(descriptor) => descriptor,
-                        None => {
-                            let opened = shared.open_for_writing(&text, append, files);
-                            Descriptor::Write(
-                                opened.map_err(|error| format_file_error(&text, error))?,
-                            )
-                        }
-                    };
+                    let opened = shared.open_for_writing(&text, append, files);
+                    let descriptor =
+                        Descriptor::Write(opened.map_err(|error| format_file_error(&text, error))?);
                     streams.set_descriptor(resolve_fd(fd), descriptor);
                 }
                 Redirect::Same(target_fd, source_fd) => {
@@ -100,14 +104,11 @@ impl Process {
 
     /// Opens a file for a `<` redirection, and returns a descriptor that reads it from the start.
     fn open_for_reading(
-        &mut self,
+        &self,
         path: &[u8],
         shared: &mut SharedState,
         files: &mut Files,
     ) -> Result<Descriptor, String> {
-        if let Some(descriptor) = self.substitution_descriptor.take() {
-            return Ok(descriptor);
-        }
         let pipe = match path {
             b"/dev/null" => return Ok(Descriptor::Read(InputSource::Null)),
             b"/dev/stdin" | b"/dev/tty" => return Ok(Descriptor::Read(self.streams.input)),
@@ -145,7 +146,12 @@ impl Process {
         let mut streams = self.streams;
         match (is_input, as_path) {
             (true, _) => streams.outputs[0] = OutputTarget::Pipe(pipe),
-            (false, false) => streams.input = InputSource::Pipe(pipe),
+            (false, false) => {
+                streams.input = InputSource::Pipe(pipe);
+                // The command may write before the reader is first scheduled.
+                shared.pipes_with_readers.insert(pipe);
+                shared.substitution_pipes.insert(pipe);
+            }
             (false, true) => {
                 // The body runs later, after the command has written this file.
                 files.write(path.as_bytes(), Vec::new()).ok();
@@ -168,10 +174,11 @@ impl Process {
             }
         } else {
             self.fork(shared, start_pc, streams);
-            self.substitution_descriptor = Some(match is_input {
+            self.substitution_descriptors.push(match is_input {
                 true => Descriptor::Read(InputSource::Pipe(pipe)),
                 false => Descriptor::Write(OutputTarget::Pipe(pipe)),
             });
+            return self.current_words().push_text(SUBSTITUTION_OPERAND, true);
         }
         self.current_words().push_text(path.as_bytes(), true);
     }

@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::delete_guard::DeleteGuard;
+use super::lasting_pipes::{PipeAddress, PipeWrite};
 use super::output_file::OutputFile;
 use super::process::Process;
 use crate::grammar::MAX_FILE_DESCRIPTORS;
@@ -30,6 +31,8 @@ pub(super) enum InputSource {
 pub(super) enum OutputTarget {
     Terminal(Output),
     Pipe(u32),
+    /// A pipe that an earlier command line reads.
+    EarlierPipe(PipeAddress),
     File(u32),
     Null,
 }
@@ -91,7 +94,7 @@ impl Streams {
         (10..MAX_FILE_DESCRIPTORS).find(|fd| self.descriptor(*fd) == Descriptor::Closed)
     }
 
-    fn descriptors(&self) -> impl Iterator<Item = Descriptor> {
+    pub(super) fn descriptors(&self) -> impl Iterator<Item = Descriptor> {
         (0..MAX_FILE_DESCRIPTORS).map(|fd| self.descriptor(fd))
     }
 }
@@ -224,8 +227,13 @@ pub(super) struct SharedState {
     pub(super) terminal_input: Pipe,
     pub(super) terminal_eof: bool,
     /// The IDs of the pipes that at least one process has open for reading.
-    pipes_with_readers: BTreeSet<u32>,
+    pub(super) pipes_with_readers: BTreeSet<u32>,
     pipes_with_writers: BTreeSet<u32>,
+    /// The pipes that lead to a `>(…)`.
+    pub(super) substitution_pipes: BTreeSet<u32>,
+    /// The pipes that later command lines can still write to.
+    pub(super) held_pipes: BTreeSet<u32>,
+    pub(super) pipe_writes: Vec<PipeWrite>,
     /// The effects to return to the caller at the end of the current step.
     pub(super) effects: Vec<Effect>,
     pub(super) spawned: Vec<Process>,
@@ -245,7 +253,7 @@ pub(super) struct SharedState {
     pub(super) pending_signals: Vec<(u64, Signal)>,
     /// The ID of this execution of a command line. It keeps the PIDs distinct from those of other
     /// command lines.
-    run_id: u64,
+    pub(super) run_id: u64,
 }
 
 /// The target of a file descriptor that `exec` redirected, saved so that it outlives the command
@@ -257,6 +265,7 @@ pub(super) enum SavedDescriptor {
     /// An input descriptor, with the bytes that are still unread.
     UnreadInput(Vec<u8>),
     File(Vec<u8>),
+    Pipe(PipeAddress),
 }
 
 impl SharedState {
@@ -280,6 +289,17 @@ impl SharedState {
                     }
                     None => SavedDescriptor::Closed,
                 },
+                Descriptor::Write(OutputTarget::Pipe(pipe))
+                    if self.substitution_pipes.contains(&pipe) =>
+                {
+                    SavedDescriptor::Pipe(PipeAddress {
+                        run: self.run_id,
+                        pipe,
+                    })
+                }
+                Descriptor::Write(OutputTarget::EarlierPipe(address)) => {
+                    SavedDescriptor::Pipe(address)
+                }
                 _ => SavedDescriptor::Closed,
             };
             (fd, descriptor)
@@ -304,6 +324,9 @@ impl SharedState {
                     let pipe = self.add_pipe(Pipe::with_contents(text.clone(), None));
                     Descriptor::Read(InputSource::Pipe(pipe))
                 }
+                SavedDescriptor::Pipe(address) => {
+                    Descriptor::Write(OutputTarget::EarlierPipe(*address))
+                }
                 SavedDescriptor::File(path) => match self.open_for_writing(path, true, files) {
                     Ok(target) => Descriptor::Write(target),
                     Err(_) => Descriptor::Closed,
@@ -324,6 +347,9 @@ impl SharedState {
             terminal_eof: false,
             pipes_with_readers: BTreeSet::new(),
             pipes_with_writers: BTreeSet::new(),
+            substitution_pipes: BTreeSet::new(),
+            held_pipes: BTreeSet::new(),
+            pipe_writes: Vec::new(),
             effects: Vec::new(),
             spawned: Vec::new(),
             exit_statuses: BTreeMap::new(),
@@ -368,13 +394,15 @@ impl SharedState {
         processes: &[Process],
         files: &mut Files,
     ) {
-        (self.pipes_with_readers, self.pipes_with_writers) = (BTreeSet::new(), BTreeSet::new());
+        (self.pipes_with_readers, self.pipes_with_writers) =
+            (BTreeSet::new(), self.held_pipes.clone());
         let mut open_files = BTreeSet::new();
         for process in processes.iter().chain(&self.spawned) {
             self.pipes_with_readers.extend(process.captured_pipe());
             for descriptor in process
                 .streams()
                 .flat_map(|stream| stream.descriptors().collect::<Vec<_>>())
+                .chain(process.substitution_descriptors.iter().copied())
             {
                 match descriptor {
                     Descriptor::Read(InputSource::Pipe(pipe)) => {
@@ -391,6 +419,8 @@ impl SharedState {
         let (readers, writers) = (&self.pipes_with_readers, &self.pipes_with_writers);
         self.pipes
             .retain(|pipe, _| readers.contains(pipe) || writers.contains(pipe));
+        self.substitution_pipes
+            .retain(|pipe| writers.contains(pipe));
         if self.files.len() > open_files.len() {
             self.flush_files(files);
             self.files.retain(|file, _| open_files.contains(file));
@@ -436,6 +466,10 @@ impl SharedState {
                     text: all,
                 }) if *last == to => all.extend(text),
                 _ => self.effects.push(Effect::Print { to, text }),
+            },
+            OutputTarget::EarlierPipe(to) => match self.pipe_writes.last_mut() {
+                Some(last) if last.to == to => last.bytes.extend(text),
+                _ => self.pipe_writes.push(PipeWrite { to, bytes: text }),
             },
             OutputTarget::File(file) => {
                 let file = self.files.get_mut(&file);

@@ -36,7 +36,11 @@ impl Process {
                     .filter_map(|child| shared.exit_statuses.remove(child));
                 let statuses: Vec<i32> = ended.collect();
                 let failed = statuses.iter().rev().find(|status| **status != 0).copied();
-                self.status = if self.memory.state.pipefail {
+                let last_op = self.code.ops.get(self.pc.wrapping_sub(1));
+                self.status = if last_op == Some(&Op::Drain) {
+                    // A `>(…)` does not change the status of its command.
+                    self.status
+                } else if self.memory.state.pipefail {
                     failed.unwrap_or_default()
                 } else {
                     statuses.last().copied().unwrap_or_default()
