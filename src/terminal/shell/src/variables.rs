@@ -36,6 +36,9 @@ pub struct Variable {
     pub uppercase: Option<bool>,
 }
 
+/// The value of `$PATH` until it is assigned.
+pub(crate) const DEFAULT_PATH: &str = "/usr/local/bin:/usr/bin:/bin";
+
 /// The array index that a variable name without a subscript refers to.
 const DEFAULT_INDEX: u64 = 0;
 
@@ -171,7 +174,7 @@ pub(crate) fn predefined_value(name: &str, seconds: u64) -> Option<String> {
         "HOSTNAME" => HOST,
         "OPTIND" => "1",
         "OSTYPE" => "linux-gnu",
-        "PATH" => "/usr/local/bin:/usr/bin:/bin",
+        "PATH" => DEFAULT_PATH,
         "PPID" => "999",
         "SECONDS" => return Some(seconds.to_string()),
         _ => return None,

@@ -5,7 +5,7 @@ use super::{
     run::quote_if_needed,
     shared::SharedState,
 };
-use crate::variables::Value;
+use crate::variables::{DEFAULT_PATH, Value};
 use units::{Files, Map};
 
 impl Process {
@@ -28,7 +28,8 @@ impl Process {
         if append && variable.is_some_and(|variable| variable.integer) {
             value = format!("{name}+({value})");
         } else if append {
-            value = self.memory.get(&name).unwrap_or_default().to_owned() + &value;
+            let default = if name == "PATH" { DEFAULT_PATH } else { "" };
+            value = self.memory.get(&name).unwrap_or(default).to_owned() + &value;
         }
         self.set_variable(&name, value, shared, files);
     }

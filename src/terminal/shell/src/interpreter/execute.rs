@@ -300,7 +300,11 @@ impl Process {
     }
 
     /// Ends the process and returns `true` if the script has too many processes to fork another.
-    fn exit_if_too_many_processes(&mut self, shared: &mut SharedState, files: &mut Files) -> bool {
+    pub(super) fn exit_if_too_many_processes(
+        &mut self,
+        shared: &mut SharedState,
+        files: &mut Files,
+    ) -> bool {
         let over_limit = shared.process_count + shared.spawned.len() > MAX_PROCESSES;
         if over_limit {
             self.exit_with_error("fork: Resource temporarily unavailable", 254, shared, files);

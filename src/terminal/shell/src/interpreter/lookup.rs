@@ -3,6 +3,7 @@
 
 use super::{
     builtins::BuiltinOutput,
+    memory::Memory,
     options::{has_option, is_builtin},
     process::Process,
     resolve::{Executable, check_command_can_start, find_executable},
@@ -48,7 +49,9 @@ impl Definition {
     }
 }
 
-fn find_program_file(name: &str, files: &Files) -> Option<Definition> {
+fn find_program_file(name: &str, memory: &Memory, files: &Files) -> Option<Definition> {
+    let script = memory.find_in_path(name, &[], files);
+    let name = script.as_deref().unwrap_or(name);
     check_command_can_start("", &[name.into()], files).ok()?;
     let directory = if name.contains('/') { "" } else { "/usr/bin/" };
     Some(Definition::File(format!("{directory}{name}")))
@@ -83,7 +86,7 @@ impl Process {
         {
             Some(Definition::Builtin)
         } else {
-            find_program_file(name, files)
+            find_program_file(name, &self.memory, files)
         }
     }
 
@@ -105,8 +108,15 @@ impl Process {
                 continue;
             }
             let definition = match command {
-                "which" if known::is_etcdctl_command(name) => None,
-                _ if command == "which" || option('P') => find_program_file(name, files),
+                "which"
+                    if known::is_etcdctl_command(name)
+                        && self.memory.find_in_path(name, &[], files).is_none() =>
+                {
+                    None
+                }
+                _ if command == "which" || option('P') => {
+                    find_program_file(name, &self.memory, files)
+                }
                 _ => self.find_definition(name, files),
             };
             let Some(definition) = definition else {

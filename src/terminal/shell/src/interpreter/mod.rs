@@ -10,6 +10,7 @@ mod builtins;
 mod declare;
 mod delete_guard;
 mod directory;
+mod environment;
 mod execute;
 mod expansion;
 mod jobs;

@@ -41,6 +41,8 @@ pub(super) struct Process {
     pub(super) case_subjects: Vec<Vec<u8>>,
     /// The `NAME=VALUE` assignments that precede the next command.
     pub(super) assignments: Vec<(String, String)>,
+    /// The variables that `env -u` or `env -i` hides from the current command.
+    pub(super) hidden_variables: Vec<String>,
     pub(super) redirections: Vec<(Redirect, Vec<u8>)>,
     /// The stack of parameter names that `x[i]` and `${!x}` have resolved to, innermost last.
     pub(super) resolved_names: Vec<String>,
@@ -222,6 +224,7 @@ impl Process {
             word_stack: Vec::new(),
             case_subjects: Vec::new(),
             assignments: Vec::new(),
+            hidden_variables: Vec::new(),
             redirections: Vec::new(),
             resolved_names: Vec::new(),
             array_stack: Vec::new(),

@@ -6,6 +6,7 @@
 
 use super::{
     builtins::to_string_lossy,
+    lookup::BASH_BUILTINS,
     process::Process,
     shared::{OutputTarget, SharedState, Streams},
     system_tools::opens_root_shell,
@@ -181,7 +182,7 @@ impl Process {
     /// Strips launchers and resolves paths until the first word names the command to run. Returns
     /// the scope in which to look that name up.
     pub(super) fn resolve_command(
-        &self,
+        &mut self,
         words: &mut Vec<Vec<u8>>,
         assignments: &mut Vec<(String, String)>,
         shared: &mut SharedState,
@@ -192,6 +193,12 @@ impl Process {
             let mut name = to_string_lossy(&words[0]);
             if scope == LookupScope::All && self.memory.state.functions.contains_key(&name) {
                 return Ok(scope);
+            }
+            let is_builtin = super::is_builtin(&name) || BASH_BUILTINS.contains(&name.as_str());
+            if scope == LookupScope::Programs || !is_builtin {
+                self.memory_for_command(false)
+                    .resolve_in_path(words, assignments, files);
+                name = to_string_lossy(&words[0]);
             }
             if name.contains('/') {
                 // The script may have just been written.
@@ -209,8 +216,8 @@ impl Process {
                 words[0] = program.clone().into_bytes();
                 name = program;
             }
-            if name == "env" && words.get(1).is_some_and(|word| word == b"--") {
-                words.remove(1);
+            if name == "env" {
+                self.apply_env_options(words, assignments);
             }
             if opens_root_shell(words) || !strip_launcher(words, assignments) {
                 return Ok(scope);

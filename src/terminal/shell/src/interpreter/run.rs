@@ -107,6 +107,7 @@ impl Process {
     pub(super) fn run_simple_command(&mut self, shared: &mut SharedState, files: &mut Files) {
         let mut words = self.pop_expanded_words(files);
         let mut assignments = std::mem::take(&mut self.assignments);
+        self.hidden_variables.clear();
         let substitution_status = self.substitution_status.take();
         let streams = match self.apply_redirections(shared, files) {
             Ok(streams) => streams,
@@ -187,7 +188,7 @@ impl Process {
             // A command after `env` has been resolved already, so this can only be an option.
             self.status = 125;
             let text = format!(
-                "env: {}: invalid option; supported options: none\n",
+                "env: {}: invalid option; supported options: -i, -u NAME\n",
                 to_string_lossy(option)
             );
             self.print(streams.outputs[1], text, shared, files);
@@ -287,7 +288,10 @@ impl Process {
             if name == "etcd" {
                 words.splice(
                     1..1,
-                    known::etcd_flags_from_environment(self.memory.environment(assignments)),
+                    known::etcd_flags_from_environment(
+                        self.memory_for_command(shared.launch.legacy)
+                            .environment(assignments),
+                    ),
                 );
             }
             let line = String::from_utf8_lossy(&words.join(&b' ')).into_owned();
@@ -304,7 +308,9 @@ impl Process {
         if !PROGRAMS_WITHOUT_FILE_ACCESS.contains(&words[0].as_slice()) {
             shared.flush_files(files);
         }
-        let mut environment = self.memory.environment(assignments);
+        let mut environment = self
+            .memory_for_command(shared.launch.legacy)
+            .environment(assignments);
         if matches!(name.as_str(), "etcdctl" | "etcdutl" | "curl") {
             wrapper::strip_unavailable_tls(&mut words, &mut environment, files);
         }
@@ -380,7 +386,13 @@ impl Process {
                     }
                 }
                 Effect::Read => work.wants_input = true,
-                Effect::Command { words, environment } => {
+                Effect::Command {
+                    mut words,
+                    environment,
+                } => {
+                    if !shared.launch.legacy {
+                        self.memory.resolve_in_path(&mut words, &environment, files);
+                    }
                     let found = check_child_command_can_start(&words, shared, files);
                     match found.and_then(|()| new_child_process(words, environment, shared)) {
                         Ok(mut child) => {

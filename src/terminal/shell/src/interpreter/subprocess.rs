@@ -178,7 +178,7 @@ impl Process {
             input: InputSource::Null,
             ..streams
         };
-        let mut memory = self.memory.clone();
+        let mut memory = self.memory_for_command(shared.launch.legacy);
         for (name, value) in assignments {
             memory.export(&name, value);
         }
@@ -189,6 +189,10 @@ impl Process {
             return self.run_logger(words, &text, streams, shared, files);
         }
         if !shared.launch.legacy {
+            // A script in `$PATH` that wraps the program of the same name may call itself.
+            if self.exit_if_too_many_processes(shared, files) {
+                return;
+            }
             shared.flush_files(files);
             memory.state = memory.state.for_new_process();
         } else if name != b"xargs" {
@@ -199,6 +203,9 @@ impl Process {
             let commands = xargs_commands(words, &text);
             if let Ok([first, ..]) = commands.as_deref()
                 && !shared.launch.legacy
+                && memory
+                    .find_in_path(&to_string_lossy(&first[0]), &[], files)
+                    .is_none()
                 && let Err(failure) = check_command_can_start("xargs", first, files)
             {
                 return self.report_start_failure(failure, streams, shared, files);

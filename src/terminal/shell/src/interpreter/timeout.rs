@@ -141,18 +141,19 @@ impl Process {
                 return self.print(streams.outputs[1], text, shared, files);
             }
         };
-        let words: Vec<Vec<u8>> = words.iter().map(|word| word.clone().into()).collect();
+        let memory = self.memory_for_command(shared.launch.legacy);
+        let mut words: Vec<Vec<u8>> = words.iter().map(|word| word.clone().into()).collect();
         let found = if shared.launch.legacy {
             check_child_command_can_start(&words, shared, files)
         } else {
             shared.flush_files(files);
+            memory.resolve_in_path(&mut words, &assignments, files);
             if let Err(failure) = check_command_can_start("timeout", &words, files) {
                 return self.report_start_failure(failure, streams, shared, files);
             }
             Ok(())
         };
-        match found
-            .and_then(|()| new_child_process(words, self.memory.environment(assignments), shared))
+        match found.and_then(|()| new_child_process(words, memory.environment(assignments), shared))
         {
             Ok(mut process) => {
                 (process.streams, process.background) = (streams, self.background);
