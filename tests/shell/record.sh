@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Records what Debian's bash prints for each script here, its exit status behind it. Needs jq and gawk.
+# Records what Debian's bash prints for each script here, its exit status behind it. Needs jq, gawk and Python 3.11.
 cd "$(dirname "$0")" || exit
 for script in ${1:-*.sh}; do
   [[ $script == record* ]] && continue

@@ -26,6 +26,7 @@ mod find;
 mod format;
 mod glob;
 mod jq;
+mod json_tool;
 mod ls;
 mod numbers;
 mod options;
@@ -48,6 +49,7 @@ mod version;
 use bytes::Bytes;
 #[doc(hidden)]
 pub use compat::root::*;
+pub use json_tool::JSON_TOOL;
 pub use seq::HOST;
 use table::{PROGRAMS, Program, RunMode};
 pub use text::{Filter, FilterState, begin as begin_filter, captures, matches};

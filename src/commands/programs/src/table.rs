@@ -2,7 +2,7 @@
 
 use super::{
     Work, basic, checksums, compare, condition, copy, directories, dump, expr, files,
-    find as search, format, ls, paths, permissions, seq, stat, system_info,
+    find as search, format, json_tool, ls, paths, permissions, seq, stat, system_info,
     text::{
         self, StartedProgram, cat_head_tail, column, count, cut, fold, grep, nl, paste, sort, tac,
     },
@@ -51,6 +51,7 @@ impl Program {
 pub(super) fn find_program(name: &[u8]) -> Option<&'static Program> {
     PROGRAMS
         .iter()
+        .chain([&JSON_TOOL])
         .find(|program| program.name.as_bytes() == name)
 }
 
@@ -66,6 +67,16 @@ macro_rules! programs {
         }),*]
     };
 }
+
+/// Not in [`PROGRAMS`], because its name is not a command. The shell selects it by Python's arguments.
+const JSON_TOOL: Program = Program {
+    name: json_tool::JSON_TOOL,
+    options: "[--sort-keys] [--no-ensure-ascii] [--json-lines] \
+              [--indent N | --tab | --no-indent | --compact] [FILE [OUTPUT]]",
+    begin: RunMode::WholeInput(json_tool::json_tool),
+    failure: 2,
+    descriptions: ["formats JSON", "格式化 JSON"],
+};
 
 /// All programs, sorted by name.
 pub(super) const PROGRAMS: &[Program] = programs! {

@@ -82,10 +82,24 @@ pub(super) fn find_executable(words: &[Vec<u8>], files: &Files) -> Result<Execut
             .collect();
         wrapper::find_wrapped_command(&command).is_some_and(|(start, _)| start < command.len())
     };
-    if known::is_installed(&name, files) || launches() {
+    if known::is_installed(&name, files)
+        || json_tool_word_count(&name, words).is_some()
+        || launches()
+    {
         return Ok(Executable::Program(name));
     }
     Err(StartError::NotFound)
+}
+
+/// Returns the number of leading words that spell `python3 -m json.tool`, the only simulated use of
+/// Python. `name` is the program's name without its directory.
+fn json_tool_word_count(name: &str, words: &[Vec<u8>]) -> Option<usize> {
+    match words {
+        _ if !matches!(name, "python" | "python3") => None,
+        [_, option, ..] if option == b"-mjson.tool" => Some(2),
+        [_, option, module, ..] if option == b"-m" && module == b"json.tool" => Some(3),
+        _ => None,
+    }
 }
 
 /// Checks that `launcher`, a program such as `env` or `sudo`, can start the command in `words`.
@@ -218,6 +232,9 @@ impl Process {
             }
             if name == "env" {
                 self.apply_env_options(words, assignments);
+            }
+            if let Some(count) = json_tool_word_count(&name, words) {
+                words.splice(..count, [programs::JSON_TOOL.into()]);
             }
             if opens_root_shell(words) || !strip_launcher(words, assignments) {
                 return Ok(scope);

@@ -299,7 +299,7 @@ impl Process {
             return;
         }
         // Only in sessions saved in an old file format can an unknown command get this far.
-        if !known::is_known_command(&name) {
+        if name != programs::JSON_TOOL && !known::is_known_command(&name) {
             let text = format!("bash: {name}: command not found\n");
             shared.write(streams.outputs[1], text.into_bytes(), files);
             self.status = 127;
