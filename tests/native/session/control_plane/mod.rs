@@ -513,3 +513,28 @@ fn curl_needs_valid_certificates_on_the_client_port() {
         }
     }
 }
+
+#[test]
+fn kubectl_applies_or_rejects_every_label_selector() {
+    let mut session = control_plane_session(Release::V3_7);
+    let get = |selector: &str| format!("kubectl get pods -n kube-system -l '{selector}' -o name");
+    for (selector, expected) in [
+        ("component==etcd", [true, false]),
+        (
+            "tier = control-plane, component != kube-scheduler",
+            [true, false],
+        ),
+        ("component in (kube-scheduler, other),tier", [false, true]),
+        ("component notin (etcd)", [false, true]),
+        ("absent!=x,!absent", [true, true]),
+        ("!tier", [false, false]),
+        ("", [true, true]),
+    ] {
+        let names = stdout_of(&mut session, &get(selector));
+        let found = ["pod/etcd-", "pod/kube-scheduler-"].map(|name| names.contains(name));
+        assert_eq!(found, expected, "{selector}: {names}");
+    }
+    for selector in ["tier>1", "tier=~control", "tier in (a", "a=b,"] {
+        assert!(stderr_of(&mut session, &get(selector)).contains(selector));
+    }
+}

@@ -6,7 +6,11 @@ use kubernetes::{
 };
 use serde_json::{Value, json};
 
-use super::{NodeCommandError, api, programs::format_columns};
+use super::{
+    NodeCommandError, api,
+    programs::format_columns,
+    selector::{Requirement, parse_selector},
+};
 use crate::{commands::Instead, scene::Scene};
 use etcd::tls::NODE_ADDRESS;
 
@@ -17,7 +21,8 @@ struct KubectlArgs<'a> {
     namespace: Option<&'a str>,
     all_namespaces: bool,
     output_format: &'a str,
-    labels: Vec<(&'a str, &'a str)>,
+    selector: Vec<Requirement<'a>>,
+    unsupported_selector: Option<&'a str>,
     no_headers: bool,
     /// The first option that is not simulated.
     unsupported: Option<&'a str>,
@@ -55,8 +60,11 @@ impl<'a> KubectlArgs<'a> {
             "-n" | "--namespace" => self.namespace = Some(value()?),
             "-o" | "--output" => self.output_format = value()?,
             "-l" | "--selector" => {
-                let pairs = value()?.split(',').map(|pair| pair.split_once('='));
-                self.labels = pairs.collect::<Option<_>>()?;
+                let text = value()?;
+                match parse_selector(text) {
+                    Some(selector) => self.selector = selector,
+                    None => self.unsupported_selector = Some(text),
+                }
             }
             "-A" | "--all-namespaces" => self.all_namespaces = true,
             "--no-headers" => self.no_headers = true,
@@ -80,9 +88,9 @@ impl<'a> KubectlArgs<'a> {
 
     fn matches_selector(&self, object: &Value) -> bool {
         let labels = &object["metadata"]["labels"];
-        self.labels
+        self.selector
             .iter()
-            .all(|(name, value)| labels[*name] == *value)
+            .all(|requirement| requirement.matches(labels))
     }
 }
 
@@ -122,6 +130,12 @@ impl Scene {
         if let Some(option) = args.unsupported {
             return Err(not_simulated_error(option));
         }
+        if let Some(selector) = args.unsupported_selector {
+            return Err(not_simulated_error(&format!("-l '{selector}'")));
+        }
+        if !args.selector.is_empty() && *verb != "get" {
+            return Err(not_simulated_error(&format!("{verb} -l")));
+        }
         if !self.is_api_server_ready() {
             return Err(kubectl_error(format!(
                 "The connection to the server {NODE_ADDRESS}:6443 was refused - did you specify \
@@ -154,6 +168,11 @@ impl Scene {
             Some((kind, name)) => (kind, vec![name]),
             None => (kinds, names.to_vec()),
         };
+        if !names.is_empty() && !args.selector.is_empty() {
+            return Err(kubectl_error(
+                "error: name cannot be provided when a selector is specified\n".to_owned(),
+            ));
+        }
         let kinds = if kinds == "all" { ALL_RESOURCES } else { kinds };
         let has_multiple_kinds = kinds.contains(',');
         let (mut tables, mut found) = (Vec::new(), Vec::new());

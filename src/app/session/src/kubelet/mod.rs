@@ -15,6 +15,7 @@ mod kubectl;
 mod manifest;
 mod member;
 mod programs;
+mod selector;
 mod yaml;
 
 use std::sync::Arc;

@@ -335,14 +335,16 @@ impl Scene {
             Ok(command)
         });
         let result = match result {
-            Ok(SimCommand::Node(args)) => match self.run_node_command(&args) {
-                Err(NodeCommandError::Message(text)) => {
-                    return self
-                        .return_sim_result(shell_index, SimCommandResult::Refused(Some(text)));
+            Ok(SimCommand::Node(args)) => {
+                match self.run_node_command(&self.kubectl_words(shell_index).unwrap_or(args)) {
+                    Err(NodeCommandError::Message(text)) => {
+                        return self
+                            .return_sim_result(shell_index, SimCommandResult::Refused(Some(text)));
+                    }
+                    Err(NodeCommandError::Unsupported(mistake)) => Err(mistake.into()),
+                    Ok(text) => Ok(text),
                 }
-                Err(NodeCommandError::Unsupported(mistake)) => Err(mistake.into()),
-                Ok(text) => Ok(text),
-            },
+            }
             result => result.and_then(|command| self.run_sim_command(command)),
         };
         let awaited = awaited.filter(|awaited| {
@@ -377,6 +379,17 @@ impl Scene {
         };
         self.shell_mut(shell_index).running = Some(running);
         effects
+    }
+
+    /// Returns the words of a pending `kubectl` command as they were quoted, because a selector may
+    /// contain spaces.
+    fn kubectl_words(&self, shell_index: usize) -> Option<Vec<String>> {
+        let words = self.shells[shell_index]
+            .running
+            .as_ref()?
+            .program
+            .pending_sim_words()?;
+        matches!(words.first()?.as_str(), "kubectl" | "k").then(|| words.to_vec())
     }
 
     fn is_member_leader(&self, member: usize) -> bool {

@@ -112,7 +112,7 @@ pub(super) enum ProcessState {
     BufferingStdin(BufferedCommand),
     WaitingForJobs(WaitTarget),
     /// Waiting for the session to run this simulator command, such as `sim` or `goreman`.
-    SimCommand(String, Streams),
+    SimCommand(Vec<String>, Streams),
     /// Waiting for the timer that signals that a slow simulator command has completed.
     AwaitingSimCommand,
     /// Waiting for a child that runs under `timeout`.

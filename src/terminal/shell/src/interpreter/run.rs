@@ -294,8 +294,8 @@ impl Process {
                     ),
                 );
             }
-            let line = String::from_utf8_lossy(&words.join(&b' ')).into_owned();
-            self.state = ProcessState::SimCommand(line, streams);
+            let words = words.iter().map(|word| to_string_lossy(word)).collect();
+            self.state = ProcessState::SimCommand(words, streams);
             return;
         }
         // Only in sessions saved in an old file format can an unknown command get this far.

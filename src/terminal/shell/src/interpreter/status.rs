@@ -62,8 +62,19 @@ impl Interpreter {
                 ProcessState::SimCommand(command, streams) => {
                     let stderr_is_terminal =
                         streams.outputs[1] == OutputTarget::Terminal(Output::Err);
-                    Some((command.clone(), stderr_is_terminal))
+                    Some((command.join(" "), stderr_is_terminal))
                 }
+                _ => None,
+            })
+    }
+
+    /// Returns the name and arguments of [`Self::pending_sim_command`]. An argument may be empty or
+    /// contain spaces.
+    pub fn pending_sim_words(&self) -> Option<&[String]> {
+        self.processes
+            .iter()
+            .find_map(|process| match &process.state {
+                ProcessState::SimCommand(words, _) => Some(words.as_slice()),
                 _ => None,
             })
     }
