@@ -268,3 +268,23 @@ fn only_serializable_reads_are_marked_as_stale() {
         assert!(is_serializable || call.stale.is_none(), "{call:?}");
     }
 }
+
+#[test]
+fn append_zeroes_spare_capacity_and_make_evaluates_a_map_size() {
+    let program = r#"package main
+import "fmt"
+type member struct { name string; id int }
+func main() {
+	names := append([]string{"a", "b"}, []string{"c"}...)
+	members := append([]member{{"x", 1}, {"y", 2}}, member{"z", 3})
+	sizes := make(chan int, 1)
+	sizes <- 4
+	index := make(map[int]int, <-sizes)
+	fmt.Printf("%q %v %d %d\n", names[:4], members[3:4], len(index), len(sizes))
+}"#;
+    let output = run_program(program, Release::V3_7);
+    assert!(
+        output.contains(r#"["a" "b" "c" ""] [{ 0}] 0 0"#),
+        "{output}"
+    );
+}

@@ -75,10 +75,11 @@ indexed_enum! {
     /// Pops a buffer size and pushes a new channel. Constant `a` is the zero value of its element
     /// type.
     MakeChan
-    /// Pops a slice and `a` values, and pushes the slice with those values appended.
+    /// Pops a slice and `a` values, and pushes the slice with those values appended. Constant `b`
+    /// fills any new spare capacity.
     Append
     /// Evaluates `append(x, y...)`: pops a slice and another slice or a string, and pushes the
-    /// result.
+    /// result. Constant `b` fills any new spare capacity.
     AppendAll
     /// Pops a destination slice and a source slice or string, copies the elements, and pushes the
     /// number copied.

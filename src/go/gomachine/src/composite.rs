@@ -164,18 +164,18 @@ impl Machine {
         }
     }
 
-    pub(super) fn exec_append(&mut self, count: usize) -> Result<(), StopReason> {
+    pub(super) fn exec_append(&mut self, count: usize, zero: u32) -> Result<(), StopReason> {
         // Collect garbage before popping, because values that are off the stack are not GC roots.
         self.collect_garbage_if_needed()?;
         let elements = self.pop_many(count);
         let slice = self.pop();
-        let slice = self.append(slice, elements);
+        let slice = self.append(slice, elements, zero);
         self.push(slice);
         Ok(())
     }
 
     /// Evaluates `append(x, y...)`.
-    pub(super) fn exec_append_all(&mut self) -> Result<(), StopReason> {
+    pub(super) fn exec_append_all(&mut self, zero: u32) -> Result<(), StopReason> {
         // Collect garbage before popping, because values that are off the stack are not GC roots.
         self.collect_garbage_if_needed()?;
         let elements = match self.pop() {
@@ -184,7 +184,7 @@ impl Machine {
             _ => Vec::new(),
         };
         let slice = self.pop();
-        let slice = self.append(slice, elements);
+        let slice = self.append(slice, elements, zero);
         self.push(slice);
         Ok(())
     }
@@ -332,7 +332,7 @@ impl Machine {
 
     /// Appends elements to a slice. They are written in place if the capacity allows, and otherwise
     /// into a new array.
-    fn append(&mut self, slice: Value, elements: Vec<Value>) -> Value {
+    fn append(&mut self, slice: Value, elements: Vec<Value>, zero: u32) -> Value {
         if elements.is_empty() {
             return slice;
         }
@@ -352,7 +352,7 @@ impl Machine {
         let capacity = grown_capacity(slice.capacity, slice.length + added);
         let mut all = self.memory.elements(&slice).to_vec();
         all.extend(elements);
-        let filler = all[0].clone();
+        let filler = self.code.constants[zero as usize].clone();
         all.resize(capacity as usize, filler);
         let length = slice.length + added;
         let Value::Slice(mut slice) = self.memory.alloc_slice(all) else {

@@ -189,8 +189,8 @@ impl Machine {
             Opcode::Delete => return self.exec_delete(),
             Opcode::Clear => self.exec_clear(a as usize),
             Opcode::MakeSlice => return self.make_slice(a, b == 1),
-            Opcode::Append => return self.exec_append(a as usize),
-            Opcode::AppendAll => return self.exec_append_all(),
+            Opcode::Append => return self.exec_append(a as usize, b),
+            Opcode::AppendAll => return self.exec_append_all(b),
             Opcode::CopyInto => self.exec_copy(),
             Opcode::Unwrap | Opcode::Fits => return self.exec_type_assertion(what, a, b),
 

@@ -80,8 +80,8 @@ impl Emitter {
                     _ => 0,
                 });
         match builtin {
-            Builtin::Append if call.spread => self.emit_op(Opcode::AppendAll, 0, 0),
-            Builtin::Append => self.emit_op(Opcode::Append, count - 1, 0),
+            Builtin::Append if call.spread => self.emit_op(Opcode::AppendAll, 0, zero_element),
+            Builtin::Append => self.emit_op(Opcode::Append, count - 1, zero_element),
             Builtin::Cap => self.emit_op(Opcode::Capacity, 0, 0),
             Builtin::Clear => self.emit_op(Opcode::Clear, zero_element, 0),
             Builtin::Close => self.emit_op(Opcode::Close, 0, 0),
@@ -120,6 +120,11 @@ impl Emitter {
                 self.emit_op(Opcode::MakeChan, zero, 0);
             }
             _ => {
+                // The size is only a hint, but evaluating it may have effects.
+                for size in sizes {
+                    self.emit_expr(size);
+                    self.emit_op(Opcode::Drop, 0, 0);
+                }
                 self.emit_op(Opcode::MakeMap, 0, 0);
             }
         }
