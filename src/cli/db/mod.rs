@@ -16,7 +16,7 @@ pub(super) use self::args::Args;
 use self::{args::View, open::Database};
 use super::{USAGE_ERROR, output};
 use crate::{
-    database::{Damage, Digest, NoDatabase, compare, text},
+    database::{Damage, NoDatabase, compare, text},
     units::Speech,
 };
 
@@ -139,7 +139,7 @@ fn report(database: &mut Database, args: &Args) -> Result<Told> {
         true => as_json(&report)?,
         false => text::format_report(&args.file, &report, Speech::ENGLISH),
     };
-    let is_intact = report.damage.is_empty() && report.digest != Digest::Wrong;
+    let is_intact = report.is_intact();
     Ok(Told::of(out, is_intact))
 }
 

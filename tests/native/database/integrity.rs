@@ -8,6 +8,8 @@ use std::{
     process::{Command, Stdio},
 };
 
+use sha2::{Digest as _, Sha256};
+
 use super::{
     corruption::{corrupt_with_seed, fnv1a, intact_databases_to_corrupt},
     helpers::{DatabaseBuilder, TempFile, run_db},
@@ -130,4 +132,34 @@ fn garbage_after_a_multi_page_value_is_reported_as_damage() {
     let length = offset_of(&file, b"vvvv") - 3;
     file[length] -= 2;
     assert_eq!(run_db(&file, "").exit_code, 1);
+}
+
+#[test]
+fn snapshot_with_a_bad_trailer_is_damaged_and_gets_no_cleanup_advice() {
+    let mut intact = DatabaseBuilder::default()
+        .put_repeatedly("counter", 3_000)
+        .build();
+    intact.truncate(intact.len() / 512 * 512);
+    intact.extend(Sha256::digest(&intact));
+    let output = run_db(&intact, "");
+    assert!(
+        output.exit_code == 0 && output.out.contains("etcdctl compaction"),
+        "{output:?}"
+    );
+
+    let mut flipped = intact.clone();
+    flipped[intact.len() - 9] ^= 1;
+    let cut = [1, 31, 33].map(|bytes| intact[..intact.len() - bytes].to_vec());
+    for bytes in cut
+        .into_iter()
+        .chain([flipped, [&intact[..], b"\n"].concat()])
+    {
+        for arguments in ["", "--json"] {
+            let output = run_db(&bytes, arguments);
+            assert!(
+                output.exit_code == 1 && !output.out.contains("etcdctl "),
+                "{output:?}"
+            );
+        }
+    }
 }

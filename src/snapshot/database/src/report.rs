@@ -65,6 +65,11 @@ impl Report {
         self.digest == Digest::Wrong || self.damage.iter().any(|damage| *damage != Damage::Log)
     }
 
+    /// Returns whether no damage was found, in the database or in the member's log.
+    pub fn is_intact(&self) -> bool {
+        self.digest != Digest::Wrong && self.damage.is_empty()
+    }
+
     /// Returns the size shown as "other" in the report: `space.rest` minus the bytes of leases,
     /// roles and users.
     pub const fn other_bytes(&self) -> u64 {

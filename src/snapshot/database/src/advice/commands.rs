@@ -126,7 +126,7 @@ pub fn cleanup_commands(
         defragmented,
     } = *sizes;
     let freed = now.bytes.saturating_sub(defragmented.bytes);
-    if freed * MIN_SAVINGS_DIVISOR < now.bytes || !report.damage.is_empty() {
+    if freed * MIN_SAVINGS_DIVISOR < now.bytes || !report.is_intact() {
         return Vec::new();
     }
     let line = |step, line: String, size_after: DatabaseSize| Advice {
@@ -180,7 +180,7 @@ pub fn kubeadm_connection_hint(report: &Report) -> Option<&'static str> {
 pub fn summarize_remedy(report: &Report) -> Remedy {
     let size =
         |advice: &Advice| crate::figures::format_estimated_size(advice.leaves_bytes, report.exact);
-    if !report.damage.is_empty() {
+    if !report.is_intact() {
         return Remedy::Damaged;
     }
     match report.advice.last() {

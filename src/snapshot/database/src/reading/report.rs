@@ -89,7 +89,10 @@ impl DatabaseReader {
         report.leases = leases.collect();
         let unused = self.index.leases.iter().filter(|lease| lease.keys == 0);
         report.leases_without_keys = unused.count() as u64;
-        report.advice.clone_from(&self.advice);
+        // Damage, such as a wrong SHA-256, may have been found after the advice was computed.
+        if report.is_intact() {
+            report.advice.clone_from(&self.advice);
+        }
         report
     }
 

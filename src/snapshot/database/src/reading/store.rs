@@ -165,7 +165,9 @@ impl Store {
         };
         let page_size = meta.page_size as u64;
         let pages = meta.high_water.min(file.bytes() / page_size);
-        let has_digest = file.bytes() % 512 == DIGEST_BYTES;
+        // A database consists of whole sectors. A snapshot adds its SHA-256.
+        let trailer_bytes = file.bytes() % 512;
+        let has_digest = trailer_bytes == DIGEST_BYTES;
         let mut store = Self {
             page_size: meta.page_size,
             high_water: meta.high_water,
@@ -193,6 +195,12 @@ impl Store {
         let missing = meta.high_water.saturating_mul(page_size);
         if let Some(missing @ 1..) = missing.checked_sub(file.bytes()) {
             store.damage.push(Damage::Missing(missing));
+        } else if (1..DIGEST_BYTES).contains(&trailer_bytes) {
+            store
+                .damage
+                .push(Damage::Missing(DIGEST_BYTES - trailer_bytes));
+        } else if trailer_bytes > DIGEST_BYTES {
+            store.digest = Digest::Wrong;
         }
         let pager = store.pager(file);
         if !are_meta_pages_valid(file, meta.page_size)? {
