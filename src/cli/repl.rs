@@ -97,9 +97,7 @@ pub(super) fn run(&Args { members }: &Args) -> ExitCode {
     let mut lines = TextLines::new(io::stdin().lock());
     for line in &mut lines {
         let line = match line {
-            // The body of a here-document stays as it is.
-            Ok(line) if !is_in_here_document(&typed) => strip_ansi_escapes(&line).into_owned(),
-            Ok(line) => line,
+            Ok(line) => clean_line(&line, &typed),
             Err(error) => return invalid_input(error),
         };
         let is_directive = line.starts_with(['&', '@']) && typed.is_empty();
@@ -178,11 +176,13 @@ fn end(runner: &mut Runner<CaseRun>) -> Option<i32> {
     Some(outcome.exit)
 }
 
-/// Whether a here-document is being typed.
-fn is_in_here_document(typed: &str) -> bool {
-    split_logical_lines(typed)
-        .1
-        .is_some_and(|rest| rest.until.is_some())
+/// Removes ANSI escapes from the line that follows the incomplete command `typed`, unless the line
+/// belongs to a here-document.
+pub(super) fn clean_line(line: &str, typed: &str) -> String {
+    match split_logical_lines(typed).1.and_then(|rest| rest.until) {
+        Some(_) => line.to_owned(),
+        None => strip_ansi_escapes(line).into_owned(),
+    }
 }
 
 fn start(shape: &CaseSetup, interactive: bool) -> Result<Runner<CaseRun>> {

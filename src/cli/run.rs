@@ -8,11 +8,12 @@ use std::{
 
 use anyhow::{Context as _, Result, bail};
 
-use super::{exit_code, invalid_input, output, text::TextLines};
+use super::{exit_code, invalid_input, output, repl::clean_line, text::TextLines};
 use crate::{
-    session::{Action, SCRIPT_SHELL, Session},
+    session::{Action, Refusal, Report, SCRIPT_SHELL, Session},
+    shell::grammar::is_incomplete_script,
     sim::Config,
-    units::{DEFAULT_WORKING_DIR, Entry, Micros, strip_ansi_escapes},
+    units::{DEFAULT_WORKING_DIR, Entry, Micros},
 };
 
 /// How long one command may run, in simulated time.
@@ -20,10 +21,10 @@ const TIMEOUT: Micros = Micros::from_secs(90);
 
 /// Run commands against a simulated member, using files in a local directory
 ///
-/// Copies the files in DIR into the simulator, runs each line of standard input, then copies the
-/// files back. A command cannot span lines, and files that it deletes stay in DIR. This subcommand
-/// lets you exchange snapshots with a real etcd. Execution stops at `exit`, at a syntax error, or
-/// when a command fails under `set -e`. The exit code is 1 if any command failed.
+/// Copies the files in DIR into the simulator, runs standard input as a shell script, then copies
+/// the files back. Files that the script deletes stay in DIR. This subcommand lets you exchange
+/// snapshots with a real etcd. Execution stops at `exit`, at a syntax error, or when a command fails
+/// under `set -e`. The exit code is 1 if any command failed.
 ///
 /// A command may run for 90 simulated seconds. If it takes longer, execution stops, the files are
 /// still copied back, and the exit code is 2.
@@ -60,27 +61,46 @@ fn run_commands(directory: &Path) -> Result<i32> {
 
 /// Returns the highest exit code of any command.
 fn run_lines(session: &mut Session, lines: &[String]) -> Result<i32> {
-    let mut worst = 0;
-    for line in lines.iter().filter(|line| !line.trim().is_empty()) {
-        worst = worst.max(run_line(session, &strip_ansi_escapes(line))?);
+    let (mut worst, mut command) = (0, String::new());
+    for line in lines {
+        command.push_str(&clean_line(line, &command));
+        if is_incomplete_script(&command) {
+            command.push('\n');
+            continue;
+        }
+        let command = std::mem::take(&mut command);
+        worst = worst.max(print_report(&run_command(session, &command)?));
         if session.has_shell_exited(SCRIPT_SHELL)
             || session.last_rejected_command(SCRIPT_SHELL).is_some()
         {
-            break;
+            return Ok(worst);
         }
     }
-    Ok(worst)
+    if !command.is_empty() {
+        bail!(Refusal::OpenHereDocument);
+    }
+    // Exiting runs the EXIT trap and closes pipes. `set -x` must not show a line that nobody wrote.
+    let mut report = run_command(session, "exit")?;
+    if let Some(rest) = report.stderr.strip_prefix(b"+ exit\n") {
+        report.stderr = rest.to_vec();
+    }
+    Ok(worst.max(print_report(&report)))
 }
 
-fn run_line(session: &mut Session, line: &str) -> Result<i32> {
+/// Prints the output of a finished command, and returns its exit code.
+fn print_report(report: &Report) -> i32 {
+    output::stdout(&report.stdout);
+    output::stderr(&report.stderr);
+    report.exit.unwrap_or_default()
+}
+
+fn run_command(session: &mut Session, line: &str) -> Result<Report> {
     let ticket = session.exec(SCRIPT_SHELL, line, None)?;
     let end = session.now() + TIMEOUT;
     loop {
         let report = session.exec_poll(&ticket);
-        if let Some(code) = report.exit {
-            output::stdout(&report.stdout);
-            output::stderr(&report.stderr);
-            return Ok(code);
+        if report.exit.is_some() {
+            return Ok(report);
         }
         if session.now() >= end {
             let seconds = TIMEOUT.as_secs();

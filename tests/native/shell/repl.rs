@@ -116,3 +116,26 @@ fn run_subcommand_executes_no_lines_after_the_script_exits() {
     }
     fs::remove_dir_all(directory).expect("the directory was created above");
 }
+
+#[test]
+fn run_accepts_commands_that_span_lines() {
+    let directory = tempfile::tempdir().expect("the directory can be created");
+    let path = directory.path().to_str().expect("the path is UTF-8");
+    for (script, stdout, code) in [
+        (
+            "etcdctl txn <<EOF\n\nput a 1\n\n\nEOF\n",
+            "SUCCESS\n\nOK\n",
+            0,
+        ),
+        (
+            "f() {\n echo 'a\n\nb' \\\n c |\n cat\n}\n\ntrap f EXIT\n",
+            "a\n\nb c\n",
+            0,
+        ),
+        ("echo a\nif true; then\n echo b\n", "a\n", 2),
+    ] {
+        let output = run_binary_with_stdin(&["run", path], script);
+        assert_eq!(String::from_utf8_lossy(&output.stdout), stdout, "{script}");
+        assert_eq!(output.status.code(), Some(code), "{script}");
+    }
+}
