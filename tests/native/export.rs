@@ -5,7 +5,7 @@ use etcdscope::{
     export::{PageStrings, Strings},
     goprogram::format_source,
     proof::{harness::visits::check, lessons},
-    session::{Action, Session, lesson},
+    session::{Action, Session, lesson, view::ExportError},
     sim::Config,
     units::Micros,
 };
@@ -182,4 +182,31 @@ fn html_export_escapes_keys_and_values() {
         "{page}"
     );
     assert!(!page.contains("<script"), "{page}");
+}
+
+#[test]
+fn no_export_contains_writes_that_a_restore_discarded() {
+    for restore in [
+        "sim restore start.db",
+        "etcdutl snapshot restore start.db --data-dir one; sim boot one",
+    ] {
+        let session = Session::from_script(&format!(
+            "etcdscope 5 members=3\n5s $ etcdctl snapshot save start.db\n\
+             6s $ for i in 1 2 3; do put undone $i; done\n8s $ {restore}\n\
+             15s $ put current 1\nend 17s\n"
+        ))
+        .expect("the script is valid");
+        for export in [export::script, export::export_go_program] {
+            assert_eq!(
+                export(&session, &Strings::ENGLISH),
+                Err(ExportError::Restored)
+            );
+        }
+        let snapshot = export::export_snapshot(&session);
+        let snapshot = String::from_utf8_lossy(&snapshot);
+        assert!(
+            snapshot.contains("current") && !snapshot.contains("undone"),
+            "{restore}"
+        );
+    }
 }

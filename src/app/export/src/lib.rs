@@ -63,11 +63,12 @@ impl Strings {
 }
 
 /// Returns the database in the format of `etcdctl snapshot save`, taken from the member that has
-/// applied the most entries.
+/// applied the most entries. Former members may still hold the data from before a restore.
 pub fn export_snapshot(session: &Session) -> Bytes {
-    let states = session.world().nodes().map(|node| node.state());
-    let state = states.max_by_key(|state| state.consistent_index());
-    state.map(backend::snapshot).unwrap_or_default()
+    let nodes = session.world().nodes();
+    let node = nodes.max_by_key(|node| (node.is_member(), node.state().consistent_index()));
+    node.map(|node| backend::snapshot(node.state()))
+        .unwrap_or_default()
 }
 
 /// Formats `text` as a comment by putting `prefix` before each line.

@@ -5,7 +5,7 @@ use super::{MemberLog, entries};
 use crate::{
     Action, Borrowed, Position, Session,
     commands::{self, CompleteCommand, PartialCommand},
-    view::{ExportCursor, ExportError, ExportStep, ExportedCommand, Write},
+    view::{ExportCursor, ExportError, ExportStep, ExportedCommand, FaultEvent, Write},
 };
 use etcd::{
     State,
@@ -32,6 +32,13 @@ impl Session {
         let mut all = self.input_steps();
         let faults = branch.chronicle.faults.iter();
         let faults = faults.filter(|fault| fault.at <= playhead);
+        // A restored cluster has a new log, whose indexes say nothing about the earlier writes.
+        if faults
+            .clone()
+            .any(|fault| matches!(*fault.what, FaultEvent::Booted(_)))
+        {
+            return Err(ExportError::Restored);
+        }
         all.extend(faults.map(|fault| (fault.at, ExportStep::Fault((*fault.what).clone()))));
         let commits = branch.chronicle.commits.iter();
         let commits: Map<Index, Position> =
@@ -123,7 +130,8 @@ impl Session {
         let from = cursor.index.next();
         let nodes = self.world().nodes();
         let candidates = nodes.filter(|node| MemberLog::new(node).first_index() <= from);
-        let node = candidates.max_by_key(|node| node.state().consistent_index());
+        let node =
+            candidates.max_by_key(|node| (node.is_member(), node.state().consistent_index()));
         let node = node.ok_or(ExportError::Forgotten)?;
         let state = node.state();
         if state.store.revision() > 1 && state.origin(2).is_none() {
