@@ -208,3 +208,14 @@ fn session_with_every_machine_fault_replays_exactly() {
         Session::from_script(&session.script()).expect("the session's own script replays");
     assert_eq!(from_script.hash(), session.hash());
 }
+
+#[test]
+fn advice_for_a_corrupt_wal_removes_the_member_before_wiping_it() {
+    let mut session = ready_session();
+    let advice = stderr_of(
+        &mut session,
+        "sim kill infra3; sim disk infra3 damage; sim start infra3",
+    );
+    let steps = ["member remove", "infra3 wipe", "member add"].map(|step| advice.find(step));
+    assert!(steps[0].is_some() && steps.is_sorted(), "{advice}");
+}

@@ -14,6 +14,14 @@ const REWORDED: &[(&str, &str)] = &[
         "existing it would fail to join the cluster",
         "existing it would create a separate cluster",
     ),
+    (
+        "other members, run etcdctl member remove ID, then sim disk",
+        "other members, run sim disk",
+    ),
+    (
+        "wipe once that has succeeded, then",
+        "wipe, then etcdctl member remove ID, then",
+    ),
 ];
 
 /// Converts a message to its released wording. Returns `None` if it was never reworded.

@@ -129,11 +129,11 @@ sentences! { Remedy<'_>:
         "这个成员的数据已丢失，不应再用原来的 ID 加入集群。请依次运行 etcdctl member remove {id}、\
          etcdctl member add {name} --peer-urls=… 和 sim start {name} 来替换它";
     Self(name, Exit::LogDamaged) => [name]
-        "this member's data is corrupt. To rebuild it from the other members, run sim disk {name} \
-         wipe, then etcdctl member remove ID, then etcdctl member add {name} --peer-urls=…, then \
-         sim start {name}",
-        "这个成员的数据已损坏。要从其他成员重建它，请依次运行 sim disk {name} wipe、etcdctl member \
-         remove ID、etcdctl member add {name} --peer-urls=… 和 sim start {name}";
+        "this member's data is corrupt. To rebuild it from the other members, run etcdctl member \
+         remove ID, then sim disk {name} wipe once that has succeeded, then etcdctl member add \
+         {name} --peer-urls=…, then sim start {name}",
+        "这个成员的数据已损坏。要从其他成员重建它，请先运行 etcdctl member remove ID，成功后再依次运行 \
+         sim disk {name} wipe、etcdctl member add {name} --peer-urls=… 和 sim start {name}";
     Self(name, Exit::LogShort { .. }) => [name]
         "this member's log is missing entries that its database has already applied. To recover, \
          rebuild the cluster: restart another member with --force-new-cluster, or run etcdutl \
