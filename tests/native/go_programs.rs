@@ -288,3 +288,16 @@ func main() {
         "{output}"
     );
 }
+
+#[test]
+fn len_and_cap_of_an_array_evaluate_calls_in_their_argument() {
+    let program = r#"package main
+import "fmt"
+func rows() *[3]int { fmt.Print("called "); return nil }
+func main() {
+	const fixed = len([2]int{len("a"), int(1)})
+	fmt.Println(len(rows()), cap([1]any{rows()}), fixed)
+}"#;
+    let output = run_program(program, Release::V3_7);
+    assert!(output.contains("called called 3 1 2"), "{output}");
+}

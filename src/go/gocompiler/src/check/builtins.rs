@@ -1,9 +1,9 @@
 //! Type-checks calls to Go's built-in functions, such as `len`, `make` and `append`.
 
-use super::{Builtin, Checker, Constant, Operand, OperandMode};
+use super::{Builtin, Checker, Constant, ExprRole, Operand, OperandMode};
 use crate::{
     show,
-    syntax::{Call, Expr},
+    syntax::{Call, Expr, ExprKind},
     token::Punct,
     types::{Basic, Id, Type},
 };
@@ -151,6 +151,7 @@ impl Checker {
             Type::Map(..) => builtin == Builtin::Len,
             Type::Slice(_) | Type::Chan(..) => true,
             _ => match under {
+                Type::Array(..) if self.has_call_or_receive(argument) => true,
                 Type::Array(length, _) => return Self::number_constant(int, length.into()),
                 _ => false,
             },
@@ -161,6 +162,32 @@ impl Checker {
         let (shown, name) = (self.describe_operand(argument, found), builtin.name());
         let message = format!("invalid argument: {shown} for built-in {name}");
         self.report_invalid_operand(argument.pos, message)
+    }
+
+    /// Whether a checked expression calls a function or receives from a channel. The length of such
+    /// an array expression is not a constant, and the expression is evaluated.
+    fn has_call_or_receive(&self, expr: &Expr) -> bool {
+        let has_effect = |inner: &Expr| self.has_call_or_receive(inner);
+        match &expr.kind {
+            ExprKind::Call(call) => {
+                let is_conversion = matches!(self.info(&call.function).role, ExprRole::Type);
+                self.info(expr).value.is_none()
+                    && (!is_conversion || call.arguments.iter().any(has_effect))
+            }
+            ExprKind::Unary(Punct::Arrow, _) => true,
+            ExprKind::Unary(_, inner)
+            | ExprKind::Paren(inner)
+            | ExprKind::Star(inner)
+            | ExprKind::Selector(inner, _)
+            | ExprKind::Assert(inner, _) => has_effect(inner),
+            ExprKind::Index(inner, index, _) => has_effect(inner) || has_effect(index),
+            ExprKind::Slice(inner, bounds) => {
+                has_effect(inner) || bounds.iter().flatten().any(has_effect)
+            }
+            ExprKind::Binary(_, sides) => has_effect(&sides.0) || has_effect(&sides.1),
+            ExprKind::Composite(_, items, _) => items.iter().any(|(_, item)| has_effect(item)),
+            _ => false,
+        }
     }
 
     fn check_copy(&mut self, call: &Call, found: &[Operand]) -> Operand {

@@ -79,6 +79,16 @@ impl Emitter {
                     Type::Slice(element_type) => self.intern_zero_value(element_type),
                     _ => 0,
                 });
+        // The length of an array comes from its type, even behind a nil pointer.
+        if let (Builtin::Len | Builtin::Cap, [ty]) = (builtin, types)
+            && let Type::Array(length, _) = *self
+                .checker
+                .types
+                .underlying(self.checker.types.strip_pointer(*ty).0)
+        {
+            self.emit_op(Opcode::Drop, 0, 0);
+            return self.emit_push_value(Value::Int(length.cast_signed()));
+        }
         match builtin {
             Builtin::Append if call.spread => self.emit_op(Opcode::AppendAll, 0, zero_element),
             Builtin::Append => self.emit_op(Opcode::Append, count - 1, zero_element),
