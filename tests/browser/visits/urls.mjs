@@ -1,0 +1,60 @@
+// Pins each URL in docs/links.md to the screen that it opens for a new user.
+
+import assert from "node:assert/strict";
+
+import { Learner } from "../learn.mjs";
+
+const step = (number) => `[data-testid=step-${number}][aria-current]`;
+const panel = (name) => `.app[data-large=true][data-shown~=${name}]`;
+const TABS = ["revisions", "leases", "watchers", "storage", "decisions", "request", "checks", "program"];
+
+/** A query string, and a selector that must match a visible element. */
+const COMMON = [
+  ["", ".tour[data-stage='0']"],
+  ["mode=playground", "[data-tab=playground]"],
+  ["mode=lessons", "[data-tab=lessons] [data-testid=catalog]"],
+  ["lesson=quorum&goto=3", `.player ${step(3)}`],
+  ["view=leases", `${panel("inspector")} #tab-leases[aria-selected=true]`],
+  ["run=etcdctl+put+a+1%0Aetcdctl+put+a+2", ".app [data-testid=health-revision]:text-is('r3')"],
+];
+
+const OTHERS = [
+  ["mode=learn", ".tour[data-stage='0']"],
+  ["mode=workbench", ".app [data-testid=catalog]"],
+  ["theme=dark", "html[data-theme=dark] .tour"],
+  ["members=5", ".app [data-testid=node-infra5]"],
+  ["world=members=7+snapshot-count=10", ".app [data-testid=node-infra7]"],
+  ["world=nonsense", ".app [data-testid=node-infra3]"],
+  ["mode=learn&members=5", "[data-tab=playground]"],
+  ...["cluster", "log", "terminal", "story", "time"].map((name) => [`view=${name}`, panel(name)]),
+  ...TABS.map((name) => [`view=${name}`, `${panel("inspector")} #tab-${name}[aria-selected=true]`]),
+  ["view=redis&world=redis=true", "#tab-sides[aria-selected=true]"],
+  ["view=store", "html[data-view=store] .store-body"],
+  ["lesson=quorum", `.player ${step(1)}`],
+  ["lesson=quorum&step=1", `.player ${step(1)}`],
+  ["lesson=quorum&mode=workbench&goto=2", `.app ${step(2)}`],
+  ["lesson=quorum&present", "html[data-presenting=true] .player"],
+  ["lesson=no-such-lesson", "[data-testid=catalog]"],
+  ["mode=learn&stage=8", ".tour[data-stage='7']"],
+  ...["see", "go", "broken", "exam", "teach"].map((name) => [`door=${name}`, `.learn [data-asked] [data-testid=door-${name}]`]),
+  ["error=no-space", ".learn [data-testid=error-no-space]"],
+  ["task=replace-17", ".learn .task"],
+  ["sheet=leader", ".learn .sheet"],
+  ["present", ".presentation-menu"],
+  ["homework=quorum", ".player [data-testid=homework]"],
+  ["submissions", ".class:popover-open"],
+  ["editor", "[data-page=true] .lesson:not(:has([data-testid=catalog])) textarea"],
+];
+
+const opens = (table) => async (browser, base) => {
+  for (const [query, selector] of table) {
+    const user = await Learner.open(browser, base, { query: query && `&${query}` });
+    await assert.doesNotReject(user.page.locator(selector).first().waitFor(), `?${query}`);
+    await user.leave();
+  }
+};
+
+export const visits = [
+  ["urls: the common ones open their screens", opens(COMMON)],
+  ["urls: every other documented one opens its screen", opens(OTHERS), { full: true }],
+];
