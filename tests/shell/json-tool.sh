@@ -1,3 +1,4 @@
+# shellcheck disable=SC2028 # the escapes belong to the JSON text
 echo '{"z":18446744073709551615,"a":[{},[],-0,1.50,1e15,1E16,0.0001,1e-5,-1e999,NaN],"s":1,"t":null,"s":"é😀\/\n\u007f\b"}' > in.json
 python3 -m json.tool < in.json
 python3 -mjson.tool --sort-keys --compact in.json

@@ -1,3 +1,4 @@
+# shellcheck disable=SC2016 # the script writes scripts
 mkdir bin
 printf '#!/bin/sh\necho "hello $1 ${COLOR-none}"\n' > bin/greet
 printf '#!/bin/sh\ngreet nested\n' > bin/outer

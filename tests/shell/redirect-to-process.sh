@@ -1,3 +1,4 @@
+# shellcheck disable=SC2018,SC2019,SC2116 # the input is ASCII, and the substitution is under test
 echo pear > >(tr a-z A-Z); sleep 0.2
 printf 'b\na\n' > in
 cat < in > >(sort); sleep 0.2

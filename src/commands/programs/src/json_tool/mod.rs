@@ -83,7 +83,7 @@ impl Args {
                     _ => return Err(format!("argument --indent: expected 0 to {MAX_INDENT}")),
                 },
                 _ if args.paths.len() < 2 && (name == "-" || !name.starts_with('-')) => {
-                    args.paths.push(word)
+                    args.paths.push(word);
                 }
                 _ => return Err(format!("unrecognized arguments: {word}")),
             }

@@ -38,6 +38,10 @@ pub(super) fn parse(text: &str) -> Result<Json, String> {
 }
 
 /// Formats a number with a fraction or an exponent like Python's `repr`.
+#[expect(
+    clippy::disallowed_types,
+    reason = "Python parses these numbers as doubles"
+)]
 fn format_float(text: &str) -> String {
     let number: f64 = text.parse().unwrap_or_default();
     // Rust's `Debug` switches to an exponent at the same magnitudes.

@@ -85,7 +85,7 @@ impl Process {
             }
             // `${X:-…}` and `${X:+…}` expect an unset variable, so only an empty result is suspect.
             Op::JumpIfSet(name, ..) | Op::JumpIfUnset(name, ..) => {
-                drop(self.track_expansion(name, shared))
+                drop(self.track_expansion(name, shared));
             }
             Op::CommandSubstitution(..) => uses.word_has_expansion = true,
             Op::NextWord => {

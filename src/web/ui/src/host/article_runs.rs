@@ -124,7 +124,7 @@ impl Host {
         match instruction {
             Instruction::Wait => return false,
             Instruction::Run(line) | Instruction::Apply(Action::Submit { line, .. }) => {
-                self.enqueue_lines(&shell, vec![line])
+                self.enqueue_lines(&shell, vec![line]);
             }
             Instruction::Apply(action) => self.apply(action),
             Instruction::Abort => {

@@ -49,7 +49,7 @@ pub(super) fn run_pasted_text(host: &Host, text: &JsValue, options: &JsValue) ->
             match next_instruction(&host, &mut runner).await {
                 Instruction::Apply(action) => refusal = host.try_apply(action).err(),
                 Instruction::Run(line) => {
-                    started = Some(start_command(&host, runner.shell(), &line).await)
+                    started = Some(start_command(&host, runner.shell(), &line).await);
                 }
                 Instruction::Report(outcome) => {
                     add_report(
