@@ -53,7 +53,8 @@ function browser(language, asked, mode = "workbench") {
     Window: isWindow,
     ResizeObserver,
     document,
-    location: { search: "", hash: "", href: "http://localhost/" },
+    location: { href: "http://localhost/" },
+    history: { state: null, replaceState() {} },
     navigator: { languages: [language] },
     matchMedia: (query) => ({ matches: asked(query) }),
     addEventListener: (name, hears) => (listeners[name] ??= []).push(hears),
@@ -160,7 +161,7 @@ async function pictureIn(language, dist, glue) {
   };
   const { document, listeners, observers } = browser(language, asked);
   const tell = async (name) => {
-    for (const hears of listeners[name]) hears();
+    for (const hears of listeners[name]) hears(new Event(name));
     await drawn();
   };
   await startApp(dist, glue, language);
@@ -184,7 +185,7 @@ async function pictureIn(language, dist, glue) {
   // A panel that an address asks for stands alone, in every shape.
   const views = {};
   for (const { dataset } of document.querySelectorAll("[data-place]")) {
-    globalThis.location.search = `?view=${dataset.place}`;
+    globalThis.location.href = `http://localhost/?view=${dataset.place}`;
     await tell("popstate");
     const { shown, large } = document.querySelector(".app").dataset;
     views[dataset.place] = { shown, large };

@@ -20,6 +20,10 @@ export class Learner extends Visitor {
     await this.page.locator("[data-rest=here]").waitFor();
   }
 
+  tab(name) {
+    return this.page.locator(".learn-top").getByRole("link", { name, exact: true });
+  }
+
   async stage() {
     return Number(await this.byTestId("tour").getAttribute("data-stage"));
   }

@@ -78,7 +78,7 @@ export async function walk(page, most = Infinity) {
 
 async function course(page, base) {
   await enter(page, `${base}?mode=workbench&lang=zh`);
-  await page.click("button", "如何写入、读取和删除");
+  await page.click("a", "如何写入、读取和删除");
   await walk(page, 4);
 }
 
@@ -208,7 +208,7 @@ async function offline(page) {
   server.close();
   // What was done is kept, and comes back with the page.
   await enter(page, `${server.url}?mode=workbench&lang=en`);
-  await page.click("button", "How do I put, get and delete");
+  await page.click("a", "How do I put, get and delete");
   await walk(page);
 }
 

@@ -9,7 +9,7 @@ const found = (student) => student.page.locator("[data-found]").evaluateAll((all
 
 async function search(browser, base) {
   const student = await Student.open(browser, base);
-  await student.button("Lessons").click();
+  await student.tab("Lessons").click();
   const box = student.byTestId("seek");
   await box.fill("必须连接 Leader 吗");
   await student.page.locator(".answer[data-found=any-member]").waitFor();
@@ -43,10 +43,10 @@ async function searchUnavailable(browser, base) {
 async function continues(browser, base) {
   const student = await Student.open(browser, base);
   await student.enter("etcdctl put mine 1", "OK");
-  await student.button("Lessons").click();
+  await student.tab("Lessons").click();
   await student.start("txn");
   await student.finishStep();
-  await student.button("Playground").click();
+  await student.tab("Playground").click();
   await student.enter("etcdctl get mine --print-value-only; echo kept", "kept");
   assert.equal((await student.exec("etcdctl get mine")).stdout, "mine\n1\n");
   const saved = await student.page.evaluate(() => ["lessons", "last-lesson"].map((key) => localStorage.getItem(`etcdscope.${key}`)));

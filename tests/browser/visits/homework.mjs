@@ -126,7 +126,6 @@ async function lessonsWithResources(browser, base) {
   for (const lesson of ["pods", "go-register", "paper-read-without"]) {
     await user.page.goto(`${base}?lang=en&mode=learn&homework=${lesson}`);
     await user.byTestId("homework").getByLabel("Your name").fill("Ada");
-    await user.page.waitForFunction(() => !location.search.includes("homework"));
     if (await user.page.getByRole("radio").count()) await user.page.getByRole("radio").first().click();
     await user.finishStep();
     await user.page.locator("[data-act=hand-in]").click();
@@ -152,7 +151,7 @@ async function editor(browser, base) {
   await author.page.reload();
   assert.equal(await field.inputValue(), text);
 
-  await author.button("Playground").click();
+  await author.tab("Playground").click();
   await author.enter("etcdctl put c 1", "OK");
   await author.button("Turn this session into a lesson").click();
   await author.button("Switch to previous draft").click();

@@ -74,7 +74,7 @@ async function switching(browser, base) {
   await learner.health("revision", /r2/);
   await learner.button("Learn").click();
   await learner.atStage(1);
-  await learner.button("Lessons").click();
+  await learner.tab("Lessons").click();
   await learner.byTestId("door-see").waitFor();
   await learner.leave();
 }
@@ -103,11 +103,11 @@ async function olderAddresses(browser, base) {
 async function tourAfterPlaying(browser, base) {
   const learner = await Learner.open(browser, base);
   await learner.enter("etcdctl put mine 1", "OK");
-  await learner.button("Tour").click();
+  await learner.tab("Tour").click();
   await learner.atStage(0);
   await learner.skipStage();
   assert.match(await learner.sentence().textContent(), /^Revision 2: hello/);
-  await learner.notice().getByRole("button").first().click();
+  await learner.tab("Playground").click();
   await learner.sentence().getByText("mine was set").waitFor();
   await learner.leave();
 }

@@ -60,7 +60,6 @@ const plans = (viewport, lang) => async (browser, base) => {
   const presenter = await Presenter.open(browser, base, { viewport, lang });
   for (const lesson of PLANNED_DEMOS) {
     await presenter.page.goto(`${base}?lang=${lang}&lesson=${lesson}&present`);
-    await presenter.page.waitForFunction(() => !location.search.includes("lesson"));
     await presenter.atStep(1);
     const screens = await presenter.presentAll();
     assert.deepEqual(screens.filter((screen) => !screen.fits).map((screen) => screen.title), [], lesson);
@@ -105,7 +104,7 @@ async function alternativeEnding(browser, base) {
 
 async function tour(browser, base) {
   const presenter = await Presenter.open(browser, base, { viewport: SMALL });
-  await presenter.button("Tour").click();
+  await presenter.tab("Tour").click();
   await presenter.atStage(0);
   await presenter.page.keyboard.press("PageDown");
   await presenter.atStage(1);

@@ -31,6 +31,7 @@
 //!   move the focus themselves.
 //! * Compute message times in integer microseconds. Floats belong in `geometry`.
 
+use crate::platform::route::{Param, Route};
 use yew::prelude::*;
 
 pub mod drawing;
@@ -66,8 +67,10 @@ pub struct PanelProps {
 /// `?world=members=5+snapshot-count=10`. Falls back to the tutorial cluster if they are invalid.
 /// The etcd release is the current one unless the URL names another.
 pub fn config_from_url() -> sim::Config {
-    let members = platform::browser::query_param("members").map(|count| format!("members={count}"));
-    let settings = [members, platform::browser::query_param("world")];
+    let members = Route::current()
+        .get(Param::Members)
+        .map(|count| format!("members={count}"));
+    let settings = [members, Route::current().get(Param::World)];
     let settings: Vec<String> = settings.into_iter().flatten().collect();
     parse_new_config(&settings.join(" ")).unwrap_or_else(|_| sim::Config::tutorial())
 }
@@ -90,6 +93,7 @@ pub fn mount() {
     let host = Host::new(features::initial_session::new_session());
     let prefs = platform::prefs::Prefs::load();
     prefs.apply_to_document();
+    host.request_screen(Route::current().screen(), host::RequestPhase::Waiting);
     platform::bridge::install_api(&host);
     features::persistence::restore_and_start_autosave(&host);
     features::initial_session::load_kubernetes_snapshot(&host);

@@ -7,9 +7,13 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-use crate::{host::Host, platform::browser};
-
-pub(crate) const PARAMETER: &str = "present";
+use crate::{
+    host::Host,
+    platform::{
+        browser,
+        route::{Param, history},
+    },
+};
 
 /// The root element's attribute that mirrors the parameter. `choice.js` sets it before the first render.
 const ATTRIBUTE: &str = "data-presenting";
@@ -23,10 +27,7 @@ pub(crate) fn is_on() -> bool {
 
 pub(crate) fn set_on(is_on: bool) {
     browser::set_root_attribute(ATTRIBUTE, if is_on { "true" } else { "false" });
-    match is_on {
-        true => browser::set_query_param(PARAMETER, "1"),
-        false => browser::remove_query_params(&[PARAMETER]),
-    }
+    history::set_flag(Param::Present, is_on);
 }
 
 pub(crate) fn toggle_handler(host: &Host) -> Callback<MouseEvent> {

@@ -14,9 +14,11 @@ mod guide;
 mod input_queue;
 mod lesson_clock;
 mod local_output;
+mod navigation;
 mod notifications;
 mod programs;
 mod saved;
+mod session_origin;
 mod session_switch;
 mod sessions;
 mod time_travel;
@@ -40,12 +42,14 @@ pub use external_clients::{ExternalClientStatus, PauseImpact, ServerStatus, Size
 pub(super) use external_files::missing_file;
 pub(super) use frame_loop::FRAME_BUDGET_MS;
 pub(super) use input_queue::{Drafts, LocalLine};
+pub(crate) use navigation::{RequestPhase, ScreenRequest};
 pub use notifications::{use_host_updates, use_panel_updates};
 pub(super) use programs::PROGRAM_DRAFT_PREFIX;
 pub use saved::{ReplayOutcome, RestoreStatus};
 pub(super) use saved::{ReplayedSession, SessionSlot};
 pub use session::{Action, Seek, Session};
-pub use sessions::{OpenStatus, SessionOrigin};
+pub use session_origin::SessionOrigin;
+pub use sessions::OpenStatus;
 pub use time_travel::DeferredAction;
 
 /// Identifies a state of the session for caching: the session ID, its version and the virtual time.
@@ -59,6 +63,7 @@ struct HostState {
     typed: RefCell<input_queue::TerminalState>,
     fork_offer: RefCell<Option<DeferredAction>>,
     sessions: sessions::Sessions,
+    navigation: navigation::Navigation,
     driver: frame_loop::FrameLoop,
     lesson_guide: guide::GuideState,
     animations: Animations,
@@ -119,6 +124,7 @@ impl Host {
             typed: RefCell::default(),
             fork_offer: RefCell::default(),
             sessions: sessions::Sessions::default(),
+            navigation: navigation::Navigation::default(),
             driver: frame_loop::FrameLoop::default(),
             lesson_guide: guide::GuideState::default(),
             animations: Animations::default(),

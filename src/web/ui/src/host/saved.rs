@@ -2,7 +2,7 @@
 //! must not know where sessions are stored or how they are encoded.
 
 use super::{
-    Drafts, Host, OpenStatus, Session, Speed, input_queue::TerminalState,
+    Drafts, Host, OpenStatus, Session, SessionOrigin, Speed, input_queue::TerminalState,
     session_switch::InactiveSession,
 };
 use session::script::Playback;
@@ -71,8 +71,7 @@ impl ReplayOutcome {
     }
 }
 
-/// The role of an open session: currently shown, set aside while switching between the user's own
-/// session and a shared one, or parked while switching lessons.
+/// The role of a saved session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum SessionSlot {
     Active {
@@ -82,11 +81,10 @@ pub(crate) enum SessionSlot {
         /// The playback speed, or `None` if the session is paused.
         speed: Option<Speed>,
     },
-    /// A background session: the user's own while a shared session is shown, or the other way
-    /// around. The `bool` is whether its clock is playing.
+    /// Written only by releases up to `2926b7da`: the user's own session while a shared one is shown,
+    /// or the other way around. Holds whether it is playing.
     SetAside(bool),
-    /// A lesson's session that the user left, or the user's own session during a lesson. Holds
-    /// whether it is playing.
+    /// An inactive session. Holds whether it is playing.
     Parked(bool),
 }
 
@@ -134,20 +132,12 @@ impl Host {
     /// Returns the saved view state of a panel, such as its selected tab. It is empty if none was
     /// saved.
     pub(crate) fn panel_state(&self, panel: &str) -> String {
-        let drafts = self.drafts();
-        let saved = drafts
-            .borrow()
-            .get(&format!("{PANEL_STATE_PREFIX}{panel}"))
-            .cloned();
-        saved.unwrap_or_default()
+        read_state(&self.drafts(), panel)
     }
 
     /// Stores a panel's view state, so that it is restored with the session.
     pub(crate) fn set_panel_state(&self, panel: &str, state: String) {
-        *self
-            .drafts()
-            .borrow_mut()
-            .entry(&format!("{PANEL_STATE_PREFIX}{panel}")) = state;
+        write_state(&self.drafts(), panel, state);
     }
 
     /// Returns whether there is user work to save: anything that a new session, or reopening the
@@ -160,11 +150,11 @@ impl Host {
             .borrow()
             .iter()
             .any(|(name, draft)| !name.starts_with(PANEL_STATE_PREFIX) && !draft.trim().is_empty());
-        let aside = visits.set_aside.borrow();
-        let aside = aside
-            .as_ref()
-            .is_some_and(|aside| inputs(&aside.session) > 0);
-        has_new_inputs || has_drafts || aside || self.has_parked_sessions()
+        let has_parked = visits.parked.borrow().iter().any(|parked| {
+            inputs(&parked.session) > 0
+                || !(self.is_foreign_session() || parked.origin().is_foreign())
+        });
+        has_new_inputs || has_drafts || has_parked
     }
 
     /// Returns the number of inputs in the active session.
@@ -184,10 +174,6 @@ impl Host {
         };
         let mut results = vec![self.read(|session| map(active_slot, session, &self.drafts()))];
         let visits = &self.inner.sessions;
-        if let Some(aside) = visits.set_aside.borrow().as_ref() {
-            let slot = SessionSlot::SetAside(aside.clock.playing);
-            results.push(map(slot, &aside.session, &aside.terminal.drafts));
-        }
         for parked in visits.parked.borrow().iter() {
             let slot = SessionSlot::Parked(parked.clock.playing);
             results.push(map(slot, &parked.session, &parked.terminal.drafts));
@@ -199,8 +185,8 @@ impl Host {
     /// drawn yet.
     ///
     /// With `replace_current`, they replace all current sessions. Otherwise, a session that the
-    /// user started in the meantime stays active, and only the first restored session is kept, as
-    /// an inactive one. Returns `false` if there is no free slot for it.
+    /// user started in the meantime stays active, and the restored ones are parked. Returns
+    /// `false` if the notice that would lead to them is in use for a foreign session.
     pub(crate) fn install_restored_sessions(
         &self,
         restored: Vec<ReplayedSession>,
@@ -208,38 +194,35 @@ impl Host {
         replace_current: bool,
     ) -> bool {
         let visits = &self.inner.sessions;
+        infer_missing_origins(&restored);
         if replace_current {
-            visits.set_aside.take();
             visits.parked.take();
             visits.initial_input_count.set(0);
             self.set_open_status(OpenStatus::Idle);
         } else if self.input_count() > 0 {
-            let has_free_slot = !self.is_foreign_session() && !self.has_set_aside_session();
-            if let (true, Some((slot, session, drafts))) =
-                (has_free_slot, restored.into_iter().next())
-            {
-                let visit =
-                    InactiveSession::new(session, TerminalState::new(drafts), slot.is_playing());
-                if self.read(Session::is_guided) {
-                    // The user returns to this session on leaving the lesson or challenge.
-                    visits.parked.borrow_mut().push(visit);
-                } else {
-                    visits.set_aside.replace(Some(Box::new(visit)));
-                }
+            if self.is_foreign_session() || self.set_aside_origin().is_some() {
+                return false;
             }
-            return has_free_slot;
+            // During a lesson, the restored session is the one to return to afterward.
+            let is_superseded = !self.read(Session::is_guided);
+            for (slot, session, drafts) in restored.into_iter().rev() {
+                if is_superseded && matches!(slot, SessionSlot::Active { .. }) {
+                    SessionOrigin::Earlier.store(&drafts);
+                }
+                let session =
+                    InactiveSession::new(session, TerminalState::new(drafts), slot.is_playing());
+                visits.parked.borrow_mut().push(session);
+            }
+            return true;
         }
         for (slot, session, drafts) in restored {
             let visit =
                 InactiveSession::new(session, TerminalState::new(drafts), slot.is_playing());
-            match slot {
-                SessionSlot::Active { foreign, speed } => {
-                    drop(self.replace_active_session(visit));
-                    visits.foreign.set(foreign);
-                    self.set_clock(|clock| clock.speed = speed.unwrap_or(clock.speed));
-                }
-                SessionSlot::SetAside(_) => drop(visits.set_aside.replace(Some(Box::new(visit)))),
-                SessionSlot::Parked(_) => visits.parked.borrow_mut().push(visit),
+            if let SessionSlot::Active { speed, .. } = slot {
+                drop(self.replace_active_session(visit));
+                self.set_clock(|clock| clock.speed = speed.unwrap_or(clock.speed));
+            } else {
+                visits.parked.borrow_mut().push(visit);
             }
         }
         if before_first_render {
@@ -251,4 +234,39 @@ impl Host {
 
 fn inputs(session: &Session) -> usize {
     session.journal().entries.len()
+}
+
+pub(super) fn read_state(drafts: &Drafts, key: &str) -> String {
+    let saved = drafts
+        .borrow()
+        .get(&format!("{PANEL_STATE_PREFIX}{key}"))
+        .cloned();
+    saved.unwrap_or_default()
+}
+
+pub(super) fn write_state(drafts: &Drafts, key: &str, state: String) {
+    *drafts
+        .borrow_mut()
+        .entry(&format!("{PANEL_STATE_PREFIX}{key}")) = state;
+}
+
+/// Releases up to `2926b7da` saved only which of two sessions was not the user's own.
+fn infer_missing_origins(restored: &[ReplayedSession]) {
+    let foreign = restored.iter().find(|(slot, ..)| {
+        matches!(
+            slot,
+            SessionSlot::Active { foreign: true, .. } | SessionSlot::SetAside(_)
+        )
+    });
+    if let Some((_, session, drafts)) = foreign
+        && SessionOrigin::load(drafts) == SessionOrigin::Own
+    {
+        let is_tour = read_state(drafts, "learn") == "tour" && !session.is_guided();
+        if is_tour {
+            SessionOrigin::Tour
+        } else {
+            SessionOrigin::Link
+        }
+        .store(drafts);
+    }
 }

@@ -1,7 +1,10 @@
-//! Switches between the user's own session and the sessions of lessons. One is active, and the
+//! Switches between the open sessions. One is active, and the
 //! others are parked unchanged, including their queued input and clocks.
 
-use super::{Host, PlaybackClock, Session, input_queue::TerminalState};
+use super::{Host, PlaybackClock, Session, SessionOrigin, input_queue::TerminalState, saved};
+
+/// The key under which [`Host::session_key`] is saved with the session.
+const SESSION_KEY: &str = "key";
 
 /// A session that is not being displayed, with its terminal state and clock.
 #[derive(Debug)]
@@ -12,6 +15,10 @@ pub(super) struct InactiveSession {
 }
 
 impl InactiveSession {
+    pub(super) fn origin(&self) -> SessionOrigin {
+        SessionOrigin::load(&self.terminal.drafts)
+    }
+
     /// Wraps a session that has not been displayed yet. `playing` sets whether its clock runs once
     /// it is active, except in a lesson that pauses between steps.
     pub(super) fn new(session: Session, terminal: TerminalState, playing: bool) -> Self {
@@ -25,7 +32,7 @@ impl InactiveSession {
 }
 
 impl Host {
-    /// Activates the first parked session that passes `is_target`, or else the one that
+    /// Activates the latest parked session that passes `is_target`, or else the one that
     /// `create` returns, and parks the previous session. Returns `false` if there is no session to
     /// switch to.
     pub fn switch_session(
@@ -33,9 +40,42 @@ impl Host {
         is_target: impl Fn(&Session) -> bool,
         create: impl FnOnce() -> Option<Session>,
     ) -> bool {
+        self.switch_to(|parked| is_target(&parked.session), create)
+    }
+
+    /// Like [`Self::switch_session`], but `is_target` also gets the session's origin.
+    pub(crate) fn switch_session_by_origin(
+        &self,
+        is_target: impl Fn(&Session, SessionOrigin) -> bool,
+        create: impl FnOnce() -> Option<Session>,
+    ) -> bool {
+        self.switch_to(|parked| is_target(&parked.session, parked.origin()), create)
+    }
+
+    /// Returns the key by which history entries refer to the active session, also after a reload.
+    pub(super) fn session_key(&self) -> String {
+        if self.panel_state(SESSION_KEY).is_empty() {
+            self.set_panel_state(SESSION_KEY, js_sys::Math::random().to_bits().to_string());
+        }
+        self.panel_state(SESSION_KEY)
+    }
+
+    /// Activates the session with this key. Returns `false` if it is no longer open.
+    pub(crate) fn resume_session(&self, key: &str) -> bool {
+        let has_key = |parked: &InactiveSession| {
+            saved::read_state(&parked.terminal.drafts, SESSION_KEY) == key
+        };
+        self.panel_state(SESSION_KEY) == key || self.switch_to(has_key, || None)
+    }
+
+    fn switch_to(
+        &self,
+        is_target: impl Fn(&InactiveSession) -> bool,
+        create: impl FnOnce() -> Option<Session>,
+    ) -> bool {
         let parked = {
             let mut waiting = self.inner.sessions.parked.borrow_mut();
-            let index = waiting.iter().position(|visit| is_target(&visit.session));
+            let index = waiting.iter().rposition(is_target);
             index.map(|index| waiting.remove(index))
         };
         let wrap_new = |session| InactiveSession::new(session, TerminalState::default(), true);
@@ -51,23 +91,19 @@ impl Host {
 
     /// Activates `session` and drops the current one, which the user should not have modified.
     pub(crate) fn replace_session(&self, session: Session) {
+        let origin = self.origin();
         drop(self.replace_active_session(InactiveSession::new(
             session,
             TerminalState::default(),
             true,
         )));
+        self.set_origin(origin);
         self.inner
             .sessions
             .initial_input_count
             .set(self.input_count());
         self.notify_changed();
         self.request_frame();
-    }
-
-    /// Returns whether any session is parked: a lesson that the user left, or the user's own
-    /// session during a lesson.
-    pub fn has_parked_sessions(&self) -> bool {
-        !self.inner.sessions.parked.borrow().is_empty()
     }
 
     /// Returns an ID that changes whenever a different session becomes active. Components use it to

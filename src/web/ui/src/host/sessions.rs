@@ -1,5 +1,4 @@
-//! Tracks the active session and the one that is set aside, so that opening a shared link never
-//! overwrites the user's own work.
+//! Opens foreign sessions, such as shared links, without overwriting the user's own work.
 
 use std::{
     cell::{Cell, RefCell},
@@ -7,7 +6,7 @@ use std::{
 };
 
 use super::{
-    Host, ReplayOutcome, RestoreStatus, Session, external_files::ExternalFiles,
+    Host, ReplayOutcome, RestoreStatus, Session, SessionOrigin, external_files::ExternalFiles,
     input_queue::TerminalState, session_switch::InactiveSession,
 };
 use session::link::LinkError;
@@ -36,24 +35,6 @@ pub enum OpenStatus {
     Counterexample,
     /// A copy of a real etcd database is open.
     DatabaseCopy,
-    /// A new cluster for the tour is open.
-    Tour,
-}
-
-/// The source of a session that is not the user's own.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum SessionOrigin {
-    /// A shared link or a script.
-    #[default]
-    Link,
-    /// The dialog for a new cluster with custom settings.
-    CustomSettings,
-    /// The counterexample search.
-    Counterexample,
-    /// A copy of a real etcd database.
-    DatabaseCopy,
-    /// The tour, which needs an empty store.
-    Tour,
 }
 
 /// The host's inactive sessions, and the status of opening and restoring sessions.
@@ -62,10 +43,8 @@ pub(super) struct Sessions {
     open_status: RefCell<OpenStatus>,
     /// Counts attempts to open a link, so that only the latest attempt takes effect.
     open_attempt: Cell<u64>,
-    pub(super) set_aside: RefCell<Option<Box<InactiveSession>>>,
-    /// The inactive lesson sessions and, during a lesson, the user's own session.
+    /// All sessions except the active one, in the order in which they were left.
     pub(super) parked: RefCell<Vec<InactiveSession>>,
-    pub(super) foreign: Cell<bool>,
     /// The ID of the session that was most recently opened from a link or another foreign source.
     last_opened_id: Cell<Option<u32>>,
     /// The number of inputs that the session already had when it was opened from a link.
@@ -74,7 +53,6 @@ pub(super) struct Sessions {
     pub(super) external_files: ExternalFiles,
     /// Whether the user dismissed the notice about the open session.
     notice_dismissed: Cell<bool>,
-    origin: Cell<SessionOrigin>,
 }
 
 impl Host {
@@ -91,7 +69,6 @@ impl Host {
             OpenStatus::Opened(_) => Some(SessionOrigin::Link),
             OpenStatus::CustomSettings => Some(SessionOrigin::CustomSettings),
             OpenStatus::Counterexample => Some(SessionOrigin::Counterexample),
-            OpenStatus::Tour => Some(SessionOrigin::Tour),
             OpenStatus::DatabaseCopy => Some(SessionOrigin::DatabaseCopy),
             OpenStatus::Idle
             | OpenStatus::Opening(_)
@@ -102,7 +79,7 @@ impl Host {
         };
         self.inner.sessions.open_status.replace(status);
         if let Some(origin) = origin {
-            self.inner.sessions.origin.set(origin);
+            self.set_origin(origin);
             self.inner.sessions.notice_dismissed.set(false);
         }
         self.notify_changed();
@@ -134,15 +111,19 @@ impl Host {
         self.inner.sessions.open_attempt.get() == attempt
     }
 
-    /// Returns the source of the session that is not the user's own.
+    /// Returns the source of the active session.
     pub fn origin(&self) -> SessionOrigin {
-        self.inner.sessions.origin.get()
+        SessionOrigin::load(&self.drafts())
+    }
+
+    pub(crate) fn set_origin(&self, origin: SessionOrigin) {
+        origin.store(&self.drafts());
     }
 
     /// Returns whether the active session is not the user's own, for example because it came from a
     /// shared link.
     pub fn is_foreign_session(&self) -> bool {
-        self.inner.sessions.foreign.get()
+        self.origin().is_foreign()
     }
 
     /// Returns whether the active session was opened from a shared link or a similar source, and
@@ -151,18 +132,17 @@ impl Host {
         self.inner.sessions.last_opened_id.get() == Some(self.session_id())
     }
 
-    /// Returns whether an inactive session is set aside for the user to switch back to.
-    pub fn has_set_aside_session(&self) -> bool {
-        self.inner.sessions.set_aside.borrow().is_some()
+    /// Returns the origin of the session that [`Self::swap_with_set_aside_session`] would activate.
+    pub fn set_aside_origin(&self) -> Option<SessionOrigin> {
+        let parked = self.inner.sessions.parked.borrow();
+        let mut origins = parked.iter().map(InactiveSession::origin);
+        origins.rfind(|origin| origin.is_foreign() != self.is_foreign_session())
     }
 
     /// Switches to a session that is not the user's own, such as one from a shared link. That
     /// session starts paused. The user's own session is kept in the background, and any previously
     /// opened session of this kind is dropped.
     pub(crate) fn open_foreign_session(&self, session: Session) {
-        if !self.is_foreign_session() {
-            self.inner.sessions.set_aside.take();
-        }
         let previous = self.replace_active_session(InactiveSession::new(
             session,
             TerminalState::default(),
@@ -176,12 +156,11 @@ impl Host {
             .sessions
             .initial_input_count
             .set(self.input_count());
-        if !self.inner.sessions.foreign.replace(true) {
-            self.inner
-                .sessions
-                .set_aside
-                .replace(Some(Box::new(previous)));
-        }
+        self.set_origin(SessionOrigin::Link);
+        let mut parked = self.inner.sessions.parked.borrow_mut();
+        parked.push(previous);
+        parked.retain(|session| !session.origin().is_foreign());
+        drop(parked);
         self.notify_changed();
     }
 
@@ -193,27 +172,22 @@ impl Host {
         self.inner.sessions.initial_input_count.set(0);
     }
 
-    /// Swaps the active session with the one that is set aside, if there is one.
+    /// Switches between the foreign session and the one of their own that the user left last.
     pub fn swap_with_set_aside_session(&self) {
-        let Some(aside) = self.inner.sessions.set_aside.take() else {
-            return;
-        };
-        let previous = self.replace_active_session(*aside);
-        self.inner
-            .sessions
-            .set_aside
-            .replace(Some(Box::new(previous)));
-        let foreign = &self.inner.sessions.foreign;
-        foreign.set(!foreign.get());
-        self.inner.sessions.open_status.take();
-        self.notify_changed();
-        self.request_frame();
+        let is_foreign = self.is_foreign_session();
+        self.switch_session_by_origin(|_, origin| origin.is_foreign() != is_foreign, || None);
     }
 
     /// Activates `next` and returns the previously active session. Each session keeps its own
     /// clock, except for the speed settings.
     pub(super) fn replace_active_session(&self, next: InactiveSession) -> InactiveSession {
         self.inner.fork_offer.take();
+        if !matches!(
+            self.open_status(),
+            OpenStatus::Opening(_) | OpenStatus::Failed(..)
+        ) {
+            self.inner.sessions.open_status.take();
+        }
         self.inner.session_id.set(self.session_id() + 1);
         let clock = next
             .clock

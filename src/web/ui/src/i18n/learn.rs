@@ -45,9 +45,6 @@ texts! {
         "The tour undid your changes so that it could continue. You can find your changes on a \
          timeline branch in the Workbench.",
         "为了继续导览，已撤销你的改动。这些改动保留在工作台时间线的一个分支里。";
-    new_cluster: &'static str =
-        "The tour uses a new cluster. Your previous cluster is saved.",
-        "导览在一个新的集群里运行，你原来的集群仍然保留。";
 
     /// The accessible name of the list of suggested actions.
     suggestions: &'static str = "Things to try", "可以试试";

@@ -269,6 +269,14 @@ impl Default for &'static Strings {
 }
 
 impl Strings {
+    /// Returns the document title for a page.
+    pub fn page_title(&self, page: &str) -> String {
+        match page {
+            "" => self.app.title.to_owned(),
+            page => format!("{page} · etcdscope"),
+        }
+    }
+
     /// Translates a default shell name, so that `shell 2` becomes `终端 2` in Chinese. Custom names
     /// are returned unchanged.
     pub fn shell_name(&self, name: &str) -> String {

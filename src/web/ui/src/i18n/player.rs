@@ -10,6 +10,8 @@ texts! {
     step: fn(usize, &str) -> String =
         |number, title| format!("Step {number}: {title}"),
         |number, title| format!("第 {number} 步：{title}");
+    copy_link: &'static str = "Copy link", "复制链接";
+    read_article: &'static str = "Read as an article", "阅读文章版";
     commands: &'static str = "Commands", "命令";
     in_shell: fn(&str) -> String = |shell| format!("In the shell “{shell}”"), |shell| format!("在终端“{shell}”中");
     show_as: &'static str = "Show commands as", "命令的显示方式";

@@ -20,7 +20,10 @@ use crate::{
         storage::Storage,
         watchers::Watchers,
     },
-    platform::browser,
+    platform::{
+        browser,
+        route::{Param, Route},
+    },
     use_panel_updates,
     views::trace_bar::trace_bar,
 };
@@ -73,7 +76,7 @@ impl InspectorTab {
 
     /// Returns the tab that the URL selects, as in `?view=leases`, if any.
     fn from_url() -> Option<Self> {
-        let view = browser::query_param("view")?;
+        let view = Route::current().get(Param::View)?;
         if view == "store" {
             return Some(Self::Revisions);
         }

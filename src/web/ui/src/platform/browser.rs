@@ -1,4 +1,4 @@
-//! Wrappers around browser APIs: time, the URL, storage, preferences, scrolling and focus.
+//! Wrappers around browser APIs: time, storage, preferences, scrolling and focus.
 //!
 //! They return `None` or do nothing if there is no browser (components render natively in tests) or
 //! if the browser denies access (such as storage in a sandboxed iframe).
@@ -33,101 +33,12 @@ pub fn wall_ms() -> f64 {
         .map_or(0.0, |performance| performance.now())
 }
 
-pub fn url_without_fragment() -> Option<String> {
-    let href = window()?.location().href().ok()?;
-    Some(href.split('#').next().unwrap_or_default().to_owned())
-}
-
-/// Returns the URL's fragment, including the `#`, or `None` if it is empty.
-pub fn url_fragment() -> Option<String> {
-    let fragment = window()?.location().hash().ok()?;
-    (fragment.len() > 1).then_some(fragment)
-}
-
-/// Replaces the current URL without adding a history entry.
-pub fn replace_url(url: &str) {
-    if let Some(history) = window().and_then(|window| window.history().ok()) {
-        // An iframe that may not change its URL keeps the old one.
-        drop(history.replace_state_with_url(&JsValue::NULL, "", Some(url)));
-    }
-}
-
 /// Focuses the input with this ID and selects all of its text.
 pub fn focus_and_select(id: &str) {
     if let Some(field) = element_by_id::<web_sys::HtmlInputElement>(id) {
         drop(field.focus());
         field.select();
     }
-}
-
-/// Returns the value of a query parameter in the current URL.
-pub fn query_param(name: &str) -> Option<String> {
-    let search = window()?.location().search().ok()?;
-    web_sys::UrlSearchParams::new_with_str(&search)
-        .ok()?
-        .get(name)
-}
-
-/// Updates a query parameter if the URL already has it, so that a reload doesn't undo the user's
-/// choice.
-pub fn update_query_param(name: &str, value: &str) {
-    if query_param(name).is_some_and(|text| text != value) {
-        set_query_param(name, value);
-    }
-}
-
-/// Sets a query parameter without adding a history entry.
-pub fn set_query_param(name: &str, value: &str) {
-    // A failure only matters at the next reload, so ignore it.
-    let _unchanged = try_set_query_param(name, value);
-}
-
-pub fn remove_url_fragment() {
-    if let Some(url) = url_without_fragment() {
-        replace_url(&url);
-    }
-}
-
-fn try_set_query_param(name: &str, value: &str) -> Option<()> {
-    let window = window()?;
-    let url = web_sys::Url::new(&window.location().href().ok()?).ok()?;
-    url.search_params().set(name, value);
-    let history = window.history().ok()?;
-    history
-        .replace_state_with_url(&wasm_bindgen::JsValue::NULL, "", Some(&url.href()))
-        .ok()
-}
-
-/// Removes parameters from the URL, so that a reload does not undo what the user has chosen since.
-pub fn remove_query_params(names: &[&str]) {
-    let url = window().and_then(|window| web_sys::Url::new(&window.location().href().ok()?).ok());
-    if let Some(url) = url.filter(|_| names.iter().any(|name| query_param(name).is_some())) {
-        names
-            .iter()
-            .for_each(|name| url.search_params().delete(name));
-        replace_url(&url.href());
-    }
-}
-
-/// Starts a new session by reloading without the URL fragment, which may hold a shared session.
-pub fn reload_with_new_session() {
-    if let Some(location) = window().map(|window| window.location()) {
-        drop(location.set_hash(""));
-        drop(location.reload());
-    }
-}
-
-/// Starts a new session with a cluster of `count` members, by navigating to the URL for it.
-pub fn reload_with_member_count(count: usize) {
-    let start = || {
-        let location = window()?.location();
-        let url = web_sys::Url::new(&location.href().ok()?).ok()?;
-        url.search_params().set("members", &count.to_string());
-        url.search_params().delete("world");
-        url.set_hash("");
-        location.set_href(&url.href()).ok()
-    };
-    let _result = start();
 }
 
 /// Returns a value from `localStorage`.
@@ -188,7 +99,7 @@ pub fn append_line(list: &web_sys::Element, text: &str, max_lines: u32) -> Optio
 
 /// Sets the document's title.
 pub fn set_title(title: &str) {
-    if let Some(document) = document() {
+    if let Some(document) = document().filter(|document| document.title() != title) {
         document.set_title(title);
     }
 }

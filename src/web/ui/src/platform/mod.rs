@@ -10,5 +10,6 @@ pub mod go;
 pub mod measure;
 pub mod prefs;
 pub(crate) mod rest;
+pub(crate) mod route;
 pub(crate) mod stored;
 pub mod work;

@@ -9,6 +9,7 @@ use crate::{
     platform::{
         announce::{self, Verbosity},
         browser,
+        route::{Param, Route, history},
     },
     views::panels::PanelLayout,
 };
@@ -110,13 +111,13 @@ impl Prefs {
                 .iter()
                 .find_map(|language| Language::from_tag(language))
         };
-        let language =
-            url_or_stored_value("lang", LANGUAGE_KEY, Language::from_tag).or_else(browser_language);
+        let language = url_or_stored_value(Param::Lang, LANGUAGE_KEY, Language::from_tag)
+            .or_else(browser_language);
         let dark = browser::matches_media("(prefers-color-scheme: dark)");
         let system = if dark { Theme::Dark } else { Theme::Light };
         Self {
             language: language.unwrap_or_default(),
-            theme: url_or_stored_value("theme", THEME_KEY, Theme::from_name).unwrap_or(system),
+            theme: url_or_stored_value(Param::Theme, THEME_KEY, Theme::from_name).unwrap_or(system),
             shortcuts_disabled: browser::storage_get(SHORTCUTS_KEY).as_deref() == Some("off"),
             verbosity: Verbosity::from_name(
                 &browser::storage_get(VERBOSITY_KEY).unwrap_or_default(),
@@ -134,25 +135,34 @@ impl Prefs {
             if self.shortcuts_disabled { "off" } else { "on" },
         );
         browser::storage_set(VERBOSITY_KEY, self.verbosity.as_str());
-        browser::update_query_param("lang", self.language.tag());
-        browser::update_query_param("theme", self.theme.as_str());
+        self.update_url();
     }
 
-    /// Sets the document title, and the attributes on the root element that the CSS depends on.
+    /// Replaces any other language or theme in the URL, which would win at the next reload.
+    pub(crate) fn update_url(self) {
+        history::update(|route| {
+            route
+                .with_updated(Param::Lang, self.language.tag())
+                .with_updated(Param::Theme, self.theme.as_str())
+        });
+    }
+
+    /// Sets the attributes on the root element that the CSS depends on.
     pub fn apply_to_document(self) {
         browser::set_root_attribute("lang", self.language.tag());
         browser::set_root_attribute("data-theme", self.theme.as_str());
         browser::set_root_attribute(announce::VERBOSITY_ATTRIBUTE, self.verbosity.as_str());
-        browser::set_title(self.language.strings().app.title);
     }
 }
 
 /// Parses the value of a URL parameter, falling back to the value in browser storage under `key`.
 fn url_or_stored_value<T>(
-    parameter: &str,
+    parameter: Param,
     key: &str,
     parse: impl Fn(&str) -> Option<T>,
 ) -> Option<T> {
-    let from_url = browser::query_param(parameter).and_then(|text| parse(&text));
+    let from_url = Route::current()
+        .get(parameter)
+        .and_then(|text| parse(&text));
     from_url.or_else(|| browser::storage_get(key).and_then(|text| parse(&text)))
 }

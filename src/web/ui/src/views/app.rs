@@ -10,11 +10,9 @@ use crate::{
     follow::{SelectionAction, SelectionHistory, SharedSelection, TraceTarget},
     host::{Host, Session, use_host_updates},
     i18n::Strings,
-    platform::{announce, browser, prefs::Prefs},
+    platform::{announce, browser, prefs::Prefs, route::Mode},
     views::{
-        learn::Learn,
-        mode::{Mode, use_mode},
-        shortcuts::use_shortcuts,
+        learn::Learn, mode::use_mode, router::use_router, shortcuts::use_shortcuts,
         workbench::Workbench,
     },
 };
@@ -43,6 +41,7 @@ pub fn App(props: &Props) -> Html {
         })
     };
     let mode = use_mode(&host);
+    use_router(&host, &mode, *prefs);
     let follow = use_shared_selection(&host);
     use_shortcuts(&host, &follow, !prefs.shortcuts_disabled);
     use_focus_fork_and_run_button(&host);

@@ -10,7 +10,10 @@ use yew::prelude::*;
 
 use crate::{
     i18n::Strings,
-    platform::{browser, prefs},
+    platform::{
+        browser, prefs,
+        route::{Param, Route},
+    },
     views::{
         panel_switcher::PanelId,
         panels::{PanelLayout, WindowShape},
@@ -95,7 +98,7 @@ fn use_window_shape() -> WindowShape {
 /// Returns a layout with only the panel that the URL names, as in `?view=cluster`. Any other name
 /// is taken to be an inspector tab.
 fn panels_from_url() -> Option<PanelLayout> {
-    let view = browser::query_param("view")?;
+    let view = Route::current().get(Param::View)?;
     let panel = PanelId::ALL
         .into_iter()
         .find(|panel| panel.as_str() == view);

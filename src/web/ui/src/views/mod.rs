@@ -8,6 +8,7 @@ pub(crate) mod learn;
 pub(crate) mod mode;
 pub mod panel_switcher;
 pub mod panels;
+mod router;
 pub mod shortcuts;
 pub mod splitters;
 pub mod status;

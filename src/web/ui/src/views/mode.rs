@@ -4,35 +4,25 @@ use yew::prelude::*;
 
 use crate::{
     features::presentation,
-    host::{Host, SessionOrigin},
-    platform::{browser, file_upload},
+    host::Host,
+    platform::{
+        browser, file_upload,
+        route::{Mode, Param, Route, history},
+    },
     views::learn,
 };
 
 /// The browser storage key for the user's choice of mode. `choice.js` also reads it.
 const MODE_STORAGE_KEY: &str = "etcdscope.mode";
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Mode {
-    Learn,
-    Workbench,
-}
-
 impl Mode {
-    fn as_str(self) -> &'static str {
-        match self {
-            Self::Learn => "learn",
-            Self::Workbench => "workbench",
-        }
-    }
-
     /// Returns the mode to start in. `choice.js` picks it before the first render, from the URL and
     /// the stored choice.
     fn initial() -> Self {
-        match browser::root_attribute("data-mode").as_deref() {
-            Some("learn") => Self::Learn,
-            _ => Self::Workbench,
-        }
+        let chosen = || Self::from_name(&browser::root_attribute("data-mode").unwrap_or_default());
+        history::current_entry()
+            .filter(|_| !presentation::is_on())
+            .map_or_else(chosen, |entry| entry.mode)
     }
 
     /// Returns the mode to show when this one is selected. Presentation mode is always the Learn view.
@@ -44,10 +34,9 @@ impl Mode {
         }
     }
 
-    /// Stores this mode in the browser and the URL, so that later page loads start in it.
+    /// Stores this mode in the browser, so that later page loads start in it.
     pub(crate) fn save_as_default(self) {
         browser::storage_set(MODE_STORAGE_KEY, self.as_str());
-        browser::update_query_param("mode", self.as_str());
     }
 }
 
@@ -56,14 +45,14 @@ impl Mode {
 #[hook]
 pub(crate) fn use_mode(host: &Host) -> UseStateHandle<Mode> {
     let mode = use_state_eq(Mode::initial);
+    let is_mode_requested = use_memo((), |()| {
+        Route::current().has(Param::Mode) && history::current_entry().is_none()
+    });
     let (setter, host) = (mode.setter(), host.clone());
     use_effect_with(host.session_id(), move |_| {
-        let is_link = host.is_foreign_session()
-            && host.origin() != SessionOrigin::Tour
-            && !host.has_started_guide();
         if host.read(learn::custom_tour_style_lesson).is_some() {
             setter.set(Mode::Learn);
-        } else if is_link && browser::query_param("mode").is_none() {
+        } else if host.is_newly_opened_session_active() && !*is_mode_requested {
             setter.set(Mode::Workbench);
         }
     });

@@ -6,7 +6,7 @@ use wasm_bindgen::JsValue;
 use crate::{
     features::{share, share_url},
     i18n::{Language, Strings},
-    platform::file_upload,
+    platform::{file_upload, route::Route},
 };
 use session::{homework::Homework, sheet::Submission};
 use units::{decode_text_file, strip_ansi_escapes};
@@ -48,7 +48,7 @@ pub(crate) async fn sheet_link(text: &str) -> Option<String> {
     let packed = share::encode_fragment(text.as_bytes()).await?;
     Some(format!(
         "{}{SHEET_PREFIX}{packed}",
-        share_url::public_app_url()?
+        share_url::public_url(&Route::default())?
     ))
 }
 
@@ -57,7 +57,7 @@ pub(crate) async fn homework_link(homework: &Homework) -> Option<String> {
     let name = js_sys::encode_uri_component(&homework.student);
     Some(format!(
         "{}{HOMEWORK_PREFIX}{name}/{packed}",
-        share_url::public_app_url()?
+        share_url::public_url(&Route::default())?
     ))
 }
 

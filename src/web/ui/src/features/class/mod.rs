@@ -18,7 +18,10 @@ use yew::prelude::*;
 use crate::{
     features::article::StableHost,
     i18n::Strings,
-    platform::{announce, browser, file_upload},
+    platform::{
+        announce, browser, file_upload,
+        route::{Param, Route, history},
+    },
 };
 use chart::PredictionCharts;
 pub(crate) use import::{homework_link, sheet_link};
@@ -29,7 +32,6 @@ use tables::Tables;
 pub(crate) const DIALOG_ID: &str = "class";
 
 /// The URL parameter that is set while the dialog is open, so that it survives a reload.
-pub(crate) const PARAMETER: &str = "submissions";
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct Props {
@@ -38,17 +40,15 @@ pub(crate) struct Props {
 }
 
 fn url_has_submission() -> bool {
-    browser::url_fragment().is_some_and(|fragment| import::has_submission_link(&fragment))
+    Route::current()
+        .fragment()
+        .is_some_and(|fragment| import::has_submission_link(&fragment))
 }
 
 /// Calls `action` now, and whenever the URL's fragment changes until the listener is dropped.
 fn on_each_url(action: impl Fn() + 'static) -> Option<EventListener> {
     action();
-    Some(EventListener::new(
-        &browser::window()?.into(),
-        "hashchange",
-        move |_| action(),
-    ))
+    history::on_navigation(action)
 }
 
 /// The dialog's frame. Its content is created when it first opens, so that stored submissions are
@@ -61,7 +61,7 @@ pub(crate) fn ClassDialog(props: &Props) -> Html {
         let listener = on_each_url(move || {
             if let Some(dialog) = dialog
                 .get()
-                .filter(|_| url_has_submission() || browser::query_param(PARAMETER).is_some())
+                .filter(|_| url_has_submission() || Route::current().has(Param::Submissions))
             {
                 browser::call_method(&dialog, "showPopover", &JsValue::UNDEFINED);
             }
@@ -73,9 +73,9 @@ pub(crate) fn ClassDialog(props: &Props) -> Html {
         move |_| match browser::element_exists(&format!("#{DIALOG_ID}:popover-open")) {
             true => {
                 has_opened.set(true);
-                browser::set_query_param(PARAMETER, "1");
+                history::set_flag(Param::Submissions, true);
             }
-            false => browser::remove_query_params(&[PARAMETER]),
+            false => history::set_flag(Param::Submissions, false),
         }
     };
     html! {
@@ -113,9 +113,9 @@ fn ClassTable(props: &Props) -> Html {
     use_effect_with(rows.dispatcher(), |rows| {
         let rows = rows.clone();
         let listener = on_each_url(move || {
-            if let Some(fragment) = browser::url_fragment().filter(|_| url_has_submission()) {
+            if let Some(fragment) = Route::current().fragment().filter(|_| url_has_submission()) {
                 // A reload must not add the submission again.
-                browser::remove_url_fragment();
+                history::update(Route::without_fragment);
                 import_text(&rows, fragment);
             }
         });

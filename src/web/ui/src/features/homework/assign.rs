@@ -10,38 +10,38 @@ use crate::{
     drawing::icon::{Glyph, icon},
     features::{share, share_url},
     i18n::Strings,
-    platform::{announce, browser},
+    platform::{
+        announce,
+        route::{Param, Route, Screen},
+    },
 };
 use session::lesson::{LessonSource, is_in_course};
 
-pub(crate) const PARAMETER: &str = "homework";
 const CUSTOM_LESSON: &str = "custom";
 const FRAGMENT_PREFIX: &str = "#lesson-";
 const DIALOG_ID: &str = "assign";
 
 async fn assignment_link(source: &LessonSource) -> Option<String> {
-    let assignment = match source {
-        LessonSource::Course(name) => name.clone(),
+    let url = |name: &str| share_url::screen_url(&Screen::Homework(name.to_owned()));
+    match source {
+        LessonSource::Course(name) => url(name),
         LessonSource::Own(text) => {
-            format!(
-                "{CUSTOM_LESSON}{FRAGMENT_PREFIX}{}",
-                share::encode_fragment(text.as_bytes()).await?
-            )
+            let fragment = share::encode_fragment(text.as_bytes()).await?;
+            Some(format!(
+                "{}{FRAGMENT_PREFIX}{fragment}",
+                url(CUSTOM_LESSON)?
+            ))
         }
-    };
-    Some(format!(
-        "{}?mode=learn&{PARAMETER}={assignment}",
-        share_url::public_app_url()?
-    ))
+    }
 }
 
 /// Returns the lesson that the URL assigns, or `None` if the link is truncated or names no lesson.
 pub(crate) async fn assignment_in_url() -> Option<LessonSource> {
-    let name = browser::query_param(PARAMETER)?;
+    let name = Route::current().get(Param::Homework)?;
     if name != CUSTOM_LESSON {
         return is_in_course(&name).then_some(LessonSource::Course(name));
     }
-    let fragment = browser::url_fragment()?;
+    let fragment = Route::current().fragment()?;
     share::decode_fragment(fragment.strip_prefix(FRAGMENT_PREFIX)?)
         .await
         .map(LessonSource::Own)
@@ -105,7 +105,7 @@ pub(crate) fn AssignButton(props: &Props) -> Html {
     html! {
         <>
             <button type="button" class="button assign" data-kind="small" popovertarget={DIALOG_ID} title={strings.assign} onclick={on_open}>
-                { icon(Glyph::Share) }<span>{ strings.assign }</span>
+                { icon(Glyph::Script) }<span>{ strings.assign }</span>
             </button>
             <div class="map homework-dialog" id={DIALOG_ID} popover="auto" role="dialog" aria-label={strings.assign}>
                 <div class="map-head">

@@ -6,5 +6,5 @@ mod assign;
 mod hand_in;
 
 pub(crate) use answers::Answers;
-pub(crate) use assign::{AssignButton, PARAMETER, assignment_in_url};
+pub(crate) use assign::{AssignButton, assignment_in_url};
 pub(crate) use hand_in::HomeworkBar;

@@ -10,7 +10,6 @@ use super::{
     HEADING_SELECTOR, LessonState, LessonVersion,
     cache::fetch_lesson,
     challenge::ChallengeAction,
-    editor, figure,
     files::{is_ascii_armored, is_session_script, looks_like_lesson},
     homework,
     panel::PanelView,
@@ -19,7 +18,7 @@ use super::{
 };
 use crate::{
     PanelProps,
-    features::{database_copy, presentation, share},
+    features::{database_copy, share},
     follow::TraceTarget,
     host::{PlaybackClock, Session},
     panel::program,
@@ -29,9 +28,7 @@ use crate::{
 use ::article::ArticleChecker;
 use session::{
     Seek,
-    lesson::{Lesson, LessonSource, LessonSummary, Pace, is_in_course, parse},
-    sheet::Sheet,
-    task::Task,
+    lesson::{Lesson, LessonSource, LessonSummary, Pace, parse},
 };
 use units::{Micros, NoText, Release, decode_text_file, normalize_text, strip_ansi_escapes};
 
@@ -152,20 +149,9 @@ pub(super) struct LessonController {
 
 impl LessonController {
     pub(super) fn dispatch(&self, action: LessonAction) {
-        if matches!(
-            action,
-            LessonAction::OpenLesson(_)
-                | LessonAction::OpenLessonAtStep(..)
-                | LessonAction::ToggleRule(_)
-                | LessonAction::Leave
-                | LessonAction::Challenge(ChallengeAction::OpenRandom(_))
-        ) {
-            browser::remove_query_params(&learn::LESSON_PARAMETERS);
-        }
         match action {
             LessonAction::SetExpanded(yes) => self.state.borrow_mut().is_expanded = yes,
             LessonAction::SetView(at) => {
-                browser::remove_query_params(&[editor::PARAMETER]);
                 let mut state = self.state.borrow_mut();
                 (state.view, state.is_expanded, state.pending_focus) =
                     (at, true, Some(HEADING_SELECTOR));
@@ -217,7 +203,7 @@ impl LessonController {
                 learn::leave_lesson(&self.pane.host);
                 self.pane.follow.select.emit(TraceTarget::Nothing);
                 if self.on_workbench.is_some() {
-                    learn::show_lesson_catalog(&self.pane.host);
+                    learn::Tab::Lessons.select(&self.pane.host);
                 }
             }
             LessonAction::ChooseAnswer(choice) => self.record_answer(choice),
@@ -238,88 +224,6 @@ impl LessonController {
             LessonAction::OpenWithoutValidation => self.open_draft_unvalidated(),
         }
         self.redraw.force_update();
-    }
-
-    /// Opens the lab sheet, challenge, error explanation, track or lesson that the URL parameters
-    /// name.
-    pub(super) fn open_from_url(&self) {
-        let [
-            sheet,
-            task,
-            error,
-            door,
-            lesson,
-            released_step,
-            step,
-            assignment,
-            editor,
-            _submissions,
-        ] = learn::LESSON_PARAMETERS.map(browser::query_param);
-        if assignment.is_some() {
-            self.open_homework_from_url();
-            return reveal_lesson_panel();
-        }
-        if let Some(editor) = editor {
-            let from_session = editor == editor::FROM_SESSION;
-            return self.dispatch_and_show_panel(if from_session {
-                LessonAction::DraftFromSession
-            } else {
-                LessonAction::EditCustomLesson
-            });
-        }
-        if let Some(sheet) = sheet.and_then(|text| Sheet::from_name(&text)) {
-            self.dispatch(LessonAction::SetView(PanelView::Sheet(sheet)));
-            reveal_lesson_panel();
-        }
-        let task = task.and_then(|name| Task::from_name(&name));
-        let current_task = self.pane.host.read(Session::task);
-        // Don't open the challenge if the URL carries a session: that session may belong to the
-        // same challenge, and is still loading.
-        let task = task.filter(|task| current_task != Some(*task) && !share::url_has_session());
-        if let Some(task) = task {
-            self.handle_challenge_action(ChallengeAction::Open(task));
-            reveal_lesson_panel();
-        }
-        if let Some(name) = error {
-            self.show_error_explanation(name);
-            reveal_lesson_panel();
-        }
-        if door.is_some() {
-            reveal_lesson_panel();
-        }
-        let Some(name) = lesson else {
-            return;
-        };
-        if name == figure::FIGURE_INDEX_NAME {
-            return self.show_raft_paper_lesson_index();
-        }
-        let source = self.pane.host.read(Session::lesson);
-        // A presenter's link always starts at its step, even after a rehearsal. It is then removed
-        // from the URL, so that a reload continues instead.
-        let is_presenting = presentation::is_on();
-        if is_in_course(&name)
-            && (is_presenting || source != Some(LessonSource::Course(name.clone())))
-        {
-            let index = |number: Option<String>| number?.parse::<usize>().ok()?.checked_sub(1);
-            let head = self.find_summary(&name);
-            let current = |released| {
-                head.as_ref()
-                    .map_or(released, |head| head.current_index(released))
-            };
-            let step = index(step).or(index(released_step).map(current));
-            if is_presenting {
-                let controller = self.clone();
-                return spawn_local(async move {
-                    controller.wait_for_restore().await;
-                    controller.dispatch(LessonAction::OpenLessonAtStep(name, step.unwrap_or(0)));
-                });
-            }
-            self.open_lesson(name, step);
-            // A URL with the `view` parameter asks for one panel only.
-            if browser::query_param("view").is_none() {
-                reveal_lesson_panel();
-            }
-        }
     }
 
     pub(super) fn find_summary(&self, name: &str) -> Option<LessonSummary> {
@@ -395,6 +299,7 @@ impl LessonController {
         self.reset_session_ui_state();
         let host = &self.pane.host;
         if !host.read(&is_target) && host.switch_session(is_target, new) {
+            self.state.borrow_mut().session_id = host.session_id();
             self.pane.follow.select.emit(TraceTarget::Nothing);
         }
     }
@@ -402,7 +307,6 @@ impl LessonController {
     /// Resets the UI state that belongs to the current session, such as the selected step, hints
     /// and challenge result.
     pub(super) fn reset_session_ui_state(&self) {
-        browser::remove_query_params(&[editor::PARAMETER]);
         let mut state = self.state.borrow_mut();
         (state.selected_step, state.hints_requested, state.view) = (None, 0, PanelView::Session);
         (state.pending_focus, state.error) = (Some(HEADING_SELECTOR), None);

@@ -14,7 +14,7 @@ use super::{
 use crate::{
     drawing::icon::{Glyph, icon},
     features::{article::StableHost, sheet},
-    platform::file_upload,
+    platform::{file_upload, route::history},
 };
 use session::lesson::{Door, LessonSummary, Reference, Track};
 
@@ -76,17 +76,18 @@ fn render_continue_card(props: &Props) -> Option<Html> {
         _ => strings.up_next.to_owned(),
     };
     Some(html! {
-        <button type="button" class="catalog-card" data-testid="continue" onclick={props.on_click(open_lesson_action(props, summary))}>
+        <a href={props.lesson_href(&summary.name)} data-route="" class="catalog-card" data-testid="continue" onclick={open_lesson_handler(props, summary)}>
             { icon(Glyph::Play) }<b>{ strip_markup((props.words.lesson.text)(&summary.title)) }</b><small>{ hint }</small>
-        </button>
+        </a>
     })
 }
 
-fn open_lesson_action(props: &Props, summary: &LessonSummary) -> LessonAction {
-    match props.current_lesson_summary() == Some(summary) {
+fn open_lesson_handler(props: &Props, summary: &LessonSummary) -> Callback<MouseEvent> {
+    let action = match props.current_lesson_summary() == Some(summary) {
         true => LessonAction::SetView(PanelView::Session),
         false => LessonAction::OpenLesson(summary.name.clone()),
-    }
+    };
+    history::link_handler(props.on_click(action))
 }
 
 /// Renders the catalog's sections. Those requested by the URL parameter `door` come first.
@@ -178,16 +179,16 @@ fn render_lesson_row(props: &Props, summary: &LessonSummary) -> Html {
     };
     html! {
         <li key={summary.name.clone()}>
-            <button type="button" data-state={state} data-testid={format!("lesson-{}", summary.name)}
+            <a href={props.lesson_href(&summary.name)} data-route="" data-state={state} data-testid={format!("lesson-{}", summary.name)}
                 aria-current={(props.current_lesson_summary() == Some(summary)).then_some("true")}
-                title={strip_markup((strings.text)(&summary.about))} onclick={props.on_click(open_lesson_action(props, summary))}>
+                title={strip_markup((strings.text)(&summary.about))} onclick={open_lesson_handler(props, summary)}>
                 <i class="mark">
                     if state == "done" { { icon(Glyph::Check) } }
                 </i>
                 <span>{ strip_markup((strings.text)(&summary.title)) }</span>
                 <small>{ (props.words.task.minutes)(summary.estimated_minutes() as u64) }</small>
                 if done > 0 { <i class="heard">{ (strings.progress)(done, summary.steps) }</i> }
-            </button>
+            </a>
         </li>
     }
 }

@@ -10,22 +10,16 @@ use session::{
     lesson::{Lesson, LessonSource},
 };
 
-/// The key under which the presented step is saved with the session.
+/// The key under which the shown step is saved with the session.
 const STEP_KEY: &str = "presented-step";
 
-/// Returns the step that was being presented when the session was saved.
+/// Returns the step that the session showed last.
 pub(super) fn saved_step(host: &Host) -> Option<usize> {
     host.panel_state(STEP_KEY).parse().ok()
 }
 
-/// Saves the presented step with the session. `None` means that the lesson is not being presented.
-pub(super) fn save_step(host: &Host, step: Option<usize>) {
-    if saved_step(host) != step {
-        host.set_panel_state(
-            STEP_KEY,
-            step.map(|step| step.to_string()).unwrap_or_default(),
-        );
-    }
+pub(super) fn save_step(host: &Host, step: usize) {
+    host.set_panel_state(STEP_KEY, step.to_string());
 }
 
 impl LessonController {

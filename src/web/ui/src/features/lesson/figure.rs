@@ -3,7 +3,6 @@
 
 use std::rc::Rc;
 
-use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::{
@@ -27,7 +26,7 @@ impl LessonController {
     /// Fetches all lessons on the Raft paper's figures, then shows their index.
     pub(super) fn show_raft_paper_lesson_index(&self) {
         let controller = self.clone();
-        spawn_local(async move {
+        self.spawn_opening(async move {
             controller.fetch_raft_paper_lessons().await;
             let mut state = controller.state.borrow_mut();
             if !state.figures.is_empty() {
@@ -36,7 +35,6 @@ impl LessonController {
             }
             drop(state);
             reveal_lesson_panel();
-            controller.redraw.force_update();
         });
     }
 

@@ -1,7 +1,5 @@
 //! Opens a lesson as homework, and keeps the student's answers in step with the lesson.
 
-use wasm_bindgen_futures::spawn_local;
-
 use super::{
     LessonVersion, actions::LessonController, cache::fetch_lesson_resources,
     progress::LessonProgress,
@@ -11,13 +9,9 @@ use crate::{
         homework::{self, Answers},
         presentation,
     },
-    host::{RestoreStatus, Session},
-    platform::browser,
-    views::learn,
+    host::Session,
 };
 use session::lesson::{Lesson, LessonSource, parse};
-
-const RESTORE_POLL_MS: i32 = 50;
 
 /// Returns the student's answers if the lesson is homework. A presented lesson never is.
 pub(super) fn load_answers(version: &LessonVersion) -> Option<Answers> {
@@ -41,24 +35,12 @@ pub(super) fn lock_revealed_answers(
 }
 
 impl LessonController {
-    /// Waits until the saved sessions are restored, so that a URL can resume one of them.
-    pub(super) async fn wait_for_restore(&self) {
-        while matches!(
-            self.pane.host.restore_status(),
-            RestoreStatus::Restoring { .. }
-        ) {
-            browser::sleep_ms(RESTORE_POLL_MS).await;
-        }
-    }
-
     /// Opens the lesson that the URL assigns, or resumes it if the student has begun.
     pub(super) fn open_homework_from_url(&self) {
         let controller = self.clone();
-        spawn_local(async move {
-            controller.wait_for_restore().await;
+        self.spawn_opening(async move {
             let error = controller.open_assigned_lesson().await.err();
             controller.state.borrow_mut().error = error.map(str::to_owned);
-            controller.redraw.force_update();
         });
     }
 
@@ -88,8 +70,6 @@ impl LessonController {
             |session: &Session| has_begun && LessonVersion::of(session).as_ref() == Some(&version);
         self.switch_session(is_resumable, || Some(new_session));
         Answers::begin(&version);
-        browser::remove_query_params(&learn::LESSON_PARAMETERS);
-        browser::remove_url_fragment();
         self.pane.host.notify_changed();
         Ok(())
     }

@@ -17,6 +17,7 @@ mod error;
 mod figure;
 mod files;
 mod homework;
+mod lesson_links;
 mod links;
 mod navigation;
 mod panel;
@@ -26,6 +27,7 @@ mod progress;
 pub mod prose;
 mod question;
 mod saved_progress;
+mod screens;
 mod search;
 mod step;
 mod version;
@@ -46,14 +48,17 @@ use crate::{
     host::Session,
     name_map::NameMap,
     panel::terminal::{self, tab_id},
-    platform::{browser, prefs, rest::use_is_fully_loaded},
+    platform::{
+        browser, prefs,
+        rest::use_is_fully_loaded,
+        route::{Param, Route, Screen},
+    },
     views::learn,
 };
 use ::article::ArticleChecker;
 use actions::{AutoplayPhase, LessonAction, LessonController};
 use cache::LessonCache;
 use editor::EditorState;
-pub(crate) use editor::{FROM_SESSION, PARAMETER as EDITOR_PARAMETER};
 use panel::{ClockState, Panel, PanelView};
 use progress::ProgressTracker;
 use saved_progress::SavedProgress;
@@ -78,6 +83,10 @@ struct LessonState {
     /// Whether the panel is expanded, rather than collapsed to a narrow bar.
     is_expanded: bool,
     view: PanelView,
+    /// The number of screens that are being fetched.
+    openings: usize,
+    /// The ID of the session that `selected_step` refers to.
+    session_id: u32,
     /// The lessons on the figures of the Raft paper. Empty until they have been fetched.
     figures: Rc<Vec<Rc<Lesson>>>,
     shows_go: bool,
@@ -165,6 +174,11 @@ pub(crate) fn LessonPanel(Props { pane, learn }: &Props) -> Html {
     let missing = version.clone().filter(|_| lesson.is_none());
     // The Learn view plays a lesson with stages in its Tour tab.
     let lesson = lesson.filter(|lesson| learn.is_none() || lesson.stages().next().is_none());
+    // The restored lesson must not take input while the URL is about to replace it.
+    let is_lesson_requested = pane.host.screen_request().is_some_and(|request| {
+        matches!(request.screen, Screen::Lesson { .. } | Screen::Homework(_))
+    });
+    let lesson = lesson.filter(|_| !is_lesson_requested);
     let article = pane.host.read(ArticleChecker::article_text_of);
     {
         let controller = controller.clone();
@@ -176,7 +190,9 @@ pub(crate) fn LessonPanel(Props { pane, learn }: &Props) -> Html {
     }
     let mut state = state.borrow_mut();
     let is_presenting = presentation::is_on();
-    if is_presenting && state.selected_step.is_none() {
+    let has_switched =
+        std::mem::replace(&mut state.session_id, pane.host.session_id()) != state.session_id;
+    if has_switched || state.selected_step.is_none() {
         state.selected_step = clicker::saved_step(&pane.host);
     }
     let selected_step = state.selected_step;
@@ -186,7 +202,7 @@ pub(crate) fn LessonPanel(Props { pane, learn }: &Props) -> Html {
     let mut answers = version.as_ref().and_then(homework::load_answers);
     let source = version.map(|version| version.source);
     if let Some(lesson) = &lesson {
-        clicker::save_step(&pane.host, is_presenting.then_some(progress.current_step));
+        clicker::save_step(&pane.host, progress.current_step);
         if let Some(answers) = &mut answers {
             homework::lock_revealed_answers(answers, lesson, &progress);
         }
@@ -202,7 +218,7 @@ pub(crate) fn LessonPanel(Props { pane, learn }: &Props) -> Html {
                 .find_map(|picture| inspector_tab(*picture))
         }),
         |tab| {
-            if let Some(tab) = tab.filter(|_| browser::query_param("view").is_none()) {
+            if let Some(tab) = tab.filter(|_| Route::current().get(Param::View).is_none()) {
                 browser::click_in_sequence(vec![format!("[data-shown~=inspector] #tab-{tab}")]);
             }
         },
@@ -222,7 +238,7 @@ pub(crate) fn LessonPanel(Props { pane, learn }: &Props) -> Html {
             .guesses
             .get(&question_key(lesson, progress.current_step))?,
     });
-    let is_loading = missing.is_some() && state.error.is_none();
+    let is_loading = (missing.is_some() || is_lesson_requested) && state.error.is_none();
     let whole = pane.host.is_startup_complete();
     // Always render exactly one child here. If the number of children changed, Yew would recreate
     // the others.
@@ -231,13 +247,16 @@ pub(crate) fn LessonPanel(Props { pane, learn }: &Props) -> Html {
     } else {
         Html::default()
     };
+    let url_controller = controller.clone();
     let panel = panel::Props {
         words: pane.words,
         open: state.is_expanded || learn.is_some(),
         look: state.view.clone(),
         is_in_learn: learn.is_some(),
         shows_go: state.shows_go,
-        door: browser::query_param("door").and_then(|word| Door::from_name(&word)),
+        door: Route::current()
+            .get(Param::Door)
+            .and_then(|word| Door::from_name(&word)),
         sought: state.search_query.clone(),
         found: state.search_results.clone(),
         whole,
@@ -268,6 +287,8 @@ pub(crate) fn LessonPanel(Props { pane, learn }: &Props) -> Html {
             controller.dispatch(act);
         })),
     };
+    let (mode, page) = (panel.mode(), panel.screen_and_title());
+    use_effect(move || url_controller.sync_with_url(mode, page));
     let panel = match learn {
         Some((stable_pane, _)) => render_panel_with_diagrams(panel, stable_pane),
         None => html! { <Panel ..panel /> },
@@ -311,8 +332,8 @@ fn render_panel_with_diagrams(panel: panel::Props, pane: &PanelProps) -> Html {
     }
 }
 
-/// Handles requests from outside the panel: dropped files, error links in other panels, shared
-/// challenge results, and URL parameters.
+/// Handles requests from outside the panel: dropped files, error links in other panels, and
+/// shared challenge results.
 #[hook]
 fn use_requests_from_outside_panel(controller: &LessonController) {
     files::use_dropped_files(controller);
@@ -323,16 +344,6 @@ fn use_requests_from_outside_panel(controller: &LessonController) {
             controller.update_result_for_new_session();
         });
     }
-    let controller = controller.clone();
-    // Check for the parameters here, because the code that opens a lesson is loaded after startup.
-    use_effect_with((), move |()| {
-        if learn::LESSON_PARAMETERS
-            .iter()
-            .any(|name| browser::query_param(name).is_some())
-        {
-            controller.open_from_url();
-        }
-    });
 }
 
 /// Renders the article dialog and the glossary popover. They are rendered late, because their code
@@ -385,7 +396,9 @@ fn update_focus_after_render(controller: &LessonController) {
             is_in_learn && progress.is_finished() && progress.highlighted_output.is_some();
         (
             state.pending_shell.take().filter(|_| !shows_output),
-            state.pending_focus.take(),
+            state
+                .pending_focus
+                .take_if(|_| controller.pane.host.screen_request().is_none()),
             has_just_finished,
         )
     };

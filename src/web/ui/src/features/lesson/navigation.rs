@@ -17,7 +17,7 @@ impl LessonController {
     /// lesson that the user started earlier resumes where they left off.
     pub(super) fn open_lesson(&self, name: String, step: Option<usize>) {
         let controller = self.clone();
-        spawn_local(async move {
+        self.spawn_opening(async move {
             let source = LessonSource::Course(name.clone());
             let homework = LessonVersion::begun_as_homework(&source)
                 .filter(|version| homework::load_answers(version).is_some());
@@ -51,7 +51,6 @@ impl LessonController {
                 controller.switch_session(is_at_step, open);
                 controller.state.borrow_mut().selected_step = step;
             }
-            controller.redraw.force_update();
         });
     }
 

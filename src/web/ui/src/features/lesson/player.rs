@@ -6,6 +6,7 @@ use yew::prelude::*;
 use super::{
     actions::LessonAction,
     catalog, challenge, commands, figure,
+    lesson_links::LessonLinks,
     panel::{PanelView, Props},
     prose::{render_prose, strip_markup},
     question::render_question,
@@ -15,7 +16,7 @@ use crate::{
     drawing::icon::{Glyph, icon},
     platform::announce::Announcement,
 };
-use session::lesson::{Lesson, Text};
+use session::lesson::{Lesson, LessonSource, Text};
 
 pub(super) fn render_step_player(props: &Props, lesson: &Lesson) -> Html {
     let (strings, index) = (&props.words.lesson, props.seen.current_step);
@@ -82,6 +83,9 @@ fn render_progress_bar(props: &Props, lesson: &Lesson) -> Html {
                     <button type="button" class="button" title={strings.edit_own} onclick={props.on_click(LessonAction::EditOpenLesson)}>
                         { icon(Glyph::Pen) }<span>{ strings.edit_own }</span>
                     </button>
+                }
+                if let (Some(LessonSource::Course(name)), None, false) = (&props.source, &props.homework, props.is_presenting) {
+                    <LessonLinks words={props.words} name={name.clone()} step={current_step} />
                 }
                 { props.render_assign_button() }
             </div>

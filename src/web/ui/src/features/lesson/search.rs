@@ -184,7 +184,7 @@ impl LessonController {
     /// Fetches the error catalog and shows the explanation of the named error.
     pub(super) fn show_error_explanation(&self, name: String) {
         let controller = self.clone();
-        spawn_local(async move {
+        self.spawn_opening(async move {
             let table = errors::load_catalog().await;
             let known = table
                 .as_ref()
@@ -197,7 +197,6 @@ impl LessonController {
                     (PanelView::Error(known), true, Some(HEADING_SELECTOR));
             }
             drop(state);
-            controller.redraw.force_update();
         });
     }
 }

@@ -16,7 +16,7 @@ use web_sys::{BinaryType, MessageEvent, WebSocket};
 
 use crate::{
     host::{Host, ServerStatus},
-    platform::browser,
+    platform::{browser, route::history},
 };
 
 /// The real time to wait before reconnecting to the local server.
@@ -42,7 +42,7 @@ pub(crate) fn spawn_connection_loop(host: &Host, path: String) {
 /// Opens the WebSocket and answers requests until the socket closes. Returns why it closed: the
 /// server has stopped, or is connected to another tab.
 async fn serve_connection(host: &Host, path: &str) -> ServerStatus {
-    let authority = browser::window().and_then(|window| window.location().host().ok());
+    let authority = history::authority();
     let url = format!("ws://{}{path}", authority.unwrap_or_default());
     let Ok(socket) = WebSocket::new(&url) else {
         return ServerStatus::Stopped;

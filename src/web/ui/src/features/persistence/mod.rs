@@ -58,7 +58,9 @@ pub(crate) fn restore_and_start_autosave(host: &Host) {
             });
         }
     }
-    share::open_links_on_hash_change(host, !restored_from_link);
+    if !restored_from_link {
+        share::open_link_in_url(host);
+    }
     start_autosave(host);
 }
 

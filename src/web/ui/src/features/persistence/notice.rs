@@ -10,10 +10,14 @@ use super::{
 };
 use crate::{
     features::database_copy,
-    host::{Host, ReplayOutcome, RestoreStatus},
+    host::{Host, ReplayOutcome, RestoreStatus, Session},
     i18n::{self, Strings},
-    platform::{announce::Announcement, browser},
+    platform::{announce::Announcement, browser, route::history},
 };
+
+fn is_in_learn() -> bool {
+    browser::root_attribute("data-mode").as_deref() == Some("learn")
+}
 
 /// Returns the message that describes the state of the restore, or `None` if there is nothing to
 /// report.
@@ -33,6 +37,16 @@ fn status_message(
         // opened from a link has its own notice, which mentions the saved session.
         RestoreStatus::Restored { inputs, .. }
             if inputs != host.input_count() || host.is_newly_opened_session_active() =>
+        {
+            return None;
+        }
+        // A lesson or an embed that comes back as it was needs no explanation.
+        RestoreStatus::Restored {
+            outcome: ReplayOutcome::Identical,
+            has_other_saved: false,
+            ..
+        } if browser::is_in_iframe()
+            || (is_in_learn() && (host.read(Session::is_guided) || host.guide().is_some())) =>
         {
             return None;
         }
@@ -179,5 +193,5 @@ fn dismiss_notice(host: &Host) {
 
 fn start_new_session(host: &Host) {
     archive_current_session(host);
-    browser::reload_with_new_session();
+    history::reload_with_new_session(None);
 }

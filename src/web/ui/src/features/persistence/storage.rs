@@ -11,7 +11,10 @@ use wasm_bindgen::{JsCast, JsValue, closure::Closure};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::Storage;
 
-use crate::platform::browser;
+use crate::platform::{
+    browser,
+    route::{Param, Route},
+};
 
 /// The `sessionStorage` key of this tab's current session.
 const CURRENT_SESSION_KEY: &str = "etcdscope.visit";
@@ -47,11 +50,11 @@ pub(super) struct SessionUrl {
 
 impl SessionUrl {
     pub(super) fn current() -> Self {
-        let cluster_params =
-            ["members", "world"].map(|text| browser::query_param(text).unwrap_or_default());
+        let cluster_params = [Param::Members, Param::World]
+            .map(|param| Route::current().get(param).unwrap_or_default());
         Self {
             cluster_params: cluster_params.join(" ").trim().to_owned(),
-            fragment: browser::url_fragment().unwrap_or_default(),
+            fragment: Route::current().fragment().unwrap_or_default(),
         }
     }
 }

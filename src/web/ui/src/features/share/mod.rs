@@ -22,13 +22,13 @@ pub(crate) const LINK_WARNING_LENGTH: usize = panel::MAX_LINK_LENGTH / 4 * 3;
 
 use std::rc::Rc;
 
-use wasm_bindgen::{JsCast, JsValue, closure::Closure};
+use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 
 use crate::{features::share_url, platform::assets};
 use crate::{
     host::{FRAME_BUDGET_MS, Host, OpenStatus, ReplayOutcome},
-    platform::browser,
+    platform::{browser, route::Route},
 };
 use session::{
     link::{LinkError, fragment, packed, validate_script},
@@ -161,35 +161,12 @@ pub(crate) async fn decode_fragment(fragment: &str) -> Option<String> {
     String::from_utf8(bytes).ok()
 }
 
-/// Returns whether the current URL contains a shared session, even an invalid or truncated one.
-pub(crate) fn url_has_session() -> bool {
-    browser::url_fragment().is_some_and(|text| !matches!(packed(&text), Ok(None)))
-}
-
-/// Opens the session in the URL fragment whenever the fragment changes. If `open_immediately` is
-/// set, also opens the current fragment.
-pub(crate) fn open_links_on_hash_change(host: &Host, open_immediately: bool) {
-    let host = host.clone();
-    let open_current = move || {
+/// Opens the session in the URL's fragment, if there is one.
+pub(crate) fn open_link_in_url(host: &Host) {
+    if let Some(fragment) = Route::current().fragment() {
         let host = host.clone();
-        let Some(url_fragment) = browser::url_fragment() else {
-            return;
-        };
-        spawn_local(async move {
-            // The notice bar reports any error.
-            drop(open_link(&host, &url_fragment).await);
-        });
-    };
-    if open_immediately {
-        open_current();
-    }
-    let open_current: Closure<dyn Fn(JsValue, JsValue) -> JsValue> = Closure::new(move |_, _| {
-        open_current();
-        JsValue::UNDEFINED
-    });
-    if let Some(window) = browser::window() {
-        let open_current = open_current.into_js_value();
-        drop(window.add_event_listener_with_callback("hashchange", open_current.unchecked_ref()));
+        // The notice bar reports any error.
+        spawn_local(async move { drop(open_link(&host, &fragment).await) });
     }
 }
 

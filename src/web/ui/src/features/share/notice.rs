@@ -6,12 +6,12 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use super::{class::link_question, open_link_up_to_first_error, url_has_session};
+use super::{class::link_question, open_link_up_to_first_error};
 use crate::{
     features::database_copy,
     host::{Host, OpenStatus, ReplayOutcome, RestoreStatus, SessionOrigin, missing_file},
     i18n::Strings,
-    platform::announce::Announcement,
+    platform::{announce::Announcement, browser, route::Route},
 };
 use session::{link::LinkError, script::ScriptError};
 
@@ -23,7 +23,8 @@ fn notice_text(host: &Host, strings: &'static Strings) -> Option<(String, bool)>
         SessionOrigin::CustomSettings => strings.rules.custom_cluster_opened,
         SessionOrigin::Counterexample => strings.rules.counterexample_opened,
         SessionOrigin::DatabaseCopy => strings.database_copy.copied,
-        SessionOrigin::Tour => strings.learn.new_cluster,
+        SessionOrigin::Earlier => strings.saved_session.restored,
+        SessionOrigin::Own | SessionOrigin::Tour => strings.share.own_shown,
     };
     let (missing, unread, no_dialog) = (
         strings.rules.load_failed,
@@ -32,9 +33,18 @@ fn notice_text(host: &Host, strings: &'static Strings) -> Option<(String, bool)>
     );
     let strings = &strings.share;
     let text = match host.open_status() {
+        OpenStatus::Idle | OpenStatus::Opened(ReplayOutcome::Identical)
+            if browser::is_in_iframe() =>
+        {
+            return None;
+        }
         OpenStatus::Idle if host.is_session_notice_dismissed() => return None,
         OpenStatus::Idle if host.is_foreign_session() => opened.to_owned(),
-        OpenStatus::Idle if host.has_set_aside_session() => strings.own_shown.to_owned(),
+        OpenStatus::Idle
+            if host.set_aside_origin().is_some() && host.origin() == SessionOrigin::Own =>
+        {
+            opened.to_owned()
+        }
         OpenStatus::Idle => return None,
         OpenStatus::Opening(percent) => (strings.opening)(percent),
         OpenStatus::Opened(ReplayOutcome::StoppedAtLine(line)) => (strings.partly_replayed)(line),
@@ -44,8 +54,7 @@ fn notice_text(host: &Host, strings: &'static Strings) -> Option<(String, bool)>
         OpenStatus::Opened(ReplayOutcome::Identical)
         | OpenStatus::CustomSettings
         | OpenStatus::Counterexample
-        | OpenStatus::DatabaseCopy
-        | OpenStatus::Tour => opened.to_owned(),
+        | OpenStatus::DatabaseCopy => opened.to_owned(),
         OpenStatus::Failed(error, _) => return Some((link_error_message(strings, &error), true)),
         OpenStatus::ViewerUnavailable => return Some((unread.to_owned(), true)),
         OpenStatus::PictureDialogUnavailable => return Some((no_dialog.to_owned(), true)),
@@ -66,15 +75,14 @@ fn link_error_message(strings: &crate::i18n::share::Share, error: &LinkError) ->
 /// Returns the label of the button that switches to the background session, or `None` if there is
 /// no such session.
 pub fn switch_session_label(host: &Host, strings: &'static Strings) -> Option<&'static str> {
-    let name = match host.origin() {
-        _ if host.is_foreign_session() => strings.share.back_to_own,
+    Some(match host.set_aside_origin()? {
+        SessionOrigin::Own | SessionOrigin::Tour => strings.share.back_to_own,
         SessionOrigin::Link => strings.share.back_to_shared,
         SessionOrigin::CustomSettings
         | SessionOrigin::Counterexample
         | SessionOrigin::DatabaseCopy
-        | SessionOrigin::Tour => strings.rules.back_to_other,
-    };
-    host.has_set_aside_session().then_some(name)
+        | SessionOrigin::Earlier => strings.rules.back_to_other,
+    })
 }
 
 /// Returns the number of the script line at which opening a link failed, together with the original
@@ -102,7 +110,7 @@ fn make_partial_replay_handler(host: &Host, source: Rc<str>) -> Callback<MouseEv
 fn should_show_link_authors_question(host: &Host) -> bool {
     let returned = matches!(host.restore_status(), RestoreStatus::Restored { .. });
     !host.is_session_notice_dismissed()
-        && (host.is_foreign_session() || (returned && url_has_session()))
+        && (host.is_foreign_session() || (returned && Route::current().has_session()))
 }
 
 /// Renders the notice bar. Screen readers announce its text, even though the bar starts out empty.

@@ -18,7 +18,11 @@ use crate::{
     features::share_url,
     host::{Host, Session},
     i18n::Strings,
-    platform::{announce::Announcement, browser},
+    platform::{
+        announce::Announcement,
+        browser,
+        route::{Route, history},
+    },
 };
 use session::script::Style;
 
@@ -149,7 +153,10 @@ async fn create_and_copy_link(
         .unwrap_or_default();
     let is_usable = !link.is_empty() && link.len() <= MAX_LINK_LENGTH;
     let status = if is_usable {
-        browser::replace_url(&link);
+        // Under `etcdscope-serve`, the link leads to another site.
+        if link.starts_with(&Route::default().url()) {
+            history::update(|_| Route::parse(&link));
+        }
         copy_and_get_status_message(
             &link,
             (strings.share.copied)(!browser::is_in_iframe()),

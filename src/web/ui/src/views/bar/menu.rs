@@ -15,7 +15,7 @@ use crate::{
     host::{Host, Session},
     i18n::Strings,
     panel::{checks, stage::menu::handle_menu_key},
-    platform::{announce, browser, file_upload, prefs::Prefs},
+    platform::{announce, browser, file_upload, prefs::Prefs, route::history},
 };
 
 /// The menu's element ID, which its button uses as the `popovertarget`.
@@ -136,10 +136,7 @@ fn render_new_session_item(
             return pending_confirmation.set(Some(members));
         }
         persistence::archive_current_session(&host);
-        members.map_or_else(
-            browser::reload_with_new_session,
-            browser::reload_with_member_count,
-        );
+        history::reload_with_new_session(members);
     });
     html! {
         <button type="button" role="menuitem" tabindex="-1" data-act={act} {onclick}>

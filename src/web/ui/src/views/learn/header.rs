@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use super::{Props, Tab};
+use crate::platform::route::{Mode, Route, history};
 use crate::{
     drawing::icon::{Glyph, icon, logo},
     features::{presentation, save_picture},
@@ -34,17 +35,20 @@ impl Header<'_> {
         } else {
             teaching.present
         };
-        let tab_button = |label: &'static str, tab: Tab| {
-            let onclick = self.on_tab.reform(move |_| tab);
-            html! { <button type="button" aria-current={(self.tab == tab).then_some("page")} {onclick}>{ label }</button> }
+        let tab_link = |label: &'static str, tab: Tab| {
+            let onclick = history::link_handler(self.on_tab.reform(move |_| tab));
+            let href = Route::current()
+                .with_screen(Mode::Learn, &tab.screen())
+                .to_string();
+            html! { <a {href} data-route="" aria-current={(self.tab == tab).then_some("page")} {onclick}>{ label }</a> }
         };
         html! {
             <header class="learn-top">
                 <span class="learn-brand">{ logo() }<span>{ "etcdscope" }</span></span>
                 <nav>
-                    { tab_button(strings.tour, Tab::Tour) }
-                    { tab_button(strings.playground, Tab::Playground) }
-                    { tab_button(strings.lessons, Tab::Lessons) }
+                    { tab_link(strings.tour, Tab::Tour) }
+                    { tab_link(strings.playground, Tab::Playground) }
+                    { tab_link(strings.lessons, Tab::Lessons) }
                 </nav>
                 <button type="button" class="learn-workbench" title={strings.workbench_help} onclick={props.on_workbench.clone()}>
                     { icon(Glyph::Split) }<span>{ strings.workbench }</span>

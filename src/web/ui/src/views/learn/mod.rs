@@ -9,6 +9,7 @@ mod header;
 mod preview;
 mod scrubber;
 mod suggestions;
+mod tab;
 mod tour;
 
 use std::{rc::Rc, sync::Arc};
@@ -18,142 +19,24 @@ use yew::prelude::*;
 use crate::{
     PanelProps,
     drawing::memo::AlwaysEqual,
-    features::{
-        class,
-        glossary::GlossaryPopover,
-        homework, initial_session,
-        lesson::{EDITOR_PARAMETER, LessonPanel},
-        presentation,
-    },
-    host::{Host, OpenStatus, Session},
+    features::{glossary::GlossaryPopover, lesson::LessonPanel},
+    host::{Host, RequestPhase, Session},
     panel::{
         store::Store,
         terminal::{Terminal, TerminalLabels},
     },
-    platform::{browser, prefs::Prefs, rest::use_is_fully_loaded},
+    platform::{
+        prefs::Prefs,
+        rest::use_is_fully_loaded,
+        route::{Mode, Screen},
+    },
 };
-use ::article::ArticleChecker;
 use cluster::{ClusterPicture, LessonOptions};
 use header::Header;
-use session::lesson::{CUSTOM_LESSON_FILE, Guide, Lesson, LessonSource, TOUR, parse};
+use session::lesson::{Guide, Lesson};
+pub(crate) use tab::{Tab, custom_tour_style_lesson, leave_lesson, open_tour_at};
 pub(crate) use tour::MAIN_BUTTON_ID;
 use tour::Tour;
-
-/// The key under which the selected tab is saved with the session.
-const TAB_STATE_KEY: &str = "learn";
-
-/// The URL parameters that open something in the Lessons tab, or in the Workbench's lesson panel.
-pub(crate) const LESSON_PARAMETERS: [&str; 10] = [
-    "sheet",
-    "task",
-    "error",
-    "door",
-    "lesson",
-    "step",
-    "goto",
-    homework::PARAMETER,
-    EDITOR_PARAMETER,
-    class::PARAMETER,
-];
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Tab {
-    Tour,
-    Playground,
-    Lessons,
-}
-
-impl Tab {
-    fn as_str(self) -> &'static str {
-        match self {
-            Self::Tour => "tour",
-            Self::Playground => "playground",
-            Self::Lessons => "lessons",
-        }
-    }
-
-    /// Returns the tab to show. If the user has not selected a tab, this is the tour until they run
-    /// a command, and then the playground.
-    fn current(host: &Host) -> Self {
-        let is_in_url = |tab: Self| browser::query_param("mode").as_deref() == Some(tab.as_str());
-        let is_staged = host.read(custom_tour_style_lesson).is_some();
-        if LESSON_PARAMETERS
-            .iter()
-            .any(|name| browser::query_param(name).is_some())
-            && (!is_staged || browser::query_param(homework::PARAMETER).is_some())
-        {
-            return Self::Lessons;
-        }
-        match host.panel_state(TAB_STATE_KEY).as_str() {
-            "lessons" => Self::Lessons,
-            _ if !is_staged && host.read(is_lesson_session) => Self::Lessons,
-            "playground" => Self::Playground,
-            "tour" if host.has_started_guide() => Self::Tour,
-            _ if is_staged => Self::Tour,
-            "" if is_in_url(Self::Playground) => Self::Playground,
-            "" if is_in_url(Self::Lessons) => Self::Lessons,
-            "" if presentation::is_on() && can_start_tour(host) => Self::Lessons,
-            _ if can_start_tour(host) => Self::Tour,
-            _ => Self::Playground,
-        }
-    }
-
-    fn select(self, host: &Host) {
-        if self != Self::Lessons {
-            browser::remove_query_params(&LESSON_PARAMETERS);
-            if host.read(custom_tour_style_lesson).is_none() {
-                leave_lesson(host);
-            }
-        }
-        if self != Self::Tour {
-            host.close_guide();
-        } else if !host.has_started_guide() && !can_start_tour(host) {
-            host.open_user_created_session(Session::with_ready_cluster(
-                initial_session::tour_config(),
-            ));
-            host.set_open_status(OpenStatus::Tour);
-        }
-        host.set_panel_state(TAB_STATE_KEY, self.as_str().to_owned());
-        host.notify_changed();
-    }
-}
-
-/// Whether a session belongs to a lesson, a challenge or an article, rather than to the user.
-fn is_lesson_session(session: &Session) -> bool {
-    session.is_guided() || ArticleChecker::article_text_of(session).is_some()
-}
-
-/// Leaves a lesson's session and returns to the user's own. Starts a new session if the user has
-/// none, as when a link opened the lesson.
-pub(crate) fn leave_lesson(host: &Host) {
-    if host.read(is_lesson_session) {
-        host.switch_session(
-            |session| !is_lesson_session(session),
-            || Some(initial_session::new_session()),
-        );
-    }
-}
-
-pub(crate) fn show_lesson_catalog(host: &Host) {
-    Tab::Lessons.select(host);
-}
-
-/// Whether the session is still the untouched default cluster, which the tour requires.
-fn can_start_tour(host: &Host) -> bool {
-    host.input_count() == 0
-        && host.read(|session| *session.world().config() == initial_session::tour_config())
-}
-
-/// Returns the user-written lesson that this session belongs to, but only if the lesson is divided
-/// into stages, the step-by-step sections that the built-in tour uses.
-pub(crate) fn custom_tour_style_lesson(session: &Session) -> Option<Lesson> {
-    let Some(LessonSource::Own(text)) = session.lesson() else {
-        return None;
-    };
-    parse(CUSTOM_LESSON_FILE, &text)
-        .ok()
-        .filter(|lesson| lesson.stages().next().is_some())
-}
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct Props {
@@ -183,35 +66,30 @@ fn use_learn_clock(host: &Host, tab: Tab, lesson: &Arc<Lesson>) {
         }
     });
     let (host, lesson) = (host.clone(), lesson.clone());
-    use_effect_with((host.session_id(), tab), move |_| {
+    let is_settled = host.screen_request().is_none();
+    use_effect_with((host.session_id(), tab, is_settled), move |_| {
         let has_begun = host.has_started_guide() || host.read(Session::is_guided);
-        if tab == Tab::Tour && has_begun && host.guide().is_none() {
+        if is_settled && tab == Tab::Tour && has_begun && host.guide().is_none() {
             host.open_guide(lesson);
         }
     });
 }
 
-/// Opens the tour at the stage that the URL names, as in `?stage=3`, by playing the earlier stages.
-/// The parameter is then removed, so that a reload keeps the reader's progress.
+/// Gives the tour and the playground their URL and title. The lesson panel reports its own screens.
 #[hook]
-fn use_tour_stage_from_url(host: &Host, lesson: &Arc<Lesson>) {
-    let (host, lesson) = (host.clone(), lesson.clone());
-    use_effect_with((), move |()| {
-        let Some(stage) = browser::query_param("stage").and_then(|text| text.parse::<usize>().ok())
-        else {
-            return;
-        };
-        browser::remove_query_params(&["stage"]);
-        let earlier_stages = stage.min(lesson.stages().count()).saturating_sub(1);
-        Tab::Tour.select(&host);
-        host.open_guide(lesson);
-        host.with_guide(|guide, session| {
-            guide.restart(session)?;
-            (0..earlier_stages).try_for_each(|_| {
-                guide.press(session)?;
-                guide.skip(session)
-            })
-        });
+fn use_screen_report(pane: &PanelProps, tab: Tab, tour: Option<&Tour<'_>>) {
+    let playground = || {
+        (
+            Screen::Playground,
+            pane.words.page_title(pane.words.learn.playground),
+        )
+    };
+    let page = (tab != Tab::Lessons).then(|| tour.map_or_else(playground, Tour::screen_and_title));
+    let host = pane.host.clone();
+    use_effect(move || {
+        if let Some((screen, title)) = page {
+            host.report_screen(Mode::Learn, &screen, &title);
+        }
     });
 }
 
@@ -219,17 +97,21 @@ fn use_tour_stage_from_url(host: &Host, lesson: &Arc<Lesson>) {
 pub(crate) fn Learn(props: &Props) -> Html {
     let (pane, host) = (&props.pane, &props.pane.host);
     let lesson = use_memo(host.session_id(), |_| {
-        let tour = || parse("tour", TOUR).expect("a test validates the tour");
-        Arc::new(host.read(custom_tour_style_lesson).unwrap_or_else(tour))
+        host.read(custom_tour_style_lesson)
+            .map_or_else(tab::built_in_tour, Arc::new)
     });
     let tab = Tab::current(host);
     use_learn_clock(host, tab, &lesson);
-    use_tour_stage_from_url(host, &lesson);
     let on_tab = {
         let host = host.clone();
         Callback::from(move |chosen: Tab| match (tab, chosen) {
-            (Tab::Lessons, Tab::Lessons) => browser::click("[data-act=catalog]"),
-            _ => chosen.select(&host),
+            (Tab::Lessons, Tab::Lessons) => {
+                host.request_screen(Screen::Catalog, RequestPhase::Open);
+            }
+            _ => {
+                host.finish_screen_request();
+                chosen.select(&host);
+            }
         })
     };
     let tour = (tab == Tab::Tour).then(|| Tour {
@@ -242,6 +124,7 @@ pub(crate) fn Learn(props: &Props) -> Html {
         on_lessons: on_tab.reform(|_| Tab::Lessons),
     });
     tour::use_tour_terminal(host, tour.as_ref());
+    use_screen_report(pane, tab, tour.as_ref());
     let is_fully_loaded = use_is_fully_loaded();
     let header = Header { props, tab, on_tab };
     let stable = || props.stable_pane.clone();

@@ -3,12 +3,7 @@
 
 use yew::prelude::*;
 
-use crate::{
-    PanelProps,
-    features::lesson::{EDITOR_PARAMETER, FROM_SESSION},
-    host::Session,
-    platform::browser,
-};
+use crate::{PanelProps, host::RequestPhase, host::Session, platform::route::Screen};
 use session::view::{Cluster, Power};
 use sim::MembershipState;
 
@@ -18,8 +13,7 @@ const SAMPLE_VALUES: [&str; 4] = ["world", "etcd", "again", "there"];
 pub(super) fn render_playground_panel(pane: &PanelProps) -> Html {
     let (strings, host) = (&pane.words.learn, pane.host.clone());
     let draft_lesson = move |_| {
-        browser::set_query_param(EDITOR_PARAMETER, FROM_SESSION);
-        super::show_lesson_catalog(&host);
+        host.request_screen(Screen::Editor { from_session: true }, RequestPhase::Open);
     };
     html! {
         <section class="learn-guide" aria-label={strings.playground}>

@@ -20,7 +20,7 @@ use crate::{
     },
     host::{Host, Session},
     panel::{store::callouts::LessonPresentation, terminal},
-    platform::{announce::Announcement, browser},
+    platform::{announce::Announcement, browser, route::Screen},
 };
 use session::{
     FIRST_SHELL, Refusal,
@@ -49,6 +49,18 @@ impl Tour<'_> {
         self.guide
             .variables()
             .substitute((self.pane.words.lesson.text)(text))
+    }
+
+    pub(super) fn screen_and_title(&self) -> (Screen, String) {
+        let title = self
+            .pane
+            .words
+            .page_title(&strip_markup(&self.localize(&self.stage().title)));
+        match self.guide.index() {
+            _ if self.pane.host.read(Session::is_guided) => (Screen::Custom, title),
+            0 => (Screen::Start, self.pane.words.page_title("")),
+            stage => (Screen::Tour { stage }, title),
+        }
     }
 
     fn has_highlight(&self, target: &Target) -> bool {

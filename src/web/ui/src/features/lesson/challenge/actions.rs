@@ -14,7 +14,10 @@ use crate::{
         share, share_url,
     },
     host::{PlaybackClock, Session},
-    platform::assets,
+    platform::{
+        assets,
+        route::{Param, Route},
+    },
 };
 use session::{
     Seek,
@@ -82,12 +85,10 @@ impl LessonController {
                 self.state.borrow_mut().challenge_result = None;
             }
             ChallengeAction::ShareChallenge => {
-                let url = share_url::public_base_url();
-                let page = url.as_deref().and_then(|url| url.split('?').next());
-                let task = host.read(Session::task);
-                let link = page
-                    .zip(task)
-                    .map(|(page, task)| format!("{page}?task={task}"));
+                let route = |task: Task| Route::default().with(Param::Task, &task.to_string());
+                let link = host
+                    .read(Session::task)
+                    .and_then(|task| share_url::public_url(&route(task)));
                 self.copy_link(async move { link });
             }
             ChallengeAction::ShareResult => {
@@ -128,7 +129,7 @@ impl LessonController {
     /// is also a challenge, it is discarded.
     fn open_challenge(&self, task: Task, view: PanelView) {
         let controller = self.clone();
-        spawn_local(async move {
+        self.spawn_opening(async move {
             let database = match task.database_file_name() {
                 Some(name) => assets::fetch_lesson_database(name).await,
                 None => None,
@@ -147,7 +148,6 @@ impl LessonController {
             let mut state = controller.state.borrow_mut();
             (state.error, state.pending_focus, state.view) = (error, Some(HEADING_SELECTOR), view);
             drop(state);
-            controller.redraw.force_update();
         });
     }
 

@@ -24,12 +24,6 @@ use session::lesson::{Lesson, parse};
 use units::Say as _;
 pub(super) use view::Editor;
 
-/// The URL parameter that is set while the editor is open, so that it survives a reload.
-pub(crate) const PARAMETER: &str = "editor";
-
-/// The value of the parameter that drafts a lesson from the current session.
-pub(crate) const FROM_SESSION: &str = "session";
-
 /// The pause in typing after which the draft is checked.
 const CHECK_DELAY_MS: i32 = 600;
 
@@ -113,7 +107,6 @@ impl LessonController {
     pub(super) fn show_editor_with(&self, text: &str, opens_lesson: bool) {
         draft::migrate_from_session(&self.pane.host);
         draft::replace(text);
-        browser::set_query_param(PARAMETER, "1");
         {
             let mut state = self.state.borrow_mut();
             (state.view, state.is_expanded, state.error) = (PanelView::CustomLesson, true, None);

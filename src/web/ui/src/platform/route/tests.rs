@@ -1,0 +1,58 @@
+//! Round trips of routes and screens.
+
+use super::{Mode, Param, Route, Screen};
+use units::Rng;
+
+fn random_text(rng: &mut Rng) -> String {
+    let parts = [
+        "a", "7", " ", "+", "&", "=", "#", "?", "%", "%41", "/", "\n", "租约",
+    ];
+    (0..rng.below(6))
+        .map(|_| parts[rng.below(parts.len() as u64) as usize])
+        .collect()
+}
+
+#[test]
+fn every_screen_survives_printing_and_parsing_and_keeps_the_settings() {
+    let mut rng = Rng::new(1);
+    let mut route = Route::parse("https://example.org/app/?utm=%zz&door=go&run=x#v1,abc");
+    for _ in 0..2_000 {
+        let (name, number, world) = (
+            random_text(&mut rng),
+            rng.below(40) as usize,
+            random_text(&mut rng),
+        );
+        let screen = match rng.below(11) {
+            0 => Screen::Start,
+            1 => Screen::Tour { stage: number },
+            2 => Screen::Playground,
+            3 => Screen::Catalog,
+            4 => Screen::Lesson {
+                name,
+                step: number.checked_sub(10),
+            },
+            5 => Screen::Custom,
+            6 => Screen::Homework(name),
+            7 => Screen::Challenge(name),
+            8 => Screen::Sheet(name),
+            9 => Screen::Error(name),
+            _ => Screen::Editor {
+                from_session: number < 20,
+            },
+        };
+        route = route
+            .with(Param::World, &world)
+            .with_screen(Mode::Learn, &screen);
+        let url = route.to_string();
+        let parsed = Route::parse(&url);
+        assert_eq!(
+            (&parsed, parsed.screen(), parsed.get(Param::World)),
+            (&route, screen, Some(world)),
+            "{url}"
+        );
+        assert!(
+            url.starts_with("?utm=%zz&") && !parsed.has(Param::Run) && !parsed.has_session(),
+            "{url}"
+        );
+    }
+}
