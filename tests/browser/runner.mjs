@@ -17,10 +17,29 @@ import { AsyncLocalStorage } from "node:async_hooks";
 /** Pages spend much of their time waiting for their own clocks, so it takes three to fill two cores. */
 const WORKERS = 3;
 
+/** Playwright never times out `page.evaluate`, so without a limit one stuck page would stall the run. */
+const TEST_TIMEOUT_MS = 360_000;
+
 /** The options of the test that the calling code belongs to. */
 const currentOptions = new AsyncLocalStorage();
 
 class Skipped extends Error {}
+
+/**
+ * Waits for a promise, and returns whether it settled in time.
+ * @param {Promise<unknown>} promise
+ * @param {number} ms
+ * @returns {Promise<boolean>}
+ */
+function settlesWithin(promise, ms) {
+  return new Promise((resolve) => {
+    const timer = setTimeout(resolve, ms, false);
+    Promise.allSettled([promise]).then(() => {
+      clearTimeout(timer);
+      resolve(true);
+    });
+  });
+}
 
 /**
  * Ends the current test and counts it as skipped.
@@ -41,12 +60,14 @@ export function assertReplayTest() {
 /**
  * Runs the tests. Each worker has its own browser, so that tests do not steal each other's focus.
  * @param {Test[]} tests
- * @param {{ launch: () => Promise<any>, url: string, log?: (line: string) => void }} environment
+ * @param {{ launch: () => Promise<any>, url: string, log?: (line: string) => void, timeoutMs?: number }} environment
  * @returns {Promise<Results>}
  */
-export async function runTests(tests, { launch, url, log = console.log }) {
+export async function runTests(tests, { launch, url, log = console.log, timeoutMs = TEST_TIMEOUT_MS }) {
   /** @type {Results} */
   const results = { passed: [], flaky: [], failed: [], skipped: [] };
+
+  const closeTimeoutMs = timeoutMs / 10;
 
   /** Takes tests from the queue until it is empty, and returns those that failed. */
   async function drain(queue, successes) {
@@ -55,11 +76,20 @@ export async function runTests(tests, { launch, url, log = console.log }) {
     for (let test = queue.shift(); test; test = queue.shift()) {
       const [name, body, options = {}] = test;
       // A crashed browser fails one test, not all that follow.
-      if (!browser.isConnected()) browser = await launch();
+      if (!browser?.isConnected()) browser = await launch();
       const start = Date.now();
       const elapsed = () => `(${((Date.now() - start) / 1000).toFixed(1)} s)`;
       try {
-        await currentOptions.run(options, body, browser, url);
+        const running = currentOptions.run(options, body, browser, url);
+        if (!(await settlesWithin(running, timeoutMs))) {
+          // Closing the browser rejects the call that is stuck, and its stack says which one it is.
+          let stuckCall = "";
+          const rejected = running.catch((error) => (stuckCall = error.stack));
+          await settlesWithin(Promise.allSettled([browser.close(), rejected]), closeTimeoutMs);
+          browser = undefined;
+          throw new Error(`the test did not finish within ${timeoutMs / 1000} s\n${stuckCall}`);
+        }
+        await running;
         successes.push(name);
         log(`ok      ${name} ${elapsed()}`);
       } catch (error) {
@@ -72,9 +102,10 @@ export async function runTests(tests, { launch, url, log = console.log }) {
         }
       }
       // A page left open would keep simulating and slow down the tests that follow.
-      for (const context of browser.contexts()) await context.close();
+      const closing = Promise.all(browser?.contexts().map((context) => context.close()) ?? []);
+      if (!(await settlesWithin(closing, closeTimeoutMs))) browser = undefined;
     }
-    await browser.close();
+    await settlesWithin(browser?.close(), closeTimeoutMs);
     return failures;
   }
 

@@ -44,3 +44,9 @@ test("a run in which no test ran is a failure", async () => {
   assert.equal(report(await run([])).ok, false);
   assert.equal(report(await run([["unavailable", async () => skip("no tool")]])).ok, false);
 });
+
+test("a test that never finishes fails, and the others still run", async () => {
+  const stuck = ["a", "b", "c"].map((name) => [name, () => new Promise(() => {})]);
+  const { passed, failed } = await runTests([...stuck, ["good", async () => {}]], { launch, url: "", log() {}, timeoutMs: 20 });
+  assert.deepEqual({ passed, failed }, { passed: ["good"], failed: ["a", "b", "c"] });
+});

@@ -128,6 +128,7 @@ async function hide(browser, base) {
   await visitor.page.evaluate((it) => etcdscope.open(it), link);
   const notice = visitor.notice();
   const panel = () => visitor.page.locator(".panel.lesson").boundingBox();
+  await visitor.button("Hide").waitFor();
   const before = await panel();
   await visitor.button("Hide").click();
   await notice.getByText(/./).waitFor({ state: "detached", timeout: 5_000 });

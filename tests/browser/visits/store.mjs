@@ -186,7 +186,8 @@ async function internals(browser, base) {
   const moves = await record(below, ".store-heap-node.root", "transform");
   await grant(visitor, 5);
   await becomes(visitor, heap, ["C", "A", "B"]);
-  const levels = async () => (await moves()).map((it) => Number(/ ([\d.]+)\)/.exec(it)[1]));
+  // A new node has no position until its first animation frame.
+  const levels = async () => (await moves()).filter(Boolean).map((it) => Number(/ ([\d.]+)\)/.exec(it)[1]));
   const hasRisen = (all) => Math.max(...all) > 40 && all.at(-1) === 17;
   await visitor.until(async () => hasRisen(await levels()), "the new node does not sift up", 15_000);
 
