@@ -151,8 +151,9 @@ fn may_omit_space(prompt: &str, remainder: &str) -> bool {
 fn score_candidate(text: &str, end: usize, classifier: &LineClassifier) -> Option<PromptCandidate> {
     let (prefix, rest) = text.split_at(end);
     let shape = shape_score(prefix, rest);
-    let is_command =
-        || prefix.split_whitespace().count() > 1 && classifier.classify(prefix) > LineClass::Text;
+    // In `/etc/etcd #`, the symbol is not a comment after the program `etcd`.
+    let words = prefix.trim_end_matches('#').split_whitespace();
+    let is_command = || words.count() > 1 && classifier.classify(prefix) > LineClass::Text;
     if shape < -1 || is_command() {
         return None;
     }
