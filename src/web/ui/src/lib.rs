@@ -18,6 +18,7 @@
 //!   it renders.
 //! * It changes the session through `Host`, by applying an action or running a command such as
 //!   `sim kill infra1`, and never inside `read`.
+//! * To show another panel, tab or shell, it sends a [`command::UiCommand`].
 //! * A view that changes often memoizes its static parts with [`drawing::memo::render_memoized`].
 //! * Anything that moves with virtual time between two changes (messages, timer rings, countdowns)
 //!   registers a [`drawing::motion::use_animation`] callback. The callback gets the virtual time of
@@ -34,6 +35,7 @@
 use crate::platform::route::{Param, Route};
 use yew::prelude::*;
 
+pub mod command;
 pub mod drawing;
 pub mod features;
 pub mod follow;

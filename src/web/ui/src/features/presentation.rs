@@ -8,6 +8,7 @@ use web_sys::{Element, HtmlElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use crate::{
+    command::UiCommand,
     host::Host,
     platform::{
         browser,
@@ -38,7 +39,7 @@ pub(crate) fn toggle_handler(host: &Host) -> Callback<MouseEvent> {
     })
 }
 
-/// Handles a clicker's keys by pressing the button that has `data-clicker="forward"` or `"back"`.
+/// Handles a clicker's keys.
 /// Some clickers send arrow keys, which count unless they would move a caret or a slider. Returns
 /// `None` for any other key.
 pub(crate) fn on_clicker_key(key: &str, target: &Element) -> Option<()> {
@@ -51,18 +52,15 @@ pub(crate) fn on_clicker_key(key: &str, target: &Element) -> Option<()> {
                 .matches("input, textarea, select, [role=slider]")
                 .unwrap_or(true)
     };
-    let direction = match key {
+    let command = match key {
         _ if !is_on() => return None,
-        "PageDown" => "forward",
-        "PageUp" => "back",
-        "ArrowRight" if !uses_arrows() => "forward",
-        "ArrowLeft" if !uses_arrows() => "back",
+        "PageDown" => UiCommand::NextSlide,
+        "PageUp" => UiCommand::PreviousSlide,
+        "ArrowRight" if !uses_arrows() => UiCommand::NextSlide,
+        "ArrowLeft" if !uses_arrows() => UiCommand::PreviousSlide,
         _ => return None,
     };
-    let selector = format!("[data-clicker={direction}]");
-    let is_available =
-        browser::element_exists(&selector) && !browser::element_exists(":popover-open");
-    is_available.then(|| browser::click(&selector))
+    (!browser::element_exists(":popover-open") && command.send()).then_some(())
 }
 
 /// Shrinks the text of the step until it fits, after every render and resize. An audience cannot scroll.

@@ -48,7 +48,7 @@ texts! {
         "把此面板放回终端下方，在中间显示集群";
 
     /// The accessible names of the panel dividers, indexed by
-    /// [`crate::views::splitters::Splitter`].
+    /// [`crate::command::Splitter`].
     dividers: [&'static str; 4] =
         [
             "Lessons panel width",

@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use crate::{
     PanelProps,
+    command::{InspectorTab, Layout, LayoutCommand, UiCommand, use_command_handler},
     drawing::icon::{Glyph, icon},
     host::{Host, Session},
     i18n::Strings,
@@ -32,41 +33,7 @@ use session::PaneData;
 /// The key under which the selected tab is saved with the session.
 const PANEL_STATE_KEY: &str = "inspector";
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum InspectorTab {
-    /// The store diagram and the history of a key.
-    Revisions,
-    /// The store diagram with the lease heap, and a table of leases.
-    Leases,
-    /// Each watcher's progress along the revision axis.
-    Watchers,
-    /// A member's WAL, in-memory state and database file.
-    Storage,
-    /// The Raft decisions that members made.
-    Decisions,
-    /// The invariant checks and the client history.
-    Checks,
-    /// A request in etcdctl, Go, gRPC and curl form, with its response.
-    Request,
-    /// The Go editor and debugger.
-    Program,
-    /// The comparison of etcd with Redis. Only available if the simulation includes Redis.
-    Redis,
-}
-
 impl InspectorTab {
-    const ALL: [Self; 9] = [
-        Self::Redis,
-        Self::Revisions,
-        Self::Leases,
-        Self::Watchers,
-        Self::Storage,
-        Self::Decisions,
-        Self::Request,
-        Self::Checks,
-        Self::Program,
-    ];
-
     /// Returns the tabs that apply to the current simulation. The Redis tab is left out unless the
     /// simulation includes Redis.
     fn available(pane: &PanelProps) -> &'static [Self] {
@@ -76,12 +43,7 @@ impl InspectorTab {
 
     /// Returns the tab that the URL selects, as in `?view=leases`, if any.
     fn from_url() -> Option<Self> {
-        let view = Route::current().get(Param::View)?;
-        if view == "store" {
-            return Some(Self::Revisions);
-        }
-        let id = format!("tab-{view}");
-        Self::ALL.into_iter().find(|tab| tab.id() == id)
+        Self::from_view(&Route::current().get(Param::View)?)
     }
 
     /// Returns the selected tab that was saved with the session, if any.
@@ -104,21 +66,6 @@ impl InspectorTab {
         }
     }
 
-    fn id(self) -> &'static str {
-        match self {
-            Self::Revisions => "tab-revisions",
-            Self::Leases => "tab-leases",
-            Self::Watchers => "tab-watchers",
-            Self::Storage => "tab-storage",
-            Self::Decisions => "tab-decisions",
-            Self::Checks => "tab-checks",
-            Self::Request => "tab-request",
-            Self::Program => "tab-program",
-            // Published URLs use this name.
-            Self::Redis => "tab-sides",
-        }
-    }
-
     /// Returns the next tab in `all`, or the previous one if `backward` is set, wrapping around at
     /// the ends.
     fn neighbor(self, backward: bool, all: &[Self]) -> Self {
@@ -127,32 +74,36 @@ impl InspectorTab {
     }
 }
 
-/// Returns the state that holds the selected tab. After the first render, it is set to the tab in
-/// the URL, or else the one saved with the session. `None` stands for the default tab, `first`.
+/// Returns the selected tab, and keeps it with the session. A tab in the URL wins over a saved one.
 #[hook]
-fn use_selected_tab(
-    pane: &PanelProps,
-    first: InspectorTab,
-) -> UseStateHandle<Option<InspectorTab>> {
-    let selected_tab = use_state(|| None);
-    {
-        // Reset the selection when Redis is added or removed, so that the Redis tab is the default
-        // exactly when it exists.
-        let selected_tab = selected_tab.clone();
-        use_effect_with(first, move |_| selected_tab.set(InspectorTab::from_url()));
-    }
-    {
-        let (selected_tab, host) = (selected_tab.clone(), pane.host.clone());
-        use_effect_with(pane.host.session_id(), move |_| {
-            if let (None, Some(saved)) = (
-                InspectorTab::from_url(),
-                InspectorTab::from_saved_state(&host),
-            ) {
-                selected_tab.set(Some(saved));
-            }
-        });
-    }
-    selected_tab
+fn use_selected_tab(host: &Host, first: InspectorTab) -> Option<InspectorTab> {
+    let tab = use_context::<Layout>().and_then(|layout| layout.tab);
+    // The Redis tab is the default whenever it exists.
+    use_effect_with(first, |first| {
+        if *first == InspectorTab::Redis {
+            LayoutCommand::PreselectTab(InspectorTab::from_url()).send();
+        }
+    });
+    let (reader, writer) = (host.clone(), host.clone());
+    use_effect_with(host.session_id(), move |_| {
+        if let (None, Some(saved)) = (
+            InspectorTab::from_url(),
+            InspectorTab::from_saved_state(&reader),
+        ) {
+            LayoutCommand::PreselectTab(Some(saved)).send();
+        }
+    });
+    use_effect_with(tab, move |tab| {
+        if let Some(tab) = tab {
+            writer.set_panel_state(PANEL_STATE_KEY, tab.id().to_owned());
+        }
+    });
+    tab
+}
+
+fn select_and_focus(tab: InspectorTab) {
+    LayoutCommand::SelectTab(tab).send();
+    browser::focus_by_id(tab.id());
 }
 
 /// Renders the inspector panel: its tab list and the selected tab's content.
@@ -161,23 +112,21 @@ pub fn Inspector(pane: &PanelProps) -> Html {
     let pane = &use_panel_updates(pane, PaneData::Store);
     let all = InspectorTab::available(pane);
     let first = all[0];
-    let selected_tab = use_selected_tab(pane, first);
+    let selected_tab = use_selected_tab(&pane.host, first);
     // The search state lives here so that the search keeps running while another tab is selected.
     let search = use_search();
-    let on_select = Callback::from({
-        let (selected_tab, host) = (selected_tab.clone(), pane.host.clone());
-        move |tab: InspectorTab| {
-            host.set_panel_state(PANEL_STATE_KEY, tab.id().to_owned());
-            selected_tab.set(Some(tab));
-        }
-    });
+    use_command_handler(Callback::from(move |command| {
+        let UiCommand::SelectTabAt(index) = command else {
+            return false;
+        };
+        all.get(index).copied().map(select_and_focus).is_some()
+    }));
     let selected_tab = selected_tab
         .filter(|tab| all.contains(tab))
         .unwrap_or(first);
     // Scroll the selected tab into view, because a narrow window shows only some of the tabs.
     use_effect_with(selected_tab.id(), |id| browser::scroll_tab_into_view(id));
     let on_keydown = {
-        let on_select = on_select.clone();
         Callback::from(move |event: KeyboardEvent| {
             // Start from the focused tab, because a second key press may arrive before the first
             // one has been rendered.
@@ -196,8 +145,7 @@ pub fn Inspector(pane: &PanelProps) -> Html {
                 _ => return,
             };
             event.prevent_default();
-            on_select.emit(next);
-            browser::focus_by_id(next.id());
+            select_and_focus(next);
         })
     };
     html! {
@@ -207,11 +155,11 @@ pub fn Inspector(pane: &PanelProps) -> Html {
                 <h2 class="heard">{ pane.words.app.inspector }</h2>
                 <div class="tabs" role="tablist" aria-label={pane.words.app.inspector_tabs}
                     onkeydown={on_keydown}>
-                    { for all.iter().map(|tab| render_tab_button(pane, *tab, selected_tab, &on_select)) }
+                    { for all.iter().map(|tab| render_tab_button(pane, *tab, selected_tab)) }
                 </div>
                 <span class="grow" />
                 <button type="button" class="button smaller" data-kind="quiet" data-shape="square"
-                    data-act="middle" aria-label={pane.words.app.restore_size}
+                    data-act="middle" onclick={LayoutCommand::ToggleInspectorCentered.on_click()} aria-label={pane.words.app.restore_size}
                     title={pane.words.app.restore_size_help}>{ icon(Glyph::Cross) }</button>
             </div>
             <div class="instrument" role="tabpanel" id="instrument"
@@ -224,14 +172,9 @@ pub fn Inspector(pane: &PanelProps) -> Html {
     }
 }
 
-fn render_tab_button(
-    pane: &PanelProps,
-    tab: InspectorTab,
-    selected_tab: InspectorTab,
-    on_select: &Callback<InspectorTab>,
-) -> Html {
+fn render_tab_button(pane: &PanelProps, tab: InspectorTab, selected_tab: InspectorTab) -> Html {
     let selected = tab == selected_tab;
-    let on_select = on_select.reform(move |_: MouseEvent| tab);
+    let on_select = LayoutCommand::SelectTab(tab).on_click();
     html! {
         <button class="tab" role="tab" id={tab.id()} aria-selected={selected.to_string()}
             aria-controls="instrument" tabindex={if selected { "0" } else { "-1" }}

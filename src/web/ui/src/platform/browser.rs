@@ -205,7 +205,38 @@ pub fn element_exists(selector: &str) -> bool {
     query_selector(selector).is_some()
 }
 
-/// Clicks the first element that matches a selector.
+/// Opens or closes the popover with this ID.
+pub fn toggle_popover(id: &str) {
+    if let Some(popover) = element_by_id::<web_sys::Element>(id) {
+        let is_open = popover.matches(":popover-open").unwrap_or(false);
+        call_method(
+            &popover,
+            if is_open {
+                "hidePopover"
+            } else {
+                "showPopover"
+            },
+            &JsValue::UNDEFINED,
+        );
+    }
+}
+
+/// Waits for an element to be rendered, then focuses it and brings it into view.
+pub fn reveal_when_rendered(selector: String) {
+    if IS_BROWSER {
+        wasm_bindgen_futures::spawn_local(async move {
+            for _ in 0..16 {
+                sleep_ms(0).await;
+                if let Some(element) = query_selector(&selector) {
+                    return focus::focus_and_reveal(&element);
+                }
+            }
+        });
+    }
+}
+
+/// Clicks the element that matches a selector. Send a `UiCommand` instead, unless the browser needs a
+/// click, as for a download, or the caller is in another bundle.
 pub fn click(selector: &str) {
     if let Some(element) = query_selector(selector) {
         element.click();
@@ -372,45 +403,6 @@ fn query_selector(selector: &str) -> Option<web_sys::HtmlElement> {
 pub fn attribute_selector(name: &str, value: &str) -> String {
     let value = value.replace('\\', "\\\\").replace('"', "\\\"");
     format!("[{name}=\"{value}\"]")
-}
-
-/// Clicks one element if it exists, then waits for a second one to be rendered and brings it into
-/// view.
-pub fn click_and_reveal(click_selector: &str, reveal_selector: String) {
-    self::click(click_selector);
-    if IS_BROWSER {
-        wasm_bindgen_futures::spawn_local(async move {
-            for _ in 0..16 {
-                sleep_ms(0).await;
-                if let Some(element) = query_selector(&reveal_selector) {
-                    return focus::focus_and_reveal(&element);
-                }
-            }
-        });
-    }
-}
-
-/// Clicks elements one after another, letting the app render between clicks.
-pub fn click_in_sequence(selectors: Vec<String>) {
-    if IS_BROWSER {
-        wasm_bindgen_futures::spawn_local(async move {
-            for selector in selectors {
-                click(&selector);
-                sleep_ms(0).await;
-            }
-        });
-    }
-}
-
-/// Clicks an element, lets the app render, and then focuses the element with this ID.
-pub fn click_then_focus(selector: &'static str, id: &'static str) {
-    if IS_BROWSER {
-        wasm_bindgen_futures::spawn_local(async move {
-            click(selector);
-            sleep_ms(0).await;
-            focus_by_id(id);
-        });
-    }
 }
 
 /// Yields to the browser's event loop for at least `ms` milliseconds.

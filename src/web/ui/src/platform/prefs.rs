@@ -11,7 +11,6 @@ use crate::{
         browser,
         route::{Param, Route, history},
     },
-    views::panels::PanelLayout,
 };
 
 /// The browser storage key for the UI language.
@@ -33,26 +32,6 @@ pub fn lessons_show_go_code() -> bool {
 
 pub fn save_lessons_show_go_code(shows_go: bool) {
     browser::storage_set(CODE_LANGUAGE_KEY, if shows_go { "go" } else { "etcdctl" });
-}
-
-/// The browser storage key for the panel layout.
-const PANELS_KEY: &str = "etcdscope.panels";
-
-/// The browser storage key for the layout that `first.js` draws before the app has loaded.
-const STARTUP_LAYOUT_KEY: &str = "etcdscope.frame";
-
-/// Loads the panel layout from browser storage, or returns the default.
-pub fn load_panel_layout() -> PanelLayout {
-    PanelLayout::from_storage_string(&browser::storage_get(PANELS_KEY).unwrap_or_default())
-}
-
-/// Saves the panel layout in browser storage, for both the app and `first.js`.
-pub fn store_panel_layout(panels: PanelLayout) {
-    browser::storage_set(PANELS_KEY, &panels.to_storage_string());
-    browser::storage_set(
-        STARTUP_LAYOUT_KEY,
-        &panels.format_startup_panels_per_window_shape(),
-    );
 }
 
 /// The color theme of the app.

@@ -7,7 +7,6 @@ pub mod frame;
 pub(crate) mod learn;
 pub(crate) mod mode;
 pub mod panel_switcher;
-pub mod panels;
 mod router;
 pub mod shortcuts;
 pub mod splitters;

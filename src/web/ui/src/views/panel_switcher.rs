@@ -7,49 +7,12 @@
 use yew::prelude::*;
 
 use crate::{
+    command::{LayoutCommand, PanelId},
     drawing::icon::{Glyph, icon},
     i18n::Strings,
 };
 
-/// Identifies a Workbench panel that can be shown on its own.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum PanelId {
-    /// The diagram of the cluster's members, with their logs if there is space.
-    Cluster,
-    /// The replicated Raft log.
-    Log,
-    Terminal,
-    Inspector,
-    Lesson,
-    Timeline,
-}
-
 impl PanelId {
-    /// All panels, in page order.
-    pub const ALL: [Self; 6] = [
-        Self::Cluster,
-        Self::Log,
-        Self::Terminal,
-        Self::Inspector,
-        Self::Lesson,
-        Self::Timeline,
-    ];
-
-    /// Returns the name of the panel as used in HTML attributes and CSS.
-    #[must_use]
-    pub fn as_str(self) -> &'static str {
-        match self {
-            Self::Cluster => "cluster",
-            Self::Log => "log",
-            Self::Terminal => "terminal",
-            Self::Inspector => "inspector",
-            // External links, pages and tests depend on this name, including in `data-*` attributes
-            // and test IDs. The Redis comparison is called `sides` for the same reason.
-            Self::Lesson => "story",
-            Self::Timeline => "time",
-        }
-    }
-
     fn label_and_icon(self, strings: &'static Strings) -> (&'static str, Glyph) {
         match self {
             Self::Cluster => (strings.app.cluster, Glyph::Hexagon),
@@ -66,11 +29,10 @@ impl PanelId {
 pub fn render_panel_switcher(
     shown: &[PanelId],
     maximized: Option<PanelId>,
-    on_select: &Callback<PanelId>,
     strings: &'static Strings,
 ) -> Html {
     let button = |panel: PanelId| {
-        let onclick = on_select.reform(move |_: MouseEvent| panel);
+        let onclick = LayoutCommand::TapPanel(panel).on_click();
         let (label, glyph) = panel.label_and_icon(strings);
         let title = match (maximized, shown) {
             (Some(maximized), _) if maximized == panel => strings.app.show_all,

@@ -1,5 +1,4 @@
-//! Global keyboard shortcuts. Most are single keys that click the button whose `aria-keyshortcuts`
-//! names them.
+//! Global keyboard shortcuts. Most are single keys that send a [`UiCommand`].
 //!
 //! Single-key shortcuts work only while a panel has the focus, and the user can turn them off.
 //! Otherwise, typed characters go to the prompt. A panel handles the keys for its own objects (the
@@ -7,10 +6,11 @@
 
 use gloo::events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
-use web_sys::{Document, Element, HtmlElement};
+use web_sys::{Document, Element};
 use yew::prelude::*;
 
 use crate::{
+    command::{LayoutCommand, PanelId, UiCommand, use_command_handler},
     features::presentation,
     follow::{SharedSelection, TraceTarget},
     host::{Host, Session, Speed},
@@ -21,75 +21,22 @@ use crate::{
 };
 use session::Seek;
 
-/// The action that a keyboard shortcut triggers.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Shortcut {
-    /// Clicks the button whose `aria-keyshortcuts` attribute has this value.
-    Button(String),
-    /// Selects the inspector tab with this 0-based index.
-    Tab(u32),
-    Prompt,
-    /// Changes the simulation speed by this many steps. Negative values slow it down.
-    Speed(isize),
-    /// Forks the session at the playhead.
-    Fork,
-}
-
-/// Returns the shortcut for a key pressed outside a text field, or `None` if the key has none.
-pub fn parse_shortcut(key: &str, shift: bool) -> Option<Shortcut> {
-    let upper = key.to_ascii_uppercase();
-    Some(match (upper.as_str(), shift) {
-        ("`", _) => Shortcut::Prompt,
-        ("[", _) => Shortcut::Speed(-1),
-        ("]", _) => Shortcut::Speed(1),
-        ("F", true) => Shortcut::Fork,
-        (" ", false) => Shortcut::Button("Space".to_owned()),
-        ("." | "," | "?", _) | ("C" | "E" | "H" | "L" | "S" | "X", false) => {
-            Shortcut::Button(upper)
+/// Handles the commands that belong to no panel.
+fn handle_global_command(host: &Host, command: &UiCommand) -> bool {
+    match *command {
+        // The panel is rendered before a typed character is inserted.
+        UiCommand::FocusPrompt if LayoutCommand::RevealPanel(PanelId::Terminal).send() => {
+            wasm_bindgen_futures::spawn_local(async { focus::focus_prompt() });
         }
-        ("C" | "E" | "L", true) => Shortcut::Button(format!("Shift+{upper}")),
-        (digit, _) if digit != "0" && digit.parse::<u8>().is_ok_and(|digit| digit < 10) => {
-            Shortcut::Tab(digit.parse::<u32>().ok()? - 1)
-        }
-        (_, _) => return None,
-    })
-}
-
-/// Clicks the first element that matches a selector. Returns `None` if there is no match.
-fn click_first_match(document: &Document, selector: &str) -> Option<()> {
-    let found = document.query_selector(selector).ok()??;
-    found.dyn_into::<HtmlElement>().ok()?.click();
-    Some(())
-}
-
-/// Performs a shortcut's action. Returns `None` if its button or tab does not exist.
-fn run_shortcut(host: &Host, document: &Document, shortcut: Shortcut) -> Option<()> {
-    match shortcut {
-        Shortcut::Button(name) => {
-            click_first_match(document, &format!("[aria-keyshortcuts=\"{name}\"]"))
-        }
-        Shortcut::Tab(index) => {
-            let tabs = document.query_selector_all(".inspector [role=tab]").ok()?;
-            let tab = tabs.item(index)?.dyn_into::<HtmlElement>().ok()?;
-            tab.click();
-            tab.focus().ok()
-        }
-        Shortcut::Prompt => {
-            focus::reveal_and_focus_prompt();
-            Some(())
-        }
-        Shortcut::Speed(by) => {
-            host.set_clock(|clock| {
-                let stop = clock.speed.slider_stop().saturating_add_signed(by);
-                clock.speed = Speed::from_slider_stop(stop);
-            });
-            Some(())
-        }
-        Shortcut::Fork => {
-            host.fork();
-            Some(())
-        }
+        UiCommand::FocusPrompt => focus::focus_prompt(),
+        UiCommand::ChangeSpeed(by) => host.set_clock(|clock| {
+            let stop = clock.speed.slider_stop().saturating_add_signed(by);
+            clock.speed = Speed::from_slider_stop(stop);
+        }),
+        UiCommand::Fork => host.fork(),
+        _ => return false,
     }
+    true
 }
 
 /// Handles Escape. An open popover or dialog is left to close itself. Otherwise, the first
@@ -107,8 +54,7 @@ fn on_escape(host: &Host, document: &Document, follow: &SharedSelection) -> Opti
     } else if follow.selected != TraceTarget::Nothing {
         follow.select.emit(TraceTarget::Nothing);
     } else {
-        // If one panel is maximized, restore the others.
-        return click_first_match(document, "[data-large=\"true\"] .places [data-large]");
+        return LayoutCommand::Unmaximize.send().then_some(());
     }
     Some(())
 }
@@ -136,7 +82,6 @@ fn is_activated_by_space(element: &Element) -> bool {
 /// focused panel are shortcuts. Any other key moves the focus to the prompt, which then receives
 /// the character.
 fn on_character_key(
-    host: &Host,
     keyboard: &FocusTracker,
     shortcuts_enabled: bool,
     shift: bool,
@@ -147,9 +92,9 @@ fn on_character_key(
         return None;
     }
     if shortcuts_enabled && keyboard.is_panel_shortcut(target, key) {
-        return run_shortcut(host, &browser::document()?, parse_shortcut(key, shift)?);
+        return UiCommand::from_key(key, shift)?.send().then_some(());
     }
-    focus::reveal_and_focus_prompt();
+    UiCommand::FocusPrompt.send();
     None
 }
 
@@ -178,7 +123,7 @@ fn handle_global_keydown(
     if event.ctrl_key() || event.meta_key() || event.alt_key() {
         let is_paste = !event.alt_key() && key.eq_ignore_ascii_case("v");
         if !keeps_input && is_paste && !focus::focus_dialog_field() {
-            focus::reveal_and_focus_prompt();
+            UiCommand::FocusPrompt.send();
         }
         return None;
     }
@@ -187,19 +132,12 @@ fn handle_global_keydown(
         key if key.chars().count() > 1 => navigation::focus_adjacent_control(&document, key),
         // A field that was just hidden keeps the focus until the next frame.
         _ if is_text_field(&target) && !navigation::is_visible(&target) => {
-            focus::reveal_and_focus_prompt();
+            UiCommand::FocusPrompt.send();
             None
         }
         _ if is_text_field(&target) || (key == " " && is_activated_by_space(&target)) => None,
         _ if focus::focus_dialog_field() || keeps_input => None,
-        key => on_character_key(
-            host,
-            keyboard,
-            shortcuts_enabled,
-            event.shift_key(),
-            &target,
-            key,
-        ),
+        key => on_character_key(keyboard, shortcuts_enabled, event.shift_key(), &target, key),
     }
 }
 
@@ -207,6 +145,10 @@ fn handle_global_keydown(
 /// `shortcuts_enabled` enables the single-key shortcuts.
 #[hook]
 pub fn use_shortcuts(host: &Host, follow: &SharedSelection, shortcuts_enabled: bool) {
+    let command_host = host.clone();
+    use_command_handler(Callback::from(move |command| {
+        handle_global_command(&command_host, &command)
+    }));
     let (host, follow, keyboard) = (host.clone(), follow.clone(), use_focus_tracker());
     use_effect_with((follow.selected.clone(), shortcuts_enabled), move |_| {
         let listener = browser::window().map(|window| {
@@ -222,31 +164,4 @@ pub fn use_shortcuts(host: &Host, follow: &SharedSelection, shortcuts_enabled: b
         });
         move || drop(listener)
     });
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn keys_map_to_the_documented_shortcuts() {
-        let button = |name: &str| Some(Shortcut::Button(name.to_owned()));
-        for (key, shift, expected) in [
-            (" ", false, button("Space")),
-            (".", false, button(".")),
-            ("?", true, button("?")),
-            ("c", false, button("C")),
-            ("C", false, button("C")),
-            ("L", true, button("Shift+L")),
-            ("F", true, Some(Shortcut::Fork)),
-            ("f", false, None),
-            ("8", false, Some(Shortcut::Tab(7))),
-            ("0", false, None),
-            ("[", false, Some(Shortcut::Speed(-1))),
-            ("q", false, None),
-            ("Enter", false, None),
-        ] {
-            assert_eq!(parse_shortcut(key, shift), expected, "{key} {shift}");
-        }
-    }
 }

@@ -11,7 +11,11 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use crate::{i18n::Strings, platform::browser, views::panels::WindowShape};
+use crate::{
+    command::{Splitter, WindowShape},
+    i18n::Strings,
+    platform::browser,
+};
 
 /// The browser storage key for the panel sizes. `src/web/ui/src/choice.js` applies the stored
 /// sizes.
@@ -22,18 +26,6 @@ const ARROW_KEY_STEP: f64 = 20.0;
 const COLLAPSE_THRESHOLD: f64 = 50.0;
 /// The maximum size of a resized panel, in thousandths of the container.
 const MAX_PANEL_SIZE: f64 = 850.0;
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Splitter {
-    /// The splitter to the right of the lesson panel.
-    Lesson,
-    /// The splitter to the left of the terminal and the inspector.
-    Side,
-    /// The splitter between the terminal and the inspector.
-    Split,
-    /// The splitter above the time axis.
-    Axis,
-}
 
 impl Splitter {
     const ALL: [Self; 4] = [Self::Lesson, Self::Side, Self::Split, Self::Axis];

@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use crate::{
     PanelProps,
+    command::{InspectorTab, LayoutCommand, UiCommand},
     drawing::{
         formatting::format_seconds,
         geometry::text::elide_middle,
@@ -125,20 +126,25 @@ fn next_watch_event(target: &TraceTarget, trace: &RequestTrace) -> Option<TraceT
 pub(crate) fn reveal_in_panel(target: &TraceTarget) {
     match target {
         TraceTarget::Nothing => {}
-        TraceTarget::Line { shell, line } => browser::click_and_reveal(
-            &browser::attribute_selector("data-testid", &format!("shell-{shell}")),
-            browser::attribute_selector("data-line", &format!("{shell}/{line}")),
-        ),
+        TraceTarget::Line { shell, line } => {
+            UiCommand::SelectShell(shell.clone()).send();
+            browser::reveal_when_rendered(browser::attribute_selector(
+                "data-line",
+                &format!("{shell}/{line}"),
+            ));
+        }
         TraceTarget::Entry(index, term) => {
             let (index, term) = (index.0, term.0);
             let entry = format!("[data-index=\"{index}\"][data-of=\"{term}\"]");
-            browser::click_and_reveal("", format!(".log {entry}"));
+            browser::reveal_when_rendered(format!(".log {entry}"));
         }
         TraceTarget::Revision(..) => {
-            browser::click_and_reveal("#tab-revisions", ".inspector .store-body".to_owned());
+            LayoutCommand::SelectTab(InspectorTab::Revisions).send();
+            browser::reveal_when_rendered(".inspector .store-body".to_owned());
         }
         TraceTarget::Lease(id) => {
-            browser::click_and_reveal("#tab-leases", format!("[data-testid=\"lease-{id}\"]"));
+            LayoutCommand::SelectTab(InspectorTab::Leases).send();
+            browser::reveal_when_rendered(format!("[data-testid=\"lease-{id}\"]"));
         }
     }
 }

@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use crate::{
     PanelProps,
+    command::{Layout, LayoutCommand, PanelId, Splitter},
     features::{lesson::LessonPanel, share::OfflineDialog},
     panel::{
         checks::Rules, inspector::Inspector, log::Log, stage::Stage, terminal::Terminal,
@@ -12,9 +13,9 @@ use crate::{
     platform::prefs::Prefs,
     views::{
         bar::Bar,
-        frame::use_panel_layout,
-        panel_switcher::{PanelId, render_panel_switcher},
-        splitters::{Splitter, render_splitter},
+        frame::{panel_of_title_bar, use_layout_state},
+        panel_switcher::render_panel_switcher,
+        splitters::{Splitters, render_splitter},
         status::render_status_bar,
         trace_bar::trace_bar,
     },
@@ -38,30 +39,40 @@ pub(crate) struct Props {
 #[component]
 pub(crate) fn Workbench(props: &Props) -> Html {
     let (host, strings) = (&props.pane.host, props.pane.words);
-    let frame = use_panel_layout(strings);
-    let shown = frame.panels.visible_panels(frame.shape);
+    let layout = use_layout_state();
+    let splitters = Splitters {
+        shape: layout.shape,
+        drag_start: use_memo((), |()| std::cell::Cell::default()),
+        on_toggle_collapse: Callback::from(|splitter| {
+            _ = LayoutCommand::ToggleCollapsed(splitter).send();
+        }),
+        strings,
+    };
+    let ondblclick =
+        |event| _ = panel_of_title_bar(&event).map(|panel| LayoutCommand::TapPanel(panel).send());
+    let shown = layout.panels.visible_panels(layout.shape);
     let list: Vec<&str> = shown.iter().map(|panel| panel.as_str()).collect();
-    let large = frame.panels.selected.filter(|_| frame.panels.is_maximized);
+    let large = layout.maximized_panel();
     let (pane, stable) = (props.pane.clone(), &props.stable_pane);
-    html! {
-        <div class="app" data-shape={frame.shape.as_str()} data-shown={list.join(" ")}
-            data-large={large.is_some().to_string()} onclick={frame.on_click.clone()}>
+    let app = html! {
+        <div class="app" data-shape={layout.shape.as_str()} data-shown={list.join(" ")}
+            data-large={large.is_some().to_string()}>
             <Bar host={stable.host.clone()} words={strings} prefs={props.prefs} choose={props.on_prefs.clone()}
                 on_learn={props.on_learn.clone()} />
             { render_status_bar(host, strings) }{ props.children.clone() }
             if host.is_startup_complete() { <Rules ..stable.clone() /><OfflineDialog words={strings} /> }
-            <main ondblclick={frame.on_double_click.clone()}>
+            <main {ondblclick}>
                 <LessonPanel pane={pane.clone()} />
-                if shown.contains(&PanelId::Lesson) { { render_splitter(&frame.splitters, Splitter::Lesson) } }
+                if shown.contains(&PanelId::Lesson) { { render_splitter(&splitters, Splitter::Lesson) } }
                 <section class="panel cluster" aria-label={strings.app.cluster}
                     data-testid="stage">
                     <Stage ..stable.clone() />
                     <Log ..stable.clone() />
                 </section>
-                { render_splitter(&frame.splitters, Splitter::Side) }
+                { render_splitter(&splitters, Splitter::Side) }
                 <div class="side">
                     <Terminal key={host.session_id()} ..stable.clone() />
-                    { render_splitter(&frame.splitters, Splitter::Split) }
+                    { render_splitter(&splitters, Splitter::Split) }
                     if host.is_startup_complete() {
                         <Inspector ..stable.clone() />
                     } else {
@@ -70,16 +81,17 @@ pub(crate) fn Workbench(props: &Props) -> Html {
                     if !shown.contains(&PanelId::Inspector) { { trace_bar(&pane) } }
                 </div>
             </main>
-            { render_splitter(&frame.splitters, Splitter::Axis) }
+            { render_splitter(&splitters, Splitter::Axis) }
             if host.is_startup_complete() {
                 <Timeline {pane} />
             } else {
                 <section class="panel timeline" />
             }
             <div class="foot">
-                { render_panel_switcher(&shown, large, &frame.on_select, strings) }
+                { render_panel_switcher(&shown, large, strings) }
                 <footer>{ strings.app.footer }</footer>
             </div>
         </div>
-    }
+    };
+    html! { <ContextProvider<Layout> context={layout}>{ app }</ContextProvider<Layout>> }
 }

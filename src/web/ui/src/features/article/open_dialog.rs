@@ -49,7 +49,7 @@ pub(crate) fn OpenArticleDialog(props: &Props) -> Html {
             let input = input.and_then(|input| input.dyn_into::<HtmlInputElement>().ok());
             if let Some(input) = input {
                 if let Some(file) = file_upload::first_file(&input) {
-                    browser::click(&format!("#{DIALOG_ID} [popovertargetaction]"));
+                    browser::toggle_popover(DIALOG_ID);
                     submit.emit(file);
                 }
                 input.set_value("");

@@ -19,7 +19,7 @@ use crate::{
 };
 use session::{homework::Homework, lesson::Lesson, sheet::Submission};
 
-const DIALOG_ID: &str = "hand-in";
+pub(crate) const DIALOG_ID: &str = "hand-in";
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct Props {

@@ -7,4 +7,5 @@ mod hand_in;
 
 pub(crate) use answers::Answers;
 pub(crate) use assign::{AssignButton, assignment_in_url};
+pub(crate) use hand_in::DIALOG_ID as HAND_IN_DIALOG_ID;
 pub(crate) use hand_in::HomeworkBar;

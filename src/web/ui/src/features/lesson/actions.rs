@@ -18,7 +18,8 @@ use super::{
 };
 use crate::{
     PanelProps,
-    features::{database_copy, share},
+    command::{InspectorTab, LayoutCommand, PanelId},
+    features::{database_copy, homework::HAND_IN_DIALOG_ID, share},
     follow::TraceTarget,
     host::{PlaybackClock, Session},
     panel::program,
@@ -35,8 +36,6 @@ use units::{Micros, NoText, Release, decode_text_file, normalize_text, strip_ans
 /// An action that the user can take in the lesson panel.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum LessonAction {
-    /// Expands the panel, or collapses it to a narrow bar.
-    SetExpanded(bool),
     /// Switches the panel to another view, such as the catalog.
     SetView(PanelView),
     /// Searches the catalog for this query.
@@ -132,8 +131,7 @@ pub(super) enum AutoplayPhase {
 
 /// Brings the lesson panel into view if it is hidden. Phones show the cluster by default.
 pub(super) fn reveal_lesson_panel() {
-    let selector = "[data-place=story][aria-pressed=false]";
-    browser::click_in_sequence(vec![selector.to_owned()]);
+    LayoutCommand::ShowPanel(PanelId::Lesson).send();
 }
 
 /// Carries out user actions on the lesson panel's state and the session. It is cheap to clone into
@@ -150,11 +148,10 @@ pub(super) struct LessonController {
 impl LessonController {
     pub(super) fn dispatch(&self, action: LessonAction) {
         match action {
-            LessonAction::SetExpanded(yes) => self.state.borrow_mut().is_expanded = yes,
             LessonAction::SetView(at) => {
                 let mut state = self.state.borrow_mut();
-                (state.view, state.is_expanded, state.pending_focus) =
-                    (at, true, Some(HEADING_SELECTOR));
+                LayoutCommand::ExpandLesson.send();
+                (state.view, state.pending_focus) = (at, Some(HEADING_SELECTOR));
             }
             LessonAction::GoToStep(step) => self.go_to_step(step),
             LessonAction::RestartStep => {
@@ -172,7 +169,7 @@ impl LessonController {
             }
             LessonAction::StepBack => self.step_back(),
             LessonAction::RestartLesson => self.restart_lesson(),
-            LessonAction::HandIn => browser::click("[data-act=hand-in]"),
+            LessonAction::HandIn => browser::toggle_popover(HAND_IN_DIALOG_ID),
             LessonAction::SelectStep(step) if self.should_play_earlier_steps(step) => {
                 self.restart_at_step(step);
             }
@@ -191,7 +188,7 @@ impl LessonController {
             LessonAction::Play => self.pane.host.set_clock(PlaybackClock::play),
             LessonAction::OpenLesson(name) => self.open_lesson(name, None),
             LessonAction::OpenLessonAtStep(name, step) => {
-                self.state.borrow_mut().is_expanded = true;
+                LayoutCommand::ExpandLesson.send();
                 self.open_lesson(name, Some(step));
             }
             LessonAction::ToggleRule(name) => self.switch_rule_variant(name),
@@ -250,14 +247,14 @@ impl LessonController {
 
     /// Handles an action that comes from outside the panel, and brings the panel into view.
     pub(super) fn dispatch_and_show_panel(&self, action: LessonAction) {
-        self.state.borrow_mut().is_expanded = true;
+        LayoutCommand::ExpandLesson.send();
         self.dispatch(action);
         reveal_lesson_panel();
     }
 
     /// Opens a lesson that another panel links to, and brings the lesson panel into view.
     pub(super) fn open_and_reveal_lesson(&self, name: String) {
-        self.state.borrow_mut().is_expanded = true;
+        LayoutCommand::ExpandLesson.send();
         self.dispatch(LessonAction::OpenLesson(name));
         reveal_lesson_panel();
     }
@@ -446,7 +443,7 @@ impl LessonController {
         let program = shown.and_then(|(lesson, at)| lesson.steps[at].program.clone());
         if let Some(program) = program {
             program::select_program(&self.pane.host, &program);
-            browser::click("#tab-program");
+            LayoutCommand::SelectTab(InspectorTab::Program).send();
         }
     }
 

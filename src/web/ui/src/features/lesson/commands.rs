@@ -10,6 +10,7 @@ use super::{
     prose::{self, strip_markup},
 };
 use crate::{
+    command::UiCommand,
     drawing::icon::{Glyph, icon},
     platform::announce,
     views::learn::{MAIN_BUTTON_ID, command::render_command},
@@ -57,6 +58,11 @@ pub(super) fn render_command_card(props: &Props, lesson: &Lesson, step: &Step) -
     };
     let is_end = is_finished && progress.current_step + 1 == lesson.steps.len();
     let needs_answer = props.needs_answer();
+    let proceed = if needs_answer {
+        Callback::noop()
+    } else {
+        props.callback(action)
+    };
     let shows_go = props.shows_go && !step.go.is_empty();
     let status = match progress.awaited.filter(|_| is_waiting) {
         Some(awaited) => (strings.waiting)(awaited),
@@ -80,6 +86,7 @@ pub(super) fn render_command_card(props: &Props, lesson: &Lesson, step: &Step) -
                     if props.is_presenting {
                         <button type="button" class="button" data-clicker="back" aria-label={props.words.teaching.step_back}
                             title={props.words.teaching.step_back} onclick={props.on_click(LessonAction::StepBack)}>{ icon(Glyph::Left) }</button>
+                        { UiCommand::PreviousSlide.bind(&props.callback(LessonAction::StepBack)) }
                     }
                     <p role="status" aria-live="off">{ announce::render_text_and_read_aloud(status) }</p>
                     if is_finished {
@@ -98,7 +105,9 @@ pub(super) fn render_command_card(props: &Props, lesson: &Lesson, step: &Step) -
                 <button type="button" id={MAIN_BUTTON_ID} data-testid="player-button" data-playing={is_waiting.to_string()}
                     // A press too many on the clicker must not leave the lesson.
                     data-clicker={(!is_end).then_some("forward")} aria-disabled={needs_answer.then_some("true")}
-                    data-finished={is_finished.to_string()} onclick={(!needs_answer).then(|| props.on_click(action))}>
+                    data-finished={is_finished.to_string()} onclick={proceed.reform(drop)}>
+                    { UiCommand::Continue.bind(&proceed) }
+                    if !is_end { { UiCommand::NextSlide.bind(&proceed) } }
                     { icon(glyph) }{ label }
                 </button>
             </div>

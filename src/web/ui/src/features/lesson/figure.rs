@@ -11,9 +11,12 @@ use super::{
     panel::{PanelView, Props},
     prose::{render_prose, strip_markup},
 };
-use crate::drawing::{
-    formatting::format_seconds,
-    icon::{Glyph, icon},
+use crate::{
+    command::LayoutCommand,
+    drawing::{
+        formatting::format_seconds,
+        icon::{Glyph, icon},
+    },
 };
 use session::lesson::{
     FIGURES, Figure, Lesson, LessonSource, Step, base_lesson_name, is_in_course,
@@ -31,7 +34,8 @@ impl LessonController {
             let mut state = controller.state.borrow_mut();
             if !state.figures.is_empty() {
                 state.view = PanelView::Figures;
-                (state.is_expanded, state.pending_focus) = (true, Some(HEADING_SELECTOR));
+                state.pending_focus = Some(HEADING_SELECTOR);
+                LayoutCommand::ExpandLesson.send();
             }
             drop(state);
             reveal_lesson_panel();

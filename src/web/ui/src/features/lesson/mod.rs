@@ -38,6 +38,7 @@ use yew::prelude::*;
 
 use crate::{
     PanelProps,
+    command::{InspectorTab, Layout, LayoutCommand, UiCommand},
     drawing::memo::AlwaysEqual,
     features::{
         article::{StableHost, open_dialog},
@@ -47,7 +48,7 @@ use crate::{
     },
     host::Session,
     name_map::NameMap,
-    panel::terminal::{self, tab_id},
+    panel::terminal,
     platform::{
         browser, prefs,
         rest::use_is_fully_loaded,
@@ -80,8 +81,6 @@ struct LessonState {
     lesson_cache: LessonCache,
     saved_progress: Rc<SavedProgress>,
     progress: ProgressTracker,
-    /// Whether the panel is expanded, rather than collapsed to a narrow bar.
-    is_expanded: bool,
     view: PanelView,
     /// The number of screens that are being fetched.
     openings: usize,
@@ -130,9 +129,6 @@ impl LessonState {
             lesson_summaries: Rc::new(heads),
             saved_progress: Rc::new(SavedProgress::load()),
             shows_go: prefs::lessons_show_go_code(),
-            // Wide windows have room for the panel next to the cluster, and phones show it as a
-            // separate view. In between, it starts collapsed.
-            is_expanded: !browser::matches_media("(min-width: 641px) and (max-width: 1199px)"),
             ..Self::default()
         }
     }
@@ -150,6 +146,7 @@ pub(crate) struct Props {
 
 #[component]
 pub(crate) fn LessonPanel(Props { pane, learn }: &Props) -> Html {
+    let layout = use_context::<Layout>();
     let redraw = use_force_update();
     let state = use_mut_ref(LessonState::new);
     let controller = LessonController {
@@ -219,7 +216,7 @@ pub(crate) fn LessonPanel(Props { pane, learn }: &Props) -> Html {
         }),
         |tab| {
             if let Some(tab) = tab.filter(|_| Route::current().get(Param::View).is_none()) {
-                browser::click_in_sequence(vec![format!("[data-shown~=inspector] #tab-{tab}")]);
+                LayoutCommand::PreselectTab(Some(tab)).send();
             }
         },
     );
@@ -250,7 +247,7 @@ pub(crate) fn LessonPanel(Props { pane, learn }: &Props) -> Html {
     let url_controller = controller.clone();
     let panel = panel::Props {
         words: pane.words,
-        open: state.is_expanded || learn.is_some(),
+        open: layout.is_none_or(|layout| !layout.is_lesson_collapsed),
         look: state.view.clone(),
         is_in_learn: learn.is_some(),
         shows_go: state.shows_go,
@@ -296,17 +293,17 @@ pub(crate) fn LessonPanel(Props { pane, learn }: &Props) -> Html {
     html! { <>{ panel }<ClassDialog words={pane.words} host={StableHost(pane.host.clone())} />{ deferred }</> }
 }
 
-/// Returns the name of the Workbench inspector tab that corresponds to a lesson diagram, if there
+/// Returns the Workbench inspector tab that corresponds to a lesson diagram, if there
 /// is one.
-const fn inspector_tab(picture: Picture) -> Option<&'static str> {
+const fn inspector_tab(picture: Picture) -> Option<InspectorTab> {
     Some(match picture {
-        Picture::Store => "revisions",
-        Picture::Heap => "leases",
-        Picture::Votes => "decisions",
-        Picture::Request => "request",
-        Picture::Storage | Picture::Pages => "storage",
-        Picture::Program => "program",
-        Picture::Redis => "sides",
+        Picture::Store => InspectorTab::Revisions,
+        Picture::Heap => InspectorTab::Leases,
+        Picture::Votes => InspectorTab::Decisions,
+        Picture::Request => InspectorTab::Request,
+        Picture::Storage | Picture::Pages => InspectorTab::Storage,
+        Picture::Program => InspectorTab::Program,
+        Picture::Redis => InspectorTab::Redis,
         Picture::Cluster | Picture::Log | Picture::Terminal => return None,
     })
 }
@@ -427,8 +424,8 @@ fn update_focus_after_render(controller: &LessonController) {
 /// Selects a shell's tab. If `beside` is set and the window is wide enough, also splits the
 /// terminal so that the first shell stays visible.
 fn select_shell_tab(shell: &str, beside: bool) {
-    browser::click(&browser::attribute_selector("id", &tab_id(shell)));
+    UiCommand::SelectShell(shell.to_owned()).send();
     if beside && browser::matches_media("(min-width: 1200px)") {
-        browser::click(".terminal .tools [aria-pressed=\"false\"]");
+        UiCommand::SplitTerminal.send();
     }
 }

@@ -7,6 +7,7 @@ use super::{
     actions::{AutoplayPhase, LessonController, reveal_lesson_panel},
     homework,
 };
+use crate::command::LayoutCommand;
 use session::{
     Seek, Session,
     lesson::{DISABLED_RULE_SUFFIX, Lesson, LessonSource, Step, current_edition},
@@ -177,7 +178,7 @@ impl LessonController {
     /// Opens the variant of a lesson that has its Raft rule disabled, played to the end to show the
     /// data loss.
     pub(super) fn open_data_loss_lesson(&self, lesson: &str) {
-        self.state.borrow_mut().is_expanded = true;
+        LayoutCommand::ExpandLesson.send();
         self.open_lesson(format!("{lesson}{DISABLED_RULE_SUFFIX}"), Some(usize::MAX));
         reveal_lesson_panel();
     }

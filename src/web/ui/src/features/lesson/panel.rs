@@ -20,6 +20,7 @@ use super::{
     step::render_step,
 };
 use crate::{
+    command::UiCommand,
     drawing::{
         icon::{Glyph, icon},
         memo::AlwaysEqual,
@@ -145,8 +146,12 @@ pub(super) struct Props {
 impl Props {
     /// Returns a click handler that dispatches the given action.
     pub(super) fn on_click(&self, action: LessonAction) -> Callback<MouseEvent> {
+        self.callback(action).reform(drop)
+    }
+
+    pub(super) fn callback(&self, action: LessonAction) -> Callback<()> {
         let AlwaysEqual(callback) = &self.act;
-        callback.reform(move |_: MouseEvent| action.clone())
+        callback.reform(move |()| action.clone())
     }
 
     /// Whether the session belongs to a lesson, an article or a challenge.
@@ -397,7 +402,7 @@ fn render_header(props: &Props) -> Html {
             <button class="button fold" data-kind="quiet" data-shape="square"
                 aria-label={label} title={label}
                 aria-description="" aria-expanded={props.open.to_string()}
-                aria-keyshortcuts="S" onclick={props.on_click(LessonAction::SetExpanded(!props.open))}>
+                aria-keyshortcuts={UiCommand::TOGGLE_LESSON.shortcut()} onclick={UiCommand::TOGGLE_LESSON.on_click()}>
                 { icon(glyph) }
             </button>
         </>

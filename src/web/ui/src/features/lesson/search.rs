@@ -15,9 +15,10 @@ use super::{
     prose::render_prose,
 };
 use crate::{
+    command::LayoutCommand,
     drawing::icon::{Glyph, icon},
     features::errors,
-    platform::{announce, assets, browser},
+    platform::{announce, assets},
 };
 use session::{
     errors::KnownError,
@@ -65,16 +66,38 @@ impl SearchCorpus {
     }
 }
 
+impl SearchResult {
+    /// Returns `None` for a short answer without a lesson.
+    fn action(&self) -> Option<LessonAction> {
+        match self {
+            Self::Lesson(name) => Some(LessonAction::OpenLesson(name.clone())),
+            Self::Error(error) => Some(LessonAction::ExplainError(error.name.clone())),
+            Self::Answer(answer) => {
+                (!answer.lesson.is_empty()).then(|| LessonAction::OpenLesson(answer.lesson.clone()))
+            }
+        }
+    }
+}
+
 pub(super) fn render_search_box(props: &Props) -> Html {
     let (strings, act) = (&props.words.catalog, props.act.0.clone());
     let oninput = move |event: InputEvent| {
         let field: HtmlTextAreaElement = event.target_unchecked_into();
         act.emit(LessonAction::Search(field.value()));
     };
-    let onkeydown = |event: KeyboardEvent| {
+    let mut actions = props
+        .found
+        .iter()
+        .flat_map(|found| found.iter())
+        .filter_map(SearchResult::action);
+    let open_first = actions
+        .next()
+        .map(|action| props.callback(action))
+        .unwrap_or_default();
+    let onkeydown = move |event: KeyboardEvent| {
         if event.key() == "Enter" && !event.is_composing() {
             event.prevent_default();
-            browser::click(".search-results button");
+            open_first.emit(());
         }
     };
     html! {
@@ -120,7 +143,7 @@ fn render_search_result(props: &Props, found: &SearchResult) -> Option<Html> {
                 name,
                 render_prose(text(&head.title)),
                 text(&head.about),
-                LessonAction::OpenLesson(name.clone()),
+                found.action()?,
             )
         }
         SearchResult::Error(error) => {
@@ -130,7 +153,7 @@ fn render_search_result(props: &Props, found: &SearchResult) -> Option<Html> {
                 &error.name,
                 title,
                 text(&error.why),
-                LessonAction::ExplainError(error.name.clone()),
+                found.action()?,
             )
         }
         SearchResult::Answer(answer) => html! {
@@ -193,8 +216,9 @@ impl LessonController {
             let missing = controller.pane.words.lesson.load_failed;
             state.error = table.is_none().then(|| missing.to_owned());
             if let Some(known) = known {
-                (state.view, state.is_expanded, state.pending_focus) =
-                    (PanelView::Error(known), true, Some(HEADING_SELECTOR));
+                LayoutCommand::ExpandLesson.send();
+                (state.view, state.pending_focus) =
+                    (PanelView::Error(known), Some(HEADING_SELECTOR));
             }
             drop(state);
         });

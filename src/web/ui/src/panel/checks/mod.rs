@@ -17,6 +17,7 @@ use yew::prelude::*;
 
 use crate::{
     PanelProps,
+    command::{InspectorTab, LayoutCommand, PanelId},
     host::Host,
     i18n::Strings,
     platform::{announce::Announcement, browser},
@@ -35,8 +36,9 @@ pub const SETTINGS_DIALOG_ID: &str = "rules";
 
 /// Opens the Checks tab and brings its rule switches into view.
 pub fn scroll_to_raft_rule_switches() {
-    browser::click("[data-place=inspector][aria-pressed=false]");
-    browser::click_and_reveal("#tab-checks", "#checks-rules .switch".to_owned());
+    LayoutCommand::ShowPanel(PanelId::Inspector).send();
+    LayoutCommand::SelectTab(InspectorTab::Checks).send();
+    browser::reveal_when_rendered("#checks-rules .switch".to_owned());
 }
 
 /// Renders the banner that lists the Raft rules that are turned off, with the checker's result.

@@ -14,7 +14,11 @@ pub use menu::{render_recent_member_decisions, render_sender_and_receiver_decisi
 
 use yew::prelude::*;
 
-use crate::{PanelProps, drawing::pieces::IncrementalChildren};
+use crate::{
+    PanelProps,
+    command::{Layout, LayoutCommand},
+    drawing::pieces::IncrementalChildren,
+};
 
 /// The maximum number of rows in the Decisions tab. To see older rows, the user rewinds the
 /// simulation.
@@ -26,16 +30,15 @@ const ROWS_PER_CHUNK: usize = 40;
 /// The Decisions tab of the inspector.
 #[component]
 pub fn Decisions(pane: &PanelProps) -> Html {
-    let member_filter = use_state_eq(|| None::<usize>);
+    let member_filter = use_context::<Layout>().and_then(|layout| layout.decisions_member);
     let strings = pane.words;
     let view = pane.host.cluster();
     let decisions = pane
         .host
-        .read(|session| session.decisions(*member_filter, MAX_DECISIONS));
+        .read(|session| session.decisions(member_filter, MAX_DECISIONS));
     let filter_button = |member: Option<usize>, name: &str| {
-        let chosen = *member_filter == member;
-        let member_filter = member_filter.setter();
-        let onclick = Callback::from(move |_: MouseEvent| member_filter.set(member));
+        let chosen = member_filter == member;
+        let onclick = LayoutCommand::ShowDecisions(member).on_click();
         let mark = member.map_or_else(|| "all".to_owned(), |member| member.to_string());
         html! {
             <button type="button" class="button" data-kind="quiet" data-whose={mark}

@@ -20,10 +20,11 @@ use yew::prelude::*;
 
 use crate::{
     PanelProps,
+    command::{InspectorTab, LayoutCommand, PanelId, UiCommand},
     drawing::icon::{Glyph, icon},
     host::{Host, PlaybackClock, Session, use_host_updates},
     i18n::Strings,
-    panel::terminal::{self, tab_id},
+    panel::terminal,
     platform::{announce, browser, go},
 };
 pub(crate) use draft::select_program;
@@ -36,24 +37,13 @@ use session::{
 };
 use steps::StepSize;
 
-/// Brings the Go editor into view, including in layouts that show one panel at a time.
-pub(crate) fn reveal_editor() {
-    let selector = "[data-place=inspector][aria-pressed=false]";
-    browser::click_in_sequence(vec![selector.to_owned(), "#tab-program".to_owned()]);
-}
-
 /// Brings the Go editor into view for an imported program. If the program is long, moves the editor
 /// to the center of the window.
 pub(crate) fn reveal_editor_for_import(text: &str) {
-    reveal_editor();
+    LayoutCommand::ShowPanel(PanelId::Inspector).send();
+    LayoutCommand::SelectTab(InspectorTab::Program).send();
     if text.lines().count() > MAX_LINES_IN_SIDE_PANEL {
-        let center_button = "[data-act=middle]";
-        let selectors = ["wide", "half"].map(|shape| {
-            format!(
-                ".app[data-shape={shape}][data-shown~=log][data-shown~=inspector] {center_button}"
-            )
-        });
-        browser::click_in_sequence(vec![selectors.join(", ")]);
+        LayoutCommand::CenterInspector.send();
     }
 }
 
@@ -269,11 +259,11 @@ fn render_run_picker(
         // Load the run's file only if it is a different one, so that edits made since the run
         // started are kept.
         let other = Some(run.file.0.clone()).filter(|name| **name != *context.draft.name);
-        let tab = browser::attribute_selector("id", &tab_id(&run.shell));
+        let select_shell = UiCommand::SelectShell(run.shell.clone());
         let onclick = Callback::from(move |_: MouseEvent| {
             choose.emit(selection);
             // Select the run's shell too, so that its output is visible.
-            browser::click_in_sequence(vec![tab.clone()]);
+            select_shell.send();
             if let Some(name) = &other {
                 change.emit(Draft::load(&host, name));
             }
@@ -383,9 +373,9 @@ fn render_toolbar(context: &EditorContext<'_>) -> Html {
             { files.render_program_picker() }
             { files::render_export_link(context.host, context.words, context.draft) }
             { for draft::render_reset_sample_button(context.host, context.words, context.draft) }
-            <button type="button" class="button larger" data-act="middle"
+            <button type="button" class="button larger" data-act="middle" onclick={LayoutCommand::ToggleInspectorCentered.on_click()}
                 title={strings.larger_help}>{ strings.larger }</button>
-            <button type="button" class="button smaller" data-act="middle"
+            <button type="button" class="button smaller" data-act="middle" onclick={LayoutCommand::ToggleInspectorCentered.on_click()}
                 title={context.words.app.restore_size_help}>{ context.words.app.restore_size }</button>
             { files.render_command_fields() }
             <button type="button" class="button" data-kind="main" title={tooltip}

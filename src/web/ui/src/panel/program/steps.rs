@@ -1,11 +1,9 @@
 //! Runs Go programs from the editor, and steps through them by advancing the simulation clock.
 
-use wasm_bindgen_futures::spawn_local;
-
 use super::{draft::Draft, files::program_arguments};
 use crate::{
+    command::UiCommand,
     host::{Goal, GoalRun, Host, PlaybackClock},
-    platform::browser,
 };
 use forms::quoting;
 use session::{
@@ -55,13 +53,7 @@ pub(super) fn run_program(host: &Host, draft: &Draft, start_paused: bool) {
         // The clock was paused, so run it only until the command finishes.
         host.run_until_response(&shell);
     }
-    // Select the shell so that the output is visible. Wait for a render first, since a new shell
-    // has no tab yet.
-    spawn_local(async move {
-        browser::sleep_ms(0).await;
-        let tab = browser::attribute_selector("data-testid", &format!("shell-{shell}"));
-        browser::click(&format!("{tab}[aria-selected=\"false\"]"));
-    });
+    UiCommand::SelectShell(shell).send();
 }
 
 /// Runs a `sim` subcommand, such as `freeze` or `kill`, against a running program.

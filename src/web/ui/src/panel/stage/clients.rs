@@ -4,13 +4,12 @@ use yew::prelude::*;
 
 use super::scene::Backdrop;
 use crate::{
+    command::UiCommand,
     drawing::geometry::{
         stage::{CHIP_HEIGHT, client_box_text_capacity, lay_out_client_box, max_client_boxes},
         svg_number,
         text::elide_middle,
     },
-    panel::terminal::tab_id,
-    platform::browser,
 };
 use session::view::Client;
 
@@ -63,8 +62,7 @@ fn render_client_chip(
         ChipContent::Client(client) => client.shell.as_deref(),
         ChipContent::More(_) => None,
     };
-    let onclick = onclick.map(|shell| browser::attribute_selector("id", &tab_id(shell)));
-    let onclick = onclick.map(|tab| Callback::from(move |_: MouseEvent| browser::click(&tab)));
+    let onclick = onclick.map(|shell| UiCommand::SelectShell(shell.to_owned()).on_click());
     let middle = chip
         .top_left
         .translated(backdrop.layout.chip_width / 2.0, CHIP_HEIGHT / 2.0 + 4.0);

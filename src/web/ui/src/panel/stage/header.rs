@@ -11,11 +11,10 @@ use super::{
     overlay::{Overlay, StageAction},
 };
 use crate::{
+    command::{LayoutCommand, PanelId, UiCommand},
     drawing::icon::{Glyph, icon},
     i18n::Strings,
     panel::checks,
-    platform::browser,
-    views::panel_switcher::PanelId,
 };
 use session::view::{Cluster, MessageKind};
 
@@ -45,12 +44,10 @@ pub fn render_stage_header(
     let has_network_fault = has_held_message || view.links.iter().any(has_fault);
     let has_fault = has_network_fault || view.members.iter().any(has_healable_fault);
     let open = matches!(open, Overlay::PartitionDialog(_));
-    let split = on_action.reform(|_: MouseEvent| StageAction::Open(Overlay::PartitionDialog(0)));
-    let heal =
-        on_action.reform(|_: MouseEvent| StageAction::RunCommands(vec!["sim heal".to_owned()]));
-    // Enlarging the panel is the same as clicking its button in the bottom bar.
-    let selector = browser::attribute_selector("data-place", PanelId::Cluster.as_str());
-    let enlarge = on_action.reform(move |_: MouseEvent| StageAction::Click(vec![selector.clone()]));
+    let split = on_action.reform(|()| StageAction::Open(Overlay::PartitionDialog(0)));
+    let heal = on_action.reform(|()| StageAction::RunCommands(vec!["sim heal".to_owned()]));
+    let enlarge = on_action
+        .reform(|_: MouseEvent| StageAction::Layout(LayoutCommand::TapPanel(PanelId::Cluster)));
     html! {
         <header class="panel-head">
             <h2>{ app_strings.app.cluster }</h2>
@@ -64,13 +61,15 @@ pub fn render_stage_header(
             if view.members.len() > 1 {
                 <button type="button" class="button" data-kind="quiet" data-act="split"
                     aria-haspopup="dialog" aria-expanded={open.to_string()}
-                    aria-keyshortcuts="X" onclick={split}>
+                    aria-keyshortcuts={UiCommand::CutLinks.shortcut()} onclick={split.reform(drop)}>
+                    { UiCommand::CutLinks.bind(&split) }
                     { strings.cut_links }
                 </button>
             }
             if has_fault {
                 <button type="button" class="button" data-kind="quiet" data-act="heal"
-                    aria-keyshortcuts="H" onclick={heal}>
+                    aria-keyshortcuts={UiCommand::Heal.shortcut()} onclick={heal.reform(drop)}>
+                    { UiCommand::Heal.bind(&heal) }
                     { strings.heal_all }
                 </button>
             }

@@ -13,6 +13,7 @@ use yew::prelude::*;
 
 use crate::{
     PanelProps,
+    command::UiCommand,
     drawing::{
         geometry::{
             Point, Size,
@@ -21,11 +22,8 @@ use crate::{
         motion::use_animation,
     },
     host::{Action, Host, Session},
-    panel::{
-        decisions::{render_recent_member_decisions, render_sender_and_receiver_decisions},
-        terminal::tab_id,
-    },
-    platform::{browser, focus, measure::use_size},
+    panel::decisions::{render_recent_member_decisions, render_sender_and_receiver_decisions},
+    platform::{browser, measure::use_size},
 };
 use session::view::Cluster;
 
@@ -126,8 +124,8 @@ fn perform_action(host: &Host, open: &UseStateSetter<Overlay>, action: StageActi
     let (next, commands) = match action {
         StageAction::Open(next) => (next, Vec::new()),
         StageAction::RunCommands(commands) => (Overlay::Nothing, commands),
-        StageAction::Click(selectors) => {
-            browser::click_in_sequence(selectors);
+        StageAction::Layout(command) => {
+            command.send();
             (Overlay::Nothing, Vec::new())
         }
         StageAction::OpenShell(member_index) => {
@@ -146,8 +144,7 @@ fn perform_action(host: &Host, open: &UseStateSetter<Overlay>, action: StageActi
     }
 }
 
-/// Opens a shell whose endpoint is the given member, and selects the shell's tab after the tab is
-/// rendered.
+/// Opens a shell whose endpoint is the given member, and focuses its prompt.
 fn open_shell(host: &Host, member_index: usize) {
     let Some(member) = host
         .read(Session::cluster)
@@ -158,7 +155,7 @@ fn open_shell(host: &Host, member_index: usize) {
         return;
     };
     let shell = host.read(Session::free_shell_name);
-    let tab = browser::attribute_selector("id", &tab_id(&shell));
+    let select = UiCommand::SelectShell(shell.clone());
     host.apply(Action::OpenShell {
         name: shell.clone(),
     });
@@ -166,11 +163,10 @@ fn open_shell(host: &Host, member_index: usize) {
         shell,
         endpoint: member.client,
     });
-    spawn_local(async move {
+    select.send();
+    spawn_local(async {
         browser::sleep_ms(0).await;
-        browser::click(&tab);
-        browser::sleep_ms(0).await;
-        focus::reveal_and_focus_prompt();
+        UiCommand::FocusPrompt.send();
     });
 }
 

@@ -8,7 +8,7 @@ use super::{
     menu::{MenuItem, render_menu, render_menu_fields, render_menu_item, render_menu_row},
     overlay::{MenuContext, Overlay, StageAction},
 };
-use crate::i18n::Strings;
+use crate::{command::LayoutCommand, i18n::Strings};
 use raft::Role;
 use session::view::{Cluster, Member, Power};
 
@@ -246,16 +246,6 @@ fn render_link_row(
     render_menu_row(&label, vec![cut, more])
 }
 
-/// Returns the selectors to click, in order, to show all of a member's decisions: the inspector
-/// panel, its Decisions tab, and the member's filter button.
-fn selectors_to_open_member_decisions(member_index: usize) -> Vec<String> {
-    vec![
-        "[data-place=inspector]".to_owned(),
-        "#tab-decisions".to_owned(),
-        format!("[data-whose=\"{member_index}\"]"),
-    ]
-}
-
 /// Renders the menu of one member.
 ///
 /// `decisions` is the rendered list of the member's recent decisions.
@@ -316,7 +306,7 @@ pub fn render_member_menu(
                 </p>
             }
             { decisions }
-            { render_menu_item(context, all_decisions, StageAction::Click(selectors_to_open_member_decisions(member_index))) }
+            { render_menu_item(context, all_decisions, StageAction::Layout(LayoutCommand::ShowDecisions(Some(member_index)))) }
             <hr />
             { for MEMBER_ACTIONS.into_iter().map(action) }
             { render_menu_item(context, machine, StageAction::Open(Overlay::Machine(member_index))) }

@@ -3,7 +3,7 @@
 
 use yew::prelude::*;
 
-use crate::{drawing::geometry::Point, i18n::Strings};
+use crate::{command::LayoutCommand, drawing::geometry::Point, i18n::Strings};
 
 /// The menu, dialog or gesture that is active over the cluster diagram. Only one can be active at a
 /// time.
@@ -67,9 +67,8 @@ pub enum StageAction {
     RunCommands(Vec<String>),
     /// Replaces the current overlay with this one.
     Open(Overlay),
-    /// Closes the open menu and clicks the elements with these selectors in order, letting the app
-    /// render between clicks.
-    Click(Vec<String>),
+    /// Closes the open menu and changes the layout.
+    Layout(LayoutCommand),
     /// Closes the open menu and opens a shell connected to the member with this index.
     OpenShell(usize),
     /// Closes the open menu or cancels the gesture.

@@ -36,6 +36,7 @@ mod unread;
 mod usage;
 mod vi;
 mod vi_binding;
+mod visible;
 mod waiting;
 mod welcome;
 mod wrap;
@@ -48,11 +49,12 @@ use yew::prelude::*;
 
 use crate::{
     PanelProps,
+    command::{UiCommand, use_command_handler},
     drawing::icon::{Glyph, icon},
-    host::{Action, Host, Session},
+    host::{Action, Session},
     platform::{
         announce::{self, AnnouncementKind},
-        browser, focus, go,
+        browser, focus,
     },
     use_panel_updates,
 };
@@ -61,13 +63,13 @@ use endpoint::{render_endpoint_picker, use_endpoint_picker};
 use enlarge::use_terminal_enlarged_state;
 use memory::PromptMemory;
 use session::{
-    FIRST_SHELL, PaneData,
-    view::{self, ShellKind, ShellState},
+    PaneData,
+    view::{self, ShellState},
 };
-pub(crate) use tabs::tab_id;
-use tabs::{Tab, TabBar, render_tab_bar};
+use tabs::{Tab, TabBar, render_tab_bar, tab_id};
 use toolbar::{Toolbar, toolbar};
 use unread::use_unread_watch_events;
+pub(crate) use visible::{activate_shell, active_shell_name, show_shells};
 
 /// A Yew context through which the Learn view overrides the terminal's labels.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -84,12 +86,15 @@ pub fn Terminal(pane: &PanelProps) -> Html {
     let pane = &use_panel_updates(pane, PaneData::Shells);
     let memory: Rc<RefCell<PromptMemory>> = use_mut_ref(|| PromptMemory::new(pane.host.drafts()));
     // The active shell, and the second shell if the view is split.
-    let visible = use_visible_shells(&pane.host);
+    let visible = visible::visible_shells(&pane.host);
+    let (command_host, split_host) = (pane.host.clone(), pane.host.clone());
+    use_command_handler(Callback::from(move |command| {
+        visible::handle_command(&command_host, &command)
+    }));
     let labels = use_context::<TerminalLabels>();
     let is_searching = use_state_eq(|| false);
     let status = use_state_eq(|| "");
-    let panel = use_node_ref();
-    let (is_enlarged, toggle_enlarged) = use_terminal_enlarged_state(&panel);
+    let (is_enlarged, toggle_enlarged) = use_terminal_enlarged_state();
     let shells = pane.host.read(Session::shells);
     use_focus_and_tab_scroll(pane.host.session_id(), &visible.0, shells.len());
     let find_shell = |name: &String| shells.iter().find(|shell| shell.name == *name);
@@ -106,7 +111,7 @@ pub fn Terminal(pane: &PanelProps) -> Html {
     };
     let other = visible.1.as_ref().and_then(find_shell);
     let other = other.filter(|shell| shell.name != active.name);
-    let on_select = select_shell_callback(&visible, active, other);
+    let on_select = Callback::from(|name| _ = UiCommand::SelectShell(name).send());
     let row = TabBar {
         tabs: Tab::for_shells(&shells, &unread, pane.words),
         active: &active.name,
@@ -123,7 +128,7 @@ pub fn Terminal(pane: &PanelProps) -> Html {
         strings: pane.words,
         shell: &active.name,
         split: other.is_some(),
-        on_split: toggle_split_callback(pane, &visible, &shells, active, other),
+        on_split: Callback::from(move |()| visible::toggle_split(&split_host)),
         on_find: &on_find,
         copy_status: &status,
     };
@@ -132,7 +137,7 @@ pub fn Terminal(pane: &PanelProps) -> Html {
         html! {
             <div key={shell.name.clone()} class="half" data-beside={is_secondary.then_some("true")}
                 onfocusin={select_on_focus_callback(&on_select, shell, is_secondary)}>
-                if other.is_some() { { render_split_header(pane, &visible, shell, labels.as_ref()) } }
+                if other.is_some() { { render_split_header(pane, shell, labels.as_ref()) } }
                 <ShellBody host={pane.host.clone()} words={pane.words} active={shell.clone()}
                     follow={pane.follow.clone()} memory={memory.clone()} beside={is_secondary}
                     offers={is_secondary == (active.state != ShellState::Idle)}
@@ -144,7 +149,7 @@ pub fn Terminal(pane: &PanelProps) -> Html {
     let is_visible = |shell: &&view::Shell| names.contains(&Some(&shell.name));
     html! {
         <section class="panel terminal" aria-label={pane.words.terminal.region}
-            data-testid="terminal" data-enlarged={is_enlarged.then_some("true")} ref={panel}>
+            data-testid="terminal" data-enlarged={is_enlarged.then_some("true")}>
             <div class="panel-head">
                 <h2 class="heard">{ pane.words.terminal.region }</h2>
                 { render_tab_bar(&row) }
@@ -156,76 +161,6 @@ pub fn Terminal(pane: &PanelProps) -> Html {
             <div class="halves">{ for shells.iter().filter(is_visible).map(half) }</div>
         </section>
     }
-}
-
-/// A state handle with the name of the active shell and, in split view, the name of the second
-/// shell.
-type VisibleShells = UseStateHandle<(String, Option<String>)>;
-
-/// Returns the state of the visible shells, and keeps it in sync with the panel state saved for the
-/// session.
-#[hook]
-fn use_visible_shells(host: &Host) -> VisibleShells {
-    let visible = use_state(|| parse_visible_shells(&host.panel_state(PANEL_STATE_KEY)));
-    let (sync_host, state) = (host.clone(), visible.clone());
-    let host = host.clone();
-    use_effect_with((*visible).clone(), move |(active, secondary)| {
-        let all = [Some(active), secondary.as_ref()].into_iter().flatten();
-        let all: Vec<&str> = all.map(String::as_str).collect();
-        let is_default = all == [FIRST_SHELL];
-        let serialized = if is_default {
-            String::new()
-        } else {
-            all.join("\n")
-        };
-        if host.panel_state(PANEL_STATE_KEY) != serialized {
-            host.set_panel_state(PANEL_STATE_KEY, serialized);
-            // Notify the other panels, because the editor's buttons apply to the active shell's
-            // program.
-            host.notify_changed();
-        }
-    });
-    // Pick up changes made by `show_shells`. This effect runs after the one above, so the user's
-    // latest choice wins.
-    use_effect_with(sync_host.panel_state(PANEL_STATE_KEY), move |_| {
-        let stored = parse_visible_shells(&sync_host.panel_state(PANEL_STATE_KEY));
-        if *state != stored {
-            state.set(stored);
-        }
-    });
-    visible
-}
-
-fn parse_visible_shells(stored: &str) -> (String, Option<String>) {
-    let mut names = stored.lines().map(str::to_owned);
-    let first = names.next().unwrap_or_else(|| FIRST_SHELL.to_owned());
-    (first, names.next())
-}
-
-/// Makes `active` the active shell, and shows `other` beside it if given.
-pub(crate) fn show_shells(host: &Host, active: &str, other: Option<&str>) {
-    host.set_panel_state(
-        PANEL_STATE_KEY,
-        format!("{active}\n{}", other.unwrap_or_default()),
-    );
-    host.notify_changed();
-}
-
-/// Makes a shell the active one. The previously active shell stays visible beside it.
-pub(crate) fn activate_shell(host: &Host, shell: &str) {
-    let previous = active_shell_name(host);
-    if previous != shell {
-        show_shells(host, shell, Some(&previous));
-    }
-}
-
-/// The key under which the host saves the visible shells for a session.
-const PANEL_STATE_KEY: &str = "terminal";
-
-/// Returns the name of the active shell.
-pub(crate) fn active_shell_name(host: &Host) -> String {
-    let stored = host.panel_state(PANEL_STATE_KEY);
-    stored.lines().next().unwrap_or(FIRST_SHELL).to_owned()
 }
 
 /// Focuses the prompt on startup, moves the focus from the second prompt to the active one when the
@@ -247,92 +182,12 @@ fn focus_prompt_on_startup(session_id: &u32) {
     }
 }
 
-/// Returns a callback that activates a shell by name. In split view, selecting the second shell
-/// swaps the two. Selecting a hidden shell replaces the active one. However, if only the active
-/// shell has an open stream, such as a watch, it stays visible and replaces the second shell.
-fn select_shell_callback(
-    visible: &VisibleShells,
-    active: &view::Shell,
-    other: Option<&view::Shell>,
-) -> Callback<String> {
-    let is_streaming = |shell: &view::Shell| shell.state == ShellState::Holding;
-    let keeps_active = is_streaming(active) && other.is_some_and(|other| !is_streaming(other));
-    let (visible, active) = (visible.clone(), active.name.clone());
-    let other = other.map(|shell| shell.name.clone());
-    Callback::from(move |name: String| {
-        let moves_aside = name != active && (keeps_active || other.as_ref() == Some(&name));
-        let secondary = if moves_aside {
-            Some(active.clone())
-        } else {
-            other.clone()
-        };
-        visible.set((name, secondary));
-    })
-}
-
-/// Returns a function that opens a shell and returns its name. Passing `true` opens a Go shell,
-/// which runs Go code line by line.
-fn shell_opener(pane: &PanelProps) -> impl Fn(bool) -> String + use<> {
-    let host = pane.host.clone();
-    move |go| {
-        if go && go::needs_loading() {
-            // Prefetch the Go toolchain, so that the first command does not have to wait for it.
-            spawn_local(go::load_runner());
-        }
-        let name = match go {
-            true => host.read(Session::free_go_shell_name),
-            false => host.read(Session::free_shell_name),
-        };
-        let shell_name = name.clone();
-        // If the first member cannot respond, connect the new shell to one that can.
-        let fallback = host.read(Session::fallback_for_new_shell);
-        let fallback = fallback.filter(|_| !host.read(Session::is_in_past));
-        host.apply(match go {
-            true => Action::OpenGoShell { name },
-            false => Action::OpenShell { name },
-        });
-        if let Some(other) = fallback {
-            host.apply(Action::Endpoint {
-                shell: shell_name.clone(),
-                endpoint: other.endpoint,
-            });
-        }
-        shell_name
-    }
-}
-
-/// Returns a callback that toggles split view. The second shell is an existing one if possible, or
-/// else a new one. If the active shell is busy, the second shell must be free to accept commands.
-fn toggle_split_callback(
-    pane: &PanelProps,
-    visible: &VisibleShells,
-    shells: &[view::Shell],
-    active: &view::Shell,
-    other: Option<&view::Shell>,
-) -> Callback<()> {
-    let is_free = |shell: &view::Shell| {
-        let accepts_commands = shell.state == ShellState::Idle && shell.kind == ShellKind::Etcdctl;
-        accepts_commands && pane.host.queued_command_count(&shell.name) == 0
-    };
-    let busy = active.state != ShellState::Idle;
-    let (visible, active, is_split) = (visible.clone(), active.name.clone(), other.is_some());
-    let mut others = shells.iter().filter(|shell| shell.name != active);
-    let next = others.find(|shell| !busy || is_free(shell));
-    let next = next.map(|shell| shell.name.clone());
-    let open_shell = shell_opener(pane);
-    Callback::from(move |()| {
-        let secondary = next.clone().filter(|_| !is_split);
-        let secondary = secondary.or_else(|| (!is_split).then(|| open_shell(false)));
-        visible.set((active.clone(), secondary));
-    })
-}
-
 /// Returns a callback that opens a shell, activates it and focuses its prompt. Passing `true` opens
 /// a Go shell, which runs Go code line by line.
 fn new_shell_callback(pane: &PanelProps, on_select: Callback<String>) -> Callback<bool> {
-    let (open_shell, strings) = (shell_opener(pane), pane.words);
+    let (host, strings) = (pane.host.clone(), pane.words);
     Callback::from(move |go: bool| {
-        let name = open_shell(go);
+        let name = visible::open_shell(&host, go);
         announce::announce_message(
             AnnouncementKind::Response,
             &strings.shell_tab_title(&name, ""),
@@ -360,7 +215,6 @@ fn select_on_focus_callback(
 /// that hides this half.
 fn render_split_header(
     pane: &PanelProps,
-    visible: &VisibleShells,
     shell: &view::Shell,
     labels: Option<&TerminalLabels>,
 ) -> Html {
@@ -371,21 +225,15 @@ fn render_split_header(
         None => pane.words.shell_tab_title(&shell.name, &shell.title),
     };
     let hide = (pane.words.terminal.hide)(&title);
-    let (host, name, visible) = (pane.host.clone(), shell.name.clone(), visible.clone());
+    let (host, name) = (pane.host.clone(), shell.name.clone());
     let onclick = Callback::from(move |event: MouseEvent| {
         event.stop_propagation();
-        let shells = host.read(Session::shells);
-        let remaining = [Some(visible.0.clone()), visible.1.clone()];
-        let remaining = remaining
-            .into_iter()
-            .flatten()
-            .find(|candidate| *candidate != name);
-        let first = || {
-            shells
-                .first()
-                .map_or_else(String::new, |shell| shell.name.clone())
-        };
-        visible.set((remaining.unwrap_or_else(first), None));
+        let (active, other) = visible::visible_shells(&host);
+        show_shells(
+            &host,
+            &other.filter(|_| active == name).unwrap_or(active),
+            None,
+        );
     });
     html! {
         <div class="half-head">

@@ -8,10 +8,10 @@ use yew::prelude::*;
 
 use super::{
     events::PromptEvents,
-    tabs::tab_id,
     wrap::{Keep, render_text_keeping_words_whole},
 };
 use crate::{
+    command::UiCommand,
     drawing::icon::{Glyph, icon},
     platform::browser,
 };
@@ -129,17 +129,8 @@ impl PromptEvents {
         host.run_lesson_line(&line);
         // A phone is too narrow for two shells.
         if next.beside.is_some() && browser::matches_media("(min-width: 641px)") {
-            open_split_view(shell_name);
+            UiCommand::SelectShell(shell_name.to_string()).send();
+            UiCommand::SplitTerminal.send();
         }
     }
-}
-
-/// Splits the terminal to show a second shell next to `shell_name`. Waits for the shells' tabs to
-/// be rendered first.
-fn open_split_view(shell_name: &str) {
-    let chosen = browser::attribute_selector("id", &tab_id(shell_name));
-    browser::click_in_sequence(vec![
-        chosen,
-        ".terminal .tools [aria-pressed=\"false\"]".to_owned(),
-    ]);
 }

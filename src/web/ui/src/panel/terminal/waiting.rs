@@ -5,6 +5,7 @@ use yew::prelude::*;
 
 use super::{paused::render_controls_while_paused, retry};
 use crate::{
+    command::UiCommand,
     drawing::icon::{Glyph, icon},
     host::{Goal, Host, Session},
     i18n::{Strings, terminal::Terminal},
@@ -130,7 +131,8 @@ fn busy_shell_screen_reader_text(host: &Host, shell: &Shell, strings: &'static S
 /// hides the button in split view and on narrow screens.
 fn split_view_handler() -> Callback<MouseEvent> {
     Callback::from(|_: MouseEvent| {
-        browser::click_then_focus(".terminal .tools [aria-pressed=\"false\"]", "command-2");
+        UiCommand::SplitTerminal.send();
+        browser::reveal_when_rendered("#command-2".to_owned());
     })
 }
 

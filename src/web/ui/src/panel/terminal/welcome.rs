@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use super::wrap::{Keep, render_text_keeping_words_whole};
 use crate::{
+    command::{InspectorTab, LayoutCommand, PanelId},
     drawing::icon::{Glyph, icon},
     host::{Host, Session},
     i18n::Strings,
@@ -34,7 +35,8 @@ pub(super) fn suggested_first_command(host: &Host, is_go: bool) -> &'static str 
 fn render_troubleshooting_button(strings: &'static Strings) -> Html {
     let onclick = Callback::from(move |_: MouseEvent| {
         let track = format!("[data-testid=door-{}]", Door::Broken.as_str());
-        browser::click_and_reveal("[data-place=story][aria-pressed=false]", track);
+        LayoutCommand::ShowPanel(PanelId::Lesson).send();
+        browser::reveal_when_rendered(track);
     });
     html! {
         <button type="button" class="button" data-kind="small" {onclick}>
@@ -70,7 +72,8 @@ pub(super) fn render_welcome_message(
         Callback::from(move |_: MouseEvent| host.type_lines(&shell, [line.to_owned()]))
     };
     let program = Callback::from(|_: MouseEvent| {
-        browser::click_and_reveal("#tab-program", "#program-text".to_owned());
+        LayoutCommand::SelectTab(InspectorTab::Program).send();
+        browser::reveal_when_rendered("#program-text".to_owned());
     });
     html! {
         <div class="welcome">

@@ -5,6 +5,7 @@ use yew::prelude::*;
 
 use super::{branch_list, events::TimelineEvents};
 use crate::{
+    command::UiCommand,
     drawing::{
         geometry::time::Lane,
         icon::{Glyph, icon},
@@ -29,19 +30,21 @@ fn render_seek_to_mark_button(
     events: &TimelineEvents,
     which: Landmark,
     name: &'static str,
-    key: Option<&'static str>,
     forward: bool,
 ) -> Html {
     let at_end = forward && !events.state.borrow().view.past;
     let host = events.host.clone();
-    let onclick = Callback::from(move |_: MouseEvent| {
+    let command = (!forward).then_some(UiCommand::JumpToPrevious(which));
+    let key = command.as_ref().and_then(UiCommand::shortcut);
+    let seek = Callback::from(move |()| {
         if !at_end {
             host.seek(Seek::Landmark { which, forward });
         }
     });
     html! {
         <button type="button" class="way-to" aria-label={name} title={name} aria-description=""
-            aria-keyshortcuts={key} aria-disabled={at_end.to_string()} {onclick}>
+            aria-keyshortcuts={key} aria-disabled={at_end.to_string()} onclick={seek.reform(drop)}>
+            { command.map(|command| command.bind(&seek)) }
             <span aria-hidden="true">{ if forward { "›" } else { "‹" } }</span>
         </button>
     }
@@ -51,12 +54,12 @@ fn render_seek_to_mark_button(
 /// that opens the branch list.
 fn render_row_header(events: &TimelineEvents, lane: Lane, strings: &'static Strings) -> Html {
     let strings = &strings.timeline;
-    let (name, which, key) = match lane {
-        Lane::Terms => (strings.terms, Landmark::Election, Some("Shift+E")),
-        Lane::Faults => (strings.faults, Landmark::Fault, None),
-        Lane::Commits => (strings.commits, Landmark::Commit, Some("Shift+C")),
-        Lane::Commands => (strings.commands, Landmark::Command, None),
-        Lane::Leases => (strings.leases, Landmark::Expiry, Some("Shift+L")),
+    let (name, which) = match lane {
+        Lane::Terms => (strings.terms, Landmark::Election),
+        Lane::Faults => (strings.faults, Landmark::Fault),
+        Lane::Commits => (strings.commits, Landmark::Commit),
+        Lane::Commands => (strings.commands, Landmark::Command),
+        Lane::Leases => (strings.leases, Landmark::Expiry),
         Lane::Branches => {
             let title = strings.branch_list;
             return html! {
@@ -76,8 +79,8 @@ fn render_row_header(events: &TimelineEvents, lane: Lane, strings: &'static Stri
     html! {
         <div class="lane-name">
             <span>{ term.map_or_else(|| html! { name }, |term| render_glossary_term(term, name)) }</span>
-            { render_seek_to_mark_button(events, which, before, key, false) }
-            { render_seek_to_mark_button(events, which, after, None, true) }
+            { render_seek_to_mark_button(events, which, before, false) }
+            { render_seek_to_mark_button(events, which, after, true) }
         </div>
     }
 }

@@ -18,7 +18,6 @@ use std::{
 
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
 use wasm_bindgen::JsCast;
-use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, EventTarget, HtmlElement};
 use yew::prelude::*;
 
@@ -128,18 +127,6 @@ fn focus_prompt_near(element: Option<&Element>) {
     if let Some(field) = field {
         focus_unless_touch(&field);
     }
-}
-
-/// Focuses the prompt so that the user can type, first revealing its panel if it is hidden.
-pub fn reveal_and_focus_prompt() {
-    let Some(field) = active_prompt_field().filter(|element| !navigation::is_visible(element))
-    else {
-        return focus_prompt();
-    };
-    // The layout reveals the panel in response to this click, and renders before the typed
-    // character is inserted.
-    field.unchecked_into::<HtmlElement>().click();
-    spawn_local(async { focus_prompt() });
 }
 
 /// Returns the dialog that covers the app, if one is open.

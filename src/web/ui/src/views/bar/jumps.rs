@@ -4,6 +4,7 @@
 use yew::prelude::*;
 
 use crate::{
+    command::UiCommand,
     drawing::icon::{Glyph, icon},
     host::{Goal, Host, Session},
     i18n::Strings,
@@ -64,12 +65,11 @@ fn render_jump_button(
     kind: Landmark,
 ) -> Html {
     let strings = &strings.bar;
-    let (short, name, disabled_reason, key, glyph) = match kind {
+    let (short, name, disabled_reason, glyph) = match kind {
         Landmark::Commit => (
             strings.commit,
             strings.next_commit,
             strings.no_commit,
-            "C",
             Glyph::Check,
         ),
         Landmark::Election => (
@@ -80,14 +80,12 @@ fn render_jump_button(
             } else {
                 strings.no_quorum
             },
-            "E",
             Glyph::Diamond,
         ),
         Landmark::Expiry | Landmark::Fault | Landmark::Command => (
             strings.expiry,
             strings.next_expiry,
             strings.no_expiry,
-            "L",
             Glyph::Clock,
         ),
     };
@@ -106,7 +104,8 @@ fn render_jump_button(
     };
     let is_election_pending = matches!(goal, Some((Goal::Vote | Goal::Leader, _)));
     let host = context.host.clone();
-    let onclick = Callback::from(move |_: MouseEvent| match goal.clone() {
+    let command = UiCommand::JumpToNext(kind);
+    let jump = Callback::from(move |()| match goal.clone() {
         Some((goal, span)) => host.fast_forward_to(goal, span),
         None if is_past => host.seek(Seek::Landmark {
             which: kind,
@@ -117,8 +116,9 @@ fn render_jump_button(
     html! {
         // The title serves as the accessible name, unless it holds a longer explanation.
         <button type="button" class="button" aria-label={(title != name).then_some(name)}
-            aria-keyshortcuts={key} {title} aria-disabled={is_disabled.to_string()}
-            data-coming={is_election_pending.then_some("true")} {onclick}>
+            aria-keyshortcuts={command.shortcut()} {title} aria-disabled={is_disabled.to_string()}
+            data-coming={is_election_pending.then_some("true")} onclick={jump.reform(drop)}>
+            { command.clone().bind(&jump) }
             { icon(glyph) }<span aria-hidden="true">{ short }</span>
         </button>
     }

@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use super::shortcuts_dialog;
 use crate::{
+    command::{LayoutCommand, UiCommand},
     drawing::icon::{Glyph, icon},
     features::{
         article::open_dialog,
@@ -199,16 +200,17 @@ pub(super) fn render_menu(
             </button>
             <div class="beside menu" id={MENU_ID} popover="auto" role="menu" aria-label={strings.menu}
                 {onkeydown} onclick={|event: MouseEvent| close_menu_after_click(&event)}>
-                <button type="button" role="menuitem" tabindex="-1" aria-keyshortcuts="?"
+                <button type="button" role="menuitem" tabindex="-1" aria-keyshortcuts={UiCommand::ShowShortcuts.shortcut()}
                     popovertarget={shortcuts_dialog::DIALOG_ID}>
                     <span>{ strings.shortcuts }</span><kbd aria-hidden="true">{ "?" }</kbd>
                 </button>
+                { UiCommand::ShowShortcuts.bind(&Callback::from(|()| browser::toggle_popover(shortcuts_dialog::DIALOG_ID))) }
                 { render_shortcuts_toggle(prefs, choose, all_strings) }{ render_verbosity_item(prefs, choose, all_strings) }
                 { render_small_screen_items(prefs, choose, all_strings) }
                 <button type="button" role="menuitem" tabindex="-1" data-act="lecture" onclick={presentation::toggle_handler(host)}>
                     <span>{ strings.presentation_mode }</span>
                 </button>
-                <button type="button" role="menuitem" tabindex="-1" data-act="panels">
+                <button type="button" role="menuitem" tabindex="-1" data-act="panels" onclick={LayoutCommand::Reset.on_click()}>
                     <span>{ all_strings.app.reset_panels }</span>
                 </button>
                 { render_dialog_item("article", open_dialog::DIALOG_ID, all_strings.article.open) }

@@ -11,11 +11,12 @@ mod transport;
 use yew::prelude::*;
 
 use crate::{
+    command::UiCommand,
     drawing::icon::{Glyph, icon, logo},
     features::share::ShareButton,
     host::{Host, use_host_updates},
     i18n::Strings,
-    platform::{focus, prefs::Prefs},
+    platform::prefs::Prefs,
 };
 use clock::VirtualClock;
 use jumps::render_jump_buttons;
@@ -51,7 +52,7 @@ pub fn Bar(props: &Props) -> Html {
     html! {
         <>
             // A skip link, so that keyboard users reach the prompt quickly.
-            <button type="button" class="heard" onclick={|_: MouseEvent| focus::reveal_and_focus_prompt()}>
+            <button type="button" class="heard" onclick={UiCommand::FocusPrompt.on_click()}>
                 { strings.terminal.to_prompt }
             </button>
             <header class="bar">

@@ -4,6 +4,7 @@
 use yew::prelude::*;
 
 use crate::{
+    command::UiCommand,
     drawing::icon::{Glyph, icon},
     host::{Host, PlaybackClock, Session},
     i18n::Strings,
@@ -26,11 +27,11 @@ pub(super) fn render_playback_buttons(
     };
     let toggle = {
         let host = host.clone();
-        Callback::from(move |_: MouseEvent| host.set_clock(set_state))
+        Callback::from(move |()| host.set_clock(set_state))
     };
     let step = {
         let host = host.clone();
-        Callback::from(move |_: MouseEvent| {
+        Callback::from(move |()| {
             if host.read(Session::is_in_past) {
                 host.step_through_history(true);
             } else {
@@ -40,7 +41,7 @@ pub(super) fn render_playback_buttons(
     };
     let back = {
         let host = host.clone();
-        Callback::from(move |_: MouseEvent| host.step_through_history(false))
+        Callback::from(move |()| host.step_through_history(false))
     };
     let (name, glyph) = if playing {
         (strings.pause, Glyph::Pause)
@@ -50,16 +51,19 @@ pub(super) fn render_playback_buttons(
     html! {
         <div class="group">
             <button class="button" aria-label={strings.back} title={strings.back_title}
-                aria-keyshortcuts="," onclick={back}>
+                aria-keyshortcuts={UiCommand::StepBack.shortcut()} onclick={back.reform(drop)}>
+                { UiCommand::StepBack.bind(&back) }
                 { icon(Glyph::StepBack) }
             </button>
             <button class="button" data-kind="main" aria-label={name} title={name}
                 aria-description=""
-                aria-keyshortcuts="Space" onclick={toggle}>
+                aria-keyshortcuts={UiCommand::TogglePlayback.shortcut()} onclick={toggle.reform(drop)}>
+                { UiCommand::TogglePlayback.bind(&toggle) }
                 { icon(glyph) }
             </button>
             <button class="button" aria-label={strings.step} title={strings.step_title}
-                aria-keyshortcuts="." onclick={step}>
+                aria-keyshortcuts={UiCommand::StepForward.shortcut()} onclick={step.reform(drop)}>
+                { UiCommand::StepForward.bind(&step) }
                 { icon(Glyph::Step) }
             </button>
         </div>

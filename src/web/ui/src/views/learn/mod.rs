@@ -120,7 +120,7 @@ pub(crate) fn Learn(props: &Props) -> Html {
             .guide()
             .unwrap_or_else(|| host.read(|session| Guide::new((*lesson).clone(), session))),
         lesson: (*lesson).clone(),
-        on_playground: on_tab.reform(|_| Tab::Playground),
+        on_playground: on_tab.reform(|()| Tab::Playground),
         on_lessons: on_tab.reform(|_| Tab::Lessons),
     });
     tour::use_tour_terminal(host, tour.as_ref());

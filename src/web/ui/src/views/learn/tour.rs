@@ -9,14 +9,17 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use super::{Tab, cluster::LessonOptions, command::render_command};
-use crate::features::lesson::LessonVersion;
 use crate::{
     PanelProps,
+    command::UiCommand,
     drawing::icon::{Glyph, icon},
     features::{
         article::StableHost,
         homework::{Answers, HomeworkBar},
-        lesson::prose::{render_prose, strip_markup},
+        lesson::{
+            LessonVersion,
+            prose::{render_prose, strip_markup},
+        },
     },
     host::{Host, Session},
     panel::{store::callouts::LessonPresentation, terminal},
@@ -35,7 +38,7 @@ pub(super) struct Tour<'a> {
     pub(super) pane: &'a PanelProps,
     pub(super) guide: Guide,
     pub(super) lesson: Arc<Lesson>,
-    pub(super) on_playground: Callback<MouseEvent>,
+    pub(super) on_playground: Callback<()>,
     pub(super) on_lessons: Callback<MouseEvent>,
 }
 
@@ -118,20 +121,19 @@ impl Tour<'_> {
     pub(super) fn cluster_options(&self) -> LessonOptions {
         LessonOptions {
             is_interactive: !self.is_first_screen(),
-            leader_button: (self.has_highlight(&Target::Leader) && !self.guide.is_playing())
-                .then_some(MAIN_BUTTON_ID),
+            leader_continues: self.has_highlight(&Target::Leader) && !self.guide.is_playing(),
             ..LessonOptions::with_clients(&self.lesson.clients, self.pane.words)
         }
     }
 
-    /// Returns a click handler that calls `action` on the `Guide`, which plays the tour. The
-    /// handler starts the tour first if needed.
-    fn guide_action_click_handler(
+    /// Returns a callback that calls `action` on the `Guide`, which plays the tour. It
+    /// starts the tour first if needed.
+    fn guide_callback(
         &self,
         action: fn(&mut Guide, &mut Session) -> Result<(), Refusal>,
-    ) -> Callback<MouseEvent> {
+    ) -> Callback<()> {
         let (host, lesson) = (self.pane.host.clone(), self.lesson.clone());
-        Callback::from(move |_| {
+        Callback::from(move |()| {
             if host.guide().is_none() {
                 host.open_guide(lesson.clone());
                 Tab::Tour.select(&host);
@@ -147,7 +149,8 @@ impl Tour<'_> {
             self.guide.step(),
         );
         let segment = |index: usize| html! { <i data-done={(index <= current).to_string()} /> };
-        let tool = |label: &'static str, glyph, onclick| {
+        let tool = |label: &'static str, glyph, action: Callback<()>| {
+            let onclick = action.reform(drop);
             html! { <button type="button" data-clicker={(glyph == Glyph::Left).then_some("back")} aria-label={label} title={label} {onclick}>{ icon(glyph) }</button> }
         };
         let label = match self.is_first_screen() {
@@ -159,8 +162,9 @@ impl Tour<'_> {
                 <span aria-hidden="true">{ for (0..steps.len()).map(segment) }</span>
                 <p data-testid="tour-progress">{ label }</p>
                 if !self.is_first_screen() {
-                    { tool(strings.back, Glyph::Left, self.guide_action_click_handler(Guide::back)) }
-                    { tool(strings.replay, Glyph::Replay, self.guide_action_click_handler(Guide::replay)) }
+                    { UiCommand::PreviousSlide.bind(&self.guide_callback(Guide::back)) }
+                    { tool(strings.back, Glyph::Left, self.guide_callback(Guide::back)) }
+                    { tool(strings.replay, Glyph::Replay, self.guide_callback(Guide::replay)) }
                 }
             </div>
         }
@@ -216,7 +220,7 @@ impl Tour<'_> {
             .actions
             .iter()
             .any(|action| matches!(action, StageAction::Run(_)));
-        let (label, glyph, onclick) = match &stage.button {
+        let (label, glyph, proceed) = match &stage.button {
             _ if self.guide.is_at_end() => (
                 strings.to_playground.to_owned(),
                 Glyph::Right,
@@ -225,22 +229,22 @@ impl Tour<'_> {
             _ if self.guide.is_playing() => (
                 strings.skip.to_owned(),
                 Glyph::FastForward,
-                self.guide_action_click_handler(Guide::skip),
+                self.guide_callback(Guide::skip),
             ),
             Some(label) => (
                 self.localize(label),
                 Glyph::Play,
-                self.guide_action_click_handler(Guide::press),
+                self.guide_callback(Guide::press),
             ),
             None if has_commands => (
                 strings.run.to_owned(),
                 Glyph::Play,
-                self.guide_action_click_handler(Guide::press),
+                self.guide_callback(Guide::press),
             ),
             None => (
                 strings.next.to_owned(),
                 Glyph::Right,
-                self.guide_action_click_handler(Guide::press),
+                self.guide_callback(Guide::press),
             ),
         };
         let is_wide = !has_commands && stage.button.is_some();
@@ -249,13 +253,15 @@ impl Tour<'_> {
                 if self.guide.is_at_end() {
                     <div class="tour-more">
                         <button type="button" onclick={self.on_lessons.clone()}>{ strings.lessons }</button>
-                        <button type="button" onclick={self.guide_action_click_handler(Guide::restart)}>{ strings.start_over }</button>
+                        <button type="button" onclick={self.guide_callback(Guide::restart).reform(drop)}>{ strings.start_over }</button>
                     </div>
                 } else {
                     { self.render_upcoming_commands_or_title() }
                 }
                 <button type="button" id={MAIN_BUTTON_ID} data-testid={MAIN_BUTTON_ID} data-playing={self.guide.is_playing().to_string()}
-                    data-clicker={(!self.guide.is_at_end()).then_some("forward")} {onclick}>
+                    data-clicker={(!self.guide.is_at_end()).then_some("forward")} onclick={proceed.reform(drop)}>
+                    { UiCommand::Continue.bind(&proceed) }
+                    if !self.guide.is_at_end() { { UiCommand::NextSlide.bind(&proceed) } }
                     { icon(glyph) }{ label }
                 </button>
             </div>
@@ -267,7 +273,7 @@ impl Tour<'_> {
         Answers::load(&self.pane.host.read(LessonVersion::of)?)?;
         Some(html! {
             <HomeworkBar words={self.pane.words} host={StableHost(self.pane.host.clone())}
-                lesson={Rc::new((*self.lesson).clone())} on_discard={self.guide_action_click_handler(Guide::restart)} />
+                lesson={Rc::new((*self.lesson).clone())} on_discard={self.guide_callback(Guide::restart).reform(drop)} />
         })
     }
 
@@ -339,13 +345,11 @@ pub(super) fn use_tour_terminal(host: &Host, tour: Option<&Tour<'_>>) {
         };
         let listener = browser::window().map(|window| {
             EventListener::new_with_options(&window, "keydown", options, move |event| {
-                let button = format!("#{MAIN_BUTTON_ID}");
                 if is_enter_at_empty_prompt(&host, event.unchecked_ref())
-                    && browser::element_exists(&button)
+                    && UiCommand::Continue.send()
                 {
                     event.prevent_default();
                     event.stop_propagation();
-                    browser::click(&button);
                 }
             })
         });

@@ -13,6 +13,7 @@ use yew::prelude::*;
 
 use super::{actions::LessonController, cache::fetch_lesson_resources, panel::PanelView};
 use crate::{
+    command::LayoutCommand,
     i18n::Language,
     platform::{
         browser,
@@ -109,7 +110,8 @@ impl LessonController {
         draft::replace(text);
         {
             let mut state = self.state.borrow_mut();
-            (state.view, state.is_expanded, state.error) = (PanelView::CustomLesson, true, None);
+            LayoutCommand::ExpandLesson.send();
+            (state.view, state.error) = (PanelView::CustomLesson, None);
             let view = &mut state.editor.view;
             view.has_previous_draft = !draft::load_previous().is_empty();
             view.requested_checks += 1;

@@ -5,6 +5,7 @@ use yew::prelude::*;
 
 use super::{ClusterRenderer, messages::is_write};
 use crate::{
+    command::UiCommand,
     drawing::{
         geometry::{Point, circle_dash_array, polygon_points, svg_number},
         svg::{self, centered_rect},
@@ -13,7 +14,6 @@ use crate::{
         stage::overlay::{Overlay, StageAction},
         store::labels,
     },
-    platform::browser,
 };
 use session::{
     lesson::Target,
@@ -41,15 +41,12 @@ impl ClusterRenderer<'_> {
             _ => (None, None),
         };
         let is_leader = member.is_some() && member == self.cluster.leader;
-        let shortcut = self
-            .staging
-            .and_then(|staging| staging.leader_button)
-            .filter(|_| is_leader);
+        let continues = is_leader && self.staging.is_some_and(|staging| staging.leader_continues);
         let on_press = {
             let on_act = self.on_act.clone();
-            Callback::from(move |()| match shortcut {
-                Some(id) => browser::click(&format!("#{id}")),
-                None => on_act.emit(StageAction::Open(open)),
+            Callback::from(move |()| match continues {
+                true => _ = UiCommand::Continue.send(),
+                false => on_act.emit(StageAction::Open(open)),
             })
         };
         let onclick = on_press.reform(|_| ());
@@ -74,7 +71,7 @@ impl ClusterRenderer<'_> {
         let is_button = self.staging.is_none_or(|staging| staging.is_interactive);
         html! {
             <g {class} role={is_button.then_some("button")} tabindex={is_button.then_some("0")}
-                aria-haspopup={(is_button && shortcut.is_none()).then_some("menu")}
+                aria-haspopup={(is_button && !continues).then_some("menu")}
                 aria-label={label.filter(|_| is_button)}
                 data-member={member.map(|index| index.to_string())} data-link={link} data-spot={highlight}
                 data-testid={member.map(|index| format!("node-{}", self.cluster.member_name(index)))}

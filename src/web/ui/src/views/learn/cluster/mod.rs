@@ -46,9 +46,8 @@ const LOG_TAIL_LEN: u64 = 10;
 pub(crate) struct LessonOptions {
     /// Whether the user can click members and links to inject faults.
     pub(super) is_interactive: bool,
-    /// The ID of a button to press when the user clicks the leader. If set, the click doesn't open
-    /// the fault menu.
-    pub(super) leader_button: Option<&'static str>,
+    /// Whether a click on the leader continues the tour instead of opening a menu.
+    pub(super) leader_continues: bool,
     /// Pairs of a shell name and its translated display name.
     pub(super) client_names: Vec<(String, String)>,
 }
@@ -61,7 +60,7 @@ impl LessonOptions {
         let own = (FIRST_SHELL.to_owned(), strings.learn.you.to_owned());
         Self {
             is_interactive: true,
-            leader_button: None,
+            leader_continues: false,
             client_names: clients.iter().map(name).chain([own]).collect(),
         }
     }

@@ -1,12 +1,11 @@
 //! Decides which panels are visible, from the window's shape and the user's choices. Everything
 //! here is pure except [`WindowShape::detect`].
 //!
-//! A panel that doesn't fit is always one tap away in the panel switcher,
-//! [`crate::views::panel_switcher`].
+//! A panel that doesn't fit is always one tap away in the panel switcher.
 
 use crate::{
+    command::{PanelId, Splitter},
     platform::browser,
-    views::{panel_switcher::PanelId, splitters::Splitter},
 };
 
 /// The size class of the browser window. Breakpoints are in `em`, so zooming in or a larger default

@@ -1,0 +1,92 @@
+//! The state of the Workbench's layout, and the pure reducer that changes it.
+
+use super::{InspectorTab, LayoutCommand, PanelId, PanelLayout, Splitter, WindowShape};
+
+/// The Workbench provides this as a Yew context. The Learn view has none.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Layout {
+    pub panels: PanelLayout,
+    pub shape: WindowShape,
+    /// Whether the lesson panel is only a narrow bar.
+    pub is_lesson_collapsed: bool,
+    /// `None` stands for the first tab.
+    pub tab: Option<InspectorTab>,
+    /// The member whose decisions are listed, or `None` for all.
+    pub decisions_member: Option<usize>,
+}
+
+impl Layout {
+    pub fn shows(self, panel: PanelId) -> bool {
+        self.panels.visible_panels(self.shape).contains(&panel)
+    }
+
+    pub fn maximized_panel(self) -> Option<PanelId> {
+        self.panels.selected.filter(|_| self.panels.is_maximized)
+    }
+
+    #[must_use]
+    pub fn reduce(mut self, command: &LayoutCommand) -> Self {
+        let panels = self.panels;
+        match *command {
+            LayoutCommand::ShowPanel(panel) | LayoutCommand::RevealPanel(panel)
+                if self.shows(panel) => {}
+            LayoutCommand::ShowPanel(PanelId::Lesson)
+            | LayoutCommand::TapPanel(PanelId::Lesson)
+                if self.is_lesson_collapsed =>
+            {
+                (self.panels, self.is_lesson_collapsed) =
+                    (panels.with_panel_shown(PanelId::Lesson), false);
+            }
+            LayoutCommand::ShowPanel(panel) | LayoutCommand::TapPanel(panel) => {
+                self.panels = panels.after_tap(panel, self.shape);
+            }
+            LayoutCommand::RevealPanel(panel) => self.panels = panels.with_panel_shown(panel),
+            LayoutCommand::ShowView(ref view) => {
+                let panel = PanelId::ALL
+                    .into_iter()
+                    .find(|panel| panel.as_str() == view);
+                self.panels = PanelLayout {
+                    selected: panel.or(Some(PanelId::Inspector)),
+                    is_maximized: true,
+                    ..PanelLayout::default()
+                };
+                self.tab = InspectorTab::from_view(view).or(self.tab);
+            }
+            LayoutCommand::ToggleCollapsed(Splitter::Lesson) => {
+                self.is_lesson_collapsed = !self.is_lesson_collapsed && self.shows(PanelId::Lesson);
+                return self.reduce(&LayoutCommand::RevealPanel(PanelId::Lesson));
+            }
+            LayoutCommand::ToggleCollapsed(splitter) => {
+                self.panels = panels.toggle_collapsed(splitter);
+            }
+            LayoutCommand::ExpandLesson => self.is_lesson_collapsed = false,
+            LayoutCommand::ToggleInspectorCentered => {
+                self.panels = panels.toggle_inspector_centered();
+            }
+            LayoutCommand::CenterInspector => {
+                if matches!(self.shape, WindowShape::Wide | WindowShape::Half)
+                    && self.shows(PanelId::Log)
+                {
+                    self.panels = panels.toggle_inspector_centered();
+                }
+            }
+            LayoutCommand::Unmaximize => {
+                if let Some(panel) = self.maximized_panel() {
+                    self.panels = panels.after_tap(panel, self.shape);
+                }
+            }
+            LayoutCommand::Reset => self.panels = PanelLayout::default(),
+            LayoutCommand::Resize(shape) => self.shape = shape,
+            LayoutCommand::SelectTab(tab) => {
+                self.tab = Some(tab);
+                return self.reduce(&LayoutCommand::RevealPanel(PanelId::Inspector));
+            }
+            LayoutCommand::PreselectTab(tab) => self.tab = tab,
+            LayoutCommand::ShowDecisions(member) => {
+                self.decisions_member = member;
+                return self.reduce(&LayoutCommand::SelectTab(InspectorTab::Decisions));
+            }
+        }
+        self
+    }
+}

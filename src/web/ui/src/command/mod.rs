@@ -1,0 +1,147 @@
+//! The commands with which buttons, shortcuts and lessons change what the app shows. They never
+//! enter the session's journal.
+//!
+//! [`UiCommand::send`] offers a command to the mounted components. [`Layout`] handles those that
+//! arrange the Workbench. A command that nothing handles, such as selecting an inspector tab in the
+//! Learn view, has no effect.
+
+mod dispatch;
+mod layout;
+mod panels;
+mod targets;
+
+pub use dispatch::use_command_handler;
+pub use layout::Layout;
+pub use panels::{PanelLayout, WindowShape};
+pub use targets::{InspectorTab, PanelId, Splitter};
+
+use session::view::Landmark;
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum UiCommand {
+    Layout(LayoutCommand),
+    /// Selects and focuses the inspector tab with this index.
+    SelectTabAt(usize),
+    SelectShell(String),
+    /// Shows a second shell beside the active one, unless there is one already.
+    SplitTerminal,
+    /// Reveals the terminal if it is hidden, and focuses its prompt.
+    FocusPrompt,
+    ShowShortcuts,
+    TogglePlayback,
+    StepForward,
+    StepBack,
+    JumpToNext(Landmark),
+    JumpToPrevious(Landmark),
+    /// Changes the speed by this many stops of its slider.
+    ChangeSpeed(isize),
+    Fork,
+    CutLinks,
+    Heal,
+    /// Does what the main button of the tour or lesson does.
+    Continue,
+    /// A clicker's forward key. Unlike `Continue`, it never leaves the lesson.
+    NextSlide,
+    PreviousSlide,
+}
+
+/// A change to the Workbench's [`Layout`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum LayoutCommand {
+    /// Shows a hidden panel. It replaces the maximized panel, if there is one.
+    ShowPanel(PanelId),
+    /// Shows a hidden panel next to the others.
+    RevealPanel(PanelId),
+    /// Shows, maximizes or restores a panel, as its button in the panel switcher does.
+    TapPanel(PanelId),
+    /// Shows only the panel or tab that a value of the URL parameter `view` names.
+    ShowView(String),
+    ToggleCollapsed(Splitter),
+    ExpandLesson,
+    ToggleInspectorCentered,
+    /// Moves the inspector to the center if the window is large enough.
+    CenterInspector,
+    Unmaximize,
+    Reset,
+    Resize(WindowShape),
+    /// Selects a tab, and reveals the inspector.
+    SelectTab(InspectorTab),
+    /// Selects a tab without revealing the inspector. `None` selects the first.
+    PreselectTab(Option<InspectorTab>),
+    /// Shows the decisions of one member, or of all.
+    ShowDecisions(Option<usize>),
+}
+
+/// The single-key shortcuts, spelled as in `aria-keyshortcuts`. Digits select inspector tabs.
+static SHORTCUTS: [(&str, UiCommand); 17] = [
+    ("`", UiCommand::FocusPrompt),
+    ("?", UiCommand::ShowShortcuts),
+    ("Space", UiCommand::TogglePlayback),
+    (".", UiCommand::StepForward),
+    (",", UiCommand::StepBack),
+    ("[", UiCommand::ChangeSpeed(-1)),
+    ("]", UiCommand::ChangeSpeed(1)),
+    ("C", UiCommand::JumpToNext(Landmark::Commit)),
+    ("E", UiCommand::JumpToNext(Landmark::Election)),
+    ("L", UiCommand::JumpToNext(Landmark::Expiry)),
+    ("Shift+C", UiCommand::JumpToPrevious(Landmark::Commit)),
+    ("Shift+E", UiCommand::JumpToPrevious(Landmark::Election)),
+    ("Shift+L", UiCommand::JumpToPrevious(Landmark::Expiry)),
+    ("Shift+F", UiCommand::Fork),
+    ("X", UiCommand::CutLinks),
+    ("H", UiCommand::Heal),
+    ("S", UiCommand::TOGGLE_LESSON),
+];
+
+impl UiCommand {
+    pub const TOGGLE_LESSON: Self = Self::Layout(LayoutCommand::ToggleCollapsed(Splitter::Lesson));
+
+    /// Returns the command of a key that was pressed outside a text field.
+    pub fn from_key(key: &str, shift: bool) -> Option<Self> {
+        if let Ok(number @ 1..=9) = key.parse::<usize>() {
+            return Some(Self::SelectTabAt(number - 1));
+        }
+        let name = if key == " " { "Space" } else { key };
+        // Punctuation needs Shift on some keyboard layouts.
+        let prefix = if shift && name.starts_with(char::is_alphabetic) {
+            "Shift+"
+        } else {
+            ""
+        };
+        let name = format!("{prefix}{name}");
+        let found = SHORTCUTS
+            .iter()
+            .find(|(shortcut, _)| shortcut.eq_ignore_ascii_case(&name));
+        found.map(|(_, command)| command.clone())
+    }
+
+    /// Returns the value of `aria-keyshortcuts` for this command's button.
+    pub fn shortcut(&self) -> Option<&'static str> {
+        let found = SHORTCUTS.iter().find(|(_, command)| command == self);
+        found.map(|(shortcut, _)| *shortcut)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn keys_map_to_the_documented_shortcuts() {
+        for (key, shift, expected) in [
+            (" ", false, Some(UiCommand::TogglePlayback)),
+            ("?", true, Some(UiCommand::ShowShortcuts)),
+            ("c", false, Some(UiCommand::JumpToNext(Landmark::Commit))),
+            ("C", false, Some(UiCommand::JumpToNext(Landmark::Commit))),
+            ("L", true, Some(UiCommand::JumpToPrevious(Landmark::Expiry))),
+            ("F", true, Some(UiCommand::Fork)),
+            ("f", false, None),
+            ("8", false, Some(UiCommand::SelectTabAt(7))),
+            ("0", false, None),
+            ("[", false, Some(UiCommand::ChangeSpeed(-1))),
+            ("Enter", false, None),
+        ] {
+            assert_eq!(UiCommand::from_key(key, shift), expected, "{key} {shift}");
+        }
+    }
+}
