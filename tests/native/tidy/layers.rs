@@ -78,3 +78,73 @@ fn every_crate_has_a_description_and_is_in_the_architecture_doc() {
         );
     }
 }
+
+/// The modules and root items of the `ui` crate. Each may use only those before it.
+const UI_LAYERS: &str = "name_map platform drawing i18n prefs command host follow PanelProps use_panel_updates panel features views bridge";
+
+/// Returns the first segment of each `crate::` path in a source file, outside of comments.
+fn used_modules(source: &str) -> Vec<String> {
+    let code: String = source
+        .lines()
+        .filter(|line| !line.trim_start().starts_with("//"))
+        .collect();
+    let name_at = |text: &str| {
+        text.trim_start()
+            .chars()
+            .take_while(|ch| ch.is_alphanumeric() || *ch == '_')
+            .collect::<String>()
+    };
+    let mut names = Vec::new();
+    for path in code.split("crate::").skip(1) {
+        names.push(name_at(path));
+        let mut depth = 0;
+        for (at, ch) in path.char_indices() {
+            depth += i32::from(ch == '{') - i32::from(ch == '}');
+            match (depth, ch) {
+                (0, _) => break,
+                (1, '{' | ',') => names.push(name_at(&path[at + 1..])),
+                _ => {}
+            }
+        }
+    }
+    names.retain(|name| !name.is_empty());
+    names
+}
+
+/// Calls `check` with the path, the top-level module and each used module of a crate's files.
+fn for_each_import(directory: &str, check: impl Fn(&str, &str, &str)) {
+    let root = repository_root().join(directory);
+    let mut pending = vec![root.clone()];
+    while let Some(path) = pending.pop() {
+        let name = path
+            .strip_prefix(&root)
+            .expect("the path is in the crate")
+            .to_string_lossy();
+        if let Ok(entries) = fs::read_dir(&path) {
+            pending.extend(entries.map(|entry| entry.expect("the entry can be read").path()));
+        } else if path.extension().is_some_and(|extension| extension == "rs") && name != "lib.rs" {
+            let module = name.split(['/', '\\', '.']).next().unwrap_or_default();
+            for used in used_modules(&fs::read_to_string(&path).expect("the file is text")) {
+                check(&name, module, &used);
+            }
+        }
+    }
+}
+
+#[test]
+fn ui_modules_do_not_use_higher_ones() {
+    let layer = |name: &str| {
+        let index = UI_LAYERS.split(' ').position(|layer| layer == name);
+        index.unwrap_or_else(|| panic!("add {name} to UI_LAYERS"))
+    };
+    for_each_import("src/web/ui/src", |path, module, used| {
+        assert!(layer(used) <= layer(module), "{path} uses {used}");
+    });
+}
+
+#[test]
+fn no_session_module_imports_the_view_builders() {
+    for_each_import("src/app/session/src", |path, module, used| {
+        assert!(used != "build_view" || module == used, "{path} uses {used}");
+    });
+}

@@ -3,7 +3,7 @@
 
 use crate::{
     Session,
-    build_view::{MemberLog, command_wait_reason},
+    analysis::{MemberLog, command_wait_reason},
 };
 use raft::Role;
 use units::StateHash;

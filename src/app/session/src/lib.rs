@@ -22,6 +22,7 @@
 //! # Ok::<(), session::Refusal>(())
 //! ```
 
+mod analysis;
 mod build_view;
 pub mod commands;
 mod compat;

@@ -122,6 +122,21 @@ impl SharedSelection {
     }
 }
 
+/// A key and one of its revisions.
+pub type KeyRevision = (bytes::Bytes, units::Revision);
+
+/// Returns the selected key revision, or else the first change made by the selected command, entry
+/// or lease.
+pub fn selected_revision(follow: &SharedSelection) -> Option<KeyRevision> {
+    match &follow.selected {
+        TraceTarget::Revision(key, revision) => Some((key.clone(), *revision)),
+        TraceTarget::Nothing
+        | TraceTarget::Line { .. }
+        | TraceTarget::Entry(..)
+        | TraceTarget::Lease(_) => follow.trace.changes.first().cloned(),
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -21,7 +21,7 @@
 //! * To show another panel, tab or shell, it sends a [`command::UiCommand`].
 //! * A view that changes often memoizes its static parts with [`drawing::memo::render_memoized`].
 //! * Anything that moves with virtual time between two changes (messages, timer rings, countdowns)
-//!   registers a [`drawing::motion::use_animation`] callback. The callback gets the virtual time of
+//!   registers a [`host::motion::use_animation`] callback. The callback gets the virtual time of
 //!   each animation frame, and sets SVG attributes or `transform` through the CSSOM on its
 //!   `NodeRef`s. Don't use `style=` in `html!`.
 //! * The selection that several panels share lives in [`follow::SharedSelection`]. Each panel
@@ -32,9 +32,10 @@
 //!   move the focus themselves.
 //! * Compute message times in integer microseconds. Floats belong in `geometry`.
 
-use crate::platform::route::{Param, Route};
+use crate::platform::route::Route;
 use yew::prelude::*;
 
+mod bridge;
 pub mod command;
 pub mod drawing;
 pub mod features;
@@ -44,14 +45,13 @@ pub mod i18n;
 mod name_map;
 pub mod panel;
 pub mod platform;
+pub mod prefs;
 pub mod views;
+pub mod visible;
 
 use follow::SharedSelection;
 use host::Host;
 use i18n::Strings;
-
-pub use host::use_panel_updates;
-use session::script;
 
 /// The properties that every panel of the web app receives.
 #[derive(Clone, PartialEq, Properties)]
@@ -65,26 +65,14 @@ pub struct PanelProps {
     pub follow: SharedSelection,
 }
 
-/// Returns the cluster settings from the URL, which uses script syntax: `?members=5` or
-/// `?world=members=5+snapshot-count=10`. Falls back to the tutorial cluster if they are invalid.
-/// The etcd release is the current one unless the URL names another.
-pub fn config_from_url() -> sim::Config {
-    let members = Route::current()
-        .get(Param::Members)
-        .map(|count| format!("members={count}"));
-    let settings = [members, Route::current().get(Param::World)];
-    let settings: Vec<String> = settings.into_iter().flatten().collect();
-    parse_new_config(&settings.join(" ")).unwrap_or_else(|_| sim::Config::tutorial())
-}
-
-/// Parses the settings of a new cluster from script syntax. If they name no etcd release, the
-/// current one is used. The script parser alone would choose an older release, for compatibility
-/// with old scripts.
-fn parse_new_config(settings: &str) -> Result<sim::Config, String> {
-    script::parse_config(&format!(
-        "release={} {settings}",
-        units::Release::default().name()
-    ))
+/// Returns the panel's properties with the latest host handle for `part`, and rerenders the
+/// component whenever that handle changes.
+#[hook]
+pub fn use_panel_updates(pane: &PanelProps, part: session::PaneData) -> PanelProps {
+    PanelProps {
+        host: host::use_host_updates(&pane.host, part),
+        ..pane.clone()
+    }
 }
 
 /// Starts the web app and mounts it on the document's body.
@@ -92,13 +80,13 @@ pub fn mount() {
     platform::browser::install_panic_hook();
     platform::rest::prevent_dead_code_removal();
     platform::go::register_runner();
-    let host = Host::new(features::initial_session::new_session());
-    let prefs = platform::prefs::Prefs::load();
+    let host = Host::new(host::initial_session::new_session());
+    let prefs = prefs::Prefs::load();
     prefs.apply_to_document();
     host.request_screen(Route::current().screen(), host::RequestPhase::Waiting);
-    platform::bridge::install_api(&host);
+    bridge::install_api(&host);
     features::persistence::restore_and_start_autosave(&host);
-    features::initial_session::load_kubernetes_snapshot(&host);
+    host::initial_session::load_kubernetes_snapshot(&host);
     if let Some(path) = platform::browser::root_attribute("data-ports") {
         features::outside::spawn_connection_loop(&host, path);
     }

@@ -1,8 +1,8 @@
 //! Summarizes what changed between two points in time on the current branch.
 
-use super::{MemberLog, newest_state};
 use crate::{
     Session,
+    analysis::{MemberLog, newest_state},
     terminal::transcript::replace_control_chars,
     time::{LeaseEvent, ReplayTarget},
     view::{Health, MemberCondition, StateChange},

@@ -1,9 +1,10 @@
 //! Builds the view model for the top bar and the cluster diagram: members, links, messages and
 //! clients.
 
-use super::{MemberLog, go_run::shell_title, leader_index, message, raft};
+use super::go_run::shell_title;
 use crate::{
     Session,
+    analysis::{MemberLog, leader_index, message, raft},
     scene::Scene,
     terminal::shell::Shell,
     view::{Client, Cluster, DiskState, Link, Member, Power, Queues, ShellState},

@@ -1,9 +1,9 @@
 //! Lists the steps of a session for export: its inputs, faults and effective writes, merged in
 //! chronological order.
 
-use super::{MemberLog, entries};
 use crate::{
     Action, Borrowed, Position, Session,
+    analysis::{MemberLog, entries},
     commands::{self, CompleteCommand, PartialCommand},
     view::{ExportCursor, ExportError, ExportStep, ExportedCommand, FaultEvent, Write},
 };

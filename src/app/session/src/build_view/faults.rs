@@ -2,9 +2,9 @@
 
 #![warn(clippy::wildcard_enum_match_arm)]
 
-use super::timeline::keep_newest_spans;
-use crate::inputs::program_fault::ProgramFault;
 use crate::{
+    analysis::keep_newest_spans,
+    inputs::program_fault::ProgramFault,
     time::Chronicle,
     view::{FaultEvent, FaultSpan},
 };

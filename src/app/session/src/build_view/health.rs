@@ -1,9 +1,9 @@
 //! Summarizes the cluster's health: which members the leader can reach, which are lagging, and how
 //! many requests are pending.
 
-use super::{MemberLog, best_informed_member, leader_index, raft, reachability::Connectivity};
 use crate::{
     Session,
+    analysis::{MemberLog, best_informed_member, leader_index, raft, reachability::Connectivity},
     scene::Scene,
     view::{Alarm, ElectionOutlook, Health, MemberCondition, MemberProblem},
 };

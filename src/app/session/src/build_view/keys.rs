@@ -3,9 +3,9 @@
 
 use bytes::Bytes;
 
-use super::{MemberLog, best_informed_member, leader_index};
 use crate::{
     Session,
+    analysis::{MemberLog, best_informed_member, leader_index},
     scene::Scene,
     view::{HistoryRow, KeyDetail, RevisionOrigin},
 };

@@ -1,8 +1,8 @@
 //! Builds the view model of the primary lessor's leases and its expiry heap.
 
-use super::best_informed_member;
 use crate::{
     Session,
+    analysis::best_informed_member,
     scene::Scene,
     view::{ExpiredKeys, HeapNode, LastRenewal, Lease, Leases, RenewalHistory},
 };

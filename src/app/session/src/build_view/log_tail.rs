@@ -1,8 +1,8 @@
 //! Describes the newest Raft log entries by what they do, for the store and cluster diagrams.
 
-use super::{MemberLog, entries::revision_created_by_entry};
 use crate::{
     Session,
+    analysis::{MemberLog, entries::revision_created_by_entry},
     time::LeaseEvent,
     view::{EntryAction, LogEntry, LogTail, RecordKind, StoreEvent},
 };

@@ -1,8 +1,8 @@
 //! Builds the history of recent client requests and their responses.
 
-use super::entries::request_command_line;
 use crate::{
     Session,
+    analysis::entries::request_command_line,
     requests::exchange::{Exchange, MAX_STORED_EXCHANGES, MAX_STORED_KEYS},
     scene::Scene,
     view::{Operation, Operations},

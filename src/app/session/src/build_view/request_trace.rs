@@ -1,9 +1,10 @@
 //! Builds a request trace, which links the selected item to its command, log entry, revision, lease
 //! and watch events.
 
-use super::{MemberLog, entries, shells, waits, write_outcome};
+use super::shells;
 use crate::{
     Session,
+    analysis::{MemberLog, entries, waits, write_outcome},
     scene::Scene,
     view::{LineKind, RecordKind, RequestTrace, TraceTarget, TypedCommand, Waiting},
 };

@@ -1,12 +1,12 @@
 //! Builds the view model that shows one command's requests in each supported notation, such as
 //! etcdctl and Go. The command is the selected one, or else the most recent.
 
-use super::{
-    MemberLog, entries::to_request, leader_index, newest_state, shells,
-    write_outcome::write_outcome,
-};
+use super::shells;
 use crate::{
     Session,
+    analysis::{
+        MemberLog, entries::to_request, leader_index, newest_state, write_outcome::write_outcome,
+    },
     requests::exchange::{Exchange, MAX_SHOWN_REQUESTS},
     scene::Scene,
     view::{FieldRow, LineKind, RequestDetail, RequestKey, Requests, TraceTarget, WriteOutcome},

@@ -3,12 +3,10 @@
 
 use bytes::Bytes;
 
-use super::{
-    MemberLog,
-    tree::{KeyRow, lay_out_lanes},
-};
+use super::tree::{KeyRow, lay_out_lanes};
 use crate::{
     Session,
+    analysis::MemberLog,
     view::{Lane, RevisionColumn, RevisionDot, Revisions, RevisionsQuery},
 };
 use etcd::{

@@ -1,13 +1,10 @@
 //! Builds the view models of shells: their tab titles, their transcripts and the reason a command
 //! is waiting.
 
-use super::{
-    best_informed_member,
-    go_run::{is_running_healthy_go_program, shell_title},
-    waits::command_wait_reason,
-};
+use super::go_run::{is_running_healthy_go_program, shell_title};
 use crate::{
     Session,
+    analysis::{best_informed_member, waits::command_wait_reason},
     commands::PartialCommand,
     scene::Scene,
     terminal::shell::{LEASE, Shell},

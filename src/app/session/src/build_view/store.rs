@@ -2,13 +2,10 @@
 
 use bytes::Bytes;
 
-use super::{
-    best_informed_member,
-    tree::{self, KeyRow},
-    watchers,
-};
+use super::tree::{self, KeyRow};
 use crate::{
     Session,
+    analysis::{best_informed_member, watchers::first_revision},
     view::{Ending, KeyVersion, LeaseBar, PrefixRow, StoreQuery, StoreRow, StoreView, WatchRow},
 };
 use etcd::store::{Change, Store};
@@ -216,7 +213,7 @@ impl Session {
             let next = watching.next.max(1).cast_unsigned();
             // After a restore, a watch can be ahead of the whole cluster. It misses the revisions
             // before its position.
-            let start = watchers::first_revision(&watching).filter(|_| next <= newest + 1);
+            let start = first_revision(&watching).filter(|_| next <= newest + 1);
             let mut row = WatchRow {
                 key: watching.asked.key.clone(),
                 range_end: watching.asked.range_end.clone(),

@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 
 use bytes::Bytes;
 
-use super::{newest_state, raft};
 use crate::{
     Session,
+    analysis::{newest_state, raft},
     scene::Scene,
     view::{AcknowledgedWrite, ReplicaValue, ServerRole, System, SystemMachine, Systems},
 };

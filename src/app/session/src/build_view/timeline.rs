@@ -1,12 +1,13 @@
 //! Builds the timeline: the current branch's events within a time span, and the events scheduled
 //! for the future.
 
-use super::{
-    entries::last_revision_created_by_entries, faults, leader_index, raft,
-    write_outcome::entries_dropped_during,
-};
+use super::faults;
 use crate::{
     Session,
+    analysis::{
+        entries::last_revision_created_by_entries, keep_newest_spans, leader_index, raft,
+        write_outcome::entries_dropped_during,
+    },
     time::{Branch, Chronicle, LeaseEvent, partition_point},
     view::{
         BranchSummary, CommandMark, CommitMark, LeaseSpan, Scheduled, ScheduledKind, Span,
@@ -16,10 +17,6 @@ use crate::{
 use raft::Role;
 use sim::Power;
 use units::{Arrange, List, Micros};
-
-/// The maximum number of spans (terms, faults or leases) in one row of the timeline. The newest are
-/// kept.
-const SPANS_MAX: usize = 300;
 
 /// The maximum number of upcoming lease expiries shown.
 const SCHEDULED_EXPIRIES_MAX: usize = 20;
@@ -116,11 +113,6 @@ fn term_spans(chronicle: &Chronicle) -> Vec<TermSpan> {
         }
     }
     keep_newest_spans(spans)
-}
-
-pub(super) fn keep_newest_spans<T>(mut spans: Vec<T>) -> Vec<T> {
-    spans.drain(..spans.len().saturating_sub(SPANS_MAX));
-    spans
 }
 
 fn commit_marks(session: &Session, chronicle: &Chronicle, columns: &Columns) -> Vec<CommitMark> {

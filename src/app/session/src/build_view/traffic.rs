@@ -1,11 +1,11 @@
 //! Builds the client actors of the cluster diagram, and reports which messages are in flight.
 
-use super::{
-    MemberLog, cluster::shell_client_view, leader_index, message::message_view, raft,
-    write_outcome::entries_dropped_by,
-};
+use super::cluster::shell_client_view;
 use crate::{
     Session,
+    analysis::{
+        MemberLog, leader_index, message::message_view, raft, write_outcome::entries_dropped_by,
+    },
     terminal::shell::Shell,
     view::{ClientActor, ClientContent, ClientMessage, DroppedEntry, MessageKind, Traffic},
 };

@@ -1,24 +1,20 @@
 //! Builds the view model of watchers: the progress of each, and the events that clients received
 //! most recently.
 
-use bytes::Bytes;
-
-use super::newest_state;
 use crate::{
     Session,
-    scene::Scene,
-    view::{
-        AwaitedEvent, RequestKey, WatchEvent, WatchMark, WatchMessageKind, WatchedKeys, Watcher,
-        WatcherSyncState, Watchers,
+    analysis::{
+        newest_state,
+        watchers::{first_revision, sync_status},
     },
+    scene::Scene,
+    view::{WatchEvent, WatchMark, WatchMessageKind, Watcher, Watchers},
 };
-use ctl::client::prefix_end;
 use etcd::{
     State,
     store::{Change, Store, in_range},
-    watch::{Group, StreamId},
 };
-use sim::{ClientWatcher, Node, Owner};
+use sim::ClientWatcher;
 use units::{Arrange, Micros};
 
 /// The maximum number of watchers shown.
@@ -102,78 +98,6 @@ fn watch_mark(change: &Change<'_>, next_expected: u64) -> WatchMark {
         tombstone: change.is_tombstone(),
         got: main < next_expected,
     }
-}
-
-/// Returns the keys and revision that a watch request is waiting for, or `None` unless its watcher
-/// is synced.
-pub(crate) fn event_awaited_by_watcher(scene: &Scene, key: RequestKey) -> Option<AwaitedEvent> {
-    let (RequestKey::Call(run, number) | RequestKey::Event(run, number, _)) = key else {
-        return None;
-    };
-    let world = scene.world();
-    let mut streams = world.streams_of(Owner(run));
-    let stream = streams.find(|stream| stream.number == number)?;
-    let watching = world
-        .client_watchers()
-        .find(|watching| watching.key == stream.key)?;
-    let member = watching.member?;
-    let (pace, next) = sync_status(&watching, world.node(member));
-    let waits = matches!(pace, WatcherSyncState::Synced { .. });
-    waits.then(|| AwaitedEvent {
-        member,
-        key: watching.asked.key.clone(),
-        keys: watched_keys(&watching.asked.key, &watching.asked.range_end),
-        next,
-    })
-}
-
-fn watched_keys(key: &Bytes, end: &Bytes) -> WatchedKeys {
-    match &end[..] {
-        b"" => WatchedKeys::One,
-        b"\0" => WatchedKeys::On,
-        _ if *end == prefix_end(key) => WatchedKeys::Prefix,
-        _ => WatchedKeys::Before(end.clone()),
-    }
-}
-
-/// Returns the first revision that a watcher should receive: its requested start revision, or else
-/// the one after its creation.
-pub(super) fn first_revision(watching: &ClientWatcher<'_>) -> Option<u64> {
-    let requested = Some(watching.asked.start_revision).filter(|number| *number > 0);
-    let first = requested.or_else(|| Some(watching.began? + 1));
-    first.map(i64::cast_unsigned)
-}
-
-/// Returns the watcher's sync status on its member, and the next revision that the member will
-/// send.
-fn sync_status(watching: &ClientWatcher<'_>, node: Option<&Node>) -> (WatcherSyncState, u64) {
-    let server = node.and_then(Node::server);
-    let name = watching.served.map(|id| (StreamId(watching.key.0), id));
-    let known = server.zip(name);
-    let known = known.and_then(|(server, name)| {
-        let mut all = server.hub().iter();
-        let found = all.find(|(id, _)| *id == name)?.1;
-        Some((found.group, found.next, server.state().store.revision()))
-    });
-    let Some((group, next, member_at)) = known else {
-        return (
-            WatcherSyncState::Unserved,
-            watching.next.max(1).cast_unsigned(),
-        );
-    };
-    let pace = match group {
-        Group::Synced => WatcherSyncState::Synced { member_at },
-        Group::Unsynced(_) => WatcherSyncState::Unsynced,
-        Group::Victim => WatcherSyncState::Victim,
-    };
-    // A synced watcher waits for the member's next revision.
-    let next = match pace {
-        WatcherSyncState::Synced { .. } => next.cast_unsigned().max(member_at + 1),
-        WatcherSyncState::Unsynced | WatcherSyncState::Victim | WatcherSyncState::Unserved => {
-            next.cast_unsigned()
-        }
-    };
-    (pace, next)
 }
 
 /// Returns the events most recently delivered to clients, newest first.

@@ -2,7 +2,7 @@
 //! `sim status`.
 
 use crate::{
-    build_view,
+    analysis,
     task::Task,
     view::{Diagnostic, FaultEvent, Remedy},
 };
@@ -59,7 +59,7 @@ pub(crate) fn fault_event(faults: &[Fault], world: &World, had_machine_faults: b
             let packet = world.packets().into_iter().find(|packet| packet.id == *id);
             FaultEvent::Message {
                 id: *id,
-                message: packet.map_or("", build_view::packet_name),
+                message: packet.map_or("", analysis::packet_name),
                 from: packet.map_or_else(String::new, |packet| name(&packet.from)),
                 to: packet.map_or_else(String::new, |packet| name(&packet.to)),
                 act: *act,
@@ -286,7 +286,7 @@ pub(crate) fn format_messages(world: &World) -> String {
         };
         [
             format!("m{}", packet.id),
-            build_view::packet_name(packet).to_owned(),
+            analysis::packet_name(packet).to_owned(),
             member_name(world, packet.from).to_owned(),
             member_name(world, packet.to).to_owned(),
             arrives,

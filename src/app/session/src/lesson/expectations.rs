@@ -3,7 +3,7 @@
 use super::{Expect, Question};
 use crate::{
     Session,
-    build_view::{self, newest_state},
+    analysis::{self, newest_state},
     scene::Scene,
     terminal::transcript::Transcript,
     view::{LineKind, Span},
@@ -71,11 +71,9 @@ impl Session {
                 .latest_state()
                 .is_some_and(|state| state.members.len() as u64 >= *count),
             Expect::Happened(pattern) => self.has_matching_fault(pattern),
-            Expect::Logged(request) => {
-                build_view::was_matching_request_logged(&self.scene, |text| {
-                    matches_wildcard(text, request)
-                })
-            }
+            Expect::Logged(request) => analysis::was_matching_request_logged(&self.scene, |text| {
+                matches_wildcard(text, request)
+            }),
             Expect::Lost(request) => self.was_entry_discarded(request),
             Expect::Compacted(revision) => history.latest_state().is_some_and(|state| {
                 u64::try_from(state.store.compacted()).is_ok_and(|number| number >= *revision)
@@ -137,7 +135,7 @@ impl Session {
             to: self.now(),
             columns: 1,
         };
-        let dropped = build_view::entries_dropped_during(&self.scene, all);
+        let dropped = analysis::entries_dropped_during(&self.scene, all);
         dropped
             .iter()
             .any(|entry| matches_wildcard(&entry.asked, request))

@@ -3,7 +3,7 @@
 use super::{FIGURES, Lesson, LessonLine, Step, base_lesson_name, is_in_course, parse_head};
 use crate::{
     Action, Refusal, Session, Status,
-    build_view::MemberLog,
+    analysis::MemberLog,
     script,
     terminal::transcript::Transcript,
     time::LeaseEvent,
@@ -307,7 +307,7 @@ impl Session {
             hash.len(node.state().members.len());
             hash.u64(MemberLog::new(node).last_index().0);
         }
-        let leader = crate::build_view::leader_index(&self.scene);
+        let leader = crate::analysis::leader_index(&self.scene);
         hash.len(leader.map_or(0, |leader| leader + 1));
         hash.finish()
     }

@@ -6,7 +6,7 @@
 use super::expectations::was_printed;
 use crate::{
     Session,
-    build_view::{self, newest_state},
+    analysis::{self, newest_state},
     commands::{KeyState, redis_to_etcdctl, strip_prompt},
     scene::Scene,
     terminal::shell::Shell,
@@ -187,7 +187,7 @@ impl Session {
         let endpoint = self.scene.shell(shell).map(|shell| shell.endpoint.as_str());
         // A new shell connects to the first member.
         let alternative = match endpoint {
-            Some(endpoint) => build_view::fallback_for_endpoint(self.scene.world(), endpoint),
+            Some(endpoint) => analysis::fallback_for_endpoint(self.scene.world(), endpoint),
             None => self.fallback_for_new_shell(),
         };
         match alternative.filter(|_| line.starts_with("etcdctl ")) {
@@ -333,7 +333,7 @@ fn failover_suggestion(scene: &Scene, key: &ExampleKey) -> Option<(Reason, Strin
     let is_down = |node: &&Node| node.power() == Power::Down;
     let Some(dead) = world.nodes().find(is_down) else {
         let skips_kill = world.nodes().any(|node| node.epoch() > 1) || world.nodes().len() < 3;
-        let leader = build_view::leader_index(scene).filter(|_| !skips_kill)?;
+        let leader = analysis::leader_index(scene).filter(|_| !skips_kill)?;
         let name = &world.node(leader)?.member().name;
         return Some((Reason::Kill, format!("sim kill {name}")));
     };

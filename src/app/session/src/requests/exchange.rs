@@ -5,7 +5,7 @@
 use std::sync::Arc;
 
 use crate::{
-    build_view::command_wait_reason,
+    analysis::command_wait_reason,
     scene::{CommandRecord, Scene},
     view::Waiting,
 };

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use super::{Position, travel::ReplayTarget};
 use crate::{
-    build_view::MemberLog,
+    analysis::MemberLog,
     scene::{CommandRecord, Scene, TimelineEvent},
     view::{FaultEvent, Landmark, RecordKind},
 };

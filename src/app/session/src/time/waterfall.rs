@@ -4,7 +4,7 @@
 use super::travel::{ReplayTarget, replay, replay_one_step};
 use crate::{
     Session,
-    build_view::{TraceTarget, WaterfallBuilder, event_awaited_by_watcher},
+    analysis::{TraceTarget, WaterfallBuilder, event_awaited_by_watcher},
     view::{RequestKey, Waterfall, WaterfallSubject},
 };
 use units::Micros;

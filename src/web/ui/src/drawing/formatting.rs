@@ -3,6 +3,7 @@
 //! Times use integer arithmetic and are truncated, so a displayed time is never later than the
 //! actual one.
 
+use crate::drawing::geometry::text::elide_middle;
 use units::Micros;
 
 /// Formats a time in seconds with three decimals: `27.218`.
@@ -82,4 +83,59 @@ pub fn truncate_and_escape_bytes(value: &[u8], max_bytes: usize) -> (String, usi
         .find(|index| value[*index] & 0xc0 != 0x80)
         .unwrap_or(max_bytes);
     (escape_bytes(&value[..cut]), value.len() - cut)
+}
+
+/// The maximum length of a command's label, in characters.
+const MAX_COMMAND_CHARS: usize = 24;
+
+/// Returns a short label for a command: as many of its arguments as fit, without `etcdctl` and
+/// flags.
+pub fn short_command_label(text: &str) -> String {
+    let line = text.lines().next().unwrap_or_default();
+    let args = line.split_whitespace();
+    let args = args.filter(|arg| !arg.starts_with('-') && *arg != "etcdctl");
+    let mut name = String::new();
+    for arg in args {
+        if !name.is_empty() && name.len() + arg.len() >= MAX_COMMAND_CHARS {
+            break;
+        }
+        name.push_str(if name.is_empty() { "" } else { " " });
+        name.push_str(arg);
+    }
+    elide_middle(&name, MAX_COMMAND_CHARS)
+}
+
+/// Formats a time in seconds, to a tenth of a millisecond: `15.6995`.
+pub(crate) fn format_precise_time(at: Micros) -> String {
+    format!("{}{}", format_seconds(at), at.0 / 100 % 10)
+}
+
+/// Quotes bytes as one shell argument. Uses no quotes if all bytes are safe, single quotes for
+/// printable text that contains none, and `$'…'` escapes otherwise.
+pub fn shell_quote(value: &[u8]) -> String {
+    let is_safe = |byte: &u8| byte.is_ascii_alphanumeric() || b"/._-:=,@%+".contains(byte);
+    match str::from_utf8(value) {
+        Ok(text) if !text.is_empty() && value.iter().all(is_safe) => text.to_owned(),
+        Ok(text) if !text.contains('\'') && escape_bytes(value).replace("\\\\", "\\") == text => {
+            format!("'{text}'")
+        }
+        Ok(_) | Err(_) => ansi_c_quote(value),
+    }
+}
+
+/// Quotes bytes with bash's `$'…'` syntax. Printable text other than single quotes and backslashes
+/// is left unescaped.
+fn ansi_c_quote(value: &[u8]) -> String {
+    let mut out = String::from("$'");
+    for chunk in value.utf8_chunks() {
+        for ch in chunk.valid().chars() {
+            match ch {
+                '\'' => out.push_str("\\'"),
+                ch => out.push_str(&escape_bytes(ch.encode_utf8(&mut [0; 4]).as_bytes())),
+            }
+        }
+        out.push_str(&escape_bytes(chunk.invalid()));
+    }
+    out.push('\'');
+    out
 }

@@ -2,7 +2,7 @@
 //! commands run in the terminal at the clock's speed.
 
 use super::{Action, Host, Session};
-use crate::platform::prefs::Prefs;
+use crate::prefs::Prefs;
 use article::{Adapter, Instruction, Mode, Runner};
 use session::view::{LineKind, ShellKind, ShellState};
 use units::Micros;

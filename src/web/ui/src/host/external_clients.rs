@@ -13,7 +13,7 @@ use ports::{
 use wasm_bindgen_futures::spawn_local;
 
 use super::{Action, Host, Session, frame_loop::ms_to_micros};
-use crate::platform::browser;
+use crate::{i18n::external_clients::SizeWarning, platform::browser};
 use gateway::grpc::{ResponsePart, Status};
 use session::{
     ExternalAction,
@@ -34,19 +34,6 @@ pub enum ServerStatus {
     ConnectedElsewhere,
     /// The server forwards client requests to this browser tab.
     ConnectedHere,
-}
-
-/// The size limit that a session is about to exceed. External clients can send a thousand requests
-/// per second, so a session can grow quickly.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub enum SizeWarning {
-    #[default]
-    Nothing,
-    Link,
-    /// The session will soon be too large for browser storage.
-    BrowserStorage,
-    /// The history has been discarded, so the session can no longer be saved.
-    HistoryDiscarded,
 }
 
 /// The information shown in the notices about real programs connected through `etcdscope-serve`.

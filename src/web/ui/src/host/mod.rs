@@ -11,9 +11,12 @@ mod external_clients;
 mod external_files;
 mod frame_loop;
 mod guide;
+pub(crate) mod initial_session;
 mod input_queue;
 mod lesson_clock;
+pub(crate) mod links;
 mod local_output;
+pub mod motion;
 mod navigation;
 mod notifications;
 mod programs;
@@ -29,7 +32,7 @@ use std::{
 };
 
 use crate::{
-    drawing::motion::{AnimationFrame, Animations},
+    host::motion::{AnimationFrame, Animations},
     platform::browser,
 };
 use session::{Refusal, Report, Ticket, view::Cluster};
@@ -38,12 +41,12 @@ use units::Micros;
 pub(super) use bench::run_benchmark;
 pub use clock::{Goal, GoalRun, LessonRun, PlaybackClock, Speed};
 pub(super) use editing::EditedFile;
-pub use external_clients::{ExternalClientStatus, PauseImpact, ServerStatus, SizeWarning};
+pub use external_clients::{ExternalClientStatus, PauseImpact, ServerStatus};
 pub(super) use external_files::missing_file;
 pub(super) use frame_loop::FRAME_BUDGET_MS;
 pub(super) use input_queue::{Drafts, LocalLine};
 pub(crate) use navigation::{RequestPhase, ScreenRequest};
-pub use notifications::{use_host_updates, use_panel_updates};
+pub use notifications::use_host_updates;
 pub(super) use programs::PROGRAM_DRAFT_PREFIX;
 pub use saved::{ReplayOutcome, RestoreStatus};
 pub(super) use saved::{ReplayedSession, SessionSlot};
@@ -300,5 +303,15 @@ impl Host {
     /// Returns the registry of callbacks that run on each animation frame.
     pub fn animations(&self) -> &Animations {
         &self.inner.animations
+    }
+}
+
+/// A `Host` that always compares equal, so that session changes don't re-render the component.
+#[derive(Clone)]
+pub(crate) struct StableHost(pub(crate) Host);
+
+impl PartialEq for StableHost {
+    fn eq(&self, _: &Self) -> bool {
+        true
     }
 }

@@ -10,7 +10,7 @@ use std::cell::{Cell, RefCell};
 use yew::prelude::*;
 
 use super::{Host, Session};
-use crate::{PanelProps, platform::browser};
+use crate::platform::browser;
 use session::PaneData;
 use units::StateHash;
 
@@ -229,14 +229,4 @@ pub fn use_host_updates(host: &Host, part: PaneData) -> Host {
         move || host.unsubscribe(id)
     });
     (*newest).clone()
-}
-
-/// Returns the panel's properties with the latest host handle for `part`, and rerenders the
-/// component whenever that handle changes.
-#[hook]
-pub fn use_panel_updates(pane: &PanelProps, part: PaneData) -> PanelProps {
-    PanelProps {
-        host: use_host_updates(&pane.host, part),
-        ..pane.clone()
-    }
 }

@@ -1,7 +1,5 @@
 //! The text of the notices about external clients that connect through etcdscope-serve.
 
-use crate::host::SizeWarning;
-
 texts! {
     pub struct ExternalClientStrings;
 
@@ -82,4 +80,17 @@ texts! {
     fixed_speed: &'static str =
         "Speed is fixed at 1× while external clients are connected, because they run in real time",
         "外部客户端按真实时间运行，因此连接期间速度固定为 1×";
+}
+
+/// The size limit that a session is about to exceed. External clients can send a thousand requests
+/// per second, so a session can grow quickly.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum SizeWarning {
+    #[default]
+    Nothing,
+    Link,
+    /// The session will soon be too large for browser storage.
+    BrowserStorage,
+    /// The history has been discarded, so the session can no longer be saved.
+    HistoryDiscarded,
 }

@@ -1,6 +1,6 @@
 //! Strings for the replicated log panel.
 
-use crate::views::trace_bar::short_command_label;
+use crate::drawing::formatting::short_command_label;
 
 texts! {
     /// Strings for the replicated log.

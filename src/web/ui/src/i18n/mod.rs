@@ -69,6 +69,8 @@ mod transcript;
 pub mod voice;
 pub mod watchers;
 pub mod waterfall;
+#[cfg(test)]
+mod worker_tests;
 pub mod write_outcome;
 
 use units::{Say, Speech};

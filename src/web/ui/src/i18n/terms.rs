@@ -1,6 +1,6 @@
 //! Short definitions of etcd and Raft terms, shown in popovers.
 
-use crate::features::glossary::FieldTerm;
+use crate::drawing::glossary::FieldTerm;
 
 macro_rules! sentences {
     ($($term:ident: $en:expr, $zh:expr;)+) => {

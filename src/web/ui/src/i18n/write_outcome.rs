@@ -1,6 +1,6 @@
 //! Strings that explain the outcome of a write or a timeout, and suggest another member to try.
 
-use crate::{drawing::formatting::format_seconds, views::trace_bar::short_command_label};
+use crate::drawing::formatting::{format_seconds, short_command_label};
 use session::view::{RecordKind, Successor, Waiting, WriteOutcome as Write, WriteStatus};
 use units::{Index, Say as _, Term, sentences};
 

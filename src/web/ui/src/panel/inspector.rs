@@ -19,6 +19,7 @@ use crate::{
         requests::Requests,
         revisions::Revisions,
         storage::Storage,
+        trace_bar::trace_bar,
         watchers::Watchers,
     },
     platform::{
@@ -26,7 +27,6 @@ use crate::{
         route::{Param, Route},
     },
     use_panel_updates,
-    views::trace_bar::trace_bar,
 };
 use session::PaneData;
 

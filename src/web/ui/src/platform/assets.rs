@@ -2,13 +2,10 @@
 
 use wasm_bindgen::JsValue;
 
-use crate::{
-    features::share::gunzip_if_needed,
-    host::Host,
-    platform::{
-        browser::{await_promise, call_method, window},
-        go,
-    },
+use crate::platform::{
+    browser::{await_promise, call_method, window},
+    compression::gunzip_if_needed,
+    go,
 };
 use session::lesson::{edition_file_name, lesson_summaries};
 
@@ -56,17 +53,4 @@ pub(crate) fn referenced_database(recording: &str) -> Option<String> {
 /// database.
 pub(crate) fn needs_assets(recording: &str) -> bool {
     go::needs_loading_for(recording) || referenced_database(recording).is_some()
-}
-
-/// Fetches the files that a recording needs. Failures are ignored here, because the replay reports
-/// what is missing.
-pub(crate) async fn fetch_assets_for_recording(host: &Host, recording: &str) {
-    if go::needs_loading_for(recording) {
-        go::load_runner().await;
-    }
-    if let Some(name) = referenced_database(recording)
-        && let Some(file) = fetch_lesson_database(&name).await
-    {
-        host.cache_file(file.into());
-    }
 }

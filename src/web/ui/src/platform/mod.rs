@@ -2,13 +2,12 @@
 
 pub mod announce;
 pub mod assets;
-pub(crate) mod bridge;
 pub mod browser;
+pub(crate) mod clipboard;
+pub(crate) mod compression;
 pub mod file_upload;
 pub mod focus;
 pub mod go;
-pub mod measure;
-pub mod prefs;
 pub(crate) mod rest;
 pub(crate) mod route;
 pub(crate) mod stored;

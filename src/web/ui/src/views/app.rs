@@ -10,10 +10,11 @@ use crate::{
     follow::{SelectionAction, SelectionHistory, SharedSelection, TraceTarget},
     host::{Host, Session, use_host_updates},
     i18n::Strings,
-    platform::{announce, browser, prefs::Prefs, route::Mode},
+    platform::{announce, browser, route::Mode},
+    prefs::Prefs,
     views::{
-        learn::Learn, mode::use_mode, router::use_router, shortcuts::use_shortcuts,
-        workbench::Workbench,
+        cluster_events::ClusterEventAnnouncer, learn::Learn, mode::use_mode, router::use_router,
+        shortcuts::use_shortcuts, workbench::Workbench,
     },
 };
 use session::PaneData;
@@ -89,7 +90,8 @@ pub fn App(props: &Props) -> Html {
 fn render_notices(host: &Host, stable_host: &Host, strings: &'static Strings) -> Html {
     html! {
         <>
-            { announce::render_aria_live_regions(stable_host, strings) }
+            <ClusterEventAnnouncer host={stable_host.clone()} words={strings} />
+            { announce::render_aria_live_regions() }
             { render_link_notice(host, strings) }{ persistence::render_restore_notice(host, strings) }
             if host.may_have_external_client_notice() { { outside::render_external_clients_notice(host, strings) } }
         </>

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::{
     drawing::{
-        formatting::format_seconds,
+        formatting::format_precise_time,
         icon::{Glyph, icon},
     },
     host::{Action, DeferredAction, Host, Session},
@@ -12,11 +12,6 @@ use crate::{
 };
 use session::{Seek, commands::format_fault};
 use units::Micros;
-
-/// Formats a time in seconds, to a tenth of a millisecond: `15.6995`.
-pub(crate) fn format_precise_time(at: Micros) -> String {
-    format!("{}{}", format_seconds(at), at.0 / 100 % 10)
-}
 
 /// Returns the message that says how far in the past the view is, and what acting there does.
 pub(crate) fn past_time_message(span: Micros, branch: &str, strings: &'static Strings) -> String {

@@ -3,6 +3,7 @@
 pub mod app;
 pub mod banner;
 pub mod bar;
+mod cluster_events;
 pub mod frame;
 pub(crate) mod learn;
 pub(crate) mod mode;
@@ -11,5 +12,4 @@ mod router;
 pub mod shortcuts;
 pub mod splitters;
 pub mod status;
-pub mod trace_bar;
 pub(crate) mod workbench;

@@ -3,13 +3,12 @@
 use yew::prelude::*;
 
 use crate::{
-    features::presentation,
+    features::{presentation, tab},
     host::Host,
     platform::{
         browser, file_upload,
         route::{Mode, Param, Route, history},
     },
-    views::learn,
 };
 
 /// The browser storage key for the user's choice of mode. `choice.js` also reads it.
@@ -50,7 +49,7 @@ pub(crate) fn use_mode(host: &Host) -> UseStateHandle<Mode> {
     });
     let (setter, host) = (mode.setter(), host.clone());
     use_effect_with(host.session_id(), move |_| {
-        if host.read(learn::custom_tour_style_lesson).is_some() {
+        if host.read(tab::custom_tour_style_lesson).is_some() {
             setter.set(Mode::Learn);
         } else if host.is_newly_opened_session_active() && !*is_mode_requested {
             setter.set(Mode::Workbench);

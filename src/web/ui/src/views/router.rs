@@ -2,14 +2,14 @@
 
 use yew::prelude::*;
 
-use super::learn::{self, Tab};
 use crate::{
-    features::{presentation, share},
-    host::{Host, RequestPhase, RestoreStatus},
-    platform::{
-        prefs::Prefs,
-        route::{Mode, Route, Screen, history},
+    features::{
+        presentation, share,
+        tab::{self, Tab},
     },
+    host::{Host, RequestPhase, RestoreStatus},
+    platform::route::{Mode, Route, Screen, history},
+    prefs::Prefs,
 };
 
 #[hook]
@@ -56,7 +56,7 @@ fn open_current_url(host: &Host, mode: Mode) {
     } else {
         RequestPhase::Open
     };
-    let is_staged = || host.read(learn::custom_tour_style_lesson).is_some();
+    let is_staged = || host.read(tab::custom_tour_style_lesson).is_some();
     match (mode, route.screen()) {
         (_, screen @ (Screen::Error(_) | Screen::Sheet(_) | Screen::Editor { .. })) => {
             return host.request_screen(screen, phase);
@@ -67,7 +67,7 @@ fn open_current_url(host: &Host, mode: Mode) {
             return host.request_screen(Screen::Catalog, phase);
         }
         (_, Screen::Start) if entry.is_none() => {}
-        (Mode::Learn, Screen::Tour { stage }) if !is_resumed => learn::open_tour_at(host, stage),
+        (Mode::Learn, Screen::Tour { stage }) if !is_resumed => tab::open_tour_at(host, stage),
         (Mode::Learn, Screen::Start | Screen::Tour { .. }) => Tab::Tour.select(host),
         (Mode::Learn, Screen::Custom) if is_staged() => Tab::Tour.select(host),
         (Mode::Learn, Screen::Playground) => Tab::Playground.select(host),

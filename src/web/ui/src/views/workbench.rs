@@ -8,16 +8,15 @@ use crate::{
     features::{lesson::LessonPanel, share::OfflineDialog},
     panel::{
         checks::Rules, inspector::Inspector, log::Log, stage::Stage, terminal::Terminal,
-        timeline::Timeline,
+        timeline::Timeline, trace_bar::trace_bar,
     },
-    platform::prefs::Prefs,
+    prefs::Prefs,
     views::{
         bar::Bar,
         frame::{panel_of_title_bar, use_layout_state},
         panel_switcher::render_panel_switcher,
         splitters::{Splitters, render_splitter},
         status::render_status_bar,
-        trace_bar::trace_bar,
     },
 };
 

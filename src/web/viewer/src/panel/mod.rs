@@ -118,7 +118,7 @@ pub(crate) fn register_global_open_viewer_function() {
     let show: Closure<dyn Fn(Array, Array)> = Closure::new(move |paths: Array, files: Array| {
         open_count.set(open_count.get() + 1);
         let props = Props {
-            language: ui::platform::prefs::Prefs::load().language,
+            language: ui::prefs::Prefs::load().language,
             brought: SelectedFiles {
                 paths: paths.iter().filter_map(|path| path.as_string()).collect(),
                 files,

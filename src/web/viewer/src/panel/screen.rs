@@ -5,8 +5,10 @@ use std::rc::Rc;
 
 use database::{Report, Sort, figures, text};
 use ui::{
-    drawing::icon::{Glyph, icon},
-    features::lesson::prose::render_prose,
+    drawing::{
+        icon::{Glyph, icon},
+        prose::render_prose,
+    },
     i18n::Language,
     platform::browser,
 };

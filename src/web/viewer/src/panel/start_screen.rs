@@ -3,7 +3,7 @@
 use database::{SNAPSHOT_COMMANDS, SnapshotCommand};
 use js_sys::{Array, Reflect};
 use ui::{
-    features::lesson::prose::render_prose,
+    drawing::prose::render_prose,
     i18n::Language,
     platform::{assets, browser},
 };

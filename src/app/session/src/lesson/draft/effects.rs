@@ -1,6 +1,6 @@
 //! Describes what a command did, as candidates for a step's `expect` lines.
 
-use crate::{Session, build_view::newest_state, view::LineKind};
+use crate::{Session, analysis::newest_state, view::LineKind};
 
 /// The number of key changes that one step expects.
 const MAX_KEY_CHANGES: usize = 3;

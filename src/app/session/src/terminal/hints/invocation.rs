@@ -3,7 +3,7 @@
 
 use crate::{
     Session,
-    build_view::newest_state,
+    analysis::newest_state,
     requests::exchange::{Exchange, StartedProgram},
     scene::Scene,
     terminal::shell::Shell,

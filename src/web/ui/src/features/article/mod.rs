@@ -14,7 +14,7 @@ use std::{cell::RefCell, rc::Rc};
 use bytes::Bytes;
 use yew::prelude::*;
 
-use crate::{host::Host, i18n::Strings, platform::browser};
+use crate::{host::StableHost, i18n::Strings, platform::browser};
 use check::CheckState;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -25,16 +25,6 @@ pub(crate) struct Props {
     pub(crate) host: StableHost,
     /// Closes the article and returns to the user's own session.
     pub(crate) leave: Callback<MouseEvent>,
-}
-
-/// A `Host` that always compares equal, so that session changes don't re-render the article.
-#[derive(Clone)]
-pub(crate) struct StableHost(pub(crate) Host);
-
-impl PartialEq for StableHost {
-    fn eq(&self, _: &Self) -> bool {
-        true
-    }
 }
 
 /// Renders the article, together with the results of comparing its documented command output with

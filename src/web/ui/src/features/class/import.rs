@@ -4,15 +4,12 @@
 use wasm_bindgen::JsValue;
 
 use crate::{
-    features::{share, share_url},
+    features::{share, share_url, sheet::SHEET_PREFIX},
     i18n::{Language, Strings},
     platform::{file_upload, route::Route},
 };
 use session::{homework::Homework, sheet::Submission};
 use units::{decode_text_file, strip_ansi_escapes};
-
-/// Precedes the compressed text in the link of a lab sheet.
-const SHEET_PREFIX: &str = "#sheet-";
 
 /// Precedes `NAME/` and the compressed text in the link of homework. The name is repeated there so
 /// that the teacher can tell whose link was cut off.
@@ -42,14 +39,6 @@ pub(super) struct Input {
     pub(super) student: String,
     /// The text of the submission, or the reason why there is none.
     pub(super) content: Result<String, Message>,
-}
-
-pub(crate) async fn sheet_link(text: &str) -> Option<String> {
-    let packed = share::encode_fragment(text.as_bytes()).await?;
-    Some(format!(
-        "{}{SHEET_PREFIX}{packed}",
-        share_url::public_url(&Route::default())?
-    ))
 }
 
 pub(crate) async fn homework_link(homework: &Homework) -> Option<String> {

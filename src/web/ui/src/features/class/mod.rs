@@ -16,7 +16,7 @@ use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use crate::{
-    features::article::StableHost,
+    host::StableHost,
     i18n::Strings,
     platform::{
         announce, browser, file_upload,
@@ -24,14 +24,12 @@ use crate::{
     },
 };
 use chart::PredictionCharts;
-pub(crate) use import::{homework_link, sheet_link};
+pub(crate) use import::homework_link;
 use report::Report;
 use rows::{MAX_ROWS, Rows, RowsAction};
 use tables::Tables;
 
-pub(crate) const DIALOG_ID: &str = "class";
-
-/// The URL parameter that is set while the dialog is open, so that it survives a reload.
+pub(crate) const DIALOG_ID: &str = super::sheet::CLASS_DIALOG_ID;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct Props {

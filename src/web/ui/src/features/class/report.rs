@@ -4,7 +4,7 @@ use js_sys::{Array, JsString, Object};
 
 use super::rows::{Check, GradedLesson, Row, Rows, Work};
 use crate::{
-    features::lesson::prose::strip_markup,
+    drawing::prose::strip_markup,
     i18n::{Language, Strings},
     name_map::NameMap,
     platform::browser,

@@ -8,13 +8,12 @@ use super::{
     rows::{Row, Rows, RowsAction},
 };
 use crate::{
-    drawing::icon::{Glyph, icon},
-    features::{
-        lesson::prose::render_prose,
-        share,
-        sheet::{format_measurement, sheet_title, summarize_outcome},
+    drawing::{
+        icon::{Glyph, icon},
+        prose::render_prose,
     },
-    host::Host,
+    features::sheet::{format_measurement, sheet_title, summarize_outcome},
+    host::{Host, links},
     i18n::Strings,
 };
 use session::{
@@ -147,7 +146,7 @@ impl Tables<'_> {
         let open = move |_| {
             let (host, script) = (host.clone(), script.clone());
             // The notice bar reports any error.
-            spawn_local(async move { drop(share::open_link(&host, &script).await) });
+            spawn_local(async move { drop(links::open_link(&host, &script).await) });
         };
         cells.push(html! {
             <>

@@ -4,7 +4,7 @@
 //! The record is the version, `1`, followed by one `STEP:CHOICE:LOCKED` word for each step that has
 //! an answer or is locked. Both numbers start at 0. Discarded answers leave the record `discarded`.
 
-use crate::{features::lesson::LessonVersion, platform::stored};
+use crate::{features::homework::version::LessonVersion, platform::stored};
 use session::lesson::{FIRST_EDITION, LessonSource};
 use units::StateHash;
 

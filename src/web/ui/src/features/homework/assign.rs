@@ -11,7 +11,7 @@ use crate::{
     features::{share, share_url},
     i18n::Strings,
     platform::{
-        announce,
+        announce, clipboard,
         route::{Param, Route, Screen},
     },
 };
@@ -87,7 +87,7 @@ pub(crate) fn AssignButton(props: &Props) -> Html {
         Link::Ready(link) => {
             let messages = [strings.copy_by_hand, props.words.sheet.copied];
             let on_copied = status.setter();
-            let copy = share::copy_handler(link.clone(), move |is_copied| {
+            let copy = clipboard::copy_handler(link.clone(), move |is_copied| {
                 on_copied.set(messages[usize::from(is_copied)]);
             });
             html! {

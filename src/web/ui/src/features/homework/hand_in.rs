@@ -7,15 +7,13 @@ use yew::prelude::*;
 use super::Answers;
 use crate::{
     features::{
-        article::StableHost,
         class,
-        lesson::LessonVersion,
-        share,
+        homework::version::LessonVersion,
         sheet::{STUDENT_NAME_KEY, file_name_for},
     },
-    host::Host,
+    host::{Host, StableHost},
     i18n::Strings,
-    platform::{announce, browser, stored},
+    platform::{announce, browser, clipboard, stored},
 };
 use session::{homework::Homework, lesson::Lesson, sheet::Submission};
 
@@ -150,7 +148,7 @@ fn render_buttons(bar: &Props, homework: &Homework, status: UseStateSetter<&'sta
             let (homework, status) = (homework.clone(), status.clone());
             spawn_local(async move {
                 let is_copied = match class::homework_link(&homework).await {
-                    Some(link) => share::copy_to_clipboard(&link).await,
+                    Some(link) => clipboard::copy_to_clipboard(&link).await,
                     None => false,
                 };
                 status.set(if is_copied {

@@ -4,6 +4,7 @@
 mod answers;
 mod assign;
 mod hand_in;
+pub(crate) mod version;
 
 pub(crate) use answers::Answers;
 pub(crate) use assign::{AssignButton, assignment_in_url};

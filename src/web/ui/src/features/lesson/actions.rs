@@ -19,12 +19,12 @@ use super::{
 use crate::{
     PanelProps,
     command::{InspectorTab, LayoutCommand, PanelId},
-    features::{database_copy, homework::HAND_IN_DIALOG_ID, share},
+    features::{homework::HAND_IN_DIALOG_ID, persistence::database_copy, tab},
     follow::TraceTarget,
-    host::{PlaybackClock, Session},
-    panel::program,
-    platform::{browser, file_upload, prefs},
-    views::learn,
+    host::{PlaybackClock, Session, links},
+    panel::{program, snapshot_viewer},
+    platform::{browser, file_upload},
+    prefs,
 };
 use ::article::ArticleChecker;
 use session::{
@@ -197,10 +197,10 @@ impl LessonController {
             LessonAction::ShowFigures => self.show_raft_paper_lesson_index(),
             LessonAction::Leave => {
                 self.reset_session_ui_state();
-                learn::leave_lesson(&self.pane.host);
+                tab::leave_lesson(&self.pane.host);
                 self.pane.follow.select.emit(TraceTarget::Nothing);
                 if self.on_workbench.is_some() {
-                    learn::Tab::Lessons.select(&self.pane.host);
+                    tab::Tab::Lessons.select(&self.pane.host);
                 }
             }
             LessonAction::ChooseAnswer(choice) => self.record_answer(choice),
@@ -464,7 +464,7 @@ impl LessonController {
                 Err(NoText::Binary) => return controller.open_binary_file(file).await,
                 Err(reason) => Some(controller.pane.words.language.localize(&reason)),
             };
-            file_upload::close_snapshot_viewer();
+            snapshot_viewer::close_snapshot_viewer();
             controller.state.borrow_mut().error = error;
             controller.redraw.force_update();
         });
@@ -474,7 +474,7 @@ impl LessonController {
     /// If no session needs it, opens the file in the database viewer.
     async fn open_binary_file(&self, file: JsValue) {
         if !database_copy::read_and_supply_file(self.pane.host.clone(), file.clone()).await {
-            file_upload::open_snapshot_viewer(&self.pane.host, &file);
+            snapshot_viewer::open_snapshot_viewer(&self.pane.host, &file);
         }
     }
 
@@ -501,8 +501,8 @@ impl LessonController {
         if is_session_script(text) {
             let (host, script) = (self.pane.host.clone(), text.to_owned());
             spawn_local(async move {
-                // `share::open_link` reports errors in a notice.
-                drop(share::open_link(&host, &script).await);
+                // `links::open_link` reports errors in a notice.
+                drop(links::open_link(&host, &script).await);
             });
             return Ok(());
         }

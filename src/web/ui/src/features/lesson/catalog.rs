@@ -8,13 +8,17 @@ use super::{
     actions::LessonAction,
     challenge, demos, files,
     panel::{PanelView, Props},
-    prose::strip_markup,
     search,
 };
 use crate::{
-    drawing::icon::{Glyph, icon},
-    features::{article::StableHost, sheet},
-    platform::{file_upload, route::history},
+    drawing::{
+        icon::{Glyph, icon},
+        prose::strip_markup,
+    },
+    features::sheet,
+    host::StableHost,
+    panel::snapshot_viewer,
+    platform::route::history,
 };
 use session::lesson::{Door, LessonSummary, Reference, Track};
 
@@ -22,7 +26,7 @@ pub(super) fn render_catalog(props: &Props) -> Html {
     let (strings, StableHost(host)) = (&props.words.catalog, &props.host);
     let open_snapshot = {
         let host = host.clone();
-        move |_| file_upload::open_snapshot_viewer(&host, &wasm_bindgen::JsValue::UNDEFINED)
+        move |_| snapshot_viewer::open_snapshot_viewer(&host, &wasm_bindgen::JsValue::UNDEFINED)
     };
     html! {
         <div class="lesson-body catalog" data-testid="catalog">

@@ -2,8 +2,11 @@
 
 use yew::prelude::*;
 
-use super::{actions::LessonAction, panel::Props, prose};
-use crate::drawing::icon::{Glyph, icon};
+use super::{actions::LessonAction, panel::Props};
+use crate::drawing::{
+    icon::{Glyph, icon},
+    prose,
+};
 use session::lesson::{LEASE, LessonLine};
 
 /// Renders the button that runs a command. `index` is the command's index in the current step.

@@ -7,13 +7,16 @@ use super::{
     actions::LessonAction,
     chip,
     panel::{ClockState, PanelView, Props},
-    prose::{self, strip_markup},
 };
 use crate::{
     command::UiCommand,
-    drawing::icon::{Glyph, icon},
+    drawing::{
+        command::render_command,
+        icon::{Glyph, icon},
+        prose::{self, strip_markup},
+    },
+    features::lesson::MAIN_BUTTON_ID,
     platform::announce,
-    views::learn::{MAIN_BUTTON_ID, command::render_command},
 };
 use session::lesson::{Lesson, LessonLine, Step};
 

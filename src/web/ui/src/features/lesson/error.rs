@@ -5,10 +5,12 @@ use yew::prelude::*;
 use super::{
     actions::LessonAction,
     panel::{PanelView, Props},
-    prose::{render_command_line, render_prose},
 };
 use crate::{
-    drawing::icon::{Glyph, icon},
+    drawing::{
+        icon::{Glyph, icon},
+        prose::{render_command_line, render_prose},
+    },
     platform::{announce, browser},
 };
 use session::errors::{KnownError, Mend};

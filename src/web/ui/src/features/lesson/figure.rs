@@ -9,13 +9,13 @@ use super::{
     HEADING_SELECTOR, LessonVersion,
     actions::{LessonAction, LessonController, reveal_lesson_panel},
     panel::{PanelView, Props},
-    prose::{render_prose, strip_markup},
 };
 use crate::{
     command::LayoutCommand,
     drawing::{
         formatting::format_seconds,
         icon::{Glyph, icon},
+        prose::{render_prose, strip_markup},
     },
 };
 use session::lesson::{

@@ -4,9 +4,9 @@ use yew::prelude::*;
 
 use crate::{
     drawing::icon::{Glyph, icon},
-    features::{share, share_url},
+    features::share_url,
     i18n::Strings,
-    platform::{announce, route::Screen},
+    platform::{announce, clipboard, route::Screen},
 };
 use session::lesson::base_lesson_name;
 
@@ -28,7 +28,7 @@ pub(super) fn LessonLinks(props: &Props) -> Html {
     let on_copy = link.map(|link| {
         let (status, copied) = (status.setter(), props.words.sheet.copied);
         // Without access to the clipboard, the link is shown for copying by hand.
-        share::copy_handler(link.clone(), move |is_copied| {
+        clipboard::copy_handler(link.clone(), move |is_copied| {
             status.set(if is_copied {
                 copied.to_owned()
             } else {

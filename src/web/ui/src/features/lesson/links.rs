@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::actions::{LessonController, reveal_lesson_panel};
 use crate::{
-    features::errors,
+    panel::errors,
     platform::{browser, focus},
 };
 

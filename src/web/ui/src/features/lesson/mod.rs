@@ -24,13 +24,11 @@ mod panel;
 mod pictures;
 mod player;
 mod progress;
-pub mod prose;
 mod question;
 mod saved_progress;
 mod screens;
 mod search;
 mod step;
-mod version;
 
 use std::rc::Rc;
 
@@ -41,20 +39,17 @@ use crate::{
     command::{InspectorTab, Layout, LayoutCommand, UiCommand},
     drawing::memo::AlwaysEqual,
     features::{
-        article::{StableHost, open_dialog},
-        class::ClassDialog,
-        glossary::GlossaryPopover,
-        presentation,
+        article::open_dialog, class::ClassDialog, glossary_popover::GlossaryPopover,
+        homework::version::LessonVersion, presentation,
     },
-    host::Session,
+    host::{Session, StableHost},
     name_map::NameMap,
-    panel::terminal,
     platform::{
-        browser, prefs,
+        browser,
         rest::use_is_fully_loaded,
         route::{Param, Route, Screen},
     },
-    views::learn,
+    prefs, visible,
 };
 use ::article::ArticleChecker;
 use actions::{AutoplayPhase, LessonAction, LessonController};
@@ -67,7 +62,9 @@ use session::{
     lesson::{Door, Lesson, LessonSource, LessonSummary, Picture, Track, lesson_summaries},
     task::TaskResult,
 };
-pub(crate) use version::LessonVersion;
+
+/// The element ID of the main button in the tour and in lessons.
+pub(crate) const MAIN_BUTTON_ID: &str = "tour-button";
 
 /// The CSS selector for the heading that receives focus when the panel's content changes.
 const HEADING_SELECTOR: &str = "#player-title, .catalog-top [tabindex], .presentation-menu h1, .lesson [aria-current] h3 button, \
@@ -400,7 +397,7 @@ fn update_focus_after_render(controller: &LessonController) {
         )
     };
     match shell {
-        Some((shell, _)) if is_in_learn => terminal::activate_shell(&controller.pane.host, &shell),
+        Some((shell, _)) if is_in_learn => visible::activate_shell(&controller.pane.host, &shell),
         Some((shell, beside)) => select_shell_tab(&shell, beside),
         None => {}
     }
@@ -409,7 +406,7 @@ fn update_focus_after_render(controller: &LessonController) {
     }
     match focus_target {
         // The main button keeps the focus from step to step, and the new title is announced.
-        Some(_) if browser::element_exists(&format!("#{}:focus", learn::MAIN_BUTTON_ID)) => {}
+        Some(_) if browser::element_exists(&format!("#{}:focus", MAIN_BUTTON_ID)) => {}
         Some(selector) => browser::scroll_to_and_focus(selector),
         None if has_just_finished && is_in_learn => {
             browser::scroll_into_view(&format!("#{}", step::EXPLANATION_ID));

@@ -13,7 +13,6 @@ use super::{
     error, figure, files,
     player::render_step_player,
     progress::LessonProgress,
-    prose::{render_prose, strip_markup},
     question::answer_feedback,
     saved_progress::SavedProgress,
     search::SearchResult,
@@ -24,14 +23,15 @@ use crate::{
     drawing::{
         icon::{Glyph, icon},
         memo::AlwaysEqual,
+        prose::{render_prose, strip_markup},
     },
     features::{
-        article::{Article, StableHost},
+        article::Article,
         homework::{Answers, AssignButton, HomeworkBar},
         presentation,
         sheet::Worksheet,
     },
-    host::PlaybackClock,
+    host::{PlaybackClock, StableHost},
     i18n::Strings,
     platform::announce,
 };

@@ -8,12 +8,14 @@ use super::{
     catalog, challenge, commands, figure,
     lesson_links::LessonLinks,
     panel::{PanelView, Props},
-    prose::{render_prose, strip_markup},
     question::render_question,
     step,
 };
 use crate::{
-    drawing::icon::{Glyph, icon},
+    drawing::{
+        icon::{Glyph, icon},
+        prose::{render_prose, strip_markup},
+    },
     platform::announce::Announcement,
 };
 use session::lesson::{Lesson, LessonSource, Text};

@@ -3,9 +3,12 @@
 
 use yew::prelude::*;
 
-use super::{actions::LessonAction, panel::Props, prose};
+use super::{actions::LessonAction, panel::Props};
 use crate::{
-    drawing::icon::{Glyph, icon},
+    drawing::{
+        icon::{Glyph, icon},
+        prose,
+    },
     platform::announce,
 };
 use session::lesson::{Choice, Question};

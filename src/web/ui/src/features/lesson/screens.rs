@@ -7,16 +7,18 @@ use super::{
     challenge::ChallengeAction,
     figure::FIGURE_INDEX_NAME,
     panel::{PanelView, Props},
-    prose::strip_markup,
 };
 use crate::{
-    features::presentation,
+    drawing::prose::strip_markup,
+    features::{
+        presentation,
+        tab::{self, Tab},
+    },
     host::{RequestPhase, ScreenRequest, Session},
     platform::{
         browser,
         route::{Mode, Param, Route, Screen},
     },
-    views::learn::{self, Tab},
 };
 use session::{
     lesson::{LessonSource, is_in_course},
@@ -132,7 +134,7 @@ impl LessonController {
             RequestPhase::Loading => {
                 if mode == Mode::Learn {
                     let is_staged = self.state.borrow().view == PanelView::Session
-                        && host.read(learn::custom_tour_style_lesson).is_some();
+                        && host.read(tab::custom_tour_style_lesson).is_some();
                     if is_staged { Tab::Tour } else { Tab::Lessons }.select(host);
                 }
                 host.finish_screen_request();

@@ -12,12 +12,14 @@ use super::{
     actions::{LessonAction, LessonController},
     catalog,
     panel::{PanelView, Props},
-    prose::render_prose,
 };
 use crate::{
     command::LayoutCommand,
-    drawing::icon::{Glyph, icon},
-    features::errors,
+    drawing::{
+        icon::{Glyph, icon},
+        prose::render_prose,
+    },
+    panel::errors,
     platform::{announce, assets},
 };
 use session::{

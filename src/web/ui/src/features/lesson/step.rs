@@ -8,10 +8,12 @@ use super::{
     chip::render_run_command_button,
     figure,
     panel::Props,
-    prose,
     question::{answer_feedback, render_question},
 };
-use crate::drawing::icon::{Glyph, icon};
+use crate::drawing::{
+    icon::{Glyph, icon},
+    prose,
+};
 use session::lesson::{Lesson, Step, Text};
 
 /// The element ID of the explanation that appears when a step is done.

@@ -5,9 +5,12 @@
 use yew::prelude::*;
 
 use crate::{
-    host::{ExternalClientStatus, Host, ServerStatus, Session, SizeWarning},
-    i18n::{Strings, external_clients::ExternalClientStrings},
-    panel::leases::lookup::abbreviate_lease_id,
+    drawing::lookup::abbreviate_lease_id,
+    host::{ExternalClientStatus, Host, ServerStatus, Session},
+    i18n::{
+        Strings,
+        external_clients::{ExternalClientStrings, SizeWarning},
+    },
     platform::{announce::Announcement, browser},
 };
 

@@ -4,6 +4,7 @@
 //! replaying that script ([`restore`]). [`storage`] tracks which tab it belongs to. No data leaves
 //! the browser. If browser storage is unavailable, the app works without saving.
 
+pub(crate) mod database_copy;
 mod notice;
 mod restore;
 mod serialize;

@@ -9,7 +9,7 @@ use super::{
     serialize, storage,
 };
 use crate::{
-    features::database_copy,
+    features::persistence::database_copy,
     host::{Host, ReplayOutcome, RestoreStatus, Session},
     i18n::{self, Strings},
     platform::{announce::Announcement, browser, route::history},

@@ -10,7 +10,9 @@ use super::{
     storage,
 };
 use crate::{
-    host::{FRAME_BUDGET_MS, Host, ReplayOutcome, ReplayedSession, RestoreStatus, missing_file},
+    host::{
+        FRAME_BUDGET_MS, Host, ReplayOutcome, ReplayedSession, RestoreStatus, links, missing_file,
+    },
     platform::{assets, browser},
 };
 use session::script::{Playback, ScriptError};
@@ -77,7 +79,7 @@ pub(super) fn start_restore(host: &Host, text: &str, mode: RestoreMode) {
     });
     let (host, text) = (host.clone(), text.to_owned());
     spawn_local(async move {
-        assets::fetch_assets_for_recording(&host, &text).await;
+        links::fetch_assets_for_recording(&host, &text).await;
         if matches!(host.restore_status(), RestoreStatus::Restoring { .. }) {
             replay_sessions(&host, &text, mode);
         }

@@ -10,7 +10,8 @@ use wasm_bindgen_futures::spawn_local;
 
 use crate::{
     features::share,
-    host::{Drafts, Host, RestoreStatus, SessionSlot, SizeWarning, Speed},
+    host::{Drafts, Host, RestoreStatus, SessionSlot, Speed},
+    i18n::external_clients::SizeWarning,
     platform::browser,
 };
 

@@ -6,32 +6,16 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::{
-    host::Host,
+    host::{
+        Host,
+        links::{link_question, set_link_question},
+    },
     i18n::Strings,
     platform::work::{Worker, WorkerMessage, WorkerRequest},
 };
 
-/// The key under which the question is stored in the session's map of unsent input. The map's other
-/// keys are shell names, and no shell can have this name.
-const QUESTION_DRAFT_KEY: &str = "link/question";
-
 /// The `maxlength` of the question field.
 const MAX_QUESTION_CHARS: &str = "200";
-
-/// Returns the question that a teacher attached to the share link for its recipients, or an empty
-/// string if there is none.
-pub(super) fn link_question(host: &Host) -> String {
-    let draft = host.drafts().borrow().get(QUESTION_DRAFT_KEY).cloned();
-    draft.unwrap_or_default()
-}
-
-/// Attaches a question to the link. Ignores text with control characters, which would not fit on
-/// one line.
-pub(super) fn set_link_question(host: &Host, text: &str) {
-    if !text.contains(char::is_control) && text != link_question(host) {
-        *host.drafts().borrow_mut().entry(QUESTION_DRAFT_KEY) = text.to_owned();
-    }
-}
 
 /// The properties of the `ClassroomOptions` component.
 #[derive(Clone, PartialEq, Properties)]

@@ -6,10 +6,13 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use super::{class::link_question, open_link_up_to_first_error};
 use crate::{
-    features::database_copy,
-    host::{Host, OpenStatus, ReplayOutcome, RestoreStatus, SessionOrigin, missing_file},
+    features::persistence::database_copy,
+    host::{
+        Host, OpenStatus, ReplayOutcome, RestoreStatus, SessionOrigin,
+        links::{link_question, open_link_up_to_first_error},
+        missing_file,
+    },
     i18n::Strings,
     platform::{announce::Announcement, browser, route::Route},
 };

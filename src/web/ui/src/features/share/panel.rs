@@ -6,21 +6,19 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use super::{
-    class::{ClassroomOptions, link_question},
-    copy_to_clipboard, downloads, files, url_for_payload,
-};
+use super::{class::ClassroomOptions, downloads, files, url_for_payload};
 use crate::{
     drawing::{
         formatting::format_seconds,
         icon::{Glyph, icon},
     },
     features::share_url,
-    host::{Host, Session},
+    host::{Host, Session, links::link_question},
     i18n::Strings,
     platform::{
         announce::Announcement,
         browser,
+        clipboard::copy_to_clipboard,
         route::{Route, history},
     },
 };

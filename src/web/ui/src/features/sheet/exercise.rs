@@ -13,7 +13,8 @@ use super::{
     worksheet::SheetView,
 };
 use crate::{
-    features::{article::StableHost, lesson::prose::render_prose},
+    drawing::prose::render_prose,
+    host::StableHost,
     i18n::Strings,
     platform::{
         announce::Announcement,

@@ -18,7 +18,9 @@ use yew::prelude::*;
 
 use crate::{
     drawing::icon::{Glyph, icon},
+    features::{share, share_url},
     i18n::Strings,
+    platform::route::Route,
 };
 use session::{sheet::Sheet, task::TaskKind};
 
@@ -65,9 +67,23 @@ pub(crate) fn render_sheet_list(
             <ul>{ for Sheet::ALL.map(row) }</ul>
             <p class="aside">{ strings.exercises }</p>
             <ul>{ for exercises.map(row) }</ul>
-            <button class="button" data-kind="small" popovertarget={super::class::DIALOG_ID}>
+            <button class="button" data-kind="small" popovertarget={CLASS_DIALOG_ID}>
                 { strings.class }
             </button>
         </div>
     }
 }
+
+/// Precedes the compressed text in the link of a lab sheet.
+pub(crate) const SHEET_PREFIX: &str = "#sheet-";
+
+pub(crate) async fn sheet_link(text: &str) -> Option<String> {
+    let packed = share::encode_fragment(text.as_bytes()).await?;
+    Some(format!(
+        "{}{SHEET_PREFIX}{packed}",
+        share_url::public_url(&Route::default())?
+    ))
+}
+
+/// The element ID of the teacher's dialog, which collects sheets and homework.
+pub(crate) const CLASS_DIALOG_ID: &str = "class";

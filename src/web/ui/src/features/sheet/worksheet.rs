@@ -9,11 +9,11 @@ use super::{
     form::{FormAction, SheetForm},
 };
 use crate::{
-    features::{class, lesson::prose::render_prose, share},
+    drawing::prose::render_prose,
     i18n::Strings,
     platform::{
         announce::{self, Announcement},
-        browser,
+        browser, clipboard,
         work::{Worker, WorkerMessage, WorkerRequest},
     },
 };
@@ -254,8 +254,8 @@ impl SheetView<'_> {
             Callback::from(move |_: MouseEvent| {
                 let (form, text) = (form.clone(), text.clone());
                 spawn_local(async move {
-                    let copied = match class::sheet_link(&text).await {
-                        Some(link) => share::copy_to_clipboard(&link).await,
+                    let copied = match super::sheet_link(&text).await {
+                        Some(link) => clipboard::copy_to_clipboard(&link).await,
                         None => false,
                     };
                     form.dispatch(FormAction::Copied(copied));

@@ -5,11 +5,13 @@ use yew::prelude::*;
 
 use crate::{
     PanelProps,
-    drawing::{formatting::format_seconds, pieces::render_empty_state},
+    drawing::{
+        formatting::{format_seconds, short_command_label},
+        pieces::render_empty_state,
+    },
     follow::TraceTarget,
     host::Session,
     platform::announce::Announcement,
-    views::trace_bar::short_command_label,
 };
 use proof::{
     clients::{ClientLinearizability, check_linearizability},

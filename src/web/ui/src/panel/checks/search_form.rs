@@ -5,8 +5,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use crate::{
-    features::share,
-    host::{Host, OpenStatus},
+    host::{Host, OpenStatus, links},
     i18n::{Strings, rules::Rules},
     platform::{
         announce::Announcement,
@@ -179,7 +178,7 @@ fn status_text(state: &SearchState, strings: &Rules) -> String {
 /// Opens a counterexample script as a separate session. The user's own session is kept so that they
 /// can return to it.
 pub(super) async fn open_counterexample(host: &Host, script: &str) {
-    if matches!(share::open_link(host, script).await, Ok(true)) {
+    if matches!(links::open_link(host, script).await, Ok(true)) {
         host.set_open_status(OpenStatus::Counterexample);
     }
 }

@@ -15,7 +15,6 @@ use crate::{
 };
 use units::{Micros, Term};
 
-pub mod lookup;
 pub mod notes;
 pub mod panel;
 pub mod table;

@@ -4,14 +4,12 @@
 use ::bytes::Bytes;
 use yew::prelude::*;
 
-use super::{
-    lookup::{abbreviate_lease_id, find_lease},
-    panel::LeasePanel,
-};
+use super::panel::LeasePanel;
 use crate::{
     drawing::{
         formatting::{escape_bytes, format_seconds},
         geometry::text::elide_middle,
+        lookup::{abbreviate_lease_id, find_lease},
     },
     i18n::Strings,
 };

@@ -5,11 +5,13 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::{
-    lookup::find_lease,
     notes::{render_last_expiry, render_lease_notes},
     table::render_lease_table,
 };
-use crate::{drawing::pieces::render_empty_state, i18n::Strings};
+use crate::{
+    drawing::{lookup::find_lease, pieces::render_empty_state},
+    i18n::Strings,
+};
 use session::view::Leases;
 use units::{LeaseId, Micros};
 

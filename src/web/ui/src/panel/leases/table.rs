@@ -3,13 +3,14 @@
 
 use yew::prelude::*;
 
-use super::{lookup::find_lease, panel::LeasePanel};
+use super::panel::LeasePanel;
 use crate::{
     drawing::{
         formatting::{escape_bytes, format_countdown},
         geometry::text::elide_middle,
+        glossary::{FieldTerm, render_glossary_term},
+        lookup::find_lease,
     },
-    features::glossary::{FieldTerm, render_glossary_term},
     i18n::Strings,
 };
 use session::view::Lease;

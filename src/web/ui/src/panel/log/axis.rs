@@ -4,11 +4,13 @@
 use yew::prelude::*;
 
 use crate::{
-    drawing::geometry::{
-        log_grid::{ColumnLayout, NAME_X, RowLayout},
-        svg_number, text,
+    drawing::{
+        geometry::{
+            log_grid::{ColumnLayout, NAME_X, RowLayout},
+            svg_number, text,
+        },
+        glossary::FieldTerm,
     },
-    features::glossary::FieldTerm,
     i18n::Strings,
 };
 use session::view::{Log, TermBand};

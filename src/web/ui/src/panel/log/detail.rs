@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::{dropped, grid::RowHeader, labels::entry_kind_label};
 use crate::{
-    features::glossary::{FieldTerm, render_glossary_term},
+    drawing::glossary::{FieldTerm, render_glossary_term},
     i18n::Strings,
 };
 use session::view::{DroppedEntry, Entry, EntryState, Log, RecordKind};

@@ -9,12 +9,14 @@ use super::{
     axis::render_axis, dropped::render_dropped_markers, labels::entry_aria_label, progress,
 };
 use crate::{
-    drawing::geometry::{
-        log_grid::{self, CELL_HEIGHT, ColumnLayout, NAME_X, RowLayout, column_capacity},
-        svg_number,
-        text::{elide_middle, sans_width},
+    drawing::{
+        geometry::{
+            log_grid::{self, CELL_HEIGHT, ColumnLayout, NAME_X, RowLayout, column_capacity},
+            svg_number,
+            text::{elide_middle, sans_width},
+        },
+        glossary::FieldTerm,
     },
-    features::glossary::FieldTerm,
     i18n::Strings,
     panel::stage::role_glyph::render_role_glyph,
 };

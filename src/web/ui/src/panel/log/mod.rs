@@ -12,13 +12,15 @@ use yew::prelude::*;
 
 use crate::{
     PanelProps,
-    drawing::geometry::{
-        Size,
-        log_grid::{ColumnLayout, MAX_COLUMNS, RowLayout, canvas_heights, log_canvas_sizes},
+    drawing::{
+        geometry::{
+            Size,
+            log_grid::{ColumnLayout, MAX_COLUMNS, RowLayout, canvas_heights, log_canvas_sizes},
+        },
+        glossary::{FieldTerm, render_glossary_term},
+        measure::use_size,
     },
-    features::glossary::{FieldTerm, render_glossary_term},
     follow::TraceTarget,
-    platform::measure::use_size,
     use_panel_updates,
 };
 use session::{

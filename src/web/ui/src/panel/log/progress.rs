@@ -2,13 +2,13 @@
 
 use yew::prelude::*;
 
-use crate::{
-    drawing::geometry::{
+use crate::drawing::{
+    geometry::{
         log_grid::{ColumnLayout, FULL_ROW_HEIGHT, NAME_X},
         svg_number,
         text::sans_width,
     },
-    features::glossary::FieldTerm,
+    glossary::FieldTerm,
 };
 use raft::ProgressState;
 use session::view::Progress;

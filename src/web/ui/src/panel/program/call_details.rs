@@ -7,8 +7,7 @@ use crate::{
     PanelProps,
     follow::TraceTarget,
     i18n::{Strings, program::Program},
-    panel::requests::render_clientv3_op,
-    views::trace_bar,
+    panel::{requests::render_clientv3_op, trace_bar},
 };
 use session::view::{GoCall, GoCallDetail};
 

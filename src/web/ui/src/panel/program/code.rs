@@ -11,9 +11,9 @@ use super::{
     go,
 };
 use crate::{
-    drawing::{geometry::Size, spotlight::use_spotlight},
+    drawing::{geometry::Size, measure::use_size, spotlight::use_spotlight},
     i18n::Strings,
-    platform::{browser, measure::use_size},
+    platform::browser,
 };
 use goprogram::Highlight;
 use session::{

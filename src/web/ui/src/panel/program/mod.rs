@@ -24,8 +24,8 @@ use crate::{
     drawing::icon::{Glyph, icon},
     host::{Host, PlaybackClock, Session, use_host_updates},
     i18n::Strings,
-    panel::terminal,
     platform::{announce, browser, go},
+    visible,
 };
 pub(crate) use draft::select_program;
 use draft::{Draft, use_draft};
@@ -102,7 +102,7 @@ fn Editor(pane: &PanelProps) -> Html {
     let selection = selection_for_shell(
         *chosen,
         &running_programs,
-        &terminal::active_shell_name(host),
+        &visible::active_shell_name(host),
     );
     let (draft_runs, others): (Vec<_>, Vec<_>) =
         runs.into_iter().partition(|run| draft.is_source_of(run));
@@ -137,7 +137,7 @@ fn Editor(pane: &PanelProps) -> Html {
     };
     let target = context.run.map(|run| run.run);
     let effects = shown.as_ref().map(|run| {
-        let shell = (run.shell != terminal::active_shell_name(host)
+        let shell = (run.shell != visible::active_shell_name(host)
             && host.read(|session| session.shells().len()) > 2)
             .then(|| strings.shell_name(&run.shell));
         host.read(|session| effects::annotate_lines(session, run, shell.as_deref(), strings))

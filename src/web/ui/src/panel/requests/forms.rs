@@ -11,9 +11,11 @@ use crate::{
         geometry::text::elide_middle,
         icon::{Glyph, icon},
     },
-    features::share::copy_to_clipboard,
     i18n::Strings,
-    platform::announce::{self, Announcement},
+    platform::{
+        announce::{self, Announcement},
+        clipboard::copy_to_clipboard,
+    },
 };
 use forms::{canonical_field_name, field_set_by_option};
 use session::view::{FieldRow, FormResult, RequestDetail, Segment};

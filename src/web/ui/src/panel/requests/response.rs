@@ -3,9 +3,9 @@
 use yew::prelude::*;
 
 use crate::{
-    features::{
+    drawing::{
         glossary::{FieldTerm, render_glossary_term},
-        lesson::prose::render_prose,
+        prose::render_prose,
     },
     i18n::Strings,
 };

@@ -7,11 +7,11 @@ use crate::{
     drawing::{
         formatting::{escape_bytes, format_millis},
         geometry::{Size, svg_number},
+        glossary::{FieldTerm, render_glossary_term},
+        measure::use_size,
     },
-    features::glossary::{FieldTerm, render_glossary_term},
     host::{Host, Session},
     i18n::Strings,
-    platform::measure::use_size,
 };
 use session::view::{
     Actor, Endpoint, RequestKey, SpanKind, Waterfall, WaterfallSpan, WaterfallSubject,

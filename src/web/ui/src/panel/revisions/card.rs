@@ -11,9 +11,9 @@ use crate::{
     drawing::{
         formatting::{escape_key, format_countdown, format_seconds, truncate_and_escape_bytes},
         geometry::text::elide_middle,
+        glossary::field_name_with_glossary,
         icon::{Glyph, icon},
     },
-    features::glossary::field_name_with_glossary,
     i18n::Strings,
     platform::announce,
 };

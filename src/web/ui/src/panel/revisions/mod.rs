@@ -3,13 +3,12 @@
 
 use std::rc::Rc;
 
-use bytes::Bytes;
 use yew::prelude::*;
 
 use crate::{
     PanelProps,
     drawing::{formatting, pieces::render_empty_state},
-    follow::{SharedSelection, TraceTarget},
+    follow::{TraceTarget, selected_revision},
     panel::store::{Store, workbench::WorkbenchOptions},
     platform::browser,
 };
@@ -24,21 +23,6 @@ pub mod shell_commands;
 pub mod stale_notice;
 
 use card::KeyValueCard;
-
-/// A key and one of its revisions.
-pub type KeyRevision = (Bytes, Revision);
-
-/// Returns the selected key revision, or else the first change made by the selected command, entry
-/// or lease.
-pub fn selected_revision(follow: &SharedSelection) -> Option<KeyRevision> {
-    match &follow.selected {
-        TraceTarget::Revision(key, revision) => Some((key.clone(), *revision)),
-        TraceTarget::Nothing
-        | TraceTarget::Line { .. }
-        | TraceTarget::Entry(..)
-        | TraceTarget::Lease(_) => follow.trace.changes.first().cloned(),
-    }
-}
 
 /// Returns the name of the inspected member if it is behind the cluster and can't reach a quorum to
 /// catch up.

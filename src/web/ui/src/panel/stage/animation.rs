@@ -9,10 +9,8 @@ use yew::prelude::*;
 
 use super::{in_flight, link_faults::degraded_link_directions, message::label_attributes, ring};
 use crate::{
-    drawing::{
-        geometry::{circle_dash_array, stage::Layout},
-        motion::AnimationFrame,
-    },
+    drawing::geometry::{circle_dash_array, stage::Layout},
+    host::motion::AnimationFrame,
     platform::browser,
 };
 use raft::Role;

@@ -10,8 +10,10 @@ use super::{
     role_glyph::{render_membership_glyph, render_role_glyph},
 };
 use crate::{
-    drawing::memo::render_memoized,
-    features::glossary::{FieldTerm, render_glossary_term, render_tabbable_glossary_term},
+    drawing::{
+        glossary::{FieldTerm, render_glossary_term, render_tabbable_glossary_term},
+        memo::render_memoized,
+    },
     i18n::Strings,
 };
 use raft::Role;

@@ -6,9 +6,9 @@ use super::legend::{render_glossary_entry, render_legend_entry};
 use crate::{
     drawing::{
         geometry::Point,
+        glossary::FieldTerm,
         svg::{self, centered_rect},
     },
-    features::glossary::FieldTerm,
     i18n::Strings,
 };
 

@@ -5,11 +5,8 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use super::{
-    overlay::{MenuContext, StageAction},
-    popover::Popover,
-};
-use crate::platform::focus::navigation::is_visible;
+use super::overlay::{MenuContext, StageAction};
+use crate::{drawing::popover::Popover, platform::focus::navigation::is_visible};
 
 /// A clickable item in a menu of the cluster diagram.
 #[derive(Clone, Debug, Default)]

@@ -19,11 +19,11 @@ use crate::{
             Point, Size,
             stage::{Layout, canvas_sizes, lay_out_members},
         },
-        motion::use_animation,
+        measure::use_size,
     },
-    host::{Action, Host, Session},
+    host::{Action, Host, Session, motion::use_animation},
     panel::decisions::{render_recent_member_decisions, render_sender_and_receiver_decisions},
-    platform::{browser, measure::use_size},
+    platform::browser,
 };
 use session::view::Cluster;
 
@@ -49,7 +49,6 @@ pub mod node;
 pub mod node_menu;
 pub mod overlay;
 pub mod partition_dialog;
-pub mod popover;
 pub mod rendered_view;
 pub mod ring;
 pub mod role_glyph;

@@ -19,9 +19,9 @@ use crate::{
             stage::{Arrangement, LINE_HEIGHT, Layout, MemberPosition},
             svg_number, text,
         },
+        glossary::FieldTerm,
         memo::AlwaysEqual,
     },
-    features::glossary::FieldTerm,
     i18n::Strings,
 };
 use raft::Role;

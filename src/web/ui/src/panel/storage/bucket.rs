@@ -4,8 +4,11 @@
 use yew::prelude::*;
 
 use crate::{
-    drawing::{formatting::escape_bytes, geometry::text::elide_middle},
-    features::glossary::{FieldTerm, field_name_with_glossary},
+    drawing::{
+        formatting::escape_bytes,
+        geometry::text::elide_middle,
+        glossary::{FieldTerm, field_name_with_glossary},
+    },
     i18n::Strings,
 };
 use session::view::{BucketRow, FieldValue, Storage, ValueField};

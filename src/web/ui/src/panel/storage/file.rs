@@ -4,8 +4,10 @@
 use yew::prelude::*;
 
 use crate::{
-    drawing::geometry::svg_number,
-    features::glossary::{FieldTerm, render_glossary_term},
+    drawing::{
+        geometry::svg_number,
+        glossary::{FieldTerm, render_glossary_term},
+    },
     i18n::Strings,
 };
 use etcd::PageKind;

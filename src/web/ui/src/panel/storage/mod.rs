@@ -12,10 +12,10 @@ use yew::prelude::*;
 
 use crate::{
     PanelProps,
-    drawing::geometry::Size,
-    follow::TraceTarget,
-    panel::revisions::{picker::render_member_picker, selected_revision},
-    platform::{browser, measure::use_size},
+    drawing::{geometry::Size, measure::use_size},
+    follow::{TraceTarget, selected_revision},
+    panel::revisions::picker::render_member_picker,
+    platform::browser,
 };
 use session::view::StorageQuery;
 

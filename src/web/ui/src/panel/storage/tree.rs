@@ -6,8 +6,11 @@ use yew::prelude::*;
 
 use crate::{
     PanelProps,
-    drawing::{formatting::escape_key, geometry::text::elide_key},
-    features::glossary::{FieldTerm, render_glossary_term},
+    drawing::{
+        formatting::escape_key,
+        geometry::text::elide_key,
+        glossary::{FieldTerm, render_glossary_term},
+    },
     follow::TraceTarget,
 };
 use session::view::{Storage, TreeKey};

@@ -4,9 +4,10 @@
 
 use yew::prelude::*;
 
-use super::{StoreDiagram, labels, layout::LeaseScale};
+use super::{StoreDiagram, layout::LeaseScale};
 use crate::drawing::{
     geometry::{Point, text::sans_width},
+    labels,
     svg::{self, centered_rect},
 };
 use units::Micros;

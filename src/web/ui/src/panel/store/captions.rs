@@ -6,11 +6,10 @@ use yew::prelude::*;
 use super::StoreDiagram;
 use crate::{
     drawing::{
-        formatting,
+        formatting::{self, shell_quote},
         geometry::text::elide_middle,
         icon::{Glyph, icon},
     },
-    panel::revisions::shell_commands::shell_quote,
     platform::browser,
 };
 use session::view::{EntryAction, KeyVersion, StoreRow};

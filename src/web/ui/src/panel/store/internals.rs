@@ -7,10 +7,10 @@ use yew::prelude::*;
 use super::{
     StoreDiagram,
     heap::{HeapEntry, MAX_HEAP_ENTRIES},
-    labels,
 };
 use crate::drawing::{
     geometry::Point,
+    labels,
     svg::{self, centered_rect},
 };
 use session::{

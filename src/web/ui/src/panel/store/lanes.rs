@@ -7,10 +7,14 @@
 
 use yew::prelude::*;
 
-use super::{StoreDiagram, labels};
+use super::StoreDiagram;
 use crate::drawing::{
     formatting,
-    geometry::{Point, Rect, svg_number, text::mono_width, text::sans_width},
+    geometry::{
+        Point, Rect, svg_number,
+        text::{mono_width, sans_width},
+    },
+    labels,
     svg::{self, centered_rect},
 };
 use session::view::{Ending, KeyVersion, PrefixRow, StoreRow};

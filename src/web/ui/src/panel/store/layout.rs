@@ -1,8 +1,10 @@
 //! Computes the positions in the store diagram. Left of the *now* line, the x axis shows revisions.
 //! Right of it, the x axis shows the time until a lease expires.
 
-use super::labels;
-use crate::drawing::geometry::{Size, text};
+use crate::drawing::{
+    geometry::{Size, text},
+    labels,
+};
 use session::view::{EntryAction, StoreView};
 use units::Micros;
 

@@ -16,7 +16,6 @@ mod diagram;
 mod heap;
 mod highlights;
 mod internals;
-pub mod labels;
 mod lanes;
 pub mod layout;
 mod lease_bars;
@@ -32,12 +31,12 @@ use yew::prelude::*;
 
 use crate::{
     PanelProps,
-    drawing::geometry::{Size, svg_number},
-    host::{Session, use_host_updates},
-    platform::{
-        announce::{Announcement, AnnouncementKind},
+    drawing::{
+        geometry::{Size, svg_number},
         measure::use_size,
     },
+    host::{Session, use_host_updates},
+    platform::announce::{Announcement, AnnouncementKind},
 };
 use callouts::LessonPresentation;
 use controls::StoreControls;

@@ -16,16 +16,18 @@ use yew::prelude::*;
 use super::{
     StoreDiagram,
     heap::{self, HeapEntry},
-    labels,
     layout::LeaseScale,
     lease_bars::LABEL_FONT,
 };
 use crate::{
     drawing::{
         geometry::{Point, svg_number, text::sans_width},
+        labels,
+    },
+    host::{
+        Host,
         motion::{AnimationFrame, use_animation},
     },
-    host::Host,
     i18n::store::Store as Words,
     platform::browser::{self, set_attribute_if_changed},
 };

@@ -2,13 +2,13 @@
 
 use yew::prelude::*;
 
-use super::{StoreDiagram, labels, layout::EYE_WIDTH};
+use super::{StoreDiagram, layout::EYE_WIDTH};
 use crate::drawing::{
     geometry::{
         Point,
         text::{mono_width, sans_width},
     },
-    svg,
+    labels, svg,
 };
 use session::view::WatchRow;
 

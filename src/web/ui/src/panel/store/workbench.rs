@@ -4,7 +4,7 @@
 use yew::prelude::*;
 
 use super::{controls::StoreControls, layout::visible_revision_count};
-use crate::panel::revisions::selected_revision;
+use crate::follow::selected_revision;
 
 #[derive(Clone, PartialEq)]
 pub struct WorkbenchOptions {

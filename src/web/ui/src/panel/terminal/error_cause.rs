@@ -13,8 +13,8 @@ use super::{
 };
 use crate::{
     drawing::icon::{Glyph, icon},
-    features::errors,
     i18n::Strings,
+    panel::errors,
 };
 use session::view::LineKind;
 

@@ -9,11 +9,13 @@ use super::{
     write_outcome::{self, OutcomeContext},
 };
 use crate::{
-    drawing::icon::{Glyph, icon},
-    features::changes_since::ChangesSinceButton,
+    drawing::{
+        formatting::format_precise_time,
+        icon::{Glyph, icon},
+    },
     host::Session,
     i18n::Strings,
-    views::banner::format_precise_time,
+    panel::changes_since::ChangesSinceButton,
 };
 use session::view::{Line, LineKind};
 

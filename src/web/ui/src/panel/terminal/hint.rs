@@ -14,8 +14,10 @@ use super::{
     write_outcome::last_output_index,
 };
 use crate::{
-    drawing::icon::{Glyph, icon},
-    features::lesson::prose::render_prose,
+    drawing::{
+        icon::{Glyph, icon},
+        prose::render_prose,
+    },
     host::Session,
 };
 use session::view::{Hint, Line, LineKind, ShellState, Waiting};

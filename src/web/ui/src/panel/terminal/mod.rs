@@ -36,7 +36,6 @@ mod unread;
 mod usage;
 mod vi;
 mod vi_binding;
-mod visible;
 mod waiting;
 mod welcome;
 mod wrap;
@@ -57,6 +56,7 @@ use crate::{
         browser, focus,
     },
     use_panel_updates,
+    visible::{self, TerminalLabels, show_shells},
 };
 use body::ShellBody;
 use endpoint::{render_endpoint_picker, use_endpoint_picker};
@@ -69,16 +69,6 @@ use session::{
 use tabs::{Tab, TabBar, render_tab_bar, tab_id};
 use toolbar::{Toolbar, toolbar};
 use unread::use_unread_watch_events;
-pub(crate) use visible::{activate_shell, active_shell_name, show_shells};
-
-/// A Yew context through which the Learn view overrides the terminal's labels.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct TerminalLabels {
-    /// The placeholder text of an empty prompt.
-    pub(crate) placeholder: &'static str,
-    /// Pairs of a shell name and its translated title.
-    pub(crate) shells: Vec<(String, String)>,
-}
 
 /// The terminal panel, which shows the active shell and optionally a second one beside it.
 #[component]

@@ -11,10 +11,10 @@ use super::{
     prompt::Props,
 };
 use crate::{
-    features::initial_session,
-    host::{OpenStatus, PlaybackClock, Session},
+    host::{OpenStatus, PlaybackClock, Session, initial_session},
     panel::program,
     platform::browser,
+    visible,
 };
 use session::view::{LineKind, ShellKind, ShellState};
 use units::normalize_text;
@@ -211,7 +211,7 @@ impl PromptEvents {
             && browser::matches_media("(min-width: 40.01em)")
         {
             // Show both shells, because one observes what the other does.
-            super::show_shells(host, shell, Some(&second_shell));
+            visible::show_shells(host, shell, Some(&second_shell));
         }
         self.set_text("", "");
     }

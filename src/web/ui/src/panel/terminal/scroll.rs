@@ -11,9 +11,9 @@ use yew::prelude::*;
 
 use super::lines::VisibleLines;
 use crate::{
-    drawing::geometry::Size,
+    drawing::{geometry::Size, measure::use_size},
     i18n::Strings,
-    platform::{browser, focus, measure::use_size},
+    platform::{browser, focus},
 };
 use session::view::LineKind;
 

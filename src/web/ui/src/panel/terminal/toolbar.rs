@@ -5,10 +5,9 @@ use yew::prelude::*;
 
 use crate::{
     drawing::icon::{Glyph, icon},
-    features::share::copy_to_clipboard,
     host::{Host, Session},
     i18n::Strings,
-    platform::announce,
+    platform::{announce, clipboard::copy_to_clipboard},
 };
 use session::view::LineKind;
 

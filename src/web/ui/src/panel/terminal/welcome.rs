@@ -8,7 +8,8 @@ use crate::{
     drawing::icon::{Glyph, icon},
     host::{Host, Session},
     i18n::Strings,
-    platform::{browser, file_upload},
+    panel::snapshot_viewer,
+    platform::browser,
 };
 use session::{
     lesson::Door,
@@ -53,7 +54,7 @@ pub(super) fn render_welcome_message(
 ) -> Html {
     // When embedded in an iframe, the app sticks to the topic of the surrounding page.
     let opener = (!browser::is_in_iframe()).then(|| {
-        html! { <>{ file_upload::render_open_viewer_button(host, strings) }{ " " }{ render_troubleshooting_button(strings) }</> }
+        html! { <>{ snapshot_viewer::render_open_viewer_button(host, strings) }{ " " }{ render_troubleshooting_button(strings) }</> }
     });
     let (strings, is_go) = (&strings.terminal, shell.kind == ShellKind::Go);
     let cluster = host.read(Session::cluster);

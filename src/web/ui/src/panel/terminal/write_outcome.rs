@@ -7,8 +7,11 @@ use yew::prelude::*;
 
 use super::{lines::KeyedLine, retry};
 use crate::{
-    drawing::formatting::format_seconds, features::lesson::prose::render_prose,
-    follow::TraceTarget, host::Host, i18n::Strings, views::trace_bar::reveal_in_panel,
+    drawing::{formatting::format_seconds, prose::render_prose},
+    follow::TraceTarget,
+    host::Host,
+    i18n::Strings,
+    panel::trace_bar::reveal_in_panel,
 };
 use session::{
     Seek,

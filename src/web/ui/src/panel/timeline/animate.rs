@@ -13,7 +13,8 @@ use super::{
     state::TimelineState,
 };
 use crate::{
-    drawing::{formatting::format_seconds, geometry::svg_number, motion::AnimationFrame},
+    drawing::{formatting::format_seconds, geometry::svg_number},
+    host::motion::AnimationFrame,
     platform::browser,
 };
 use units::Micros;

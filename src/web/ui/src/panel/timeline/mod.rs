@@ -18,11 +18,11 @@ use crate::{
             Size,
             time::{Lane, visible_lanes},
         },
-        motion::use_animation,
+        measure::use_size,
     },
-    host::Session,
+    host::{Session, motion::use_animation},
     i18n::Strings,
-    platform::{browser, measure::use_size},
+    platform::browser,
 };
 use session::view;
 

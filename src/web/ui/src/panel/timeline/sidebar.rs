@@ -8,9 +8,9 @@ use crate::{
     command::UiCommand,
     drawing::{
         geometry::time::Lane,
+        glossary::{FieldTerm, render_glossary_term},
         icon::{Glyph, icon},
     },
-    features::glossary::{FieldTerm, render_glossary_term},
     i18n::Strings,
 };
 use session::{Seek, view::Landmark};

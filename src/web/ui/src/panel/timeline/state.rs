@@ -6,8 +6,8 @@
 use std::{cell::RefCell, rc::Rc};
 
 use crate::{
-    drawing::{geometry::time::TimeWindow, motion::AnimationFrame},
-    host::{Host, Session},
+    drawing::geometry::time::TimeWindow,
+    host::{Host, Session, motion::AnimationFrame},
     platform::browser,
 };
 use session::view::{Cluster, Span, Timeline};

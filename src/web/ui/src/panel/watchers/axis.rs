@@ -3,7 +3,10 @@
 
 use yew::prelude::*;
 
-use crate::{drawing::geometry::svg_number, features::glossary::FieldTerm, i18n::Strings};
+use crate::{
+    drawing::{geometry::svg_number, glossary::FieldTerm},
+    i18n::Strings,
+};
 use session::view::{WatchMark, WatchMessageKind, Watcher};
 
 /// The height of the axis diagram, in pixels.

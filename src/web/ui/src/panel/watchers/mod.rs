@@ -12,13 +12,13 @@ use crate::{
     drawing::{
         formatting::{escape_bytes, format_seconds},
         geometry::{Size, text::elide_middle},
+        glossary::{FieldTerm, field_name_with_glossary, render_glossary_term},
+        measure::use_size,
         pieces::render_empty_state,
     },
-    features::glossary::{FieldTerm, field_name_with_glossary, render_glossary_term},
     follow::TraceTarget,
     host::Session,
     i18n::Strings,
-    platform::measure::use_size,
 };
 use session::view::{self, WatchEvent, WatcherSyncState};
 

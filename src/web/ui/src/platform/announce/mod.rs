@@ -8,16 +8,14 @@
 //! announced.
 
 mod announcement;
-mod cluster_events;
 mod region;
 
 pub use announcement::Announcement;
-use cluster_events::ClusterEventAnnouncer;
 use region::LiveRegion;
 
 use yew::prelude::*;
 
-use crate::{host::Host, i18n::Strings, platform::browser};
+use crate::platform::browser;
 
 /// The user's setting for how much screen readers announce.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -85,12 +83,10 @@ pub enum AnnouncementKind {
 /// The attribute on the root element that holds the verbosity setting.
 pub const VERBOSITY_ATTRIBUTE: &str = "data-telling";
 
-/// Renders the two live regions and the component that announces cluster events. Messages are added
-/// to the regions directly, outside Yew's rendering.
-pub fn render_aria_live_regions(host: &Host, strings: &'static Strings) -> Html {
+/// Renders the two live regions. Messages are added to them directly, outside Yew's rendering.
+pub fn render_aria_live_regions() -> Html {
     html! {
         <>
-            <ClusterEventAnnouncer host={host.clone()} words={strings} />
             <LiveRegion of={AnnouncementKind::Response} />
             <LiveRegion of={AnnouncementKind::Error} />
         </>

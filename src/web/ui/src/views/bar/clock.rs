@@ -4,7 +4,11 @@
 
 use yew::prelude::*;
 
-use crate::{drawing::motion::use_animation, host::Host, i18n::Strings, platform::browser};
+use crate::{
+    host::{Host, motion::use_animation},
+    i18n::Strings,
+    platform::browser,
+};
 use units::Micros;
 
 #[derive(Clone, PartialEq, Properties)]

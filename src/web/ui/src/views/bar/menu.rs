@@ -15,8 +15,9 @@ use crate::{
     },
     host::{Host, Session},
     i18n::Strings,
-    panel::{checks, stage::menu::handle_menu_key},
-    platform::{announce, browser, file_upload, prefs::Prefs, route::history},
+    panel::{checks, snapshot_viewer, stage::menu::handle_menu_key},
+    platform::{announce, browser, route::history},
+    prefs::Prefs,
 };
 
 /// The menu's element ID, which its button uses as the `popovertarget`.
@@ -180,7 +181,7 @@ pub(super) fn render_menu(
     let open_viewer = {
         let host = host.clone();
         Callback::from(move |_: MouseEvent| {
-            file_upload::open_snapshot_viewer(&host, &JsValue::UNDEFINED);
+            snapshot_viewer::open_snapshot_viewer(&host, &JsValue::UNDEFINED);
         })
     };
     let onkeydown = Callback::from(|event: KeyboardEvent| {

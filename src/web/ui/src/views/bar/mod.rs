@@ -16,7 +16,7 @@ use crate::{
     features::share::ShareButton,
     host::{Host, use_host_updates},
     i18n::Strings,
-    platform::prefs::Prefs,
+    prefs::Prefs,
 };
 use clock::VirtualClock;
 use jumps::render_jump_buttons;

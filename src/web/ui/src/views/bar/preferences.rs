@@ -5,7 +5,7 @@ use yew::prelude::*;
 use crate::{
     drawing::icon::{Glyph, icon},
     i18n::{Language, Strings},
-    platform::prefs::{Prefs, Theme},
+    prefs::{Prefs, Theme},
 };
 
 pub(super) fn render_language_and_theme_buttons(

@@ -5,7 +5,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::{
-    features::glossary::FieldTerm,
+    drawing::glossary::FieldTerm,
     host::{Host, PlaybackClock, Speed},
     i18n::{Strings, bar::Bar},
 };

@@ -3,11 +3,11 @@
 use yew::prelude::*;
 
 use super::{Props, Tab};
-use crate::platform::route::{Mode, Route, history};
 use crate::{
     drawing::icon::{Glyph, icon, logo},
     features::{presentation, save_picture},
-    platform::prefs::{Prefs, Theme},
+    platform::route::{Mode, Route, history},
+    prefs::{Prefs, Theme},
 };
 
 pub(super) struct Header<'a> {

@@ -2,14 +2,10 @@
 //! to them is either the tour's panel or the playground's buttons. The third tab, Lessons, is
 //! implemented in `crate::features::lesson`.
 
-pub(crate) mod cluster;
-pub(crate) mod command;
-mod commit_animation;
 mod header;
 mod preview;
 mod scrubber;
 mod suggestions;
-mod tab;
 mod tour;
 
 use std::{rc::Rc, sync::Arc};
@@ -19,23 +15,26 @@ use yew::prelude::*;
 use crate::{
     PanelProps,
     drawing::memo::AlwaysEqual,
-    features::{glossary::GlossaryPopover, lesson::LessonPanel},
+    features::{
+        glossary_popover::GlossaryPopover,
+        lesson::LessonPanel,
+        tab::{self, Tab, custom_tour_style_lesson},
+    },
     host::{Host, RequestPhase, Session},
     panel::{
+        cluster::{ClusterPicture, LessonOptions},
         store::Store,
-        terminal::{Terminal, TerminalLabels},
+        terminal::Terminal,
     },
     platform::{
-        prefs::Prefs,
         rest::use_is_fully_loaded,
         route::{Mode, Screen},
     },
+    prefs::Prefs,
+    visible::TerminalLabels,
 };
-use cluster::{ClusterPicture, LessonOptions};
 use header::Header;
 use session::lesson::{Guide, Lesson};
-pub(crate) use tab::{Tab, custom_tour_style_lesson, leave_lesson, open_tour_at};
-pub(crate) use tour::MAIN_BUTTON_ID;
 use tour::Tour;
 
 #[derive(Clone, PartialEq, Properties)]

@@ -8,31 +8,29 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-use super::{Tab, cluster::LessonOptions, command::render_command};
+use super::Tab;
 use crate::{
     PanelProps,
     command::UiCommand,
-    drawing::icon::{Glyph, icon},
-    features::{
-        article::StableHost,
-        homework::{Answers, HomeworkBar},
-        lesson::{
-            LessonVersion,
-            prose::{render_prose, strip_markup},
-        },
+    drawing::{
+        command::render_command,
+        icon::{Glyph, icon},
+        prose::{render_prose, strip_markup},
     },
-    host::{Host, Session},
-    panel::{store::callouts::LessonPresentation, terminal},
+    features::{
+        homework::{Answers, HomeworkBar, version::LessonVersion},
+        lesson::MAIN_BUTTON_ID,
+    },
+    host::{Host, Session, StableHost},
+    panel::{cluster::LessonOptions, store::callouts::LessonPresentation},
     platform::{announce::Announcement, browser, route::Screen},
+    visible,
 };
 use session::{
     FIRST_SHELL, Refusal,
     lesson::{Guide, Lesson, Stage, StageAction, Target, Text},
     view::ShellState,
 };
-
-/// The element ID of the main button in the tour and in lessons.
-pub(crate) const MAIN_BUTTON_ID: &str = "tour-button";
 
 pub(super) struct Tour<'a> {
     pub(super) pane: &'a PanelProps,
@@ -334,7 +332,7 @@ pub(super) fn use_tour_terminal(host: &Host, tour: Option<&Tour<'_>>) {
     let shell_host = host.clone();
     use_effect_with(tour.and_then(Tour::secondary_shell), move |shell| {
         if shell_host.guide().is_some() {
-            terminal::show_shells(&shell_host, FIRST_SHELL, shell.as_deref());
+            visible::show_shells(&shell_host, FIRST_SHELL, shell.as_deref());
         }
     });
     let host = host.clone();
@@ -360,7 +358,7 @@ pub(super) fn use_tour_terminal(host: &Host, tour: Option<&Tour<'_>>) {
 fn is_enter_at_empty_prompt(host: &Host, event: &KeyboardEvent) -> bool {
     let field = event.target_dyn_into::<HtmlTextAreaElement>();
     let is_empty = field.is_some_and(|field| field.id() == "command" && field.value().is_empty());
-    let state = host.read(|session| session.shell_state(&terminal::active_shell_name(host)));
+    let state = host.read(|session| session.shell_state(&visible::active_shell_name(host)));
     event.key() == "Enter"
         && !event.is_composing()
         && is_empty

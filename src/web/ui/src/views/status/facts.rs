@@ -3,8 +3,10 @@
 use yew::prelude::*;
 
 use crate::{
-    drawing::icon::{Glyph, icon},
-    features::glossary::{FieldTerm, render_glossary_term},
+    drawing::{
+        glossary::{FieldTerm, render_glossary_term},
+        icon::{Glyph, icon},
+    },
     i18n::Strings,
 };
 use session::view::{Cluster, Health};

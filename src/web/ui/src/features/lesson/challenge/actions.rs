@@ -15,7 +15,7 @@ use crate::{
     },
     host::{PlaybackClock, Session},
     platform::{
-        assets,
+        assets, clipboard,
         route::{Param, Route},
     },
 };
@@ -156,7 +156,7 @@ impl LessonController {
         let controller = self.clone();
         spawn_local(async move {
             let copied = match link.await {
-                Some(link) => share::copy_to_clipboard(&link).await,
+                Some(link) => clipboard::copy_to_clipboard(&link).await,
                 None => false,
             };
             controller.state.borrow_mut().link_copied = Some(copied);

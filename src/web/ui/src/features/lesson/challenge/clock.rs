@@ -3,7 +3,10 @@
 
 use yew::prelude::*;
 
-use crate::{drawing::motion::use_animation, host::Host, platform::browser};
+use crate::{
+    host::{Host, motion::use_animation},
+    platform::browser,
+};
 use session::task::START_TIME;
 use units::Micros;
 

@@ -8,13 +8,15 @@ pub(super) use actions::ChallengeAction;
 
 use yew::prelude::*;
 
-use super::{actions::LessonAction, panel::Props, prose::render_prose};
+use super::{actions::LessonAction, panel::Props};
 use crate::{
     drawing::{
         icon::{Glyph, icon},
         memo::AlwaysEqual,
+        prose::render_prose,
     },
-    features::{article::StableHost, sheet::Exercise},
+    features::sheet::Exercise,
+    host::StableHost,
     platform::announce::Announcement,
 };
 use clock::{ChallengeTimer, format_minutes_seconds};

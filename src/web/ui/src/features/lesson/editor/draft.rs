@@ -1,8 +1,11 @@
 //! The text in the lesson editor, which is kept in browser storage. The draft that it last replaced
 //! is kept too, so that opening a file or drafting from a session loses nothing.
 
-use crate::features::lesson::LessonVersion;
-use crate::{features::homework::Answers, host::Host, platform::stored};
+use crate::{
+    features::homework::{Answers, version::LessonVersion},
+    host::Host,
+    platform::stored,
+};
 use session::lesson::LessonSource;
 
 const DRAFT_KEY: &str = "etcdscope.lesson-draft";

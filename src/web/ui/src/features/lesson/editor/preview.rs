@@ -4,8 +4,10 @@ use yew::prelude::*;
 
 use super::{EditorView, Validation};
 use crate::{
-    drawing::icon::{Glyph, icon},
-    features::lesson::prose::render_prose,
+    drawing::{
+        icon::{Glyph, icon},
+        prose::render_prose,
+    },
     i18n::Strings,
 };
 use session::lesson::{Question, Step, Text};

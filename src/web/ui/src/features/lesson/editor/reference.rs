@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::{features::lesson::prose::render_prose, i18n::Strings};
+use crate::{drawing::prose::render_prose, i18n::Strings};
 
 /// Splits the reference's text into sections of `(example, meaning)` rows, each with its heading.
 fn sections(text: &str) -> impl Iterator<Item = (&str, impl Iterator<Item = (&str, &str)>)> {

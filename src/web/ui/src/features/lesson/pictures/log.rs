@@ -9,11 +9,11 @@ use crate::{
     drawing::{
         formatting,
         geometry::{Size, text::elide_middle},
+        labels,
+        measure::use_size,
         spotlight::use_spotlight,
     },
     i18n::Strings,
-    panel::store::labels,
-    platform::measure::use_size,
 };
 use session::{
     lesson::LOG_ENTRIES_SHOWN,

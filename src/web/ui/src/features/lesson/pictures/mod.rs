@@ -17,14 +17,15 @@ use crate::{
     PanelProps,
     drawing::spotlight::Spotlight,
     panel::{
+        cluster::{ClusterPicture, LessonOptions},
         program::{self, Program},
         redis::RedisPanel,
         store::{Store, callouts::LessonPresentation},
-        terminal::{self, Terminal, TerminalLabels},
+        terminal::Terminal,
     },
     platform::browser,
     use_panel_updates,
-    views::learn::cluster::{ClusterPicture, LessonOptions},
+    visible::{self, TerminalLabels},
 };
 use session::{
     PaneData,
@@ -221,7 +222,7 @@ fn use_scroll_to_highlights(props: &Props, current: Option<Picture>) {
         (progress.current_step, is_finished, output, current),
         move |(.., output, _)| {
             if let Some((shell, _)) = output {
-                terminal::activate_shell(&host, shell);
+                visible::activate_shell(&host, shell);
             }
             let shows_output = output.is_some();
             spawn_local(async move {

@@ -6,9 +6,10 @@ use yew::prelude::*;
 use super::log::entry_label_and_tint;
 use crate::{
     PanelProps,
-    drawing::{formatting, geometry::text::elide_middle, spotlight::use_spotlight},
+    drawing::{
+        formatting, geometry::text::elide_middle, labels::tint_class, spotlight::use_spotlight,
+    },
     host::Session,
-    panel::store::labels::tint_class,
 };
 use session::{
     lesson::{Structure, Target},

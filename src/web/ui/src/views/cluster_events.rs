@@ -3,13 +3,15 @@
 
 use yew::prelude::*;
 
-use super::{AnnouncementKind, announce_message};
 use crate::{
-    drawing::formatting::format_seconds,
+    drawing::{formatting::format_seconds, lookup},
     host::{Host, Session, use_host_updates},
     i18n::{Strings, voice::PresentPlayback},
     panel::{decisions, leases, log},
-    platform::browser,
+    platform::{
+        announce::{AnnouncementKind, announce_message},
+        browser,
+    },
     views::banner,
 };
 use session::{
@@ -19,7 +21,7 @@ use session::{
 use units::{Micros, Term};
 
 #[derive(Clone, PartialEq, Properties)]
-pub(super) struct Props {
+pub(crate) struct Props {
     pub host: Host,
     pub words: &'static Strings,
 }
@@ -160,9 +162,7 @@ fn describe_event(host: &Host, event: Event, strings: &'static Strings) -> Strin
         Event::Fault(summary) => strings.language.localize(&*summary),
         Event::Elected(term, leader) => (strings.timeline.elected)(&term.to_string(), name(leader)),
         Event::Leaderless => strings.voice.leaderless.to_owned(),
-        Event::Expired(lease) => {
-            (strings.voice.expired)(&leases::lookup::abbreviate_lease_id(lease, 8))
-        }
+        Event::Expired(lease) => (strings.voice.expired)(&lookup::abbreviate_lease_id(lease, 8)),
         Event::Command(line) => line,
         Event::Decided(record) => {
             // Omit the reason, which the Decisions tab shows.
@@ -180,7 +180,7 @@ fn describe_event(host: &Host, event: Event, strings: &'static Strings) -> Strin
 
 /// Announces changes in the simulation to screen readers. Renders nothing.
 #[component]
-pub(super) fn ClusterEventAnnouncer(props: &Props) -> Html {
+pub(crate) fn ClusterEventAnnouncer(props: &Props) -> Html {
     let host = use_host_updates(&props.host, PaneData::Store);
     let seen = use_mut_ref(|| None::<ObservedState>);
     let strings = props.words;

@@ -15,7 +15,7 @@ use units::{Index, NodeId, Term};
 
 /// Returns the reason that an entry is not committed yet. Returns `None` if it is committed, there
 /// is no leader, or the leader's log doesn't contain it.
-pub(super) fn commit_wait_reason(scene: &Scene, index: Index, term: Term) -> Option<Wait> {
+pub(crate) fn commit_wait_reason(scene: &Scene, index: Index, term: Term) -> Option<Wait> {
     let leader = scene.world().node(leader_index(scene)?)?;
     let own = MemberLog::new(leader).get(index)?;
     (own.term == term).then(|| commit_wait_reason_on_leader(scene, leader, index))?
@@ -57,7 +57,7 @@ fn commit_wait_reason_on_leader(scene: &Scene, leader: &Node, index: Index) -> O
 
 /// Returns the reason that each of the leader's uncommitted entries, up to index `last`, is not
 /// committed yet.
-pub(super) fn commit_wait_reasons(scene: &Scene, leader: Option<&Node>, last: Index) -> Vec<Wait> {
+pub(crate) fn commit_wait_reasons(scene: &Scene, leader: Option<&Node>, last: Index) -> Vec<Wait> {
     let Some(leader) = leader else {
         return Vec::new();
     };

@@ -2,7 +2,7 @@
 //! entry from the moment a member received its request.
 
 use crate::{
-    build_view::{MemberLog, newest_state},
+    analysis::{MemberLog, newest_state},
     requests::exchange::Exchange,
     scene::Scene,
     view::{RequestKey, WaterfallSubject},

@@ -8,12 +8,10 @@ use crate::{
     command::UiCommand,
     drawing::{
         geometry::{Point, circle_dash_array, polygon_points, svg_number},
+        labels,
         svg::{self, centered_rect},
     },
-    panel::{
-        stage::overlay::{Overlay, StageAction},
-        store::labels,
-    },
+    panel::stage::overlay::{Overlay, StageAction},
 };
 use session::{
     lesson::Target,

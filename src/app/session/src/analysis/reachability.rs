@@ -10,13 +10,13 @@ use sim::{DirectedLink, MembershipState, Node, Power, World, normalized_host_por
 const TOTAL_LOSS_PPM: u32 = 1_000_000;
 
 /// A snapshot of which members are running and which links between them are blocked.
-pub(super) struct Connectivity {
+pub(crate) struct Connectivity {
     up: Vec<bool>,
     blocked_links: Vec<(usize, usize)>,
 }
 
 impl Connectivity {
-    pub(super) fn new(world: &World) -> Self {
+    pub(crate) fn new(world: &World) -> Self {
         let is_up =
             |node: &Node| node.power() == Power::Up && node.membership() == MembershipState::Member;
         let is_blocked = |(_, _, link): &(usize, usize, DirectedLink)| {
@@ -33,14 +33,14 @@ impl Connectivity {
         self.up.get(index) == Some(&true)
     }
 
-    pub(super) fn is_link_open(&self, first: usize, second: usize) -> bool {
+    pub(crate) fn is_link_open(&self, first: usize, second: usize) -> bool {
         !self.blocked_links.contains(&(first, second))
             && !self.blocked_links.contains(&(second, first))
     }
 
     /// Returns whether both members are running and the link between them is open in both
     /// directions.
-    pub(super) fn can_communicate(&self, first: usize, second: usize) -> bool {
+    pub(crate) fn can_communicate(&self, first: usize, second: usize) -> bool {
         self.is_up(first) && self.is_up(second) && self.is_link_open(first, second)
     }
 }
@@ -60,7 +60,7 @@ pub(crate) fn can_serve_requests(world: &World, index: usize) -> bool {
 
 /// Returns the next member after `index` that can serve requests, wrapping around, or `None` if no
 /// other member can.
-pub(super) fn next_serving_member(world: &World, index: usize) -> Option<AlternativeMember> {
+pub(crate) fn next_serving_member(world: &World, index: usize) -> Option<AlternativeMember> {
     let members = world.nodes().count();
     let mut others = (1..members).map(|count| (index + count) % members);
     let node = world.node(others.find(|count| can_serve_requests(world, *count))?)?;

@@ -7,11 +7,11 @@ use super::{
     leader_index,
     log::leader_name_in_term,
     reachability,
-    timeline::keep_newest_spans,
     waits::command_wait_reason,
 };
 use crate::{
     Session,
+    analysis::keep_newest_spans,
     commands::watch_with_start_revision,
     scene::{COMMAND_RECORD_CHARS_MAX, CommandRecord, Scene},
     view::{
@@ -157,7 +157,7 @@ fn suggest_other_member(scene: &Scene, shell: &str, run: u64) -> Option<Alternat
 }
 
 /// Determines what happened to a write request. `trail` is the simulator's record of that request.
-pub(super) fn write_outcome(scene: &Scene, trail: &Trail) -> WriteOutcome {
+pub(crate) fn write_outcome(scene: &Scene, trail: &Trail) -> WriteOutcome {
     let asked = describe_request(scene, trail);
     if let Some((term, index)) = trail.entry {
         let revision = trail.revision;
@@ -371,7 +371,7 @@ fn outcome_without_entry(scene: &Scene, trail: &Trail) -> WriteStatus {
 
 /// Returns the uncommitted entries from index `first` on that `member` has dropped, sorted by
 /// index.
-pub(super) fn entries_dropped_by(scene: &Scene, member: usize, first: Index) -> Vec<DroppedEntry> {
+pub(crate) fn entries_dropped_by(scene: &Scene, member: usize, first: Index) -> Vec<DroppedEntry> {
     let own = scene
         .world()
         .dropped_entries()

@@ -8,37 +8,16 @@ use crate::{
     PanelProps,
     command::{InspectorTab, LayoutCommand, UiCommand},
     drawing::{
-        formatting::format_seconds,
-        geometry::text::elide_middle,
+        formatting::{format_seconds, short_command_label},
         icon::{Glyph, icon},
+        lookup,
     },
     follow::{RequestTrace, SelectionAction, TraceTarget},
     i18n::Strings,
-    panel::leases::lookup,
     platform::{announce::Announcement, browser},
 };
 use session::view::RecordKind;
 use units::Revision;
-
-/// The maximum length of a command's label in the bar, in characters.
-const MAX_COMMAND_CHARS: usize = 24;
-
-/// Returns a short label for a command: as many of its arguments as fit, without `etcdctl` and
-/// flags.
-pub fn short_command_label(text: &str) -> String {
-    let line = text.lines().next().unwrap_or_default();
-    let args = line.split_whitespace();
-    let args = args.filter(|arg| !arg.starts_with('-') && *arg != "etcdctl");
-    let mut name = String::new();
-    for arg in args {
-        if !name.is_empty() && name.len() + arg.len() >= MAX_COMMAND_CHARS {
-            break;
-        }
-        name.push_str(if name.is_empty() { "" } else { " " });
-        name.push_str(arg);
-    }
-    elide_middle(&name, MAX_COMMAND_CHARS)
-}
 
 /// Returns a short label for the selected command, log entry, revision or lease.
 fn selected_item_label(target: &TraceTarget, trace: &RequestTrace, strings: &Strings) -> String {
@@ -57,7 +36,7 @@ fn selected_item_label(target: &TraceTarget, trace: &RequestTrace, strings: &Str
 
 /// Returns the breadcrumbs of a request trace as pairs of label and link target. A breadcrumb
 /// without a target is plain text.
-pub fn breadcrumbs(
+pub(crate) fn breadcrumbs(
     target: &TraceTarget,
     trace: &RequestTrace,
     strings: &Strings,
@@ -172,7 +151,7 @@ fn render_breadcrumb(pane: &PanelProps, (name, to): (String, Option<TraceTarget>
 }
 
 /// Describes what the traced request is waiting for, or else its outcome.
-pub fn trace_status(trace: &RequestTrace, strings: &Strings) -> String {
+pub(crate) fn trace_status(trace: &RequestTrace, strings: &Strings) -> String {
     if let Some(waiting) = &trace.waiting {
         return strings.language.localize(waiting);
     }
@@ -192,7 +171,7 @@ pub fn trace_status(trace: &RequestTrace, strings: &Strings) -> String {
 
 /// Renders the breadcrumb bar and its screen reader announcement. The bar appears below the
 /// terminal when the inspector is hidden.
-pub fn trace_bar(pane: &PanelProps) -> Html {
+pub(crate) fn trace_bar(pane: &PanelProps) -> Html {
     let strings = &pane.words.follow;
     let (target, trace) = (&pane.follow.selected, &*pane.follow.trace);
     let is_following = *target != TraceTarget::Nothing;

@@ -14,8 +14,8 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::spawn_local;
 
 use crate::{
-    features::{persistence, share},
-    host::{Host, OpenStatus, PlaybackClock, Session},
+    features::persistence,
+    host::{Host, OpenStatus, PlaybackClock, Session, links},
     platform::file_upload,
 };
 use session::Refusal;
@@ -27,7 +27,11 @@ pub(crate) fn start_from_snapshot(host: &Host, name: &str, file: Bytes) -> Resul
     if supply_file_to_waiting_session(host, &file) {
         return Ok(());
     }
-    let session = Session::from_snapshot(crate::config_from_url(), name, file.clone())?;
+    let session = Session::from_snapshot(
+        crate::host::initial_session::config_from_url(),
+        name,
+        file.clone(),
+    )?;
     host.cache_file(file);
     host.open_user_created_session(session);
     host.set_open_status(OpenStatus::DatabaseCopy);
@@ -53,8 +57,8 @@ fn supply_file_to_waiting_session(host: &Host, file: &Bytes) -> bool {
 }
 
 async fn reopen_link(host: Host, url: Rc<str>) {
-    // `share::open_link` reports errors in a notice.
-    drop(share::open_link(&host, &url).await);
+    // `links::open_link` reports errors in a notice.
+    drop(links::open_link(&host, &url).await);
 }
 
 /// Reads a snapshot file that the user chose or dropped, and resumes the session that needs that

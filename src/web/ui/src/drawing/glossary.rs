@@ -6,11 +6,7 @@
 //! arrow keys, but not with Tab (see `platform::focus::navigation`). Elements hidden from screen
 //! readers have only the attribute, and the legend repeats their terms.
 
-mod popover;
-
 use yew::prelude::*;
-
-pub(crate) use popover::GlossaryPopover;
 
 /// The HTML attribute that names the glossary term an element shows.
 pub const TERM_ATTRIBUTE: &str = "data-explains";

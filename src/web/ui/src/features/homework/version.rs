@@ -22,7 +22,7 @@ impl LessonVersion {
         })
     }
 
-    pub(super) fn current(source: LessonSource) -> Self {
+    pub(crate) fn current(source: LessonSource) -> Self {
         let edition = match &source {
             LessonSource::Course(name) => current_edition(name),
             LessonSource::Own(_) => FIRST_EDITION,
@@ -31,7 +31,7 @@ impl LessonVersion {
     }
 
     /// Returns the version in which the student has begun this lesson as homework.
-    pub(super) fn begun_as_homework(source: &LessonSource) -> Option<Self> {
+    pub(crate) fn begun_as_homework(source: &LessonSource) -> Option<Self> {
         let mut version = Self::current(source.clone());
         while version.edition >= FIRST_EDITION {
             if Answers::load(&version).is_some() {

@@ -1,6 +1,7 @@
 //! The Learn view's cluster diagram: members on a ring, clients next to them, and the messages that
 //! carry writes and votes.
 
+mod commit_animation;
 mod layout;
 mod members;
 mod menu;
@@ -10,22 +11,21 @@ use raft::Role;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::commit_animation::use_commit_animation;
 use crate::{
     PanelProps,
     drawing::{
         geometry::{Size, svg_number},
-        motion::use_animation,
+        measure::use_size,
         spotlight::{Spotlight, use_spotlight},
     },
-    host::Session,
+    host::{Session, motion::use_animation},
     i18n::learn::Learn as Words,
     panel::{
+        cluster::commit_animation::use_commit_animation,
         stage::overlay::{MenuContext, Overlay, StageAction},
-        terminal::TerminalLabels,
     },
-    platform::measure::use_size,
     use_panel_updates,
+    visible::TerminalLabels,
 };
 use layout::Layout;
 use messages::{AnimatedMessage, animate_messages};
@@ -45,11 +45,11 @@ const LOG_TAIL_LEN: u64 = 10;
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct LessonOptions {
     /// Whether the user can click members and links to inject faults.
-    pub(super) is_interactive: bool,
+    pub(crate) is_interactive: bool,
     /// Whether a click on the leader continues the tour instead of opening a menu.
-    pub(super) leader_continues: bool,
+    pub(crate) leader_continues: bool,
     /// Pairs of a shell name and its translated display name.
-    pub(super) client_names: Vec<(String, String)>,
+    pub(crate) client_names: Vec<(String, String)>,
 }
 
 impl LessonOptions {
@@ -77,7 +77,7 @@ impl LessonOptions {
         }
     }
 
-    pub(super) fn client_name(&self, shell: &str) -> String {
+    pub(crate) fn client_name(&self, shell: &str) -> String {
         let known = self.client_names.iter().find(|(name, _)| name == shell);
         known.map_or(shell, |(_, translated)| translated).to_owned()
     }

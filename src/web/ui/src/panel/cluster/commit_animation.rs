@@ -12,7 +12,7 @@ const STORE_REDRAW_DELAY_MS: i32 = 70;
 
 /// Renders the dot, and starts its animation when the revision increases by one during slow motion.
 #[hook]
-pub(super) fn use_commit_animation(host: &Host, revision: u64) -> Html {
+pub(crate) fn use_commit_animation(host: &Host, revision: u64) -> Html {
     let (dot, previous) = (use_node_ref(), use_mut_ref(|| revision));
     let (node, frame) = (dot.clone(), host.animation_frame());
     use_effect_with(revision, move |&revision| {

@@ -8,10 +8,11 @@ use bytes::Bytes;
 use wasm_bindgen_futures::spawn_local;
 
 use crate::{
-    config_from_url,
     host::{Host, Session},
-    parse_new_config,
-    platform::assets,
+    platform::{
+        assets,
+        route::{Param, Route},
+    },
 };
 
 /// The snapshot file that a kubeadm cluster starts from. The Kubernetes lessons use the same one.
@@ -58,4 +59,26 @@ pub(crate) fn load_kubernetes_snapshot(host: &Host) {
             host.replace_session(new_session());
         }
     });
+}
+
+/// Returns the cluster settings from the URL, which uses script syntax: `?members=5` or
+/// `?world=members=5+snapshot-count=10`. Falls back to the tutorial cluster if they are invalid.
+/// The etcd release is the current one unless the URL names another.
+pub(crate) fn config_from_url() -> sim::Config {
+    let members = Route::current()
+        .get(Param::Members)
+        .map(|count| format!("members={count}"));
+    let settings = [members, Route::current().get(Param::World)];
+    let settings: Vec<String> = settings.into_iter().flatten().collect();
+    parse_new_config(&settings.join(" ")).unwrap_or_else(|_| sim::Config::tutorial())
+}
+
+/// Parses the settings of a new cluster from script syntax. If they name no etcd release, the
+/// current one is used. The script parser alone would choose an older release, for compatibility
+/// with old scripts.
+pub(crate) fn parse_new_config(settings: &str) -> Result<sim::Config, String> {
+    session::script::parse_config(&format!(
+        "release={} {settings}",
+        units::Release::default().name()
+    ))
 }

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use crate::{
-    features::{initial_session, presentation},
-    host::{Host, Session, SessionOrigin},
+    features::presentation,
+    host::{Host, Session, SessionOrigin, initial_session},
     platform::route::{Route, Screen},
 };
 use article::ArticleChecker;
@@ -21,7 +21,7 @@ pub(crate) enum Tab {
 }
 
 impl Tab {
-    pub(super) fn as_str(self) -> &'static str {
+    pub(crate) fn as_str(self) -> &'static str {
         match self {
             Self::Tour => "tour",
             Self::Playground => "playground",
@@ -31,7 +31,7 @@ impl Tab {
 
     /// Returns the tab to show. If the user has not selected a tab, this is the tour until they run
     /// a command, and then the playground.
-    pub(super) fn current(host: &Host) -> Self {
+    pub(crate) fn current(host: &Host) -> Self {
         if let Some(tab) = host
             .screen_request()
             .and_then(|request| Self::of(&request.screen))
@@ -64,7 +64,7 @@ impl Tab {
     }
 
     /// Returns the screen that the tab's link opens in another browser tab.
-    pub(super) const fn screen(self) -> Screen {
+    pub(crate) const fn screen(self) -> Screen {
         match self {
             Self::Tour => Screen::Tour { stage: 0 },
             Self::Playground => Screen::Playground,
@@ -104,7 +104,7 @@ fn switch_to_tour(host: &Host) {
     }
 }
 
-pub(super) fn built_in_tour() -> Arc<Lesson> {
+pub(crate) fn built_in_tour() -> Arc<Lesson> {
     Arc::new(parse("tour", TOUR).expect("a test validates the tour"))
 }
 

@@ -12,7 +12,7 @@ type Fields = Vec<(&'static str, String)>;
 
 /// Builds the view model of a packet. A packet with several Raft messages is drawn as the most
 /// significant one.
-pub(super) fn message_view(packet: &Packet) -> Message {
+pub(crate) fn message_view(packet: &Packet) -> Message {
     let (kind, name, term, mut parts) = match &packet.payload {
         Payload::Raft(messages) => {
             let chosen = most_significant_message(messages);

@@ -12,10 +12,10 @@ use crate::{
     drawing::{
         formatting,
         geometry::{Point, elapsed_fraction, round_down_to_quarter, text},
-        motion::AnimationFrame,
+        labels,
         svg::{self, centered_rect},
     },
-    panel::store::labels,
+    host::motion::AnimationFrame,
     platform::browser,
 };
 use session::{

@@ -15,7 +15,7 @@ use session::{
 const PANEL_STATE_KEY: &str = "terminal";
 
 /// Returns the name of the active shell and, in split view, that of the second one.
-pub(super) fn visible_shells(host: &Host) -> (String, Option<String>) {
+pub(crate) fn visible_shells(host: &Host) -> (String, Option<String>) {
     let stored = host.panel_state(PANEL_STATE_KEY);
     let exists = |name: &&str| host.read(|session| session.shell_state(name)).is_some();
     let mut names = stored.lines();
@@ -56,7 +56,7 @@ pub(crate) fn activate_shell(host: &Host, shell: &str) {
     }
 }
 
-pub(super) fn handle_command(host: &Host, command: &UiCommand) -> bool {
+pub(crate) fn handle_command(host: &Host, command: &UiCommand) -> bool {
     match command {
         UiCommand::SelectShell(name) => select_shell(host, name),
         UiCommand::SplitTerminal if visible_shells(host).1.is_none() => toggle_split(host),
@@ -84,7 +84,7 @@ fn select_shell(host: &Host, name: &str) {
 
 /// The second shell is an existing one if possible. If the active shell is busy, the second one must
 /// be free to accept commands.
-pub(super) fn toggle_split(host: &Host) {
+pub(crate) fn toggle_split(host: &Host) {
     let (active, other) = visible_shells(host);
     let is_idle = host.read(|session| session.shell_state(&active)) == Some(ShellState::Idle);
     let is_free = |shell: &Shell| {
@@ -101,7 +101,7 @@ pub(super) fn toggle_split(host: &Host) {
 }
 
 /// Opens a shell and returns its name. A Go shell runs Go code line by line.
-pub(super) fn open_shell(host: &Host, go: bool) -> String {
+pub(crate) fn open_shell(host: &Host, go: bool) -> String {
     if go && go::needs_loading() {
         // Prefetch the Go toolchain, so that the first command does not have to wait for it.
         spawn_local(go::load_runner());
@@ -125,4 +125,13 @@ pub(super) fn open_shell(host: &Host, go: bool) -> String {
         });
     }
     shell_name
+}
+
+/// A Yew context through which the Learn view overrides the terminal's labels.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct TerminalLabels {
+    /// The placeholder text of an empty prompt.
+    pub(crate) placeholder: &'static str,
+    /// Pairs of a shell name and its translated title.
+    pub(crate) shells: Vec<(String, String)>,
 }

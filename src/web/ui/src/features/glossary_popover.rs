@@ -14,11 +14,13 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, HtmlElement, Node};
 use yew::prelude::*;
 
-use super::{FieldTerm, TERM_ATTRIBUTE};
 use crate::{
-    drawing::memo::AlwaysEqual,
+    drawing::{
+        glossary::{FieldTerm, TERM_ATTRIBUTE},
+        memo::AlwaysEqual,
+        popover,
+    },
     i18n::Strings,
-    panel::stage::popover,
     platform::{
         browser,
         focus::{self, closest, navigation, target_element},

@@ -9,9 +9,10 @@ use wasm_bindgen_futures::future_to_promise;
 
 use super::{DEFAULT_SHELL, Host, define_method, reply};
 use crate::{
-    features::{database_copy, share},
-    host::{FRAME_BUDGET_MS, run_benchmark},
-    platform::{browser, file_upload, go, prefs::Prefs},
+    features::{persistence::database_copy, share},
+    host::{FRAME_BUDGET_MS, links, run_benchmark},
+    platform::{browser, file_upload, go},
+    prefs::Prefs,
 };
 use session::{
     MAX_SNAPSHOT_BYTES, Refusal, Report, Session, Status, Ticket,
@@ -162,7 +163,7 @@ pub(super) fn define_link_methods(api: &JsValue, host: &Host) {
     define_method(api, "open", host, |host, url, _| {
         let (host, url) = (host.clone(), url.as_string().unwrap_or_default());
         to_promise(async move {
-            let opened = share::open_link(&host, &url).await;
+            let opened = links::open_link(&host, &url).await;
             let opened = opened.map_err(|error| reply::js_error(&error.to_string()))?;
             match opened {
                 true => Ok(JsValue::UNDEFINED),
@@ -201,8 +202,9 @@ pub(super) fn load_snapshot(host: &Host, file: JsValue, name: &JsValue) -> JsVal
 /// it, the settings come from the URL.
 pub(super) fn reset(host: &Host, world: &JsValue) -> JsValue {
     let session = match world.as_string() {
-        Some(settings) => crate::parse_new_config(&settings).map(Session::with_ready_cluster),
-        None => Ok(crate::features::initial_session::new_session()),
+        Some(settings) => crate::host::initial_session::parse_new_config(&settings)
+            .map(Session::with_ready_cluster),
+        None => Ok(crate::host::initial_session::new_session()),
     };
     let host = host.clone();
     to_promise(async move {

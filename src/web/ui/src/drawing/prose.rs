@@ -21,7 +21,7 @@ pub(crate) fn strip_markup(text: &str) -> String {
 }
 
 /// Renders a command line so that it can wrap after a space, `,` or `=`.
-pub(super) fn render_command_line(text: &str) -> Html {
+pub(crate) fn render_command_line(text: &str) -> Html {
     text.split_inclusive([' ', ',', '='])
         .map(render_code_fragment)
         .collect()
@@ -29,7 +29,7 @@ pub(super) fn render_command_line(text: &str) -> Html {
 
 /// Renders a Go call so that it can wrap after a space or an opening bracket, but never before a
 /// closing one.
-pub(super) fn render_go_call(text: &str) -> Html {
+pub(crate) fn render_go_call(text: &str) -> Html {
     let mut fragments: Vec<String> = Vec::new();
     for part in text.split_inclusive([' ', '(', '{']) {
         match fragments.last_mut() {
