@@ -11,7 +11,7 @@ const packages = createRequire(new URL("scripts/package.json", ROOT));
 const SPARED = {
   "accent-color": "a checkbox has the browser's own colour",
   "animation-timeline": "behind @supports: the tabs' end does not fade",
-  "field-sizing": "src/web/ui/src/panel/terminal/field.rs counts the rows",
+  "field-sizing": "src/web/ui-terminal/src/terminal/field.rs counts the rows",
   "forced-color-adjust": "there are no forced colours where it is missing",
   "overflow-anchor": "nothing is anchored where it is missing",
   "scrollbar-color": "behind @supports, for Firefox alone",

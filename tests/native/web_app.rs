@@ -7,15 +7,15 @@ use etcdscope::{
     session::{Action, Session},
     units::Micros,
 };
-use ui::{
-    host::Host,
+use ui::views::app::{App, Props};
+use ui_base::{
     i18n::Language,
     platform::{
         announce::Verbosity,
         prefs::{Prefs, Theme},
     },
-    views::app::{App, Props},
 };
+use ui_host::host::Host;
 
 /// Renders the web app for `session` in `language`, and returns the HTML.
 fn render_session(session: Session, language: Language) -> String {

@@ -99,7 +99,23 @@ async function named(browser, base) {
   assert.match(texts[0], /Write latency is \d+ ms higher/);
 }
 
+async function earlyCommand(browser, base) {
+  const runAtOnce = () => Object.defineProperty(window, "etcdscope", {
+    configurable: true,
+    set(value) {
+      Object.defineProperty(window, "etcdscope", { value });
+      window.early = Promise.resolve().then(() => value.exec("sleep 6; echo early > note"));
+    },
+  });
+  const visitor = await Visitor.open(browser, base, { query: "&task=slow-17", prepare: (page) => page.addInitScript(runAtOnce) });
+  await visitor.byTestId("task").waitFor();
+  await visitor.page.evaluate(() => window.early);
+  assert.equal((await visitor.exec("cat note")).stdout, "early\n");
+  await visitor.leave();
+}
+
 export const visits = [
+  ["tasks: a command sent while the challenge opens runs in the challenge", earlyCommand],
   ["tasks: drawn, judged, solved and shared, in English", solved("en", {
     wanted: /permanently lost/, handIn: "Submit", missing: /Remaining problems/, giveUp: "Give up and show a solution", shown: /viewed the solution/, open: /Not solved yet/,
     result: "Copy a link to your result", share: "Copy a link to the challenge", again: "Try again", leave: "Leave the challenge", list: "Lessons",

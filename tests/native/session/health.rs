@@ -6,7 +6,7 @@ use etcdscope::session::{
     task::Task,
     view::{ElectionOutlook, Health, MemberCondition},
 };
-use ui::i18n::Language;
+use ui_base::i18n::Language;
 
 use super::*;
 

@@ -6,7 +6,7 @@ use etcdscope::session::{
     Seek,
     view::{DiffKind, RevisionsQuery, diff},
 };
-use ui::panel::revisions::shell_commands;
+use ui_store::revisions::shell_commands;
 
 const NEWEST: Revision = Revision {
     main: u64::MAX,

@@ -1,7 +1,10 @@
 //! Crates depend only on their own layer and on lower ones, and `docs/architecture.md` describes
 //! every crate.
 
-use std::{collections::BTreeMap, fs};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    fs,
+};
 
 use super::repository_root;
 
@@ -79,9 +82,6 @@ fn every_crate_has_a_description_and_is_in_the_architecture_doc() {
     }
 }
 
-/// The modules and root items of the `ui` crate. Each may use only those before it.
-const UI_LAYERS: &str = "name_map platform drawing i18n prefs command host follow PanelProps use_panel_updates panel features views bridge";
-
 /// Returns the first segment of each `crate::` path in a source file, outside of comments.
 fn used_modules(source: &str) -> Vec<String> {
     let code: String = source
@@ -112,7 +112,7 @@ fn used_modules(source: &str) -> Vec<String> {
 }
 
 /// Calls `check` with the path, the top-level module and each used module of a crate's files.
-fn for_each_import(directory: &str, check: impl Fn(&str, &str, &str)) {
+fn for_each_import(directory: &str, mut check: impl FnMut(&str, &str, &str)) {
     let root = repository_root().join(directory);
     let mut pending = vec![root.clone()];
     while let Some(path) = pending.pop() {
@@ -132,19 +132,44 @@ fn for_each_import(directory: &str, check: impl Fn(&str, &str, &str)) {
 }
 
 #[test]
-fn ui_modules_do_not_use_higher_ones() {
-    let layer = |name: &str| {
-        let index = UI_LAYERS.split(' ').position(|layer| layer == name);
-        index.unwrap_or_else(|| panic!("add {name} to UI_LAYERS"))
-    };
-    for_each_import("src/web/ui/src", |path, module, used| {
-        assert!(layer(used) <= layer(module), "{path} uses {used}");
-    });
-}
-
-#[test]
 fn no_session_module_imports_the_view_builders() {
     for_each_import("src/app/session/src", |path, module, used| {
         assert!(used != "build_view" || module == used, "{path} uses {used}");
     });
+}
+
+#[test]
+fn ui_modules_have_no_import_cycles() {
+    for name in read_crate_manifests()
+        .keys()
+        .filter(|name| name.starts_with("ui"))
+    {
+        let mut imports = BTreeSet::new();
+        for_each_import(&format!("src/web/{name}/src"), |_, module, used| {
+            imports.extend((module != used).then(|| (module.to_owned(), used.to_owned())));
+        });
+        // Removes the imports of modules that import nothing. Only cycles survive that.
+        for _ in 0..imports.len() {
+            let importers: Vec<_> = imports.iter().map(|(module, _)| module.clone()).collect();
+            imports.retain(|(_, used)| importers.contains(used));
+        }
+        assert_eq!(imports, BTreeSet::new(), "{name} has an import cycle");
+    }
+}
+
+/// Editing a panel must not rebuild the other panels.
+#[test]
+fn panel_crates_depend_only_on_the_shared_ui_crates() {
+    let crates = read_crate_manifests();
+    let panels = crates
+        .iter()
+        .filter(|(name, _)| name.starts_with("ui-") && *name != "ui-features");
+    for (name, (_, manifest)) in panels {
+        for line in manifest.lines().filter(|line| line.starts_with("ui-")) {
+            assert!(
+                line.starts_with("ui-base") || line.starts_with("ui-host"),
+                "{name}: {line}"
+            );
+        }
+    }
 }

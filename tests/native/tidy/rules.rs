@@ -47,9 +47,9 @@ pub(super) fn find_violations(path: &str, text: &str) -> Vec<String> {
         }
         let is_live = ["status", "alert"].map(|role| format!("role=\"{role}\""));
         let is_live = is_live.iter().any(|role| code.contains(role));
-        if is_live && path.starts_with("src/web/ui/src/") && !code.contains("aria-live=\"off\"") {
+        if is_live && path.starts_with("src/web/ui") && !code.contains("aria-live=\"off\"") {
             found.push(format!(
-                "{path}:{line_number}: `ui::voice` alone says something aloud"
+                "{path}:{line_number}: only `platform::announce` may have live regions"
             ));
         }
         for (name, reason) in BANNED_PREFIXES {

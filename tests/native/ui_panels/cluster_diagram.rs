@@ -7,13 +7,13 @@ use etcdscope::{
     session::view::{self, MessageKind, Power},
     units::{Index, Micros, NodeId, Term},
 };
-use ui::{
+use ui_base::{
     drawing::geometry::stage::{self, message_path_between},
     i18n::Strings,
-    panel::stage::{
-        in_flight, ring,
-        scene::{self, Scene},
-    },
+};
+use ui_cluster::stage::{
+    in_flight, ring,
+    scene::{self, Scene},
 };
 
 use super::{chinese_strings, count_matches, english_strings, render_html};
@@ -99,7 +99,7 @@ fn append_message(id: u64, from: usize, to: usize) -> view::Message {
 }
 
 fn render_cluster_diagram(view: &view::Cluster, strings: &'static Strings) -> String {
-    let layout = stage::lay_out_members(ui::panel::stage::DEFAULT_SIZE, view.members.len());
+    let layout = stage::lay_out_members(ui_cluster::stage::DEFAULT_SIZE, view.members.len());
     render_html(scene::render_scene(&Scene {
         view: Rc::new(view.clone()),
         layout: Rc::new(layout),
@@ -143,7 +143,7 @@ fn down_member_is_labeled_down_and_has_no_timer() {
 #[test]
 fn message_position_follows_its_time_in_flight() {
     let view = sample_cluster();
-    let layout = stage::lay_out_members(ui::panel::stage::DEFAULT_SIZE, 3);
+    let layout = stage::lay_out_members(ui_cluster::stage::DEFAULT_SIZE, 3);
     let html = render_cluster_diagram(&view, english_strings());
     assert!(html.contains("aria-label=\"MsgApp entry 29, infra2 to infra1\""));
     assert!(html.contains("data-testid=\"msg-4127\""));

@@ -1,7 +1,7 @@
 //! Tests for the layout calculations that position members, labels, clients and menus.
 
 use etcdscope::units::Micros;
-use ui::drawing::geometry::{
+use ui_base::drawing::geometry::{
     Point, Rect, Size, elapsed_fraction,
     labels::{self, LabelRequest},
     menu, round_down_to_quarter,

@@ -2,7 +2,7 @@
 //! they link to.
 
 use etcdscope::session::lesson::lesson_summaries;
-use ui::features::glossary::FieldTerm;
+use ui_features::glossary::FieldTerm;
 
 use super::{chinese_strings, english_strings};
 

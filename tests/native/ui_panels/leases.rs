@@ -7,10 +7,8 @@ use etcdscope::{
     session::view,
     units::{LeaseId, Micros},
 };
-use ui::{
-    i18n::Strings,
-    panel::leases::panel::{LeasePanel, use_lease_panel},
-};
+use ui_base::i18n::Strings;
+use ui_store::leases::panel::{LeasePanel, use_lease_panel};
 
 use yew::prelude::*;
 

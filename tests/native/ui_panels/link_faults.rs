@@ -6,20 +6,18 @@ use etcdscope::{
     sim::Delay,
     units::Micros,
 };
-use ui::{
-    drawing::geometry::{
-        Point,
-        cut::{connected_groups, crossed_links},
-        stage::{self, message_path_between},
-    },
-    panel::stage::{
-        cut_gesture::{plan_link_cuts_for_dragged_line, render_cut_preview},
-        link_menu::render_link_menu,
-        message_menu::render_message_menu,
-        node_menu::render_member_menu,
-        overlay::{MenuContext, Overlay},
-        partition_dialog::render_partition_dialog,
-    },
+use ui_base::drawing::geometry::{
+    Point,
+    cut::{connected_groups, crossed_links},
+    stage::{self, message_path_between},
+};
+use ui_cluster::stage::{
+    cut_gesture::{plan_link_cuts_for_dragged_line, render_cut_preview},
+    link_menu::render_link_menu,
+    message_menu::render_message_menu,
+    node_menu::render_member_menu,
+    overlay::{MenuContext, Overlay},
+    partition_dialog::render_partition_dialog,
 };
 use yew::{Callback, Html, NodeRef};
 
@@ -28,7 +26,7 @@ use super::{
 };
 
 fn three_member_layout() -> stage::Layout {
-    stage::lay_out_members(ui::panel::stage::DEFAULT_SIZE, 3)
+    stage::lay_out_members(ui_cluster::stage::DEFAULT_SIZE, 3)
 }
 
 /// Returns the end points of a line that crosses both links of the third member.

@@ -8,16 +8,16 @@ use etcdscope::{
     sim::{Delay, Exit},
     units::{Index, Micros, NodeId},
 };
-use ui::{
+use ui_base::{
     drawing::geometry::{stage, text},
     i18n::Strings,
-    panel::stage::{
-        machine_faults::summarize_machine_faults,
-        machine_menu::machine_menu,
-        node_menu::render_member_menu,
-        overlay::{MenuContext, Overlay},
-        scene::{self, Scene},
-    },
+};
+use ui_cluster::stage::{
+    machine_faults::summarize_machine_faults,
+    machine_menu::machine_menu,
+    node_menu::render_member_menu,
+    overlay::{MenuContext, Overlay},
+    scene::{self, Scene},
 };
 use yew::{Callback, Html, NodeRef};
 
@@ -26,7 +26,7 @@ use super::{
 };
 
 fn render_cluster_diagram(view: &view::Cluster, strings: &'static Strings) -> String {
-    let layout = stage::lay_out_members(ui::panel::stage::DEFAULT_SIZE, view.members.len());
+    let layout = stage::lay_out_members(ui_cluster::stage::DEFAULT_SIZE, view.members.len());
     render_html(scene::render_scene(&Scene {
         view: Rc::new(view.clone()),
         layout: Rc::new(layout),

@@ -16,7 +16,7 @@ mod sample_decisions;
 mod store;
 mod timeline;
 
-use ui::i18n::{Language, Strings};
+use ui_base::i18n::{Language, Strings};
 use yew::prelude::*;
 
 /// Renders a component to an HTML string.

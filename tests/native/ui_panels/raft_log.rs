@@ -8,13 +8,13 @@ use etcdscope::{
     session::view::{self, EntryState, Power, RecordKind},
     units::{Index, Micros, Term},
 };
-use ui::{
+use ui_base::{
     drawing::geometry::log_grid::{ColumnLayout, RowLayout},
     i18n::Strings,
-    panel::log::{
-        self, detail,
-        grid::{self, LogGrid, RowHeader, Scroll},
-    },
+};
+use ui_cluster::log::{
+    self, detail,
+    grid::{self, LogGrid, RowHeader, Scroll},
 };
 
 use super::{chinese_strings, count_matches, english_strings, render_html};

@@ -2,10 +2,8 @@
 //! cluster settings.
 
 use etcdscope::{proof::checkers::Invariant, raft::Rules, session::script};
-use ui::{
-    i18n::{invariants::invariant_statement, rules::rule_source},
-    panel::checks::SETTINGS,
-};
+use ui_base::i18n::{invariants::invariant_statement, rules::rule_source};
+use ui_cluster::checks::SETTINGS;
 
 use super::{chinese_strings, english_strings};
 

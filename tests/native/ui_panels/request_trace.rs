@@ -5,10 +5,8 @@ use etcdscope::{
     session::view::{RecordKind, TypedCommand},
     units::{Index, LeaseId, Revision, Term},
 };
-use ui::{
-    follow::{RequestTrace, TraceTarget},
-    views::trace_bar::breadcrumbs,
-};
+use ui::views::trace_bar::breadcrumbs;
+use ui_host::follow::{RequestTrace, TraceTarget};
 
 use super::{chinese_strings, english_strings};
 

@@ -7,12 +7,10 @@ use etcdscope::{
     session::view,
     units::{Index, LeaseId, Micros, Revision, Term},
 };
-use ui::{
-    follow::{SharedSelection, TraceTarget},
-    panel::revisions::{
-        self,
-        card::{self, KeyValueCard},
-    },
+use ui_host::follow::{SharedSelection, TraceTarget};
+use ui_store::revisions::{
+    self,
+    card::{self, KeyValueCard},
 };
 
 use super::{chinese_strings, count_matches, english_strings, render_html};

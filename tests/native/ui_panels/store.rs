@@ -2,11 +2,8 @@
 
 use bytes::Bytes;
 use etcdscope::session::view::{Ending, KeyVersion, StoreRow, StoreView};
-use ui::{
-    drawing::geometry::Size,
-    i18n::Strings,
-    panel::store::{StoreDiagram, layout::StoreLayout, state::DiagramState},
-};
+use ui_base::{drawing::geometry::Size, i18n::Strings};
+use ui_store::store::{StoreDiagram, layout::StoreLayout, state::DiagramState};
 
 use super::{chinese_strings, count_matches, english_strings, render_html};
 

@@ -7,14 +7,15 @@ use etcdscope::{
     },
     units::{Index, LeaseId, Micros, Term},
 };
-use ui::{
+use ui_base::{
     drawing::geometry::time::{Lane, TimeWindow, visible_lanes},
-    follow::RequestTrace,
     i18n::Strings,
-    panel::timeline::{
-        diagram::TimelineDiagram, diagram::render_diagram, playhead::slider_value_text,
-    },
 };
+use ui_cluster::timeline::{
+    diagram::{TimelineDiagram, render_diagram},
+    playhead::slider_value_text,
+};
+use ui_host::follow::RequestTrace;
 
 use super::{chinese_strings, count_matches, english_strings, render_html};
 

@@ -27,7 +27,7 @@ use data::DataPlan;
 use program::WasmProgram;
 
 /// The end of the name of the function that blocks until the deferred part has loaded
-/// (`src/web/ui/src/platform/rest.rs`).
+/// (`src/web/ui-base/src/platform/rest.rs`).
 const LOADER_FUNCTION: &str = "::platform::rest::need";
 
 /// The minimum size of unused code that is deferred. Deferring costs about 30 bytes. Smaller pieces

@@ -5,75 +5,16 @@
 //! state that belongs to the session: input drafts, panel sizes and selections live here, and
 //! everything else in `Session`.
 //!
-//! **Rules for a panel** (`stage`, `log`, `revisions`, `leases`):
-//!
-//! * Its component takes [`PanelProps`], which has a [`Host`] and the [`i18n::Strings`] of the
-//!   chosen language. `Host` is a pointer with a change stamp. A panel subscribes to its part of
-//!   the session with [`use_panel_updates`]. Panels take turns to be notified
-//!   (`src/web/ui/src/host/notifications.rs`), and each re-renders only when its part has changed.
-//! * It reads through `host.read(|session| session.cluster())` and keeps the returned view model.
-//!   It renders with plain functions from parts of that model to `Html`, one per file. A component
-//!   costs kilobytes of generic code, so use one only to hold state or hooks.
-//! * Only a component has `Props`. A plain function takes arguments, or a struct named after what
-//!   it renders.
-//! * It changes the session through `Host`, by applying an action or running a command such as
-//!   `sim kill infra1`, and never inside `read`.
-//! * To show another panel, tab or shell, it sends a [`command::UiCommand`].
-//! * A view that changes often memoizes its static parts with [`drawing::memo::render_memoized`].
-//! * Anything that moves with virtual time between two changes (messages, timer rings, countdowns)
-//!   registers a [`host::motion::use_animation`] callback. The callback gets the virtual time of
-//!   each animation frame, and sets SVG attributes or `transform` through the CSSOM on its
-//!   `NodeRef`s. Don't use `style=` in `html!`.
-//! * The selection that several panels share lives in [`follow::SharedSelection`]. Each panel
-//!   highlights its own part of the request trace.
-//! * To suggest a command, put it at the prompt with [`platform::browser::replace_field_text`]. No
-//!   panel runs a command that changes the cluster without a user action.
-//! * Only [`platform::focus`] decides where the keyboard focus goes after an action. Buttons don't
-//!   move the focus themselves.
-//! * Compute message times in integer microseconds. Floats belong in `geometry`.
-
-use crate::platform::route::Route;
-use yew::prelude::*;
+//! This crate arranges the panels of the `ui-*` crates. [`ui_host`] states the rules for a panel.
 
 mod bridge;
-pub mod command;
-pub mod drawing;
-pub mod features;
-pub mod follow;
-pub mod host;
-pub mod i18n;
-mod name_map;
-pub mod panel;
-pub mod platform;
-pub mod prefs;
 pub mod views;
-pub mod visible;
 
-use follow::SharedSelection;
-use host::Host;
-use i18n::Strings;
-
-/// The properties that every panel of the web app receives.
-#[derive(Clone, PartialEq, Properties)]
-pub struct PanelProps {
-    /// The handle to the session. It carries a version number, so the properties compare unequal
-    /// when the session has changed.
-    pub host: Host,
-    /// The UI strings in the chosen language.
-    pub words: &'static Strings,
-    /// The selection that all panels share.
-    pub follow: SharedSelection,
-}
-
-/// Returns the panel's properties with the latest host handle for `part`, and rerenders the
-/// component whenever that handle changes.
-#[hook]
-pub fn use_panel_updates(pane: &PanelProps, part: session::PaneData) -> PanelProps {
-    PanelProps {
-        host: host::use_host_updates(&pane.host, part),
-        ..pane.clone()
-    }
-}
+use ui_base::{
+    platform::{self, route::Route},
+    prefs,
+};
+use ui_host::host::{self, Host};
 
 /// Starts the web app and mounts it on the document's body.
 pub fn mount() {
@@ -85,10 +26,10 @@ pub fn mount() {
     prefs.apply_to_document();
     host.request_screen(Route::current().screen(), host::RequestPhase::Waiting);
     bridge::install_api(&host);
-    features::persistence::restore_and_start_autosave(&host);
+    ui_features::persistence::restore_and_start_autosave(&host);
     host::initial_session::load_kubernetes_snapshot(&host);
     if let Some(path) = platform::browser::root_attribute("data-ports") {
-        features::outside::spawn_connection_loop(&host, path);
+        ui_features::outside::spawn_connection_loop(&host, path);
     }
     yew::Renderer::<views::app::App>::with_props(views::app::Props { host, prefs }).render();
 }

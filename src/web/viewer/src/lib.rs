@@ -14,7 +14,7 @@ mod wire;
 /// Starts the dialog when running on the main thread, or the file reader when running in a web
 /// worker.
 pub fn start() {
-    match ui::platform::browser::window() {
+    match ui_base::platform::browser::window() {
         Some(_) => panel::register_global_open_viewer_function(),
         None => reader::serve_requests(),
     }

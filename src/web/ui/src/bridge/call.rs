@@ -8,17 +8,18 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::future_to_promise;
 
 use super::{DEFAULT_SHELL, Host, define_method, reply};
-use crate::{
-    features::{persistence::database_copy, share},
-    host::{FRAME_BUDGET_MS, links, run_benchmark},
-    platform::{browser, file_upload, go},
-    prefs::Prefs,
-};
 use session::{
     MAX_SNAPSHOT_BYTES, Refusal, Report, Session, Status, Ticket,
     commands::{self, ClockCommand},
     link::packed,
 };
+use ui_base::platform::route::Screen;
+use ui_base::{
+    platform::{browser, file_upload, go},
+    prefs::Prefs,
+};
+use ui_features::{persistence::database_copy, share};
+use ui_host::host::{FRAME_BUDGET_MS, links, run_benchmark};
 use units::Micros;
 
 /// The virtual time between checks of whether a command has finished.
@@ -28,6 +29,8 @@ const POLL_STEP: Micros = Micros::from_ms(1);
 const MAX_FAST_FORWARD: Micros = Micros::from_secs(600);
 /// The wall-clock interval between checks of a command that is no longer fast-forwarded.
 const IDLE_POLL_MS: i32 = 50;
+/// How long a command waits for a lesson to download.
+const MAX_OPENING_MS: f64 = 15_000.0;
 
 /// Implements `etcdscope.exec`: runs a command in a shell and returns a promise of the command's
 /// output, exit code and status.
@@ -54,6 +57,7 @@ async fn exec_line(
     line: &str,
     endpoint: Option<&str>,
 ) -> Result<JsValue, JsValue> {
+    wait_for_requested_session(host).await;
     if host.needs_go_download(shell, line) {
         go::load_runner().await;
     }
@@ -62,6 +66,21 @@ async fn exec_line(
             &advance_until_command_result(host, &ticket).await,
         )),
         Err(error) => Err(reply::js_error(&error.to_string())),
+    }
+}
+
+/// Waits while the URL's lesson or challenge is opening, because it will replace the session.
+pub(super) async fn wait_for_requested_session(host: &Host) {
+    let deadline = browser::wall_ms() + MAX_OPENING_MS;
+    let is_opening = || {
+        let screen = host.screen_request().map(|request| request.screen);
+        matches!(
+            screen,
+            Some(Screen::Lesson { .. } | Screen::Homework(_) | Screen::Challenge(_))
+        )
+    };
+    while is_opening() && browser::wall_ms() < deadline {
+        browser::sleep_ms(IDLE_POLL_MS).await;
     }
 }
 
@@ -118,14 +137,16 @@ async fn advance_until_command_result(host: &Host, ticket: &Ticket) -> Report {
 }
 
 /// Advances virtual time until `poll` returns a value. Its argument says whether time has stopped,
-/// because fast-forwarding has ended and the clock is paused.
+/// because fast-forwarding has ended and the clock is paused, or because another session was opened.
 pub(super) async fn advance_until<T>(host: &Host, mut poll: impl FnMut(bool) -> Option<T>) -> T {
     let until = host.now() + MAX_FAST_FORWARD;
+    let session = host.session_id();
     let passing = host.mark_time_as_advancing();
     loop {
         let deadline = browser::wall_ms() + FRAME_BUDGET_MS;
         while browser::wall_ms() < deadline {
-            let is_stalled = host.now() >= until && !host.clock().playing;
+            let is_stalled =
+                host.session_id() != session || (host.now() >= until && !host.clock().playing);
             if let Some(result) = poll(is_stalled) {
                 drop(passing);
                 // During startup, return the result first and leave rendering for later.
@@ -202,9 +223,9 @@ pub(super) fn load_snapshot(host: &Host, file: JsValue, name: &JsValue) -> JsVal
 /// it, the settings come from the URL.
 pub(super) fn reset(host: &Host, world: &JsValue) -> JsValue {
     let session = match world.as_string() {
-        Some(settings) => crate::host::initial_session::parse_new_config(&settings)
+        Some(settings) => ui_host::host::initial_session::parse_new_config(&settings)
             .map(Session::with_ready_cluster),
-        None => Ok(crate::host::initial_session::new_session()),
+        None => Ok(ui_host::host::initial_session::new_session()),
     };
     let host = host.clone();
     to_promise(async move {

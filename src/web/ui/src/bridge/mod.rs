@@ -12,8 +12,9 @@ mod travel;
 use js_sys::{Object, Promise, Reflect};
 use wasm_bindgen::{JsValue, closure::Closure};
 
-use crate::{host::Host, platform::browser};
 use session::Action;
+use ui_base::platform::browser;
+use ui_host::host::Host;
 use units::normalize_text;
 
 /// The shell that commands run in if the caller names none.

@@ -6,12 +6,12 @@ use wasm_bindgen_futures::JsFuture;
 
 use super::{
     DEFAULT_SHELL, Host,
-    call::{advance_until, exec_clock_command, to_promise},
+    call::{advance_until, exec_clock_command, to_promise, wait_for_requested_session},
     reply, set_property,
 };
-use crate::platform::go;
 use article::{Instruction, Mode, Runner};
 use session::{Refusal, Report, Status, Ticket, commands};
+use ui_base::platform::go;
 
 /// The exit code reported for a rejected command line. bash uses the same code for syntax errors.
 const REJECTED_EXIT_CODE: i32 = 2;
@@ -32,6 +32,7 @@ pub(super) fn run_pasted_text(host: &Host, text: &JsValue, options: &JsValue) ->
     let shell = shell.unwrap_or_else(|| DEFAULT_SHELL.to_owned());
     let host = host.clone();
     to_promise(async move {
+        wait_for_requested_session(&host).await;
         let article = host.read_adapter(|adapter, session| adapter.parse(&text, session));
         let mut runner = Runner::new(&article, &shell, Mode::Embed);
         let mut skipped: Vec<&str> = article

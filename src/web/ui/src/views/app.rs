@@ -4,20 +4,22 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::{
-    PanelProps,
-    features::{outside, persistence, presentation, share::render_link_notice},
-    follow::{SelectionAction, SelectionHistory, SharedSelection, TraceTarget},
-    host::{Host, Session, use_host_updates},
+use crate::views::{
+    cluster_events::ClusterEventAnnouncer, learn::Learn, mode::use_mode, router::use_router,
+    shortcuts::use_shortcuts, workbench::Workbench,
+};
+use session::PaneData;
+use ui_base::{
     i18n::Strings,
     platform::{announce, browser, route::Mode},
     prefs::Prefs,
-    views::{
-        cluster_events::ClusterEventAnnouncer, learn::Learn, mode::use_mode, router::use_router,
-        shortcuts::use_shortcuts, workbench::Workbench,
-    },
 };
-use session::PaneData;
+use ui_features::{link_notice::render_link_notice, outside, persistence, presentation};
+use ui_host::{
+    PanelProps,
+    follow::{SelectionAction, SelectionHistory, SharedSelection, TraceTarget},
+    host::{Host, Session, use_host_updates},
+};
 
 /// The properties of the root component.
 #[derive(Clone, PartialEq, Properties)]
@@ -50,7 +52,7 @@ pub fn App(props: &Props) -> Html {
     let switch = |to: Mode| {
         let mode = mode.setter();
         Callback::from(move |_: MouseEvent| {
-            to.save_as_default();
+            super::mode::save_as_default(to);
             mode.set(to);
         })
     };
@@ -61,7 +63,7 @@ pub fn App(props: &Props) -> Html {
     };
     let (pane, stable_pane) = (pane(&host), pane(&props.host));
     let notices = render_notices(&host, &props.host, strings);
-    if mode.shown() == Mode::Workbench {
+    if super::mode::shown_mode(*mode) == Mode::Workbench {
         let on_learn = (!browser::is_in_iframe()).then(|| switch(Mode::Learn));
         return html! {
             <Workbench {pane} {stable_pane} prefs={*prefs} on_prefs={choose} {on_learn}>

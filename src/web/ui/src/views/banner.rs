@@ -2,15 +2,15 @@
 
 use yew::prelude::*;
 
-use crate::{
+use session::{Seek, commands::format_fault};
+use ui_base::{
     drawing::{
         formatting::format_precise_time,
         icon::{Glyph, icon},
     },
-    host::{Action, DeferredAction, Host, Session},
     i18n::Strings,
 };
-use session::{Seek, commands::format_fault};
+use ui_host::host::{Action, DeferredAction, Host, Session};
 use units::Micros;
 
 /// Returns the message that says how far in the past the view is, and what acting there does.

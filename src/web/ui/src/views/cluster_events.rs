@@ -3,21 +3,22 @@
 
 use yew::prelude::*;
 
-use crate::{
-    drawing::{formatting::format_seconds, lookup},
-    host::{Host, Session, use_host_updates},
-    i18n::{Strings, voice::PresentPlayback},
-    panel::{decisions, leases, log},
-    platform::{
-        announce::{AnnouncementKind, announce_message},
-        browser,
-    },
-    views::banner,
-};
+use crate::views::banner;
 use session::{
     PaneData,
     view::{ElectionOutlook, Event, Health},
 };
+use ui_base::{
+    drawing::{formatting::format_seconds, lookup},
+    i18n::{Strings, voice::PresentPlayback},
+    platform::{
+        announce::{AnnouncementKind, announce_message},
+        browser,
+    },
+};
+use ui_cluster::{decisions, log};
+use ui_host::host::{Host, Session, use_host_updates};
+use ui_store::leases;
 use units::{Micros, Term};
 
 #[derive(Clone, PartialEq, Properties)]

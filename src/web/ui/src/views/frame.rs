@@ -5,7 +5,8 @@ use gloo::events::EventListener;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::{
+use crate::views::splitters;
+use ui_base::{
     command::{
         Layout, LayoutCommand, PanelId, PanelLayout, UiCommand, WindowShape, use_command_handler,
     },
@@ -13,7 +14,6 @@ use crate::{
         browser,
         route::{Param, Route},
     },
-    views::splitters,
 };
 
 /// The browser storage key for the panel layout.

@@ -5,6 +5,7 @@ pub mod banner;
 pub mod bar;
 mod cluster_events;
 pub mod frame;
+pub mod inspector;
 pub(crate) mod learn;
 pub(crate) mod mode;
 pub mod panel_switcher;

@@ -2,48 +2,44 @@
 
 use yew::prelude::*;
 
-use crate::{
-    features::{presentation, tab},
-    host::Host,
-    platform::{
-        browser, file_upload,
-        route::{Mode, Param, Route, history},
-    },
+use ui_base::platform::{
+    browser, file_upload,
+    route::{Mode, Param, Route, history},
 };
+use ui_features::{presentation, tab};
+use ui_host::host::Host;
 
 /// The browser storage key for the user's choice of mode. `choice.js` also reads it.
 const MODE_STORAGE_KEY: &str = "etcdscope.mode";
 
-impl Mode {
-    /// Returns the mode to start in. `choice.js` picks it before the first render, from the URL and
-    /// the stored choice.
-    fn initial() -> Self {
-        let chosen = || Self::from_name(&browser::root_attribute("data-mode").unwrap_or_default());
-        history::current_entry()
-            .filter(|_| !presentation::is_on())
-            .map_or_else(chosen, |entry| entry.mode)
-    }
+/// Returns the mode to start in. `choice.js` picks it before the first render, from the URL and
+/// the stored choice.
+fn initial_mode() -> Mode {
+    let chosen = || Mode::from_name(&browser::root_attribute("data-mode").unwrap_or_default());
+    history::current_entry()
+        .filter(|_| !presentation::is_on())
+        .map_or_else(chosen, |entry| entry.mode)
+}
 
-    /// Returns the mode to show when this one is selected. Presentation mode is always the Learn view.
-    pub(crate) fn shown(self) -> Self {
-        if presentation::is_on() {
-            Self::Learn
-        } else {
-            self
-        }
+/// Returns the mode to show when this one is selected. Presentation mode is always the Learn view.
+pub(crate) fn shown_mode(mode: Mode) -> Mode {
+    if presentation::is_on() {
+        Mode::Learn
+    } else {
+        mode
     }
+}
 
-    /// Stores this mode in the browser, so that later page loads start in it.
-    pub(crate) fn save_as_default(self) {
-        browser::storage_set(MODE_STORAGE_KEY, self.as_str());
-    }
+/// Stores this mode in the browser, so that later page loads start in it.
+pub(crate) fn save_as_default(mode: Mode) {
+    browser::storage_set(MODE_STORAGE_KEY, mode.as_str());
 }
 
 /// Returns the current mode. It switches automatically when a dropped file or a newly opened
 /// session, such as a shared link, needs the other view.
 #[hook]
 pub(crate) fn use_mode(host: &Host) -> UseStateHandle<Mode> {
-    let mode = use_state_eq(Mode::initial);
+    let mode = use_state_eq(initial_mode);
     let is_mode_requested = use_memo((), |()| {
         Route::current().has(Param::Mode) && history::current_entry().is_none()
     });
@@ -57,7 +53,7 @@ pub(crate) fn use_mode(host: &Host) -> UseStateHandle<Mode> {
     });
     let setter = mode.setter();
     use_effect_with(
-        (mode.shown(), presentation::is_on()),
+        (shown_mode(*mode), presentation::is_on()),
         move |(mode, is_presenting)| {
             browser::set_root_attribute("data-mode", mode.as_str());
             // Store the mode, because a saved session without a stored mode predates the Learn view and

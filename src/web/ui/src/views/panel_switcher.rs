@@ -6,22 +6,20 @@
 
 use yew::prelude::*;
 
-use crate::{
+use ui_base::{
     command::{LayoutCommand, PanelId},
     drawing::icon::{Glyph, icon},
     i18n::Strings,
 };
 
-impl PanelId {
-    fn label_and_icon(self, strings: &'static Strings) -> (&'static str, Glyph) {
-        match self {
-            Self::Cluster => (strings.app.cluster, Glyph::Hexagon),
-            Self::Log => (strings.app.log, Glyph::Script),
-            Self::Terminal => (strings.terminal.region, Glyph::Prompt),
-            Self::Inspector => (strings.app.inspector, Glyph::Eye),
-            Self::Lesson => (strings.app.lesson, Glyph::Book),
-            Self::Timeline => (strings.app.time, Glyph::Clock),
-        }
+fn label_and_icon(panel: PanelId, strings: &'static Strings) -> (&'static str, Glyph) {
+    match panel {
+        PanelId::Cluster => (strings.app.cluster, Glyph::Hexagon),
+        PanelId::Log => (strings.app.log, Glyph::Script),
+        PanelId::Terminal => (strings.terminal.region, Glyph::Prompt),
+        PanelId::Inspector => (strings.app.inspector, Glyph::Eye),
+        PanelId::Lesson => (strings.app.lesson, Glyph::Book),
+        PanelId::Timeline => (strings.app.time, Glyph::Clock),
     }
 }
 
@@ -33,7 +31,7 @@ pub fn render_panel_switcher(
 ) -> Html {
     let button = |panel: PanelId| {
         let onclick = LayoutCommand::TapPanel(panel).on_click();
-        let (label, glyph) = panel.label_and_icon(strings);
+        let (label, glyph) = label_and_icon(panel, strings);
         let title = match (maximized, shown) {
             (Some(maximized), _) if maximized == panel => strings.app.show_all,
             (None, [only]) if *only == panel => strings.app.show_all,

@@ -2,15 +2,15 @@
 
 use yew::prelude::*;
 
-use crate::{
-    features::{
-        presentation, share,
-        tab::{self, Tab},
-    },
-    host::{Host, RequestPhase, RestoreStatus},
+use ui_base::{
     platform::route::{Mode, Route, Screen, history},
     prefs::Prefs,
 };
+use ui_features::{
+    presentation, share,
+    tab::{self, Tab},
+};
+use ui_host::host::{Host, RequestPhase, RestoreStatus};
 
 #[hook]
 pub(super) fn use_router(host: &Host, mode: &UseStateHandle<Mode>, prefs: Prefs) {
@@ -34,7 +34,7 @@ pub(super) fn use_router(host: &Host, mode: &UseStateHandle<Mode>, prefs: Prefs)
             move || drop(listener)
         });
     }
-    let (host, mode) = (host.clone(), mode.shown());
+    let (host, mode) = (host.clone(), super::mode::shown_mode(**mode));
     use_effect(move || {
         let is_waiting = host
             .screen_request()

@@ -9,17 +9,19 @@ use wasm_bindgen::JsCast;
 use web_sys::{Document, Element};
 use yew::prelude::*;
 
-use crate::{
+use session::Seek;
+use ui_base::{
     command::{LayoutCommand, PanelId, UiCommand, use_command_handler},
-    features::presentation,
-    follow::{SharedSelection, TraceTarget},
-    host::{Host, Session, Speed},
     platform::{
         browser,
         focus::{self, FocusTracker, navigation, use_focus_tracker},
     },
 };
-use session::Seek;
+use ui_features::presentation;
+use ui_host::{
+    follow::{SharedSelection, TraceTarget},
+    host::{Host, Session, Speed},
+};
 
 /// Handles the commands that belong to no panel.
 fn handle_global_command(host: &Host, command: &UiCommand) -> bool {

@@ -11,7 +11,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use crate::{
+use ui_base::{
     command::{Splitter, WindowShape},
     i18n::Strings,
     platform::browser,
@@ -26,43 +26,6 @@ const ARROW_KEY_STEP: f64 = 20.0;
 const COLLAPSE_THRESHOLD: f64 = 50.0;
 /// The maximum size of a resized panel, in thousandths of the container.
 const MAX_PANEL_SIZE: f64 = 850.0;
-
-impl Splitter {
-    const ALL: [Self; 4] = [Self::Lesson, Self::Side, Self::Split, Self::Axis];
-
-    fn css_name(self) -> &'static str {
-        match self {
-            Self::Lesson => "story",
-            Self::Side => "side",
-            Self::Split => "split",
-            Self::Axis => "axis",
-        }
-    }
-
-    /// Returns the name of the CSS custom property that holds the panel size. Each window shape has
-    /// its own property.
-    fn css_property(self, shape: WindowShape) -> String {
-        format!("--{}-{}", shape.as_str(), self.css_name())
-    }
-
-    /// Returns whether the splitter is a vertical line in this window shape.
-    fn is_vertical(self, shape: WindowShape) -> bool {
-        match self {
-            Self::Lesson | Self::Side => true,
-            Self::Split => matches!(
-                shape,
-                WindowShape::Low | WindowShape::Pair | WindowShape::Strip
-            ),
-            Self::Axis => false,
-        }
-    }
-
-    /// Returns whether the splitter resizes the panel before it in the DOM, rather than the one
-    /// after it.
-    fn resizes_previous_panel(self) -> bool {
-        self == Self::Lesson
-    }
-}
 
 /// Resets all panels to their default sizes and clears the saved sizes.
 pub fn reset_all_sizes() {
@@ -84,7 +47,7 @@ fn set_size_property(property: &str, size: Option<f64>) {
     // Errors can be ignored: an unknown property is either rejected by the browser or never read.
     drop(match size {
         Some(size) => {
-            let percent = format!("{}%", crate::drawing::geometry::svg_number(size / 10.0));
+            let percent = format!("{}%", ui_base::drawing::geometry::svg_number(size / 10.0));
             root.style().set_property(property, &percent)
         }
         None => root.style().remove_property(property).map(drop),

@@ -2,23 +2,22 @@
 
 use yew::prelude::*;
 
-use crate::{
-    PanelProps,
-    command::{Layout, LayoutCommand, PanelId, Splitter},
-    features::{lesson::LessonPanel, share::OfflineDialog},
-    panel::{
-        checks::Rules, inspector::Inspector, log::Log, stage::Stage, terminal::Terminal,
-        timeline::Timeline, trace_bar::trace_bar,
-    },
-    prefs::Prefs,
-    views::{
-        bar::Bar,
-        frame::{panel_of_title_bar, use_layout_state},
-        panel_switcher::render_panel_switcher,
-        splitters::{Splitters, render_splitter},
-        status::render_status_bar,
-    },
+use crate::views::{
+    bar::Bar,
+    frame::{panel_of_title_bar, use_layout_state},
+    inspector::Inspector,
+    panel_switcher::render_panel_switcher,
+    splitters::{Splitters, render_splitter},
+    status::render_status_bar,
 };
+use ui_base::{
+    command::{Layout, LayoutCommand, PanelId, Splitter},
+    prefs::Prefs,
+};
+use ui_cluster::{checks::Rules, log::Log, stage::Stage, timeline::Timeline};
+use ui_features::{lesson::LessonPanel, share::OfflineDialog};
+use ui_host::{PanelProps, trace_bar::trace_bar};
+use ui_terminal::terminal::Terminal;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct Props {

@@ -1,7 +1,7 @@
 //! The comparison of two databases: the keys that grew, were added or were removed.
 
 use database::{Comparison, GroupChange, KeyChange, KeyChangeKind, figures, text};
-use ui::i18n::Language;
+use ui_base::i18n::Language;
 use yew::prelude::*;
 
 use super::{

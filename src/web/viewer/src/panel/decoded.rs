@@ -1,7 +1,7 @@
 //! The values of a revealed Secret, decoded from base64.
 
 use database::{DecodedValue, Query, QueryResult};
-use ui::i18n::Language;
+use ui_base::i18n::Language;
 use yew::prelude::*;
 
 use super::{

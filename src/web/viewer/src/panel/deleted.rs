@@ -1,7 +1,7 @@
 //! The "Deleted" tab: deleted keys by namespace and kind, and a button that copies them as YAML.
 
 use database::{DeletedRow, Note, Query, QueryResult, figures};
-use ui::{drawing::prose::render_prose, i18n::Language};
+use ui_base::{drawing::prose::render_prose, i18n::Language};
 use yew::prelude::*;
 
 use super::{

@@ -2,7 +2,7 @@
 
 use database::{Damage, Digest, Report, figures, text};
 use js_sys::Date;
-use ui::{drawing::prose::render_prose, i18n::Language, platform::browser};
+use ui_base::{drawing::prose::render_prose, i18n::Language, platform::browser};
 use yew::prelude::*;
 
 use super::widgets::{CopyButton, copyable_command};

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use database::{Query, QueryResult, Report, figures};
 use js_sys::Reflect;
-use ui::{drawing::prose::render_prose, i18n::Language, platform::browser};
+use ui_base::{drawing::prose::render_prose, i18n::Language, platform::browser};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Blob, Url};

@@ -1,7 +1,7 @@
 //! The summary sentence at the top of a report. The names in it link to the lists below.
 
 use database::{Report, text};
-use ui::i18n::Language;
+use ui_base::i18n::Language;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use database::{LeaseRow, Query, QueryResult, Report, Source, Write, figures};
-use ui::i18n::Language;
+use ui_base::i18n::Language;
 use yew::prelude::*;
 
 use super::{

@@ -27,7 +27,7 @@ use std::{
 };
 
 use js_sys::{Array, Function, Reflect};
-use ui::{i18n::Language, platform::browser};
+use ui_base::{i18n::Language, platform::browser};
 use wasm_bindgen::{JsCast, JsValue, closure::Closure};
 use web_sys::Element;
 use yew::prelude::*;
@@ -118,7 +118,7 @@ pub(crate) fn register_global_open_viewer_function() {
     let show: Closure<dyn Fn(Array, Array)> = Closure::new(move |paths: Array, files: Array| {
         open_count.set(open_count.get() + 1);
         let props = Props {
-            language: ui::prefs::Prefs::load().language,
+            language: ui_base::prefs::Prefs::load().language,
             brought: SelectedFiles {
                 paths: paths.iter().filter_map(|path| path.as_string()).collect(),
                 files,

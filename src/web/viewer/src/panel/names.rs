@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use database::{KeyRow, Query, QueryResult, Sort, figures, text};
 use kubernetes::ObjectName;
-use ui::i18n::Language;
+use ui_base::i18n::Language;
 use yew::prelude::*;
 
 use super::{

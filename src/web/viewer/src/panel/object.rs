@@ -5,7 +5,7 @@ use std::rc::Rc;
 use database::{Note, Query, QueryResult, Version, figures};
 use gloo::events::EventListener;
 use kubernetes::{Change, Hunk, Line};
-use ui::{drawing::prose::render_prose, i18n::Language, platform::browser};
+use ui_base::{drawing::prose::render_prose, i18n::Language, platform::browser};
 use web_sys::Element;
 use yew::prelude::*;
 

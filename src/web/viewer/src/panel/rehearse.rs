@@ -2,7 +2,7 @@
 
 use js_sys::{Function, Promise, Reflect};
 use std::rc::Rc;
-use ui::{i18n::Language, platform::browser};
+use ui_base::{i18n::Language, platform::browser};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::Element;

@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use database::{Report, Sort, figures, text};
-use ui::{
+use ui_base::{
     drawing::{
         icon::{Glyph, icon},
         prose::render_prose,

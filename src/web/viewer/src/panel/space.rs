@@ -1,7 +1,7 @@
 //! The space usage bar, whose segments add up to the file's size, and its legend.
 
 use database::{Report, figures};
-use ui::i18n::Language;
+use ui_base::i18n::Language;
 use yew::prelude::*;
 
 use crate::strings::ViewerText;

@@ -2,7 +2,7 @@
 
 use database::{SNAPSHOT_COMMANDS, SnapshotCommand};
 use js_sys::{Array, Reflect};
-use ui::{
+use ui_base::{
     drawing::prose::render_prose,
     i18n::Language,
     platform::{assets, browser},

@@ -3,7 +3,7 @@
 
 use database::figures;
 use js_sys::Reflect;
-use ui::{i18n::Language, platform::browser};
+use ui_base::{i18n::Language, platform::browser};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{HtmlInputElement, HtmlSelectElement};

@@ -8,7 +8,7 @@ use std::{
 
 use database::{Query, QueryResult};
 use js_sys::{Array, Function, Reflect};
-use ui::platform::browser;
+use ui_base::platform::browser;
 use wasm_bindgen::{JsCast, JsValue, closure::Closure};
 use yew::prelude::*;
 

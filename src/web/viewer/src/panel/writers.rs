@@ -1,7 +1,7 @@
 //! The "Writers" tab: the writes in the file, grouped by `managedFields` manager.
 
 use database::{Query, QueryResult, WriterRow, figures, text};
-use ui::{drawing::prose::render_prose, i18n::Language};
+use ui_base::{drawing::prose::render_prose, i18n::Language};
 use yew::prelude::*;
 
 use super::{

@@ -4,11 +4,8 @@
 
 use yew::prelude::*;
 
-use crate::{
-    host::{Host, motion::use_animation},
-    i18n::Strings,
-    platform::browser,
-};
+use ui_base::{i18n::Strings, platform::browser};
+use ui_host::host::{Host, motion::use_animation};
 use units::Micros;
 
 #[derive(Clone, PartialEq, Properties)]

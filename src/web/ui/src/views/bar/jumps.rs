@@ -3,16 +3,16 @@
 
 use yew::prelude::*;
 
-use crate::{
-    command::UiCommand,
-    drawing::icon::{Glyph, icon},
-    host::{Goal, Host, Session},
-    i18n::Strings,
-};
 use session::{
     Seek,
     view::{Cluster, HeapNode, Landmark},
 };
+use ui_base::{
+    command::UiCommand,
+    drawing::icon::{Glyph, icon},
+    i18n::Strings,
+};
+use ui_host::host::{Goal, Host, Session};
 use units::Micros;
 
 /// The virtual time after which a jump gives up.

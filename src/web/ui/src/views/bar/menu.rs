@@ -5,19 +5,21 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::shortcuts_dialog;
-use crate::{
+use ui_base::{
     command::{LayoutCommand, UiCommand},
     drawing::icon::{Glyph, icon},
-    features::{
-        article::open_dialog,
-        persistence, presentation, save_picture,
-        share::{OFFLINE, switch_session_label},
-    },
-    host::{Host, Session},
     i18n::Strings,
-    panel::{checks, snapshot_viewer, stage::menu::handle_menu_key},
     platform::{announce, browser, route::history},
     prefs::Prefs,
+};
+use ui_cluster::{checks, stage::menu::handle_menu_key};
+use ui_features::{
+    article::open_dialog, link_notice::switch_session_label, persistence, presentation,
+    save_picture, share::OFFLINE,
+};
+use ui_host::{
+    host::{Host, Session},
+    snapshot_viewer,
 };
 
 /// The menu's element ID, which its button uses as the `popovertarget`.

@@ -10,14 +10,6 @@ mod transport;
 
 use yew::prelude::*;
 
-use crate::{
-    command::UiCommand,
-    drawing::icon::{Glyph, icon, logo},
-    features::share::ShareButton,
-    host::{Host, use_host_updates},
-    i18n::Strings,
-    prefs::Prefs,
-};
 use clock::VirtualClock;
 use jumps::render_jump_buttons;
 use menu::render_menu;
@@ -25,6 +17,14 @@ use preferences::render_language_and_theme_buttons;
 use session::PaneData;
 use speed::render_speed_slider;
 use transport::render_playback_buttons;
+use ui_base::{
+    command::UiCommand,
+    drawing::icon::{Glyph, icon, logo},
+    i18n::Strings,
+    prefs::Prefs,
+};
+use ui_features::share::ShareButton;
+use ui_host::host::{Host, use_host_updates};
 
 /// The properties of the top bar.
 #[derive(Clone, PartialEq, Properties)]

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::{
+use ui_base::{
     drawing::icon::{Glyph, icon},
     i18n::{Language, Strings},
     prefs::{Prefs, Theme},

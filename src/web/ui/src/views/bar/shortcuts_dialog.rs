@@ -2,12 +2,12 @@
 
 use yew::prelude::*;
 
-use crate::i18n::Strings;
+use ui_base::i18n::Strings;
 
 /// The dialog's element ID, which buttons use as their `popovertarget`.
 pub const DIALOG_ID: &str = "keyboard-map";
 
-/// The keys of each shortcut, in the same order as their descriptions in [`crate::i18n::menu`].
+/// The keys of each shortcut, in the same order as their descriptions in [`ui_base::i18n::menu`].
 pub const SHORTCUT_KEYS: [&str; 17] = [
     "Space",
     ", .",

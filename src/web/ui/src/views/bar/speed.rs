@@ -4,11 +4,11 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::{
+use ui_base::{
     drawing::glossary::FieldTerm,
-    host::{Host, PlaybackClock, Speed},
     i18n::{Strings, bar::Bar},
 };
+use ui_host::host::{Host, PlaybackClock, Speed};
 
 /// Renders the speed slider and the current speed.
 pub(super) fn render_speed_slider(

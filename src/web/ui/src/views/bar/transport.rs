@@ -3,12 +3,12 @@
 
 use yew::prelude::*;
 
-use crate::{
+use ui_base::{
     command::UiCommand,
     drawing::icon::{Glyph, icon},
-    host::{Host, PlaybackClock, Session},
     i18n::Strings,
 };
+use ui_host::host::{Host, PlaybackClock, Session};
 
 /// Renders the three playback buttons. `playing` is whether virtual time is advancing, either
 /// normally or toward a jump's goal.

@@ -3,12 +3,12 @@
 use yew::prelude::*;
 
 use super::{Props, Tab};
-use crate::{
+use ui_base::{
     drawing::icon::{Glyph, icon, logo},
-    features::{presentation, save_picture},
     platform::route::{Mode, Route, history},
     prefs::{Prefs, Theme},
 };
+use ui_features::{presentation, save_picture};
 
 pub(super) struct Header<'a> {
     pub(super) props: &'a Props,

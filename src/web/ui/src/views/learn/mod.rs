@@ -1,6 +1,6 @@
 //! The Learn view: the store diagram, the cluster diagram and the terminal, with few controls. Next
 //! to them is either the tour's panel or the playground's buttons. The third tab, Lessons, is
-//! implemented in `crate::features::lesson`.
+//! implemented in `ui_features::lesson`.
 
 mod header;
 mod preview;
@@ -12,30 +12,30 @@ use std::{rc::Rc, sync::Arc};
 
 use yew::prelude::*;
 
-use crate::{
-    PanelProps,
+use header::Header;
+use session::lesson::{Guide, Lesson};
+use tour::Tour;
+use ui_base::{
     drawing::memo::AlwaysEqual,
-    features::{
-        glossary_popover::GlossaryPopover,
-        lesson::LessonPanel,
-        tab::{self, Tab, custom_tour_style_lesson},
-    },
-    host::{Host, RequestPhase, Session},
-    panel::{
-        cluster::{ClusterPicture, LessonOptions},
-        store::Store,
-        terminal::Terminal,
-    },
     platform::{
         rest::use_is_fully_loaded,
         route::{Mode, Screen},
     },
     prefs::Prefs,
-    visible::TerminalLabels,
 };
-use header::Header;
-use session::lesson::{Guide, Lesson};
-use tour::Tour;
+use ui_cluster::cluster::{ClusterPicture, LessonOptions};
+use ui_features::{
+    glossary_popover::GlossaryPopover,
+    lesson::LessonPanel,
+    tab::{self, Tab, custom_tour_style_lesson},
+};
+use ui_host::{
+    PanelProps,
+    host::{Host, RequestPhase, Session},
+    visible_shells::TerminalLabels,
+};
+use ui_store::store::Store;
+use ui_terminal::terminal::Terminal;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct Props {

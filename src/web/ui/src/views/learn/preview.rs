@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::{
+use ui_base::{
     drawing::{
         geometry::Point,
         labels::tint_class,

@@ -4,11 +4,11 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::{
+use crate::views::status::render_status_bar;
+use ui_base::drawing::icon::{Glyph, icon};
+use ui_host::{
     PanelProps,
-    drawing::icon::{Glyph, icon},
     host::{PlaybackClock, Seek, Session},
-    views::status::render_status_bar,
 };
 use units::Micros;
 

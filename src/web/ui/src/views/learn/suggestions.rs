@@ -3,9 +3,13 @@
 
 use yew::prelude::*;
 
-use crate::{PanelProps, host::RequestPhase, host::Session, platform::route::Screen};
 use session::view::{Cluster, Power};
 use sim::MembershipState;
+use ui_base::platform::route::Screen;
+use ui_host::{
+    PanelProps,
+    host::{RequestPhase, Session},
+};
 
 /// The values that the playground's write button stores. Each click puts the next one.
 const SAMPLE_VALUES: [&str; 4] = ["world", "etcd", "again", "there"];

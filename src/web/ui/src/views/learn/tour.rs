@@ -9,28 +9,31 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use super::Tab;
-use crate::{
-    PanelProps,
+use session::{
+    FIRST_SHELL, Refusal,
+    lesson::{Guide, Lesson, Stage, StageAction, Target, Text},
+    view::ShellState,
+};
+use ui_base::{
     command::UiCommand,
     drawing::{
         command::render_command,
         icon::{Glyph, icon},
         prose::{render_prose, strip_markup},
     },
-    features::{
-        homework::{Answers, HomeworkBar, version::LessonVersion},
-        lesson::MAIN_BUTTON_ID,
-    },
-    host::{Host, Session, StableHost},
-    panel::{cluster::LessonOptions, store::callouts::LessonPresentation},
     platform::{announce::Announcement, browser, route::Screen},
-    visible,
 };
-use session::{
-    FIRST_SHELL, Refusal,
-    lesson::{Guide, Lesson, Stage, StageAction, Target, Text},
-    view::ShellState,
+use ui_cluster::cluster::LessonOptions;
+use ui_features::{
+    homework::{Answers, HomeworkBar, version::LessonVersion},
+    lesson::MAIN_BUTTON_ID,
 };
+use ui_host::{
+    PanelProps,
+    host::{Host, Session, StableHost},
+    visible_shells,
+};
+use ui_store::store::callouts::LessonPresentation;
 
 pub(super) struct Tour<'a> {
     pub(super) pane: &'a PanelProps,
@@ -332,7 +335,7 @@ pub(super) fn use_tour_terminal(host: &Host, tour: Option<&Tour<'_>>) {
     let shell_host = host.clone();
     use_effect_with(tour.and_then(Tour::secondary_shell), move |shell| {
         if shell_host.guide().is_some() {
-            visible::show_shells(&shell_host, FIRST_SHELL, shell.as_deref());
+            visible_shells::show_shells(&shell_host, FIRST_SHELL, shell.as_deref());
         }
     });
     let host = host.clone();
@@ -358,7 +361,7 @@ pub(super) fn use_tour_terminal(host: &Host, tour: Option<&Tour<'_>>) {
 fn is_enter_at_empty_prompt(host: &Host, event: &KeyboardEvent) -> bool {
     let field = event.target_dyn_into::<HtmlTextAreaElement>();
     let is_empty = field.is_some_and(|field| field.id() == "command" && field.value().is_empty());
-    let state = host.read(|session| session.shell_state(&visible::active_shell_name(host)));
+    let state = host.read(|session| session.shell_state(&visible_shells::active_shell_name(host)));
     event.key() == "Enter"
         && !event.is_composing()
         && is_empty

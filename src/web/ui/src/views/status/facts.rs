@@ -2,14 +2,14 @@
 
 use yew::prelude::*;
 
-use crate::{
+use session::view::{Cluster, Health};
+use ui_base::{
     drawing::{
         glossary::{FieldTerm, render_glossary_term},
         icon::{Glyph, icon},
     },
     i18n::Strings,
 };
-use session::view::{Cluster, Health};
 use units::Micros;
 
 /// Renders the leader, term, revision and quorum, preceded by the time until the next lease

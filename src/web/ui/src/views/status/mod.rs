@@ -10,13 +10,13 @@ mod facts;
 
 use yew::prelude::*;
 
-use crate::{
-    drawing::formatting::{format_countdown, format_millis},
-    host::{Host, Session},
-    i18n::{Strings, status::PlaybackStatus},
-    views::banner::render_fork_and_return_buttons,
-};
+use crate::views::banner::render_fork_and_return_buttons;
 use facts::render_cluster_facts;
+use ui_base::{
+    drawing::formatting::{format_countdown, format_millis},
+    i18n::{Strings, status::PlaybackStatus},
+};
+use ui_host::host::{Host, Session};
 use units::Micros;
 
 /// Returns the clock state to display: live, paused, or viewing the past.

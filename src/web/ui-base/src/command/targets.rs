@@ -1,0 +1,152 @@
+//! The parts of the Workbench that a command can name.
+
+use super::WindowShape;
+
+/// Identifies a Workbench panel that can be shown on its own.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PanelId {
+    /// The diagram of the cluster's members, with their logs if there is space.
+    Cluster,
+    /// The replicated Raft log.
+    Log,
+    Terminal,
+    Inspector,
+    Lesson,
+    Timeline,
+}
+
+impl PanelId {
+    /// All panels, in page order.
+    pub const ALL: [Self; 6] = [
+        Self::Cluster,
+        Self::Log,
+        Self::Terminal,
+        Self::Inspector,
+        Self::Lesson,
+        Self::Timeline,
+    ];
+
+    /// Returns the name of the panel as used in HTML attributes and CSS.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        match self {
+            Self::Cluster => "cluster",
+            Self::Log => "log",
+            Self::Terminal => "terminal",
+            Self::Inspector => "inspector",
+            // External links, pages and tests depend on this name, including in `data-*` attributes
+            // and test IDs. The Redis comparison is called `sides` for the same reason.
+            Self::Lesson => "story",
+            Self::Timeline => "time",
+        }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Splitter {
+    /// The splitter to the right of the lesson panel.
+    Lesson,
+    /// The splitter to the left of the terminal and the inspector.
+    Side,
+    /// The splitter between the terminal and the inspector.
+    Split,
+    /// The splitter above the time axis.
+    Axis,
+}
+
+impl Splitter {
+    pub const ALL: [Self; 4] = [Self::Lesson, Self::Side, Self::Split, Self::Axis];
+
+    pub fn css_name(self) -> &'static str {
+        match self {
+            Self::Lesson => "story",
+            Self::Side => "side",
+            Self::Split => "split",
+            Self::Axis => "axis",
+        }
+    }
+
+    /// Returns the name of the CSS custom property that holds the panel size. Each window shape has
+    /// its own property.
+    pub fn css_property(self, shape: WindowShape) -> String {
+        format!("--{}-{}", shape.as_str(), self.css_name())
+    }
+
+    /// Returns whether the splitter is a vertical line in this window shape.
+    pub fn is_vertical(self, shape: WindowShape) -> bool {
+        match self {
+            Self::Lesson | Self::Side => true,
+            Self::Split => matches!(
+                shape,
+                WindowShape::Low | WindowShape::Pair | WindowShape::Strip
+            ),
+            Self::Axis => false,
+        }
+    }
+
+    /// Returns whether the splitter resizes the panel before it in the DOM, rather than the one
+    /// after it.
+    pub fn resizes_previous_panel(self) -> bool {
+        self == Self::Lesson
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum InspectorTab {
+    /// The store diagram and the history of a key.
+    Revisions,
+    /// The store diagram with the lease heap, and a table of leases.
+    Leases,
+    /// Each watcher's progress along the revision axis.
+    Watchers,
+    /// A member's WAL, in-memory state and database file.
+    Storage,
+    /// The Raft decisions that members made.
+    Decisions,
+    /// The invariant checks and the client history.
+    Checks,
+    /// A request in etcdctl, Go, gRPC and curl form, with its response.
+    Request,
+    /// The Go editor and debugger.
+    Program,
+    /// The comparison of etcd with Redis. Only available if the simulation includes Redis.
+    Redis,
+}
+
+impl InspectorTab {
+    pub const ALL: [Self; 9] = [
+        Self::Redis,
+        Self::Revisions,
+        Self::Leases,
+        Self::Watchers,
+        Self::Storage,
+        Self::Decisions,
+        Self::Request,
+        Self::Checks,
+        Self::Program,
+    ];
+
+    /// Returns the tab that a value of the URL parameter `view` names.
+    pub fn from_view(view: &str) -> Option<Self> {
+        let view = if view == "store" { "revisions" } else { view };
+        Self::ALL
+            .into_iter()
+            .find(|tab| tab.id().strip_prefix("tab-") == Some(view))
+    }
+
+    /// Returns the DOM ID of the tab's button.
+    pub const fn id(self) -> &'static str {
+        match self {
+            Self::Revisions => "tab-revisions",
+            Self::Leases => "tab-leases",
+            Self::Watchers => "tab-watchers",
+            Self::Storage => "tab-storage",
+            Self::Decisions => "tab-decisions",
+            Self::Checks => "tab-checks",
+            Self::Request => "tab-request",
+            Self::Program => "tab-program",
+            // Published URLs use this name.
+            Self::Redis => "tab-sides",
+        }
+    }
+}

@@ -1,0 +1,141 @@
+//! Formats times, countdowns, keys and values for display.
+//!
+//! Times use integer arithmetic and are truncated, so a displayed time is never later than the
+//! actual one.
+
+use crate::drawing::geometry::text::elide_middle;
+use units::Micros;
+
+/// Formats a time in seconds with three decimals: `27.218`.
+pub fn format_seconds(at: Micros) -> String {
+    format!("{}.{:03}", at.as_secs(), at.as_ms() % 1_000)
+}
+
+/// Formats a duration in milliseconds with one decimal: `1.3`.
+pub fn format_millis(span: Micros) -> String {
+    format!("{}.{}", span.as_ms(), span.0 % 1_000 / 100)
+}
+
+/// Formats a countdown in seconds, with one decimal below 100 seconds and none from there on:
+/// `11.7`, `189`.
+pub fn format_countdown(remaining: Micros) -> String {
+    if remaining.as_secs() >= 100 {
+        return remaining.as_secs().to_string();
+    }
+    format!(
+        "{}.{}",
+        remaining.as_secs(),
+        remaining.as_ms() % 1_000 / 100
+    )
+}
+
+/// Formats a key or value for display. Backslashes, unprintable characters and invalid UTF-8 are
+/// escaped, so that different values never produce the same text.
+pub fn escape_bytes(value: &[u8]) -> String {
+    let mut out = String::with_capacity(value.len());
+    for chunk in value.utf8_chunks() {
+        for ch in chunk.valid().chars() {
+            match ch {
+                '\\' => out.push_str("\\\\"),
+                '\n' => out.push_str("\\n"),
+                '\t' => out.push_str("\\t"),
+                '\r' => out.push_str("\\r"),
+                ch if ch.is_control() || is_invisible(ch) => {
+                    for byte in ch.encode_utf8(&mut [0; 4]).bytes() {
+                        out.push_str(&format!("\\x{byte:02x}"));
+                    }
+                }
+                ch => out.push(ch),
+            }
+        }
+        for byte in chunk.invalid() {
+            out.push_str(&format!("\\x{byte:02x}"));
+        }
+    }
+    out
+}
+
+/// Whether a character is invisible, such as a zero-width character or a bidirectional text
+/// control.
+fn is_invisible(ch: char) -> bool {
+    matches!(ch, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}'
+        | '\u{2060}'..='\u{206f}' | '\u{feff}')
+}
+
+/// Formats a key for display like `escape_bytes`, and shows leading and trailing spaces as `␣`.
+pub fn escape_key(key: &[u8]) -> String {
+    let text = escape_bytes(key);
+    let inner = text.trim_matches(' ');
+    let head = text.len() - text.trim_start_matches(' ').len();
+    let tail = text.len() - head - inner.len();
+    format!("{}{inner}{}", "␣".repeat(head), "␣".repeat(tail))
+}
+
+/// Formats at most `max_bytes` of a value for display. Returns the text and the number of bytes
+/// omitted.
+pub fn truncate_and_escape_bytes(value: &[u8], max_bytes: usize) -> (String, usize) {
+    if value.len() <= max_bytes {
+        return (escape_bytes(value), 0);
+    }
+    // Don't cut inside a UTF-8 character.
+    let cut = (max_bytes.saturating_sub(3)..=max_bytes)
+        .rev()
+        .find(|index| value[*index] & 0xc0 != 0x80)
+        .unwrap_or(max_bytes);
+    (escape_bytes(&value[..cut]), value.len() - cut)
+}
+
+/// The maximum length of a command's label, in characters.
+const MAX_COMMAND_CHARS: usize = 24;
+
+/// Returns a short label for a command: as many of its arguments as fit, without `etcdctl` and
+/// flags.
+pub fn short_command_label(text: &str) -> String {
+    let line = text.lines().next().unwrap_or_default();
+    let args = line.split_whitespace();
+    let args = args.filter(|arg| !arg.starts_with('-') && *arg != "etcdctl");
+    let mut name = String::new();
+    for arg in args {
+        if !name.is_empty() && name.len() + arg.len() >= MAX_COMMAND_CHARS {
+            break;
+        }
+        name.push_str(if name.is_empty() { "" } else { " " });
+        name.push_str(arg);
+    }
+    elide_middle(&name, MAX_COMMAND_CHARS)
+}
+
+/// Formats a time in seconds, to a tenth of a millisecond: `15.6995`.
+pub fn format_precise_time(at: Micros) -> String {
+    format!("{}{}", format_seconds(at), at.0 / 100 % 10)
+}
+
+/// Quotes bytes as one shell argument. Uses no quotes if all bytes are safe, single quotes for
+/// printable text that contains none, and `$'…'` escapes otherwise.
+pub fn shell_quote(value: &[u8]) -> String {
+    let is_safe = |byte: &u8| byte.is_ascii_alphanumeric() || b"/._-:=,@%+".contains(byte);
+    match str::from_utf8(value) {
+        Ok(text) if !text.is_empty() && value.iter().all(is_safe) => text.to_owned(),
+        Ok(text) if !text.contains('\'') && escape_bytes(value).replace("\\\\", "\\") == text => {
+            format!("'{text}'")
+        }
+        Ok(_) | Err(_) => ansi_c_quote(value),
+    }
+}
+
+/// Quotes bytes with bash's `$'…'` syntax. Printable text other than single quotes and backslashes
+/// is left unescaped.
+fn ansi_c_quote(value: &[u8]) -> String {
+    let mut out = String::from("$'");
+    for chunk in value.utf8_chunks() {
+        for ch in chunk.valid().chars() {
+            match ch {
+                '\'' => out.push_str("\\'"),
+                ch => out.push_str(&escape_bytes(ch.encode_utf8(&mut [0; 4]).as_bytes())),
+            }
+        }
+        out.push_str(&escape_bytes(chunk.invalid()));
+    }
+    out.push('\'');
+    out
+}

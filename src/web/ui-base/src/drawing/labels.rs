@@ -1,0 +1,230 @@
+//! Shortens keys, values and durations to fit the space that the store diagram has for them.
+
+use crate::{
+    drawing::{
+        formatting,
+        geometry::text::{elide_middle, mono_width},
+    },
+    i18n::store::Store as Words,
+};
+use session::view::{EntryAction, KeyVersion, StoreRow, WatchRow};
+use units::Micros;
+
+/// The maximum number of bytes of a value to format. No row is wide enough for more.
+const MAX_VALUE_BYTES: usize = 240;
+/// The minimum useful length of a shortened label, in characters. A value that would have to be
+/// shortened to this length or less is omitted.
+const MIN_CHARS: usize = 3;
+const TINTS: [&str; 7] = [
+    "tint-cyan",
+    "tint-orange",
+    "tint-pink",
+    "tint-blue",
+    "tint-sand",
+    "tint-violet",
+    "tint-green",
+];
+/// The multiplier of the hash that picks a key's color. It is chosen so that the keys in the
+/// introductory tour and in common examples get different colors.
+const TINT_SEED: u32 = 87;
+
+/// Returns a row's key without the prefix that its parent row already shows.
+pub fn row_name(row: &StoreRow) -> String {
+    let own = row.key.get(row.shown_above..).filter(|own| !own.is_empty());
+    formatting::escape_key(own.unwrap_or(&row.key))
+}
+
+/// Returns a watch's key, followed by an ellipsis if the watch covers a range.
+pub fn watch_key_label(watch: &WatchRow) -> String {
+    let range = if watch.range_end.is_empty() {
+        ""
+    } else {
+        "…"
+    };
+    format!("{}{range}", formatting::escape_key(&watch.key))
+}
+
+/// Returns the indentation of a row's name in pixels, based on its depth and on whether it has a
+/// disclosure arrow.
+pub fn name_indent(row: &StoreRow) -> f64 {
+    row.depth as f64 * 14.0 + if row.prefix.is_some() { 14.0 } else { 0.0 }
+}
+
+/// Returns the width of the key count after a prefix row's name, or 0 for a key row.
+pub fn key_count_width(row: &StoreRow) -> f64 {
+    let digits = row.prefix.as_ref().map(|prefix| prefix.keys.to_string());
+    digits.map_or(0.0, |digits| mono_width(&digits, 12.0) + 8.0)
+}
+
+/// Returns the number of half-width monospace characters that fit into `width` at font size `font`.
+pub fn columns_in_width(width: f64, font: f64) -> usize {
+    (width / mono_width("0", font) + 0.01) as usize
+}
+
+/// Shortens a name to fit `width` by replacing its middle with an ellipsis.
+pub fn shorten_name_to_fit(name: &str, width: f64, font: f64) -> String {
+    elide_middle(name, columns_in_width(width, font).max(MIN_CHARS))
+}
+
+/// Shortens a value to fit `width`. It first drops the prefix that all versions of the key share,
+/// and then truncates the end. Returns `None` if too little would remain.
+pub fn shorten_value_to_fit(
+    value: &KeyVersion,
+    versions: &[KeyVersion],
+    width: f64,
+    font: f64,
+) -> Option<String> {
+    let fits = |text: &str| mono_width(text, font) <= width;
+    let (full_text, omitted) = formatting::truncate_and_escape_bytes(&value.value, MAX_VALUE_BYTES);
+    if omitted == 0 && fits(&full_text) {
+        return Some(full_text);
+    }
+    if columns_in_width(width, font) <= MIN_CHARS {
+        return None;
+    }
+    let shared = common_prefix_len(&value.value, versions);
+    let (rest, omitted) =
+        formatting::truncate_and_escape_bytes(&value.value[shared..], MAX_VALUE_BYTES);
+    let mut text = if shared > 0 {
+        format!("…{rest}")
+    } else {
+        rest
+    };
+    if omitted > 0 || !fits(&text) {
+        let mut used = mono_width("…", font);
+        let fitting = text.chars().take_while(|ch| {
+            used += mono_width(ch.encode_utf8(&mut [0; 4]), font);
+            used <= width
+        });
+        text = fitting.chain(['…']).collect();
+    }
+    Some(text)
+}
+
+/// Returns the length of the prefix that `value` shares with all differing versions, cut back to a
+/// word boundary. Returns 0 if the prefix is too short to be worth an ellipsis.
+fn common_prefix_len(value: &[u8], versions: &[KeyVersion]) -> usize {
+    let common = |other: &KeyVersion| {
+        value
+            .iter()
+            .zip(&other.value)
+            .take_while(|(a, b)| a == b)
+            .count()
+    };
+    let others = versions.iter().filter(|other| other.value != value);
+    let shared = &value[..others.map(common).min().unwrap_or(0)];
+    let separator = shared
+        .iter()
+        .rposition(|byte| byte.is_ascii_punctuation() || *byte == b' ');
+    separator
+        .map(|index| index + 1)
+        .filter(|length| *length > MIN_CHARS)
+        .unwrap_or(0)
+}
+
+/// Returns the CSS class for a key's color. It depends only on the key's first path segment, so it
+/// stays the same when other keys are added or deleted.
+pub fn tint_class(key: &[u8]) -> &'static str {
+    let mut segments = key.split(|byte| *byte == b'/');
+    let first = segments
+        .find(|segment| !segment.is_empty())
+        .unwrap_or_default();
+    let mix = |hash: u32, byte: &u8| hash.wrapping_mul(TINT_SEED).wrapping_add(u32::from(*byte));
+    TINTS[first.iter().fold(0, mix) as usize % TINTS.len()]
+}
+
+/// Formats a duration as whole seconds (up to 120), minutes (below 120) or hours, using the unit
+/// names in `units`. It rounds down, as `etcdctl lease timetolive` does.
+pub fn format_duration(time: Micros, units: [&str; 3]) -> String {
+    match time.as_secs() {
+        seconds @ ..=120 => format!("{seconds} {}", units[0]),
+        seconds @ ..7_200 => format!("{} {}", seconds / 60, units[1]),
+        seconds => format!("{} {}", seconds / 3_600, units[2]),
+    }
+}
+
+/// Returns the verb and the object that label a Raft log entry, such as `put` and `hello`. The
+/// object may be empty.
+pub fn describe_entry(action: &EntryAction, strings: &Words) -> (&'static str, String) {
+    match action {
+        EntryAction::Put { key, .. } => ("put", formatting::escape_key(key)),
+        EntryAction::Delete { key } => ("del", formatting::escape_key(key)),
+        EntryAction::Txn => ("txn", String::new()),
+        EntryAction::Grant { letter, .. } => ("grant", (strings.lease)(letter)),
+        EntryAction::Revoke { letter } | EntryAction::Expire { letter } => {
+            ("revoke", (strings.lease)(letter))
+        }
+        EntryAction::Compact { revision } => ("compact", revision.to_string()),
+        EntryAction::NewLeader => (strings.new_leader, String::new()),
+        EntryAction::Membership => (strings.membership, String::new()),
+        EntryAction::Other => (strings.bookkeeping, String::new()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn fit_first_value(values: &[&'static [u8]], columns: usize) -> Option<String> {
+        let version = |value: &&'static [u8]| KeyVersion {
+            value: (*value).into(),
+            ..KeyVersion::default()
+        };
+        let all: Vec<KeyVersion> = values.iter().map(version).collect();
+        shorten_value_to_fit(
+            &all[0],
+            &all,
+            mono_width("0", 10.0) * columns as f64 + 0.1,
+            10.0,
+        )
+    }
+
+    #[test]
+    fn long_value_drops_common_prefix_before_truncating_its_end() {
+        let versions: [&[u8]; 2] = [br#"{"phase":"Running"}"#, br#"{"phase":"Pending"}"#];
+        assert_eq!(
+            fit_first_value(&versions, 19).as_deref(),
+            Some(r#"{"phase":"Running"}"#)
+        );
+        assert_eq!(
+            fit_first_value(&versions, 12).as_deref(),
+            Some(r#"…Running"}"#)
+        );
+        assert_eq!(fit_first_value(&versions, 6).as_deref(), Some("…Runn…"));
+        assert_eq!(
+            fit_first_value(&versions[..1], 6).as_deref(),
+            Some(r#"{"pha…"#)
+        );
+        assert_eq!(fit_first_value(&versions, 3), None);
+    }
+
+    #[test]
+    fn example_keys_shown_together_get_different_tints() {
+        assert_eq!(tint_class(b"hello"), "tint-blue");
+        assert_eq!(tint_class(b"web/addr"), tint_class(b"/web/state"));
+        for keys in [
+            "hello color web/a",
+            "hello config/a flag/a job/a user/a web/a",
+            "a b c",
+        ] {
+            let mut tints: Vec<_> = keys
+                .split(' ')
+                .map(|key| tint_class(key.as_bytes()))
+                .collect();
+            tints.sort_unstable();
+            assert!(tints.windows(2).all(|pair| pair[0] != pair[1]), "{keys}");
+        }
+    }
+
+    #[test]
+    fn escaped_bytes_and_cjk_values_are_fitted_by_display_width() {
+        assert_eq!(
+            fit_first_value(&[b"\xff\x00"], 8).as_deref(),
+            Some(r"\xff\x00")
+        );
+        assert_eq!(
+            fit_first_value(&["你好世界你好".as_bytes()], 6).as_deref(),
+            Some("你好世…")
+        );
+    }
+}

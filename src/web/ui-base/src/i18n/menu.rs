@@ -1,0 +1,106 @@
+//! The text of the main menu and the keyboard shortcuts dialog.
+
+texts! {
+    pub struct Menu;
+
+    /// The accessible name of the menu and its button.
+    menu: &'static str = "Menu", "菜单";
+
+    /// The label of the menu item that opens the keyboard shortcuts dialog, also used as that
+    /// dialog's title.
+    shortcuts: &'static str = "Keyboard shortcuts", "键盘快捷键";
+
+    /// The label of the toggle for single-key shortcuts. It is followed by `on` or `off`.
+    single_keys: &'static str = "Single-key shortcuts", "单键快捷键";
+
+    on: &'static str = "on", "开";
+
+    off: &'static str = "off", "关";
+
+    /// The menu item that toggles presentation mode, which shows the Learn view at projector size.
+    presentation_mode: &'static str = "Toggle presentation mode", "切换演示模式";
+
+    /// The menu item that opens the snapshot viewer.
+    database: &'static str = "Open an etcd snapshot…", "打开 etcd 快照……";
+
+    save_picture: &'static str = "Save a picture…", "保存图片……";
+    save_picture_failed: &'static str =
+        "Couldn't load the dialog for saving pictures. Check your connection, then reload the page.",
+        "无法加载保存图片的对话框。请检查网络连接，然后重新加载页面。";
+
+    /// The link to the compatibility report.
+    compatibility: &'static str = "Compatibility with etcd", "与 etcd 的兼容性";
+
+    /// The menu item that starts a new session with the given number of members.
+    members: fn(usize) -> String =
+        |count| match count {
+            1 => "New cluster: 1 member".to_owned(),
+            _ => format!("New cluster: {count} members"),
+        },
+        |count| format!("新集群：{count} 个成员");
+
+    reset: &'static str = "New session", "新建会话";
+
+    /// Formats the confirmation question that a "New cluster" or "New session" menu item shows
+    /// after the first click. Takes the number of members, if one was chosen.
+    confirm_new_session: fn(Option<usize>) -> String =
+        |count| match count {
+            None => "Leave this session and start a new one?".to_owned(),
+            Some(1) => "Start a new session with 1 member?".to_owned(),
+            Some(count) => format!("Start a new session with {count} members?"),
+        },
+        |count| match count {
+            None => "离开当前会话并新建会话？".to_owned(),
+            Some(count) => format!("新建 {count} 个成员的会话？"),
+        };
+
+    /// The button that closes a dialog.
+    close: &'static str = "Close", "关闭";
+
+    /// The introduction of the shortcuts dialog.
+    shortcuts_intro: &'static str =
+        "Press F6 to focus a panel, then use these shortcuts. When no panel has focus, your \
+         keystrokes go to the terminal.",
+        "先按 F6 聚焦一个面板，再使用这些快捷键。没有面板获得焦点时，键盘输入会进入终端。";
+
+    /// The description of each shortcut in [`ui::views::bar::shortcuts_dialog::SHORTCUT_KEYS`].
+    keys: [&'static str; 17] =
+        [
+            "Play or pause",
+            "Step back or forward",
+            "Jump to the next commit, election or lease expiry (Shift: previous)",
+            "Slow down or speed up",
+            "Close a dialog, return to the present, or stop following an item",
+            "Focus the command line",
+            "Switch inspector tabs",
+            "Show or hide the lessons",
+            "Focus the next panel (Shift: previous)",
+            "Move between items in a panel (Enter: activate)",
+            "Create a branch at the selected point in time",
+            "On a member: kill, isolate, freeze, or open a new shell",
+            "Cut network links, or heal all links",
+            "On the timeline slider: move by one event (Shift: 100 ms, Ctrl: 1 s)",
+            "On a branch: rename it",
+            "In presentation mode: step back or forward in the lesson",
+            "Show this list",
+        ],
+        [
+            "播放或暂停",
+            "后退一步、前进一步",
+            "跳到下一次提交、选举、租约到期（加 Shift 为上一次）",
+            "减速、加速",
+            "关闭对话框、回到现在或停止追踪",
+            "聚焦命令行",
+            "切换详情标签页",
+            "显示或隐藏课程",
+            "聚焦下一个面板（加 Shift 为上一个）",
+            "在面板内的各项之间移动（按 Enter 执行）",
+            "在选中的时间点新建分支",
+            "选中成员时：杀掉、隔离、冻结、新建终端",
+            "切断链路、恢复所有链路",
+            "选中时间线滑块时：移动一个事件（加 Shift 为 100 毫秒，加 Ctrl 为 1 秒）",
+            "选中分支时：重命名",
+            "演示模式下：后退一步；运行课程的下一条命令，没有则前进一步",
+            "显示本列表",
+        ];
+}

@@ -1,0 +1,110 @@
+//! The app's URL. [`Route`] parses and prints it without a browser. [`history`] is the only Rust
+//! code that reads or changes the address bar.
+
+pub mod history;
+mod param;
+mod screen;
+#[cfg(test)]
+mod tests;
+
+use std::fmt;
+
+pub use param::Param;
+pub use screen::{Mode, Screen};
+
+/// The query string and the fragment of a URL.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Route {
+    /// The `name=value` pairs as written, so that unknown parameters are kept unchanged.
+    pairs: Vec<String>,
+    /// The fragment with its `#`, or an empty string.
+    fragment: String,
+}
+
+fn has_name(pair: &str, param: Param) -> bool {
+    pair.split('=').next() == Some(param.name())
+}
+
+impl Route {
+    /// Parses an absolute or relative URL.
+    pub fn parse(url: &str) -> Self {
+        let (url, fragment) = url.split_at(url.find('#').unwrap_or(url.len()));
+        let query = url.split_once('?').map_or("", |(_, query)| query);
+        Self {
+            pairs: query
+                .split('&')
+                .filter(|pair| !pair.is_empty())
+                .map(str::to_owned)
+                .collect(),
+            fragment: if fragment == "#" { "" } else { fragment }.to_owned(),
+        }
+    }
+
+    pub fn get(&self, param: Param) -> Option<String> {
+        let pair = self.pairs.iter().find(|pair| has_name(pair, param))?;
+        let (_, value) = form_urlencoded::parse(pair.as_bytes()).next()?;
+        Some(value.into_owned())
+    }
+
+    pub fn has(&self, param: Param) -> bool {
+        self.pairs.iter().any(|pair| has_name(pair, param))
+    }
+
+    /// Returns the fragment, including the `#`.
+    pub fn fragment(&self) -> Option<String> {
+        Some(self.fragment.clone()).filter(|fragment| !fragment.is_empty())
+    }
+
+    /// Whether the fragment holds a shared session, even an invalid or truncated one.
+    pub fn has_session(&self) -> bool {
+        !self.fragment.is_empty() && !matches!(session::link::packed(&self.fragment), Ok(None))
+    }
+
+    #[must_use]
+    pub fn with(mut self, param: Param, value: &str) -> Self {
+        let value: String = form_urlencoded::byte_serialize(value.as_bytes()).collect();
+        let pair = format!("{}={value}", param.name());
+        match self.pairs.iter_mut().find(|other| has_name(other, param)) {
+            Some(other) => *other = pair,
+            None => self.pairs.push(pair),
+        }
+        self
+    }
+
+    /// Changes a parameter only if the route has it.
+    #[must_use]
+    pub(crate) fn with_updated(self, param: Param, value: &str) -> Self {
+        if self.has(param) {
+            self.with(param, value)
+        } else {
+            self
+        }
+    }
+
+    #[must_use]
+    pub fn without(mut self, param: Param) -> Self {
+        self.pairs.retain(|pair| !has_name(pair, param));
+        self
+    }
+
+    #[must_use]
+    pub fn without_fragment(mut self) -> Self {
+        self.fragment.clear();
+        self
+    }
+
+    /// Keeps only what carries over to another page, such as the language and cluster settings.
+    #[must_use]
+    pub fn settings(self) -> Self {
+        Param::OF_ONE_PAGE
+            .into_iter()
+            .fold(self.without_fragment(), Self::without)
+    }
+}
+
+impl fmt::Display for Route {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let mark = if self.pairs.is_empty() { "" } else { "?" };
+        write!(f, "{mark}{}{}", self.pairs.join("&"), self.fragment)
+    }
+}

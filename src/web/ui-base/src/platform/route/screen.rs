@@ -1,0 +1,128 @@
+//! The screens that have a URL, and their conversion to and from a [`Route`].
+
+use super::{Param, Route};
+
+/// The two views of a session.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Mode {
+    Learn,
+    Workbench,
+}
+
+impl Mode {
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Learn => "learn",
+            Self::Workbench => "workbench",
+        }
+    }
+
+    pub fn from_name(name: &str) -> Self {
+        if name == "learn" {
+            Self::Learn
+        } else {
+            Self::Workbench
+        }
+    }
+}
+
+/// What the app shows. Stages and steps count from 0 here, and from 1 in a URL.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Screen {
+    /// The first screen of the tour, or the Workbench without a lesson.
+    Start,
+    Tour {
+        stage: usize,
+    },
+    Playground,
+    Catalog,
+    Lesson {
+        name: String,
+        step: Option<usize>,
+    },
+    /// A custom lesson or an article. Its text is in the session, so another tab cannot open it.
+    Custom,
+    Homework(String),
+    Challenge(String),
+    Sheet(String),
+    Error(String),
+    Editor {
+        from_session: bool,
+    },
+}
+
+const CUSTOM: &str = "custom";
+const FROM_SESSION: &str = "session";
+
+impl Screen {
+    /// Whether two screens share a history entry. All steps of a lesson do, so that Back leaves it.
+    pub fn is_same_page(&self, other: &Self) -> bool {
+        match (self, other) {
+            (Self::Start | Self::Tour { .. }, Self::Start | Self::Tour { .. }) => true,
+            (Self::Lesson { name, .. }, Self::Lesson { name: other, .. }) => name == other,
+            _ => self == other,
+        }
+    }
+}
+
+impl Route {
+    /// Parses a number that counts from 1 into an index.
+    pub fn index(&self, param: Param) -> Option<usize> {
+        self.get(param)?.parse::<usize>().ok()?.checked_sub(1)
+    }
+
+    pub fn screen(&self) -> Screen {
+        let lesson = |name: String| match name.as_str() {
+            CUSTOM => Screen::Custom,
+            _ => Screen::Lesson {
+                name,
+                step: self.index(Param::Goto),
+            },
+        };
+        let editor = |value: String| Screen::Editor {
+            from_session: value == FROM_SESSION,
+        };
+        (self.get(Param::Homework).map(Screen::Homework))
+            .or_else(|| self.get(Param::Editor).map(editor))
+            .or_else(|| self.get(Param::Lesson).map(lesson))
+            .or_else(|| self.get(Param::Error).map(Screen::Error))
+            .or_else(|| self.get(Param::Task).map(Screen::Challenge))
+            .or_else(|| self.get(Param::Sheet).map(Screen::Sheet))
+            .or_else(|| self.index(Param::Stage).map(|stage| Screen::Tour { stage }))
+            .unwrap_or_else(|| match self.get(Param::Mode).as_deref() {
+                _ if self.has(Param::Door) || self.has(Param::Submissions) => Screen::Catalog,
+                Some("lessons") => Screen::Catalog,
+                Some("playground") => Screen::Playground,
+                _ => Screen::Start,
+            })
+    }
+
+    /// Returns the route of a screen, with this route's settings.
+    #[must_use]
+    pub fn with_screen(self, mode: Mode, screen: &Screen) -> Self {
+        let route = self.settings().with(Param::Mode, mode.as_str());
+        let number = |index: usize| index.saturating_add(1).to_string();
+        match screen {
+            Screen::Start => route,
+            Screen::Tour { stage } => route.with(Param::Stage, &number(*stage)),
+            Screen::Playground => route.with(Param::Mode, "playground"),
+            Screen::Catalog => route.with(Param::Mode, "lessons"),
+            Screen::Lesson { name, step: None } => route.with(Param::Lesson, name),
+            Screen::Lesson {
+                name,
+                step: Some(step),
+            } => route
+                .with(Param::Lesson, name)
+                .with(Param::Goto, &number(*step)),
+            Screen::Custom => route.with(Param::Lesson, CUSTOM),
+            Screen::Homework(name) => route.with(Param::Homework, name),
+            Screen::Challenge(name) => route.with(Param::Task, name),
+            Screen::Sheet(name) => route.with(Param::Sheet, name),
+            Screen::Error(name) => route.with(Param::Error, name),
+            Screen::Editor { from_session } => route.with(
+                Param::Editor,
+                if *from_session { FROM_SESSION } else { "1" },
+            ),
+        }
+    }
+}

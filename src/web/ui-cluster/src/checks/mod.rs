@@ -1,0 +1,91 @@
+//! The Checks tab: invariants and whether they hold, the linearizability of client operations,
+//! switches that turn off Raft safety rules, cluster settings, and the search for counterexamples.
+//!
+//! While a rule is off, a banner above the app says so in every view. The checker and the search
+//! run in a web worker ([`ui_base::platform::work`]).
+
+mod checker;
+mod clients;
+mod panel;
+mod result;
+mod search;
+mod search_form;
+mod settings;
+mod switches;
+
+use yew::prelude::*;
+
+use checker::use_checker;
+pub use panel::render_checks_panel;
+use result::{CheckResult, render_check_result};
+pub use search::{Search, use_search};
+use session::PaneData;
+pub use settings::SETTINGS;
+use settings::render_settings_form;
+use ui_base::{
+    command::{InspectorTab, LayoutCommand, PanelId},
+    i18n::Strings,
+    platform::{announce::Announcement, browser},
+};
+use ui_host::{PanelProps, host::Host, use_panel_updates};
+
+/// The element ID of the cluster settings dialog, which buttons use as their `popovertarget`.
+pub const SETTINGS_DIALOG_ID: &str = "rules";
+
+/// Opens the Checks tab and brings its rule switches into view.
+pub fn scroll_to_raft_rule_switches() {
+    LayoutCommand::ShowPanel(PanelId::Inspector).send();
+    LayoutCommand::SelectTab(InspectorTab::Checks).send();
+    browser::reveal_when_rendered("#checks-rules .switch".to_owned());
+}
+
+/// Renders the banner that lists the Raft rules that are turned off, with the checker's result.
+fn render_disabled_rules_banner(
+    host: &Host,
+    strings: &'static Strings,
+    disabled_rules: &[&str],
+    result: &CheckResult,
+) -> Html {
+    let message = match disabled_rules {
+        [] => String::new(),
+        rules => (strings.rules.not_etcd)(&rules.join(", ")),
+    };
+    html! {
+        <div class="not-etcd" data-shown={(!disabled_rules.is_empty()).to_string()}>
+            <Announcement first={true} text={message.clone()} />
+            if !disabled_rules.is_empty() {
+                <p role="status" aria-live="off">{ &message }</p>
+                { render_check_result(result, host, strings) }
+                <button type="button" class="button" data-kind="small"
+                    onclick={|_: MouseEvent| scroll_to_raft_rule_switches()}>
+                    { strings.rules.title[0] }
+                </button>
+            }
+        </div>
+    }
+}
+
+/// Renders the banner about disabled Raft rules, and the cluster settings dialog.
+#[component]
+pub fn Rules(pane: &PanelProps) -> Html {
+    let pane = use_panel_updates(pane, PaneData::Log);
+    let (host, strings) = (&pane.host, pane.words);
+    let disabled_rules = host.cluster().rules_off.clone();
+    let result = use_state_eq(CheckResult::default);
+    let _checker = use_checker(host, &result);
+    let chosen = use_state_eq(Vec::new);
+    html! {
+        <>
+            { render_disabled_rules_banner(host, strings, &disabled_rules, &result) }
+            <div class="map rules" id={SETTINGS_DIALOG_ID} popover="auto" role="dialog"
+                aria-label={strings.rules.settings}>
+                <div class="map-head">
+                    <h2>{ strings.rules.settings }</h2>
+                    <button type="button" class="button" popovertarget={SETTINGS_DIALOG_ID}
+                        popovertargetaction="hide">{ strings.menu.close }</button>
+                </div>
+                { render_settings_form(host, strings, &chosen) }
+            </div>
+        </>
+    }
+}

@@ -1,0 +1,142 @@
+//! The form that shows the current cluster's settings and starts a new cluster with different ones.
+
+use wasm_bindgen::JsCast;
+use yew::prelude::*;
+
+use session::{Session, script};
+use ui_base::i18n::Strings;
+use ui_host::host::{Host, OpenStatus, PlaybackClock};
+use units::Release;
+
+/// A cluster setting, as a tuple of its name in scripts, its possible values (default first), and
+/// whether real etcd exposes it. Settings that etcd doesn't expose are options of the Raft library.
+type Setting = (&'static str, &'static [&'static str], bool);
+
+/// The cluster settings that the user can change.
+pub const SETTINGS: &[Setting] = &[
+    ("release", &["3.7", "3.5"], true),
+    ("members", &["3", "1", "5", "7"], true),
+    ("raft", &["etcd", "paper"], false),
+    ("pre-vote", &["true", "false"], true),
+    ("read-only", &["safe", "lease"], false),
+    ("async-storage", &["false", "true"], false),
+    ("forward-proposals", &["true", "false"], false),
+    ("step-down-on-removal", &["false", "true"], false),
+    (
+        "snapshot-count",
+        &["0", "100000", "10000", "100", "10"],
+        true,
+    ),
+    ("kept", &["5000", "100", "10"], true),
+];
+
+/// Returns the current cluster's settings as name-value pairs, in which later pairs override
+/// earlier ones. The first pair is release 3.5, which applies if the formatted configuration names
+/// no release.
+fn current_settings(host: &Host) -> Vec<(String, String)> {
+    let text = host.read(|session| script::format_config(session.world().config(), false));
+    let release = [("release", Release::V3_5.name())];
+    let pairs = text
+        .split_whitespace()
+        .filter_map(|token| token.split_once('='));
+    let pairs = release.into_iter().chain(pairs);
+    pairs
+        .map(|(name, value)| (name.to_owned(), value.to_owned()))
+        .collect()
+}
+
+/// Returns the last value given for the setting `name`.
+fn setting_value<'a>(pairs: &'a [(String, String)], name: &str) -> Option<&'a str> {
+    let mut found = pairs.iter().rev().filter(|(key, _)| key == name);
+    found.next().map(|(_, value)| value.as_str())
+}
+
+fn render_setting(
+    (name, values, can_be_set): Setting,
+    chosen: &UseStateHandle<Vec<(String, String)>>,
+    current: &[(String, String)],
+    strings: &'static Strings,
+) -> Html {
+    let selected_value = setting_value(chosen, name)
+        .or_else(|| setting_value(current, name))
+        .unwrap_or(values[0])
+        .to_owned();
+    let chosen = chosen.clone();
+    let onchange = Callback::from(move |event: Event| {
+        let target = event.target();
+        let select = target.and_then(|target| target.dyn_into::<web_sys::HtmlSelectElement>().ok());
+        if let Some(select) = select {
+            let mut next = (*chosen).clone();
+            next.push((name.to_owned(), select.value()));
+            chosen.set(next);
+        }
+    });
+    let mut all: Vec<&str> = values.to_vec();
+    if !all.contains(&selected_value.as_str()) {
+        all.push(&selected_value);
+    }
+    let option = |value: &str| {
+        let label = if value == "0" {
+            strings.rules.version_default
+        } else {
+            value
+        };
+        html! { <option value={value.to_owned()} selected={value == selected_value}>{ label }</option> }
+    };
+    html! {
+        <li key={name}>
+            <label for={format!("setting-{name}")}>{ (strings.rules.setting_label)(name) }</label>
+            if !can_be_set {
+                <small>{ (strings.rules.library_only_note)(name) }</small>
+            }
+            <select id={format!("setting-{name}")} {onchange}>
+                { for all.into_iter().map(option) }
+            </select>
+        </li>
+    }
+}
+
+/// Starts a new cluster with the current settings, overridden by those in `chosen`.
+fn open_new_cluster(host: &Host, chosen: &[(String, String)]) {
+    let mut all = current_settings(host);
+    all.retain(|(name, _)| setting_value(chosen, name).is_none());
+    for (name, _, _) in SETTINGS {
+        let value = setting_value(chosen, name);
+        all.extend(value.map(|value| ((*name).to_owned(), value.to_owned())));
+    }
+    let assignments: Vec<String> = all
+        .iter()
+        .map(|(name, value)| format!("{name}={value}"))
+        .collect();
+    let config = script::parse_config(&assignments.join(" "));
+    let config = config.expect("the current and selectable settings are all valid");
+    host.open_foreign_session(Session::with_ready_cluster(config));
+    host.set_clock(PlaybackClock::play);
+    host.set_open_status(OpenStatus::CustomSettings);
+}
+
+/// Renders the cluster settings and the button that starts a new cluster with them.
+pub(super) fn render_settings_form(
+    host: &Host,
+    strings: &'static Strings,
+    chosen: &UseStateHandle<Vec<(String, String)>>,
+) -> Html {
+    let current = current_settings(host);
+    let (click_host, changes) = (host.clone(), chosen.clone());
+    let onclick = Callback::from(move |_: MouseEvent| {
+        open_new_cluster(&click_host, &changes);
+        changes.set(Vec::new());
+    });
+    html! {
+        <>
+            <p>{ strings.rules.settings_intro }</p>
+            <ul class="setting-list">
+                { for SETTINGS.iter().map(|known| render_setting(*known, chosen, &current, strings)) }
+            </ul>
+            <button type="button" class="button" data-kind="main" data-act="open-new"
+                popovertarget={super::SETTINGS_DIALOG_ID} popovertargetaction="hide" {onclick}>
+                { strings.rules.open_new }
+            </button>
+        </>
+    }
+}

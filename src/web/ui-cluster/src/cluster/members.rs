@@ -1,0 +1,322 @@
+//! Draws members and the links between them.
+
+use raft::Role;
+use yew::prelude::*;
+
+use super::{ClusterRenderer, messages::is_write};
+use crate::stage::overlay::{Overlay, StageAction};
+use session::{
+    lesson::Target,
+    view::{EntryAction, LogEntry, Member, Power},
+};
+use sim::Delay;
+use ui_base::{
+    command::UiCommand,
+    drawing::{
+        geometry::{Point, circle_dash_array, polygon_points, svg_number},
+        labels,
+        svg::{self, centered_rect},
+    },
+};
+use units::Index;
+
+/// The horizontal distance between entries in the miniature log under a member.
+const ENTRY_PITCH: f64 = 17.0;
+const MAX_ENTRIES_SHOWN: usize = 4;
+
+impl ClusterRenderer<'_> {
+    /// Wraps the SVG of a member or link in a button that opens its fault menu.
+    fn render_menu_button(
+        &self,
+        class: Classes,
+        label: Option<String>,
+        open: Overlay,
+        children: Vec<Html>,
+    ) -> Html {
+        let (member, link) = match open {
+            Overlay::Link(from, to) => (None, Some(format!("{from}-{to}"))),
+            Overlay::Member(index) => (Some(index), None),
+            _ => (None, None),
+        };
+        let is_leader = member.is_some() && member == self.cluster.leader;
+        let continues = is_leader && self.staging.is_some_and(|staging| staging.leader_continues);
+        let on_press = {
+            let on_act = self.on_act.clone();
+            Callback::from(move |()| match continues {
+                true => _ = UiCommand::Continue.send(),
+                false => on_act.emit(StageAction::Open(open)),
+            })
+        };
+        let onclick = on_press.reform(|_| ());
+        let onkeydown = Callback::from(move |event: KeyboardEvent| {
+            if matches!(event.key().as_str(), "Enter" | " ") {
+                event.prevent_default();
+                event.stop_propagation();
+                on_press.emit(());
+            }
+        });
+        let name = |index| self.cluster.member_name(index);
+        let highlight = self
+            .spotlight
+            .data_spot_value(|target| match (target, open) {
+                (Target::Leader, _) => is_leader,
+                (Target::Member(member_name), Overlay::Member(index)) => member_name == name(index),
+                (Target::Link(one, other), Overlay::Link(from, to)) => [from, to]
+                    .iter()
+                    .all(|end| one == name(*end) || other == name(*end)),
+                _ => false,
+            });
+        let is_button = self.staging.is_none_or(|staging| staging.is_interactive);
+        html! {
+            <g {class} role={is_button.then_some("button")} tabindex={is_button.then_some("0")}
+                aria-haspopup={(is_button && !continues).then_some("menu")}
+                aria-label={label.filter(|_| is_button)}
+                data-member={member.map(|index| index.to_string())} data-link={link} data-spot={highlight}
+                data-testid={member.map(|index| format!("node-{}", self.cluster.member_name(index)))}
+                onclick={is_button.then_some(onclick)} {onkeydown}>
+                { for children }
+            </g>
+        }
+    }
+
+    pub(super) fn is_link_cut(&self, a: usize, b: usize) -> bool {
+        let mut links = self
+            .cluster
+            .links
+            .iter()
+            .filter(|link| link.cut_since.is_some());
+        links.any(|link| [link.from, link.to] == [a, b] || [link.to, link.from] == [a, b])
+    }
+
+    /// Returns a label for the link between two members if it loses or delays messages in either
+    /// direction.
+    fn link_fault_label(&self, a: usize, b: usize) -> Option<&'static str> {
+        let links = || {
+            self.cluster
+                .links
+                .iter()
+                .filter(|link| [[a, b], [b, a]].contains(&[link.from, link.to]))
+        };
+        let is_lossy = links().any(|link| link.loss_ppm > 0);
+        let is_slow = links().any(|link| link.delay != Delay::default());
+        is_lossy
+            .then_some(self.words.lossy)
+            .or(is_slow.then_some(self.words.slow))
+    }
+
+    pub(super) fn render_link(&self, a: usize, b: usize) -> Html {
+        let (cluster, is_cut) = (self.cluster, self.is_link_cut(a, b));
+        let is_up = [a, b]
+            .iter()
+            .all(|end| cluster.members[*end].power == Power::Up);
+        let state = match cluster.leader {
+            _ if is_cut => "cut",
+            _ if !is_up => "silent",
+            Some(leader) if leader == a || leader == b => "leading",
+            _ => "idle",
+        };
+        let (from, to) = (self.layout.members[a], self.layout.members[b]);
+        let middle = from.lerp(to, 0.5);
+        let mut parts = vec![
+            svg::line("learn-wire", from, to),
+            svg::circle("learn-link-target", middle, 13.0),
+        ];
+        if is_cut {
+            let radius = self.layout.font_size * 0.75;
+            parts.extend([
+                svg::circle("learn-cut", middle, radius),
+                svg::cross("store-cross", middle, radius * 0.36),
+            ]);
+        }
+        let fault = self.link_fault_label(a, b).filter(|_| !is_cut);
+        if let Some(fault) = fault {
+            parts.push(svg::text("learn-fault middle", middle, 12.0, fault));
+        }
+        let mut label = (self.words.link)(cluster.member_name(a), cluster.member_name(b), is_cut);
+        label.extend(fault.map(|fault| format!(" ({fault})")));
+        self.render_menu_button(
+            classes!("learn-link", state),
+            Some(label),
+            Overlay::Link(a, b),
+            parts,
+        )
+    }
+
+    pub(super) fn render_member(&self, index: usize, member: &Member) -> Html {
+        let (layout, strings) = (self.layout, self.words);
+        let (at, radius, font) = (layout.members[index], layout.radius, layout.font_size);
+        let mut others = (0..self.cluster.members.len())
+            .filter(|other| *other != index)
+            .peekable();
+        let is_isolated =
+            others.peek().is_some() && others.all(|other| self.is_link_cut(index, other));
+        let (class, role) = match (member.power, member.role) {
+            (Power::Down, _) => ("down", strings.down),
+            (Power::Frozen, _) => ("down", strings.frozen),
+            (_, Role::Leader) => ("leader", strings.leader),
+            (_, Role::Candidate) => ("candidate", strings.candidate),
+            _ if member.learner => ("follower", strings.learner),
+            _ => ("follower", strings.follower),
+        };
+        let transform = format!("translate({})", at.to_svg_coords());
+        let mut parts =
+            Vec::from_iter(is_isolated.then(|| svg::circle("learn-wall", at, radius + 13.0)));
+        parts.push(match class {
+            "leader" => html! {
+                <polygon class="learn-shape" points={polygon_points(6, radius + 4.0)} transform={transform.clone()} />
+            },
+            _ => svg::circle("learn-shape", at, radius),
+        });
+        // A follower that hears heartbeats resets its timer every tick or two.
+        if class == "follower"
+            && !is_isolated
+            && member.election_elapsed > 1
+            && member.election_timeout > 0
+        {
+            let waited = f64::from(member.election_elapsed) / f64::from(member.election_timeout);
+            parts.push(html! {
+                <circle class="learn-timer" r={svg_number(radius + 6.0)} stroke-dasharray={circle_dash_array(radius + 6.0, waited)}
+                    transform={format!("{transform} rotate(-90)")} />
+            });
+        }
+        let name = labels::shorten_name_to_fit(&member.name, 2.0 * radius - 4.0, font);
+        parts.extend([
+            svg::text(
+                "learn-name middle",
+                at.translated(0.0, -font * 0.6),
+                font + 1.0,
+                format!("{name} "),
+            ),
+            svg::text(
+                "learn-role middle",
+                at.translated(0.0, font * 0.65),
+                font,
+                role,
+            ),
+        ]);
+        if member.disk.slow != Delay::default() {
+            parts.push(svg::text(
+                "learn-fault",
+                at.translated(radius * 0.8, -radius * 0.85),
+                12.0,
+                strings.slow_disk,
+            ));
+        }
+        self.render_menu_button(
+            classes!("learn-member", class),
+            None,
+            Overlay::Member(index),
+            parts,
+        )
+    }
+
+    fn is_committed(&self, member: usize, entry: &LogEntry) -> bool {
+        let is_down = self.cluster.members[member].power == Power::Down;
+        entry.is_drawn_committed(is_down, &self.logs)
+    }
+
+    /// Returns the latest write in the member's log. Returns `None` if that write is already
+    /// committed and is not a put.
+    pub(super) fn last_write_to_display(&self, member: usize) -> Option<&LogEntry> {
+        let log = self.logs.iter().find(|log| log.member == member)?;
+        let is_worth_showing = |entry: &&LogEntry| {
+            !self.is_committed(member, entry) || matches!(entry.action, EntryAction::Put { .. })
+        };
+        let last = log.entries.iter().rfind(|entry| is_write(entry));
+        last.filter(is_worth_showing)
+    }
+
+    /// Renders the area under a member: its latest write and any entries it dropped. The playground
+    /// also shows the end of its log.
+    pub(super) fn render_member_log(&self, index: usize, member: &Member) -> Html {
+        let (font, at) = (
+            self.layout.font_size,
+            self.layout.members[index].translated(0.0, self.layout.radius + 5.0),
+        );
+        let write = self.last_write_to_display(index);
+        let mut parts = Vec::from_iter(write.map(|entry| {
+            self.render_boxed_entry_label(entry, at, self.is_committed(index, entry))
+        }));
+        let entries = self
+            .logs
+            .iter()
+            .find(|log| log.member == index)
+            .map_or(&[][..], |log| &log.entries);
+        let entries = &entries[entries.len().saturating_sub(MAX_ENTRIES_SHOWN)..];
+        let first = entries.first().map(|entry| entry.index).unwrap_or_default();
+        let first_dropped = if self.staging.is_some() {
+            Index::default()
+        } else {
+            first
+        };
+        let dropped = self
+            .pane
+            .host
+            .read(|session| session.dropped_entries(index, first_dropped));
+        let row = at.translated(0.0, font * 1.9);
+        if self.staging.is_some() {
+            let has_room = row.y + font / 2.0 <= self.layout.size.h;
+            let text = dropped
+                .last()
+                .filter(|_| has_room)
+                .map(|entry| entry.asked.trim_start_matches("etcdctl ").to_owned());
+            parts.extend(text.map(|text| svg::text("learn-dropped middle", row, font, text)));
+            return svg::group("learn-below", parts);
+        }
+        let entry_position = |index: u64| {
+            let offset = (index - first.0) as f64 - (entries.len() as f64 - 1.0) / 2.0;
+            row.translated(offset * ENTRY_PITCH + 14.0, 0.0)
+        };
+        parts.push(svg::text(
+            "learn-role end",
+            entry_position(first.0).translated(-11.0, 0.0),
+            12.0,
+            self.words.log,
+        ));
+        let tagged = |kind: &str, index: u64, title: String, shape: Html| {
+            html! { <g data-testid={format!("{kind}-{}-{index}", member.name)}><title>{ title }</title>{ shape }</g> }
+        };
+        for entry in entries {
+            let (at, class) = (
+                entry_position(entry.index.0),
+                if entry.is_committed {
+                    "store-entry"
+                } else {
+                    "store-entry uncommitted"
+                },
+            );
+            let (label, tint) = self.entry_label_and_tint(entry);
+            let shape = svg::group(
+                tint,
+                vec![svg::rect(
+                    class,
+                    centered_rect(at.x - 7.0, at.x + 7.0, at.y, 11.0),
+                    3.0,
+                )],
+            );
+            parts.push(tagged(
+                "entry",
+                entry.index.0,
+                (self.words.log_entry)(entry.index.0, &label),
+                shape,
+            ));
+        }
+        for entry in dropped {
+            let at: Point = entry_position(entry.index.0).translated(6.0, -5.0);
+            let shape = svg::group(
+                "",
+                vec![
+                    svg::circle("learn-cut", at, 5.0),
+                    svg::cross("store-cross", at, 1.8),
+                ],
+            );
+            parts.push(tagged(
+                "dropped",
+                entry.index.0,
+                (self.words.dropped)(&entry.asked),
+                shape,
+            ));
+        }
+        svg::group("learn-below", parts)
+    }
+}

@@ -1,0 +1,69 @@
+//! The short context menus for a member and a link. They list only the faults and repairs that
+//! currently apply.
+
+use yew::prelude::*;
+
+use crate::stage::{
+    menu::{MenuItem, render_menu, render_menu_item},
+    node_menu::{MemberAction, MemberState},
+    overlay::{MenuContext, Overlay, StageAction},
+};
+use session::view::Cluster;
+
+pub(super) fn render_fault_menu(
+    context: &MenuContext<'_>,
+    cluster: &Cluster,
+    is_cut: impl Fn(usize, usize) -> bool,
+) -> Html {
+    let strings = &context.strings.learn;
+    let entry = |deed: &'static str, label: &str, act| {
+        render_menu_item(
+            context,
+            MenuItem {
+                action_id: deed,
+                label: label.to_owned(),
+                ..MenuItem::default()
+            },
+            act,
+        )
+    };
+    match context.open {
+        Overlay::Member(index) => {
+            let state = MemberState::from_view(cluster, index);
+            let actions = [
+                MemberAction::Kill,
+                MemberAction::Restart,
+                MemberAction::Freeze,
+                MemberAction::Thaw,
+                MemberAction::Isolate,
+                MemberAction::Heal,
+            ];
+            let all = actions.into_iter().zip(strings.member_actions);
+            let possible =
+                all.filter(|(deed, _)| deed.disabled_reason(state, context.strings).is_none());
+            let items = possible.map(|(deed, label)| {
+                entry(deed.keyword(), label, deed.to_stage_action(cluster, index))
+            });
+            render_menu(
+                context,
+                (context.strings.stage.actions)(cluster.member_name(index)),
+                items.collect(),
+            )
+        }
+        Overlay::Link(a, b) => {
+            let (is_cut, a, b) = (is_cut(a, b), cluster.member_name(a), cluster.member_name(b));
+            let (verb, label) = if is_cut {
+                ("heal", strings.repair_link)
+            } else {
+                ("cut", strings.cut_link)
+            };
+            let item = entry(
+                verb,
+                label,
+                StageAction::RunCommands(vec![format!("sim {verb} {a} {b}")]),
+            );
+            render_menu(context, (strings.link)(a, b, is_cut), item)
+        }
+        _ => Html::default(),
+    }
+}

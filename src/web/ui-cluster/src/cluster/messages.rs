@@ -1,0 +1,414 @@
+//! Draws the clients and the messages in flight in the cluster diagram.
+
+use wasm_bindgen::JsCast;
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::{
+    ClusterRenderer,
+    layout::{COMPACT_WIDTH, is_phone_sized},
+};
+use session::{
+    FIRST_SHELL,
+    view::{ClientActor, ClientContent, EntryAction, LogEntry, Message, MessageKind, Power},
+};
+use ui_base::{
+    drawing::{
+        formatting,
+        geometry::{Point, elapsed_fraction, round_down_to_quarter, text},
+        labels,
+        svg::{self, centered_rect},
+    },
+    platform::browser,
+};
+use ui_host::host::motion::AnimationFrame;
+use units::Micros;
+
+const ORIGIN: Point = Point::new(0.0, 0.0);
+/// The number of heartbeats that one moving dot represents. Ten heartbeats a second are too many to
+/// follow.
+const HEARTBEATS_PER_DOT: u64 = 10;
+
+/// An SVG shape that moves from one point to another as simulated time passes.
+pub(super) struct AnimatedMessage {
+    pub(super) path: FlightPath,
+    /// The message's SVG, centered on the origin.
+    pub(super) drawing: Html,
+    pub(super) test_id: Option<String>,
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct FlightPath {
+    ends: (Point, Point),
+    timing: Timing,
+}
+
+#[derive(Clone, Copy)]
+enum Timing {
+    Once(Micros, Micros),
+    Repeats(Micros),
+}
+
+/// Whether the entry is a write by a client, or by the leader for an expired lease, rather than
+/// cluster bookkeeping.
+pub(super) fn is_write(entry: &LogEntry) -> bool {
+    !matches!(
+        entry.action,
+        EntryAction::NewLeader | EntryAction::Membership | EntryAction::Other
+    )
+}
+
+/// Moves each message element to its position for this animation frame. Returns `None` if an
+/// element is missing.
+pub(super) fn animate_messages(
+    drawing: &Element,
+    paths: &[FlightPath],
+    frame: &AnimationFrame,
+) -> Option<()> {
+    let elements = drawing.query_selector_all(".learn-message").ok()?;
+    for (index, path) in (0..).zip(paths) {
+        let fraction = match path.timing {
+            Timing::Once(sent, arrives) => elapsed_fraction(sent, arrives, frame.now),
+            Timing::Repeats(period) => (frame.now.0 % period.0) as f64 / period.0 as f64,
+        };
+        let at = path.ends.0.lerp(
+            path.ends.1,
+            if frame.reduced_motion {
+                round_down_to_quarter(fraction)
+            } else {
+                fraction
+            },
+        );
+        let element: Element = elements.get(index)?.dyn_into().ok()?;
+        browser::set_attribute_if_changed(
+            &element,
+            "transform",
+            &format!("translate({})", at.to_svg_coords()),
+        );
+    }
+    Some(())
+}
+
+impl ClusterRenderer<'_> {
+    fn label_for_put(&self, key: &[u8], value: &[u8]) -> String {
+        let max_chars = if self.layout.members.len() > 3 && self.layout.size.w < 500.0 {
+            5
+        } else {
+            9
+        };
+        let value = text::elide_middle(
+            &formatting::truncate_and_escape_bytes(value, 40).0,
+            max_chars - 1,
+        );
+        if is_phone_sized(self.layout.size) {
+            return value;
+        }
+        format!(
+            "{} = {value}",
+            text::elide_middle(&formatting::escape_key(key), max_chars)
+        )
+    }
+
+    /// Returns the label of a log entry and the CSS class that colors it.
+    pub(super) fn entry_label_and_tint(&self, entry: &LogEntry) -> (String, &'static str) {
+        if let EntryAction::Put { key, value } = &entry.action {
+            return (self.label_for_put(key, value), labels::tint_class(key));
+        }
+        let (verb, object) = labels::describe_entry(&entry.action, &self.pane.words.store);
+        (
+            text::elide_middle(format!("{verb} {object}").trim_end(), 16),
+            "tint-none",
+        )
+    }
+
+    /// Renders a boxed label, with a dashed outline until the entry is committed. The box is
+    /// shifted to stay inside the diagram.
+    fn render_boxed_label(
+        &self,
+        (label, tint): (String, &'static str),
+        at: Point,
+        is_committed: bool,
+    ) -> Html {
+        let font = self.layout.font_size;
+        let half = text::mono_width(&label, font) / 2.0 + 6.0;
+        let x = if at == ORIGIN {
+            0.0
+        } else {
+            at.x.min(self.layout.size.w - half - 2.0).max(half + 2.0)
+        };
+        let class = if is_committed {
+            "store-entry"
+        } else {
+            "store-entry uncommitted"
+        };
+        let label = svg::text("store-entry-text middle", Point::new(x, at.y), font, label);
+        svg::group(
+            tint,
+            vec![
+                svg::rect(
+                    class,
+                    centered_rect(x - half, x + half, at.y, font + 9.0),
+                    6.0,
+                ),
+                label,
+            ],
+        )
+    }
+
+    pub(super) fn render_boxed_entry_label(
+        &self,
+        entry: &LogEntry,
+        at: Point,
+        is_committed: bool,
+    ) -> Html {
+        self.render_boxed_label(self.entry_label_and_tint(entry), at, is_committed)
+    }
+
+    fn render_rounded_label(&self, class: &'static str, label: &str) -> Html {
+        let font = self.layout.font_size;
+        let half = text::sans_width(label, font) / 2.0 + 9.0;
+        let label = svg::text("middle", ORIGIN, font, label.to_owned());
+        svg::group(
+            class,
+            vec![
+                svg::rect("", centered_rect(-half, half, 0.0, font + 10.0), font),
+                label,
+            ],
+        )
+    }
+
+    /// Returns the endpoints of the line between two members, inset so that it doesn't overlap
+    /// their shapes.
+    fn link_endpoints(&self, from: usize, to: usize) -> (Point, Point) {
+        let (from, to) = (self.layout.members[from], self.layout.members[to]);
+        let inset = (self.layout.radius / from.distance(to).max(1.0)).min(0.4);
+        (from.lerp(to, inset), from.lerp(to, 1.0 - inset))
+    }
+
+    fn animation_for_peer_message(&self, message: &Message) -> Option<AnimatedMessage> {
+        let log = self.logs.iter().find(|log| log.member == message.from);
+        let mut entries = log.into_iter().flat_map(|log| &log.entries);
+        let write = entries
+            .rfind(|entry| is_write(entry) && message.carries_entry((entry.index, entry.term)));
+        let drawing = match (message.kind, write) {
+            (MessageKind::Append, Some(entry)) => {
+                self.render_boxed_entry_label(entry, ORIGIN, entry.is_committed)
+            }
+            _ if message.lost.is_some() => return None,
+            (MessageKind::Vote, _)
+                if self.staging.is_some() && self.layout.size.w < COMPACT_WIDTH =>
+            {
+                self.render_rounded_label("learn-vote", self.words.short_vote_request)
+            }
+            (MessageKind::Vote, _) => {
+                self.render_rounded_label("learn-vote", self.words.vote_request)
+            }
+            (MessageKind::VoteResponse, _) => {
+                let mut fields = message.parts.iter().flat_map(|part| &part.fields);
+                let is_rejected = fields
+                    .any(|(name, value)| name.eq_ignore_ascii_case("reject") && value == "true");
+                self.render_rounded_label(
+                    "learn-vote",
+                    self.words.vote_answers[usize::from(is_rejected)],
+                )
+            }
+            (MessageKind::PreVote | MessageKind::PreVoteResponse, _) => {
+                svg::circle("learn-ballot", ORIGIN, 4.0)
+            }
+            (MessageKind::Heartbeat | MessageKind::HeartbeatResponse, _) => return None,
+            (MessageKind::AppendResponse, _)
+                if self
+                    .last_write_to_display(message.from)
+                    .is_some_and(|entry| !entry.is_committed) =>
+            {
+                self.render_rounded_label("learn-reply", self.words.saved)
+            }
+            _ => svg::circle("learn-pulse", ORIGIN, 4.0),
+        };
+        let (from, to) = self.link_endpoints(message.from, message.to);
+        let held_at = message
+            .held
+            .map(|held| elapsed_fraction(message.sent, message.arrives, held));
+        let ends = match (message.lost, held_at) {
+            (Some(_), _) => return None,
+            (_, Some(fraction)) => (from.lerp(to, fraction), from.lerp(to, fraction)),
+            _ => (from, to),
+        };
+        let path = FlightPath {
+            ends,
+            timing: Timing::Once(message.sent, message.arrives),
+        };
+        Some(AnimatedMessage {
+            path,
+            drawing,
+            test_id: Some(format!("msg-{}", message.id)),
+        })
+    }
+
+    /// Returns a moving dot for each link on which a follower is receiving heartbeats from its
+    /// leader.
+    fn heartbeat_dots(&self) -> Vec<AnimatedMessage> {
+        let members = &self.cluster.members;
+        let flight = |(index, member): (usize, &session::view::Member)| {
+            let leader = member
+                .leader
+                .filter(|leader| *leader != index && !self.is_link_cut(index, *leader))?;
+            let is_receiving = member.power == Power::Up && members[leader].heartbeat_at.is_some();
+            let period = Micros((member.tick.0 * HEARTBEATS_PER_DOT).max(1));
+            is_receiving.then(|| AnimatedMessage {
+                path: FlightPath {
+                    ends: self.link_endpoints(leader, index),
+                    timing: Timing::Repeats(period),
+                },
+                drawing: svg::circle("learn-pulse heartbeat", ORIGIN, self.layout.font_size * 0.3),
+                test_id: None,
+            })
+        };
+        members.iter().enumerate().filter_map(flight).collect()
+    }
+
+    fn client_label(&self, actor: &ClientActor) -> String {
+        match self.staging {
+            _ if actor.shell == FIRST_SHELL => self.words.you.to_owned(),
+            Some(staging) => staging.client_name(&actor.shell),
+            None => text::elide_middle(&self.pane.words.shell_name(&actor.shell), 12),
+        }
+    }
+
+    fn client_half_width(&self, actor: &ClientActor) -> f64 {
+        (text::sans_width(&self.client_label(actor), self.layout.font_size + 1.0) / 2.0 + 9.0)
+            .max(24.0)
+    }
+
+    pub(super) fn client_positions(&self) -> Vec<Point> {
+        let members: Vec<_> = self.actors.iter().map(|actor| actor.member).collect();
+        let half_widths: Vec<_> = self
+            .actors
+            .iter()
+            .map(|actor| self.client_half_width(actor))
+            .collect();
+        self.layout.client_positions(&members, &half_widths)
+    }
+
+    pub(super) fn render_client(&self, actor: &ClientActor, at: Point) -> Html {
+        let (font, half) = (self.layout.font_size, self.client_half_width(actor));
+        let has_crashed =
+            actor.is_interrupted && self.staging.is_some() && actor.shell != FIRST_SHELL;
+        let is_cut_off = actor
+            .member
+            .is_some_and(|member| self.cluster.members[member].power != Power::Up);
+        let class = match actor.is_busy {
+            _ if has_crashed => "learn-client down",
+            _ if is_cut_off => "learn-client silent",
+            true => "learn-client busy",
+            false => "learn-client",
+        };
+        let member = actor
+            .member
+            .and_then(|member| self.layout.members.get(member));
+        let mut parts = Vec::from_iter(
+            member
+                .filter(|_| !has_crashed)
+                .map(|to| svg::line("learn-wire", at, *to)),
+        );
+        parts.extend([
+            svg::rect(
+                "learn-shape",
+                centered_rect(at.x - half, at.x + half, at.y, font + 15.0),
+                8.0,
+            ),
+            svg::text(
+                "learn-name middle",
+                at,
+                font + 1.0,
+                self.client_label(actor),
+            ),
+        ]);
+        let note = match has_crashed {
+            true => Some(self.words.crashed),
+            false => actor.has_timed_out.then_some(self.words.timed_out),
+        };
+        let below = Point::new(at.x.max(font * 3.0), at.y + font * 1.9);
+        parts.extend(note.map(|note| svg::text("learn-trouble middle", below, font, note)));
+        svg::group(class, parts)
+    }
+
+    fn render_client_message(&self, content: &ClientContent) -> Html {
+        match content {
+            ClientContent::Put { key, value } => self.render_boxed_label(
+                (self.label_for_put(key, value), labels::tint_class(key)),
+                ORIGIN,
+                false,
+            ),
+            ClientContent::Request(Some(name)) => self.render_rounded_label("learn-request", name),
+            ClientContent::Request(None) => svg::circle("learn-pulse", ORIGIN, 4.0),
+            ClientContent::Response { is_error: false } => {
+                self.render_rounded_label("learn-reply", "OK")
+            }
+            ClientContent::Response { is_error: true } => {
+                self.render_rounded_label("learn-error", "Error")
+            }
+            ClientContent::Events {
+                key,
+                is_delete,
+                count,
+            } => {
+                let verb = if *is_delete { "DELETE" } else { "PUT" };
+                let object = if *count > 1 {
+                    format!("×{count}")
+                } else {
+                    text::elide_middle(&formatting::escape_key(key), 10)
+                };
+                self.render_boxed_label(
+                    (format!("{verb} {object}"), labels::tint_class(key)),
+                    ORIGIN,
+                    true,
+                )
+            }
+        }
+    }
+
+    /// Returns all messages to animate. `send_time_of` maps the arrival time of a client message to
+    /// the time it was sent.
+    pub(super) fn messages_in_flight(
+        &self,
+        client_positions: &[Point],
+        send_time_of: &mut dyn FnMut(Micros) -> Micros,
+    ) -> Vec<AnimatedMessage> {
+        let frame = self.pane.host.animation_frame();
+        // At full speed a message lives for less than a frame, and would only flicker.
+        if frame.is_fast() {
+            return if frame.reduced_motion {
+                Vec::new()
+            } else {
+                self.heartbeat_dots()
+            };
+        }
+        let messages = self.cluster.messages.iter();
+        let mut flights: Vec<AnimatedMessage> = messages
+            .filter_map(|message| self.animation_for_peer_message(message))
+            .collect();
+        for (actor, at) in self.actors.iter().zip(client_positions) {
+            let Some(member) = actor
+                .member
+                .and_then(|member| self.layout.members.get(member))
+            else {
+                continue;
+            };
+            let near = member.lerp(*at, self.layout.radius / member.distance(*at).max(1.0));
+            flights.extend(actor.messages.iter().map(|message| AnimatedMessage {
+                path: FlightPath {
+                    ends: if message.content.is_request() {
+                        (*at, near)
+                    } else {
+                        (near, *at)
+                    },
+                    timing: Timing::Once(send_time_of(message.arrives), message.arrives),
+                },
+                drawing: self.render_client_message(&message.content),
+                test_id: None,
+            }));
+        }
+        flights
+    }
+}

@@ -1,0 +1,290 @@
+//! The Learn view's cluster diagram: members on a ring, clients next to them, and the messages that
+//! carry writes and votes.
+
+mod commit_animation;
+mod layout;
+mod members;
+mod menu;
+mod messages;
+
+use raft::Role;
+use web_sys::Element;
+use yew::prelude::*;
+
+use crate::{
+    cluster::commit_animation::use_commit_animation,
+    stage::overlay::{MenuContext, Overlay, StageAction},
+};
+use layout::Layout;
+use messages::{AnimatedMessage, animate_messages};
+use session::{
+    FIRST_SHELL, PaneData,
+    lesson::Text,
+    view::{ClientActor, Cluster, EntryAction, LogEntry, LogTail, Power},
+};
+use ui_base::{
+    drawing::{
+        geometry::{Size, svg_number},
+        measure::use_size,
+        spotlight::{Spotlight, use_spotlight},
+    },
+    i18n::learn::Learn as Words,
+};
+use ui_host::{
+    PanelProps,
+    host::{Session, motion::use_animation},
+    use_panel_updates,
+    visible_shells::TerminalLabels,
+};
+use units::Micros;
+
+/// The size assumed for the diagram until its element has been measured.
+const DEFAULT_SIZE: Size = Size::new(860.0, 400.0);
+/// The number of entries read from the end of each member's log.
+const LOG_TAIL_LEN: u64 = 10;
+
+/// The settings of the cluster diagram during a lesson or the tour.
+#[derive(Clone, Debug, PartialEq)]
+pub struct LessonOptions {
+    /// Whether the user can click members and links to inject faults.
+    pub is_interactive: bool,
+    /// Whether a click on the leader continues the tour instead of opening a menu.
+    pub leader_continues: bool,
+    /// Pairs of a shell name and its translated display name.
+    pub client_names: Vec<(String, String)>,
+}
+
+impl LessonOptions {
+    /// Creates settings for an interactive diagram, with the lesson's client names translated into
+    /// the user's language.
+    pub fn with_clients(clients: &[Text], strings: &ui_base::i18n::Strings) -> Self {
+        let name = |text: &Text| (text.en.clone(), (strings.lesson.text)(text).to_owned());
+        let own = (FIRST_SHELL.to_owned(), strings.learn.you.to_owned());
+        Self {
+            is_interactive: true,
+            leader_continues: false,
+            client_names: clients.iter().map(name).chain([own]).collect(),
+        }
+    }
+
+    pub fn terminal_labels(
+        staging: Option<&Self>,
+        strings: &ui_base::i18n::Strings,
+    ) -> TerminalLabels {
+        TerminalLabels {
+            placeholder: strings.learn.placeholder,
+            shells: staging
+                .map(|staging| staging.client_names.clone())
+                .unwrap_or_default(),
+        }
+    }
+
+    pub fn client_name(&self, shell: &str) -> String {
+        let known = self.client_names.iter().find(|(name, _)| name == shell);
+        known.map_or(shell, |(_, translated)| translated).to_owned()
+    }
+}
+
+struct ClusterRenderer<'a> {
+    pane: &'a PanelProps,
+    words: &'static Words,
+    staging: Option<&'a LessonOptions>,
+    cluster: &'a Cluster,
+    actors: Vec<ClientActor>,
+    logs: Vec<LogTail>,
+    layout: &'a Layout,
+    on_act: Callback<StageAction>,
+    spotlight: Spotlight,
+}
+
+impl ClusterRenderer<'_> {
+    /// Returns the status line below the diagram: its `data-kind`, the number of voter dots to
+    /// fill, and its text.
+    fn cluster_status_line(&self) -> (&'static str, usize, String) {
+        let (host, strings, cluster) = (&self.pane.host, self.words, self.cluster);
+        let health = host.read(Session::health);
+        let voters = health.voters.len();
+        let running = cluster
+            .members
+            .iter()
+            .filter(|member| member.power == Power::Up);
+        let candidates = running.filter(|member| member.role == Role::Candidate);
+        let votes = candidates.map(|member| member.votes.len().max(1)).max();
+        if let Some(votes) = votes.filter(|_| cluster.leader.is_none() || !health.quorum) {
+            return ("election", votes, (strings.votes)(votes, voters));
+        }
+        let copies =
+            |write: &LogEntry| host.read(|session| session.count_voters_with_entry(write.index));
+        let is_current = |write: &LogEntry| {
+            health.quorum
+                && write.term == cluster.term
+                && copies(write) <= health.reachable_voter_count()
+        };
+        let write = cluster
+            .leader
+            .and_then(|leader| self.last_write_to_display(leader));
+        if let Some(write) = write.filter(|write| !write.is_committed || is_current(write)) {
+            let copies = copies(write);
+            let kind = if write.is_committed {
+                "committed"
+            } else {
+                "pending"
+            };
+            return (
+                kind,
+                copies,
+                (strings.copies)(copies, voters, write.is_committed),
+            );
+        }
+        let has_just_won = |leader: &usize| {
+            let last = self
+                .logs
+                .iter()
+                .find(|log| log.member == *leader)
+                .and_then(|log| log.entries.last());
+            self.staging.is_some()
+                && health.quorum
+                && last.is_some_and(|entry| entry.action == EntryAction::NewLeader)
+        };
+        if let Some(leader) = cluster.leader.filter(has_just_won) {
+            let text = (strings.elected)(cluster.member_name(leader), health.quorum_size(), voters);
+            return ("election", health.quorum_size(), text);
+        }
+        match (cluster.leader, health.quorum) {
+            (None, true) => ("election", 0, strings.no_leader.to_owned()),
+            (_, quorum) => {
+                let text = (strings.connected)(
+                    health.reachable_voter_count(),
+                    voters,
+                    health.quorum_size(),
+                );
+                (
+                    if quorum { "idle" } else { "pending" },
+                    health.reachable_voter_count(),
+                    text,
+                )
+            }
+        }
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct Props {
+    pub pane: PanelProps,
+    pub staging: Option<LessonOptions>,
+}
+
+/// Returns the messages to animate. The simulation doesn't record when a client message was sent,
+/// so this hook uses the time when it first saw the message.
+#[hook]
+fn use_messages_in_flight(
+    renderer: &ClusterRenderer<'_>,
+    client_positions: &[ui_base::drawing::geometry::Point],
+) -> Vec<AnimatedMessage> {
+    let first_seen = use_mut_ref(Vec::<(Micros, Micros)>::new);
+    let (mut first_seen, now) = (first_seen.borrow_mut(), renderer.pane.host.now());
+    first_seen.retain(|(sent, arrives)| (*sent..=*arrives).contains(&now));
+    renderer.messages_in_flight(client_positions, &mut |arrives| {
+        let known = first_seen
+            .iter()
+            .find(|(_, other)| *other == arrives)
+            .map(|(sent, _)| *sent);
+        first_seen.extend(known.is_none().then_some((now, arrives)));
+        known.unwrap_or(now)
+    })
+}
+
+#[component]
+pub fn ClusterPicture(props: &Props) -> Html {
+    let pane = &use_panel_updates(&props.pane, PaneData::Cluster);
+    let (section, body) = (use_node_ref(), use_node_ref());
+    let measured = use_size(&body, DEFAULT_SIZE);
+    let spotlight = use_spotlight();
+    let open = use_state_eq(|| Overlay::Nothing);
+    let on_act = {
+        let (host, open) = (pane.host.clone(), open.setter());
+        Callback::from(move |act| {
+            open.set(if let StageAction::Open(next) = act {
+                next
+            } else {
+                Overlay::Nothing
+            });
+            if let StageAction::RunCommands(lines) = act {
+                host.run_lines(lines);
+            }
+        })
+    };
+    let cluster = pane.host.cluster();
+    let has_second_row = props.staging.is_none() || measured.h > 300.0;
+    let layout = Layout::new(
+        cluster.members.len(),
+        measured,
+        if has_second_row { 40.0 } else { 16.0 },
+    );
+    let picture = ClusterRenderer {
+        pane,
+        words: &pane.words.learn,
+        staging: props.staging.as_ref(),
+        cluster: &cluster,
+        actors: pane.host.read(Session::client_actors),
+        logs: pane.host.read(|session| session.log_tails(LOG_TAIL_LEN)),
+        layout: &layout,
+        on_act: on_act.clone(),
+        spotlight,
+    };
+    let client_positions = picture.client_positions();
+    let flights = use_messages_in_flight(&picture, &client_positions);
+    {
+        let (body, paths) = (
+            body.clone(),
+            Vec::from_iter(flights.iter().map(|flight| flight.path)),
+        );
+        use_animation(&pane.host, move |frame| {
+            if let Some(body) = body.cast::<Element>() {
+                animate_messages(&body, &paths, frame);
+            }
+        });
+    }
+    let landing = use_commit_animation(&pane.host, cluster.revision);
+    let members = || {
+        cluster
+            .members
+            .iter()
+            .enumerate()
+            .filter(|(_, member)| !member.is_removed_and_down())
+    };
+    let pairs = members().flat_map(|(a, _)| {
+        members()
+            .filter(move |(b, _)| a < *b)
+            .map(move |(b, _)| (a, b))
+    });
+    let flight = |flight: AnimatedMessage| html! { <g class="learn-message" data-testid={flight.test_id}>{ flight.drawing }</g> };
+    let (kind, counted, summary) = picture.cluster_status_line();
+    let dot = |index: usize| html! { <i data-on={(index < counted).to_string()} /> };
+    let menu = MenuContext {
+        open: *open,
+        strings: pane.words,
+        stage: &section,
+        on_action: &on_act,
+        in_challenge: false,
+    };
+    html! {
+        <section class="learn-cluster" ref={section.clone()} aria-label={picture.words.cluster} data-testid="stage">
+            <div ref={body}>
+                <svg viewBox={format!("0 0 {} {}", svg_number(measured.w), svg_number(measured.h))}>
+                    <g aria-hidden="true">{ for picture.actors.iter().zip(&client_positions).map(|(actor, at)| picture.render_client(actor, *at)) }</g>
+                    <g>{ for pairs.map(|(a, b)| picture.render_link(a, b)) }</g>
+                    <g>{ for members().map(|(index, member)| picture.render_member(index, member)) }</g>
+                    <g aria-hidden="true">
+                        <g>{ for flights.into_iter().map(flight) }</g>
+                        <g>{ for members().map(|(index, member)| picture.render_member_log(index, member)) }</g>
+                    </g>
+                </svg>
+            </div>
+            <p data-kind={kind} data-testid="cluster-summary">{ for (0..cluster.voters).map(dot) }{ summary }</p>
+            if props.staging.is_none() { <small>{ picture.words.legend }</small> }
+            { landing }
+            if *open != Overlay::Nothing { { menu::render_fault_menu(&menu, &cluster, |a, b| picture.is_link_cut(a, b)) } }
+        </section>
+    }
+}

@@ -1,0 +1,65 @@
+//! The Decisions tab, which lists what each member recently decided and why, such as granting or
+//! rejecting a vote. Each decision is one sentence, and the newest comes first.
+//!
+//! The tab only renders what the simulation has recorded.
+
+mod entry;
+mod menu;
+
+pub use entry::{
+    decision_text, etcd_source_location, member_name_lookup, render_decision_row,
+    render_decision_with_etcd_source,
+};
+pub use menu::{render_recent_member_decisions, render_sender_and_receiver_decisions};
+
+use yew::prelude::*;
+
+use ui_base::{
+    command::{Layout, LayoutCommand},
+    drawing::pieces::IncrementalChildren,
+};
+use ui_host::PanelProps;
+
+/// The maximum number of rows in the Decisions tab. To see older rows, the user rewinds the
+/// simulation.
+const MAX_DECISIONS: usize = 200;
+
+/// The number of rows rendered in one chunk.
+const ROWS_PER_CHUNK: usize = 40;
+
+/// The Decisions tab of the inspector.
+#[component]
+pub fn Decisions(pane: &PanelProps) -> Html {
+    let member_filter = use_context::<Layout>().and_then(|layout| layout.decisions_member);
+    let strings = pane.words;
+    let view = pane.host.cluster();
+    let decisions = pane
+        .host
+        .read(|session| session.decisions(member_filter, MAX_DECISIONS));
+    let filter_button = |member: Option<usize>, name: &str| {
+        let chosen = member_filter == member;
+        let onclick = LayoutCommand::ShowDecisions(member).on_click();
+        let mark = member.map_or_else(|| "all".to_owned(), |member| member.to_string());
+        html! {
+            <button type="button" class="button" data-kind="quiet" data-whose={mark}
+                aria-pressed={chosen.to_string()} {onclick}>{ name.to_owned() }</button>
+        }
+    };
+    let members = view.members.iter().enumerate();
+    html! {
+        <div class="why">
+            <div class="why-whose" role="group" aria-label={strings.decisions.member_filter}>
+                { filter_button(None, strings.decisions.all_members) }
+                { for members.map(|(index, member)| filter_button(Some(index), &member.name)) }
+            </div>
+            if decisions.is_empty() {
+                <p class="hint">{ strings.decisions.none }</p>
+            }
+            <ol class="why-list" aria-label={strings.decisions.decisions}>
+                <IncrementalChildren key={member_filter.map_or(0, |member_filter| member_filter + 1)} each={ROWS_PER_CHUNK}>
+                    { for decisions.iter().map(|record| render_decision_row(record, &view, &pane.host, strings)) }
+                </IncrementalChildren>
+            </ol>
+        </div>
+    }
+}

@@ -1,0 +1,9 @@
+//! The web app's cluster diagram, Raft log, timeline and invariant checks.
+
+pub mod checks;
+pub mod cluster;
+pub mod decisions;
+pub mod log;
+pub mod redis;
+pub mod stage;
+pub mod timeline;

@@ -1,0 +1,243 @@
+//! The gesture that cuts links by dragging a line across them. A preview shows the effect during
+//! the drag, and releasing the pointer applies it. Nothing happens if the user presses Escape or
+//! the line crosses no link.
+
+use std::{cell::RefCell, rc::Rc};
+
+use wasm_bindgen::JsCast;
+use web_sys::{Element, SvgElement};
+use yew::prelude::*;
+
+use super::{
+    PointerState,
+    keyboard::handle_cluster_diagram_key,
+    link_faults::{connected_groups, describe_quorums, format_groups, is_cut},
+    overlay::{Overlay, StageAction},
+};
+use session::view::Cluster;
+use ui_base::{
+    drawing::geometry::{
+        Point, Size, curve::svg_line_path, cut::crossed_links, stage::Layout, svg_number, text,
+    },
+    i18n::Strings,
+};
+
+/// A pointer that moves less than this distance counts as a click rather than a drag.
+const DRAG_THRESHOLD: f64 = 6.0;
+
+/// The links that would be cut, and the resulting partition, if the user released the line being
+/// dragged across the diagram.
+pub struct CutPlan {
+    /// The groups of members that could still reach each other afterward.
+    pub groups: Vec<Vec<usize>>,
+    /// The `sim` commands that apply the cut. Empty if the line crosses no working link.
+    pub commands: Vec<String>,
+}
+
+/// Computes the effect of a line from `a` to `b`: a `sim partition` if the line splits a group, or
+/// else a `sim cut` for each crossed link that isn't already cut in both directions.
+pub fn plan_link_cuts_for_dragged_line(
+    view: &Cluster,
+    layout: &Layout,
+    a: Point,
+    b: Point,
+) -> CutPlan {
+    let is_connected =
+        |(low, high): &(usize, usize)| !(is_cut(view, *low, *high) && is_cut(view, *high, *low));
+    let pairs: Vec<_> = crossed_links(layout, a, b)
+        .into_iter()
+        .filter(is_connected)
+        .collect();
+    let before = connected_groups(view, &[]);
+    let groups = connected_groups(view, &pairs);
+    let name = |index: usize| view.member_name(index);
+    let commands = if groups.len() > before.len() {
+        vec![format!("sim partition {}", format_groups(view, &groups))]
+    } else {
+        let cut = |(low, high): &(usize, usize)| format!("sim cut {} {}", name(*low), name(*high));
+        pairs.iter().map(cut).collect()
+    };
+    CutPlan { groups, commands }
+}
+
+/// Renders the line being dragged, with a tooltip that describes its effect.
+pub fn render_cut_preview(
+    view: &Cluster,
+    layout: &Layout,
+    (a, b): (Point, Point),
+    strings: &'static Strings,
+) -> Html {
+    let CutPlan { groups, commands } = plan_link_cuts_for_dragged_line(view, layout, a, b);
+    let captions = match commands.first() {
+        None => vec![strings.stage.draw_across.to_owned()],
+        Some(first) if first.starts_with("sim cut") => {
+            let ends = |text: &String| text.replace("sim cut ", "").replace(' ', " – ");
+            let cut: Vec<String> = commands.iter().map(ends).collect();
+            vec![(strings.stage.cuts)(&cut.join(strings.stage.comma))]
+        }
+        Some(_) => describe_quorums(view, &groups, strings),
+    };
+    let width = captions
+        .iter()
+        .map(|text| text::sans_width(text, 12.5))
+        .fold(0.0, f64::max)
+        + 16.0;
+    let height = 18.0 * captions.len() as f64 + 8.0;
+    let size = layout.size;
+    let x = (b.x + 16.0).min(size.w - width - 4.0).max(4.0);
+    let y = (b.y + 16.0).min(size.h - height - 4.0).max(4.0);
+    let row = |(index, caption): (usize, String)| {
+        html! { <text x="8" y={svg_number(18.0 * index as f64 + 17.0)}>{ caption }</text> }
+    };
+    html! {
+        <g class="drawing" aria-hidden="true" data-testid="drawing">
+            <path class="drawn" data-cuts={(!commands.is_empty()).to_string()} d={svg_line_path(a, b)} />
+            <g transform={format!("translate({})", Point::new(x, y).to_svg_coords())}>
+                <rect width={svg_number(width)} height={svg_number(height)} rx="5" />
+                { for captions.into_iter().enumerate().map(row) }
+            </g>
+        </g>
+    }
+}
+
+/// Converts a pointer position to SVG coordinates. The canvas is centered in the panel and scaled
+/// to fit.
+fn pointer_to_canvas(event: &PointerEvent, drawing: &NodeRef, canvas_size: Size) -> Option<Point> {
+    let rect = drawing.cast::<Element>()?.get_bounding_client_rect();
+    let scale = (rect.width() / canvas_size.w).min(rect.height() / canvas_size.h);
+    let middle = Point::new(
+        rect.x() + rect.width() / 2.0,
+        rect.y() + rect.height() / 2.0,
+    );
+    let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
+    Some(Point::new(
+        (x - middle.x) / scale + canvas_size.w / 2.0,
+        (y - middle.y) / scale + canvas_size.h / 2.0,
+    ))
+}
+
+/// Returns whether the event's target is a member or a message, which handle pointer events
+/// themselves.
+fn is_on_member_or_message(event: &PointerEvent) -> bool {
+    let target = event
+        .target()
+        .and_then(|target| target.dyn_into::<Element>().ok());
+    target.is_some_and(|target| target.closest(".member, .message").ok().flatten().is_some())
+}
+
+/// The pointer and keyboard event handlers of the cluster diagram's SVG element.
+#[derive(Clone, Default, PartialEq)]
+pub struct PointerEvents {
+    /// The `pointerdown` handler.
+    pub down: Callback<PointerEvent>,
+    pub moved: Callback<PointerEvent>,
+    /// The `pointerup` handler.
+    pub up: Callback<PointerEvent>,
+    /// The `pointercancel` handler.
+    pub cancel: Callback<PointerEvent>,
+    /// The `keydown` handler.
+    pub key: Callback<KeyboardEvent>,
+}
+
+/// Returns a handler that records where a drag may start. It ignores touch input, secondary
+/// buttons, and presses on members or messages.
+fn pointer_down_handler(
+    drawing: &NodeRef,
+    pointer_state: &Rc<RefCell<PointerState>>,
+    canvas_size: Size,
+) -> Callback<PointerEvent> {
+    let (pointer_state, drawing) = (pointer_state.clone(), drawing.clone());
+    Callback::from(move |event: PointerEvent| {
+        let is_primary_button = event.button() == 0 && event.pointer_type() != "touch";
+        let at = pointer_to_canvas(&event, &drawing, canvas_size)
+            .filter(|_| is_primary_button && !is_on_member_or_message(&event));
+        pointer_state.borrow_mut().pressed_at = at;
+    })
+}
+
+/// Captures the pointer and focuses the SVG element, so that it receives the rest of the drag and
+/// no link gets a click.
+fn capture_pointer(drawing: &NodeRef, event: &PointerEvent) {
+    if let Some(scene) = drawing.cast::<SvgElement>() {
+        drop(scene.set_pointer_capture(event.pointer_id()));
+        drop(scene.focus());
+    }
+}
+
+/// Creates the event handlers for the cluster diagram's SVG element. Touch input scrolls the page
+/// instead of cutting links, so touch users have to use the partition dialog.
+pub fn pointer_handlers(
+    view: &Rc<Cluster>,
+    layout: &Rc<Layout>,
+    drawing: &NodeRef,
+    pointer_state: &Rc<RefCell<PointerState>>,
+    open: Overlay,
+    on_action: &Callback<StageAction>,
+) -> PointerEvents {
+    let canvas_size = layout.size;
+    let current_line = open.cut_line();
+    let moved = {
+        let (pointer_state, drawing, on_action) =
+            (pointer_state.clone(), drawing.clone(), on_action.clone());
+        Callback::from(move |event: PointerEvent| {
+            let (start, at) = (
+                pointer_state.borrow().pressed_at,
+                pointer_to_canvas(&event, &drawing, canvas_size),
+            );
+            let (Some(start), Some(at)) = (start, at) else {
+                return;
+            };
+            if current_line.is_none() && start.distance(at) < DRAG_THRESHOLD {
+                return;
+            }
+            if current_line.is_none() {
+                capture_pointer(&drawing, &event);
+            }
+            on_action.emit(StageAction::Open(Overlay::CutLine(start, at)));
+        })
+    };
+    let stop = {
+        let (pointer_state, on_action) = (pointer_state.clone(), on_action.clone());
+        move || {
+            pointer_state.borrow_mut().pressed_at = None;
+            if current_line.is_some() {
+                on_action.emit(StageAction::Close);
+            }
+        }
+    };
+    let up = {
+        let (view, layout) = (view.clone(), layout.clone());
+        let (stop, on_action) = (stop.clone(), on_action.clone());
+        Callback::from(move |_: PointerEvent| {
+            stop();
+            if let Some((a, b)) = current_line {
+                let CutPlan { commands, .. } =
+                    plan_link_cuts_for_dragged_line(&view, &layout, a, b);
+                if !commands.is_empty() {
+                    on_action.emit(StageAction::RunCommands(commands));
+                }
+            }
+        })
+    };
+    let cancel = {
+        let stop = stop.clone();
+        Callback::from(move |_: PointerEvent| stop())
+    };
+    let (view, scene, on_action) = (view.clone(), drawing.clone(), on_action.clone());
+    let key = Callback::from(move |event: KeyboardEvent| {
+        if event.key() == "Escape" && current_line.is_some() {
+            event.prevent_default();
+            event.stop_propagation();
+            stop();
+        } else if handle_cluster_diagram_key(&event, &view, &scene, &on_action).is_some() {
+            event.prevent_default();
+        }
+    });
+    PointerEvents {
+        down: pointer_down_handler(drawing, pointer_state, canvas_size),
+        moved,
+        up,
+        cancel,
+        key,
+    }
+}

@@ -1,0 +1,65 @@
+//! Draws the links between members, with one line for each direction. A line shows its active
+//! faults and opens the link menu when clicked.
+
+use yew::prelude::*;
+
+use super::{
+    link_faults::{degraded_link_directions, describe_degradation, is_degraded},
+    overlay::{Overlay, StageAction},
+    scene::Backdrop,
+};
+use session::view::{Link, Member};
+use ui_base::drawing::geometry::{
+    labels::place_lane_labels, stage::message_path_between, svg_number,
+};
+
+/// Renders the label beside a degraded link that describes its faults, such as delay or loss.
+fn render_fault_label(link: &Link, backdrop: &Backdrop) -> Option<Html> {
+    let faulty = degraded_link_directions(&backdrop.view);
+    let index = faulty.iter().position(|pair| *pair == (link.from, link.to));
+    let (at, side) = *place_lane_labels(&backdrop.layout, &faulty).get(index?)?;
+    let anchor = side.text_anchor();
+    Some(html! {
+        <text class="link-label" x={svg_number(at.x)} y={svg_number(at.y)} text-anchor={anchor}>
+            { describe_degradation(link, backdrop.strings) }
+        </text>
+    })
+}
+
+/// Renders one direction of a link as a clickable line.
+fn render_link(link: &Link, backdrop: &Backdrop) -> Html {
+    let lane = message_path_between(&backdrop.layout, link.from, link.to);
+    let (middle, path) = (lane.point_at(0.5), lane.svg_path());
+    let menu = Overlay::Link(link.from, link.to);
+    let name = |index: usize| backdrop.view.member_name(index);
+    let onclick = backdrop
+        .on_action
+        .0
+        .reform(move |_: MouseEvent| StageAction::Open(menu));
+    let degraded = is_degraded(link);
+    html! {
+        <g class="link" role="button" tabindex="-1" aria-haspopup="menu"
+            aria-expanded={(backdrop.open == menu).to_string()}
+            aria-label={(backdrop.strings.stage.link)(name(link.from), name(link.to))}
+            data-link={format!("{}-{}", link.from, link.to)} {onclick}>
+            <path class="lane-hit" d={path.clone()} />
+            <path class="lane" data-cut={link.cut_since.is_some().to_string()}
+                data-faulty={degraded.to_string()} d={path} />
+            <circle class="knob" cx={svg_number(middle.x)} cy={svg_number(middle.y)} r="7" />
+            if degraded {
+                { render_fault_label(link, backdrop) }
+            }
+        </g>
+    }
+}
+
+pub fn render_links(backdrop: &Backdrop) -> Html {
+    // A member that has been removed and is down exchanges no messages, so its links are not drawn.
+    let is_removed = |index: usize| {
+        let member = backdrop.view.members.get(index);
+        member.is_some_and(Member::is_removed_and_down)
+    };
+    let links = backdrop.view.links.iter();
+    let links = links.filter(|link| !is_removed(link.from) && !is_removed(link.to));
+    html! { <g class="links">{ for links.map(|visible_link| render_link(visible_link, backdrop)) }</g> }
+}

@@ -1,0 +1,119 @@
+//! Presents the clock and disk faults of a member's machine, as text and as badges on its timer
+//! ring. All functions are pure.
+
+use yew::prelude::*;
+
+use session::{
+    commands::{format_clock_offset, format_drift},
+    view::{DiskState, Member},
+};
+use sim::Delay;
+use ui_base::{drawing::geometry::svg_number, i18n::Strings};
+
+/// Returns whether the member has a fault that `sim heal` removes: clock skew, clock drift, or a
+/// full or slow disk.
+pub fn has_healable_fault(member: &Member) -> bool {
+    let clock = member.clock_offset != 0 || member.drift_ppm != 0;
+    clock || member.disk.full || member.disk.slow != Delay::default()
+}
+
+/// Returns a short description of each clock or disk fault, such as `clock +2s` or `disk full`.
+pub fn describe_machine_faults(member: &Member, strings: &'static Strings) -> Vec<String> {
+    let strings = &strings.machine;
+    // Truncate to milliseconds, because the offset of a drifting clock changes continuously.
+    let offset_micros = member.clock_offset / 1_000 * 1_000;
+    let mut faults = Vec::new();
+    if offset_micros != 0 {
+        faults.push((strings.clock)(&format_clock_offset(offset_micros)));
+    }
+    if member.drift_ppm != 0 {
+        faults.push((strings.drifts)(&format_drift(member.drift_ppm)));
+    }
+    faults.extend(strings.describe_disk_faults(member.disk));
+    faults
+}
+
+/// The number of characters that fit on the status line of a member's label.
+const MAX_SUMMARY_CHARS: usize = 26;
+
+/// Joins as many fault descriptions as fit in a member's label, with an ellipsis for the rest. The
+/// first is always included. Returns `None` if there are no faults.
+pub fn summarize_machine_faults(member: &Member, strings: &'static Strings) -> Option<String> {
+    let faults = describe_machine_faults(member, strings);
+    let mut summary = faults.first()?.clone();
+    for (index, fault) in faults.iter().enumerate().skip(1) {
+        let longer = format!("{summary}{}{fault}", strings.stage.comma);
+        let is_last = index + 1 == faults.len();
+        if longer.chars().count() + if is_last { 0 } else { 2 } > MAX_SUMMARY_CHARS {
+            return Some(summary + " …");
+        }
+        summary = longer;
+    }
+    Some(summary)
+}
+
+/// Returns the `data-disk` attribute value for a disk's most serious fault, or `"sound"` if it has
+/// none.
+pub fn disk_state_name(disk: DiskState) -> &'static str {
+    match disk {
+        DiskState { wiped: true, .. } => "wiped",
+        DiskState { damaged: true, .. } => "damaged",
+        DiskState { torn: true, .. } => "torn",
+        DiskState { full: true, .. } => "full",
+        DiskState { slow, .. } if slow != Delay::default() => "slow",
+        DiskState { .. } => "sound",
+    }
+}
+
+/// Renders a floppy disk icon, centered on the origin, whose marking shows the disk's state.
+pub fn render_disk_icon(state: &'static str) -> Html {
+    html! {
+        <>
+            <path d="M-5-5h10v10h-10z" />
+            if matches!(state, "sound" | "slow") {
+                <path d="M-2.5-5v3.5h5v-3.5" />
+            }
+            if state == "slow" {
+                <path d="M-2.5 2.5h.1M0 2.5h.1M2.5 2.5h.1" stroke-linecap="round" />
+            }
+            if state == "full" {
+                <path class="filled" d="M-3.5-3.5h7v7h-7z" />
+            }
+            if matches!(state, "torn" | "damaged") {
+                <path d="M-5 1l2.5-2 2.5 2 2.5-2 2.5 2" />
+            }
+        </>
+    }
+}
+
+/// Renders a clock icon centered on the origin.
+pub fn render_clock_icon() -> Html {
+    html! { <><circle r="5.5" /><path d="M0-3V0l2.4 1.6" /></> }
+}
+
+/// Renders a member's disk and clock badges, each offset from the center of its ring by `distance`
+/// on both axes.
+pub fn render_machine_badges(member: &Member, distance: f64, strings: &'static Strings) -> Html {
+    let state = disk_state_name(member.disk);
+    let has_clock_fault = member.clock_offset != 0 || member.drift_ppm != 0;
+    let distance = svg_number(distance);
+    html! {
+        <>
+            if member.syncing || state != "sound" {
+                <g class="badge-sync" data-disk={state} data-syncing={member.syncing.to_string()}
+                    transform={format!("translate(-{distance} {distance})")}>
+                    <title>{ if state == "sound" { strings.stage.syncing.to_owned() } else {
+                        strings.machine.describe_disk_faults(member.disk).join(strings.stage.comma)
+                    } }</title>
+                    { render_disk_icon(state) }
+                </g>
+            }
+            if has_clock_fault {
+                <g class="badge-clock" transform={format!("translate({distance} -{distance})")}>
+                    <title>{ describe_machine_faults(member, strings).join(strings.stage.comma) }</title>
+                    { render_clock_icon() }
+                </g>
+            }
+        </>
+    }
+}

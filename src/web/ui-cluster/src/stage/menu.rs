@@ -1,0 +1,154 @@
+//! The building blocks of the cluster diagram's menus: items, rows of compact items, and keyboard
+//! navigation.
+
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
+
+use super::overlay::{MenuContext, StageAction};
+use ui_base::{drawing::popover::Popover, platform::focus::navigation::is_visible};
+
+/// A clickable item in a menu of the cluster diagram.
+#[derive(Clone, Debug, Default)]
+pub struct MenuItem {
+    /// The identifier of the item's action, which is rendered as the `data-deed` attribute.
+    pub action_id: &'static str,
+    /// The visible text.
+    pub label: String,
+    /// The accessible name, if the visible text is not descriptive enough.
+    pub aria_label: Option<String>,
+    /// The keyboard shortcut shown on the item, or an empty string if there is none.
+    pub shortcut: &'static str,
+    /// The reason why the item is disabled, or `None` if it is enabled.
+    pub disabled_reason: Option<&'static str>,
+    /// Whether a radio item is selected, or `None` for a plain item.
+    pub checked: Option<bool>,
+}
+
+/// Renders a menu item that performs `action` when clicked, unless it is disabled.
+pub fn render_menu_item(menu: &MenuContext<'_>, item: MenuItem, action: StageAction) -> Html {
+    let onclick = {
+        let (on_action, is_enabled) = (menu.on_action.clone(), item.disabled_reason.is_none());
+        Callback::from(move |_: MouseEvent| {
+            if is_enabled {
+                on_action.emit(action.clone());
+            }
+        })
+    };
+    let role = item.checked.map_or("menuitem", |_| "menuitemradio");
+    html! {
+        <button type="button" {role} tabindex="-1" data-deed={item.action_id} data-key={item.shortcut}
+            aria-keyshortcuts={(!item.shortcut.is_empty()).then_some(item.shortcut)}
+            aria-label={item.aria_label} aria-checked={item.checked.map(|checked| checked.to_string())}
+            aria-disabled={item.disabled_reason.is_some().to_string()} {onclick}>
+            <span>{ item.label }</span>
+            if let Some(reason) = item.disabled_reason {
+                <small>{ reason }</small>
+            } else if !item.shortcut.is_empty() {
+                <kbd aria-hidden="true">{ if item.shortcut == "Delete" { "⌫" } else { item.shortcut } }</kbd>
+            }
+        </button>
+    }
+}
+
+/// Renders a labeled row of compact menu items.
+pub fn render_menu_row(label: &str, items: Vec<Html>) -> Html {
+    html! {
+        <div class="menu-row" role="group" aria-label={label.to_owned()}>
+            <span aria-hidden="true">{ label }</span>
+            { for items }
+        </div>
+    }
+}
+
+/// Renders name-value pairs. It uses plain elements, because an ARIA menu cannot contain a
+/// description list.
+pub fn render_menu_fields(fields: Vec<(&'static str, String)>, wide: bool) -> Html {
+    let fields = fields.into_iter().map(|(name, value)| {
+        html! { <><span>{ name }</span><b>{ value }</b></> }
+    });
+    html! { <div class={classes!("menu-facts", wide.then_some("wide"))}>{ for fields }</div> }
+}
+
+/// Returns whether a typed character is the first letter of an item's label or is its shortcut,
+/// ignoring case.
+fn matches_typeahead(item: &HtmlElement, typed: &str) -> bool {
+    let label = item.text_content().unwrap_or_default().to_lowercase();
+    let key = item.get_attribute("data-key").unwrap_or_default();
+    label.trim_start().starts_with(&typed.to_lowercase()) || key.eq_ignore_ascii_case(typed)
+}
+
+/// Handles a key press in a menu. Arrows, Home and End move the focus, and a character moves it to
+/// the next matching item. Delete and Backspace immediately activate the item whose shortcut is
+/// Delete, since nobody uses them to navigate. Returns `None` if the key has no effect.
+pub fn handle_menu_key(event: &KeyboardEvent) -> Option<()> {
+    let menu = event
+        .target()?
+        .dyn_into::<Element>()
+        .ok()?
+        .closest("[role=menu]")
+        .ok()??;
+    let all = menu.query_selector_all("[role^=menuitem]").ok()?;
+    let all = (0..all.length()).filter_map(|index| all.get(index)?.dyn_into::<HtmlElement>().ok());
+    // Some items are visible only on phones.
+    let items: Vec<_> = all.filter(|item| is_visible(item)).collect();
+    let count = items.len();
+    let active = menu.owner_document()?.active_element();
+    let current = items.iter().position(|item| active.as_ref() == Some(item));
+    let next = match event.key().as_str() {
+        "ArrowDown" | "ArrowRight" => current.map_or(0, |index| (index + 1) % count),
+        "ArrowUp" | "ArrowLeft" => current.map_or(count - 1, |index| (index + count - 1) % count),
+        "Home" => 0,
+        "End" => count - 1,
+        _ if event.ctrl_key() || event.meta_key() || event.alt_key() => return None,
+        "Delete" | "Backspace" => {
+            let is_delete_item = |element: &HtmlElement| {
+                element.get_attribute("data-key").as_deref() == Some("Delete")
+            };
+            let delete_item = items.iter().find(|item| is_delete_item(item))?;
+            event.prevent_default();
+            event.stop_propagation();
+            delete_item.click();
+            return Some(());
+        }
+        typed if typed.chars().count() == 1 && !typed.trim().is_empty() => {
+            event.stop_propagation();
+            let from = current.map_or(0, |index| index + 1);
+            let mut all = (0..count).map(|index| (from + index) % count);
+            all.find(|index| {
+                items
+                    .get(*index)
+                    .is_some_and(|item| matches_typeahead(item, typed))
+            })?
+        }
+        _ => return None,
+    };
+    event.prevent_default();
+    items.get(next)?.focus().ok()
+}
+
+/// Renders `children` in a popover with the ARIA role `menu`.
+pub fn render_menu(menu: &MenuContext<'_>, label: String, children: Html) -> Html {
+    render_menu_popover(menu, "menu", label, children)
+}
+
+/// Renders a popover next to the object whose menu is open. Escape, a click outside or tabbing out
+/// closes the popover.
+pub fn render_menu_popover(
+    menu: &MenuContext<'_>,
+    role: &'static str,
+    label: String,
+    children: Html,
+) -> Html {
+    let onkeydown = Callback::from(|event: KeyboardEvent| {
+        // Unhandled keys are ignored.
+        let _ = handle_menu_key(&event);
+    });
+    let open = menu.open;
+    let on_close = menu.on_action.reform(|()| StageAction::Close);
+    html! {
+        <Popover key={open.element_key()} drawing={menu.stage.clone()} object={open.anchor_selector()}
+            others=".member-hit, .member-label, .wall path"
+            {role} {label} {on_close} {onkeydown} {children} />
+    }
+}

@@ -1,0 +1,117 @@
+//! Draws one in-flight message: its glyph, its label and a larger invisible click target.
+
+use yew::prelude::*;
+
+use super::{
+    in_flight::{self, MessageLabel},
+    message_glyph::{is_directional, render_message_glyph},
+    overlay::{Overlay, StageAction},
+    scene::Scene,
+};
+use session::view::{Message, MessageKind};
+use ui_base::{
+    drawing::geometry::{labels::LabelPosition, svg_number},
+    i18n::Strings,
+};
+
+/// The SVG path of the pause symbol below a held message.
+pub const PAUSE_MARK_PATH: &str = "M-2.5 9.5v5.5M2.5 9.5v5.5";
+
+/// Describes a message's entries, or the term of an election message. Returns an empty string for
+/// other messages.
+fn describe_payload(message: &Message, strings: &'static Strings) -> String {
+    if let Some((first, last)) = message.entries {
+        return (strings.stage.with_entries)(first.0, last.0);
+    }
+    match message.kind {
+        MessageKind::Vote
+        | MessageKind::VoteResponse
+        | MessageKind::PreVote
+        | MessageKind::PreVoteResponse
+        | MessageKind::TimeoutNow => (strings.stage.with_term)(message.term.0),
+        MessageKind::Append
+        | MessageKind::AppendResponse
+        | MessageKind::Heartbeat
+        | MessageKind::HeartbeatResponse
+        | MessageKind::Snapshot
+        | MessageKind::Proposal
+        | MessageKind::ReadIndex
+        | MessageKind::ReadIndexResponse
+        | MessageKind::TransferLeader
+        | MessageKind::Lease => String::new(),
+    }
+}
+
+/// Returns the accessible name of a message.
+pub fn message_aria_label(
+    message: &Message,
+    (from, to): (&str, &str),
+    strings: &'static Strings,
+) -> String {
+    (strings.stage.message)(message.name, &describe_payload(message, strings), from, to)
+}
+
+/// Returns the SVG attributes that position or hide a message's label. Rendering and animation both
+/// use them.
+pub fn label_attributes(label: &MessageLabel) -> [(&'static str, String); 4] {
+    let LabelPosition { offset: at, side } = label.placement.unwrap_or_default();
+    let visibility = if label.placement.is_some() {
+        "visible"
+    } else {
+        "hidden"
+    };
+    [
+        ("x", svg_number(at.x)),
+        ("y", svg_number(at.y)),
+        ("text-anchor", side.text_anchor().to_owned()),
+        ("visibility", visibility.to_owned()),
+    ]
+}
+
+/// Renders the text label beside a message.
+fn render_message_label(label: &MessageLabel) -> Html {
+    let [x, y, anchor, visibility] = label_attributes(label).map(|(_, value)| value);
+    html! {
+        <text class="message-label" {x} {y} text-anchor={anchor} visibility={visibility}>
+            { label.text.clone() }
+        </text>
+    }
+}
+
+/// Renders an in-flight message as a button that opens its menu, with its label if it has one.
+pub fn render_message(scene: &Scene, message: &Message, label: Option<&MessageLabel>) -> Html {
+    let (view, layout) = (&scene.view, &scene.layout);
+    let at = in_flight::message_position(layout, message, view.now, false);
+    let angle = in_flight::message_angle(layout, message);
+    let rotation = is_directional(message.kind).then(|| format!("rotate({})", svg_number(angle)));
+    let menu = Overlay::Message(message.id);
+    let names = (view.member_name(message.from), view.member_name(message.to));
+    let followed = scene
+        .followed
+        .is_some_and(|entry| message.carries_entry(entry));
+    let onclick = scene
+        .on_action
+        .reform(move |_: MouseEvent| StageAction::Open(menu));
+    let onfocus = scene.on_focus.reform(move |_: FocusEvent| menu);
+    html! {
+        <g key={message.id} class="message" role="button" tabindex="-1"
+            {onclick} {onfocus}
+            aria-haspopup="menu" aria-expanded={(scene.open == menu).to_string()}
+            aria-label={message_aria_label(message, names, scene.strings)}
+            data-followed={followed.then_some("true")}
+            data-testid={format!("msg-{}", message.id)}
+            data-sent={message.sent.0.to_string()} data-arrives={message.arrives.0.to_string()}
+            transform={format!("translate({})", at.to_svg_coords())}>
+            <circle class="message-hit" r="14" />
+            <g transform={rotation}>
+                { render_message_glyph(message.kind, message.lost.is_some()) }
+            </g>
+            if message.held.is_some() {
+                <path class="held" d={PAUSE_MARK_PATH} />
+            }
+            if let Some(label) = label {
+                { render_message_label(label) }
+            }
+        </g>
+    }
+}

@@ -1,0 +1,80 @@
+//! The dialog for opening an article, from pasted text or from a file.
+
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{HtmlInputElement, HtmlTextAreaElement};
+use yew::prelude::*;
+
+use ui_base::{
+    drawing::memo::AlwaysEqual,
+    i18n::Strings,
+    platform::{browser, file_upload},
+};
+
+/// The dialog's element ID, which buttons use as their `popovertarget`.
+pub const DIALOG_ID: &str = "article-door";
+
+const TEXTAREA_ID: &str = "article-text";
+
+/// The file extensions of articles and lessons, for the file input's `accept` attribute.
+pub(crate) const ACCEPTED_EXTENSIONS: &str = ".story,.txt,.md,.markdown,.html,.htm";
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct Props {
+    pub words: &'static Strings,
+    /// Called with the pasted text.
+    pub text: AlwaysEqual<String>,
+    /// Called with the chosen file.
+    pub file: AlwaysEqual<JsValue>,
+}
+
+/// The dialog for pasting or uploading an article. Escape or a click outside closes it.
+#[component]
+pub(crate) fn OpenArticleDialog(props: &Props) -> Html {
+    let strings = &props.words.article;
+    let field = use_node_ref();
+    let onclick = {
+        let (field, submit) = (field.clone(), props.text.0.clone());
+        Callback::from(move |_: MouseEvent| {
+            let field = field.cast::<HtmlTextAreaElement>();
+            if let Some(field) = field.filter(|element| !element.value().trim().is_empty()) {
+                submit.emit(field.value());
+                field.set_value("");
+            }
+        })
+    };
+    let on_file_chosen = {
+        let submit = props.file.0.clone();
+        Callback::from(move |event: Event| {
+            let input = event.target();
+            let input = input.and_then(|input| input.dyn_into::<HtmlInputElement>().ok());
+            if let Some(input) = input {
+                if let Some(file) = file_upload::first_file(&input) {
+                    browser::toggle_popover(DIALOG_ID);
+                    submit.emit(file);
+                }
+                input.set_value("");
+            }
+        })
+    };
+    html! {
+        <div class="map article-door" id={DIALOG_ID} popover="auto" role="dialog"
+            aria-labelledby="article-title">
+            <div class="map-head">
+                <h2 id="article-title">{ strings.open }</h2>
+                <button type="button" class="button" popovertarget={DIALOG_ID}
+                    popovertargetaction="hide">{ props.words.menu.close }</button>
+            </div>
+            <label for={TEXTAREA_ID}>{ strings.about }</label>
+            <textarea id={TEXTAREA_ID} ref={field} rows="12" placeholder={strings.text}
+                spellcheck="false" />
+            <div class="act">
+                <button type="button" class="button" data-kind="main" {onclick}
+                    popovertarget={DIALOG_ID} popovertargetaction="hide">{ strings.check }</button>
+                <label class="button">
+                    <input type="file" accept={ACCEPTED_EXTENSIONS} class="unseen" onchange={on_file_chosen} />
+                    { strings.file }
+                </label>
+            </div>
+        </div>
+    }
+}

@@ -1,0 +1,253 @@
+//! Exports the teacher's table as CSV, with one line for each input. Text is quoted, numbers are not,
+//! and units appear in the column headers.
+
+use super::{
+    report::{HomeworkLine, Report, SheetLine},
+    rows::{Row, Work},
+};
+use crate::sheet::sheet_title;
+use session::sheet::{Outcome, median};
+use ui_base::i18n::Strings;
+
+/// Quotes text as a CSV cell. Text that starts like a formula gets a leading apostrophe, so that
+/// spreadsheets don't evaluate it.
+fn quote(text: &str) -> String {
+    let formula_prefixes = ['=', '+', '-', '@', '＝', '＋', '－', '＠'];
+    let is_formula =
+        text.starts_with(['\t', '\r']) || text.trim_start().starts_with(formula_prefixes);
+    format!(
+        "\"{}{}\"",
+        if is_formula { "'" } else { "" },
+        text.replace('"', "\"\"")
+    )
+}
+
+/// The cells of one line, each with the header of its column.
+type Cells = Vec<(String, String)>;
+
+fn sheet_cells(line: &SheetLine<'_>, strings: &Strings) -> Cells {
+    let [_, _, predicted, measured, rerun, _] = strings.sheet.columns;
+    let mut cells = Cells::new();
+    for (index, measure) in line.submission.sheet.measures().iter().enumerate() {
+        let median_of =
+            |outcome: &Outcome| outcome.measured.get(index).map(|numbers| median(numbers));
+        let values = [
+            (predicted, line.submission.predicted.get(index).copied()),
+            (measured, median_of(&line.submission.outcome)),
+            (rerun, line.rerun.and_then(median_of)),
+        ];
+        cells.extend(values.into_iter().filter_map(|(kind, value)| {
+            Some((format!("{kind} {}", measure.name), value?.to_string()))
+        }));
+    }
+    cells
+}
+
+fn homework_cells(line: &HomeworkLine<'_>, all_strings: &Strings) -> Cells {
+    let (strings, lesson) = (&all_strings.teaching, &line.graded.lesson);
+    let (correct, questions) = line.homework.score(lesson);
+    let counts = [
+        (strings.steps_done, line.graded.steps_done),
+        (strings.steps, lesson.steps.len()),
+        (strings.correct_answers, correct),
+        (strings.questions, questions),
+    ];
+    let mut cells: Cells = counts
+        .map(|(header, count)| (header.to_owned(), count.to_string()))
+        .into();
+    for (number, answer) in (1..).zip(line.answers(all_strings)) {
+        let (header, (text, is_correct)) = ((strings.question)(number), answer.unwrap_or_default());
+        cells.push((header.clone(), quote(&text)));
+        cells.push((
+            format!("{header} {}", strings.correct),
+            u8::from(is_correct).to_string(),
+        ));
+    }
+    cells
+}
+
+/// One line of the file. Lab sheets and lessons have different columns in the middle.
+struct Line<'a> {
+    row: &'a Row,
+    assignment: String,
+    result: String,
+    cells: Cells,
+    explanation: &'a str,
+}
+
+fn lines<'a>(report: &'a Report<'_>, strings: &Strings) -> Vec<Line<'a>> {
+    let checked = |row: &'a Row, assignment, cells, explanation| {
+        let result = match row.is_verified() {
+            Some(true) if matches!(*row.work, Work::Homework(_)) => strings.teaching.verified,
+            Some(true) => strings.sheet.same,
+            Some(false) => strings.sheet.other,
+            None => "",
+        };
+        let result = report.with_name_warning(row, result.to_owned(), strings);
+        Line {
+            row,
+            assignment,
+            result,
+            cells,
+            explanation,
+        }
+    };
+    let mut lines = Vec::new();
+    for section in &report.lessons {
+        lines.extend(section.lines.iter().map(|line| {
+            checked(
+                line.row,
+                section.title.clone(),
+                homework_cells(line, strings),
+                "",
+            )
+        }));
+    }
+    lines.extend(report.sheets.iter().map(|line| {
+        checked(
+            line.row,
+            sheet_title(strings, line.submission.sheet),
+            sheet_cells(line, strings),
+            &line.submission.explanation,
+        )
+    }));
+    lines.extend(report.problems.iter().map(|(row, reason)| Line {
+        row,
+        assignment: String::new(),
+        result: reason.clone(),
+        cells: Cells::new(),
+        explanation: "",
+    }));
+    lines
+}
+
+pub(super) fn to_csv(report: &Report<'_>, strings: &Strings) -> String {
+    let lines = lines(report, strings);
+    let mut headers: Vec<&str> = Vec::new();
+    for (header, _) in lines.iter().flat_map(|line| &line.cells) {
+        if !headers.contains(&header.as_str()) {
+            headers.push(header);
+        }
+    }
+    let join = |first: [&str; 3], middle: Vec<String>, last: [&str; 2]| {
+        let cells: Vec<String> = first
+            .map(quote)
+            .into_iter()
+            .chain(middle)
+            .chain(last.map(quote))
+            .collect();
+        cells.join(",") + "\r\n"
+    };
+    let [name, .., explanation] = strings.sheet.columns;
+    // Without a BOM, Excel reads the file in the system's legacy encoding.
+    let mut text = "\u{feff}".to_owned();
+    text += &join(
+        [
+            name,
+            strings.teaching.assignment,
+            strings.sheet.result_column,
+        ],
+        headers.iter().map(|header| quote(header)).collect(),
+        [explanation, strings.teaching.source],
+    );
+    for line in &lines {
+        let cell = |header: &&str| {
+            line.cells
+                .iter()
+                .find(|cell| cell.0 == *header)
+                .map(|cell| cell.1.clone())
+                .unwrap_or_default()
+        };
+        text += &join(
+            [line.row.student(), &line.assignment, &line.result],
+            headers.iter().map(cell).collect(),
+            [line.explanation, &line.row.source(strings)],
+        );
+    }
+    text
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{
+        super::{
+            import::Input,
+            rows::{Check, Rows},
+        },
+        *,
+    };
+    use session::sheet::{Sheet, Submission};
+    use ui_base::i18n::Language;
+
+    #[test]
+    fn csv_text_is_quoted_and_formulas_are_escaped() {
+        for (text, cell) in [
+            ("Ada", "\"Ada\""),
+            ("a \"b\",\nc", "\"a \"\"b\"\",\nc\""),
+            ("=HYPERLINK(\"x\")", "\"'=HYPERLINK(\"\"x\"\")\""),
+            ("@x", "\"'@x\""),
+            (" =1", "\"' =1\""),
+            ("＝1", "\"'＝1\""),
+        ] {
+            assert_eq!(quote(text), cell);
+        }
+    }
+
+    #[test]
+    fn csv_has_a_line_per_input_and_separate_columns_per_measure() {
+        let outcome = |number: u64| Outcome {
+            measured: vec![vec![number; 12]],
+            hash: 7,
+        };
+        let sheet = |sheet, name: &str, predicted, measured| {
+            let submission = Submission {
+                sheet,
+                name: name.to_owned(),
+                predicted: vec![predicted],
+                outcome: outcome(measured),
+                attempt: String::new(),
+                explanation: "-1".to_owned(),
+            };
+            submission.to_string()
+        };
+        let bob = sheet(Sheet::Stale, "Bob", 3, 5);
+        let texts = [
+            sheet(Sheet::Leader, "=Ada", 100, 1202),
+            bob.clone(),
+            bob,
+            "hello".to_owned(),
+        ];
+        let input = |(file_name, text): (&str, String)| Input {
+            file_name: file_name.to_owned(),
+            label: String::new(),
+            student: String::new(),
+            content: Ok(text),
+        };
+        let mut rows = Rows::default();
+        rows.add(
+            ["a", "b", "c", "=d"]
+                .into_iter()
+                .zip(texts)
+                .map(input)
+                .collect(),
+        );
+        rows.all[0].check = Check::Measured(outcome(1451));
+        rows.all[1].check = Check::Measured(outcome(5));
+        let strings = Language::En.strings();
+        let output = to_csv(&Report::new(&rows, strings), strings);
+        assert_eq!(
+            output.split("\r\n").collect::<Vec<_>>(),
+            [
+                "\u{feff}\"Name\",\"Assignment\",\"Result\",\"Predicted leaderless-ms\",\
+                 \"Measured leaderless-ms\",\"Rerun leaderless-ms\",\
+                 \"Predicted stale-reads\",\"Measured stale-reads\",\
+                 \"Rerun stale-reads\",\"Explanation\",\"File or link\"",
+                r#""'=Ada","No leader","differs",100,1202,1451,,,,"'-1","a""#,
+                r#""Bob","Stale reads","matches",,,,3,5,5,"'-1","b""#,
+                r#""Bob","","duplicate of b",,,,,,,"","c""#,
+                r#""","","neither homework nor a lab sheet",,,,,,,"","'=d""#,
+                "",
+            ]
+        );
+    }
+}

@@ -1,0 +1,190 @@
+//! Sorts the rows into the sections that the dialog shows and the CSV file exports.
+
+use js_sys::{Array, JsString, Object};
+
+use super::rows::{Check, GradedLesson, Row, Rows, Work};
+use session::{
+    homework::Homework,
+    sheet::{Outcome, Submission},
+};
+use ui_base::{
+    drawing::prose::strip_markup,
+    i18n::{Language, Strings},
+    name_map::NameMap,
+    platform::browser,
+};
+use units::Arrange;
+
+pub(super) struct SheetLine<'a> {
+    pub(super) row: &'a Row,
+    pub(super) submission: &'a Submission,
+    pub(super) rerun: Option<&'a Outcome>,
+}
+
+pub(super) struct HomeworkLine<'a> {
+    pub(super) row: &'a Row,
+    pub(super) homework: &'a Homework,
+    pub(super) graded: &'a GradedLesson,
+}
+
+/// The homework for one lesson. It has at least one line.
+pub(super) struct LessonSection<'a> {
+    pub(super) title: String,
+    pub(super) lines: Vec<HomeworkLine<'a>>,
+}
+
+/// Homework that is still being checked is in no section.
+#[derive(Default)]
+pub(super) struct Report<'a> {
+    /// The rows that have no results, each with the reason.
+    pub(super) problems: Vec<(&'a Row, String)>,
+    pub(super) lessons: Vec<LessonSection<'a>>,
+    pub(super) sheets: Vec<SheetLine<'a>>,
+    /// The number of verified submissions for each assignment and student.
+    name_counts: NameMap<usize>,
+}
+
+fn assignment_and_student(row: &Row) -> String {
+    let assignment = match (&*row.work, &row.check) {
+        (Work::Sheet(submission), _) => submission.sheet.name(),
+        (_, Check::Graded(graded)) => graded.id.to_string(),
+        _ => String::new(),
+    };
+    format!(
+        "{assignment} {}",
+        row.student()
+            .to_lowercase()
+            .split_whitespace()
+            .collect::<String>()
+    )
+}
+
+/// Returns the rows sorted by student name, using the browser's collation for the UI language.
+fn sorted_by_name<'a>(rows: &'a Rows, strings: &Strings) -> Vec<&'a Row> {
+    let mut sorted: Vec<&Row> = rows.all.iter().collect();
+    if browser::window().is_some() {
+        let (locales, options) = (Array::of1(&strings.language.tag().into()), Object::new());
+        sorted.arrange_by(|a, b| {
+            JsString::from(a.student())
+                .locale_compare(b.student(), &locales, &options)
+                .cmp(&0)
+        });
+    }
+    sorted
+}
+
+impl<'a> Report<'a> {
+    pub(super) fn new(rows: &'a Rows, strings: &Strings) -> Self {
+        let mut report = Self::default();
+        let language = usize::from(strings.language == Language::Zh);
+        for row in sorted_by_name(rows, strings) {
+            if let Some(first) = row.duplicate_of {
+                report.problems.push((
+                    row,
+                    (strings.teaching.duplicate_of)(&rows.all[first].source(strings)),
+                ));
+                continue;
+            }
+            if row.is_verified() == Some(true) {
+                *report.name_counts.entry(&assignment_and_student(row)) += 1;
+            }
+            match (&*row.work, &row.check) {
+                (Work::Unreadable(reason), _) | (_, Check::Failed(reason)) => {
+                    report.problems.push((row, reason[language].clone()));
+                }
+                (Work::Sheet(submission), Check::Measured(outcome)) => {
+                    report.sheets.push(SheetLine {
+                        row,
+                        submission,
+                        rerun: Some(outcome),
+                    });
+                }
+                (Work::Sheet(submission), _) => report.sheets.push(SheetLine {
+                    row,
+                    submission,
+                    rerun: None,
+                }),
+                (Work::Homework(homework), _) if homework.is_edited => report
+                    .problems
+                    .push((row, strings.teaching.edited.to_owned())),
+                (Work::Homework(homework), Check::Graded(graded)) => report.add_homework(
+                    HomeworkLine {
+                        row,
+                        homework,
+                        graded,
+                    },
+                    strings,
+                ),
+                (Work::Homework(_), _) => {}
+            }
+        }
+        report.distinguish_equal_titles(strings);
+        report
+    }
+
+    fn add_homework(&mut self, line: HomeworkLine<'a>, strings: &Strings) {
+        match self
+            .lessons
+            .iter_mut()
+            .find(|section| section.lines[0].graded.id == line.graded.id)
+        {
+            Some(section) => section.lines.push(line),
+            None => {
+                let title = strip_markup((strings.lesson.text)(&line.graded.lesson.title));
+                self.lessons.push(LessonSection {
+                    title,
+                    lines: vec![line],
+                });
+            }
+        }
+    }
+
+    fn distinguish_equal_titles(&mut self, strings: &Strings) {
+        let titles: Vec<String> = self
+            .lessons
+            .iter()
+            .map(|section| section.title.clone())
+            .collect();
+        for section in &mut self.lessons {
+            if titles
+                .iter()
+                .filter(|title| **title == section.title)
+                .count()
+                > 1
+            {
+                section.title += &(strings.teaching.version)(&format!(
+                    "{:04x}",
+                    section.lines[0].graded.id >> 48
+                ));
+            }
+        }
+    }
+
+    /// Adds a warning to a row's result if another submission for the same assignment has the same name.
+    pub(super) fn with_name_warning(&self, row: &Row, result: String, strings: &Strings) -> String {
+        match self.name_counts.get(&assignment_and_student(row)) {
+            Some(count) if *count > 1 => format!(
+                "{result}{}{}",
+                strings.log.separator,
+                (strings.teaching.same_name)(*count)
+            ),
+            _ => result,
+        }
+    }
+}
+
+impl HomeworkLine<'_> {
+    /// Returns the text of the student's answer to each question, and whether it is correct.
+    pub(super) fn answers<'a>(
+        &'a self,
+        strings: &'a Strings,
+    ) -> impl Iterator<Item = Option<(String, bool)>> + 'a {
+        self.graded.lesson.questions().map(|(step, question)| {
+            let choice = self.homework.answer(step)?;
+            Some((
+                strip_markup((strings.lesson.text)(&question.choices.get(choice)?.text)),
+                choice == 0,
+            ))
+        })
+    }
+}

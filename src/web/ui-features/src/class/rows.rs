@@ -1,0 +1,332 @@
+//! The rows of the teacher's table, and their copy in browser storage.
+//!
+//! Only the inputs are stored, as JSON: `[1, [FILE, LABEL, NAME, TEXT], [FILE, LABEL, NAME, ENGLISH, CHINESE], …]`,
+//! where the longer form is an input that could not be read. They are checked again after a reload.
+
+use std::rc::Rc;
+
+use serde_json::Value;
+use yew::prelude::*;
+
+use super::import::{Input, Message, message};
+use session::{
+    homework::{Homework, is_homework},
+    lesson::Lesson,
+    sheet::{Outcome, Submission, SubmissionErrorKind},
+};
+use ui_base::{
+    i18n::Strings,
+    platform::{stored, work::WorkerMessage},
+};
+use units::StateHash;
+
+const STORAGE_KEY: &str = "etcdscope.class";
+const STORAGE_VERSION: u64 = 1;
+
+pub(super) const MAX_ROWS: usize = 1_000;
+
+#[derive(Debug, PartialEq)]
+pub(super) enum Work {
+    Sheet(Submission),
+    Homework(Homework),
+    Unreadable(Message),
+}
+
+/// The state of the replay that verifies a submission.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) enum Check {
+    Pending,
+    /// The results of rerunning a lab sheet's experiment.
+    Measured(Outcome),
+    Graded(GradedLesson),
+    Failed(Message),
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct GradedLesson {
+    pub(super) lesson: Rc<Lesson>,
+    /// A hash of the lesson's name and text. Homework is grouped by it.
+    pub(super) id: u64,
+    pub(super) steps_done: usize,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Row {
+    /// The row's number in the order of import, starting at 1.
+    pub(super) number: usize,
+    pub(super) input: Rc<Input>,
+    pub(super) work: Rc<Work>,
+    /// A hash of the submission that does not depend on how it was saved.
+    fingerprint: Option<u64>,
+    /// The index of the first row with the same submission, if this is a later copy.
+    pub(super) duplicate_of: Option<usize>,
+    pub(super) check: Check,
+}
+
+fn parse_work(input: &Input) -> Work {
+    let parsed = input
+        .content
+        .as_ref()
+        .map_err(Clone::clone)
+        .and_then(|text| {
+            if is_homework(text) {
+                let homework = Homework::parse(text);
+                return homework
+                    .map(Work::Homework)
+                    .map_err(|error| message(|strings| strings.language.localize(&error)));
+            }
+            Submission::parse(text).map(Work::Sheet).map_err(|error| {
+                message(|strings| match error.wrong {
+                    SubmissionErrorKind::NoSheet => strings.teaching.not_a_submission.to_owned(),
+                    _ => (strings.sheet.line_error)(error.line, &error.wrong),
+                })
+            })
+        });
+    parsed.unwrap_or_else(Work::Unreadable)
+}
+
+impl Row {
+    pub(super) fn new(number: usize, input: Input) -> Self {
+        let work = parse_work(&input);
+        let canonical_text = match &work {
+            Work::Sheet(submission) => Some(submission.to_string()),
+            Work::Homework(homework) => Some(format!("{homework}{}", homework.is_edited)),
+            Work::Unreadable(_) => None,
+        };
+        Self {
+            number,
+            fingerprint: canonical_text
+                .map(|text| StateHash::new().bytes(text.as_bytes()).finish()),
+            input: Rc::new(input),
+            work: Rc::new(work),
+            duplicate_of: None,
+            check: Check::Pending,
+        }
+    }
+
+    pub(super) fn student(&self) -> &str {
+        match &*self.work {
+            Work::Sheet(submission) => &submission.name,
+            Work::Homework(homework) => &homework.student,
+            Work::Unreadable(_) => &self.input.student,
+        }
+    }
+
+    /// Returns where the row came from: the file name or a number, and the label of a link.
+    pub(super) fn source(&self, strings: &Strings) -> String {
+        let Input {
+            file_name, label, ..
+        } = &*self.input;
+        let origin = if file_name.is_empty() {
+            (strings.teaching.pasted)(self.number)
+        } else {
+            file_name.clone()
+        };
+        if label.is_empty() {
+            origin
+        } else {
+            format!("{origin}: {label}")
+        }
+    }
+
+    /// Returns whether the submission is readable, is the first copy, and was reproduced. Returns
+    /// `None` while it is being checked.
+    pub(super) fn is_verified(&self) -> Option<bool> {
+        match (&*self.work, &self.check) {
+            _ if self.duplicate_of.is_some() => Some(false),
+            (Work::Unreadable(_), _) | (_, Check::Failed(_)) => Some(false),
+            (_, Check::Pending) => None,
+            (Work::Sheet(submission), check) => {
+                Some(matches!(check, Check::Measured(found) if *found == submission.outcome))
+            }
+            (Work::Homework(homework), _) => Some(!homework.is_edited),
+        }
+    }
+}
+
+/// All inputs, in the order of import.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(super) struct Rows {
+    pub(super) all: Vec<Row>,
+    /// Increases when a check in progress is abandoned, so that its result is ignored.
+    pub(super) generation: u64,
+    /// The number of inputs that the last import left out because the table was full.
+    pub(super) over_limit: usize,
+    pub(super) is_unsaved: bool,
+}
+
+pub(super) enum RowsAction {
+    Add(Vec<Input>),
+    /// Removes the row with this number.
+    Remove(usize),
+    RemoveAll,
+    /// The worker's message about the first pending row, with the generation that started the worker.
+    Checked(u64, WorkerMessage),
+}
+
+fn stored_inputs() -> Vec<Input> {
+    let json = serde_json::from_str::<Value>(&stored::load(STORAGE_KEY)).unwrap_or_default();
+    let inputs = json.as_array().into_iter().flatten().filter_map(|input| {
+        let mut fields = input
+            .as_array()?
+            .iter()
+            .filter_map(|field| Some(field.as_str()?.to_owned()));
+        let (file_name, label, student, first) = (
+            fields.next()?,
+            fields.next()?,
+            fields.next()?,
+            fields.next()?,
+        );
+        let content = match fields.next() {
+            Some(chinese) => Err([first, chinese]),
+            None => Ok(first),
+        };
+        Some(Input {
+            file_name,
+            label,
+            student,
+            content,
+        })
+    });
+    inputs.collect()
+}
+
+impl Rows {
+    pub(super) fn load() -> Self {
+        let mut rows = Self::default();
+        rows.add(stored_inputs());
+        rows
+    }
+
+    fn save(&mut self) {
+        let inputs = self.all.iter().map(|row| {
+            let content = row
+                .input
+                .content
+                .as_ref()
+                .map_or_else(|message| &message[..], std::slice::from_ref);
+            [&row.input.file_name, &row.input.label, &row.input.student]
+                .into_iter()
+                .chain(content)
+                .cloned()
+                .collect::<Value>()
+        });
+        let json: Value = [STORAGE_VERSION.into()].into_iter().chain(inputs).collect();
+        self.is_unsaved = !stored::store(STORAGE_KEY, &json.to_string());
+    }
+
+    /// Adds what another browser tab has stored since this one loaded the table, so that saving
+    /// does not overwrite it.
+    fn add_inputs_from_other_tabs(&mut self) {
+        let stored = stored_inputs();
+        let is_prefix = self
+            .all
+            .iter()
+            .zip(&stored)
+            .all(|(row, input)| *row.input == *input);
+        if is_prefix && stored.len() >= self.all.len() {
+            self.add(stored.into_iter().skip(self.all.len()).collect());
+        } else {
+            *self = Self {
+                generation: self.generation + 1,
+                ..Self::load()
+            };
+        }
+    }
+
+    pub(super) fn add(&mut self, inputs: Vec<Input>) {
+        let room = MAX_ROWS.saturating_sub(self.all.len());
+        self.over_limit = inputs.len().saturating_sub(room);
+        for input in inputs.into_iter().take(room) {
+            let number = self.all.last().map_or(0, |row| row.number) + 1;
+            self.push(Row::new(number, input));
+        }
+    }
+
+    fn push(&mut self, mut row: Row) {
+        row.duplicate_of = row.fingerprint.and_then(|_| {
+            self.all
+                .iter()
+                .position(|earlier| earlier.fingerprint == row.fingerprint)
+        });
+        self.all.push(row);
+    }
+
+    fn retain(&mut self, keeps: impl Fn(&Row) -> bool) {
+        for row in std::mem::take(&mut self.all).into_iter().filter(keeps) {
+            self.push(row);
+        }
+        (self.generation, self.over_limit) = (self.generation + 1, 0);
+        self.save();
+    }
+
+    pub(super) fn next_pending_index(&self) -> Option<usize> {
+        self.all.iter().position(|row| row.is_verified().is_none())
+    }
+
+    fn record_check(&mut self, index: usize, result: WorkerMessage) {
+        let failed = || Check::Failed(message(|strings| strings.teaching.check_failed.to_owned()));
+        self.all[index].check = match (result, &*self.all[index].work) {
+            (WorkerMessage::Measured(outcome), _) => Check::Measured(outcome),
+            (WorkerMessage::Graded(Err(reason)), _) => Check::Failed(reason),
+            (WorkerMessage::Graded(Ok(grade)), Work::Homework(homework)) => {
+                let name = homework.lesson.as_deref().unwrap_or_default();
+                let id = StateHash::new()
+                    .bytes(name.as_bytes())
+                    .bytes(grade.lesson_text.as_bytes())
+                    .finish();
+                let steps_done = grade.steps_done.iter().filter(|done| **done).count();
+                let lesson = homework.parse_lesson(&grade.lesson_text).map(Rc::new);
+                lesson.map_or_else(failed, |lesson| {
+                    Check::Graded(GradedLesson {
+                        lesson,
+                        id,
+                        steps_done,
+                    })
+                })
+            }
+            _ => {
+                // The worker may have crashed, so the next row gets a new one.
+                self.generation += 1;
+                failed()
+            }
+        };
+    }
+}
+
+impl Reducible for Rows {
+    type Action = RowsAction;
+
+    fn reduce(self: Rc<Self>, action: RowsAction) -> Rc<Self> {
+        if matches!(action, RowsAction::Checked(_, WorkerMessage::InProgress(_))) {
+            return self;
+        }
+        let mut next = (*self).clone();
+        match action {
+            RowsAction::Add(inputs) => {
+                next.add_inputs_from_other_tabs();
+                next.add(inputs);
+                next.save();
+            }
+            RowsAction::Remove(number) => {
+                let removed = next
+                    .all
+                    .iter()
+                    .find(|row| row.number == number)
+                    .map(|row| row.input.clone());
+                next.add_inputs_from_other_tabs();
+                next.retain(|row| row.number != number || Some(&row.input) != removed.as_ref());
+            }
+            RowsAction::RemoveAll => next.retain(|_| false),
+            RowsAction::Checked(generation, result) => {
+                if let Some(index) = next
+                    .next_pending_index()
+                    .filter(|_| generation == next.generation)
+                {
+                    next.record_check(index, result);
+                }
+            }
+        }
+        Rc::new(next)
+    }
+}

@@ -1,0 +1,138 @@
+//! A student's answers to one lesson, in browser storage. A lesson is homework in a browser for as
+//! long as it has such a record. Each edition of a lesson has its own.
+//!
+//! The record is the version, `1`, followed by one `STEP:CHOICE:LOCKED` word for each step that has
+//! an answer or is locked. Both numbers start at 0. Discarded answers leave the record `discarded`.
+
+use crate::homework::version::LessonVersion;
+use session::lesson::{FIRST_EDITION, LessonSource};
+use ui_base::platform::stored;
+use units::StateHash;
+
+const VERSION: &str = "1";
+
+/// More steps than a lesson file can have. It bounds the memory for a damaged record.
+const MAX_STEPS: usize = 10_000;
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+struct Answer {
+    choice: Option<usize>,
+    /// Whether the student may have seen the result, so that the choice can no longer change.
+    is_locked: bool,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Answers {
+    key: String,
+    by_step: Vec<Answer>,
+}
+
+fn storage_key(lesson: &LessonVersion) -> String {
+    match &lesson.source {
+        LessonSource::Course(name) if lesson.edition != FIRST_EDITION => {
+            format!("etcdscope.homework.{name}.{}", lesson.edition)
+        }
+        LessonSource::Course(name) => format!("etcdscope.homework.{name}"),
+        LessonSource::Own(text) => format!(
+            "etcdscope.homework.{:016x}",
+            StateHash::new().bytes(text.as_bytes()).finish()
+        ),
+    }
+}
+
+impl Answers {
+    /// Returns the answers to a lesson, or `None` if the lesson is not homework.
+    pub fn load(lesson: &LessonVersion) -> Option<Self> {
+        let key = storage_key(lesson);
+        let text = stored::load(&key);
+        let mut words = text.split(' ');
+        words.next().filter(|version| *version == VERSION)?;
+        let mut answers = Self {
+            key,
+            by_step: Vec::new(),
+        };
+        for word in words {
+            let mut fields = word.split(':').map(|field| field.parse::<usize>().ok());
+            let [step, choice, locked] = std::array::from_fn(|_| fields.next().flatten());
+            if let Some(step) = step.filter(|step| *step < MAX_STEPS) {
+                *answers.entry(step) = Answer {
+                    choice,
+                    is_locked: locked == Some(1),
+                };
+            }
+        }
+        Some(answers)
+    }
+
+    /// Makes a lesson homework. Earlier answers are kept.
+    pub(crate) fn begin(lesson: &LessonVersion) {
+        if Self::load(lesson).is_none() {
+            stored::store(&storage_key(lesson), VERSION);
+        }
+    }
+
+    /// Deletes the answers, so that the lesson is no longer homework.
+    pub(crate) fn discard(lesson: &LessonVersion) {
+        stored::store(&storage_key(lesson), "discarded");
+    }
+
+    /// Returns whether a lesson was ever homework in this browser.
+    pub(crate) fn was_assigned(lesson: &LessonVersion) -> bool {
+        !stored::load(&storage_key(lesson)).is_empty()
+    }
+
+    fn entry(&mut self, step: usize) -> &mut Answer {
+        self.by_step
+            .resize(self.by_step.len().max(step + 1), Answer::default());
+        &mut self.by_step[step]
+    }
+
+    fn save(&self) {
+        let mut text = VERSION.to_owned();
+        for (step, answer) in self
+            .by_step
+            .iter()
+            .enumerate()
+            .filter(|(_, answer)| **answer != Answer::default())
+        {
+            let choice = answer
+                .choice
+                .map(|choice| choice.to_string())
+                .unwrap_or_default();
+            text += &format!(" {step}:{choice}:{}", u8::from(answer.is_locked));
+        }
+        stored::store(&self.key, &text);
+    }
+
+    pub(crate) fn choice(&self, step: usize) -> Option<usize> {
+        self.by_step.get(step)?.choice
+    }
+
+    pub(crate) fn is_locked(&self, step: usize) -> bool {
+        self.by_step
+            .get(step)
+            .is_some_and(|answer| answer.is_locked)
+    }
+
+    /// Records an answer, unless the step is locked.
+    pub fn choose(&mut self, step: usize, choice: usize) {
+        if !self.is_locked(step) {
+            self.entry(step).choice = Some(choice);
+            self.save();
+        }
+    }
+
+    pub(crate) fn lock(&mut self, step: usize) {
+        if !self.is_locked(step) {
+            self.entry(step).is_locked = true;
+            self.save();
+        }
+    }
+
+    /// Returns the step and choice of each answer.
+    pub(super) fn to_pairs(&self) -> Vec<(usize, usize)> {
+        (0..self.by_step.len())
+            .filter_map(|step| Some((step, self.choice(step)?)))
+            .collect()
+    }
+}

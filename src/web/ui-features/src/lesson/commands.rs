@@ -1,0 +1,212 @@
+//! The card below a step's text in the Learn view: the step's commands or their Go equivalents,
+//! what it is waiting for, and the main button that advances the lesson.
+
+use yew::prelude::*;
+
+use super::{
+    actions::LessonAction,
+    chip,
+    panel::{ClockState, PanelView, Props},
+};
+use crate::lesson::MAIN_BUTTON_ID;
+use session::lesson::{Lesson, LessonLine, Step};
+use ui_base::{
+    command::UiCommand,
+    drawing::{
+        command::render_command,
+        icon::{Glyph, icon},
+        prose::{self, strip_markup},
+    },
+    platform::announce,
+};
+
+/// The CSS selector for the command that is running or comes next.
+pub(super) const CURRENT_COMMAND_SELECTOR: &str = ".player-commands [data-current]";
+
+pub(super) fn render_command_card(props: &Props, lesson: &Lesson, step: &Step) -> Html {
+    let (strings, progress) = (&props.words.player, &props.seen);
+    let is_finished = progress.is_finished();
+    let is_hidden = props.hints <= step.hints.len()
+        && !step.hints.is_empty()
+        && !progress.has_run_any_command();
+    let is_waiting = !is_finished
+        && props.time == ClockState::Running
+        && (progress.is_busy || progress.next_command().is_none());
+    let remaining = progress
+        .command_runs
+        .iter()
+        .filter(|ran| ran.is_none())
+        .count();
+    let (label, glyph, action) = match progress.next_command() {
+        _ if is_finished => finished_step_button(props, lesson),
+        _ if is_waiting => (
+            strings.skip_ahead,
+            Glyph::FastForward,
+            LessonAction::SkipAhead,
+        ),
+        _ if is_hidden && props.hints < step.hints.len() => {
+            (props.words.lesson.hint, Glyph::Eye, LessonAction::ShowHint)
+        }
+        _ if is_hidden => (
+            props.words.lesson.show_lines,
+            Glyph::Eye,
+            LessonAction::ShowHint,
+        ),
+        Some(line) if !progress.is_busy => (
+            props.words.learn.run,
+            Glyph::Play,
+            LessonAction::RunCommand(line),
+        ),
+        _ => (strings.resume, Glyph::Play, LessonAction::Continue),
+    };
+    let is_end = is_finished && progress.current_step + 1 == lesson.steps.len();
+    let needs_answer = props.needs_answer();
+    let proceed = if needs_answer {
+        Callback::noop()
+    } else {
+        props.callback(action)
+    };
+    let shows_go = props.shows_go && !step.go.is_empty();
+    let status = match progress.awaited.filter(|_| is_waiting) {
+        Some(awaited) => (strings.waiting)(awaited),
+        None if needs_answer => props.words.teaching.answer_first,
+        None => "",
+    };
+    html! {
+        <>
+            if !is_finished && !is_hidden && !step.lines.is_empty() {
+                <ol key={format!("{} {shows_go}", progress.current_step)} class="player-commands tour-commands" lang="en" tabindex="0"
+                    aria-label={strings.commands}>
+                    if shows_go {
+                        { for step.go.iter().map(|call| html! { <li class="go"><code>{ prose::render_go_call(call) }</code></li> }) }
+                    } else {
+                        { for (0..step.lines.len()).map(|index| render_command_row(props, &step.lines, index)) }
+                    }
+                </ol>
+            }
+            <div key="buttons" class="player-buttons">
+                <div>
+                    if props.is_presenting {
+                        <button type="button" class="button" data-clicker="back" aria-label={props.words.teaching.step_back}
+                            title={props.words.teaching.step_back} onclick={props.on_click(LessonAction::StepBack)}>{ icon(Glyph::Left) }</button>
+                        { UiCommand::PreviousSlide.bind(&props.callback(LessonAction::StepBack)) }
+                    }
+                    <p role="status" aria-live="off">{ announce::render_text_and_read_aloud(status) }</p>
+                    if is_finished {
+                        { render_up_next(props, lesson) }
+                    } else if !is_waiting && !needs_answer {
+                        if !step.go.is_empty() { { render_etcdctl_or_go_toggle(props) } }
+                        if remaining > 1 && !is_hidden && !props.shows {
+                            <button type="button" class="player-link" onclick={props.on_click(LessonAction::RunAllCommands)}>{ (strings.run_all)(remaining) }</button>
+                        } else if remaining == 0 && !step.lines.is_empty() {
+                            <button type="button" class="player-link" onclick={props.on_click(LessonAction::RestartStep)}>
+                                { props.words.lesson.repeat_step }
+                            </button>
+                        }
+                    }
+                </div>
+                <button type="button" id={MAIN_BUTTON_ID} data-testid="player-button" data-playing={is_waiting.to_string()}
+                    // A press too many on the clicker must not leave the lesson.
+                    data-clicker={(!is_end).then_some("forward")} aria-disabled={needs_answer.then_some("true")}
+                    data-finished={is_finished.to_string()} onclick={proceed.reform(drop)}>
+                    { UiCommand::Continue.bind(&proceed) }
+                    if !is_end { { UiCommand::NextSlide.bind(&proceed) } }
+                    { icon(glyph) }{ label }
+                </button>
+            </div>
+        </>
+    }
+}
+
+/// Returns the label, icon and action of the main button for a finished step. The button leads to
+/// the next step, the next lesson or the catalog.
+fn finished_step_button(props: &Props, lesson: &Lesson) -> (&'static str, Glyph, LessonAction) {
+    let next = props.seen.current_step + 1;
+    match props.next_lesson() {
+        _ if next < lesson.steps.len() => (
+            props.words.learn.next,
+            Glyph::Right,
+            LessonAction::GoToStep(next),
+        ),
+        _ if props.homework.is_some() => (
+            props.words.teaching.hand_in,
+            Glyph::Share,
+            LessonAction::HandIn,
+        ),
+        _ if props.is_presenting => (
+            props.words.teaching.all_demos,
+            Glyph::Book,
+            LessonAction::SetView(PanelView::Catalog),
+        ),
+        Some(head) => (
+            props.words.player.next_lesson,
+            Glyph::Right,
+            LessonAction::OpenLesson(head.name.clone()),
+        ),
+        None => (
+            props.words.lesson.all,
+            Glyph::Book,
+            LessonAction::SetView(PanelView::Catalog),
+        ),
+    }
+}
+
+fn render_up_next(props: &Props, lesson: &Lesson) -> Html {
+    let (label, title) = match lesson.steps.get(props.seen.current_step + 1) {
+        Some(step) => (props.words.learn.up_next, Some(&step.title)),
+        None => (
+            props.words.player.lesson_done,
+            props
+                .next_lesson()
+                .filter(|_| props.homework.is_none() && !props.is_presenting)
+                .map(|head| &head.title),
+        ),
+    };
+    let title = title.map(|title| strip_markup((props.words.lesson.text)(title)));
+    let is_last = props.seen.current_step + 1 == lesson.steps.len();
+    let prefix = (is_last && title.is_some()).then_some(props.words.player.next);
+    html! { <div class="tour-next"><small>{ label }</small>{ prefix }{ title }</div> }
+}
+
+fn render_command_row(props: &Props, lines: &[LessonLine], index: usize) -> Html {
+    let (line, strings) = (&lines[index], &props.words.player);
+    let shell_before = index
+        .checked_sub(1)
+        .and_then(|before| lines[before].shell.as_ref());
+    let shell = (line.shell.as_ref() != shell_before).then(|| match &line.shell {
+        Some(shell) => (strings.in_shell)(&props.words.shell_name(shell)),
+        None => strings.in_own_shell.to_owned(),
+    });
+    let (ran, text) = (
+        props.seen.command_runs.get(index).and_then(Option::as_ref),
+        chip::command_text(props, line, index),
+    );
+    let running = props
+        .seen
+        .command_runs
+        .iter()
+        .position(|ran| ran.as_ref().is_some_and(|ran| ran.runs));
+    let is_current = running.or(props.seen.next_command()) == Some(index);
+    let mut rows = text.lines();
+    html! {
+        <li data-ran={ran.is_some_and(|ran| !ran.runs).to_string()} data-current={is_current.then_some("true")}>
+            if let Some(shell) = shell { <small>{ shell }</small> }
+            { render_command(rows.next().unwrap_or_default()) }
+            { for rows.map(|row| html! { <code class="continued">{ row }</code> }) }
+        </li>
+    }
+}
+
+fn render_etcdctl_or_go_toggle(props: &Props) -> Html {
+    let choice = |name: &'static str, is_go: bool| {
+        html! {
+            <button type="button" aria-pressed={(props.shows_go == is_go).to_string()}
+                onclick={props.on_click(LessonAction::ShowGo(is_go))}>{ name }</button>
+        }
+    };
+    html! {
+        <div class="segmented" role="group" aria-label={props.words.player.show_as}>
+            { choice("etcdctl", false) }{ choice("Go", true) }
+        </div>
+    }
+}

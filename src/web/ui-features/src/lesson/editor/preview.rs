@@ -1,0 +1,71 @@
+//! The editor's preview: each step's text and question, with the real output of its commands.
+
+use yew::prelude::*;
+
+use super::{EditorView, Validation};
+use session::lesson::{Question, Step, Text};
+use ui_base::{
+    drawing::{
+        icon::{Glyph, icon},
+        prose::render_prose,
+    },
+    i18n::Strings,
+};
+
+pub(super) fn render_preview(strings: &'static Strings, view: &EditorView) -> Html {
+    let Some(lesson) = &view.lesson else {
+        return html! { <p class="aside">{ strings.editor.no_preview }</p> };
+    };
+    let is_outdated = matches!(
+        view.validation,
+        Validation::Outdated | Validation::InProgress
+    );
+    let step = |(index, step)| render_step(strings, index, step, view.transcripts.get(index));
+    html! {
+        <div class="own-preview" data-testid="lesson-preview" data-outdated={is_outdated.to_string()}>
+            <h3>{ render_prose((strings.lesson.text)(&lesson.title)) }</h3>
+            { for lesson.steps.iter().enumerate().map(step) }
+        </div>
+    }
+}
+
+fn render_step(strings: &Strings, index: usize, step: &Step, transcript: Option<&String>) -> Html {
+    let prose = |text: &Text| render_prose((strings.lesson.text)(text));
+    let paragraph = |text: &Text| html! { <p>{ prose(text) }</p> };
+    let question = |question: &Question| {
+        let choices = question.shuffled_choices().map(|(index, choice)| {
+            html! {
+                <li data-right={(index == 0).to_string()}>
+                    { prose(&choice.text) }
+                    if index == 0 { <i role="img" aria-label={strings.lesson.right}>{ icon(Glyph::Check) }</i> }
+                </li>
+            }
+        });
+        html! { <><p><b>{ prose(&question.text) }</b></p><ul>{ for choices }</ul></> }
+    };
+    let stage_texts = step
+        .stages
+        .iter()
+        .flat_map(|stage| [&stage.title].into_iter().chain(&stage.says));
+    let commands = || {
+        step.lines
+            .iter()
+            .map(|line| format!("$ {}\n", line.text))
+            .collect::<String>()
+    };
+    let pictures: Vec<&str> = step
+        .pictures()
+        .iter()
+        .map(|picture| (strings.pictures.title)(*picture))
+        .collect();
+    html! {
+        <section>
+            <h4>{ format!("{}. ", index + 1) }{ prose(&step.title) }</h4>
+            { for step.says.iter().chain(stage_texts).chain(&step.hints).map(paragraph) }
+            { step.question.as_ref().map(question) }
+            <pre lang="en">{ transcript.cloned().unwrap_or_else(commands) }</pre>
+            if !step.then.is_empty() { <blockquote>{ for step.then.iter().map(paragraph) }</blockquote> }
+            if step.stages.is_empty() { <small>{ strings.editor.pictures }{ pictures.join(" · ") }</small> }
+        </section>
+    }
+}

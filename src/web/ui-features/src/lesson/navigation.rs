@@ -1,0 +1,209 @@
+//! Navigation in lessons: opening a lesson at a step, jumping between steps, and retrying a step.
+
+use wasm_bindgen_futures::spawn_local;
+
+use super::{
+    HEADING_SELECTOR, LessonVersion,
+    actions::{AutoplayPhase, LessonController, reveal_lesson_panel},
+    homework,
+};
+use session::{
+    Seek, Session,
+    lesson::{DISABLED_RULE_SUFFIX, Lesson, LessonSource, Step, current_edition},
+};
+use ui_base::command::LayoutCommand;
+
+impl LessonController {
+    /// Fetches a lesson and switches to its session, at the start of `step` if given. Otherwise, a
+    /// lesson that the user started earlier resumes where they left off.
+    pub(super) fn open_lesson(&self, name: String, step: Option<usize>) {
+        let controller = self.clone();
+        self.spawn_opening(async move {
+            let source = LessonSource::Course(name.clone());
+            let homework = LessonVersion::begun_as_homework(&source)
+                .filter(|version| homework::load_answers(version).is_some());
+            let is_homework = homework.is_some();
+            let version = homework.unwrap_or_else(|| LessonVersion::current(source));
+            if let Some(lesson) = controller.load_lesson(&version).await {
+                // Opening homework at a later step would do the earlier steps for the student.
+                let step = step.filter(|_| !is_homework);
+                // Step numbers and answers refer to one edition, but practice resumes in any.
+                let needs_same_edition = is_homework || step.is_some();
+                let is_at_step = |session: &Session| {
+                    session.lesson().as_ref() == Some(&version.source)
+                        && (!needs_same_edition || session.lesson_edition() == version.edition)
+                        && step.is_none_or(|step| {
+                            lesson.is_at_step(session, step)
+                                && session.step_command_positions(&lesson, step).is_empty()
+                        })
+                };
+                let saved = controller
+                    .find_summary(&name)
+                    .filter(|_| !is_homework)
+                    .map(|head| {
+                        controller
+                            .state
+                            .borrow()
+                            .saved_progress
+                            .completed_steps(&head)
+                            % head.steps
+                    });
+                let open = || lesson.open_at_step(step.or(saved).unwrap_or(0)).ok();
+                controller.switch_session(is_at_step, open);
+                controller.state.borrow_mut().selected_step = step;
+            }
+        });
+    }
+
+    /// Switches to the lesson variant `name`, which differs from the current lesson in whether a
+    /// Raft rule is enabled. The variant opens in a new session, at the start of the same step.
+    pub(super) fn switch_rule_variant(&self, name: String) {
+        let Some((shown, current_step)) = self.current_lesson_and_step() else {
+            return;
+        };
+        let controller = self.clone();
+        spawn_local(async move {
+            let version = LessonVersion {
+                source: LessonSource::Course(name),
+                edition: shown.edition(),
+            };
+            if let Some(lesson) = controller.load_lesson(&version).await {
+                controller.open_new_session_at_step(
+                    &lesson,
+                    current_step.min(lesson.steps.len().saturating_sub(1)),
+                );
+            }
+            controller.redraw.force_update();
+        });
+    }
+
+    /// Whether selecting this step should first play the unfinished steps before it.
+    ///
+    /// This is true in lessons on the Raft paper, whose steps make no sense alone, and if the user
+    /// has typed nothing, so that no work is lost.
+    pub(super) fn should_play_earlier_steps(&self, step: usize) -> bool {
+        let may_replace =
+            |session: &Session| session.is_raft_paper_lesson() || session.has_no_typed_commands();
+        self.pane.host.read(may_replace) && self.has_unfinished_earlier_steps(step)
+    }
+
+    /// Whether any step that leads to this one is unfinished. Always `false` while viewing the
+    /// past, since those steps may be finished later in the session.
+    pub(super) fn has_unfinished_earlier_steps(&self, step: usize) -> bool {
+        let Some((lesson, _)) = self.current_lesson_and_step() else {
+            return false;
+        };
+        self.pane.host.read(|session| {
+            let done = session.progress(&lesson);
+            !session.is_in_past()
+                && lesson
+                    .prerequisite_steps(step)
+                    .iter()
+                    .any(|before| !done[*before])
+        })
+    }
+
+    /// Starts running the current step's commands automatically, after playing any unfinished steps
+    /// before it.
+    pub(super) fn start_autoplay(&self) {
+        let current_step = self.state.borrow().progress.latest().current_step;
+        if self.has_unfinished_earlier_steps(current_step) {
+            self.restart_at_step(current_step);
+        }
+        // If the user paused during a command, let that command finish first.
+        let host = &self.pane.host;
+        if host.read(Session::is_any_shell_busy) && !host.clock().is_running() {
+            host.run_lesson_clock_until(Vec::new());
+        }
+        self.state.borrow_mut().autoplay = Some((current_step, AutoplayPhase::Ready));
+    }
+
+    /// Shows the step at `index`, with the cluster in the state that this step starts from. When
+    /// going back, the user's later actions are kept on a separate branch. When going forward, the
+    /// skipped steps are played in a new session.
+    pub(super) fn go_to_step(&self, index: usize) {
+        let Some((lesson, current_step)) = self.current_lesson_and_step() else {
+            return;
+        };
+        let (host, step) = (&self.pane.host, &lesson.steps[index]);
+        if index <= current_step && step.after.is_none() {
+            self.fork_at_step_start(step);
+        }
+        let is_at_step = host.read(|session| lesson.is_at_step(session, index));
+        if !is_at_step || step.after.is_some() {
+            return self.open_new_session_at_step(&lesson, index);
+        }
+        let mut state = self.state.borrow_mut();
+        (
+            state.selected_step,
+            state.hints_requested,
+            state.pending_focus,
+        ) = (Some(index), 0, Some(HEADING_SELECTOR));
+        state.progress.reopen_step(index);
+    }
+
+    /// Opens the current lesson in a new session at the start of `step`, playing the steps that
+    /// lead to it.
+    pub(super) fn restart_at_step(&self, step: usize) {
+        if let Some((lesson, _)) = self.current_lesson_and_step() {
+            self.open_new_session_at_step(&lesson, step);
+        }
+    }
+
+    /// Opens the current edition of the open lesson at its first step.
+    pub(super) fn restart_lesson(&self) {
+        match self.pane.host.read(LessonVersion::of) {
+            Some(LessonVersion {
+                source: LessonSource::Course(name),
+                edition,
+            }) if edition != current_edition(&name) => self.open_lesson(name, Some(0)),
+            _ => self.restart_at_step(0),
+        }
+    }
+
+    /// Opens a new session for `lesson` at the start of `step`. The current session is set aside.
+    fn open_new_session_at_step(&self, lesson: &Lesson, step: usize) {
+        let custom_text = match self.pane.host.read(Session::lesson) {
+            Some(LessonSource::Own(text)) => Some(text),
+            _ => None,
+        };
+        let open = || match custom_text {
+            Some(text) => lesson.open_custom_at_step(&text, step),
+            None => lesson.open_at_step(step),
+        };
+        self.switch_session(|_| false, || open().ok());
+        self.state.borrow_mut().selected_step = Some(step);
+    }
+
+    /// Opens the variant of a lesson that has its Raft rule disabled, played to the end to show the
+    /// data loss.
+    pub(super) fn open_data_loss_lesson(&self, lesson: &str) {
+        LayoutCommand::ExpandLesson.send();
+        self.open_lesson(format!("{lesson}{DISABLED_RULE_SUFFIX}"), Some(usize::MAX));
+        reveal_lesson_panel();
+    }
+
+    /// Rewinds to the start of the current step, so that the user can do it again on a new branch.
+    pub(super) fn retry_current_step(&self) {
+        let Some((lesson, current_step)) = self.current_lesson_and_step() else {
+            return;
+        };
+        self.fork_at_step_start(&lesson.steps[current_step]);
+        let mut state = self.state.borrow_mut();
+        (
+            state.selected_step,
+            state.hints_requested,
+            state.pending_focus,
+        ) = (Some(current_step), 0, Some(HEADING_SELECTOR));
+    }
+
+    /// Rewinds to just before the step's first command and starts a new branch there. Does nothing
+    /// if the step hasn't started.
+    pub(super) fn fork_at_step_start(&self, step: &Step) {
+        let host = &self.pane.host;
+        if let Some(began) = host.read(|session| session.step_start_position(step)) {
+            host.seek(Seek::At(began));
+            host.fork();
+        }
+    }
+}

@@ -1,0 +1,261 @@
+//! The diagrams and the terminal that the Learn view shows next to a lesson step, a challenge or an
+//! error explanation. A narrow window shows one diagram at a time, with tabs.
+
+mod log;
+mod pages;
+mod request;
+mod storage;
+mod votes;
+
+use std::rc::Rc;
+
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+use super::progress::LessonProgress;
+use session::{
+    PaneData,
+    lesson::{Highlight, Lesson, Picture, Step, Target},
+};
+use ui_base::{drawing::spotlight::Spotlight, platform::browser};
+use ui_cluster::{
+    cluster::{ClusterPicture, LessonOptions},
+    redis::RedisPanel,
+};
+use ui_host::{
+    PanelProps, use_panel_updates,
+    visible_shells::{self, TerminalLabels},
+};
+use ui_store::store::{Store, callouts::LessonPresentation};
+use ui_terminal::{
+    program::{self, Program},
+    terminal::Terminal,
+};
+
+/// The terminal and diagram that are shown when no lesson is open.
+const DEFAULT_PICTURES: [Picture; 2] = [Picture::Terminal, Picture::Cluster];
+
+/// The time to wait for the diagrams to redraw before scrolling to a highlight.
+const SCROLL_DELAY_MS: i32 = 120;
+
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct Props {
+    /// Panel props that don't change on every simulation event.
+    pub(super) pane: PanelProps,
+    /// The ID of the current session.
+    pub(super) visit: u32,
+    pub(super) lesson: Option<Rc<Lesson>>,
+    pub(super) seen: Rc<LessonProgress>,
+}
+
+impl Props {
+    fn current_step(&self) -> Option<&Step> {
+        self.lesson.as_ref()?.steps.get(self.seen.current_step)
+    }
+
+    fn cluster_options(&self) -> LessonOptions {
+        let clients = self
+            .lesson
+            .as_ref()
+            .map_or(&[][..], |lesson| &lesson.clients);
+        LessonOptions::with_clients(clients, self.pane.words)
+    }
+
+    /// Returns the current step's highlights. Those that point at a result are left out until the
+    /// step is finished.
+    fn active_highlights(&self) -> Vec<Highlight> {
+        let all = self
+            .current_step()
+            .into_iter()
+            .flat_map(|step| &step.highlights);
+        all.filter(|highlight| !highlight.is_result || self.seen.is_finished())
+            .cloned()
+            .collect()
+    }
+
+    fn spotlight(&self) -> Spotlight {
+        let targets: Vec<Target> = self
+            .active_highlights()
+            .into_iter()
+            .map(|highlight| highlight.target)
+            .collect();
+        let has_output = targets
+            .iter()
+            .any(|target| target.is_drawn_in(Picture::Terminal));
+        Spotlight {
+            targets: Rc::new(targets),
+            output: self.seen.highlighted_output.clone().filter(|_| has_output),
+        }
+    }
+
+    fn store_presentation(&self, shows_heap: bool) -> Option<LessonPresentation> {
+        let (step, translate) = (self.current_step()?, self.pane.words.lesson.text);
+        Some(LessonPresentation {
+            has_handle: true,
+            step: self.seen.current_step,
+            highlighted: self.spotlight().targets.to_vec(),
+            filter: step.filter.clone(),
+            shows_heap,
+            ..LessonPresentation::from_highlights(&self.active_highlights(), &|label| {
+                translate(label).to_owned()
+            })
+        })
+    }
+
+    fn render_picture(&self, picture: Picture) -> Html {
+        let pane = self.pane.clone();
+        match picture {
+            Picture::Store | Picture::Heap => {
+                html! { <Store {pane} presentation={self.store_presentation(picture == Picture::Heap)} /> }
+            }
+            Picture::Cluster => {
+                html! { <ClusterPicture {pane} staging={self.cluster_options()} /> }
+            }
+            Picture::Program => html! { <Program ..pane /> },
+            _ => html! { <LivePicture {pane} {picture} /> },
+        }
+    }
+}
+
+#[component]
+pub(super) fn Pictures(props: &Props) -> Html {
+    let (strings, spotlight) = (props.pane.words, props.spotlight());
+    let named = props
+        .current_step()
+        .map_or(&DEFAULT_PICTURES[..], Step::pictures);
+    let mut pictures = named.to_vec();
+    pictures.retain(|picture| *picture != Picture::Terminal);
+    let all_highlights = props
+        .current_step()
+        .map_or(&[][..], |step| &step.highlights);
+    let has_highlight = |picture: &&Picture| {
+        all_highlights
+            .iter()
+            .any(|highlight| highlight.target.is_drawn_in(**picture))
+    };
+    let main = pictures
+        .iter()
+        .find(has_highlight)
+        .or(pictures.first())
+        .copied();
+    let step_id = (props.visit, props.seen.current_step);
+    let chosen = use_state_eq(|| None::<((u32, usize), Picture)>);
+    let current = chosen
+        .filter(|(chosen_for, _)| *chosen_for == step_id)
+        .map(|(_, picture)| picture)
+        .or(main);
+    use_open_step_program_in_editor(props);
+    use_scroll_to_highlights(props, current);
+
+    let card = |picture: &Picture| {
+        let title = match (
+            picture,
+            props
+                .current_step()
+                .and_then(|step| step.program.as_deref()),
+        ) {
+            (Picture::Store | Picture::Heap, _) => None,
+            (Picture::Program, name) => name,
+            _ => Some((strings.pictures.title)(*picture)),
+        };
+        html! {
+            <div key={picture.as_str()} class="picture" data-picture={picture.as_str()}
+                data-current={(current == Some(*picture)).to_string()}>
+                if let Some(title) = title { <h2>{ title }</h2> }
+                { props.render_picture(*picture) }
+            </div>
+        }
+    };
+    let tab = |picture: &Picture| {
+        let (chosen, picture) = (chosen.setter(), *picture);
+        html! {
+            <button type="button" aria-pressed={(current == Some(picture)).to_string()}
+                onclick={move |_| chosen.set(Some((step_id, picture)))}>
+                { (strings.pictures.title)(picture) }
+            </button>
+        }
+    };
+    let labels = LessonOptions::terminal_labels(Some(&props.cluster_options()), strings);
+    html! {
+        <ContextProvider<Spotlight> context={spotlight.clone()}>
+            <div class="pictures" data-count={pictures.len().to_string()}
+                data-large-terminal={named.contains(&Picture::Terminal).to_string()}>
+                <div key={props.visit} class="picture-cards">{ for pictures.iter().map(card) }</div>
+                <div key="tabs" class="segmented picture-tabs" role="group" aria-label={strings.pictures.tabs}>
+                    { for pictures.iter().map(tab) }
+                </div>
+            </div>
+            <ContextProvider<TerminalLabels> context={labels}>
+                <Terminal key={props.visit} ..props.pane.clone() />
+            </ContextProvider<TerminalLabels>>
+        </ContextProvider<Spotlight>>
+    }
+}
+
+/// Opens the step's program in the editor.
+#[hook]
+fn use_open_step_program_in_editor(props: &Props) {
+    let (host, name) = (
+        props.pane.host.clone(),
+        props.current_step().and_then(|step| step.program.clone()),
+    );
+    use_effect_with(
+        (props.visit, props.seen.current_step, name),
+        move |(.., name)| {
+            if let Some(name) = name {
+                program::select_program(&host, name);
+                host.notify_changed();
+            }
+        },
+    );
+}
+
+/// Selects the shell that contains the highlighted output, and scrolls the lesson step's highlights
+/// into view.
+#[hook]
+fn use_scroll_to_highlights(props: &Props, current: Option<Picture>) {
+    let (host, progress) = (props.pane.host.clone(), &props.seen);
+    let is_finished = progress.is_finished();
+    let is_fresh = !is_finished && !progress.has_run_any_command();
+    let output = props.spotlight().output.filter(|_| is_finished || is_fresh);
+    use_effect_with(
+        (progress.current_step, is_finished, output, current),
+        move |(.., output, _)| {
+            if let Some((shell, _)) = output {
+                visible_shells::activate_shell(&host, shell);
+            }
+            let shows_output = output.is_some();
+            spawn_local(async move {
+                browser::sleep_ms(SCROLL_DELAY_MS).await;
+                browser::scroll_into_view(".picture :is(td, tr)[data-spot]");
+                if shows_output {
+                    browser::scroll_into_view(".terminal [data-spot] mark");
+                } else if is_fresh {
+                    // An earlier highlight may have scrolled the terminal sideways.
+                    browser::scroll_into_view(".terminal .half:not([data-beside]) .prompt");
+                }
+            });
+        },
+    );
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct LivePictureProps {
+    pane: PanelProps,
+    picture: Picture,
+}
+
+/// Wraps a diagram that doesn't subscribe to changes itself, and rerenders it on every simulation
+/// event.
+#[component]
+fn LivePicture(props: &LivePictureProps) -> Html {
+    let pane = use_panel_updates(&props.pane, PaneData::Whole);
+    match props.picture {
+        Picture::Log => html! { <log::LogPicture ..pane /> },
+        Picture::Votes => votes::render_votes_picture(&pane),
+        Picture::Request => html! { <request::RequestPicture ..pane /> },
+        Picture::Storage => html! { <storage::StoragePicture ..pane /> },
+        Picture::Pages => pages::render_pages_picture(&pane),
+        _ => html! { <RedisPanel ..pane /> },
+    }
+}

@@ -1,0 +1,17 @@
+//! Features that span several panels or open their own dialog: lessons, sharing, saved sessions,
+//! and connections from real etcd clients.
+
+pub mod article;
+pub mod class;
+pub mod glossary_popover;
+pub mod homework;
+pub mod lesson;
+pub mod link_notice;
+pub mod outside;
+pub mod persistence;
+pub mod presentation;
+pub mod save_picture;
+pub mod share;
+pub(crate) mod share_url;
+pub(crate) mod sheet;
+pub mod tab;

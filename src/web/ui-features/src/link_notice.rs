@@ -1,0 +1,181 @@
+//! The notice bar that reports on an opened link and lets the user switch back to their own
+//! session.
+
+use std::rc::Rc;
+
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+use crate::persistence::database_copy;
+use session::{link::LinkError, script::ScriptError};
+use ui_base::{
+    i18n::Strings,
+    platform::{announce::Announcement, browser, route::Route},
+};
+use ui_host::host::{
+    Host, OpenStatus, ReplayOutcome, RestoreStatus, SessionOrigin,
+    links::{link_question, open_link_up_to_first_error},
+    missing_file,
+};
+
+/// Returns the notice's text and whether it reports a problem, or `None` if there is nothing to
+/// show.
+fn notice_text(host: &Host, strings: &'static Strings) -> Option<(String, bool)> {
+    let opened = match host.origin() {
+        SessionOrigin::Link => strings.share.opened,
+        SessionOrigin::CustomSettings => strings.rules.custom_cluster_opened,
+        SessionOrigin::Counterexample => strings.rules.counterexample_opened,
+        SessionOrigin::DatabaseCopy => strings.database_copy.copied,
+        SessionOrigin::Earlier => strings.saved_session.restored,
+        SessionOrigin::Own | SessionOrigin::Tour => strings.share.own_shown,
+    };
+    let (missing, unread, no_dialog) = (
+        strings.rules.load_failed,
+        strings.database_copy.viewer_load_failed,
+        strings.menu.save_picture_failed,
+    );
+    let strings = &strings.share;
+    let text = match host.open_status() {
+        OpenStatus::Idle | OpenStatus::Opened(ReplayOutcome::Identical)
+            if browser::is_in_iframe() =>
+        {
+            return None;
+        }
+        OpenStatus::Idle if host.is_session_notice_dismissed() => return None,
+        OpenStatus::Idle if host.is_foreign_session() => opened.to_owned(),
+        OpenStatus::Idle
+            if host.set_aside_origin().is_some() && host.origin() == SessionOrigin::Own =>
+        {
+            opened.to_owned()
+        }
+        OpenStatus::Idle => return None,
+        OpenStatus::Opening(percent) => (strings.opening)(percent),
+        OpenStatus::Opened(ReplayOutcome::StoppedAtLine(line)) => (strings.partly_replayed)(line),
+        OpenStatus::Opened(ReplayOutcome::Diverged) => {
+            return Some((strings.differs.to_owned(), true));
+        }
+        OpenStatus::Opened(ReplayOutcome::Identical)
+        | OpenStatus::CustomSettings
+        | OpenStatus::Counterexample
+        | OpenStatus::DatabaseCopy => opened.to_owned(),
+        OpenStatus::Failed(error, _) => return Some((link_error_message(strings, &error), true)),
+        OpenStatus::ViewerUnavailable => return Some((unread.to_owned(), true)),
+        OpenStatus::PictureDialogUnavailable => return Some((no_dialog.to_owned(), true)),
+        OpenStatus::DownloadFailed => return Some((missing.to_owned(), true)),
+    };
+    Some((text, false))
+}
+
+fn link_error_message(strings: &ui_base::i18n::share::Share, error: &LinkError) -> String {
+    match error {
+        LinkError::Version(version) => (strings.version)(version),
+        LinkError::Letters | LinkError::Packing => strings.damaged.to_owned(),
+        LinkError::TooLong => strings.too_large.to_owned(),
+        LinkError::Script(ScriptError { line, .. }) => (strings.bad_line)(*line),
+    }
+}
+
+/// Returns the label of the button that switches to the background session, or `None` if there is
+/// no such session.
+pub fn switch_session_label(host: &Host, strings: &'static Strings) -> Option<&'static str> {
+    Some(match host.set_aside_origin()? {
+        SessionOrigin::Own | SessionOrigin::Tour => strings.share.back_to_own,
+        SessionOrigin::Link => strings.share.back_to_shared,
+        SessionOrigin::CustomSettings
+        | SessionOrigin::Counterexample
+        | SessionOrigin::DatabaseCopy
+        | SessionOrigin::Earlier => strings.rules.back_to_other,
+    })
+}
+
+/// Returns the number of the script line at which opening a link failed, together with the original
+/// link or script. Returns `None` if a partial replay would not help: the first line failed, or the
+/// error is a missing file.
+fn first_invalid_line(host: &Host) -> Option<(usize, Rc<str>)> {
+    match host.open_status() {
+        OpenStatus::Failed(LinkError::Script(error), source)
+            if error.line > 1 && missing_file(&error).is_none() =>
+        {
+            Some((error.line, source))
+        }
+        _ => None,
+    }
+}
+
+fn make_partial_replay_handler(host: &Host, source: Rc<str>) -> Callback<MouseEvent> {
+    let host = host.clone();
+    Callback::from(move |_| spawn_local(open_link_up_to_first_error(host.clone(), source.clone())))
+}
+
+/// Returns whether to show the question that a share link's author attached for its recipients.
+/// Unless dismissed, the question is shown while viewing a shared session, or while viewing the
+/// user's own restored session if the URL contains a link.
+fn should_show_link_authors_question(host: &Host) -> bool {
+    let returned = matches!(host.restore_status(), RestoreStatus::Restored { .. });
+    !host.is_session_notice_dismissed()
+        && (host.is_foreign_session() || (returned && Route::current().has_session()))
+}
+
+/// Renders the notice bar. Screen readers announce its text, even though the bar starts out empty.
+pub fn render_link_notice(host: &Host, strings: &'static Strings) -> Html {
+    let file = database_copy::missing_file_prompt(host, strings)
+        .filter(|_| host.restore_status() != RestoreStatus::NeedsFile);
+    let (file_prompt, file_picker) = file.unzip();
+    let message = file_prompt
+        .map(|text| (text, false))
+        .or_else(|| notice_text(host, strings));
+    let shown = message.is_some();
+    let (text, is_error) = message.unwrap_or_default();
+    let button = |label: &'static str, action: fn(&Host)| {
+        let host = host.clone();
+        let onclick = Callback::from(move |_: MouseEvent| action(&host));
+        html! { <button type="button" class="button" {onclick}>{ label }</button> }
+    };
+    // The question that the link's author attached for its recipients.
+    let question_text = Some(link_question(host))
+        .filter(|text| should_show_link_authors_question(host) && !text.is_empty());
+    let is_loading = matches!(host.open_status(), OpenStatus::Opening(_));
+    let shown = shown || question_text.is_some();
+    // Presentation mode hides a purely informational notice, except for its question.
+    let is_informational = !is_error && !is_loading && file_picker.is_none();
+    let switch_label = switch_session_label(host, strings);
+    let strings = &strings.share;
+    // Announce only that the session is loading, not every percentage.
+    let announcement = if is_loading {
+        strings.opening_announcement.to_owned()
+    } else {
+        text.clone()
+    };
+    let announcement = question_text
+        .iter()
+        .cloned()
+        .chain([announcement])
+        .collect::<Vec<_>>()
+        .join(" ");
+    html! {
+        <div class="notice" data-shown={shown.to_string()} data-alarm={is_error.to_string()}
+            data-calm={is_informational.to_string()}>
+            <div role="status" aria-live="off">
+                <Announcement first={true} text={announcement} />
+                if let Some(question_text) = question_text {
+                    <strong class="asked">{ question_text }</strong>
+                }
+                <details class="sentence"><summary><span>{ text }</span></summary></details>
+            </div>
+            if is_loading {
+                { button(strings.stop, |host| _ = host.begin_open_attempt()) }
+            } else if let Some(switch_label) = switch_label.filter(|_| shown) {
+                { button(switch_label, Host::swap_with_set_aside_session) }
+            }
+            { file_picker }
+            if let Some((line, source)) = first_invalid_line(host) {
+                <button type="button" class="button" onclick={make_partial_replay_handler(host, source)}>
+                    { (strings.open_up_to)(line) }
+                </button>
+            }
+            if shown && !is_loading {
+                { button(strings.dismiss, Host::dismiss_session_notice) }
+            }
+        </div>
+    }
+}

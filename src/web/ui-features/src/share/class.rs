@@ -1,0 +1,130 @@
+//! The classroom options of the Share dialog: a question for the link's recipients, and a QR code
+//! that students can scan from a projector.
+
+use wasm_bindgen::JsCast;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use ui_base::{
+    i18n::Strings,
+    platform::work::{Worker, WorkerMessage, WorkerRequest},
+};
+use ui_host::host::{
+    Host,
+    links::{link_question, set_link_question},
+};
+
+/// The `maxlength` of the question field.
+const MAX_QUESTION_CHARS: &str = "200";
+
+/// The properties of the `ClassroomOptions` component.
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct Props {
+    pub(super) host: Host,
+    pub(super) words: &'static Strings,
+    /// The current link.
+    pub(super) link: String,
+    /// Regenerates the link.
+    pub(super) remake: Callback<()>,
+    /// Called whenever the user edits the question, to clear the dialog's status message: a link
+    /// copied earlier does not include the edit.
+    pub(super) writes: Callback<()>,
+}
+
+/// The worker's response to a QR code request, with the link that was encoded.
+#[derive(Clone, Debug, PartialEq)]
+struct QrCode {
+    link: String,
+    response: WorkerMessage,
+}
+
+/// Renders the question field, followed by the QR code or a button that generates it.
+#[component]
+pub(super) fn ClassroomOptions(props: &Props) -> Html {
+    let strings = &props.words.share;
+    // Save on every keystroke, because the dialog can re-render while the user is typing.
+    let oninput = {
+        let (host, on_edit) = (props.host.clone(), props.writes.clone());
+        Callback::from(move |event: InputEvent| {
+            on_edit.emit(());
+            let field = event.target();
+            if let Some(field) = field.and_then(|field| field.dyn_into::<HtmlInputElement>().ok()) {
+                set_link_question(&host, &field.value());
+            }
+        })
+    };
+    let onchange = props.remake.reform(|_: Event| ());
+    html! {
+        <>
+            <label class="share-row">
+                <span>{ strings.question }</span>
+                <input type="text" class="field" maxlength={MAX_QUESTION_CHARS} {oninput}
+                    {onchange}
+                    value={link_question(&props.host)} placeholder={strings.question_placeholder} />
+            </label>
+            <QrCodeButton words={props.words} link={props.link.clone()} />
+        </>
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct QrCodeProps {
+    pub words: &'static Strings,
+    pub link: String,
+}
+
+/// A button that is replaced by the link's QR code when it is pressed.
+#[component]
+pub(crate) fn QrCodeButton(props: &QrCodeProps) -> Html {
+    let strings = &props.words.share;
+    let is_requested = use_state_eq(|| false);
+    match use_qr_code(&props.link, *is_requested) {
+        None => html! {
+            <button type="button" class="button" onclick={move |_| is_requested.set(true)}>{ strings.qr_code }</button>
+        },
+        Some(WorkerMessage::QrCode(side, path)) => render_qr_code(side, &path, props.words),
+        Some(WorkerMessage::TooLong) => html! { <p>{ strings.qr_too_long }</p> },
+        Some(_) => html! { <p>{ strings.qr_failed }</p> },
+    }
+}
+
+/// Generates a QR code for `link` in a web worker once `is_requested` is set. Returns the worker's
+/// response, or `None` until there is one for this link.
+///
+/// The code is regenerated whenever the link changes. This happens when the user clicks the button
+/// right after editing the question.
+#[hook]
+fn use_qr_code(link: &str, is_requested: bool) -> Option<WorkerMessage> {
+    let qr_code = use_state_eq(|| None::<QrCode>);
+    let worker = use_mut_ref(|| None::<Worker>);
+    {
+        let qr_code = qr_code.setter();
+        use_effect_with(
+            (link.to_owned(), is_requested),
+            move |(link, is_requested)| {
+                let encoded_link = link.clone();
+                let on_message = Callback::from(move |response| {
+                    let link = encoded_link.clone();
+                    qr_code.set(Some(QrCode { link, response }));
+                });
+                let request = is_requested.then(|| WorkerRequest::DrawQrCode(link.clone()));
+                worker.replace(request.and_then(|request| Worker::start(&request, on_message)));
+            },
+        );
+    }
+    let current = qr_code.as_ref().filter(|qr_code| qr_code.link == link);
+    current.map(|current| current.response.clone())
+}
+
+/// Renders a QR code as SVG. It is black on white in every theme, with the four-module margin that
+/// scanners need.
+fn render_qr_code(side: u64, path: &str, strings: &Strings) -> Html {
+    let total_side = side + 8;
+    html! {
+        <svg class="qr" role="img" aria-label={strings.share.qr_code}
+            viewBox={format!("-4 -4 {total_side} {total_side}")} shape-rendering="crispEdges">
+            <path fill="#fff" d={format!("M-4-4h{total_side}v{total_side}h-{total_side}z")} />
+            <path fill="#000" d={path.to_owned()} />
+        </svg>
+    }
+}

@@ -1,0 +1,329 @@
+//! The Share button and its dialog, which offers the session as a link or a script. Everything in
+//! the dialog reflects the moment when it was opened, although the simulation keeps running.
+
+use std::rc::Rc;
+
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+use super::{class::ClassroomOptions, downloads, files, url_for_payload};
+use crate::share_url;
+use session::script::Style;
+use ui_base::{
+    drawing::{
+        formatting::format_seconds,
+        icon::{Glyph, icon},
+    },
+    i18n::Strings,
+    platform::{
+        announce::Announcement,
+        browser,
+        clipboard::copy_to_clipboard,
+        route::{Route, history},
+    },
+};
+use ui_host::host::{Host, Session, links::link_question};
+
+/// The DOM ID of the dialog, which the Share button uses as its `popovertarget`.
+const ID: &str = "share";
+
+/// The DOM ID of the text field that shows the link.
+const LINK_FIELD_ID: &str = "share-link";
+
+/// The longest link, in characters, that is shared without a warning. Some chat apps truncate
+/// longer links.
+const SAFE_LINK_LENGTH: usize = 2_000;
+
+/// The maximum number of characters in a link. Too many services reject longer ones.
+pub(super) const MAX_LINK_LENGTH: usize = 16_000;
+
+/// A copy of the session, taken when the Share dialog opened.
+#[derive(Clone, Debug)]
+pub(super) struct SharedSession {
+    pub(super) session: Rc<Session>,
+    /// Whether the link and the script include the contents of the session's external files.
+    pub(super) embeds_files: bool,
+}
+
+impl PartialEq for SharedSession {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.session, &other.session) && self.embeds_files == other.embeds_files
+    }
+}
+
+impl SharedSession {
+    /// Serializes the session as a script in the given style. Returns `None` if the start of the
+    /// session has been discarded.
+    fn serialize(&self, selection: &str, style: Style) -> Option<String> {
+        let mut recording = self.session.to_recording()?;
+        selection.clone_into(&mut recording.selection);
+        if self.embeds_files {
+            recording = recording.with_files_inlined();
+        }
+        Some(recording.to_script(style))
+    }
+
+    fn readable_script(&self) -> String {
+        let text = self.serialize("", Style::Readable);
+        text.unwrap_or_else(|| self.session.script())
+    }
+}
+
+/// The state of the Share dialog.
+#[derive(Clone, Debug, Default, PartialEq)]
+struct DialogState {
+    /// The session being shared, or `None` until the dialog has opened and generated its link.
+    shared: Option<SharedSession>,
+    /// The URL to share, or an empty string if there is none.
+    link: String,
+    summary: String,
+    /// The status message for the last action, such as "Link copied."
+    status: String,
+    /// Counts status updates, so that screen readers announce a repeated message again.
+    status_count: u32,
+}
+
+impl DialogState {
+    /// Returns a copy of the state with a new status message.
+    fn with_status(&self, status: String) -> Self {
+        Self {
+            status,
+            status_count: self.status_count + 1,
+            ..self.clone()
+        }
+    }
+}
+
+/// The properties of the Share button.
+#[derive(Clone, PartialEq, Properties)]
+pub struct Props {
+    pub host: Host,
+    pub words: &'static Strings,
+}
+
+/// Summarizes a session for the dialog: the number of commands and branches, the current time, and
+/// any disabled rules.
+fn summarize_session(session: &Session, strings: &'static Strings) -> String {
+    let Some(recording) = session.to_recording() else {
+        return strings.share.history_discarded.to_owned();
+    };
+    let (commands, branches) = (recording.command_count(), recording.branches.len());
+    let summary = (strings.share.summary)(
+        commands,
+        branches,
+        &format_seconds(recording.playhead_time()),
+    );
+    let disabled_rules = session.cluster().rules_off;
+    if disabled_rules.is_empty() {
+        return summary;
+    }
+    format!(
+        "{summary} {}",
+        (strings.rules.not_etcd)(&disabled_rules.join(", "))
+    )
+}
+
+/// Copies text to the clipboard and returns `success_message`. If that fails, selects the link
+/// field and returns instructions for copying manually.
+async fn copy_and_get_status_message(
+    text: &str,
+    success_message: &str,
+    strings: &'static Strings,
+) -> String {
+    if copy_to_clipboard(text).await {
+        return success_message.to_owned();
+    }
+    browser::focus_and_select(LINK_FIELD_ID);
+    strings.share.clipboard_blocked.to_owned()
+}
+
+/// Generates the link and returns the new dialog state. A link that is short enough is also put in
+/// the address bar and copied to the clipboard.
+async fn create_and_copy_link(
+    host: Host,
+    shared: SharedSession,
+    strings: &'static Strings,
+) -> DialogState {
+    let summary = summarize_session(&shared.session, strings);
+    let payload = shared.serialize(&link_question(&host), Style::Short);
+    let link = url_for_payload(payload.map(String::into_bytes))
+        .await
+        .unwrap_or_default();
+    let is_usable = !link.is_empty() && link.len() <= MAX_LINK_LENGTH;
+    let status = if is_usable {
+        // Under `etcdscope-serve`, the link leads to another site.
+        if link.starts_with(&Route::default().url()) {
+            history::update(|_| Route::parse(&link));
+        }
+        copy_and_get_status_message(
+            &link,
+            (strings.share.copied)(!browser::is_in_iframe()),
+            strings,
+        )
+        .await
+    } else if share_url::public_base_url().is_none() {
+        strings.share.local.to_owned()
+    } else {
+        String::new()
+    };
+    DialogState {
+        shared: Some(shared),
+        link,
+        summary,
+        status,
+        status_count: 0,
+    }
+}
+
+/// The Share button, together with the dialog that it opens.
+#[component]
+pub fn ShareButton(props: &Props) -> Html {
+    let state = use_state_eq(DialogState::default);
+    let (host, strings) = (&props.host, props.words);
+    let regenerate = {
+        let (host, state) = (host.clone(), state.setter());
+        Callback::from(move |shared: SharedSession| {
+            let (host, state) = (host.clone(), state.clone());
+            spawn_local(
+                async move { state.set(create_and_copy_link(host, shared, strings).await) },
+            );
+        })
+    };
+    let onclick = {
+        let (host, state, regenerate) = (host.clone(), state.setter(), regenerate.clone());
+        Callback::from(move |_: MouseEvent| {
+            state.set(DialogState::default());
+            regenerate.emit(SharedSession {
+                session: Rc::new(host.read(Session::clone)),
+                embeds_files: false,
+            });
+        })
+    };
+    let title = strings.share.share;
+    html! {
+        <>
+            <button type="button" class="button" data-kind="quiet" data-shape="square"
+                aria-haspopup="dialog"
+                aria-label={title} aria-description="" {title} popovertarget={ID} {onclick}>
+                { icon(Glyph::Share) }
+            </button>
+            <div class="map share" id={ID} popover="auto" role="dialog"
+                aria-labelledby="share-title">
+                <div class="map-head">
+                    <h2 id="share-title">{ strings.share.title }</h2>
+                    <button type="button" class="button" popovertarget={ID}
+                        popovertargetaction="hide">{ strings.menu.close }</button>
+                </div>
+                <p>{ &state.summary }{ " " }{ link_length_message(state.link.len(), strings) }</p>
+                { render_link_field(host, &state, strings) }
+                if let Some(shared) = &state.shared {
+                    if !state.link.is_empty() {
+                        <ClassroomOptions host={host.clone()} words={strings} link={state.link.clone()}
+                            remake={make_link_refresh_callback(regenerate.clone(), shared)}
+                            writes={make_status_setter(&state).reform(|()| String::new())} />
+                    }
+                    { files::render_embed_files_checkbox(shared, &regenerate, strings) }
+                    { render_script_buttons(shared, &state, strings) }
+                    { downloads::render_export_links(shared, strings, &make_status_setter(&state)) }
+                }
+                <p role="status" aria-live="off">
+                    { &state.status }<Announcement text={state.status.clone()} count={state.status_count} />
+                </p>
+            </div>
+        </>
+    }
+}
+
+/// Returns a callback that sets the dialog's status message.
+fn make_status_setter(state: &UseStateHandle<DialogState>) -> Callback<String> {
+    let state = state.clone();
+    Callback::from(move |status| {
+        state.set(state.with_status(status));
+    })
+}
+
+/// Returns a callback that regenerates the link from the same copy of the session.
+fn make_link_refresh_callback(
+    regenerate: Callback<SharedSession>,
+    shared: &SharedSession,
+) -> Callback<()> {
+    let shared = shared.clone();
+    regenerate.reform(move |()| shared.clone())
+}
+
+/// Returns the message about a link's length, with a warning if the link is long. Returns an empty
+/// string for a length of 0.
+fn link_length_message(characters: usize, strings: &'static Strings) -> String {
+    let format_message = match characters {
+        0 => return String::new(),
+        count if count <= SAFE_LINK_LENGTH => strings.share.length,
+        count if count <= MAX_LINK_LENGTH => strings.share.long,
+        _ => strings.share.too_long,
+    };
+    format_message(characters)
+}
+
+/// Renders the link field and its Copy button. The button regenerates the link, so that the copy
+/// includes the latest question.
+fn render_link_field(
+    host: &Host,
+    state: &UseStateHandle<DialogState>,
+    strings: &'static Strings,
+) -> Html {
+    let Some(shared) = state.shared.clone().filter(|_| !state.link.is_empty()) else {
+        return Html::default();
+    };
+    if state.link.len() > MAX_LINK_LENGTH {
+        return Html::default();
+    }
+    let (host, dialog) = (host.clone(), state.clone());
+    let onclick = Callback::from(move |_: MouseEvent| {
+        let (host, shared, dialog) = (host.clone(), shared.clone(), dialog.clone());
+        spawn_local(async move {
+            let state = create_and_copy_link(host, shared, strings).await;
+            dialog.set(DialogState {
+                status_count: dialog.status_count + 1,
+                ..state
+            });
+        });
+    });
+    html! {
+        <div class="share-row">
+            <input type="text" id={LINK_FIELD_ID} class="field" readonly={true}
+                aria-label={strings.share.link} value={state.link.clone()} />
+            <button type="button" class="button" data-kind="main" {onclick}>
+                { strings.share.copy }
+            </button>
+        </div>
+    }
+}
+
+/// Renders the buttons that copy the session as a script or save it to a file.
+fn render_script_buttons(
+    shared: &SharedSession,
+    state: &UseStateHandle<DialogState>,
+    strings: &'static Strings,
+) -> Html {
+    let (to_copy, dialog) = (shared.clone(), state.clone());
+    let onclick = Callback::from(move |_: MouseEvent| {
+        let text = to_copy.readable_script();
+        let state = dialog.clone();
+        spawn_local(async move {
+            let status =
+                copy_and_get_status_message(&text, strings.share.script_copied, strings).await;
+            state.set(state.with_status(status));
+        });
+    });
+    let to_save = shared.clone();
+    let save = Callback::from(move |event: MouseEvent| {
+        browser::download_text_on_click(&event, &to_save.readable_script());
+    });
+    html! {
+        <div class="share-row">
+            <button type="button" class="button" {onclick}>{ strings.share.script }</button>
+            <a class="button" href="#" download="etcdscope.txt" onclick={save}>
+                { strings.share.save }
+            </a>
+        </div>
+    }
+}

@@ -1,0 +1,145 @@
+//! The state of a lab sheet form, and the reducer that applies user actions and worker results to
+//! it. Once a sheet has been measured, it is saved in browser storage in the submission format.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use session::sheet::{Outcome, Sheet, Submission};
+use ui_base::platform::{browser, work::WorkerMessage};
+
+/// The browser storage key for the student's name, which all lab sheets and homework share.
+pub(crate) const STUDENT_NAME_KEY: &str = "etcdscope.student";
+
+/// The state of a lab sheet that a student is filling in.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct SheetForm {
+    pub(super) sheet: Sheet,
+    pub(super) name: String,
+    /// The text of the prediction field for each measure that the student must predict.
+    pub(super) predicted: Vec<String>,
+    pub(super) explanation: String,
+    /// The script of the student's attempt at the challenge. Empty if there is none.
+    pub(super) attempt: String,
+    /// The number of finished runs, or `None` if no measurement is in progress.
+    pub(super) completed_runs: Option<u64>,
+    pub(super) outcome: Option<Outcome>,
+    /// Whether the last measurement failed.
+    pub(super) failed: bool,
+    /// Whether copying the submission link succeeded, or `None` if that was not the last action.
+    pub(super) copied: Option<bool>,
+}
+
+/// An action that updates a lab sheet form.
+pub(super) enum FormAction {
+    Name(String),
+    Predict(usize, String),
+    Explain(String),
+    Begin,
+    /// Submits the script of a challenge attempt for grading. `None` means that the attempt is too
+    /// long.
+    Submit(Option<String>),
+    Stop,
+    WorkerEvent(WorkerMessage),
+    Copied(bool),
+    Reset,
+}
+
+fn storage_key(sheet: Sheet) -> String {
+    format!("etcdscope.sheet.{}", sheet.name())
+}
+
+impl SheetForm {
+    /// Saves the student's name in browser storage, to prefill other lab sheets.
+    pub(super) fn save_student_name(&self) {
+        browser::storage_set(STUDENT_NAME_KEY, self.name.trim());
+    }
+
+    fn empty(sheet: Sheet) -> Self {
+        Self {
+            sheet,
+            name: browser::storage_get(STUDENT_NAME_KEY).unwrap_or_default(),
+            predicted: sheet.predicted_measures().map(|_| String::new()).collect(),
+            explanation: String::new(),
+            attempt: String::new(),
+            completed_runs: None,
+            outcome: None,
+            failed: false,
+            copied: None,
+        }
+    }
+
+    /// Loads the saved form from browser storage, or returns an empty form.
+    pub(super) fn load(sheet: Sheet) -> Self {
+        let empty = Self::empty(sheet);
+        let saved = browser::storage_get(&storage_key(sheet))
+            .and_then(|text| Submission::parse(&text).ok());
+        let Some(saved) = saved.filter(|submission| submission.sheet == sheet) else {
+            return empty;
+        };
+        Self {
+            name: saved.name,
+            predicted: saved.predicted.iter().map(u64::to_string).collect(),
+            explanation: saved.explanation,
+            attempt: saved.attempt,
+            outcome: Some(saved.outcome),
+            ..empty
+        }
+    }
+
+    /// Returns the submission, or `None` if the sheet has not been measured or a prediction is not
+    /// a number.
+    pub(super) fn to_submission(&self) -> Option<Submission> {
+        let predicted = self.predicted.iter().map(|text| text.trim().parse().ok());
+        Some(Submission {
+            sheet: self.sheet,
+            name: self.name.trim().to_owned(),
+            predicted: predicted.collect::<Option<_>>()?,
+            outcome: self.outcome.clone()?,
+            attempt: self.attempt.clone(),
+            explanation: self.explanation.clone(),
+        })
+    }
+
+    fn save(&self) {
+        let text = self
+            .to_submission()
+            .map(|submission| submission.to_string());
+        browser::storage_set(&storage_key(self.sheet), &text.unwrap_or_default());
+    }
+}
+
+impl Reducible for SheetForm {
+    type Action = FormAction;
+
+    fn reduce(self: Rc<Self>, action: FormAction) -> Rc<Self> {
+        let mut next = (*self).clone();
+        next.copied = None;
+        match action {
+            FormAction::Name(text) => next.name = text,
+            FormAction::Predict(index, text) => next.predicted[index] = text,
+            FormAction::Explain(text) => next.explanation = text,
+            FormAction::Begin => (next.completed_runs, next.failed) = (Some(0), false),
+            FormAction::Submit(attempt) => {
+                (next.completed_runs, next.outcome) = (attempt.is_some().then_some(0), None);
+                next.failed = attempt.is_none();
+                next.attempt = attempt.unwrap_or_default();
+            }
+            FormAction::Stop => next.completed_runs = None,
+            FormAction::WorkerEvent(WorkerMessage::InProgress(progress)) => {
+                next.completed_runs = Some(progress.seeds);
+            }
+            FormAction::WorkerEvent(WorkerMessage::Measured(outcome)) => {
+                (next.completed_runs, next.outcome) = (None, Some(outcome));
+                next.save_student_name();
+            }
+            FormAction::WorkerEvent(_) => (next.completed_runs, next.failed) = (None, true),
+            FormAction::Copied(succeeded) => next.copied = Some(succeeded),
+            FormAction::Reset => next = Self::empty(self.sheet),
+        }
+        if (&next.outcome, &next.explanation) != (&self.outcome, &self.explanation) {
+            next.save();
+        }
+        Rc::new(next)
+    }
+}

@@ -1,0 +1,89 @@
+//! The UI for lab sheets: their list in the catalog, and the form that a student fills in. The
+//! teacher's table of submissions is in [`super::class`].
+//!
+//! The experiments run in a web worker ([`ui_base::platform::work`]). No data leaves the browser,
+//! except in the files and links that a student saves.
+
+mod dot_plot;
+mod exercise;
+mod form;
+mod worksheet;
+
+pub(crate) use dot_plot::{axis_maximum, format_measurement};
+pub(crate) use exercise::{Exercise, build_measure_request, summarize_outcome};
+pub(crate) use form::STUDENT_NAME_KEY;
+pub(crate) use worksheet::Worksheet;
+
+use yew::prelude::*;
+
+use crate::{share, share_url};
+use session::{sheet::Sheet, task::TaskKind};
+use ui_base::{
+    drawing::icon::{Glyph, icon},
+    i18n::Strings,
+    platform::route::Route,
+};
+
+/// Returns the localized title of a lab sheet.
+pub(crate) fn sheet_title(strings: &Strings, sheet: Sheet) -> String {
+    match sheet {
+        Sheet::Task(kind, _) => (strings.lesson.text)(&kind.title()).to_owned(),
+        _ => strings.sheet.text_for(sheet).title.to_owned(),
+    }
+}
+
+/// Returns the name under which a student's submission is saved.
+pub(crate) fn file_name_for(student: &str, assignment: &str, extension: &str) -> String {
+    // Replace characters that some systems don't allow in file names.
+    let name = format!("{student} {assignment}")
+        .replace(['/', '\\', ':', '*', '?', '"', '<', '>', '|', '.'], " ");
+    format!("{}.{extension}", name.trim())
+}
+
+/// Renders the lesson catalog's list of lab sheets (student assignments), and the button that opens
+/// the teacher's table of submissions.
+pub(crate) fn render_sheet_list(
+    app_strings: &Strings,
+    open: impl Fn(Sheet) -> Callback<MouseEvent>,
+) -> Html {
+    let strings = &app_strings.sheet;
+    let row = |sheet: Sheet| {
+        let mark = match sheet {
+            Sheet::Task(..) => icon(Glyph::Clock),
+            _ => html! { <i class="mark" /> },
+        };
+        html! {
+            <li key={sheet.name()}>
+                <button data-testid={format!("sheet-{}", sheet.name())} onclick={open(sheet)}>
+                    { mark }
+                    <span>{ sheet_title(app_strings, sheet) }</span>
+                </button>
+            </li>
+        }
+    };
+    let exercises = TaskKind::ALL.map(|kind| Sheet::Task(kind, None));
+    html! {
+        <div class="sheets">
+            <ul>{ for Sheet::ALL.map(row) }</ul>
+            <p class="aside">{ strings.exercises }</p>
+            <ul>{ for exercises.map(row) }</ul>
+            <button class="button" data-kind="small" popovertarget={CLASS_DIALOG_ID}>
+                { strings.class }
+            </button>
+        </div>
+    }
+}
+
+/// Precedes the compressed text in the link of a lab sheet.
+pub(crate) const SHEET_PREFIX: &str = "#sheet-";
+
+pub(crate) async fn sheet_link(text: &str) -> Option<String> {
+    let packed = share::encode_fragment(text.as_bytes()).await?;
+    Some(format!(
+        "{}{SHEET_PREFIX}{packed}",
+        share_url::public_url(&Route::default())?
+    ))
+}
+
+/// The element ID of the teacher's dialog, which collects sheets and homework.
+pub(crate) const CLASS_DIALOG_ID: &str = "class";

@@ -1,0 +1,156 @@
+//! The tabs of the Learn view, and the session that each of them shows.
+
+use std::sync::Arc;
+
+use crate::presentation;
+use article::ArticleChecker;
+use session::lesson::{CUSTOM_LESSON_FILE, Lesson, LessonSource, TOUR, parse};
+use ui_base::platform::route::{Route, Screen};
+use ui_host::host::{Host, Session, SessionOrigin, initial_session};
+
+/// The key under which the selected tab is saved with the session.
+const TAB_STATE_KEY: &str = "learn";
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Tab {
+    Tour,
+    Playground,
+    Lessons,
+}
+
+impl Tab {
+    pub fn as_str(self) -> &'static str {
+        match self {
+            Self::Tour => "tour",
+            Self::Playground => "playground",
+            Self::Lessons => "lessons",
+        }
+    }
+
+    /// Returns the tab to show. If the user has not selected a tab, this is the tour until they run
+    /// a command, and then the playground.
+    pub fn current(host: &Host) -> Self {
+        if let Some(tab) = host
+            .screen_request()
+            .and_then(|request| Self::of(&request.screen))
+        {
+            return tab;
+        }
+        let is_staged = host.read(custom_tour_style_lesson).is_some();
+        let is_in_url = |tab: Self| Self::of(&Route::current().screen()) == Some(tab);
+        match host.panel_state(TAB_STATE_KEY).as_str() {
+            "lessons" => Self::Lessons,
+            _ if !is_staged && host.read(is_lesson_session) => Self::Lessons,
+            "playground" => Self::Playground,
+            "tour" if host.has_started_guide() => Self::Tour,
+            _ if is_staged => Self::Tour,
+            "" if is_in_url(Self::Playground) => Self::Playground,
+            "" if is_in_url(Self::Lessons) => Self::Lessons,
+            "" if presentation::is_on() && can_start_tour(host) => Self::Lessons,
+            _ if can_start_tour(host) => Self::Tour,
+            _ => Self::Playground,
+        }
+    }
+
+    const fn of(screen: &Screen) -> Option<Self> {
+        match screen {
+            Screen::Start => None,
+            Screen::Tour { .. } => Some(Self::Tour),
+            Screen::Playground => Some(Self::Playground),
+            _ => Some(Self::Lessons),
+        }
+    }
+
+    /// Returns the screen that the tab's link opens in another browser tab.
+    pub const fn screen(self) -> Screen {
+        match self {
+            Self::Tour => Screen::Tour { stage: 0 },
+            Self::Playground => Screen::Playground,
+            Self::Lessons => Screen::Catalog,
+        }
+    }
+
+    pub fn select(self, host: &Host) {
+        if self != Self::Tour {
+            host.close_guide();
+        }
+        let is_staged = host.read(custom_tour_style_lesson).is_some();
+        match self {
+            Self::Tour if !is_staged => switch_to_tour(host),
+            Self::Playground if !is_staged => leave_lesson(host),
+            _ => {}
+        }
+        host.set_panel_state(TAB_STATE_KEY, self.as_str().to_owned());
+        host.notify_changed();
+    }
+}
+
+/// The tour runs on the user's cluster if that is untouched, and otherwise on a cluster of its own.
+fn switch_to_tour(host: &Host) {
+    let is_tour = |_: &Session, origin| origin == SessionOrigin::Tour;
+    if host.origin() == SessionOrigin::Tour || host.switch_session_by_origin(is_tour, || None) {
+        return;
+    }
+    leave_lesson(host);
+    if !host.has_started_guide() && !can_start_tour(host) {
+        host.switch_session(
+            |_| false,
+            || Some(Session::with_ready_cluster(initial_session::tour_config())),
+        );
+        host.set_origin(SessionOrigin::Tour);
+        host.open_guide(built_in_tour());
+    }
+}
+
+pub fn built_in_tour() -> Arc<Lesson> {
+    Arc::new(parse("tour", TOUR).expect("a test validates the tour"))
+}
+
+/// Opens the tour at a stage by playing the earlier ones.
+pub fn open_tour_at(host: &Host, stage: usize) {
+    switch_to_tour(host);
+    Tab::Tour.select(host);
+    let lesson = built_in_tour();
+    let earlier_stages = stage.min(lesson.stages().count() - 1);
+    host.open_guide(lesson);
+    host.with_guide(|guide, session| {
+        guide.restart(session)?;
+        (0..earlier_stages).try_for_each(|_| {
+            guide.press(session)?;
+            guide.skip(session)
+        })
+    });
+}
+
+/// Whether a session belongs to a lesson, a challenge or an article, rather than to the user.
+fn is_lesson_session(session: &Session) -> bool {
+    session.is_guided() || ArticleChecker::article_text_of(session).is_some()
+}
+
+/// Returns from a lesson's or the tour's session to the user's own. Starts a new session if the
+/// user has none, as when a link opened the lesson.
+pub(crate) fn leave_lesson(host: &Host) {
+    if host.read(is_lesson_session) || host.origin() == SessionOrigin::Tour {
+        host.switch_session_by_origin(
+            |session, origin| !is_lesson_session(session) && origin != SessionOrigin::Tour,
+            || Some(initial_session::new_session()),
+        );
+    }
+}
+
+/// Whether the session is still the untouched default cluster, which the tour requires.
+fn can_start_tour(host: &Host) -> bool {
+    host.input_count() == 0
+        && host.read(|session| *session.world().config() == initial_session::tour_config())
+}
+
+/// Returns the user-written lesson that this session belongs to, but only if the lesson is divided
+/// into stages, the step-by-step sections that the built-in tour uses.
+pub fn custom_tour_style_lesson(session: &Session) -> Option<Lesson> {
+    let Some(LessonSource::Own(text)) = session.lesson() else {
+        return None;
+    };
+    parse(CUSTOM_LESSON_FILE, &text)
+        .ok()
+        .filter(|lesson| lesson.stages().next().is_some())
+}

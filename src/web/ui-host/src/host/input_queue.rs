@@ -1,0 +1,462 @@
+//! Routes terminal input in order: commands go to the session, and clock commands such as
+//! `sim pause` go to the app's playback clock.
+//!
+//! The session queues commands for busy shells itself. Input waits here only behind something that
+//! the app handles: a clock command, an editor or a download. Clock commands are not session
+//! inputs. They never enter the journal, and their output is stored separately from the session's
+//! transcript.
+
+use std::{
+    cell::{Cell, RefCell},
+    collections::VecDeque,
+    rc::Rc,
+};
+
+use wasm_bindgen_futures::spawn_local;
+use yew::Callback;
+
+use super::{
+    Action, DeferredAction, EditedFile, Goal, GoalRun, Host, PlaybackClock, Seek, Session, Speed,
+};
+use session::{
+    commands::{ClockCommand, parse_clock_command, parse_editor_command},
+    lesson::LessonLine,
+    view::{Line, LineKind, ShellKind, ShellState},
+};
+use ui_base::{name_map::NameMap, platform::go};
+use units::Micros;
+
+/// The virtual time after which "Run until response" gives up.
+const RESPONSE_TIMEOUT: Micros = Micros::from_secs(60);
+/// The number of queued commands at which the clock fast-forwards, because the user is unlikely to
+/// be watching each response.
+const FAST_FORWARD_QUEUE_LEN: usize = 2;
+/// The running time after which a command stops being fast-forwarded, because it may never exit.
+const FAST_FORWARD_TIMEOUT: Micros = Micros::from_secs(60);
+
+/// An item in the app's input queue for a shell.
+#[derive(Clone, Debug)]
+enum QueuedInput {
+    Lines(String),
+    /// A clock command, with the line as it was typed.
+    ClockCommand(ClockCommand, String),
+    /// A command that opens an editor: the editor and file names, and the line as it was typed.
+    Edit((String, String), String),
+    /// Blocks the queue until the flag is set, which happens when the Go compiler's download ends.
+    GoDownload(Rc<Cell<bool>>),
+}
+
+/// A transcript line printed by the app rather than by the session, paired with the ID of the
+/// session's next line at that time. The ID determines where the line appears in the transcript.
+pub type LocalLine = (u64, Line);
+
+/// The unsubmitted text at each shell's prompt, keyed by shell name.
+pub type Drafts = Rc<RefCell<NameMap<String>>>;
+
+/// The per-shell terminal state that the app keeps outside the session: drafts, queued input,
+/// app-printed lines and open editors.
+#[derive(Debug, Default)]
+pub(super) struct TerminalState {
+    pub(super) drafts: Drafts,
+    pub(super) runs: super::article_runs::ArticleRuns,
+    queues: NameMap<VecDeque<QueuedInput>>,
+    /// The value of [`Session::cancellations`] for each shell when its queue was last checked.
+    cancellations: NameMap<u64>,
+    pub(super) local_lines: NameMap<VecDeque<LocalLine>>,
+    pub(super) next_local_line_id: u64,
+    /// The file that is open in each shell's editor.
+    pub(super) edited_files: NameMap<EditedFile>,
+}
+
+impl TerminalState {
+    /// Creates a terminal state that contains only the given drafts.
+    pub(super) fn new(drafts: Drafts) -> Self {
+        Self {
+            drafts,
+            ..Self::default()
+        }
+    }
+}
+
+impl Host {
+    /// Runs a lesson's command in its shell, opening the shell if needed. Returns the shell's name,
+    /// or `None` if no command was submitted.
+    pub fn run_lesson_line(&self, line: &LessonLine) -> Option<String> {
+        for action in self.read(|session| line.actions(session)) {
+            match action {
+                Action::Submit { shell, line } => {
+                    self.type_lines(&shell, [line]);
+                    return Some(shell);
+                }
+                other => self.apply(other),
+            }
+        }
+        None
+    }
+
+    /// Queues lines in a shell, each to run after the previous one has finished. If the session is
+    /// rewound, a new branch is forked first and the clock stays paused. Lines that are all clock
+    /// commands, such as `sim pause`, cause no fork.
+    pub fn type_lines(&self, shell: &str, lines: impl IntoIterator<Item = String>) {
+        let lines: Vec<String> = lines.into_iter().collect();
+        if self.read(Session::is_in_past)
+            && !lines.iter().all(|line| parse_clock_command(line).is_some())
+        {
+            self.fork();
+        }
+        self.enqueue_lines(shell, lines);
+        self.process_input_queues();
+        self.notify_changed();
+        self.request_frame();
+    }
+
+    pub(super) fn enqueue_lines(&self, shell: &str, lines: Vec<String>) {
+        self.drop_canceled_input(shell);
+        let download = self.needs_go_download(shell, &lines.join("\n"));
+        let download = download.then(|| self.start_go_download());
+        let queues = &mut self.inner.typed.borrow_mut().queues;
+        queues
+            .entry(shell)
+            .extend(download.into_iter().chain(split_at_app_commands(lines)));
+    }
+
+    /// Returns whether the app is still handling earlier input for a shell.
+    pub(super) fn is_app_handling_input(&self, shell: &str) -> bool {
+        let typed = self.inner.typed.borrow();
+        typed
+            .queues
+            .get(shell)
+            .is_some_and(|queue| !queue.is_empty())
+            || typed.edited_files.get(shell).is_some()
+            || self.is_running_ahead()
+    }
+
+    /// Returns whether `sim run` is advancing time.
+    fn is_running_ahead(&self) -> bool {
+        let clock = self.inner.clock.borrow();
+        clock
+            .goal_run
+            .as_ref()
+            .is_some_and(|run| run.goal == Goal::Time)
+    }
+
+    /// Clears the app's queue for a shell if the session has canceled its own queue since the last
+    /// check.
+    fn drop_canceled_input(&self, shell: &str) {
+        let count = self.read(|session| session.cancellations(shell));
+        let mut typed = self.inner.typed.borrow_mut();
+        let seen = std::mem::replace(typed.cancellations.entry(shell), count);
+        if count > seen
+            && typed
+                .queues
+                .get(shell)
+                .is_some_and(|queue| !queue.is_empty())
+        {
+            typed.queues.remove(shell);
+            drop(typed);
+            self.print_skipped_note(shell);
+        }
+    }
+
+    /// Returns whether the Go compiler must be downloaded before `shell` can run `lines`.
+    pub fn needs_go_download(&self, shell: &str, lines: &str) -> bool {
+        let shells = self.read(Session::shells);
+        let mut named = shells.iter().filter(|candidate| candidate.name == shell);
+        let is_go = named.any(|shell| shell.kind == ShellKind::Go);
+        go::needs_loading_for(lines) || (is_go && go::needs_loading())
+    }
+
+    /// Starts downloading the Go compiler, and returns a queue item that blocks until the download
+    /// ends.
+    fn start_go_download(&self) -> QueuedInput {
+        let (host, done) = (self.clone(), Rc::new(Cell::new(false)));
+        let fetched = done.clone();
+        spawn_local(async move {
+            go::load_runner().await;
+            done.set(true);
+            host.process_input_queues();
+            host.notify_changed();
+            host.request_frame();
+        });
+        QueuedInput::GoDownload(fetched)
+    }
+
+    /// Runs a command from a menu in the first idle shell. If no shell is idle, a fault command is
+    /// applied directly and any other command is ignored.
+    pub fn run_line(&self, line: &str) {
+        self.run_lines(vec![line.to_owned()]);
+    }
+
+    /// Returns a callback that passes its argument to `run_line`.
+    pub fn make_run_line_callback(&self) -> Callback<&'static str> {
+        let host = self.clone();
+        Callback::from(move |line: &'static str| host.run_line(line))
+    }
+
+    /// Runs commands from a menu in the first idle shell. If no shell is idle, fault commands are
+    /// applied directly and the rest are ignored. While rewound, the commands wait for the user to
+    /// agree to a fork, unless all are clock commands.
+    pub fn run_lines(&self, lines: Vec<String>) {
+        let shells = self.read(Session::shells);
+        let idle = shells.iter().find(|shell| shell.state == ShellState::Idle);
+        let only_clock_commands = lines.iter().all(|line| parse_clock_command(line).is_some());
+        if self.read(Session::is_in_past) && !only_clock_commands {
+            // A menu action must not fork without the user's confirmation.
+            let shell = idle
+                .or(shells.first())
+                .map_or_else(String::new, |idle| idle.name.clone());
+            return self.defer_until_fork(DeferredAction::Lines { shell, lines });
+        }
+        if let Some(shell) = idle {
+            return self.type_lines(&shell.name, lines);
+        }
+        for line in lines {
+            for fault in self
+                .read(|session| session.parse_faults(&line))
+                .unwrap_or_default()
+            {
+                self.apply(Action::Fault(fault));
+            }
+        }
+    }
+
+    /// Returns the unsubmitted text at the active session's prompts.
+    pub fn drafts(&self) -> Drafts {
+        self.inner.typed.borrow().drafts.clone()
+    }
+
+    /// Returns the number of commands queued for a shell, in the app and in the session combined.
+    pub fn queued_command_count(&self, shell: &str) -> usize {
+        let queued_in_app = self
+            .inner
+            .typed
+            .borrow()
+            .queues
+            .get(shell)
+            .map_or(0, VecDeque::len);
+        queued_in_app
+            + self.runner_queue_len(shell)
+            + self.read(|session| session.queued_command_count(shell))
+    }
+
+    /// Sends Ctrl-C to a shell and drops its queued input, as a terminal does.
+    pub fn interrupt(&self, shell: &str) {
+        self.inner.typed.borrow_mut().queues.remove(shell);
+        self.stop_runners(|runner| runner.shell() == shell);
+        self.apply(Action::Interrupt {
+            shell: shell.to_owned(),
+        });
+    }
+
+    /// Returns whether a shell has enough queued commands that time should advance as fast as
+    /// possible.
+    pub(super) fn should_fast_forward_queue(&self) -> bool {
+        if !self.inner.clock.borrow().is_advancing() {
+            return false;
+        }
+        let shells = self.read(Session::shells);
+        let mut running = shells
+            .iter()
+            .filter(|shell| shell.state == ShellState::Running);
+        running.any(|shell| {
+            let ran = shell
+                .since
+                .map_or(FAST_FORWARD_TIMEOUT, |since| self.now().since(since));
+            shell.queued + self.runner_queue_len(&shell.name) >= FAST_FORWARD_QUEUE_LEN
+                && ran < FAST_FORWARD_TIMEOUT
+        })
+    }
+
+    /// Runs all queued input that is ready, in every shell.
+    pub(super) fn process_input_queues(&self) {
+        self.drain_input_queues();
+        while self.step_runners() {
+            self.drain_input_queues();
+        }
+    }
+
+    fn drain_input_queues(&self) {
+        let names = self.inner.typed.borrow().queues.names();
+        for shell in names {
+            while let Some(input) = self.pop_ready_input(&shell) {
+                match input {
+                    QueuedInput::GoDownload(_) => {}
+                    QueuedInput::Lines(lines) => self.submit_to_session(&shell, lines),
+                    QueuedInput::ClockCommand(command, line) => {
+                        self.echo_and_run_clock_command(&shell, command, &line);
+                    }
+                    QueuedInput::Edit(file, line) => self.open_editor(&shell, &line, file),
+                }
+            }
+        }
+    }
+
+    /// Removes and returns a shell's next queued input if it is ready to run.
+    ///
+    /// Ordinary commands don't need an idle shell, because the session queues them. Neither do
+    /// clock commands while the simulation is paused, because only they can unblock the shell.
+    fn pop_ready_input(&self, shell: &str) -> Option<QueuedInput> {
+        self.drop_canceled_input(shell);
+        let state = self.read(|session| session.shell_state(shell));
+        let is_idle = state == Some(ShellState::Idle)
+            && self.read(|session| session.queued_command_count(shell)) == 0;
+        let runs_ahead = self.is_running_ahead();
+        let is_blocked = self.is_blocked_by_pause(shell);
+        let mut typed = self.inner.typed.borrow_mut();
+        if state.is_none() {
+            typed.queues.remove(shell);
+            return None;
+        }
+        if typed.edited_files.get(shell).is_some() {
+            return None;
+        }
+        let queue = typed.queues.get_mut(shell)?;
+        let ready = match queue.front()? {
+            QueuedInput::Lines(_) => true,
+            QueuedInput::GoDownload(done) => done.get(),
+            QueuedInput::ClockCommand(..) => is_idle || is_blocked,
+            QueuedInput::Edit(..) => is_idle,
+        };
+        if runs_ahead || !ready {
+            return None;
+        }
+        let input = queue.pop_front();
+        if queue.is_empty() {
+            typed.queues.remove(shell);
+        }
+        input
+    }
+
+    /// Submits command lines to the session. If the clock is running, it slows down for a single
+    /// command's response. A clock that the user paused stays paused.
+    pub(super) fn submit_to_session(&self, shell: &str, lines: String) {
+        if lines.contains(".go") {
+            self.save_mentioned_programs(&lines);
+        }
+        self.round_up_to_millisecond();
+        let action = Action::Submit {
+            shell: shell.to_owned(),
+            line: lines,
+        };
+        let result = self.inner.session.borrow_mut().apply(action);
+        if let Err(error) = result {
+            return self.print_action_error(shell, error);
+        }
+        if !self.is_command_running(shell) {
+            return;
+        }
+        self.run_lesson_clock_for_command();
+        if self.clock().is_advancing() {
+            self.slow_down_for_command(shell);
+        }
+    }
+
+    /// Returns whether the app has no queued input for any shell.
+    pub(super) fn are_input_queues_empty(&self) -> bool {
+        self.inner.typed.borrow().queues.iter().next().is_none() && !self.has_runner(|_| true)
+    }
+
+    /// Slows the clock down until the shell's command gets its response. Does nothing if auto
+    /// slowdown is off, more commands are queued, or a timed challenge is in progress.
+    fn slow_down_for_command(&self, shell: &str) {
+        let now = self.now();
+        let is_single_command = |session: &Session| {
+            session.queued_command_count(shell) == 0 && session.task().is_none()
+        };
+        let should_slow = self.read(is_single_command) && self.runner_queue_len(shell) == 0;
+        let mut clock = self.inner.clock.borrow_mut();
+        if clock.auto_slow && should_slow {
+            clock.slowed_for = Some((shell.to_owned(), now));
+        }
+    }
+
+    /// Returns whether a command in `shell` can't finish because the simulation is paused.
+    pub fn is_blocked_by_pause(&self, shell: &str) -> bool {
+        !self.clock().is_advancing() && self.is_command_running(shell)
+    }
+
+    /// Advances time until the command in `shell` gets its response. A paused clock then pauses
+    /// again.
+    pub fn run_until_response(&self, shell: &str) {
+        self.slow_down_for_command(shell);
+        let goal = Goal::Response(shell.to_owned());
+        let goal_run = GoalRun::new(goal, self.now(), RESPONSE_TIMEOUT);
+        self.set_clock(|clock| clock.start_goal_run(goal_run));
+    }
+
+    /// Prints the command line in the transcript, then runs the clock command.
+    fn echo_and_run_clock_command(&self, shell: &str, command: ClockCommand, line: &str) {
+        self.print_line(shell, LineKind::Command, line);
+        self.run_clock_command(shell, command);
+    }
+
+    /// Runs a clock command without printing its command line in the transcript.
+    pub fn run_clock_command(&self, shell: &str, command: ClockCommand) {
+        let now = self.now();
+        match command {
+            ClockCommand::Play => self.set_clock(PlaybackClock::play),
+            ClockCommand::Pause => self.set_clock(PlaybackClock::pause),
+            ClockCommand::Step => self.step(),
+            ClockCommand::Speed(thousandths) => {
+                self.set_clock(|clock| clock.speed = Speed(thousandths));
+            }
+            ClockCommand::Run(span) => self.set_clock(|clock| {
+                clock.pause();
+                clock.start_goal_run(GoalRun::new(Goal::Time, now, span).fast());
+            }),
+            ClockCommand::Bench { puts, in_flight } => self.spawn_benchmark(shell, puts, in_flight),
+            ClockCommand::Seek(time) => self.seek(Seek::To(time)),
+            ClockCommand::Back => self.seek(Seek::Back),
+            ClockCommand::Now => self.seek(Seek::Now),
+            ClockCommand::Fork(name) => self.navigate(Action::Fork { name }),
+            ClockCommand::Branch(name) => self.navigate(Action::Switch { name }),
+            ClockCommand::Rename(from, to) => self.navigate(Action::RenameBranch { from, to }),
+            ClockCommand::Branches => {
+                for line in self.read(Session::format_branches).lines() {
+                    self.print_line(shell, LineKind::Out, line);
+                }
+                self.notify_changed();
+            }
+        }
+    }
+}
+
+/// Converts lines to queue items. Each clock or editor command becomes its own item, and
+/// consecutive other lines are joined into one.
+fn split_at_app_commands(lines: impl IntoIterator<Item = String>) -> Vec<QueuedInput> {
+    let mut inputs: Vec<QueuedInput> = Vec::new();
+    for line in lines {
+        if let Some(command) = parse_clock_command(&line) {
+            inputs.push(QueuedInput::ClockCommand(command, line));
+        } else if let Some(file) = parse_editor_command(&line) {
+            inputs.push(QueuedInput::Edit(file, line));
+        } else if let Some(QueuedInput::Lines(text)) = inputs.last_mut() {
+            text.push('\n');
+            text.push_str(&line);
+        } else {
+            inputs.push(QueuedInput::Lines(line));
+        }
+    }
+    inputs
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn lines_between_clock_commands_are_grouped() {
+        let lines = ["put a 1", "put b 2", "sim pause", "put c 3"];
+        let inputs = split_at_app_commands(lines.map(str::to_owned));
+        let shape: Vec<String> = inputs
+            .into_iter()
+            .map(|input| match input {
+                QueuedInput::Lines(text) => text,
+                QueuedInput::ClockCommand(_, line) => format!("clock: {line}"),
+                QueuedInput::Edit(_, line) => format!("editor: {line}"),
+                QueuedInput::GoDownload(_) => "a download".to_owned(),
+            })
+            .collect();
+        assert_eq!(shape, ["put a 1\nput b 2", "clock: sim pause", "put c 3"]);
+    }
+}

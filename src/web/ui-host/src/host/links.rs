@@ -1,0 +1,138 @@
+//! Opens a share link or a script as a separate session, by replaying it in time slices.
+
+use std::rc::Rc;
+
+use super::{FRAME_BUDGET_MS, Host, OpenStatus, ReplayOutcome};
+use session::{
+    link::{LinkError, packed, validate_script},
+    script::{Playback, ScriptError},
+};
+use ui_base::platform::{
+    assets::{fetch_lesson_database, referenced_database},
+    browser, compression, go,
+};
+use units::{normalize_text, strip_ansi_escapes};
+
+/// The number of events to replay between checks of the wall clock.
+const EVENTS_PER_BATCH: u64 = 500;
+
+/// Opens a link, or the text of a script, as a separate session. Returns `false` if the input
+/// contains no session or if another link was opened in the meantime.
+///
+/// # Errors
+/// The link or script is invalid. In that case only the notice bar changes.
+pub async fn open_link(host: &Host, source: &str) -> Result<bool, LinkError> {
+    open_link_with(host, source, Playback::new).await
+}
+
+/// Opens a link or script and replays it up to its first invalid line.
+pub async fn open_link_up_to_first_error(host: Host, source: Rc<str>) {
+    // The notice bar reports the result.
+    drop(
+        open_link_with(&host, &source, |text| {
+            Ok(Playback::new_stopping_at_first_error(text))
+        })
+        .await,
+    );
+}
+
+/// A function that prepares the text of a script for replay.
+type PlaybackConstructor = fn(&str) -> Result<Playback, ScriptError>;
+
+async fn open_link_with(
+    host: &Host,
+    source: &str,
+    new_playback: PlaybackConstructor,
+) -> Result<bool, LinkError> {
+    let load_id = host.begin_open_attempt();
+    let result = replay_link(host, load_id, source, new_playback).await;
+    let arrival = match &result {
+        Ok(Some(playback)) => OpenStatus::Opened(ReplayOutcome::from_playback(playback)),
+        Ok(None) => OpenStatus::Idle,
+        Err(error) => OpenStatus::Failed(error.clone(), source.into()),
+    };
+    if !host.is_current_open_attempt(load_id) {
+        return Ok(false);
+    }
+    let playback = result.inspect_err(|_| host.set_open_status(arrival.clone()))?;
+    let opened = playback.is_some();
+    if let Some(playback) = playback {
+        let question = playback.recording().selection.clone();
+        host.open_foreign_session(playback.into_session());
+        set_link_question(host, &question);
+    }
+    host.set_open_status(arrival);
+    Ok(opened)
+}
+
+async fn replay_link(
+    host: &Host,
+    load_id: u64,
+    source: &str,
+    new_playback: PlaybackConstructor,
+) -> Result<Option<Playback>, LinkError> {
+    let text = if source.contains(['\n', '\r']) {
+        strip_ansi_escapes(&normalize_text(source)).into_owned()
+    } else {
+        let Some(packed) = packed(source)? else {
+            return Ok(None);
+        };
+        validate_script(
+            compression::inflate(&packed)
+                .await
+                .ok_or(LinkError::Packing)?,
+        )?
+    };
+    fetch_assets_for_recording(host, &text).await;
+    let mut playback = new_playback(&text).map_err(LinkError::Script)?;
+    host.supply_cached_files(&mut playback);
+    loop {
+        let deadline = browser::wall_ms() + FRAME_BUDGET_MS;
+        while browser::wall_ms() < deadline {
+            if playback
+                .play_next_events(EVENTS_PER_BATCH)
+                .map_err(LinkError::Script)?
+            {
+                return Ok(Some(playback));
+            }
+        }
+        if !host.is_current_open_attempt(load_id) {
+            return Ok(None);
+        }
+        let (done, total) = playback.progress();
+        host.set_open_status(OpenStatus::Opening(done.0 * 100 / total.0.max(1)));
+        browser::sleep_ms(0).await;
+    }
+}
+
+/// The key under which the question is stored in the session's map of unsent input. The map's other
+/// keys are shell names, and no shell can have this name.
+const QUESTION_DRAFT_KEY: &str = "link/question";
+
+/// Returns the question that a teacher attached to the share link for its recipients, or an empty
+/// string if there is none.
+pub fn link_question(host: &Host) -> String {
+    let draft = host.drafts().borrow().get(QUESTION_DRAFT_KEY).cloned();
+    draft.unwrap_or_default()
+}
+
+/// Attaches a question to the link. Ignores text with control characters, which would not fit on
+/// one line.
+pub fn set_link_question(host: &Host, text: &str) {
+    if !text.contains(char::is_control) && text != link_question(host) {
+        *host.drafts().borrow_mut().entry(QUESTION_DRAFT_KEY) = text.to_owned();
+    }
+}
+
+/// Fetches the files that a recording needs. Failures are ignored here, because the replay reports
+/// what is missing.
+pub async fn fetch_assets_for_recording(host: &Host, recording: &str) {
+    if go::needs_loading_for(recording) {
+        go::load_runner().await;
+    }
+    if let Some(name) = referenced_database(recording)
+        && let Some(file) = fetch_lesson_database(&name).await
+    {
+        host.cache_file(file.into());
+    }
+}

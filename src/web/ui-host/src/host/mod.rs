@@ -1,0 +1,310 @@
+//! The owner of the session. Every panel reads and changes the session through a [`Host`].
+//!
+//! This module must not implement any etcd behavior. A `Host` is a pointer and a change stamp: it
+//! is cheap to clone, and it compares unequal once the session or its clock has changed.
+
+mod article_runs;
+mod bench;
+mod clock;
+mod editing;
+mod external_clients;
+mod external_files;
+mod frame_loop;
+mod guide;
+pub mod initial_session;
+mod input_queue;
+mod lesson_clock;
+pub mod links;
+mod local_output;
+pub mod motion;
+mod navigation;
+mod notifications;
+mod programs;
+mod saved;
+mod session_origin;
+mod session_switch;
+mod sessions;
+mod time_travel;
+
+use std::{
+    cell::{Cell, RefCell},
+    rc::Rc,
+};
+
+use crate::host::motion::{AnimationFrame, Animations};
+use session::{Refusal, Report, Ticket, view::Cluster};
+use ui_base::platform::browser;
+use units::Micros;
+
+pub use bench::run_benchmark;
+pub use clock::{Goal, GoalRun, LessonRun, PlaybackClock, Speed};
+pub use editing::EditedFile;
+pub use external_clients::{ExternalClientStatus, PauseImpact, ServerStatus};
+pub use external_files::missing_file;
+pub use frame_loop::FRAME_BUDGET_MS;
+pub use input_queue::{Drafts, LocalLine};
+pub use navigation::{RequestPhase, ScreenRequest};
+pub use notifications::use_host_updates;
+pub use programs::PROGRAM_DRAFT_PREFIX;
+pub use saved::{ReplayOutcome, RestoreStatus};
+pub use saved::{ReplayedSession, SessionSlot};
+pub use session::{Action, Seek, Session};
+pub use session_origin::SessionOrigin;
+pub use sessions::OpenStatus;
+pub use time_travel::DeferredAction;
+
+/// Identifies a state of the session for caching: the session ID, its version and the virtual time.
+type SessionVersion = (u32, u64, Micros);
+
+/// The state shared by all clones of a `Host`: the session, the clock that drives it, and the
+/// subscribers to its changes.
+struct HostState {
+    session: RefCell<Session>,
+    clock: RefCell<PlaybackClock>,
+    typed: RefCell<input_queue::TerminalState>,
+    fork_offer: RefCell<Option<DeferredAction>>,
+    sessions: sessions::Sessions,
+    navigation: navigation::Navigation,
+    driver: frame_loop::FrameLoop,
+    lesson_guide: guide::GuideState,
+    animations: Animations,
+    external_clients: external_clients::ExternalClients,
+    render_schedule: notifications::Notifier,
+    /// The cached cluster view model, and the session state that it was built from.
+    cluster: RefCell<Option<(SessionVersion, Rc<Cluster>)>>,
+    /// The ID of the session being shown.
+    session_id: Cell<u32>,
+    /// The number of times that the user has jumped or stepped to another point in simulated time.
+    seek_count: Cell<u32>,
+    /// The wall-clock time at which running texts, such as countdowns, were last updated.
+    last_text_update_ms: Cell<f64>,
+    prefers_reduced_motion: bool,
+    /// A counter for rendering the app in steps at startup. Each animation frame increases the
+    /// counter until it reaches [`STARTUP_COMPLETE`].
+    startup_progress: Cell<u8>,
+}
+
+/// The startup progress at which the whole app is rendered. Earlier frames render only what the
+/// user sees first.
+const STARTUP_COMPLETE: u8 = 32;
+/// The amount that an animation frame adds to `startup_progress` while no command is running. Less
+/// is added during a command, so that its output is rendered before secondary UI.
+const STARTUP_PROGRESS_PER_FRAME: u8 = 16;
+const STARTUP_PROGRESS_PER_BUSY_FRAME: u8 = 1;
+/// The maximum number of events without a visible effect that one step skips.
+const MAX_INVISIBLE_STEPS: u32 = 100;
+
+/// A cheaply cloneable handle to the session, with a change stamp that tells Yew when to re-render.
+#[derive(Clone)]
+pub struct Host {
+    inner: Rc<HostState>,
+    stamp: u64,
+}
+
+impl PartialEq for Host {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.inner, &other.inner) && self.stamp == other.stamp
+    }
+}
+
+impl std::fmt::Debug for Host {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.debug_struct("Host")
+            .field("stamp", &self.stamp)
+            .finish_non_exhaustive()
+    }
+}
+
+impl Host {
+    /// Creates a host that owns `session`.
+    #[must_use]
+    pub fn new(session: Session) -> Self {
+        let inner = HostState {
+            session: RefCell::new(session),
+            clock: RefCell::default(),
+            typed: RefCell::default(),
+            fork_offer: RefCell::default(),
+            sessions: sessions::Sessions::default(),
+            navigation: navigation::Navigation::default(),
+            driver: frame_loop::FrameLoop::default(),
+            lesson_guide: guide::GuideState::default(),
+            animations: Animations::default(),
+            external_clients: external_clients::ExternalClients::default(),
+            render_schedule: notifications::Notifier::default(),
+            cluster: RefCell::default(),
+            session_id: Cell::new(0),
+            seek_count: Cell::new(0),
+            last_text_update_ms: Cell::new(0.0),
+            prefers_reduced_motion: browser::matches_media("(prefers-reduced-motion: reduce)"),
+            startup_progress: Cell::new(if browser::window().is_none() {
+                STARTUP_COMPLETE
+            } else {
+                0
+            }),
+        };
+        Self {
+            inner: Rc::new(inner),
+            stamp: 0,
+        }
+    }
+
+    /// Calls `reader` with the session. The session is borrowed meanwhile, so `reader` must not
+    /// change anything through the host.
+    pub fn read<R>(&self, reader: impl FnOnce(&Session) -> R) -> R {
+        reader(&self.inner.session.borrow())
+    }
+
+    /// Returns the view model of the cluster. It is cached, so that all panels share one copy.
+    pub fn cluster(&self) -> Rc<Cluster> {
+        let version = (self.session_id(), self.read(Session::version), self.now());
+        let mut cache = self.inner.cluster.borrow_mut();
+        match &*cache {
+            Some((cached_version, cluster)) if *cached_version == version => cluster.clone(),
+            _ => {
+                let cluster = Rc::new(self.read(Session::cluster));
+                *cache = Some((version, cluster.clone()));
+                cluster
+            }
+        }
+    }
+
+    /// Whether the initial view has been rendered, so that closed or secondary UI can be rendered
+    /// too.
+    pub fn is_startup_complete(&self) -> bool {
+        self.inner.startup_progress.get() >= STARTUP_COMPLETE
+    }
+
+    /// Returns the current virtual time.
+    pub fn now(&self) -> Micros {
+        self.read(Session::now)
+    }
+
+    /// Returns a copy of the playback clock's settings.
+    pub fn clock(&self) -> PlaybackClock {
+        self.inner.clock.borrow().clone()
+    }
+
+    /// Changes the playback clock's settings and notifies subscribers.
+    pub fn set_clock(&self, change: impl FnOnce(&mut PlaybackClock)) {
+        change(&mut self.inner.clock.borrow_mut());
+        self.notify_changed();
+        self.request_frame();
+    }
+
+    /// Applies an action and notifies subscribers. If the user is viewing the past, the action is
+    /// postponed and the user is offered a new branch to run it on. Any other error is printed in
+    /// the first shell.
+    pub fn apply(&self, action: Action) {
+        let attempted = action.clone();
+        if let Err(error) = self.try_apply(action) {
+            if let Refusal::Past(_) = error {
+                return self.defer_until_fork(DeferredAction::Action(attempted));
+            }
+            self.report_rejected_action(error);
+        }
+    }
+
+    /// Prints an action's error in the first shell.
+    fn report_rejected_action(&self, error: Refusal) {
+        let first = self.read(Session::shells).into_iter().next();
+        let first = first.map_or_else(String::new, |shell| shell.name);
+        self.print_action_error(&first, error);
+        self.notify_changed();
+    }
+
+    /// Applies an action and notifies subscribers, returning any error to the caller.
+    ///
+    /// # Errors
+    /// Fails if [`Session::apply`] rejects the action.
+    pub fn try_apply(&self, action: Action) -> Result<(), Refusal> {
+        if let Action::Fault(_) | Action::Interrupt { .. } = action {
+            self.round_up_to_millisecond();
+        }
+        let is_seek = matches!(action, Action::Seek(_));
+        let result = self.inner.session.borrow_mut().apply(action);
+        if is_seek {
+            self.notify_playhead_moved();
+        } else {
+            self.notify_changed();
+        }
+        self.request_frame();
+        result
+    }
+
+    /// Starts a command for the JavaScript API. See [`Session::exec`].
+    ///
+    /// # Errors
+    /// Fails if [`Session::exec`] rejects the command.
+    pub fn exec(&self, shell: &str, line: &str, endpoint: Option<&str>) -> Result<Ticket, Refusal> {
+        let ticket = self.inner.session.borrow_mut().exec(shell, line, endpoint);
+        if self.is_startup_complete() {
+            self.notify_changed();
+        }
+        self.request_frame();
+        ticket
+    }
+
+    /// Returns a command's report once it has exited, keeps running indefinitely (as a watch does)
+    /// or is reading input. Returns `None` until then.
+    pub fn exec_result(&self, ticket: &Ticket) -> Option<Report> {
+        self.inner.session.borrow_mut().exec_result(ticket)
+    }
+
+    /// Returns a command's report so far, whatever its status.
+    pub fn exec_poll(&self, ticket: &Ticket) -> Report {
+        self.inner.session.borrow_mut().exec_poll(ticket)
+    }
+
+    /// Pauses the clock and advances to the next event with a visible effect.
+    pub fn step(&self) {
+        self.inner.clock.borrow_mut().pause();
+        self.inner.seek_count.set(self.navigation_count() + 1);
+        let display_hash = self.read(Session::cluster_view_digest);
+        self.apply(Action::Step);
+        self.step_until_visible_change(&Action::Step, display_hash);
+    }
+
+    /// Repeats the single-event action `step` until the displayed state's hash differs from
+    /// `display_hash`, the position stops changing, or the step limit is reached.
+    pub fn step_until_visible_change(&self, step: &Action, display_hash: u64) {
+        for _ in 0..MAX_INVISIBLE_STEPS {
+            let at = self.read(Session::position);
+            if self.read(Session::cluster_view_digest) != display_hash {
+                break;
+            }
+            let result = self.inner.session.borrow_mut().apply(step.clone());
+            if result.is_err() || self.read(Session::position) == at {
+                break;
+            }
+        }
+        self.notify_changed();
+    }
+
+    /// Returns the parameters of the animation frame to draw now.
+    pub fn animation_frame(&self) -> AnimationFrame {
+        let clock = self.inner.clock.borrow();
+        let reduced = self.inner.prefers_reduced_motion;
+        AnimationFrame {
+            now: self.now(),
+            playing: self.is_time_advancing(),
+            speed: clock.effective_speed().0,
+            reduced_motion: reduced,
+            update_texts: true,
+        }
+    }
+
+    /// Returns the registry of callbacks that run on each animation frame.
+    pub fn animations(&self) -> &Animations {
+        &self.inner.animations
+    }
+}
+
+/// A `Host` that always compares equal, so that session changes don't re-render the component.
+#[derive(Clone)]
+pub struct StableHost(pub Host);
+
+impl PartialEq for StableHost {
+    fn eq(&self, _: &Self) -> bool {
+        true
+    }
+}

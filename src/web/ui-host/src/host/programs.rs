@@ -1,0 +1,68 @@
+//! Go programs in the app's editor. A command that names a program sees the editor's current text.
+
+use super::{Action, Host};
+use ui_base::platform::go;
+
+/// The key prefix under which edited Go programs are stored among the drafts. The prefix alone is
+/// the key for the program that is open in the editor.
+pub const PROGRAM_DRAFT_PREFIX: &str = "go/";
+
+impl Host {
+    /// Returns the file name and source of each program with edits that are not yet saved to a
+    /// file.
+    pub fn edited_programs(&self) -> Vec<(String, String)> {
+        let drafts = self.drafts();
+        let drafts = drafts.borrow();
+        let edited = drafts.iter().filter_map(|(name, text)| {
+            let name = name.strip_prefix(PROGRAM_DRAFT_PREFIX)?;
+            (!name.is_empty() && !text.is_empty()).then(|| (name.to_owned(), text.clone()))
+        });
+        edited.collect()
+    }
+
+    /// Reads a file from the session's filesystem as lossy UTF-8. Returns `None` if it can't be
+    /// read.
+    pub fn read_text_file(&self, name: &str) -> Option<String> {
+        let bytes = self.read(|session| session.files().read(name.as_bytes()));
+        Some(String::from_utf8_lossy(&bytes.ok()?).into_owned())
+    }
+
+    /// Saves the edited programs and unsaved examples that `lines` mention to the session's
+    /// filesystem.
+    pub(super) fn save_mentioned_programs(&self, lines: &str) {
+        let edited = self.edited_programs();
+        let is_edited = |name: &str| edited.iter().any(|(other, _)| other == name);
+        let mut samples = go::sample_programs();
+        samples.retain(|(name, _)| !is_edited(name) && self.read_text_file(name).is_none());
+        let all = edited.iter().chain(&samples);
+        for (name, text) in all.filter(|(name, _)| mentions_file(lines, name)) {
+            if self.read_text_file(name).as_ref() != Some(text) {
+                let (path, bytes) = (name.clone(), text.clone().into_bytes().into());
+                self.apply(Action::File { path, bytes });
+            }
+            self.drafts()
+                .borrow_mut()
+                .remove(&format!("{PROGRAM_DRAFT_PREFIX}{name}"));
+        }
+    }
+}
+
+/// Returns whether the file `name` appears as a whole argument in the command lines, with or
+/// without `./`.
+fn mentions_file(lines: &str, name: &str) -> bool {
+    let mut tokens = lines.split(|ch: char| ch.is_whitespace() || "<>|;&()'\"".contains(ch));
+    tokens.any(|token| token.strip_prefix("./").unwrap_or(token) == name)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::mentions_file;
+
+    #[test]
+    fn file_name_must_match_a_whole_argument() {
+        for line in ["go run main.go -id=a", "cat ./main.go", "wc <main.go; ls"] {
+            assert!(mentions_file(line, "main.go"), "{line}");
+        }
+        assert!(!mentions_file("go run domain.go", "main.go"));
+    }
+}

@@ -1,0 +1,114 @@
+//! Switches between the open sessions. One is active, and the
+//! others are parked unchanged, including their queued input and clocks.
+
+use super::{Host, PlaybackClock, Session, SessionOrigin, input_queue::TerminalState, saved};
+
+/// The key under which [`Host::session_key`] is saved with the session.
+const SESSION_KEY: &str = "key";
+
+/// A session that is not being displayed, with its terminal state and clock.
+#[derive(Debug)]
+pub(super) struct InactiveSession {
+    pub(super) session: Session,
+    pub(super) terminal: TerminalState,
+    pub(super) clock: PlaybackClock,
+}
+
+impl InactiveSession {
+    pub(super) fn origin(&self) -> SessionOrigin {
+        SessionOrigin::load(&self.terminal.drafts)
+    }
+
+    /// Wraps a session that has not been displayed yet. `playing` sets whether its clock runs once
+    /// it is active, except in a lesson that pauses between steps.
+    pub(super) fn new(session: Session, terminal: TerminalState, playing: bool) -> Self {
+        let clock = PlaybackClock::for_session(playing, session.waits_for_reader());
+        Self {
+            session,
+            terminal,
+            clock,
+        }
+    }
+}
+
+impl Host {
+    /// Activates the latest parked session that passes `is_target`, or else the one that
+    /// `create` returns, and parks the previous session. Returns `false` if there is no session to
+    /// switch to.
+    pub fn switch_session(
+        &self,
+        is_target: impl Fn(&Session) -> bool,
+        create: impl FnOnce() -> Option<Session>,
+    ) -> bool {
+        self.switch_to(|parked| is_target(&parked.session), create)
+    }
+
+    /// Like [`Self::switch_session`], but `is_target` also gets the session's origin.
+    pub fn switch_session_by_origin(
+        &self,
+        is_target: impl Fn(&Session, SessionOrigin) -> bool,
+        create: impl FnOnce() -> Option<Session>,
+    ) -> bool {
+        self.switch_to(|parked| is_target(&parked.session, parked.origin()), create)
+    }
+
+    /// Returns the key by which history entries refer to the active session, also after a reload.
+    pub(super) fn session_key(&self) -> String {
+        if self.panel_state(SESSION_KEY).is_empty() {
+            self.set_panel_state(SESSION_KEY, js_sys::Math::random().to_bits().to_string());
+        }
+        self.panel_state(SESSION_KEY)
+    }
+
+    /// Activates the session with this key. Returns `false` if it is no longer open.
+    pub fn resume_session(&self, key: &str) -> bool {
+        let has_key = |parked: &InactiveSession| {
+            saved::read_state(&parked.terminal.drafts, SESSION_KEY) == key
+        };
+        self.panel_state(SESSION_KEY) == key || self.switch_to(has_key, || None)
+    }
+
+    fn switch_to(
+        &self,
+        is_target: impl Fn(&InactiveSession) -> bool,
+        create: impl FnOnce() -> Option<Session>,
+    ) -> bool {
+        let parked = {
+            let mut waiting = self.inner.sessions.parked.borrow_mut();
+            let index = waiting.iter().rposition(is_target);
+            index.map(|index| waiting.remove(index))
+        };
+        let wrap_new = |session| InactiveSession::new(session, TerminalState::default(), true);
+        let Some(visit) = parked.or_else(|| create().map(wrap_new)) else {
+            return false;
+        };
+        let previous = self.replace_active_session(visit);
+        self.inner.sessions.parked.borrow_mut().push(previous);
+        self.notify_changed();
+        self.request_frame();
+        true
+    }
+
+    /// Activates `session` and drops the current one, which the user should not have modified.
+    pub fn replace_session(&self, session: Session) {
+        let origin = self.origin();
+        drop(self.replace_active_session(InactiveSession::new(
+            session,
+            TerminalState::default(),
+            true,
+        )));
+        self.set_origin(origin);
+        self.inner
+            .sessions
+            .initial_input_count
+            .set(self.input_count());
+        self.notify_changed();
+        self.request_frame();
+    }
+
+    /// Returns an ID that changes whenever a different session becomes active. Components use it to
+    /// reset their cached state.
+    pub fn session_id(&self) -> u32 {
+        self.inner.session_id.get()
+    }
+}

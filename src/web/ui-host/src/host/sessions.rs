@@ -1,0 +1,201 @@
+//! Opens foreign sessions, such as shared links, without overwriting the user's own work.
+
+use std::{
+    cell::{Cell, RefCell},
+    rc::Rc,
+};
+
+use super::{
+    Host, ReplayOutcome, RestoreStatus, Session, SessionOrigin, external_files::ExternalFiles,
+    input_queue::TerminalState, session_switch::InactiveSession,
+};
+use session::link::LinkError;
+
+/// The status of opening a session other than the user's own, usually from a shared link.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub enum OpenStatus {
+    /// No session is being opened, or there is nothing more to report.
+    #[default]
+    Idle,
+    /// The shared session is being replayed. Holds the progress in percent.
+    Opening(u64),
+    /// The shared session is open. Holds the outcome of its replay.
+    Opened(ReplayOutcome),
+    /// The link could not be opened. Holds the error and the link or script text.
+    Failed(LinkError, Rc<str>),
+    /// The script of an example session could not be downloaded.
+    DownloadFailed,
+    /// A database file could not be opened because the snapshot viewer failed to load.
+    ViewerUnavailable,
+    /// The "Save a picture" dialog failed to load.
+    PictureDialogUnavailable,
+    /// A new cluster with custom settings is open.
+    CustomSettings,
+    /// A counterexample that the search found is open.
+    Counterexample,
+    /// A copy of a real etcd database is open.
+    DatabaseCopy,
+}
+
+/// The host's inactive sessions, and the status of opening and restoring sessions.
+#[derive(Default)]
+pub(super) struct Sessions {
+    open_status: RefCell<OpenStatus>,
+    /// Counts attempts to open a link, so that only the latest attempt takes effect.
+    open_attempt: Cell<u64>,
+    /// All sessions except the active one, in the order in which they were left.
+    pub(super) parked: RefCell<Vec<InactiveSession>>,
+    /// The ID of the session that was most recently opened from a link or another foreign source.
+    last_opened_id: Cell<Option<u32>>,
+    /// The number of inputs that the session already had when it was opened from a link.
+    pub(super) initial_input_count: Cell<usize>,
+    pub(super) restore_status: Cell<RestoreStatus>,
+    pub(super) external_files: ExternalFiles,
+    /// Whether the user dismissed the notice about the open session.
+    notice_dismissed: Cell<bool>,
+}
+
+impl Host {
+    /// Returns the status of opening a session that is not the user's own, such as one from a
+    /// shared link.
+    pub fn open_status(&self) -> OpenStatus {
+        self.inner.sessions.open_status.borrow().clone()
+    }
+
+    /// Sets the open status. If a session was opened, also records its origin and shows the notice
+    /// again.
+    pub fn set_open_status(&self, status: OpenStatus) {
+        let origin = match status {
+            OpenStatus::Opened(_) => Some(SessionOrigin::Link),
+            OpenStatus::CustomSettings => Some(SessionOrigin::CustomSettings),
+            OpenStatus::Counterexample => Some(SessionOrigin::Counterexample),
+            OpenStatus::DatabaseCopy => Some(SessionOrigin::DatabaseCopy),
+            OpenStatus::Idle
+            | OpenStatus::Opening(_)
+            | OpenStatus::Failed(..)
+            | OpenStatus::DownloadFailed
+            | OpenStatus::PictureDialogUnavailable
+            | OpenStatus::ViewerUnavailable => None,
+        };
+        self.inner.sessions.open_status.replace(status);
+        if let Some(origin) = origin {
+            self.set_origin(origin);
+            self.inner.sessions.notice_dismissed.set(false);
+        }
+        self.notify_changed();
+    }
+
+    /// Hides the notice about the opened session until another one is opened. The session that was
+    /// set aside is kept.
+    pub fn dismiss_session_notice(&self) {
+        self.inner.sessions.notice_dismissed.set(true);
+        self.set_open_status(OpenStatus::Idle);
+    }
+
+    /// Returns whether the user dismissed the notice about the opened session.
+    pub fn is_session_notice_dismissed(&self) -> bool {
+        self.inner.sessions.notice_dismissed.get()
+    }
+
+    /// Starts opening a new link, which supersedes any attempt in progress. Returns the new
+    /// attempt's ID.
+    pub fn begin_open_attempt(&self) -> u64 {
+        let attempt = &self.inner.sessions.open_attempt;
+        attempt.set(attempt.get() + 1);
+        self.set_open_status(OpenStatus::Idle);
+        attempt.get()
+    }
+
+    /// Returns whether `attempt` has not been superseded by a later attempt to open a link.
+    pub(crate) fn is_current_open_attempt(&self, attempt: u64) -> bool {
+        self.inner.sessions.open_attempt.get() == attempt
+    }
+
+    /// Returns the source of the active session.
+    pub fn origin(&self) -> SessionOrigin {
+        SessionOrigin::load(&self.drafts())
+    }
+
+    pub fn set_origin(&self, origin: SessionOrigin) {
+        origin.store(&self.drafts());
+    }
+
+    /// Returns whether the active session is not the user's own, for example because it came from a
+    /// shared link.
+    pub fn is_foreign_session(&self) -> bool {
+        self.origin().is_foreign()
+    }
+
+    /// Returns whether the active session was opened from a shared link or a similar source, and
+    /// the user has not switched sessions since.
+    pub fn is_newly_opened_session_active(&self) -> bool {
+        self.inner.sessions.last_opened_id.get() == Some(self.session_id())
+    }
+
+    /// Returns the origin of the session that [`Self::swap_with_set_aside_session`] would activate.
+    pub fn set_aside_origin(&self) -> Option<SessionOrigin> {
+        let parked = self.inner.sessions.parked.borrow();
+        let mut origins = parked.iter().map(InactiveSession::origin);
+        origins.rfind(|origin| origin.is_foreign() != self.is_foreign_session())
+    }
+
+    /// Switches to a session that is not the user's own, such as one from a shared link. That
+    /// session starts paused. The user's own session is kept in the background, and any previously
+    /// opened session of this kind is dropped.
+    pub fn open_foreign_session(&self, session: Session) {
+        let previous = self.replace_active_session(InactiveSession::new(
+            session,
+            TerminalState::default(),
+            false,
+        ));
+        self.inner
+            .sessions
+            .last_opened_id
+            .set(Some(self.session_id()));
+        self.inner
+            .sessions
+            .initial_input_count
+            .set(self.input_count());
+        self.set_origin(SessionOrigin::Link);
+        let mut parked = self.inner.sessions.parked.borrow_mut();
+        parked.push(previous);
+        parked.retain(|session| !session.origin().is_foreign());
+        drop(parked);
+        self.notify_changed();
+    }
+
+    /// Like `open_foreign_session`, but for a session that the user created in this app, such as a
+    /// copy of a database. No link can reproduce such a session, so all its inputs count as work
+    /// worth saving.
+    pub fn open_user_created_session(&self, session: Session) {
+        self.open_foreign_session(session);
+        self.inner.sessions.initial_input_count.set(0);
+    }
+
+    /// Switches between the foreign session and the one of their own that the user left last.
+    pub fn swap_with_set_aside_session(&self) {
+        let is_foreign = self.is_foreign_session();
+        self.switch_session_by_origin(|_, origin| origin.is_foreign() != is_foreign, || None);
+    }
+
+    /// Activates `next` and returns the previously active session. Each session keeps its own
+    /// clock, except for the speed settings.
+    pub(super) fn replace_active_session(&self, next: InactiveSession) -> InactiveSession {
+        self.inner.fork_offer.take();
+        if !matches!(
+            self.open_status(),
+            OpenStatus::Opening(_) | OpenStatus::Failed(..)
+        ) {
+            self.inner.sessions.open_status.take();
+        }
+        self.inner.session_id.set(self.session_id() + 1);
+        let clock = next
+            .clock
+            .with_speed_settings_of(&self.inner.clock.borrow());
+        InactiveSession {
+            session: self.inner.session.replace(next.session),
+            terminal: self.inner.typed.replace(next.terminal),
+            clock: self.inner.clock.replace(clock),
+        }
+    }
+}

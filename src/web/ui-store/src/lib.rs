@@ -1,0 +1,7 @@
+//! The web app's panels for keys, revisions, leases, watchers and storage.
+
+pub mod leases;
+pub mod revisions;
+pub mod storage;
+pub mod store;
+pub mod watchers;

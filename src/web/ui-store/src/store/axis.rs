@@ -1,0 +1,167 @@
+//! Draws the store diagram's header, which stays in place while the keys' rows scroll. It has the
+//! revision numbers, the handle that picks a revision to read at, the *now* label and the lease
+//! time scale.
+
+use yew::prelude::*;
+
+use super::{StoreDiagram, layout::LeaseScale};
+use ui_base::drawing::{
+    geometry::{Point, text::sans_width},
+    labels,
+    svg::{self, centered_rect},
+};
+use units::Micros;
+
+const TITLE_Y: f64 = 19.0;
+
+impl StoreDiagram<'_> {
+    /// Returns the revisions that get a number on the axis, spaced so that the numbers don't
+    /// overlap.
+    pub(super) fn numbered_revisions(&self) -> Vec<u64> {
+        let (first, last) = self.view.window;
+        let needed = sans_width(&last.to_string(), 14.0) + 10.0;
+        let mut strides = [1, 2, 5, 10, 20].into_iter();
+        let stride = strides.find(|stride| *stride as f64 * self.layout.step >= needed);
+        (first..=last)
+            .filter(|revision| revision % stride.unwrap_or(25) == 0)
+            .collect()
+    }
+
+    /// Returns whether the header has a title row. In the Workbench view it has none, because the
+    /// inspector tab serves as the title.
+    fn has_title_row(&self) -> bool {
+        self.followed.is_none()
+    }
+
+    pub(super) fn axis_height(&self) -> f64 {
+        if self.has_title_row() { 60.0 } else { 32.0 }
+    }
+
+    fn numbers_y(&self) -> f64 {
+        self.axis_height() - 15.0
+    }
+
+    pub fn render_axis(&self) -> Html {
+        let (layout, y) = (self.layout, self.numbers_y());
+        let handle_x = layout.revision_x(self.read_revision());
+        let half_number = sans_width(&self.view.window.1.to_string(), 14.0) / 2.0;
+        let clearance = self.handle_width() / 2.0 + half_number;
+        let mut parts: Vec<Html> = layout
+            .scale
+            .map(|scale| self.render_lease_axis(scale))
+            .into_iter()
+            .collect();
+        let title_end = layout.margin + sans_width(self.strings.revision, 12.5) - 4.0;
+        let mut free_from = 0.0;
+        if !layout.has_names_above
+            && (!self.shows_read_revision_handle()
+                || handle_x - self.handle_width() / 2.0 > title_end)
+        {
+            parts.push(svg::text(
+                "store-note",
+                Point::new(layout.margin, y),
+                12.5,
+                self.strings.revision,
+            ));
+            free_from = title_end;
+        }
+        for revision in self.numbered_revisions() {
+            let at = Point::new(layout.revision_x(revision), y);
+            let is_covered =
+                self.shows_read_revision_handle() && (at.x - handle_x).abs() <= clearance;
+            if !is_covered && at.x - half_number >= free_from {
+                let class = if revision == self.view.revision {
+                    "store-number newest middle"
+                } else {
+                    "store-number middle"
+                };
+                parts.push(svg::text(class, at, 14.0, revision.to_string()));
+            }
+        }
+        if self.shows_now_line() {
+            let half = sans_width(self.strings.now, 12.0) / 2.0 + 9.0;
+            let at = Point::new(layout.now_x, if self.has_title_row() { TITLE_Y } else { y });
+            parts.extend([
+                svg::vertical_line("store-now", at.x, at.y, self.axis_height()),
+                svg::rect(
+                    "store-now-tag",
+                    centered_rect(at.x - half, at.x + half, at.y, 20.0),
+                    10.0,
+                ),
+                svg::text("store-now-text middle", at, 12.0, self.strings.now),
+            ]);
+        }
+        html! { <g aria-hidden="true">{ for parts }</g> }
+    }
+
+    fn render_lease_axis(&self, scale: LeaseScale) -> Html {
+        let (layout, height) = (self.layout, self.axis_height());
+        let area = centered_rect(layout.now_x, layout.size.w, height / 2.0, height);
+        let mut parts = vec![svg::rect("store-future-ground", area, 0.0)];
+        if self.has_title_row() {
+            let at = Point::new(layout.now_x + 32.0, TITLE_Y);
+            let fits = at.x + sans_width(self.strings.leases, 13.0) + 6.0 <= layout.size.w;
+            let title = if fits {
+                self.strings.leases
+            } else {
+                self.strings.leases_short
+            };
+            parts.push(svg::text("store-lease-title", at, 13.0, title));
+        }
+        // Without a title row, the *now* label occupies the position of the zero tick.
+        for time in scale
+            .ticks()
+            .into_iter()
+            .filter(|time| self.has_title_row() || *time > Micros::ZERO)
+        {
+            let at = Point::new(scale.left + scale.bar_length(time), self.numbers_y());
+            let (class, at) = match time == scale.span {
+                true => ("store-note end", at.translated(6.0, 0.0)),
+                false => ("store-note middle", at),
+            };
+            parts.push(svg::text(
+                class,
+                at,
+                12.0,
+                labels::format_duration(time, self.strings.units),
+            ));
+        }
+        svg::group("store-lease-axis", parts)
+    }
+
+    /// Returns whether to show the handle that the user drags to read at an earlier revision. The
+    /// handle is hidden if the store has no earlier revision, or if the lesson has not introduced
+    /// the handle yet.
+    pub(super) fn shows_read_revision_handle(&self) -> bool {
+        self.view.revision > self.view.oldest
+            && self.presentation.is_none_or(|step| step.has_handle)
+    }
+
+    fn handle_width(&self) -> f64 {
+        sans_width(&self.read_revision().to_string(), 14.0) + 38.0
+    }
+
+    pub fn render_read_handle(&self, onkeydown: Callback<KeyboardEvent>) -> Html {
+        let revision = self.read_revision();
+        let half = self.handle_width() / 2.0;
+        let line = self.layout.revision_x(revision);
+        let at = Point::new(line.max(half + 3.0), self.numbers_y());
+        let arrows = format!(
+            "M{}l-4 4l4 4M{}l4 4l-4 4",
+            at.translated(12.0 - half, -4.0).to_svg_coords(),
+            at.translated(half - 12.0, -4.0).to_svg_coords()
+        );
+        html! {
+            <g class={classes!("store-handle", self.read.map(|_| "reading"))} role="slider"
+                tabindex="0" aria-label={self.strings.read_at} data-testid="read-line"
+                aria-valuemin={self.view.oldest.to_string()}
+                aria-valuemax={self.view.revision.to_string()}
+                aria-valuenow={revision.to_string()} aria-valuetext={self.read_slider_value_text()} {onkeydown}>
+                if self.read.is_some() { { svg::vertical_line("store-read-line", line, at.y, self.axis_height()) } }
+                { svg::rect("store-grip", centered_rect(at.x - half, at.x + half, at.y, 26.0), 13.0) }
+                { svg::path("store-arrow", arrows) }
+                { svg::text("store-number middle", at, 14.0, revision.to_string()) }
+            </g>
+        }
+    }
+}

@@ -1,0 +1,177 @@
+//! Draws the part of the store diagram to the right of the *now* line: each lease as a bar,
+//! connected to its keys. The `motion` module sets each bar's length and label.
+
+use yew::prelude::*;
+
+use super::{
+    StoreDiagram,
+    layout::{LeaseScale, latest_expiry},
+};
+use session::view::{Ending, LeaseBar, StoreRow};
+use ui_base::drawing::{
+    geometry::{Point, text::sans_width},
+    svg::{self, centered_rect},
+};
+use units::Micros;
+
+pub(super) const LABEL_FONT: f64 = 12.5;
+
+impl StoreDiagram<'_> {
+    pub(super) fn render_lease_area(&self, scale: LeaseScale, height: f64) -> Html {
+        let area = centered_rect(self.layout.now_x, self.layout.size.w, height / 2.0, height);
+        let line = |time| {
+            svg::vertical_line(
+                "store-grid",
+                scale.left + scale.bar_length(time),
+                0.0,
+                height,
+            )
+        };
+        let mut parts = vec![svg::rect("store-future-ground", area, 0.0)];
+        parts.extend(scale.ticks().into_iter().map(line));
+        svg::group("store-future", parts)
+    }
+
+    pub(super) fn render_lease_bars(&self, scale: LeaseScale) -> Html {
+        let bars = || self.view.leases.iter().zip(&self.layout.leases);
+        let drops = bars().filter(|_| self.internals.is_some());
+        html! {
+            <g class="store-leases">
+                <g>{ for drops.map(|(lease, y)| self.render_heap_connector(lease, *y)) }</g>
+                <g>{ for bars().map(|(lease, y)| self.render_lease_bar(lease, scale, *y)) }</g>
+                { self.render_expired_lease(scale).unwrap_or_default() }
+            </g>
+        }
+    }
+
+    pub(super) fn bar_height(&self) -> f64 {
+        let max_height = if self.layout.is_narrow { 20.0 } else { 30.0 };
+        (self.layout.lane_height * 0.62).clamp(18.0, max_height)
+    }
+
+    /// Returns whether the label of the lease bar at `y` is drawn above the bar. In a narrow
+    /// diagram the bars are too short to hold a label, so any sufficient gap above the bar is used.
+    pub(super) fn has_label_above(&self, y: f64) -> bool {
+        let (layout, needed) = (self.layout, self.bar_height() + 20.0);
+        let is_free = |other: &f64| *other >= y || y - other >= needed;
+        let has_gap = y >= needed - 10.0 && layout.leases.iter().all(is_free);
+        layout.has_names_above || layout.pitch >= 68.0 || (layout.is_narrow && has_gap)
+    }
+
+    /// Renders the vertical line from the end of a lease's bar down toward its heap node.
+    fn render_heap_connector(&self, lease: &LeaseBar, y: f64) -> Html {
+        let internals = self.internals.map_or(&[][..], |internals| &internals.heap);
+        let class = match internals.iter().position(|entry| entry.lease == lease.id) {
+            Some(0) => "store-drop root",
+            Some(_) => "store-drop",
+            None => "store-drop absent",
+        };
+        svg::vertical_line(class, 0.0, y, self.layout.size.h)
+    }
+
+    /// Renders curves that connect keys to the start of a lease's bar at `to`. `is_tied` selects
+    /// the rows of the keys to connect.
+    fn render_key_connectors(
+        &self,
+        class: &'static str,
+        to: Point,
+        is_tied: &dyn Fn(&StoreRow) -> bool,
+    ) -> Html {
+        let rows = self.view.rows.iter().zip(&self.layout.rows);
+        let tie = |(_, y): (&StoreRow, &f64)| {
+            let from = Point::new(self.layout.now_x, *y);
+            let bend = from.x.midpoint(to.x);
+            let [a, b] = [from.y, to.y].map(|y| Point::new(bend, y).to_svg_coords());
+            [
+                svg::path(
+                    class,
+                    format!("M{}C{a} {b} {}", from.to_svg_coords(), to.to_svg_coords()),
+                ),
+                svg::circle("store-knot", from, 3.5),
+            ]
+        };
+        svg::group(
+            "store-ties",
+            rows.filter(|(row, _)| is_tied(row)).flat_map(tie).collect(),
+        )
+    }
+
+    fn render_lease_bar(&self, lease: &LeaseBar, scale: LeaseScale, y: f64) -> Html {
+        let (height, start) = (self.bar_height(), Point::new(scale.left, y));
+        let area = |time: Micros| {
+            centered_rect(scale.left, scale.left + scale.bar_length(time), y, height)
+        };
+        let label = match self.has_label_above(y) {
+            true => start.translated(0.0, -height / 2.0 - 10.0),
+            false => start,
+        };
+        let mut parts = vec![
+            html! { <title>{ (self.strings.lease_title)(&lease.letter, &lease.id.to_string()) }</title> },
+            self.render_key_connectors("store-tie", start, &|row| row.lease == Some(lease.id)),
+            html! {
+                <g class="store-bar" data-testid={format!("lease-{}", lease.id)}>
+                    { svg::rect("store-track", area(lease.ttl), 5.0) }
+                    { svg::rect("store-fill", area(Micros::ZERO), 5.0) }
+                    { svg::text("store-left", label, LABEL_FONT, lease.letter.clone()) }
+                </g>
+            },
+        ];
+        if lease.ttl > scale.span {
+            let tip = Point::new(scale.left + scale.width + 3.0, y - 6.0);
+            parts.push(svg::path(
+                "store-overflow",
+                format!("M{}l6 6l-6 6", tip.to_svg_coords()),
+            ));
+        }
+        if lease.key_count == 0 {
+            let at = Point::new(self.layout.now_x - 10.0, y);
+            parts.push(svg::text(
+                "store-note end",
+                at,
+                12.0,
+                self.strings.no_attached_keys,
+            ));
+        }
+        let is_followed = self
+            .followed
+            .is_some_and(|trace| trace.lease == Some(lease.id));
+        html! {
+            <g key={lease.id.0} class="store-lease" data-lease={lease.id.0.to_string()}
+                data-followed={is_followed.then_some("true")}>
+                { for parts }
+            </g>
+        }
+    }
+
+    /// Renders an empty outline for the lease that just expired. It stays until the next change.
+    /// Returns `None` if none of the keys that the expiry deleted has a row.
+    fn render_expired_lease(&self, scale: LeaseScale) -> Option<Html> {
+        let (revision, letter) = latest_expiry(self.view)?;
+        let ended = |row: &StoreRow| {
+            let last = row.values.last();
+            last.is_some_and(|value| value.end == Some((revision, Ending::Expired)))
+        };
+        let first = self.view.rows.iter().position(ended)?;
+        let adjacent = self.view.rows[first..]
+            .iter()
+            .take_while(|row| ended(row))
+            .count();
+        let y = self.layout.rows[first].midpoint(self.layout.rows[first + adjacent - 1]);
+        let label = Some((self.strings.lease_expired)(letter))
+            .filter(|label| sans_width(label, LABEL_FONT) + 16.0 < scale.width)
+            .unwrap_or_else(|| format!("{letter} {}", self.strings.expired));
+        let area = centered_rect(
+            scale.left,
+            scale.left + scale.width + 4.0,
+            y,
+            self.bar_height() + 4.0,
+        );
+        let center = Point::new(area.x + area.w / 2.0, y);
+        let parts = vec![
+            self.render_key_connectors("store-tie ended", Point::new(scale.left, y), &ended),
+            svg::rect("store-track ended", area, 5.0),
+            svg::text("store-ended middle", center, 12.0, label),
+        ];
+        Some(svg::group("store-expired", parts))
+    }
+}

@@ -1,0 +1,321 @@
+//! Animates the parts of the store diagram that move with time: the lease bars, their labels and
+//! the lease heap. It sets SVG attributes after each render and on each frame, without
+//! re-rendering.
+//!
+//! These parts follow simulated time. When a lease renewal or a reordering of the heap would make a
+//! part jump, the part moves smoothly to its new position in wall-clock time, even while the
+//! simulation is paused.
+
+use std::{cell::RefCell, rc::Rc};
+
+use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::spawn_local;
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::{
+    StoreDiagram,
+    heap::{self, HeapEntry},
+    layout::LeaseScale,
+    lease_bars::LABEL_FONT,
+};
+use session::view::LeaseBar;
+use ui_base::{
+    drawing::{
+        geometry::{Point, svg_number, text::sans_width},
+        labels,
+    },
+    i18n::store::Store as Words,
+    platform::browser::{self, set_attribute_if_changed},
+};
+use ui_host::host::{
+    Host,
+    motion::{AnimationFrame, use_animation},
+};
+use units::{LeaseId, Micros};
+
+const REFILL_MS: f64 = 400.0;
+const SIFT_MS: f64 = 700.0;
+const FRAME_MS: i32 = 16;
+
+/// The data from the last render that the animation needs on each frame.
+pub(super) struct AnimatedParts {
+    leases: Vec<LeaseBar>,
+    heap: Vec<HeapEntry>,
+    scale: LeaseScale,
+    /// For each lease, whether its label is above its bar.
+    labels_above: Vec<bool>,
+    strings: &'static Words,
+}
+
+impl StoreDiagram<'_> {
+    pub(super) fn animated_parts(&self) -> Option<AnimatedParts> {
+        Some(AnimatedParts {
+            scale: self.layout.scale?,
+            leases: self.view.leases.clone(),
+            heap: self
+                .internals
+                .map(|internals| internals.heap.clone())
+                .unwrap_or_default(),
+            labels_above: self
+                .layout
+                .leases
+                .iter()
+                .map(|y| self.has_label_above(*y))
+                .collect(),
+            strings: self.strings,
+        })
+    }
+}
+
+/// The animated movement of one lease bar or heap node toward its target position.
+#[derive(Clone, Copy)]
+struct Transition {
+    lease: LeaseId,
+    /// The lease's expiry time and heap index. A new transition starts when either changes.
+    trigger: (Option<Micros>, usize),
+    from: Point,
+    current: Point,
+    started_ms: f64,
+}
+
+impl Transition {
+    fn new(lease: LeaseId, trigger: (Option<Micros>, usize), from: Point, now_ms: f64) -> Self {
+        Self {
+            lease,
+            trigger,
+            from,
+            current: from,
+            started_ms: now_ms,
+        }
+    }
+
+    /// Continues this lease's transition from the previous frame if the lease's expiry time and
+    /// heap index are unchanged. Otherwise returns `self` as a new transition that starts at the
+    /// last drawn position, if any.
+    fn continue_from_previous_frame(mut self, previous: &[Self]) -> Self {
+        match previous
+            .iter()
+            .find(|transition| transition.lease == self.lease)
+        {
+            Some(transition) if transition.trigger == self.trigger => return *transition,
+            Some(transition) => self.from = transition.current,
+            None => {}
+        }
+        self
+    }
+
+    /// Moves the position toward `target` with easing. Returns whether the transition is still in
+    /// progress.
+    fn advance(&mut self, target: Point, now_ms: f64, duration_ms: f64) -> bool {
+        let progress = match duration_ms > 0.0 {
+            true => ((now_ms - self.started_ms) / duration_ms).min(1.0),
+            false => 1.0,
+        };
+        self.current = self
+            .from
+            .lerp(target, progress * progress * (3.0 - 2.0 * progress));
+        progress < 1.0
+    }
+}
+
+#[derive(Default)]
+struct Transitions {
+    bars: Vec<Transition>,
+    nodes: Vec<Transition>,
+    is_frame_requested: bool,
+}
+
+fn select_all(root: &Element, selector: &str) -> Vec<Element> {
+    let Ok(all) = root.query_selector_all(selector) else {
+        return Vec::new();
+    };
+    let nodes = (0..all.length()).filter_map(|index| all.get(index));
+    nodes.map(JsCast::unchecked_into).collect()
+}
+
+fn set_line_path(path: &Element, from: Point, to: Point) {
+    set_attribute_if_changed(
+        path,
+        "d",
+        &format!("M{}L{}", from.to_svg_coords(), to.to_svg_coords()),
+    );
+}
+
+impl AnimatedParts {
+    /// Updates the length and label of each lease bar. Returns whether any bar is still refilling
+    /// after a renewal.
+    fn move_bars(
+        &self,
+        root: &Element,
+        frame: &AnimationFrame,
+        transitions: &mut Vec<Transition>,
+    ) -> bool {
+        let (now_ms, previous) = (browser::wall_ms(), std::mem::take(transitions));
+        let [fills, texts, drops] = [".store-fill", ".store-left", ".store-drop"]
+            .map(|selector| select_all(root, selector));
+        let mut is_moving = false;
+        for (index, (lease, (fill, text))) in
+            self.leases.iter().zip(fills.iter().zip(&texts)).enumerate()
+        {
+            // Without a leader, leases don't count down, and the next leader restores the full TTL.
+            let time_left = lease.expires.map_or(lease.ttl, |at| at.since(frame.now));
+            let target = Point::new(self.scale.bar_length(time_left), 0.0);
+            let mut transition = Transition::new(lease.id, (lease.expires, 0), target, now_ms)
+                .continue_from_previous_frame(&previous);
+            let is_refill = transition.from.x < target.x && !frame.reduced_motion;
+            let is_refilling =
+                transition.advance(target, now_ms, if is_refill { REFILL_MS } else { 0.0 });
+            is_moving |= is_refilling;
+            transitions.push(transition);
+
+            let length = transition.current.x;
+            set_attribute_if_changed(fill, "width", &svg_number(length));
+            set_attribute_if_changed(
+                fill,
+                "data-refilling",
+                if is_refilling { "true" } else { "false" },
+            );
+            self.move_label(text, index, time_left, length);
+            if let Some(drop) = drops.get(index) {
+                set_attribute_if_changed(
+                    drop,
+                    "transform",
+                    &format!("translate({} 0)", svg_number(self.scale.left + length)),
+                );
+            }
+        }
+        is_moving
+    }
+
+    /// Updates the text and position of a lease bar's label. In order of preference, the label goes
+    /// above the bar, inside it, after it or across it.
+    fn move_label(&self, text: &Element, index: usize, time_left: Micros, length: f64) {
+        let (lease, is_above) = (&self.leases[index], self.labels_above[index]);
+        let time = match lease.expires {
+            Some(_) => labels::format_duration(time_left, self.strings.units),
+            None => self.strings.no_leader.to_owned(),
+        };
+        let long = format!("{} · {time}", (self.strings.lease)(&lease.letter));
+        let is_long = is_above && sans_width(&long, LABEL_FONT) <= self.scale.width;
+        let label = if is_long {
+            long
+        } else {
+            format!("{} · {time}", lease.letter)
+        };
+        let (width, track) = (
+            sans_width(&label, LABEL_FONT) + 6.0,
+            self.scale.bar_length(lease.ttl),
+        );
+        let (position, x) = if is_above {
+            ("above", 0.0)
+        } else if width + 4.0 <= length {
+            ("inside", length - 5.0)
+        } else if track + width <= self.scale.width + 8.0 {
+            ("after", track + 6.0)
+        } else if length + width <= self.scale.width + 8.0 {
+            ("after", length + 6.0)
+        } else {
+            ("across", 5.0)
+        };
+        set_attribute_if_changed(text, "data-position", position);
+        set_attribute_if_changed(text, "x", &svg_number(self.scale.left + x));
+        // Yew keeps a handle to this text node, so modify it instead of replacing it.
+        if let Some(node) = text
+            .first_child()
+            .filter(|node| node.node_value().as_ref() != Some(&label))
+        {
+            node.set_node_value(Some(&label));
+        }
+    }
+
+    /// Updates the positions of the heap's nodes and edges. Returns whether any node is still
+    /// moving.
+    fn move_heap(
+        &self,
+        root: &Element,
+        frame: &AnimationFrame,
+        transitions: &mut Vec<Transition>,
+    ) -> bool {
+        let (now_ms, previous) = (browser::wall_ms(), std::mem::take(transitions));
+        if self.heap.is_empty() {
+            return false;
+        }
+        let targets = heap::node_positions(&self.heap, self.scale, frame.now);
+        // A new entry starts at the bottom of the heap and sifts up.
+        let bottom = targets.last().map_or(0.0, |last| last.y);
+        let mut is_moving = false;
+        for (index, (entry, target)) in self.heap.iter().zip(targets).enumerate() {
+            let start = if previous.is_empty() {
+                target
+            } else {
+                Point::new(target.x, bottom)
+            };
+            let mut transition =
+                Transition::new(entry.lease, (entry.expires, index), start, now_ms)
+                    .continue_from_previous_frame(&previous);
+            is_moving |= transition.advance(
+                target,
+                now_ms,
+                if frame.reduced_motion { 0.0 } else { SIFT_MS },
+            );
+            transitions.push(transition);
+        }
+        let [nodes, edges, drops] = [".store-heap-node", ".store-heap-edge", ".store-heap-drop"]
+            .map(|selector| select_all(root, selector));
+        for (index, (transition, (node, drop))) in
+            transitions.iter().zip(nodes.iter().zip(&drops)).enumerate()
+        {
+            let (at, time_left) = (transition.current, self.heap[index].time_left(frame.now));
+            set_attribute_if_changed(
+                node,
+                "transform",
+                &format!("translate({})", at.to_svg_coords()),
+            );
+            set_attribute_if_changed(
+                node,
+                "data-side",
+                if at.x - self.scale.left > 34.0 {
+                    "left"
+                } else {
+                    "right"
+                },
+            );
+            set_line_path(
+                drop,
+                Point::new(self.scale.left + self.scale.bar_length(time_left), 0.0),
+                at,
+            );
+            if let Some((parent, edge)) =
+                heap::parent_index(index).and_then(|parent| Some((parent, edges.get(index - 1)?)))
+            {
+                set_line_path(edge, transitions[parent].current, at);
+            }
+        }
+        is_moving
+    }
+}
+
+#[hook]
+pub(super) fn use_lease_motion(host: &Host, root: &NodeRef, parts: Option<AnimatedParts>) {
+    let transitions: Rc<RefCell<Transitions>> = use_mut_ref(Transitions::default);
+    let (own_host, root) = (host.clone(), root.clone());
+    use_animation(host, move |frame| {
+        let Some((parts, root)) = parts.as_ref().zip(root.cast::<Element>()) else {
+            return;
+        };
+        let mut state = transitions.borrow_mut();
+        let is_refilling = parts.move_bars(&root, frame, &mut state.bars);
+        let is_sifting = parts.move_heap(&root, frame, &mut state.nodes);
+        // The host produces no animation frames while it is paused, so schedule one here.
+        if (is_refilling || is_sifting) && !frame.playing && !state.is_frame_requested {
+            state.is_frame_requested = true;
+            let (host, transitions) = (own_host.clone(), transitions.clone());
+            spawn_local(async move {
+                browser::sleep_ms(FRAME_MS).await;
+                transitions.borrow_mut().is_frame_requested = false;
+                host.animations().run_all(&host.animation_frame());
+            });
+        }
+    });
+}

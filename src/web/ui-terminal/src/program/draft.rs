@@ -1,0 +1,213 @@
+//! The draft of a Go program in the editor: where its text comes from, its compile errors, and how
+//! edits are saved.
+
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+use super::{files::back_up_draft, go};
+use session::{Session, view::GoRun};
+use ui_base::{
+    i18n::{Language, Strings},
+    platform::browser,
+};
+use ui_host::host::{Host, PROGRAM_DRAFT_PREFIX};
+
+/// The element ID of the editor's `textarea`.
+pub(super) const EDITOR_ID: &str = "program-text";
+
+/// The name, source text and compile errors of the Go program in the editor, including unsaved
+/// edits.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(super) struct Draft {
+    pub(super) name: AttrValue,
+    pub(super) text: AttrValue,
+    /// The compile errors, each as a line number and a message.
+    pub(super) compile_errors: Vec<(u32, String)>,
+}
+
+impl Draft {
+    pub(super) fn new(name: &str, text: &str) -> Self {
+        Self {
+            name: name.to_owned().into(),
+            text: text.to_owned().into(),
+            compile_errors: Vec::new(),
+        }
+    }
+
+    /// Returns the program that the editor opens with: the selected one, or else the one run last,
+    /// a Go file in the session, or the first sample.
+    fn initial(host: &Host) -> Self {
+        let selected = host.drafts().borrow().get(PROGRAM_DRAFT_PREFIX).cloned();
+        let last_run = host.read(Session::go_runs).pop();
+        let name = selected
+            .or_else(|| last_run.map(|run| run.file.0))
+            .or_else(|| session_go_files(host).pop());
+        let first_sample = || {
+            go::sample_programs()
+                .into_iter()
+                .next()
+                .map(|sample| sample.0)
+        };
+        name.or_else(first_sample)
+            .map_or_else(Self::default, |name| Self::load(host, &name))
+    }
+
+    /// Loads the program called `name`. Uses the user's edited text if there is any, or else the
+    /// session's file of that name, or else the sample program of that name.
+    pub(super) fn load(host: &Host, name: &str) -> Self {
+        let edited = host
+            .drafts()
+            .borrow()
+            .get(&format!("{PROGRAM_DRAFT_PREFIX}{name}"))
+            .cloned();
+        let edited = edited.filter(|text| !text.is_empty());
+        let text = edited
+            .or_else(|| original_source(host, name))
+            .unwrap_or_default();
+        Self::new(name, &text)
+    }
+
+    /// Whether `run` was started from a file with exactly this name and text.
+    pub(super) fn is_source_of(&self, run: &GoRun) -> bool {
+        *run.file.0 == *self.name && *run.file.1 == *self.text
+    }
+
+    /// Whether the text matches the session's file or, if there is no such file, a sample.
+    pub(super) fn is_unmodified(&self, host: &Host) -> bool {
+        match host.read_text_file(&self.name) {
+            Some(text) => *text == *self.text,
+            None => self.is_sample(),
+        }
+    }
+
+    /// Returns the version in `language` if this is an unmodified sample that hasn't been saved as
+    /// a file in the session. Otherwise, returns the draft itself. The language is a parameter
+    /// because the app's global one may not have been updated yet.
+    fn translate_sample(self, host: &Host, language: Language) -> Self {
+        if host.read_text_file(&self.name).is_some() || !self.is_sample() {
+            return self;
+        }
+        let mut samples = go::sample_programs_in(language).into_iter();
+        let found = samples.find(|(name, _)| *name == *self.name);
+        found.map_or(self, |(name, text)| Self::new(&name, &text))
+    }
+
+    /// Whether this is an unmodified sample program, in any language.
+    pub(super) fn is_sample(&self) -> bool {
+        let mut samples = [Language::En, Language::Zh]
+            .into_iter()
+            .flat_map(go::sample_programs_in);
+        samples.any(|(name, text)| *name == *self.name && *text == *self.text)
+    }
+
+    /// Returns a copy with a `main` function added if it was missing, and with its compile errors
+    /// filled in.
+    pub(super) fn prepare_to_run(&self, host: &Host) -> Self {
+        let with_main = go::add_main_if_missing(&self.text);
+        let text = with_main.map_or_else(|| self.text.clone(), AttrValue::from);
+        let release = host.read(|session| session.world().config().flags.release);
+        let output = go::compile_errors(release, &self.name, &text);
+        let errors = output.lines().filter_map(|line| {
+            let (location, message) = line.split_once(": ")?;
+            let mut location = location.trim_start_matches("./").split(':').skip(1);
+            Some((location.next()?.parse().ok()?, message.to_owned()))
+        });
+        Self {
+            name: self.name.clone(),
+            text,
+            compile_errors: errors.collect(),
+        }
+    }
+
+    /// Makes this the selected program, and saves its text if that differs from the session's file
+    /// or the sample.
+    fn save(&self, host: &Host) {
+        let edited = !self.is_unmodified(host);
+        let drafts = host.drafts();
+        let mut drafts = drafts.borrow_mut();
+        let text = if edited {
+            self.text.to_string()
+        } else {
+            String::new()
+        };
+        *drafts.entry(&format!("{PROGRAM_DRAFT_PREFIX}{}", self.name)) = text;
+        *drafts.entry(PROGRAM_DRAFT_PREFIX) = self.name.to_string();
+    }
+}
+
+/// Selects the program that the editor shows.
+pub fn select_program(host: &Host, name: &str) {
+    *host.drafts().borrow_mut().entry(PROGRAM_DRAFT_PREFIX) = name.to_owned();
+}
+
+/// Returns the names of the `.go` files in the session's working directory.
+pub(super) fn session_go_files(host: &Host) -> Vec<String> {
+    let names = host
+        .read(|session| session.files().list(b"."))
+        .unwrap_or_default();
+    let names = names
+        .iter()
+        .map(|name| String::from_utf8_lossy(name).into_owned());
+    names.filter(|name| name.ends_with(".go")).collect()
+}
+
+/// Returns the unedited text of a program: the session's file, or else the sample with that name.
+fn original_source(host: &Host, name: &str) -> Option<String> {
+    host.read_text_file(name).or_else(|| sample_source(name))
+}
+
+fn sample_source(name: &str) -> Option<String> {
+    let mut samples = go::sample_programs().into_iter();
+    samples
+        .find(|sample| sample.0 == name)
+        .map(|sample| sample.1)
+}
+
+/// Returns the current draft, and a callback that replaces and saves it.
+#[hook]
+pub(super) fn use_draft(host: &Host, language: Language) -> (Draft, Callback<Draft>) {
+    let draft = use_state_eq(|| Draft::initial(host));
+    let on_change = {
+        let (draft, host) = (draft.setter(), host.clone());
+        Callback::from(move |next: Draft| {
+            next.save(&host);
+            draft.set(next);
+        })
+    };
+    {
+        let (draft, host) = (draft.clone(), host.clone());
+        // Reload the draft when a lesson selects another program, a shell overwrites its file, or
+        // the language changes, which affects unmodified samples.
+        let chosen = host.drafts().borrow().get(PROGRAM_DRAFT_PREFIX).cloned();
+        let file = host.read_text_file(&draft.name);
+        use_effect_with((host.session_id(), chosen, file, language), move |_| {
+            let next = Draft::initial(&host).translate_sample(&host, language);
+            // Don't replace an unchanged draft, since that would clear its compile errors.
+            if (&next.name, &next.text) != (&draft.name, &draft.text) {
+                draft.set(next);
+            }
+        });
+    }
+    ((*draft).clone(), on_change)
+}
+
+/// Renders a button that resets an edited sample and saves the edits under another name. Returns
+/// `None` unless the draft is an edited sample.
+pub(super) fn render_reset_sample_button(
+    host: &Host,
+    strings: &'static Strings,
+    draft: &Draft,
+) -> Option<Html> {
+    let text = sample_source(&draft.name).filter(|text| *text != *draft.text)?;
+    let (host, draft) = (host.clone(), draft.clone());
+    let onclick = Callback::from(move |_: MouseEvent| {
+        back_up_draft(&host, &draft);
+        let text = text.clone();
+        // Defer the edit, because it removes the button that is being clicked.
+        spawn_local(async move { browser::replace_field_text(EDITOR_ID, &text) });
+    });
+    Some(html! {
+        <button type="button" class="button" data-kind="quiet" {onclick}
+            title={strings.program.reset_help}>{ strings.program.reset }</button>
+    })
+}

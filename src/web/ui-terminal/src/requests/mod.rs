@@ -1,0 +1,65 @@
+//! The Request tab. It shows the request that the selected command sent, written as an etcdctl
+//! command, Go code, a gRPC message and a curl command, followed by the response's fields. If no
+//! command is selected, the tab shows the most recent request.
+//!
+//! The texts come from the session. This module only lays them out and copies them.
+
+mod forms;
+mod response;
+mod waterfall;
+
+use yew::prelude::*;
+
+use forms::RequestForms;
+pub use forms::render_clientv3_op;
+use response::{render_response, render_write_outcome};
+use ui_base::drawing::pieces::IncrementalChildren;
+use ui_host::{PanelProps, follow::TraceTarget};
+pub use waterfall::RequestWaterfall;
+
+/// The inspector tab that shows a request, its path through the cluster and its response.
+#[component]
+pub fn Requests(pane: &PanelProps) -> Html {
+    let chosen = use_state_eq(|| 0_usize);
+    let strings = pane.words;
+    let requests = pane
+        .host
+        .read(|session| session.requests(&pane.follow.selected));
+    let has_selection = pane.follow.selected != TraceTarget::Nothing;
+    let call_index = (*chosen).min(requests.calls.len().saturating_sub(1));
+    let Some(call) = requests.calls.get(call_index) else {
+        let hint = if has_selection {
+            strings.requests.unknown
+        } else {
+            strings.requests.none
+        };
+        return html! { <p class="hint">{ hint }</p> };
+    };
+    let call_button = |number: usize| {
+        let chosen = chosen.setter();
+        let onclick = Callback::from(move |_: MouseEvent| chosen.set(number));
+        html! {
+            <button type="button" class="button" data-kind="quiet"
+                aria-pressed={(number == call_index).to_string()} {onclick}>{ number + 1 }</button>
+        }
+    };
+    html! {
+        <div class="requests">
+            <p class="requests-of">
+                <code lang="en">{ &requests.command }</code>
+                if !has_selection { <span class="dim">{ strings.requests.last }</span> }
+            </p>
+            if requests.calls.len() > 1 {
+                <div class="why-whose" role="group" aria-label={strings.requests.calls}>
+                    { for (0..requests.calls.len()).map(call_button) }
+                </div>
+            }
+            { render_write_outcome(call, strings) }
+            <IncrementalChildren>
+                <RequestWaterfall host={pane.host.clone()} of={call.key} words={strings} />
+                <RequestForms call={call.clone()} words={strings} />
+                { render_response(call, strings) }
+            </IncrementalChildren>
+        </div>
+    }
+}

@@ -1,0 +1,67 @@
+//! The drop-down that sets a shell's endpoint to one of the members' client addresses.
+
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+use session::view::Shell;
+use ui_base::i18n::Strings;
+use ui_host::host::{Action, Host, Session};
+
+/// Resets the `<select>` to the shell's endpoint after every render. Otherwise the browser would
+/// keep showing the user's last choice, even a rejected one.
+#[hook]
+pub(super) fn use_endpoint_picker(shell: Option<&Shell>) -> NodeRef {
+    let picker = use_node_ref();
+    let endpoint = shell.map_or_else(String::new, |shell| shell.endpoint.clone());
+    let element = picker.clone();
+    use_effect(move || {
+        if let Some(cast) = element.cast::<HtmlSelectElement>() {
+            cast.set_value(&endpoint);
+        }
+    });
+    picker
+}
+
+/// Formats a member as its name and port, which is short enough to fit the picker. All members
+/// listen on the same host.
+fn endpoint_label(name: &str, client: &str) -> String {
+    let port = client.rsplit(':').next().unwrap_or(client);
+    format!("{name} :{port}")
+}
+
+/// Renders the endpoint drop-down. `picker` comes from `use_endpoint_picker`, which keeps the
+/// selection in sync.
+pub(super) fn render_endpoint_picker(
+    host: &Host,
+    shell: &Shell,
+    picker: &NodeRef,
+    strings: &'static Strings,
+) -> Html {
+    let members = host.read(Session::cluster).members;
+    let choose = {
+        let (host, shell) = (host.clone(), shell.name.clone());
+        Callback::from(move |event: Event| {
+            let picker: HtmlSelectElement = event.target_unchecked_into();
+            let endpoint = picker.value();
+            host.apply(Action::Endpoint {
+                shell: shell.clone(),
+                endpoint,
+            });
+        })
+    };
+    let is_member_endpoint = members.iter().any(|member| member.client == shell.endpoint);
+    html! {
+        <select key={shell.name.clone()} ref={picker.clone()} class="endpoint"
+            aria-label={strings.terminal.endpoint} data-testid="endpoint" onchange={choose}>
+            if !is_member_endpoint {
+                <option value={shell.endpoint.clone()} selected=true>{ &shell.endpoint }</option>
+            }
+            { for members.iter().map(|member| html! {
+                <option key={member.client.clone()} value={member.client.clone()}
+                    selected={member.client == shell.endpoint}>
+                    { endpoint_label(&member.name, &member.client) }
+                </option>
+            }) }
+        </select>
+    }
+}

@@ -1,0 +1,464 @@
+//! The prompt's keyboard and input event handlers.
+//!
+//! Pressing Enter to confirm an input method (IME) composition does not run the command.
+
+use std::{cell::RefCell, rc::Rc};
+
+use yew::prelude::*;
+
+use super::{
+    assist::{CompletionPopup, HistorySearch, PromptAssist},
+    completion::{complete_go_name, complete_line},
+    field::PromptField,
+    memory::PromptMemory,
+    pasting::LONG_LINE_BYTES,
+    prompt::Props,
+    retry,
+    welcome::suggested_first_command,
+};
+use session::view::{ShellKind, ShellState};
+use shell::grammar;
+use ui_base::platform::browser;
+use ui_host::host::Action;
+
+/// The key code that browsers report for every key press handled by an input method (IME).
+const IME_KEY_CODE: u32 = 229;
+
+/// The prompt state that its event handlers share.
+#[derive(Clone)]
+pub(super) struct PromptEvents {
+    pub(super) props: Props,
+    pub(super) field: PromptField,
+    pub(super) aid: Rc<RefCell<PromptAssist>>,
+    pub(super) redraw: UseForceUpdateHandle,
+}
+
+impl PromptEvents {
+    pub(super) fn callback<E: 'static>(&self, handler: fn(&Self, E)) -> Callback<E> {
+        let events = self.clone();
+        Callback::from(move |event: E| handler(&events, event))
+    }
+
+    pub(super) fn on_keydown(&self, event: KeyboardEvent) {
+        if event.is_composing() || event.key_code() == IME_KEY_CODE {
+            return;
+        }
+        let bare = !event.ctrl_key() && !event.alt_key() && !event.meta_key();
+        let control = event.ctrl_key() && !event.alt_key() && !event.meta_key();
+        let key = event.key();
+        let plain = bare && !event.shift_key();
+        if key != "Tab" && key != "Shift" {
+            self.hide_no_completions_notice();
+        }
+        let intercepted = if plain {
+            self.handle_popup_or_search_key(&key)
+        } else {
+            control && self.handle_search_shortcut(&key)
+        };
+        let handled = intercepted
+            || match key.as_str() {
+                "Enter" if bare => self.submit(),
+                "Tab" if plain => self.handle_tab_completion(),
+                "ArrowRight" if plain => self.accept_suggestion(),
+                "ArrowUp" if plain => self.recall_history(PromptMemory::recall_older),
+                "ArrowDown" if plain => self.recall_history(PromptMemory::recall_newer),
+                "c" | "C" if control && !event.shift_key() => self.interrupt(),
+                "l" | "L" if control => self.clear_screen(),
+                "d" | "D" if control => self.send_end_of_input(),
+                _ => false,
+            };
+        if handled {
+            event.prevent_default();
+        }
+        // An Esc that closes the popup or the search must not also close something else.
+        if intercepted {
+            event.stop_propagation();
+        }
+    }
+
+    /// Lets the history search or the completion popup handle a key before the prompt does. Returns
+    /// whether the key was consumed.
+    fn handle_popup_or_search_key(&self, key: &str) -> bool {
+        if self.aid.borrow().search.is_some() {
+            return match key {
+                "Enter" => self.run_search_result(),
+                "Escape" => self.leave_history_search(false),
+                "Tab" | "ArrowRight" | "ArrowLeft" | "End" => self.leave_history_search(true),
+                "ArrowUp" => self.find_older_history_match(),
+                _ => false,
+            };
+        }
+        let mut aid = self.aid.borrow_mut();
+        let Some(popup) = &mut aid.popup else {
+            return false;
+        };
+        match key {
+            "ArrowUp" | "ArrowDown" => popup.select_adjacent(key == "ArrowDown"),
+            "ArrowRight" if popup.ghost_text().is_empty() => return false,
+            "Tab" | "ArrowRight" => {
+                drop(aid);
+                self.accept_completion(None);
+                return true;
+            }
+            "Escape" => aid.popup = None,
+            _ => return false,
+        }
+        drop(aid);
+        self.redraw.force_update();
+        true
+    }
+
+    /// Handles the history search shortcuts: Ctrl-R starts or continues a search, and Ctrl-G or
+    /// Ctrl-C cancels it. Returns whether the key was consumed.
+    fn handle_search_shortcut(&self, key: &str) -> bool {
+        let is_searching = self.aid.borrow().search.is_some();
+        match key {
+            "r" | "R" if is_searching => self.find_older_history_match(),
+            "r" | "R" => self.begin_history_search(),
+            "g" | "G" | "c" | "C" if is_searching => self.leave_history_search(false),
+            _ => false,
+        }
+    }
+
+    fn begin_history_search(&self) -> bool {
+        {
+            let mut aid = self.aid.borrow_mut();
+            (aid.popup, aid.search) = (None, Some(HistorySearch::new()));
+        }
+        self.field.set_text("", "");
+        self.redraw.force_update();
+        true
+    }
+
+    fn find_older_history_match(&self) -> bool {
+        if let Some(search) = &mut self.aid.borrow_mut().search {
+            search.move_to_older_match(&self.props.memory.borrow().history);
+        }
+        self.redraw.force_update();
+        true
+    }
+
+    fn take_search_result(&self) -> Option<String> {
+        let search = self.aid.borrow_mut().search.take()?;
+        let memory = self.props.memory.borrow();
+        search.matched_command(&memory.history).map(str::to_owned)
+    }
+
+    /// Ends the history search. The prompt shows the matched command if `with_line` is set, and
+    /// otherwise the previous draft.
+    fn leave_history_search(&self, with_line: bool) -> bool {
+        let found = self.take_search_result().filter(|_| with_line);
+        let mut memory = self.props.memory.borrow_mut();
+        if let Some(line) = found {
+            memory.set_draft(&self.props.shell, line);
+        }
+        self.field.set_text(&memory.draft(&self.props.shell), "");
+        drop(memory);
+        self.redraw.force_update();
+        true
+    }
+
+    fn run_search_result(&self) -> bool {
+        match self.take_search_result() {
+            Some(line) => {
+                self.run_text(&line);
+                self.field.set_text("", "");
+                self.redraw.force_update();
+            }
+            None => return self.leave_history_search(false),
+        }
+        true
+    }
+
+    pub(super) fn on_input(&self, event: InputEvent) {
+        if !event.is_composing() {
+            self.on_text_changed();
+        }
+        self.field.fit_to_content();
+    }
+
+    pub(super) fn on_composition_end(&self) {
+        self.on_text_changed();
+        self.field.fit_to_content();
+    }
+
+    /// Saves the draft and refreshes the completions. During a history search, updates the search
+    /// term instead.
+    pub(super) fn on_text_changed(&self) {
+        let text = self.field.text();
+        let mut aid = self.aid.borrow_mut();
+        if let Some(search) = &mut aid.search {
+            search.set_query(text, &self.props.memory.borrow().history);
+            drop(aid);
+            self.redraw.force_update();
+            return;
+        }
+        let had_notice = std::mem::take(&mut aid.unanswered_tabs) > 0;
+        let shown =
+            std::mem::take(&mut aid.accepted_suggestion) || aid.popup.is_some() || had_notice;
+        aid.popup = None;
+        let (before, after) = self.field.text_around_selection();
+        let is_mid_token = text.len() < LONG_LINE_BYTES && !before.ends_with(char::is_whitespace);
+        if is_mid_token && !text.is_empty() {
+            aid.popup = self.completion_popup(&before, &after);
+        }
+        let redraw = shown || aid.popup.is_some();
+        drop(aid);
+        let mut memory = self.props.memory.borrow_mut();
+        memory.set_draft(&self.props.shell, text);
+        drop(memory);
+        if redraw {
+            self.redraw.force_update();
+        }
+    }
+
+    fn completion_popup(&self, before: &str, after: &str) -> Option<CompletionPopup> {
+        if self.props.state == ShellState::Reading || before.contains('\n') {
+            return None;
+        }
+        let Props {
+            host,
+            words: strings,
+            lease,
+            ..
+        } = &self.props;
+        let found = match self.props.kind {
+            ShellKind::Go => complete_go_name(before),
+            ShellKind::Etcdctl => complete_line(host, strings, lease.as_deref(), before),
+        };
+        CompletionPopup::open(before, after, found)
+    }
+
+    /// Handles Tab: accepts the only completion, or lists several. Returns `false`, which lets the
+    /// focus move on, only at an empty prompt.
+    fn handle_tab_completion(&self) -> bool {
+        if self.field.text().is_empty() {
+            return false;
+        }
+        let (before, after) = self.field.text_around_selection();
+        let Some(popup) = self.completion_popup(&before, &after) else {
+            self.aid.borrow_mut().unanswered_tabs += 1;
+            self.redraw.force_update();
+            return true;
+        };
+        let only = popup.items.len() == 1 && !popup.typed_word().is_empty();
+        self.aid.borrow_mut().popup = Some(popup);
+        if only {
+            self.accept_completion(None);
+        } else {
+            self.redraw.force_update();
+        }
+        true
+    }
+
+    /// Inserts the completion with the given index into the command line, or the highlighted one if
+    /// the index is `None`.
+    pub(super) fn accept_completion(&self, index: Option<usize>) {
+        let Some(mut popup) = self.aid.borrow_mut().popup.take() else {
+            return;
+        };
+        popup.selected = index.unwrap_or(popup.selected);
+        let (before, after) = popup.completed_line();
+        let continues = popup.items[popup.selected].open;
+        self.set_text(&before, &after);
+        if continues {
+            self.aid.borrow_mut().popup = self.completion_popup(&before, &after);
+        }
+        self.redraw.force_update();
+    }
+
+    /// Replaces the prompt's text and the saved draft, placing the caret between `before` and
+    /// `after`.
+    pub(super) fn set_text(&self, before: &str, after: &str) {
+        let text = format!("{before}{after}");
+        let mut memory = self.props.memory.borrow_mut();
+        memory.set_draft(&self.props.shell, text);
+        self.field.set_text(before, after);
+    }
+
+    /// Replaces the selection with a token, adding a space before it if needed.
+    pub(super) fn insert_at_caret(&self, token: &str) {
+        let (before, after) = self.field.text_around_selection();
+        let is_separated = before.is_empty() || before.ends_with([' ', '=']);
+        let separator = if is_separated { "" } else { " " };
+        self.set_text(&format!("{before}{separator}{token}"), &after);
+        self.field.focus();
+    }
+
+    fn hide_no_completions_notice(&self) {
+        if std::mem::take(&mut self.aid.borrow_mut().unanswered_tabs) > 0 {
+            self.redraw.force_update();
+        }
+    }
+
+    pub(super) fn on_blur(&self, _: FocusEvent) {
+        self.hide_no_completions_notice();
+        if self.aid.borrow_mut().popup.take().is_some() {
+            self.redraw.force_update();
+        }
+    }
+
+    /// Handles Enter by running the command line. At an empty prompt, it runs the suggested first
+    /// command, retries the last command on another member, or resumes a paused simulation until
+    /// the pending command completes.
+    fn submit(&self) -> bool {
+        let text = self.field.text();
+        let reading = self.props.state == ShellState::Reading;
+        if text.trim().is_empty() && !reading {
+            let (host, shell) = (&self.props.host, &self.props.shell);
+            if self.props.first_visit {
+                self.run_text(suggested_first_command(
+                    &self.props.host,
+                    self.props.kind == ShellKind::Go,
+                ));
+            } else if let Some(elsewhere) = retry::suggest_retry(host, shell) {
+                retry::retry_on_other_member(host, shell, &elsewhere);
+            } else if !self.props.past && self.props.host.is_blocked_by_pause(&self.props.shell) {
+                self.props.host.run_until_response(&self.props.shell);
+            }
+            return true;
+        }
+        if !self.run_blocking_suggestion_in_other_shell() {
+            self.run_text(&text);
+            self.field.set_text("", "");
+        }
+        true
+    }
+
+    /// Puts multi-line input that failed to parse back at the prompt, unless the prompt already
+    /// contains text.
+    pub(super) fn restore_rejected_input(&self) {
+        let Props { host, shell, .. } = &self.props;
+        let text = host.read(|session| {
+            session
+                .last_rejected_command(shell)
+                .map(|pair| pair.1.to_owned())
+        });
+        let is_prompt_free = !self.props.past && self.field.text().is_empty();
+        if let Some(text) = text.filter(|text| is_prompt_free && text.contains('\n'))
+            && self.props.memory.borrow_mut().take_can_restore_input(shell)
+        {
+            self.set_text(&text, "");
+        }
+    }
+
+    /// Handles a click on the Run button, which acts like Enter.
+    pub(super) fn on_run_click(&self, _: MouseEvent) {
+        self.submit();
+    }
+
+    /// Adds the text to the history and sends it to the shell. Empty lines are dropped, unless they
+    /// are in a here-document or quotes, or a program is reading input.
+    pub(super) fn run_text(&self, text: &str) {
+        if self.aid.take().popup.is_some() {
+            self.redraw.force_update();
+        }
+        let lines: Vec<String> = if self.props.state == ShellState::Reading {
+            text.split('\n').map(str::to_owned).collect()
+        } else {
+            split_commands(text)
+                .into_iter()
+                .map(str::to_owned)
+                .collect()
+        };
+        self.props
+            .memory
+            .borrow_mut()
+            .record_submission(&self.props.shell, &lines);
+        self.props.on_enter.emit(());
+        if let Some((line, text)) = self.localized_help(&lines) {
+            self.props
+                .host
+                .print_local_response(&self.props.shell, line, text);
+        } else if !lines.is_empty() {
+            self.props.host.type_lines(&self.props.shell, lines);
+        }
+    }
+
+    /// If the input is a single help request, such as `help sim` or `sim help`, returns that
+    /// command and its translated help text. Returns `None` if there is no translation.
+    fn localized_help<'a>(&self, lines: &'a [String]) -> Option<(&'a str, &'static str)> {
+        let [line] = lines else { return None };
+        let args: Vec<&str> = line.split_whitespace().collect();
+        let topic = match &args[..] {
+            ["help", topic @ ..] => topic.join(" "),
+            [program, "help"] => (*program).to_owned(),
+            _ => return None,
+        };
+        let idle = self.props.state == ShellState::Idle && self.props.kind != ShellKind::Go;
+        let text = (self.props.words.terminal.help)(&topic).filter(|_| idle)?;
+        Some((line, text))
+    }
+
+    fn recall_history(&self, step: fn(&mut PromptMemory, &str) -> Option<String>) -> bool {
+        if self.field.text().contains('\n') {
+            return false;
+        }
+        let recalled = step(&mut self.props.memory.borrow_mut(), &self.props.shell);
+        if let Some(line) = recalled {
+            self.field.set_text(&line, "");
+        }
+        true
+    }
+
+    /// Handles Ctrl-C by interrupting the shell. Returns `false` if text is selected, so that the
+    /// browser copies it.
+    fn interrupt(&self) -> bool {
+        if self.field.has_selection() || browser::has_text_selection() {
+            return false;
+        }
+        if self.aid.take().popup.is_some() {
+            self.redraw.force_update();
+        }
+        self.set_text("", "");
+        self.props.on_enter.emit(());
+        self.props.host.interrupt(&self.props.shell);
+        true
+    }
+
+    fn clear_screen(&self) -> bool {
+        self.props
+            .memory
+            .borrow_mut()
+            .clear_screen(&self.props.shell, self.props.next_line);
+        self.props.on_clear.emit(());
+        true
+    }
+
+    fn send_end_of_input(&self) -> bool {
+        if !self.field.text().is_empty() {
+            return false;
+        }
+        if self.props.state == ShellState::Reading {
+            self.props.host.apply(Action::EndOfInput {
+                shell: self.props.shell.clone(),
+            });
+        }
+        true
+    }
+}
+
+/// Splits shell input into commands. Empty lines are kept only in here-documents and inside quotes.
+pub(super) fn split_commands(text: &str) -> Vec<&str> {
+    let (lines, rest) = grammar::split_logical_lines(text);
+    let lines = lines.iter().map(|line| &text[line.from..line.to]);
+    let all = lines.chain(rest.map(|rest| &text[rest.from..]));
+    all.filter(|text| !text.trim().is_empty()).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::split_commands;
+
+    #[test]
+    fn empty_lines_are_kept_only_in_heredocs_and_quotes() {
+        let text = "put a 1\n\ncat > f <<'EOF'\na\n\nb\nEOF\n\ncat <<< x\n\nput a 'b\n\nc'\n";
+        let expected = [
+            "put a 1",
+            "cat > f <<'EOF'\na\n\nb\nEOF",
+            "cat <<< x",
+            "put a 'b\n\nc'",
+        ];
+        assert_eq!(split_commands(text), expected);
+    }
+}

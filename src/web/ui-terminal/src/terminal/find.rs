@@ -1,0 +1,136 @@
+//! The find bar, which searches a shell's output, counts the matches and steps through them.
+
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use super::{body::Props, lines::VisibleLines};
+use session::view::ShellKind;
+use ui_base::{
+    drawing::icon::{Glyph, icon},
+    platform::{announce, browser},
+};
+
+/// The DOM ID of the search input.
+const FIND_INPUT_ID: &str = "find";
+
+/// Whether a row's displayed text contains the lowercase search term, ignoring ASCII case.
+fn line_matches(props: &Props, lines: &VisibleLines, index: usize, term: &str) -> bool {
+    let is_go = props.active.kind == ShellKind::Go;
+    let localized = lines.localized_text(index, is_go, props.words);
+    let text = localized.as_deref().unwrap_or(&lines.rows[index].1.text);
+    text.to_ascii_lowercase().contains(term)
+}
+
+/// Manages the find bar. Returns the search term with the row key of the current match, and the
+/// rendered bar.
+#[hook]
+pub(super) fn use_find(
+    props: &Props,
+    lines: &VisibleLines,
+    scroller: &NodeRef,
+) -> ((AttrValue, Option<String>), Html) {
+    // The search term, and the position of the current match counted back from the last one.
+    let query = use_state(|| (AttrValue::default(), 0_usize));
+    let find = if props.finding {
+        query.0.clone()
+    } else {
+        AttrValue::default()
+    };
+    let matches: Vec<&String> = lines
+        .rows
+        .iter()
+        .enumerate()
+        .filter(|(index, _)| !find.is_empty() && line_matches(props, lines, *index, &find))
+        .map(|(_, (key, _))| key)
+        .collect();
+    let count = matches.len();
+    let steps_back = if count == 0 { 0 } else { query.1 % count };
+    let current_key = (count > 0).then(|| matches[count - 1 - steps_back].clone());
+    use_effect_with(props.finding, |finding| {
+        if *finding {
+            browser::focus_by_id(FIND_INPUT_ID);
+        }
+    });
+    let scroller = scroller.clone();
+    use_effect_with(current_key.clone(), move |current_key| {
+        let shell = scroller.cast::<web_sys::Element>();
+        let row = shell.and_then(|shell| shell.query_selector("[data-found]").ok().flatten());
+        if let Some(row) = row.filter(|_| current_key.is_some()) {
+            row.scroll_into_view();
+        }
+    });
+    if !props.finding {
+        return ((find, None), Html::default());
+    }
+    let on_step = {
+        let query = query.clone();
+        Callback::from(move |older: bool| {
+            let step = if older { 1 } else { count.max(1) - 1 };
+            query.set((query.0.clone(), (steps_back + step) % count.max(1)));
+        })
+    };
+    let position = if count == 0 { 0 } else { count - steps_back };
+    let input = Callback::from(move |event: InputEvent| {
+        let field: HtmlInputElement = event.target_unchecked_into();
+        query.set((field.value().to_ascii_lowercase().into(), 0));
+    });
+    let bar = render_find_bar(props, &on_step, input, &format!("{position}/{count}"));
+    ((find, current_key), bar)
+}
+
+/// Renders the search input, the match counter, and the previous, next and close buttons.
+fn render_find_bar(
+    props: &Props,
+    on_step: &Callback<bool>,
+    oninput: Callback<InputEvent>,
+    count: &str,
+) -> Html {
+    let strings = &props.words.terminal;
+    let close = props.on_find.reform(|()| false);
+    let keys = {
+        let (on_step, close) = (on_step.clone(), close.clone());
+        Callback::from(move |event: KeyboardEvent| {
+            match event.key().as_str() {
+                "Enter" => on_step.emit(!event.shift_key()),
+                "Escape" => close.emit(()),
+                _ => return,
+            }
+            event.prevent_default();
+            event.stop_propagation();
+        })
+    };
+    let button = |name: &'static str, text: &'static str, older: bool| {
+        let onclick = on_step.reform(move |_: MouseEvent| older);
+        html! {
+            <button class="button" data-kind="quiet" data-shape="square" aria-label={name}
+                title={name} aria-description="" {onclick}>
+                <span aria-hidden="true">{ text }</span>
+            </button>
+        }
+    };
+    html! {
+        <div class="find" role="search" aria-label={strings.find}>
+            { icon(Glyph::Find) }
+            <input id={FIND_INPUT_ID} type="text" aria-label={strings.find} {oninput} onkeydown={keys}
+                autocomplete="off" spellcheck="false" />
+            <span role="status" aria-live="off">{ announce::render_text_and_read_aloud(count.to_owned()) }</span>
+            { button(strings.find_older, "↑", true) }
+            { button(strings.find_newer, "↓", false) }
+            <button class="button" data-kind="quiet" data-shape="square"
+                aria-label={strings.find_close} title={strings.find_close} aria-description=""
+                onclick={close.reform(|_: MouseEvent| ())}>{ icon(Glyph::Cross) }</button>
+        </div>
+    }
+}
+
+/// Returns a key handler that opens the find bar on Ctrl-F or Cmd-F.
+pub(super) fn find_shortcut_handler(on_find: &Callback<bool>) -> Callback<KeyboardEvent> {
+    let on_find = on_find.clone();
+    Callback::from(move |event: KeyboardEvent| {
+        let find = matches!(event.key().as_str(), "f" | "F");
+        if find && (event.ctrl_key() || event.meta_key()) && !event.alt_key() {
+            event.prevent_default();
+            on_find.emit(true);
+        }
+    })
+}

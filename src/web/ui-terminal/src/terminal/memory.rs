@@ -1,0 +1,170 @@
+//! The web app's state for each prompt (the draft, a pending paste and the Ctrl-L position), and
+//! the history that all shells share.
+//!
+//! This state does not rewind with virtual time, and the session never sees it.
+
+use std::collections::VecDeque;
+
+use super::{
+    hint::HintCache, history::History, paste::PendingPaste, release_diff::ReleaseDiff,
+    suggestion::suggestions_dismissed,
+};
+use ui_base::name_map::NameMap;
+use ui_host::host::Drafts;
+
+/// The prompt state of one shell.
+#[derive(Debug, Default)]
+struct ShellMemory {
+    /// While the user browses the history: the number of the displayed entry, and the draft that it
+    /// replaced.
+    recalled: Option<(usize, String)>,
+    /// Pasted text awaiting the user's confirmation.
+    paste: Option<PendingPaste>,
+    /// Transcript lines with smaller IDs are hidden by Ctrl-L.
+    cleared_before: u64,
+    /// Whether input was submitted here and may be put back at the prompt if it fails to parse.
+    can_restore_input: bool,
+}
+
+/// The prompt state of all shells.
+#[derive(Debug)]
+pub(super) struct PromptMemory {
+    drafts: Drafts,
+    shells: NameMap<ShellMemory>,
+    pub(super) history: History,
+    /// Whether the user turned off next-command suggestions.
+    pub(super) suggestions_dismissed: bool,
+    /// The commands for which the other etcd release prints different output.
+    pub(super) release_diffs: VecDeque<ReleaseDiff>,
+    /// The cached command hints, by shell name.
+    pub(super) hints: NameMap<HintCache>,
+}
+
+impl PromptMemory {
+    /// Creates the state with the given unsent drafts, and loads the saved history.
+    pub(super) fn new(drafts: Drafts) -> Self {
+        Self {
+            drafts,
+            shells: NameMap::default(),
+            history: History::load(),
+            suggestions_dismissed: suggestions_dismissed(),
+            release_diffs: VecDeque::new(),
+            hints: NameMap::default(),
+        }
+    }
+
+    pub(super) fn draft(&self, shell: &str) -> String {
+        self.drafts.borrow().get(shell).cloned().unwrap_or_default()
+    }
+
+    /// Saves the text that the user typed, and stops browsing the history.
+    pub(super) fn set_draft(&mut self, shell: &str, draft: String) {
+        self.store_draft(shell, draft);
+        self.shell_mut(shell).recalled = None;
+    }
+
+    fn store_draft(&self, shell: &str, draft: String) {
+        *self.drafts.borrow_mut().entry(shell) = draft;
+    }
+
+    /// Adds submitted commands to the history and clears the draft.
+    pub(super) fn record_submission(&mut self, shell: &str, lines: &[String]) {
+        self.set_draft(shell, String::new());
+        self.history.push(lines);
+        self.shell_mut(shell).can_restore_input = true;
+    }
+
+    /// Returns whether rejected input should be put back at the prompt. This is `true` at most once
+    /// per submission from this prompt.
+    pub(super) fn take_can_restore_input(&mut self, shell: &str) -> bool {
+        std::mem::take(&mut self.shell_mut(shell).can_restore_input)
+    }
+
+    /// Handles ↑ by recalling the previous history entry. Returns `None` if there is no older one.
+    pub(super) fn recall_older(&mut self, shell: &str) -> Option<String> {
+        let state = self.shells.entry(shell);
+        let number = state
+            .recalled
+            .as_ref()
+            .map_or(self.history.end_number(), |recalled| recalled.0);
+        let number = number.checked_sub(1)?;
+        let line = self.history.get(number)?.to_owned();
+        let saved_draft = state.recalled.take().map(|recalled| recalled.1);
+        let saved_draft = saved_draft.unwrap_or_else(|| self.draft(shell));
+        self.shell_mut(shell).recalled = Some((number, saved_draft));
+        self.store_draft(shell, line.clone());
+        Some(line)
+    }
+
+    /// Handles ↓ by recalling the next history entry, or the saved draft after the last one.
+    /// Returns `None` if the user is not browsing the history.
+    pub(super) fn recall_newer(&mut self, shell: &str) -> Option<String> {
+        let state = self.shells.entry(shell);
+        let (number, saved_draft) = state.recalled.take()?;
+        let line = match self.history.get(number + 1) {
+            Some(line) => {
+                state.recalled = Some((number + 1, saved_draft));
+                line.to_owned()
+            }
+            None => saved_draft,
+        };
+        self.store_draft(shell, line.clone());
+        Some(line)
+    }
+
+    /// Returns the pasted text awaiting confirmation in a shell.
+    pub(super) fn pending_paste(&self, shell: &str) -> Option<&PendingPaste> {
+        self.shells.get(shell)?.paste.as_ref()
+    }
+
+    /// Holds pasted text until the user confirms it.
+    pub(super) fn set_paste(&mut self, shell: &str, pasted: PendingPaste) {
+        self.shell_mut(shell).paste = Some(pasted);
+    }
+
+    /// Returns a mutable reference to the paste awaiting confirmation.
+    pub(super) fn paste_mut(&mut self, shell: &str) -> Option<&mut PendingPaste> {
+        self.shell_mut(shell).paste.as_mut()
+    }
+
+    /// Removes and returns the paste awaiting confirmation.
+    pub(super) fn take_paste(&mut self, shell: &str) -> Option<PendingPaste> {
+        self.shell_mut(shell).paste.take()
+    }
+
+    /// Handles Ctrl-L by hiding all transcript lines before `next_line`.
+    pub(super) fn clear_screen(&mut self, shell: &str, next_line: u64) {
+        self.shell_mut(shell).cleared_before = next_line;
+    }
+
+    /// Returns the ID of the first line that Ctrl-L has not hidden.
+    pub(super) fn cleared_before(&self, shell: &str) -> u64 {
+        self.shells
+            .get(shell)
+            .map_or(0, |state| state.cleared_before)
+    }
+
+    fn shell_mut(&mut self, shell: &str) -> &mut ShellMemory {
+        self.shells.entry(shell)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn up_and_down_browse_history_and_restore_the_draft() {
+        let mut memory = PromptMemory::new(Drafts::default());
+        memory.record_submission("a", &["one".to_owned(), "two".to_owned(), "two".to_owned()]);
+        memory.set_draft("a", "half".to_owned());
+        assert_eq!(memory.recall_older("a").as_deref(), Some("two"));
+        assert_eq!(memory.recall_older("a").as_deref(), Some("one"));
+        assert_eq!(memory.recall_older("a"), None);
+        assert_eq!(memory.recall_newer("a").as_deref(), Some("two"));
+        assert_eq!(memory.recall_newer("a").as_deref(), Some("half"));
+        assert_eq!(memory.recall_newer("a"), None);
+        // Another shell browses the same history, starting from its end.
+        assert_eq!(memory.recall_older("b").as_deref(), Some("two"));
+    }
+}

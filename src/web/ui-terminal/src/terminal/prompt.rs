@@ -1,0 +1,334 @@
+//! The prompt: an uncontrolled textarea that grows with its text, plus its completions, history
+//! search and buttons.
+//!
+//! The browser owns the text. Nothing here writes to it during an input method (IME) composition.
+
+use std::{cell::RefCell, rc::Rc};
+
+use gloo::events::{EventListener, EventListenerOptions};
+use wasm_bindgen::JsCast;
+use yew::prelude::*;
+
+use super::{
+    assist::PromptAssist,
+    events::PromptEvents,
+    field::PromptField,
+    listbox::{self, render_completion_list},
+    memory::PromptMemory,
+    paste::{self, PastePreview, render_paste_preview},
+    suggestion::render_next_command_suggestion,
+    welcome::WELCOME_DESCRIPTION_ID,
+};
+use session::{
+    lesson::SuggestedCommand,
+    view::{ShellKind, ShellState},
+};
+use ui_base::{
+    drawing::icon::{Glyph, icon},
+    i18n::Strings,
+    platform::{announce::Announcement, browser},
+};
+use ui_host::host::Host;
+
+/// The properties of `Prompt`.
+#[derive(Clone, Properties)]
+pub(super) struct Props {
+    pub host: Host,
+    pub words: &'static Strings,
+    pub shell: String,
+    /// Whether the shell takes shell commands or Go statements.
+    pub kind: ShellKind,
+    /// The shell's state, such as idle or running.
+    pub state: ShellState,
+    /// The ID of the lease most recently granted in this shell.
+    pub lease: Option<String>,
+    /// A lower bound for the ID of the shell's next transcript line.
+    pub next_line: u64,
+    /// The drafts and the command history.
+    pub memory: Rc<RefCell<PromptMemory>>,
+    /// A reference to the textarea.
+    pub field: NodeRef,
+    /// The DOM ID of the textarea.
+    pub id: &'static str,
+    /// Whether the user is viewing the past, where entering a command starts a new branch.
+    pub past: bool,
+    /// Whether this is the user's first session, in which Enter at an empty prompt runs the
+    /// suggested first command.
+    pub first_visit: bool,
+    /// The suggested next command.
+    pub next: Option<SuggestedCommand>,
+    /// Called when the user submits input or interrupts the shell.
+    pub on_enter: Callback<()>,
+    /// Called to re-render the shell after Ctrl-L, or after the user turns suggestions off.
+    pub on_clear: Callback<()>,
+}
+
+impl PartialEq for Props {
+    fn eq(&self, other: &Self) -> bool {
+        self.shell == other.shell
+            && self.words == other.words
+            && self.state == other.state
+            && self.lease == other.lease
+            && self.next_line == other.next_line
+            && self.id == other.id
+            && self.past == other.past
+            && self.first_visit == other.first_visit
+            && self.next == other.next
+    }
+}
+
+/// The prompt of a visible shell.
+#[component]
+pub(super) fn Prompt(props: &Props) -> Html {
+    let events = PromptEvents {
+        props: props.clone(),
+        field: PromptField(props.field.clone()),
+        aid: use_mut_ref(PromptAssist::default),
+        redraw: use_force_update(),
+    };
+    let list = use_node_ref();
+    let placeholder = use_context::<super::TerminalLabels>().map(|labels| labels.placeholder);
+    {
+        let (events, pasted) = (
+            events.clone(),
+            props.memory.borrow().pending_paste(&props.shell).is_some(),
+        );
+        use_effect_with((props.shell.clone(), pasted), move |(shell, pasted)| {
+            events.aid.take();
+            events
+                .field
+                .set_text(&events.props.memory.borrow().draft(shell), "");
+            if *pasted {
+                browser::focus_by_id(paste::RUN_BUTTON_ID);
+            }
+        });
+    }
+    {
+        let refused = props.host.read(|session| {
+            session
+                .last_rejected_command(&props.shell)
+                .map(|pair| pair.0)
+        });
+        let events = events.clone();
+        use_effect_with((props.shell.clone(), refused), move |_| {
+            events.restore_rejected_input();
+        });
+    }
+    use_native_listeners(&events);
+    use_popup_position(&events, &list);
+    let prompt_symbol = match props.state {
+        ShellState::Idle if props.kind == ShellKind::Go => "go>",
+        ShellState::Idle => "$",
+        ShellState::Running | ShellState::Holding | ShellState::Reading => ">",
+    };
+    html! {
+        <>
+            { render_history_search_row(&events) }
+            { render_pending_paste_preview(&events) }
+            <div class="prompt" data-state={if prompt_symbol == ">" { "busy" } else { "idle" }}>
+                <i class="prompt-sign" aria-hidden="true">{ prompt_symbol }</i>
+                <div class="prompt-field">
+                    { render_inline_completion_hint(&events) }
+                    { render_prompt_textarea(&events, placeholder.filter(|_| prompt_symbol == "$")) }
+                </div>
+                { render_touch_screen_run_button(&events) }
+                { render_next_command_suggestion(&events) }
+                { render_insert_lease_button(&events) }
+                { render_fork_and_run_button(&events) }
+            </div>
+            { render_completion_overlay(&events, &list) }
+        </>
+    }
+}
+
+/// Renders the textarea, with ARIA attributes that link it to the completion list.
+fn render_prompt_textarea(events: &PromptEvents, placeholder: Option<&'static str>) -> Html {
+    let aid = events.aid.borrow();
+    let chosen = aid
+        .popup
+        .as_ref()
+        .map(|popup| listbox::option_id(popup.selected));
+    let list = chosen.is_some().then_some("completions");
+    html! {
+        <textarea id={events.props.id} ref={events.field.0.clone()} rows="1"
+            aria-label={events.props.words.terminal.command} aria-autocomplete="list"
+            aria-controls={list} aria-activedescendant={chosen}
+            aria-describedby={events.props.first_visit.then_some(WELCOME_DESCRIPTION_ID)}
+            placeholder={placeholder.unwrap_or(" ")}
+            autocomplete="off" autocapitalize="off" spellcheck="false"
+            data-gramm="false" enterkeyhint="go"
+            onkeydown={events.callback(PromptEvents::on_keydown)} oninput={events.callback(PromptEvents::on_input)}
+            onpaste={events.callback(PromptEvents::on_paste)} onblur={events.callback(PromptEvents::on_blur)} />
+    }
+}
+
+/// Renders the rest of the highlighted completion as ghost text after the typed input.
+fn render_inline_completion_hint(events: &PromptEvents) -> Html {
+    let aid = events.aid.borrow();
+    let Some(popup) = aid
+        .popup
+        .as_ref()
+        .filter(|popup| !popup.ghost_text().is_empty())
+    else {
+        return Html::default();
+    };
+    html! {
+        <div class="ghost" aria-hidden="true">
+            <span>{ popup.line() }</span>{ popup.ghost_text() }
+        </div>
+    }
+}
+
+/// Renders the completion list, or a notice that there are no completions. Screen readers announce
+/// the highlighted completion and its position.
+fn render_completion_overlay(events: &PromptEvents, list: &NodeRef) -> Html {
+    let aid = events.aid.borrow();
+    let strings = events.props.words;
+    // After → at an empty prompt, announce the inserted command.
+    let accepted = events
+        .props
+        .next
+        .as_ref()
+        .filter(|_| aid.accepted_suggestion);
+    let accepted = accepted.map_or_else(String::new, |next| next.line.clone());
+    let on_accept = {
+        let events = events.clone();
+        Callback::from(move |index: usize| events.accept_completion(Some(index)))
+    };
+    html! {
+        <>
+            <Announcement text={accepted} />
+            if let Some(popup) = &aid.popup {
+                { render_completion_list(popup, strings, list, &on_accept) }
+            }
+            if aid.unanswered_tabs > 0 {
+                <p class="no-completions">
+                    { strings.terminal.no_completions }
+                    <Announcement first={true} text={strings.terminal.no_completions}
+                        count={aid.unanswered_tabs} />
+                </p>
+            }
+        </>
+    }
+}
+
+/// Renders the reverse history search in readline's format.
+fn render_history_search_row(events: &PromptEvents) -> Html {
+    let aid = events.aid.borrow();
+    let Some(search) = &aid.search else {
+        return Html::default();
+    };
+    let memory = events.props.memory.borrow();
+    let failed = if search.has_no_match() { "failed " } else { "" };
+    let label = format!("({failed}reverse-i-search)`{}': ", search.text);
+    let line = search
+        .matched_command(&memory.history)
+        .unwrap_or_default()
+        .to_owned();
+    html! {
+        <div class="row search" role="status" aria-live="off" lang="en">
+            { &label }<b>{ &line }</b>
+            <Announcement first={true} text={if line.is_empty() { label } else { line }} />
+        </div>
+    }
+}
+
+/// Renders the preview of pasted text that awaits confirmation, if there is any.
+fn render_pending_paste_preview(events: &PromptEvents) -> Html {
+    let memory = events.props.memory.borrow();
+    let Some(pasted) = memory.pending_paste(&events.props.shell) else {
+        return Html::default();
+    };
+    let (host, strings) = (&events.props.host, events.props.words);
+    let next = host.next_available_shell(&events.props.shell);
+    render_paste_preview(&PastePreview {
+        pasted,
+        strings,
+        next_shell: strings.shell_tab_title(&next, &next),
+        actions: events.paste_actions(),
+    })
+}
+
+/// Renders the button that inserts the last granted lease ID at the caret.
+fn render_insert_lease_button(events: &PromptEvents) -> Html {
+    let Some(id) = events.props.lease.clone() else {
+        return Html::default();
+    };
+    let id = match events.props.kind {
+        ShellKind::Go => format!("0x{id}"),
+        ShellKind::Etcdctl => id,
+    };
+    let name = (events.props.words.terminal.insert_lease)(&id);
+    let insert = {
+        let (events, id) = (events.clone(), id.clone());
+        Callback::from(move |_: MouseEvent| events.insert_at_caret(&id))
+    };
+    html! {
+        <button class="button lease" data-kind="small" aria-label={name.clone()}
+            title={name} aria-description="" onclick={insert}>
+            <span aria-hidden="true">{ "$LEASE " }<i>{ id }</i></span>
+        </button>
+    }
+}
+
+/// Renders the Run button for touch screens. There, a tap can insert a command without opening a
+/// keyboard, so the user has no Enter key.
+fn render_touch_screen_run_button(events: &PromptEvents) -> Html {
+    if events.props.past {
+        return Html::default();
+    }
+    html! {
+        <button type="button" class="button touched" data-kind="main"
+            onclick={events.callback(PromptEvents::on_run_click)}>
+            { icon(Glyph::Play) }{ events.props.words.terminal.run }
+        </button>
+    }
+}
+
+/// Renders the button that forks the timeline and runs the command. It appears only while the user
+/// views the past.
+fn render_fork_and_run_button(events: &PromptEvents) -> Html {
+    if !events.props.past {
+        return Html::default();
+    }
+    html! {
+        <button class="button" data-kind="main" onclick={events.callback(PromptEvents::on_run_click)}>
+            { icon(Glyph::Fork) }{ events.props.words.terminal.fork_and_run }
+            <kbd aria-hidden="true">{ "Enter" }</kbd>
+        </button>
+    }
+}
+
+/// Positions the completion list at the token being completed after every render.
+#[hook]
+fn use_popup_position(events: &PromptEvents, list: &NodeRef) {
+    let (events, list) = (events.clone(), list.clone());
+    use_effect(move || {
+        if let Some(popup) = &events.aid.borrow().popup {
+            listbox::position_completion_list(&list, &events.field.0, popup.word_column());
+        }
+    });
+}
+
+/// Attaches the `compositionend` and `beforeinput` listeners manually, because Yew has no
+/// attributes for them.
+#[hook]
+fn use_native_listeners(events: &PromptEvents) {
+    let events = events.clone();
+    use_effect(move || {
+        let field = events.field.0.cast::<web_sys::HtmlElement>();
+        let listeners = field.map(|field| {
+            let (composition_events, input_events) = (events.clone(), events);
+            let options = EventListenerOptions::enable_prevent_default();
+            (
+                EventListener::new(&field, "compositionend", move |_| {
+                    composition_events.on_composition_end();
+                }),
+                EventListener::new_with_options(&field, "beforeinput", options, move |event| {
+                    input_events.on_before_input(event.unchecked_ref());
+                }),
+            )
+        });
+        move || drop(listeners)
+    });
+}

@@ -1,0 +1,277 @@
+//! Decides which part of a shell's transcript is in view.
+//!
+//! The view follows the end until the user scrolls away. When a command finishes with more output
+//! than fits, the view stays at the top of that output instead, until the user scrolls or types.
+
+use std::{cell::RefCell, rc::Rc};
+
+use wasm_bindgen::JsCast;
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::lines::VisibleLines;
+use session::view::LineKind;
+use ui_base::{
+    drawing::{geometry::Size, measure::use_size},
+    i18n::Strings,
+    platform::{browser, focus},
+};
+
+/// A position this close to the end counts as the end, in CSS pixels.
+const END_TOLERANCE_PX: i32 = 24;
+
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+enum Anchor {
+    #[default]
+    End,
+    /// The top of the last command's output.
+    OutputTop,
+    /// The position that the user scrolled to.
+    Free,
+}
+
+#[derive(Default)]
+struct State {
+    anchor: Anchor,
+    /// The scroll offset that this module last set.
+    last_scroll_top: i32,
+    /// The height of the content at that time.
+    last_scroll_height: i32,
+    /// The key of the last command's row.
+    command: Option<String>,
+    /// Whether the last command's output has yet to be measured.
+    awaits_output: bool,
+    /// Whether the user has yet to reach the end of a long output.
+    has_more: bool,
+    /// The line ID of the last command, and the first line ID that the user has not yet scrolled
+    /// to.
+    seen: (Option<u64>, u64),
+}
+
+/// The scroll position of one shell.
+#[derive(Clone)]
+pub(super) struct Scroll {
+    scroller: NodeRef,
+    state: Rc<RefCell<State>>,
+    redraw: UseForceUpdateHandle,
+}
+
+/// The inputs that determine the scroll position.
+pub(super) struct ScrollInput<'a> {
+    pub scroller: &'a NodeRef,
+    pub content: &'a NodeRef,
+    pub lines: &'a VisibleLines,
+    /// Whether the last command has finished.
+    pub is_idle: bool,
+    pub is_past: bool,
+    /// Whether the welcome text is shown, which turns off automatic scrolling so that it is read
+    /// from the top.
+    pub shows_welcome: bool,
+}
+
+/// Keeps the right part of the transcript in view as it changes.
+#[hook]
+pub(super) fn use_scroll(input: &ScrollInput<'_>) -> Scroll {
+    let lines = input.lines;
+    let command = lines
+        .rows
+        .iter()
+        .rfind(|row| row.1.kind == LineKind::Command);
+    let key = command.map(|row| row.0.clone());
+    let state = use_mut_ref(|| State {
+        command: key.clone(),
+        awaits_output: !input.is_idle,
+        ..State::default()
+    });
+    {
+        let mut state = state.borrow_mut();
+        let id = command.map(|row| row.1.id);
+        if key.is_none() {
+            // A command that keeps printing has pushed its own row out of the rendered lines.
+            state.awaits_output = false;
+        } else if state.command != key {
+            state.awaits_output = !input.is_past;
+            state.command.clone_from(&key);
+            // A user who starts a command wants to see what it prints.
+            if id > state.seen.0 || state.has_more {
+                (state.anchor, state.has_more) = (Anchor::End, false);
+            }
+        }
+        state.seen.0 = id;
+        if state.anchor != Anchor::Free {
+            state.seen.1 = lines.next_id;
+        }
+    }
+    let scroll = Scroll {
+        scroller: input.scroller.clone(),
+        state,
+        redraw: use_force_update(),
+    };
+    // Observed rather than read here, which would force a layout in the middle of rendering.
+    let sizes = (
+        use_size(input.content, Size::default()).h,
+        use_size(input.scroller, Size::default()).h,
+    );
+    let first_key = lines.rows.first().map(|row| row.0.clone());
+    let (is_idle, shows_welcome) = (input.is_idle, input.shows_welcome);
+    let effect = scroll.clone();
+    use_effect_with((sizes, lines.next_id, first_key, key, is_idle), move |_| {
+        if !shows_welcome {
+            effect.scroll_to_anchor(is_idle);
+        }
+    });
+    scroll
+}
+
+impl Scroll {
+    fn element(&self) -> Option<Element> {
+        browser::window()?;
+        self.scroller.cast()
+    }
+
+    fn scroll_to_anchor(&self, is_idle: bool) {
+        let Some(scroller) = self.element() else {
+            return;
+        };
+        let mut state = self.state.borrow_mut();
+        let top = match state.anchor {
+            Anchor::OutputTop => top_of_long_output(&scroller),
+            Anchor::End if state.awaits_output => top_of_long_output(&scroller),
+            Anchor::End | Anchor::Free => None,
+        };
+        // If output overflows while its command is still running, as a watch's does, keep following
+        // the end.
+        state.awaits_output &= !is_idle && top.is_none();
+        if state.anchor == Anchor::Free {
+            return;
+        }
+        let top = top.filter(|_| is_idle);
+        scroller.set_scroll_top(top.unwrap_or_else(|| scroller.scroll_height()));
+        state.last_scroll_top = scroller.scroll_top();
+        state.last_scroll_height = scroller.scroll_height();
+        state.anchor = top.map_or(Anchor::End, |_| Anchor::OutputTop);
+        let changed = std::mem::replace(&mut state.has_more, top.is_some()) != top.is_some();
+        drop(state);
+        if changed {
+            self.redraw.force_update();
+        }
+    }
+
+    /// Scrolls to the end and follows it from now on.
+    pub(super) fn scroll_to_end_and_follow(&self) {
+        if self.set_anchor(Anchor::End)
+            && let Some(scroller) = self.element()
+        {
+            scroller.set_scroll_top(scroller.scroll_height());
+        }
+    }
+
+    /// Sets the scroll anchor and returns whether it changed.
+    fn set_anchor(&self, anchor: Anchor) -> bool {
+        let mut state = self.state.borrow_mut();
+        let changed = std::mem::replace(&mut state.anchor, anchor) != anchor;
+        state.has_more &= anchor != Anchor::End;
+        drop(state);
+        if changed {
+            self.redraw.force_update();
+        }
+        changed
+    }
+
+    pub(super) fn on_scroll(&self) -> Callback<Event> {
+        let scroll = self.clone();
+        Callback::from(move |_| {
+            let Some(scroller) = scroll.element() else {
+                return;
+            };
+            let top = scroller.scroll_top();
+            // The event for our own scrolling may arrive after the content has grown again.
+            let is_own = {
+                let state = scroll.state.borrow();
+                // When old rows are removed, the browser moves the offset, often to the very end.
+                // Its event can arrive before `scroll_to_anchor` has run for the new content.
+                let is_resized = scroller.scroll_height() != state.last_scroll_height;
+                let shows_new_output = state.anchor == Anchor::OutputTop || state.awaits_output;
+                state.anchor != Anchor::Free
+                    && (top == state.last_scroll_top || (is_resized && shows_new_output))
+            };
+            if !is_own {
+                let below = scroller.scroll_height() - top - scroller.client_height();
+                let is_at_end = below <= END_TOLERANCE_PX;
+                scroll.set_anchor(if is_at_end { Anchor::End } else { Anchor::Free });
+            }
+        })
+    }
+
+    /// Scrolls the prompt back into view when the user interacts with it below a long output.
+    pub(super) fn reveal_prompt(&self, event: &Event) {
+        let target = focus::target_element(event.target());
+        let is_at_prompt =
+            target.is_some_and(|target| focus::closest(&target, ".prompt").is_some());
+        let has_more = self.state.borrow().has_more;
+        if is_at_prompt && has_more {
+            self.scroll_to_end_and_follow();
+        }
+    }
+
+    /// Renders the button that scrolls to the end, if there is unread output.
+    pub(super) fn render_scroll_to_end_button(
+        &self,
+        lines: &VisibleLines,
+        strings: &Strings,
+    ) -> Html {
+        let state = self.state.borrow();
+        let label = if state.has_more {
+            strings.terminal.rest_of_output
+        } else if lines.next_id > state.seen.1 {
+            strings.terminal.new_output
+        } else {
+            return Html::default();
+        };
+        let scroll = self.clone();
+        html! {
+            <div class="below">
+                <button type="button" class="button" data-kind="small"
+                    onclick={move |_| scroll.scroll_to_end_and_follow()}>
+                    { label }<span aria-hidden="true">{ " ↓" }</span>
+                </button>
+            </div>
+        }
+    }
+}
+
+/// Returns the scroll offset that shows the last command's output from its top. Returns `None` if
+/// the output fits in the view together with the prompt, or includes an error.
+fn top_of_long_output(scroller: &Element) -> Option<i32> {
+    let commands = scroller
+        .query_selector_all(".row[data-kind=command]")
+        .ok()?;
+    let command: Element = commands
+        .get(commands.length().checked_sub(1)?)?
+        .unchecked_into();
+    let (mut first, mut last) = (None, None);
+    let next = Element::next_element_sibling;
+    for row in std::iter::successors(next(&command), next) {
+        match row.get_attribute("data-kind").as_deref() {
+            Some("out") => {
+                first.get_or_insert_with(|| row.clone());
+                last = Some(row);
+            }
+            // An error and its hint are at the end, and matter more than the output.
+            Some("err") => return None,
+            _ => {}
+        }
+    }
+    let output_top = first?.get_bounding_client_rect().top();
+    let output_bottom = last?.get_bounding_client_rect().bottom();
+    let view_height = f64::from(scroller.client_height());
+    if view_height == 0.0 || output_bottom - output_top + f64::from(END_TOLERANCE_PX) <= view_height
+    {
+        return None;
+    }
+    // Keep the command in view too, unless it would take up most of the space.
+    let command_top = command.get_bounding_client_rect().top();
+    let is_tall = output_top - command_top > view_height / 2.0;
+    let top = if is_tall { output_top } else { command_top };
+    Some(scroller.scroll_top() + (top - scroller.get_bounding_client_rect().top()).floor() as i32)
+}

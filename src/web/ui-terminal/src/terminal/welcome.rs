@@ -1,0 +1,103 @@
+//! The welcome message for a new user: one sentence and one command to run.
+
+use yew::prelude::*;
+
+use super::wrap::{Keep, render_text_keeping_words_whole};
+use session::{
+    lesson::Door,
+    view::{Shell, ShellKind},
+};
+use ui_base::{
+    command::{InspectorTab, LayoutCommand, PanelId},
+    drawing::icon::{Glyph, icon},
+    i18n::Strings,
+    platform::browser,
+};
+use ui_host::{
+    host::{Host, Session},
+    snapshot_viewer,
+};
+
+/// The DOM ID of the text that screen readers announce with the prompt in the user's first session.
+pub(super) const WELCOME_DESCRIPTION_ID: &str = "first-words";
+
+/// Returns the command to suggest to a new user: a `put`, its Go equivalent in a Go shell, or a
+/// `kubectl` command on a kubeadm node.
+pub(super) fn suggested_first_command(host: &Host, is_go: bool) -> &'static str {
+    if !is_go && host.read(|session| session.world().config().kubeadm) {
+        "kubectl get pods -A"
+    } else if is_go {
+        "cli.Put(ctx, \"hello\", \"world\")"
+    } else {
+        "etcdctl put hello world"
+    }
+}
+
+/// Renders the button that opens the troubleshooting lessons. Clicking it also shows the lesson
+/// panel, if that is hidden.
+fn render_troubleshooting_button(strings: &'static Strings) -> Html {
+    let onclick = Callback::from(move |_: MouseEvent| {
+        let track = format!("[data-testid=door-{}]", Door::Broken.as_str());
+        LayoutCommand::ShowPanel(PanelId::Lesson).send();
+        browser::reveal_when_rendered(track);
+    });
+    html! {
+        <button type="button" class="button" data-kind="small" {onclick}>
+            { strings.catalog.broken }
+        </button>
+    }
+}
+
+/// Renders the welcome sentence and a button that runs the suggested command in this shell.
+pub(super) fn render_welcome_message(
+    host: &Host,
+    shell: &Shell,
+    strings: &'static Strings,
+) -> Html {
+    // When embedded in an iframe, the app sticks to the topic of the surrounding page.
+    let opener = (!browser::is_in_iframe()).then(|| {
+        html! { <>{ snapshot_viewer::render_open_viewer_button(host, strings) }{ " " }{ render_troubleshooting_button(strings) }</> }
+    });
+    let (strings, is_go) = (&strings.terminal, shell.kind == ShellKind::Go);
+    let cluster = host.read(Session::cluster);
+    let leader = cluster
+        .leader
+        .and_then(|leader| cluster.members.get(leader));
+    let is_kubeadm = host.read(|session| session.world().config().kubeadm);
+    let sentence = match leader {
+        _ if is_kubeadm => strings.welcome_node.to_owned(),
+        Some(leader) => (strings.welcome)(cluster.members.len(), &leader.name),
+        None => (strings.welcome_no_leader)(cluster.members.len()),
+    };
+    let line = suggested_first_command(host, is_go);
+    let run = {
+        let (host, shell) = (host.clone(), shell.name.clone());
+        Callback::from(move |_: MouseEvent| host.type_lines(&shell, [line.to_owned()]))
+    };
+    let program = Callback::from(|_: MouseEvent| {
+        LayoutCommand::SelectTab(InspectorTab::Program).send();
+        browser::reveal_when_rendered("#program-text".to_owned());
+    });
+    html! {
+        <div class="welcome">
+            <p>{ sentence }</p>
+            <p class="heard" id={WELCOME_DESCRIPTION_ID}>{ (strings.welcome_announcement)(line) }</p>
+            <button class="first-line" aria-label={(strings.run_line)(line)} onclick={run}>
+                // The DOM order matches the accessible name. The style sheet puts the command first
+                // and adds the key's label.
+                <span class="run">
+                    { icon(Glyph::Play) }{ strings.run }<kbd data-key="Enter" />
+                </span>
+                { " " }<code><i>{ if is_go { "go> " } else { "$ " } }</i>
+                    { render_text_keeping_words_whole(line, Keep::Words) }</code>
+            </button>
+            <p class="own-database">{ opener }</p>
+            <p class="aside">{ strings.type_own_hint }</p>
+            if is_go {
+                <button type="button" class="button" data-kind="small" onclick={program}>
+                    { strings.open_go_editor }
+                </button>
+            }
+        </div>
+    }
+}
