@@ -1,4 +1,5 @@
 # The tour of the Learn view. docs/writing-lessons.md describes the format.
+format 2
 title en The tour
 title zh 导览
 client en web server
@@ -101,6 +102,7 @@ title en Attach two keys
 title zh 关联两个 key
 say en The bar on the right is the lease, called $LETTER for short. It is paused while you read. Unlike a TTL in Redis, one lease can hold many keys.
 say zh 右边的横条就是租约，图中简称 $LETTER。你阅读时，倒计时是暂停的。与 Redis 的 TTL 不同，一个租约可以关联多个 key。
+while lease-left 9
 pace fast
 $ [web server] etcdctl put web/addr 10.0.0.1 --lease=$LEASE
 $ [web server] etcdctl put web/state ready --lease=$LEASE
@@ -111,6 +113,7 @@ title en Five seconds left
 title zh 还剩 5 秒
 say en At zero, both keys would be deleted. A healthy web server prevents that by resetting the countdown, with a **keep-alive**.
 say zh 倒计时一归零，两个 key 都会被删除。正常运行的服务会不断重置倒计时，这叫**续约**（keep-alive）。
+while lease-left 5
 $ [web server] etcdctl lease keep-alive $LEASE
 
 stage
@@ -118,6 +121,7 @@ title en Still alive
 title zh 我还活着
 say en The web server now sends a keep-alive every few seconds, and the bar refills. No key changes, so there is no new revision.
 say zh 现在 Web 服务每隔几秒续约一次，横条随之回满。没有 key 发生变化，所以不会产生新的 revision。
+while there web/addr
 time flows
 
 step
@@ -176,6 +180,7 @@ title en Silence
 title zh 心跳停了
 say en The heartbeats have stopped, and no write can be committed. Each follower waits for a random time, shown by its ring, so that one of them acts first.
 say zh 没有 Leader，任何写入都无法提交。每个 Follower 各自等待一段随机的时间（见圆环），先超时的发起选举。
+while not role * leader
 button en Keep waiting
 button zh 继续等待
 pace slow
@@ -187,6 +192,7 @@ title en “Vote for me”
 title zh “请投我一票”
 say en $CANDIDATE starts an **election**: it votes for itself and asks the others. A server votes only for a candidate whose data is at least as new as its own.
 say zh $CANDIDATE 发起**选举**：先投自己一票，再向其他服务器拉票。候选者的数据不能比投票方旧，否则会被拒绝。
+while role * candidate
 button en Count the votes
 button zh 看投票结果
 pace slow
@@ -234,6 +240,7 @@ title en One is not enough
 title zh 一台不够
 say en Only $ISOLATED has “left”, so it is not committed, and you keep waiting. A read there would wait too, rather than risk an outdated answer.
 say zh `left` 只写到了 $ISOLATED，无法提交，你只能一直等。在这里读取也会等待，以免读到过时的值。
+while running *
 button en Keep waiting
 button zh 继续等待
 until elected
