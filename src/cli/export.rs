@@ -73,8 +73,8 @@ fn convert(format: Format, path: &str) -> Result<Vec<u8>> {
 /// Runs a lesson, a conformance case or a session script, depending on the file's extension.
 fn load(path: &str, text: &str) -> Result<Session> {
     if path.ends_with(".story") {
-        let lesson = lesson::whole(path).map_err(anyhow::Error::msg)?;
-        let session = lessons::check_main_solution(&lesson);
+        let lesson = lesson::load(path).map_err(anyhow::Error::msg)?;
+        let session = proof::validator::check_main_solution(&lesson);
         return session.map_err(|error| anyhow!("{path}:{error}"));
     }
     if path.ends_with(".case") {

@@ -13,10 +13,8 @@ use super::{
     output::{errln, outln},
     text,
 };
-use crate::{
-    proof::lessons,
-    session::lesson::{Lesson, LessonError, parse},
-};
+use crate::proof::validator;
+use lesson::{Lesson, LessonError, parse};
 
 /// Validate lesson files
 ///
@@ -44,7 +42,7 @@ pub(super) fn run(args: &Args) -> ExitCode {
     let process = if args.show { transcript } else { validate };
     let mut code = ExitCode::SUCCESS;
     for file in &args.files {
-        match whole(file).map(|lesson| process(&lesson)) {
+        match load(file).map(|lesson| process(&lesson)) {
             Ok((text, None)) => {
                 outln!("{file}: {text}");
                 continue;
@@ -61,7 +59,13 @@ pub(super) fn run(args: &Args) -> ExitCode {
 ///
 /// # Errors
 /// A file cannot be read or parsed. The message starts with the file's name.
-pub fn whole(file: &str) -> Result<Lesson, String> {
+pub fn whole(file: &str) -> Result<session::lesson::Lesson, String> {
+    load(file).map(|lesson| session::lesson::Released::from_model(&lesson))
+}
+
+/// Like [`whole`], but returns the internal model.
+#[doc(hidden)]
+pub fn load(file: &str) -> Result<Lesson, String> {
     let text = text::read_file(file).map_err(|error| format!("{file}: {error:#}"))?;
     let mut lesson = parse(file, &text).map_err(|mistake| format!("{file}:{mistake}"))?;
     let programs = goprogram::built_in_programs();
@@ -89,7 +93,7 @@ fn unpacked(file: &Path) -> std::io::Result<Vec<u8>> {
 }
 
 fn validate(lesson: &Lesson) -> (String, Option<LessonError>) {
-    match lessons::validate(lesson) {
+    match validator::validate(lesson) {
         Ok(proven) => (proven.to_string(), None),
         Err(mistake) => (String::new(), Some(mistake)),
     }
@@ -97,7 +101,7 @@ fn validate(lesson: &Lesson) -> (String, Option<LessonError>) {
 
 /// Returns the output of every shell, up to the first error.
 fn transcript(lesson: &Lesson) -> (String, Option<LessonError>) {
-    let (session, mistake) = match lessons::play_main_solution(lesson) {
+    let (session, mistake) = match validator::play_main_solution(lesson) {
         Ok(walked) => walked,
         Err(mistake) => return (String::new(), Some(mistake)),
     };

@@ -13,13 +13,13 @@ use super::{
 };
 use crate::session::{
     homework::{Homework, is_homework},
-    lesson::{FILES, base_lesson_name},
     sheet::{Attempt, Experiment, Submission, median},
     task::Task,
 };
+use lesson::{FILES, base_lesson_name};
 
 /// The snapshot that the control plane starts from in challenges.
-const DATABASE: &[u8] = include_bytes!("../app/session/src/lesson/course/shop.db.gz");
+const DATABASE: &[u8] = include_bytes!("../app/lesson/src/course/shop.db.gz");
 
 /// Verify the lab sheets and homework that students submitted
 ///

@@ -4,7 +4,7 @@ import { readFileSync, readdirSync } from "node:fs";
 
 import { Learner } from "./learn.mjs";
 
-const COURSE = new URL("../../src/app/session/src/lesson/course/", import.meta.url);
+const COURSE = new URL("../../src/app/lesson/src/course/", import.meta.url);
 
 export const LAPTOP = { width: 1366, height: 650 };
 export const PHONE = { width: 390, height: 844 };

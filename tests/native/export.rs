@@ -106,7 +106,7 @@ fn assert_exports_reproduce_store(name: &str, session: &Session) {
 fn exported_lessons_reproduce_the_store() {
     for name in ["article", "leases", "lock", "txn", "partition", "queue"] {
         let path = format!(
-            "{}/src/app/session/src/lesson/course/{name}.story",
+            "{}/src/app/lesson/src/course/{name}.story",
             env!("CARGO_MANIFEST_DIR")
         );
         let text = std::fs::read_to_string(path).expect("the lesson file exists");

@@ -196,7 +196,7 @@ fn yaml_of_real_objects_matches_kubectl_output() {
         metadata.remove("managedFields");
         Some(to_yaml(&object))
     };
-    let printed: Vec<String> = stored_puts("../../src/app/session/src/lesson/course/shop.db")
+    let printed: Vec<String> = stored_puts("../../src/app/lesson/src/course/shop.db")
         .iter()
         .filter_map(printed)
         .collect();

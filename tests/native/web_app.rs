@@ -10,10 +10,8 @@ use etcdscope::{
 use ui::views::app::{App, Props};
 use ui_base::{
     i18n::Language,
-    platform::{
-        announce::Verbosity,
-        prefs::{Prefs, Theme},
-    },
+    platform::announce::Verbosity,
+    prefs::{Prefs, Theme},
 };
 use ui_host::host::Host;
 

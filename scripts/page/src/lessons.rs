@@ -7,52 +7,10 @@
 
 use std::{env, fs, path::Path, process::ExitCode};
 
-/// The web app's lesson parser, included by path so that both read lessons the same way.
-#[path = "../../../src/app/session/src/lesson"]
-#[allow(
-    dead_code,
-    unused_imports,
-    unreachable_pub,
-    clippy::enum_variant_names,
-    reason = "only the web app uses all of this module"
-)]
-mod lesson {
-    pub mod answers;
-    pub mod course;
-    pub mod search;
-    mod text;
-    pub use answers::Answer;
-    pub use text::{
-        Door, Figure, Lesson, LessonLine, Question, Reference, Stage, StageAction, Step, Text,
-        Track, parse, parse_head,
-    };
-}
-
-/// `errors` re-exports its crate's deprecated aliases from here. This program needs none of them.
-mod compat {
-    pub(crate) mod errors {}
-}
-
-/// The web app's error catalog and its parser, included by path.
-#[path = "../../../src/app/session/src/errors/mod.rs"]
-#[allow(
-    dead_code,
-    unused_imports,
-    reason = "only the web app uses all of this module"
-)]
-mod errors;
-
 mod site;
 
-use lesson::{
-    answers::{ANSWERS, parse_answers},
-    course::{FILES, lesson_summaries},
-    parse,
-    search::search_index,
-};
+use lesson::{ANSWERS, FILES, TOUR, errors, lesson_summaries, parse, parse_answers, search_index};
 use site::{Content, Section};
-
-const TOUR: &str = include_str!("../../../src/app/session/src/lesson/tour.story");
 
 fn main() -> ExitCode {
     let directories: Vec<String> = env::args().skip(1).collect();

@@ -12,7 +12,7 @@ const scriptOf = (homework) => [...homework.matchAll(/^\| ?(.*\n)/gm)].map(([, l
 
 /** The queue lesson has three steps in its first edition. */
 const RELEASED_STEPS = 3;
-const CURRENT_STEPS = read("../src/app/session/src/lesson/course/queue.story").match(/^step$/gm).length;
+const CURRENT_STEPS = read("../src/app/lesson/src/course/queue.story").match(/^step$/gm).length;
 
 function hasSteps(user, count) {
   const steps = user.page.getByRole("button", { name: /^Step \d+:/ });

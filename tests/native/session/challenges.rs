@@ -68,7 +68,7 @@ fn export_all_endpoints(session: &mut Session) {
 
 /// Reads and decompresses a database file from the course's lesson directory.
 pub(super) fn load_course_database(name: &str) -> Bytes {
-    let path = format!("src/app/session/src/lesson/course/{name}.gz");
+    let path = format!("src/app/lesson/src/course/{name}.gz");
     let compressed = std::fs::File::open(path).expect("the database file exists");
     let mut bytes = Vec::new();
     let read = flate2::read::GzDecoder::new(compressed).read_to_end(&mut bytes);

@@ -13,7 +13,7 @@ use etcdscope::{
 
 fn load_lesson(file: &str) -> Lesson {
     let root = env!("CARGO_MANIFEST_DIR");
-    let path = format!("{root}/src/app/session/src/lesson/course/{file}");
+    let path = format!("{root}/src/app/lesson/src/course/{file}");
     whole(&path).unwrap_or_else(|error| panic!("{error}"))
 }
 

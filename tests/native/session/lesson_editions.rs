@@ -9,19 +9,19 @@ use std::{
 
 use bytes::Bytes;
 use etcdscope::{
-    cli::lesson::whole,
-    proof::lessons,
+    cli::lesson::load,
+    proof::validator,
     session::{
         Action, Seek, Session,
         homework::{Homework, HomeworkError},
-        lesson::{FILES, FIRST_EDITION, base_lesson_name, current_edition, edition_file_name},
         script::Playback,
     },
     units::Micros,
 };
+use lesson::{FILES, FIRST_EDITION, base_lesson_name, current_edition, edition_file_name};
 use sha2::{Digest, Sha256};
 
-use super::{lessons::all_lessons, run};
+use super::{player::all_lessons, run};
 
 fn list(directory: &Path, is_wanted: impl Fn(&PathBuf) -> bool) -> Vec<PathBuf> {
     let entries = fs::read_dir(directory).expect("the directory exists");
@@ -60,6 +60,14 @@ fn lesson_database() -> Bytes {
         .into()
 }
 
+/// Removes the lines that a student never sees and that play no part in grading.
+fn without_caption_conditions(text: &str) -> String {
+    let lines = text.split_inclusive('\n');
+    lines
+        .filter(|line| !line.starts_with("while ") && !line.starts_with("format "))
+        .collect()
+}
+
 #[test]
 fn released_homework_keeps_its_verdict_steps_and_score() {
     for release in releases() {
@@ -89,7 +97,7 @@ fn released_homework_is_graded_with_the_released_text() {
             let grade = homework.grade(current, Some(&database)).expect(&file);
             if !digests.contains(&format!(
                 "{:x}  {file}\n",
-                Sha256::digest(grade.lesson_text)
+                Sha256::digest(without_caption_conditions(&grade.lesson_text))
             )) {
                 changed.push(file);
             }
@@ -134,10 +142,7 @@ fn session_and_homework_keep_their_edition() {
             format!("{}.story", lesson.name)
         );
         for edition in [FIRST_EDITION, current, current + 1] {
-            let mut session = lesson
-                .clone()
-                .with_edition(edition)
-                .open()
+            let mut session = session::play::open(&lesson.clone().with_edition(edition))
                 .expect("the lesson opens");
             run(&mut session, "rm -f .lesson-edition");
             session
@@ -164,7 +169,7 @@ fn session_and_homework_keep_their_edition() {
 /// An earlier edition uses today's procedures and Go programs.
 #[test]
 fn earlier_editions_can_still_be_finished() {
-    let source = Path::new("src/app/session/src/lesson");
+    let source = Path::new("src/app/lesson/src");
     let directory = tempfile::tempdir().expect("a temporary directory");
     let copy = |from: &Path, name: &str| {
         let to = directory.path().join(name);
@@ -181,9 +186,9 @@ fn earlier_editions_can_still_be_finished() {
             "{stem} is missing from edition.rs"
         );
         let file = copy(&path, &format!("{name}.story"));
-        let lesson = whole(&file.to_string_lossy())
+        let lesson = load(&file.to_string_lossy())
             .expect(&stem)
             .with_edition(edition);
-        lessons::check_main_solution(&lesson).expect(&stem);
+        validator::check_main_solution(&lesson).expect(&stem);
     }
 }

@@ -64,7 +64,7 @@ fn program_output(session: &Session, program: &str) -> Vec<String> {
 fn lesson_programs_print_what_they_printed_against_real_etcd() {
     for name in GO_LESSON_NAMES {
         let path = format!(
-            "{}/src/app/session/src/lesson/course/go-{name}.story",
+            "{}/src/app/lesson/src/course/go-{name}.story",
             env!("CARGO_MANIFEST_DIR")
         );
         let lesson = whole(&path).unwrap_or_else(|error| panic!("{path}: {error}"));

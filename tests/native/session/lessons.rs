@@ -28,7 +28,7 @@ fn article_lesson() -> Lesson {
 pub(super) fn all_lessons() -> Vec<Lesson> {
     let read = |(file, _): &(&str, &str)| {
         let path = format!(
-            "{}/src/app/session/src/lesson/course/{file}",
+            "{}/src/app/lesson/src/course/{file}",
             env!("CARGO_MANIFEST_DIR")
         );
         whole(&path).unwrap_or_else(|error| panic!("{error}"))
@@ -47,10 +47,7 @@ fn assert_every_lesson_passes(check: impl Fn(&Lesson) -> Result<(), LessonError>
 #[test]
 fn catalog_lists_every_lesson_file_with_matching_metadata() {
     let (heads, lessons) = (lesson_summaries(), all_lessons());
-    let directory = concat!(
-        env!("CARGO_MANIFEST_DIR"),
-        "/src/app/session/src/lesson/course"
-    );
+    let directory = concat!(env!("CARGO_MANIFEST_DIR"), "/src/app/lesson/src/course");
     let files = std::fs::read_dir(directory)
         .expect("the directory exists")
         .flatten();

@@ -31,6 +31,7 @@ mod member_rejoin;
 mod members;
 mod missing_programs;
 mod pipes;
+mod player;
 mod program_faults;
 mod raft_rules;
 mod random_input;

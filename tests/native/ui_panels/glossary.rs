@@ -1,8 +1,8 @@
 //! Tests for the UI's glossary terms: their English and Chinese definitions, and the lessons that
 //! they link to.
 
-use etcdscope::session::lesson::lesson_summaries;
-use ui_features::glossary::FieldTerm;
+use lesson::lesson_summaries;
+use ui_base::drawing::glossary::FieldTerm;
 
 use super::{chinese_strings, english_strings};
 

@@ -5,8 +5,8 @@ use etcdscope::{
     session::view::{RecordKind, TypedCommand},
     units::{Index, LeaseId, Revision, Term},
 };
-use ui::views::trace_bar::breadcrumbs;
 use ui_host::follow::{RequestTrace, TraceTarget};
+use ui_host::trace_bar::breadcrumbs;
 
 use super::{chinese_strings, english_strings};
 

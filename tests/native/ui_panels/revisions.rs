@@ -26,7 +26,10 @@ fn selecting_a_log_entry_selects_the_first_key_that_it_changed() {
         }),
         ..SharedSelection::default()
     };
-    assert_eq!(revisions::selected_revision(&follow), Some(at("hello", 4)));
+    assert_eq!(
+        ui_host::follow::selected_revision(&follow),
+        Some(at("hello", 4))
+    );
 }
 
 #[test]

@@ -8,7 +8,7 @@ use super::{
     errors,
     language::{Language, escape},
 };
-use crate::lesson::{Lesson, LessonLine, Question, Step};
+use lesson::{Lesson, LessonLine, Question, Step, merged_into};
 
 /// Returns the page for the lesson at `index`.
 pub(super) fn page(language: Language, content: &Content, index: usize) -> Page {
@@ -24,12 +24,22 @@ pub(super) fn page(language: Language, content: &Content, index: usize) -> Page 
         &language.html(&lesson.title),
         &language.html(&lesson.about),
     );
+    if let Some(merged) = merged_into(&lesson.name).and_then(|name| content.lesson(name).ok()) {
+        let label = language.pick("This lesson is now part of: ", "本课已并入：");
+        body += &format!(
+            "<p class=\"note\">{label}{}</p>\n",
+            lesson_link(merged, language)
+        );
+    }
     for (number, step) in (1..).zip(&lesson.steps) {
         body += &render_step(language, lesson, step, number);
     }
     body += &errors::render_lesson_errors(language, &content.errors, &lesson.name);
     body += &render_references(&lesson.references, language);
-    if let Some(next) = content.lessons.get(index + 1) {
+    if let Some(next) = content.lessons[index + 1..]
+        .iter()
+        .find(|next| merged_into(&next.name).is_none())
+    {
         let label = language.pick("Next: ", "下一课：");
         body += &format!(
             "<p class=\"next\">{label}{}</p>\n",

@@ -1,7 +1,7 @@
 //! What all pages share: the metadata, the navigation, and links between pages.
 
 use super::language::{Language, escape};
-use crate::lesson::{Lesson, Reference};
+use lesson::{Lesson, Reference};
 
 /// The directory that a page is published in.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -4,9 +4,9 @@ use super::{
     document::{Page, Section, app_url, lesson_link, page_url, render_heading},
     language::{Language, escape},
 };
-use crate::{
+use lesson::{
+    Lesson,
     errors::{KnownError, Mend, Source},
-    lesson::Lesson,
 };
 
 pub(super) fn index_page(language: Language, errors: &[KnownError]) -> Page {

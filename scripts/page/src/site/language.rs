@@ -1,6 +1,6 @@
 //! Selects a page's language, and turns lesson texts into HTML.
 
-use crate::lesson::Text;
+use lesson::Text;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Language {

@@ -19,11 +19,8 @@ mod tour;
 
 pub(crate) use document::{Page, Section};
 
-use crate::{
-    errors::KnownError,
-    lesson::{Answer, Lesson, course::LessonSummary},
-};
 use language::Language;
+use lesson::{Answer, Lesson, LessonSummary, errors::KnownError};
 
 /// Everything that the site describes.
 pub(crate) struct Content {

@@ -5,7 +5,7 @@ use super::{
     document::{Page, Section, app_url, lesson_link, render_heading},
     language::{Language, escape},
 };
-use crate::lesson::{Figure, Lesson};
+use lesson::{Figure, Lesson};
 
 pub(super) fn page(language: Language, lessons: &[Lesson]) -> Page {
     let title = language.pick("The Raft paper, figure by figure", "Raft 论文，逐图演示");

@@ -5,7 +5,7 @@ use super::{
     document::{Page, Section, TOUR, app_url, page_url, render_figure, render_heading},
     language::Language,
 };
-use crate::lesson::{Lesson, Stage, StageAction};
+use lesson::{Lesson, Stage, StageAction};
 
 /// Descriptions of the stage variables. The illustrated page has their real values instead.
 const VARIABLES: [(&str, &str, &str); 5] = [

@@ -8,8 +8,9 @@ use super::{
     compare::{ClusterValueKind, Difference},
     plan::OutputPlacement,
 };
+use lesson::LEASE;
 use paste::Change;
-use session::{lesson::LEASE, view::HintKind};
+use session::view::HintKind;
 use shell::grammar::is_assignment;
 use units::sentences;
 

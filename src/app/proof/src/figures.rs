@@ -3,12 +3,8 @@
 //! teaches is disabled, a client must observe data loss.
 
 use crate::trial::{Ending, Trial};
-use session::{
-    Action, Seek, Session,
-    lesson::{Expect, FIGURES, FILES, Lesson, parse},
-    script,
-    view::EntryState,
-};
+use lesson::{Expect, FIGURES, FILES, Lesson, parse};
+use session::{Action, Seek, Session, play, script, view::EntryState};
 use units::{Arrange, NodeId, Term};
 
 const SEEDS: u64 = 200;
@@ -62,20 +58,18 @@ fn play_step_to_completion(
     let mut step = lesson.steps[step_index].clone();
     let last = step.lines.pop().expect("the step has a command");
     let expects = std::mem::take(&mut step.expects);
-    session
-        .play_step(&step)
-        .expect("the step's commands succeed");
+    play::play_step(session, &step).expect("the step's commands succeed");
     assert!(
-        !session.progress(lesson)[step_index],
+        !play::progress(&session, lesson)[step_index],
         "{context} completed too early"
     );
     (step.lines, step.expects) = (vec![last], expects);
-    session.play_step(&step).expect("the last command succeeds");
+    play::play_step(session, &step).expect("the last command succeeds");
 }
 
 /// Plays a lesson step by step, asserting that the logs after each step match `expected_logs`.
 fn play_and_assert_logs(lesson: &Lesson, expected_logs: &[&str], seed: u64) -> Session {
-    let mut session = lesson.open().expect("the lesson's setup succeeds");
+    let mut session = play::open(&lesson).expect("the lesson's setup succeeds");
     let mut positions = vec![session.position()];
     for (step_index, (step, end)) in lesson.steps.iter().zip(expected_logs).enumerate() {
         let context = format!("seed {seed}, {}", step.title.en);
@@ -95,11 +89,15 @@ fn play_and_assert_logs(lesson: &Lesson, expected_logs: &[&str], seed: u64) -> S
         positions.push(session.position());
         assert_eq!(log_terms(&session), *end, "{context}");
         assert!(
-            session.progress(lesson)[step_index],
+            play::progress(&session, lesson)[step_index],
             "{context} is not done"
         );
         if let Some(question) = &step.question {
-            assert_eq!(session.correct_choice(question), Some(0), "{context}");
+            assert_eq!(
+                play::correct_choice(&session, question),
+                Some(0),
+                "{context}"
+            );
         }
     }
     assert_eq!(lesson.steps.len(), expected_logs.len());
@@ -124,15 +122,13 @@ expect printed "*is healthy*"
 expect printed "*, started, infra*" "*, started, infra*" "*, started, infra*"
 "#;
     let lesson = parse("a.story", text).expect("the lesson parses");
-    let mut session = lesson.open().expect("the lesson opens");
+    let mut session = play::open(&lesson).expect("the lesson opens");
     assert_eq!(log_terms(&session), "- - -", "the log begins empty");
     let step = &lesson.steps[0];
-    session
-        .play_step(step)
-        .expect("the step's commands succeed");
+    play::play_step(&mut session, step).expect("the step's commands succeed");
     let missing = step.expects.iter();
     let missing: Vec<_> = missing
-        .filter(|expect| !session.has_happened(expect))
+        .filter(|expect| !play::has_happened(&session, expect))
         .collect();
     assert_eq!(missing, Vec::<&Expect>::new());
 }
@@ -216,15 +212,13 @@ fn split_vote_gives_no_candidate_a_majority() {
         let world = lesson.world.clone();
         for seed in 0..SEEDS {
             lesson.world = format!("{world} seed={seed}");
-            let mut session = lesson.open_at_step(1).expect("the first step succeeds");
+            let mut session = play::open_at_step(&lesson, 1).expect("the first step succeeds");
             assert_eq!(
                 vote_counts(&session, Term(1)),
                 [2, 2],
                 "seed {seed}, of five"
             );
-            session
-                .play_step(&lesson.steps[1])
-                .expect("the step's commands succeed");
+            play::play_step(&mut session, &lesson.steps[1]).expect("the step's commands succeed");
             assert_eq!(vote_counts(&session, Term(2)), [3], "seed {seed}, of five");
         }
     }
@@ -232,9 +226,8 @@ fn split_vote_gives_no_candidate_a_majority() {
 
 #[test]
 fn raft_figure_7_leader_gets_votes_from_four_of_six_other_members() {
-    let session = load_lesson("paper-matching")
-        .open_at_step(1)
-        .expect("the step's commands succeed");
+    let session =
+        play::open_at_step(&load_lesson("paper-matching"), 1).expect("the step's commands succeed");
     assert_eq!(
         vote_counts(&session, Term(8)),
         [5],
@@ -249,23 +242,17 @@ fn data_loss_is_reported_only_after_it_is_observed() {
     for name in FIGURES {
         let lesson = load_lesson(name).with_rule_disabled();
         let last = lesson.steps.len() - 1;
-        let mut skips = lesson.open().expect("the lesson's setup succeeds");
-        skips
-            .play_step(&lesson.steps[last])
-            .expect("the step's commands succeed");
+        let mut skips = play::open(&lesson).expect("the lesson's setup succeeds");
+        play::play_step(&mut skips, &lesson.steps[last]).expect("the step's commands succeed");
         assert_eq!(
-            skips.violation_observed_at(&lesson),
+            play::violation_observed_at(&skips, &lesson),
             None,
             "{name}: only its last step ran"
         );
-        assert!(!skips.progress(&lesson)[last], "{name}");
+        assert!(!play::progress(&skips, &lesson)[last], "{name}");
 
-        let seen = lesson
-            .open_at_step(last + 1)
-            .expect("the step's commands succeed");
-        let lost = seen
-            .violation_observed_at(&lesson)
-            .expect("the data loss is observed");
+        let seen = play::open_at_step(&lesson, last + 1).expect("the step's commands succeed");
+        let lost = play::violation_observed_at(&seen, &lesson).expect("the data loss is observed");
         let off = !seen.cluster().rules_off.is_empty();
         match check_invariants(&seen) {
             Ending::Broken { time, .. } => assert!(off && time <= lost, "{name}"),
@@ -278,9 +265,8 @@ fn data_loss_is_reported_only_after_it_is_observed() {
 /// be committed, as happens in (d).
 #[test]
 fn entry_that_may_still_be_committed_is_shown_as_appended() {
-    let session = load_lesson("paper-commit")
-        .open_at_step(3)
-        .expect("the step's commands succeed");
+    let session =
+        play::open_at_step(&load_lesson("paper-commit"), 3).expect("the step's commands succeed");
     let row = session
         .log(10)
         .rows

@@ -19,6 +19,8 @@ pub mod linearizability;
 pub mod script;
 pub mod search;
 pub mod trial;
+#[doc(hidden)]
+pub mod validator;
 
 #[doc(hidden)]
 pub use compat::root::*;

@@ -34,6 +34,8 @@ mod inputs;
 mod kubelet;
 pub mod lesson;
 pub mod link;
+#[doc(hidden)]
+pub mod play;
 mod requests;
 mod scene;
 pub mod script;

@@ -1,11 +1,9 @@
 //! The worker's jobs for teachers: validating and previewing a lesson, and grading homework.
 
 use super::WorkerMessage;
-use proof::lessons;
-use session::{
-    homework::Homework,
-    lesson::{self, Lesson, LessonError},
-};
+use lesson::{Lesson, LessonError};
+use proof::validator;
+use session::homework::Homework;
 use units::{Say, Speech};
 
 fn in_both_languages(message: &dyn Say) -> [String; 2] {
@@ -30,7 +28,7 @@ fn load_lesson(text: &str, database: Vec<u8>) -> Result<Lesson, LessonError> {
 
 /// Returns the line of the first error and its message, or 0 and a summary.
 fn validation_report(lesson: Result<Lesson, LessonError>) -> (u64, [String; 2]) {
-    match lesson.and_then(|lesson| lessons::validate(&lesson)) {
+    match lesson.and_then(|lesson| validator::validate(&lesson)) {
         Ok(summary) => (0, in_both_languages(&summary)),
         Err(error) => (error.line as u64, in_both_languages(&error.wrong)),
     }
@@ -46,7 +44,7 @@ pub(super) fn preview_lesson(text: &str, database: Vec<u8>) -> WorkerMessage {
     let lesson = load_lesson(text, database);
     let transcripts = lesson
         .as_ref()
-        .map(Lesson::step_transcripts)
+        .map(session::play::step_transcripts)
         .unwrap_or_default();
     let (line, messages) = validation_report(lesson);
     WorkerMessage::LessonPreview(line, messages, transcripts)

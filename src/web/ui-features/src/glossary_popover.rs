@@ -14,7 +14,7 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, HtmlElement, Node};
 use yew::prelude::*;
 
-use session::lesson::LessonSummary;
+use lesson::LessonSummary;
 use ui_base::{
     drawing::{
         glossary::{FieldTerm, TERM_ATTRIBUTE},

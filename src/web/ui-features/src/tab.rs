@@ -4,7 +4,8 @@ use std::sync::Arc;
 
 use crate::presentation;
 use article::ArticleChecker;
-use session::lesson::{CUSTOM_LESSON_FILE, Lesson, LessonSource, TOUR, parse};
+use lesson::{Lesson, TOUR, parse};
+use session::play::{CUSTOM_LESSON_FILE, LessonSource};
 use ui_base::platform::route::{Route, Screen};
 use ui_host::host::{Host, Session, SessionOrigin, initial_session};
 
@@ -42,7 +43,7 @@ impl Tab {
             "lessons" => Self::Lessons,
             _ if !is_staged && host.read(is_lesson_session) => Self::Lessons,
             "playground" => Self::Playground,
-            "tour" if host.has_started_guide() => Self::Tour,
+            "tour" if host.has_started_stages() => Self::Tour,
             _ if is_staged => Self::Tour,
             "" if is_in_url(Self::Playground) => Self::Playground,
             "" if is_in_url(Self::Lessons) => Self::Lessons,
@@ -72,7 +73,7 @@ impl Tab {
 
     pub fn select(self, host: &Host) {
         if self != Self::Tour {
-            host.close_guide();
+            host.close_staged_player();
         }
         let is_staged = host.read(custom_tour_style_lesson).is_some();
         match self {
@@ -92,13 +93,13 @@ fn switch_to_tour(host: &Host) {
         return;
     }
     leave_lesson(host);
-    if !host.has_started_guide() && !can_start_tour(host) {
+    if !host.has_started_stages() && !can_start_tour(host) {
         host.switch_session(
             |_| false,
             || Some(Session::with_ready_cluster(initial_session::tour_config())),
         );
         host.set_origin(SessionOrigin::Tour);
-        host.open_guide(built_in_tour());
+        host.open_player(built_in_tour());
     }
 }
 
@@ -112,12 +113,12 @@ pub fn open_tour_at(host: &Host, stage: usize) {
     Tab::Tour.select(host);
     let lesson = built_in_tour();
     let earlier_stages = stage.min(lesson.stages().count() - 1);
-    host.open_guide(lesson);
-    host.with_guide(|guide, session| {
-        guide.restart(session)?;
+    host.open_player(lesson);
+    host.with_player(|player, session| {
+        player.restart(session)?;
         (0..earlier_stages).try_for_each(|_| {
-            guide.press(session)?;
-            guide.skip(session)
+            player.press(session)?;
+            player.skip(session)
         })
     });
 }

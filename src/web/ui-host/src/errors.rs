@@ -3,7 +3,7 @@
 
 use std::{cell::RefCell, rc::Rc};
 
-use session::errors::{KnownError, find, read};
+use lesson::errors::{KnownError, find, read};
 use ui_base::{name_map::NameMap, platform::assets};
 
 /// The attribute of an element that shows an error's explanation when clicked. Its value is the

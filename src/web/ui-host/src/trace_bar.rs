@@ -38,7 +38,7 @@ fn selected_item_label(target: &TraceTarget, trace: &RequestTrace, strings: &Str
 
 /// Returns the breadcrumbs of a request trace as pairs of label and link target. A breadcrumb
 /// without a target is plain text.
-pub(crate) fn breadcrumbs(
+pub fn breadcrumbs(
     target: &TraceTarget,
     trace: &RequestTrace,
     strings: &Strings,

@@ -19,7 +19,7 @@ fn control_plane_session(release: Release) -> Session {
     config.members = vec![Config::control_plane_member()];
     config.kubeadm = true;
     config.flags.release = release;
-    let file = include_bytes!("../../../../src/app/session/src/lesson/course/shop.db.gz");
+    let file = include_bytes!("../../../../src/app/lesson/src/course/shop.db.gz");
     let mut database = Vec::new();
     let mut unpacked = flate2::read::GzDecoder::new(&file[..]);
     std::io::Read::read_to_end(&mut unpacked, &mut database).expect("the gzip file is valid");

@@ -13,10 +13,8 @@
 use std::fmt;
 
 use super::Homework;
-use crate::{
-    lesson::{FIRST_EDITION, current_edition},
-    sheet::Submission,
-};
+use crate::sheet::Submission;
+use lesson::{FIRST_EDITION, current_edition};
 use units::{StateHash, sentences};
 
 const HEADER: &str = "etcdscope homework";

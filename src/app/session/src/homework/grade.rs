@@ -4,11 +4,11 @@ use bytes::Bytes;
 
 use super::{Homework, is_within_time_limit};
 use crate::{
-    lesson::{
-        CUSTOM_LESSON_FILE, Lesson, LessonSource, current_edition, earlier_edition_text, parse,
-    },
+    lesson::Released,
+    play::{self, CUSTOM_LESSON_FILE, LessonSource},
     script::Playback,
 };
+use lesson::{Lesson, current_edition, earlier_edition_text, parse};
 use units::sentences;
 
 /// The result of replaying a student's session.
@@ -79,20 +79,25 @@ impl Homework {
             _ => return Err(ReplayError::WrongLesson),
         };
         let lesson = self
-            .parse_lesson(&lesson_text)
+            .lesson_model(&lesson_text)
             .ok_or(ReplayError::WrongLesson)?;
         Ok(Grade {
-            steps_done: session.progress(&lesson),
+            steps_done: play::progress(&session, &lesson),
             lesson_text,
         })
     }
 
     /// Parses the text of this homework's lesson, as the variant that the student worked through.
-    pub fn parse_lesson(&self, text: &str) -> Option<Lesson> {
+    pub fn parse_lesson(&self, text: &str) -> Option<crate::lesson::Lesson> {
+        Released::from_model(&self.lesson_model(text))
+    }
+
+    #[doc(hidden)]
+    pub fn lesson_model(&self, text: &str) -> Option<Lesson> {
         let Some(name) = &self.lesson else {
             return parse(CUSTOM_LESSON_FILE, text).ok();
         };
-        let lesson = parse(crate::lesson::base_lesson_name(name), text).ok()?;
+        let lesson = parse(lesson::base_lesson_name(name), text).ok()?;
         let lesson = lesson.with_edition(self.edition());
         Some(if lesson.name == *name {
             lesson
@@ -103,7 +108,12 @@ impl Homework {
 
     /// Returns how many of the lesson's questions the student answered correctly, and how many
     /// questions there are.
-    pub fn score(&self, lesson: &Lesson) -> (usize, usize) {
+    pub fn score(&self, lesson: &crate::lesson::Lesson) -> (usize, usize) {
+        self.score_for_model(&lesson.to_model())
+    }
+
+    #[doc(hidden)]
+    pub fn score_for_model(&self, lesson: &Lesson) -> (usize, usize) {
         let questions = || lesson.questions().map(|(step, _)| self.answer(step));
         (
             questions().filter(|answer| *answer == Some(0)).count(),

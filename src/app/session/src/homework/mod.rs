@@ -12,9 +12,10 @@ pub use grade::{Grade, ReplayError};
 
 use crate::{
     Session,
-    lesson::{FIRST_EDITION, LessonSource},
+    play::LessonSource,
     script::{Recording, Style},
 };
+use lesson::FIRST_EDITION;
 use units::Micros;
 
 /// The maximum simulated time of a session, summed over its branches. It bounds the cost of a replay.

@@ -1,50 +1,84 @@
-//! Interactive lessons for the web app. A lesson has text in English and Chinese, commands to run,
-//! and conditions that complete each step.
-//!
-//! A lesson is a plain text file in `course/`, read by [`parse`]. Progress is a pure function of
-//! the session at the current playhead. Each `expect` states that something *has happened* (a
-//! revision was created, a member was stopped, a line was printed), never what was typed. A
-//! completed step therefore stays completed unless the user rewinds to before it. The history that
-//! is checked has the limits of the session state: 5,000 lines for each shell, including closed
-//! ones, and 10,000 requests.
+//! The released API for lessons. Its types are frozen, and convert to and from those of the internal
+//! [`lesson`] crate, which has the parser and the documentation. Code in this repository uses that
+//! crate and `session::play` instead.
 
-mod answers;
-mod autoplay;
-mod awaited;
-mod course;
-mod demos;
-mod disabled_rule;
-mod draft;
-mod edition;
-mod expectations;
+pub(crate) mod convert;
 mod guide;
-mod highlights;
-mod hops;
-mod preview;
-mod progress;
-mod rejected;
-mod search;
-mod suggestions;
-mod text;
-mod typed;
-mod wrong;
+mod methods;
+mod playing;
+mod types;
 
 #[doc(hidden)]
 pub use crate::compat::lesson::*;
-pub use answers::{ANSWERS, Answer, parse_answers};
-pub use awaited::Awaited;
-pub use course::{FIGURES, FILES, LessonSummary, Part, lesson_for_rule, lesson_summaries};
-pub use demos::{CLASSROOM_DEMOS, ClassroomDemo};
-pub use disabled_rule::{DISABLED_RULE_SUFFIX, base_lesson_name, is_in_course};
-pub(crate) use edition::earlier_edition_text;
-pub use edition::{FIRST_EDITION, current_edition, edition_file_name};
-pub use guide::{Guide, Outcome, TOUR, Variables};
-pub use highlights::{LOG_ENTRIES_SHOWN, REVISIONS_SHOWN};
-pub use progress::{CUSTOM_LESSON_FILE, ExecutedCommand, LEASE, LessonSource, POLL_INTERVAL};
-pub use search::{Hit, search, search_index};
-pub use suggestions::{Reason, SuggestedCommand};
-pub use text::{
-    Choice, Database, Door, Expect, Figure, Highlight, Hop, Lesson, LessonError, LessonErrorKind,
-    LessonLine, Pace, Picture, Question, Reference, SourceLine, Stage, StageAction, Step,
-    Structure, Target, Text, Track, Until, parse, parse_head,
+pub use crate::play::{
+    Awaited, CLASSROOM_DEMOS, CUSTOM_LESSON_FILE, ClassroomDemo, ExecutedCommand,
+    LOG_ENTRIES_SHOWN, LessonSource, Outcome, POLL_INTERVAL, REVISIONS_SHOWN, Reason,
+    SuggestedCommand, Variables,
 };
+#[doc(hidden)]
+pub use convert::Released;
+pub use guide::Guide;
+pub use types::*;
+
+use crate::errors::KnownError;
+use convert::from_result;
+
+pub const ANSWERS: &str = lesson::ANSWERS;
+pub const DISABLED_RULE_SUFFIX: &str = lesson::DISABLED_RULE_SUFFIX;
+pub const FIGURES: &[&str] = lesson::FIGURES;
+pub const FILES: &[(&str, &str)] = lesson::FILES;
+pub const LEASE: &str = lesson::LEASE;
+pub const TOUR: &str = lesson::TOUR;
+
+/// Parses a lesson. The result has no `while` lines, which only the validator reads.
+///
+/// # Errors
+/// Reports the first invalid line, or the first expectation that [`Expect`] cannot represent.
+pub fn parse(file: &str, text: &str) -> Result<Lesson, LessonError> {
+    from_result(lesson::parse(file, text).and_then(check_representable))
+}
+
+fn check_representable(model: lesson::Lesson) -> Result<lesson::Lesson, lesson::LessonError> {
+    let mut expects = model.steps.iter().flat_map(lesson::Step::graded_conditions);
+    if let Some((_, at)) =
+        expects.find(|(expect, _)| Expect::from_model(expect).to_model() != **expect)
+    {
+        let wrong =
+            lesson::LessonErrorKind::Form("expect put KEY (or another condition of format 1)");
+        return Err(lesson::LessonError { line: at.0, wrong });
+    }
+    drop(expects);
+    Ok(model)
+}
+
+pub fn parse_head(file: &str, text: &str) -> Result<Lesson, LessonError> {
+    from_result(lesson::parse_head(file, text))
+}
+
+pub fn parse_answers(text: &str) -> Result<Vec<Answer>, usize> {
+    from_result(lesson::parse_answers(text))
+}
+
+pub fn lesson_summaries() -> Vec<LessonSummary> {
+    Released::from_model(&lesson::lesson_summaries())
+}
+
+pub fn lesson_for_rule(rule: &str) -> Option<&'static str> {
+    lesson::lesson_for_rule(rule)
+}
+
+pub fn base_lesson_name(name: &str) -> &str {
+    lesson::base_lesson_name(name)
+}
+
+pub fn is_in_course(name: &str) -> bool {
+    lesson::is_in_course(name)
+}
+
+pub fn search_index(lessons: &[Lesson], answers: &[Answer]) -> String {
+    lesson::search_index(&lessons.to_vec().to_model(), &answers.to_vec().to_model())
+}
+
+pub fn search(index: &str, errors: &[KnownError], query: &str) -> Vec<Hit> {
+    Released::from_model(&lesson::search(index, &errors.to_vec().to_model(), query))
+}

@@ -2,15 +2,13 @@
 //! backup. The user must save a snapshot of the current data and then restore the earlier snapshot.
 
 use super::{DATABASE_FILE, Task, UnmetGoal, plan::random_index};
-use crate::{
-    kubelet::Kubelet,
-    lesson::{Database, Lesson, LessonLine},
-};
+use crate::kubelet::Kubelet;
 use bytes::Bytes;
 use etcd::{
     State,
     backend::{Restore, Snapshot},
 };
+use lesson::{Database, Lesson, LessonLine};
 use units::{Files, Rng};
 
 /// The Kubernetes objects that the challenge may delete, as (display name, etcd key) pairs.

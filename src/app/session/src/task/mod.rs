@@ -163,7 +163,7 @@ impl Task {
             let missing = || Refusal::File(required.file.clone(), FileError::NotFound);
             required.bytes = database.ok_or_else(missing)?.into();
         }
-        let mut session = setup.open()?;
+        let mut session = crate::play::open(&setup)?;
         session.apply(Action::Advance(START_TIME.since(session.now())))?;
         Ok(session)
     }

@@ -5,7 +5,7 @@ use super::{
     plan::{Plan, member_name},
     solution::{member_config, member_id_substitution},
 };
-use crate::lesson::{Lesson, LessonLine};
+use lesson::{Lesson, LessonLine};
 use sim::normalized_host_port;
 
 impl Plan {

@@ -132,7 +132,7 @@ impl FieldTerm {
             | Self::Endpoint
             | Self::MsgHeartbeatResp
             | Self::MsgReadIndex
-            | Self::MsgReadIndexResp => "reads",
+            | Self::MsgReadIndexResp => "partition",
             Self::Log
             | Self::Index
             | Self::Match

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use session::lesson::Target;
+use lesson::Target;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Spotlight {

@@ -1,6 +1,6 @@
 //! The text of the lesson catalog.
 
-use session::lesson::Track;
+use lesson::Track;
 
 texts! {
     pub struct Catalog;

@@ -1,6 +1,6 @@
 //! The labels around an error explanation. The explanations themselves are in `errors.txt`.
 
-use session::{errors::Source, lesson::Text};
+use lesson::{Text, errors::Source};
 
 texts! {
     pub struct Errors;

@@ -1,6 +1,6 @@
 //! The text of the lesson panel. Each lesson's own text is in its `.story` file.
 
-use session::lesson::Text;
+use lesson::Text;
 
 texts! {
     pub struct Lesson;

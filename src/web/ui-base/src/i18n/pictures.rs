@@ -1,6 +1,6 @@
 //! Strings for the diagrams that lessons show, and for the Go editor's annotations.
 
-use session::lesson::Picture;
+use lesson::Picture;
 
 texts! {
     pub struct Pictures;

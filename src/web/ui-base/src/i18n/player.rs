@@ -1,6 +1,6 @@
 //! Strings for the lesson player in the Learn view.
 
-use session::lesson::Awaited;
+use session::play::Awaited;
 
 texts! {
     pub struct Player;

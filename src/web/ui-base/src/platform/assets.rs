@@ -7,7 +7,7 @@ use crate::platform::{
     compression::gunzip_if_needed,
     go,
 };
-use session::lesson::{edition_file_name, lesson_summaries};
+use lesson::{edition_file_name, lesson_summaries};
 
 /// Fetches a file as text. Returns `None` if the request fails.
 pub async fn fetch_text(path: &str) -> Option<String> {

@@ -3,8 +3,8 @@
 
 use yew::prelude::*;
 
+use lesson::lesson_for_rule;
 use raft::Rules as Known;
-use session::lesson::lesson_for_rule;
 use ui_base::i18n::{Strings, rules::rule_source};
 use ui_host::host::Host;
 

@@ -5,10 +5,8 @@ use yew::prelude::*;
 
 use super::{ClusterRenderer, messages::is_write};
 use crate::stage::overlay::{Overlay, StageAction};
-use session::{
-    lesson::Target,
-    view::{EntryAction, LogEntry, Member, Power},
-};
+use lesson::Target;
+use session::view::{EntryAction, LogEntry, Member, Power};
 use sim::Delay;
 use ui_base::{
     command::UiCommand,

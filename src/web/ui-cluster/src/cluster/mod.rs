@@ -16,10 +16,10 @@ use crate::{
     stage::overlay::{MenuContext, Overlay, StageAction},
 };
 use layout::Layout;
+use lesson::Text;
 use messages::{AnimatedMessage, animate_messages};
 use session::{
     FIRST_SHELL, PaneData,
-    lesson::Text,
     view::{ClientActor, Cluster, EntryAction, LogEntry, LogTail, Power},
 };
 use ui_base::{

@@ -5,10 +5,8 @@
 
 use yew::prelude::*;
 
-use session::{
-    lesson::Target,
-    view::{AcknowledgedWrite, ReplicaValue, ServerRole, System, SystemMachine},
-};
+use lesson::Target;
+use session::view::{AcknowledgedWrite, ReplicaValue, ServerRole, System, SystemMachine};
 use ui_base::drawing::spotlight::{Spotlight, use_spotlight};
 use ui_base::{
     drawing::{

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use super::rows::{Rows, RowsAction, Work};
 use crate::sheet::build_measure_request;
-use session::lesson::{current_edition, is_in_course};
+use lesson::{current_edition, is_in_course};
 use ui_base::platform::{
     assets,
     work::{Worker, WorkerMessage, WorkerRequest},

@@ -45,7 +45,7 @@ fn sheet_cells(line: &SheetLine<'_>, strings: &Strings) -> Cells {
 
 fn homework_cells(line: &HomeworkLine<'_>, all_strings: &Strings) -> Cells {
     let (strings, lesson) = (&all_strings.teaching, &line.graded.lesson);
-    let (correct, questions) = line.homework.score(lesson);
+    let (correct, questions) = line.homework.score_for_model(lesson);
     let counts = [
         (strings.steps_done, line.graded.steps_done),
         (strings.steps, lesson.steps.len()),

@@ -9,9 +9,9 @@ use serde_json::Value;
 use yew::prelude::*;
 
 use super::import::{Input, Message, message};
+use lesson::Lesson;
 use session::{
     homework::{Homework, is_homework},
-    lesson::Lesson,
     sheet::{Outcome, Submission, SubmissionErrorKind},
 };
 use ui_base::{
@@ -276,7 +276,7 @@ impl Rows {
                     .bytes(grade.lesson_text.as_bytes())
                     .finish();
                 let steps_done = grade.steps_done.iter().filter(|done| **done).count();
-                let lesson = homework.parse_lesson(&grade.lesson_text).map(Rc::new);
+                let lesson = homework.lesson_model(&grade.lesson_text).map(Rc::new);
                 lesson.map_or_else(failed, |lesson| {
                     Check::Graded(GradedLesson {
                         lesson,

@@ -8,10 +8,8 @@ use super::{
     rows::{Row, Rows, RowsAction},
 };
 use crate::sheet::{format_measurement, sheet_title, summarize_outcome};
-use session::{
-    lesson::Question,
-    sheet::{Outcome, Sheet, median},
-};
+use lesson::Question;
+use session::sheet::{Outcome, Sheet, median};
 use ui_base::{
     drawing::{
         icon::{Glyph, icon},
@@ -126,7 +124,7 @@ impl Tables<'_> {
 
     fn homework_cells(&self, line: &HomeworkLine<'_>) -> Vec<Html> {
         let (strings, lesson) = (&self.strings.teaching, &line.graded.lesson);
-        let (correct, questions) = line.homework.score(lesson);
+        let (correct, questions) = line.homework.score_for_model(lesson);
         let mut cells: Vec<Html> = vec![
             line.row.student().into(),
             format!("{}/{}", line.graded.steps_done, lesson.steps.len()).into(),

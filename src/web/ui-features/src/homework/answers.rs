@@ -5,7 +5,8 @@
 //! an answer or is locked. Both numbers start at 0. Discarded answers leave the record `discarded`.
 
 use crate::homework::version::LessonVersion;
-use session::lesson::{FIRST_EDITION, LessonSource};
+use lesson::FIRST_EDITION;
+use session::play::LessonSource;
 use ui_base::platform::stored;
 use units::StateHash;
 

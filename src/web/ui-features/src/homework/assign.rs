@@ -7,7 +7,8 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use crate::{share, share_url};
-use session::lesson::{LessonSource, is_in_course};
+use lesson::is_in_course;
+use session::play::LessonSource;
 use ui_base::{
     drawing::icon::{Glyph, icon},
     i18n::Strings,

@@ -1,10 +1,8 @@
 //! Identifies the exact text of a lesson.
 
 use crate::homework::Answers;
-use session::{
-    Session,
-    lesson::{FIRST_EDITION, LessonSource, current_edition},
-};
+use lesson::{FIRST_EDITION, current_edition};
+use session::{Session, play::LessonSource};
 
 /// A custom lesson, or one edition of a built-in lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -18,19 +18,20 @@ use super::{
 };
 use crate::{homework::HAND_IN_DIALOG_ID, persistence::database_copy, tab};
 use ::article::ArticleChecker;
+use lesson::{Lesson, LessonSummary, Pace, parse};
 use session::{
     Seek,
-    lesson::{Lesson, LessonSource, LessonSummary, Pace, parse},
+    play::{self, LessonSource, Player},
 };
 use ui_base::{
     command::{InspectorTab, LayoutCommand, PanelId},
-    platform::{browser, file_upload},
+    platform::{browser, file_upload, go},
     prefs,
 };
 use ui_host::{
     PanelProps,
     follow::TraceTarget,
-    host::{PlaybackClock, Session, links},
+    host::{OpenStatus, PlaybackClock, Session, links},
     snapshot_viewer,
 };
 use ui_terminal::program;
@@ -177,12 +178,9 @@ impl LessonController {
                 self.restart_at_step(step);
             }
             LessonAction::SelectStep(step) => {
-                let mut state = self.state.borrow_mut();
-                (
-                    state.selected_step,
-                    state.hints_requested,
-                    state.pending_focus,
-                ) = (Some(step), 0, Some(HEADING_SELECTOR));
+                if let Some((lesson, _)) = self.current_lesson_and_step() {
+                    self.show_step(&lesson, step);
+                }
             }
             LessonAction::RunCommand(line) => self.run_step_command(line),
             LessonAction::Search(text) => self.search_catalog(text),
@@ -294,21 +292,18 @@ impl LessonController {
         is_target: impl Fn(&Session) -> bool,
         new: impl FnOnce() -> Option<Session>,
     ) {
-        // Reset before switching, so that the new session doesn't inherit the old one's selected
-        // step.
         self.reset_session_ui_state();
         let host = &self.pane.host;
         if !host.read(&is_target) && host.switch_session(is_target, new) {
-            self.state.borrow_mut().session_id = host.session_id();
             self.pane.follow.select.emit(TraceTarget::Nothing);
         }
     }
 
-    /// Resets the UI state that belongs to the current session, such as the selected step, hints
-    /// and challenge result.
+    /// Resets the UI state that belongs to the current session, such as hints and the
+    /// challenge result.
     pub(super) fn reset_session_ui_state(&self) {
         let mut state = self.state.borrow_mut();
-        (state.selected_step, state.hints_requested, state.view) = (None, 0, PanelView::Session);
+        (state.hints_requested, state.view) = (0, PanelView::Session);
         (state.pending_focus, state.error) = (Some(HEADING_SELECTOR), None);
         (state.search_query, state.search_results) = Default::default();
         (state.challenge_result, state.link_copied, state.gave_up) = (None, None, false);
@@ -325,71 +320,40 @@ impl LessonController {
 
     /// Runs one of the current step's commands in its shell, and selects that shell.
     fn run_step_command(&self, command_index: usize) {
-        let Some((lesson, step_index)) = self.current_lesson_and_step() else {
+        let Some((lesson, step)) = self.current_lesson_and_step() else {
             return;
         };
-        let step = &lesson.steps[step_index];
-        if let Some(line) = step.lines.get(command_index) {
-            let host = &self.pane.host;
-            let is_first_command = self
-                .state
-                .borrow()
-                .progress
-                .latest()
-                .command_runs
-                .iter()
-                .all(Option::is_none);
-            let is_step_done =
-                |after: &usize| host.read(|session| session.progress(&lesson))[*after];
-            if let Some(after) = step
-                .after
-                .filter(|after| is_first_command && is_step_done(after))
-            {
-                self.fork_at_step_start(&lesson.steps[after]);
-            }
-            if !self.leave_the_past(step_index) {
-                return;
-            }
-            let shell = host.run_lesson_line(line);
-            let mut state = self.state.borrow_mut();
-            state.pending_shell = shell.map(|shell| (shell, line.shell.is_some()));
-            // After the last command, the clock runs until the step is done. Reread the progress,
-            // because the cached value may predate the previous command.
-            let at = Some(step_index);
-            let progress = state.progress.refresh(host, Some(&lesson), at);
-            drop(state);
-            let mut lines = progress.command_runs.iter().enumerate();
-            let is_last_command = lines.all(|(index, ran)| index == command_index || ran.is_some());
-            host.run_lesson_clock_until(if is_last_command {
-                step.expects.clone()
-            } else {
-                Vec::new()
+        let Some(line) = lesson.steps[step].lines.get(command_index) else {
+            return;
+        };
+        let host = &self.pane.host;
+        if go::needs_loading_for(&line.text) {
+            let controller = self.clone();
+            return spawn_local(async move {
+                go::load_runner().await;
+                if go::needs_loading() {
+                    return controller
+                        .pane
+                        .host
+                        .set_open_status(OpenStatus::DownloadFailed);
+                }
+                controller.dispatch(LessonAction::RunCommand(command_index));
             });
-            host.set_clock(|clock| clock.set_lesson_pace(step.pace));
+        }
+        match host.run_lesson_command(command_index, line) {
+            Some(shell) => {
+                self.state.borrow_mut().pending_shell = Some((shell, line.shell.is_some()))
+            }
+            // The session has no branch left.
+            None if host.read(Session::is_in_past) => self.restart_at_step(step),
+            None => self.state.borrow_mut().autoplay = None,
         }
     }
 
     fn run_clock_until_step_done(&self) {
-        let Some((lesson, step_index)) = self.current_lesson_and_step() else {
-            return;
-        };
-        let (host, step) = (&self.pane.host, &lesson.steps[step_index]);
-        let has_more_lines = self
-            .state
-            .borrow()
-            .progress
-            .latest()
-            .next_command()
-            .is_some();
-        if !self.leave_the_past(step_index) {
-            return;
+        if self.pane.host.with_player(Player::resume).is_none() {
+            self.dispatch(LessonAction::RestartStep);
         }
-        host.run_lesson_clock_until(if has_more_lines {
-            Vec::new()
-        } else {
-            step.expects.clone()
-        });
-        host.set_clock(|clock| clock.set_lesson_pace(step.pace));
     }
 
     /// While a step's commands are being run automatically, starts the next one once the previous

@@ -3,7 +3,8 @@
 use std::rc::Rc;
 
 use super::LessonVersion;
-use session::lesson::{Lesson, LessonSource, base_lesson_name, parse};
+use lesson::{Lesson, base_lesson_name, parse};
+use session::play::LessonSource;
 use ui_base::{
     name_map::NameMap,
     platform::{assets, go},

@@ -11,7 +11,7 @@ use super::{
     search,
 };
 use crate::sheet;
-use session::lesson::{Door, LessonSummary, Reference, Track};
+use lesson::{Door, LessonSummary, Reference, Track};
 use ui_base::{
     drawing::{
         icon::{Glyph, icon},
@@ -32,7 +32,7 @@ pub(super) fn render_catalog(props: &Props) -> Html {
             <div class="catalog-top">
                 <div>
                     <@{ if props.is_in_learn { "h1" } else { "h2" } } tabindex="-1">{ strings.heading }</@>
-                    <p>{ (strings.about)(props.heads.len()) }</p>
+                    <p>{ (strings.about)(props.heads.iter().filter(|summary| summary.is_listed()).count()) }</p>
                     { search::render_search_box(props) }
                 </div>
                 if props.found.is_none() {
@@ -66,7 +66,8 @@ fn render_continue_card(props: &Props) -> Option<Html> {
         .iter()
         .cycle()
         .skip(last.unwrap_or(0))
-        .take(props.heads.len());
+        .take(props.heads.len())
+        .filter(|summary| summary.is_listed());
     let is_unfinished =
         |summary: &&LessonSummary| props.done.completed_steps(summary) < summary.steps;
     let summary = from_last
@@ -160,7 +161,12 @@ fn render_section_heading(props: &Props, title: &'static str, door: Option<Door>
 
 fn render_track(props: &Props, track: Track) -> Html {
     let strings = &props.words.catalog;
-    let heads = || props.heads.iter().filter(|summary| summary.track == track);
+    let heads = || {
+        props
+            .heads
+            .iter()
+            .filter(|summary| summary.track == track && summary.is_listed())
+    };
     let done = heads()
         .filter(|summary| props.done.completed_steps(summary) == summary.steps)
         .count();

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::{actions::LessonAction, panel::Props};
-use session::lesson::{LEASE, LessonLine};
+use lesson::{LEASE, LessonLine};
 use ui_base::drawing::{
     icon::{Glyph, icon},
     prose,

@@ -9,7 +9,7 @@ use super::{
     panel::{ClockState, PanelView, Props},
 };
 use crate::lesson::MAIN_BUTTON_ID;
-use session::lesson::{Lesson, LessonLine, Step};
+use lesson::{Lesson, LessonLine, Step};
 use ui_base::{
     command::UiCommand,
     drawing::{

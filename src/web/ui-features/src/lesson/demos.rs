@@ -8,7 +8,8 @@ use super::{
     panel::{PanelView, Props},
 };
 use crate::{class, presentation};
-use session::lesson::{CLASSROOM_DEMOS, ClassroomDemo, base_lesson_name};
+use lesson::base_lesson_name;
+use session::play::{CLASSROOM_DEMOS, ClassroomDemo};
 use ui_base::drawing::icon::{Glyph, icon};
 
 /// Renders a button for each demo. `test_id_prefix` tells the two lists apart.

@@ -6,7 +6,7 @@ use super::{
     actions::LessonAction,
     panel::{PanelView, Props},
 };
-use session::errors::{KnownError, Mend};
+use lesson::errors::{KnownError, Mend};
 use ui_base::{
     drawing::{
         icon::{Glyph, icon},

@@ -10,9 +10,8 @@ use super::{
     actions::{LessonAction, LessonController, reveal_lesson_panel},
     panel::{PanelView, Props},
 };
-use session::lesson::{
-    FIGURES, Figure, Lesson, LessonSource, Step, base_lesson_name, is_in_course,
-};
+use lesson::{FIGURES, Figure, Lesson, Step, base_lesson_name, is_in_course};
+use session::play::LessonSource;
 use ui_base::{
     command::LayoutCommand,
     drawing::{

@@ -1,14 +1,12 @@
 //! Opens a lesson as homework, and keeps the student's answers in step with the lesson.
 
-use super::{
-    LessonVersion, actions::LessonController, cache::fetch_lesson_resources,
-    progress::LessonProgress,
-};
+use super::{LessonVersion, actions::LessonController, cache::fetch_lesson_resources};
 use crate::{
     homework::{self, Answers},
     presentation,
 };
-use session::lesson::{Lesson, LessonSource, parse};
+use lesson::{Lesson, parse};
+use session::play::{self, LessonSource, Progress};
 use ui_host::host::Session;
 
 /// Returns the student's answers if the lesson is homework. A presented lesson never is.
@@ -17,11 +15,7 @@ pub(super) fn load_answers(version: &LessonVersion) -> Option<Answers> {
 }
 
 /// Locks the answer of every step whose result the student can have seen.
-pub(super) fn lock_revealed_answers(
-    answers: &mut Answers,
-    lesson: &Lesson,
-    progress: &LessonProgress,
-) {
+pub(super) fn lock_revealed_answers(answers: &mut Answers, lesson: &Lesson, progress: &Progress) {
     for (step, question) in lesson.questions() {
         let is_revealed = progress.steps_done.get(step) == Some(&true)
             || (step == progress.current_step && progress.has_run_any_command())
@@ -51,14 +45,16 @@ impl LessonController {
         let version = LessonVersion::begun_as_homework(&source)
             .unwrap_or_else(|| LessonVersion::current(source));
         let new_session = match &version.source {
-            LessonSource::Course(_) => self.load_lesson(&version).await.ok_or(load_failed)?.open(),
+            LessonSource::Course(_) => {
+                play::open(&*self.load_lesson(&version).await.ok_or(load_failed)?)
+            }
             LessonSource::Own(text) => {
                 let mut lesson = parse("lesson", text).map_err(|_| broken_link)?;
                 fetch_lesson_resources(&mut lesson)
                     .await
                     .then_some(())
                     .ok_or(load_failed)?;
-                lesson.open_custom(text)
+                play::open_custom(&lesson, text)
             }
         };
         let new_session = new_session.map_err(|_| broken_link)?;

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::share_url;
-use session::lesson::base_lesson_name;
+use lesson::base_lesson_name;
 use ui_base::{
     drawing::icon::{Glyph, icon},
     i18n::Strings,

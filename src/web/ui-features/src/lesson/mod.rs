@@ -1,15 +1,14 @@
 //! Lessons, challenges and the catalog. `LessonPanel` holds their state in both views: in the Learn
 //! view it shows one step with its diagrams, and in the Workbench a list of steps.
 //!
-//! Whether a step is done is derived from the session. This module stores only UI state, such as
-//! the selected step, the user's answers and the number of hints requested.
+//! `session::play::Player` decides which step is shown and whether it is done. This module stores only
+//! UI state, such as the user's answers and the number of hints requested.
 
 mod actions;
 mod cache;
 mod catalog;
 mod challenge;
 mod chip;
-mod clicker;
 mod commands;
 mod demos;
 mod editor;
@@ -42,13 +41,11 @@ use ::article::ArticleChecker;
 use actions::{AutoplayPhase, LessonAction, LessonController};
 use cache::LessonCache;
 use editor::EditorState;
+use lesson::{Door, Lesson, LessonSummary, Picture, Track, lesson_summaries};
 use panel::{ClockState, Panel, PanelView};
 use progress::ProgressTracker;
 use saved_progress::SavedProgress;
-use session::{
-    lesson::{Door, Lesson, LessonSource, LessonSummary, Picture, Track, lesson_summaries},
-    task::TaskResult,
-};
+use session::{play::LessonSource, task::TaskResult};
 use ui_base::{
     command::{InspectorTab, Layout, LayoutCommand, UiCommand},
     drawing::memo::AlwaysEqual,
@@ -84,13 +81,9 @@ struct LessonState {
     view: PanelView,
     /// The number of screens that are being fetched.
     openings: usize,
-    /// The ID of the session that `selected_step` refers to.
-    session_id: u32,
     /// The lessons on the figures of the Raft paper. Empty until they have been fetched.
     figures: Rc<Vec<Rc<Lesson>>>,
     shows_go: bool,
-    /// The index of the step that the user selected, if any.
-    selected_step: Option<usize>,
     /// The answer that the user chose for each question, keyed by [`question_key`].
     guesses: NameMap<Option<usize>>,
     /// The number of hints requested in the current step.
@@ -170,7 +163,7 @@ pub fn LessonPanel(Props { pane, learn }: &Props) -> Html {
         .and_then(|version| state.borrow_mut().lesson_cache.get(version));
     let missing = version.clone().filter(|_| lesson.is_none());
     // The Learn view plays a lesson with stages in its Tour tab.
-    let lesson = lesson.filter(|lesson| learn.is_none() || lesson.stages().next().is_none());
+    let lesson = lesson.filter(|lesson| learn.is_none() || !lesson.has_stages());
     // The restored lesson must not take input while the URL is about to replace it.
     let is_lesson_requested = pane.host.screen_request().is_some_and(|request| {
         matches!(request.screen, Screen::Lesson { .. } | Screen::Homework(_))
@@ -185,24 +178,19 @@ pub fn LessonPanel(Props { pane, learn }: &Props) -> Html {
             }
         });
     }
+    if let Some(lesson) = &lesson {
+        pane.host.ensure_step_player(lesson);
+    }
     let mut state = state.borrow_mut();
     let is_presenting = presentation::is_on();
-    let has_switched =
-        std::mem::replace(&mut state.session_id, pane.host.session_id()) != state.session_id;
-    if has_switched || state.selected_step.is_none() {
-        state.selected_step = clicker::saved_step(&pane.host);
-    }
-    let selected_step = state.selected_step;
-    let progress = state
-        .progress
-        .refresh(&pane.host, lesson.as_deref(), selected_step);
+    let progress = state.progress.refresh(
+        &pane.host,
+        lesson.as_ref().map_or(0, |lesson| lesson.steps.len()),
+    );
     let mut answers = version.as_ref().and_then(homework::load_answers);
     let source = version.map(|version| version.source);
-    if let Some(lesson) = &lesson {
-        clicker::save_step(&pane.host, progress.current_step);
-        if let Some(answers) = &mut answers {
-            homework::lock_revealed_answers(answers, lesson, &progress);
-        }
+    if let (Some(lesson), Some(answers)) = (&lesson, &mut answers) {
+        homework::lock_revealed_answers(answers, lesson, &progress);
     }
     let step = lesson
         .as_ref()
@@ -269,6 +257,7 @@ pub fn LessonPanel(Props { pane, learn }: &Props) -> Html {
         host: StableHost(pane.host.clone()),
         comes: is_loading,
         seen: progress,
+        last_completed_step: state.progress.last_completed_step,
         guess,
         hints: state.hints_requested,
         shows: state.autoplay.is_some(),
@@ -384,7 +373,7 @@ fn update_focus_after_render(controller: &LessonController) {
         let finished_step = if is_in_learn {
             progress.is_finished().then_some(progress.current_step)
         } else {
-            progress.last_completed_step
+            state.progress.last_completed_step
         };
         let has_just_finished = finished_step.is_some() && state.revealed_step != finished_step;
         state.revealed_step = finished_step;

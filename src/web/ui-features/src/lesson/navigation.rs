@@ -7,9 +7,10 @@ use super::{
     actions::{AutoplayPhase, LessonController, reveal_lesson_panel},
     homework,
 };
+use lesson::{DISABLED_RULE_SUFFIX, Lesson, Step, current_edition};
 use session::{
     Seek, Session,
-    lesson::{DISABLED_RULE_SUFFIX, Lesson, LessonSource, Step, current_edition},
+    play::{self, LessonSource, Player},
 };
 use ui_base::command::LayoutCommand;
 
@@ -33,8 +34,8 @@ impl LessonController {
                     session.lesson().as_ref() == Some(&version.source)
                         && (!needs_same_edition || session.lesson_edition() == version.edition)
                         && step.is_none_or(|step| {
-                            lesson.is_at_step(session, step)
-                                && session.step_command_positions(&lesson, step).is_empty()
+                            play::is_at_step(&lesson, session, step)
+                                && play::step_command_positions(&session, &lesson, step).is_empty()
                         })
                 };
                 let saved = controller
@@ -48,9 +49,11 @@ impl LessonController {
                             .completed_steps(&head)
                             % head.steps
                     });
-                let open = || lesson.open_at_step(step.or(saved).unwrap_or(0)).ok();
+                let open = || play::open_at_step(&lesson, step.or(saved).unwrap_or(0)).ok();
                 controller.switch_session(is_at_step, open);
-                controller.state.borrow_mut().selected_step = step;
+                if let Some(step) = step {
+                    controller.show_step(&lesson, step);
+                }
             }
         });
     }
@@ -94,7 +97,7 @@ impl LessonController {
             return false;
         };
         self.pane.host.read(|session| {
-            let done = session.progress(&lesson);
+            let done = play::progress(&session, &lesson);
             !session.is_in_past()
                 && lesson
                     .prerequisite_steps(step)
@@ -113,7 +116,7 @@ impl LessonController {
         // If the user paused during a command, let that command finish first.
         let host = &self.pane.host;
         if host.read(Session::is_any_shell_busy) && !host.clock().is_running() {
-            host.run_lesson_clock_until(Vec::new());
+            host.with_player(Player::resume);
         }
         self.state.borrow_mut().autoplay = Some((current_step, AutoplayPhase::Ready));
     }
@@ -122,24 +125,72 @@ impl LessonController {
     /// going back, the user's later actions are kept on a separate branch. When going forward, the
     /// skipped steps are played in a new session.
     pub(super) fn go_to_step(&self, index: usize) {
-        let Some((lesson, current_step)) = self.current_lesson_and_step() else {
+        let Some((lesson, _)) = self.current_lesson_and_step() else {
             return;
         };
-        let (host, step) = (&self.pane.host, &lesson.steps[index]);
-        if index <= current_step && step.after.is_none() {
-            self.fork_at_step_start(step);
+        match self
+            .pane
+            .host
+            .with_player(|player, session| player.go_to_step(session, index))
+        {
+            Some(true) => self.show_step(&lesson, index),
+            _ => self.open_new_session_at_step(&lesson, index),
         }
-        let is_at_step = host.read(|session| lesson.is_at_step(session, index));
-        if !is_at_step || step.after.is_some() {
-            return self.open_new_session_at_step(&lesson, index);
+    }
+
+    /// Shows a step's text, and leaves the session as it is.
+    pub(super) fn show_step(&self, lesson: &Lesson, step: usize) {
+        {
+            let mut state = self.state.borrow_mut();
+            (state.hints_requested, state.pending_focus) = (0, Some(HEADING_SELECTOR));
         }
-        let mut state = self.state.borrow_mut();
-        (
-            state.selected_step,
-            state.hints_requested,
-            state.pending_focus,
-        ) = (Some(index), 0, Some(HEADING_SELECTOR));
-        state.progress.reopen_step(index);
+        self.pane.host.ensure_step_player(lesson);
+        self.pane.host.with_player(|player, _| {
+            player.show_step(step);
+            Ok(())
+        });
+    }
+
+    /// Undoes the last press of the main button, in presentation mode.
+    pub(super) fn step_back(&self) {
+        let Some((lesson, step)) = self.current_lesson_and_step() else {
+            return;
+        };
+        self.state.borrow_mut().autoplay = None;
+        let commands = self
+            .pane
+            .host
+            .read(|session| play::step_command_positions(session, &lesson, step));
+        // A step with `after` has undone the step before it.
+        if commands.is_empty() && lesson.steps[step].after.is_some() {
+            self.open_at_end_of_step(&lesson, step - 1);
+            self.show_step(&lesson, step - 1);
+        } else {
+            self.pane.host.with_player(Player::back);
+        }
+    }
+
+    /// Switches to a session in which `step` has just been completed.
+    fn open_at_end_of_step(&self, lesson: &Lesson, step: usize) {
+        let version = self.pane.host.read(LessonVersion::of);
+        let is_at_end = |session: &Session| {
+            let has_run_all = play::step_command_positions(&session, lesson, step).len()
+                == lesson.steps[step].lines.len();
+            LessonVersion::of(session) == version
+                && has_run_all
+                && play::progress(&session, lesson).get(step..step + 2) == Some(&[true, false])
+        };
+        let play = || {
+            let mut session = match version.as_ref().map(|version| &version.source) {
+                Some(LessonSource::Own(text)) => {
+                    play::open_custom_at_step(&lesson, text, step).ok()?
+                }
+                _ => play::open_at_step(&lesson, step).ok()?,
+            };
+            play::play_step_with_programs(&lesson, &lesson.steps[step], &mut session).ok()?;
+            Some(session)
+        };
+        self.switch_session(is_at_end, play);
     }
 
     /// Opens the current lesson in a new session at the start of `step`, playing the steps that
@@ -168,11 +219,11 @@ impl LessonController {
             _ => None,
         };
         let open = || match custom_text {
-            Some(text) => lesson.open_custom_at_step(&text, step),
-            None => lesson.open_at_step(step),
+            Some(text) => play::open_custom_at_step(&lesson, &text, step),
+            None => play::open_at_step(&lesson, step),
         };
         self.switch_session(|_| false, || open().ok());
-        self.state.borrow_mut().selected_step = Some(step);
+        self.show_step(lesson, step);
     }
 
     /// Opens the variant of a lesson that has its Raft rule disabled, played to the end to show the
@@ -185,25 +236,11 @@ impl LessonController {
 
     /// Rewinds to the start of the current step, so that the user can do it again on a new branch.
     pub(super) fn retry_current_step(&self) {
-        let Some((lesson, current_step)) = self.current_lesson_and_step() else {
-            return;
-        };
-        self.fork_at_step_start(&lesson.steps[current_step]);
-        let mut state = self.state.borrow_mut();
-        (
-            state.selected_step,
-            state.hints_requested,
-            state.pending_focus,
-        ) = (Some(current_step), 0, Some(HEADING_SELECTOR));
-    }
-
-    /// Rewinds to just before the step's first command and starts a new branch there. Does nothing
-    /// if the step hasn't started.
-    pub(super) fn fork_at_step_start(&self, step: &Step) {
-        let host = &self.pane.host;
-        if let Some(began) = host.read(|session| session.step_start_position(step)) {
-            host.seek(Seek::At(began));
-            host.fork();
+        if let Some((lesson, step)) = self.current_lesson_and_step() {
+            self.pane
+                .host
+                .with_player(|player, session| player.rewind_to_step(session, step));
+            self.show_step(&lesson, step);
         }
     }
 }

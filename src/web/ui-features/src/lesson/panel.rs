@@ -12,7 +12,6 @@ use super::{
     editor::{Editor, EditorView},
     error, figure, files,
     player::render_step_player,
-    progress::LessonProgress,
     question::answer_feedback,
     saved_progress::SavedProgress,
     search::SearchResult,
@@ -24,9 +23,9 @@ use crate::{
     presentation,
     sheet::Worksheet,
 };
+use lesson::{Door, Lesson, LessonSummary, base_lesson_name, current_edition, errors::KnownError};
 use session::{
-    errors::KnownError,
-    lesson::{Door, Lesson, LessonSource, LessonSummary, base_lesson_name, current_edition},
+    play::{LessonSource, Progress},
     sheet::Sheet,
     task::{Task, TaskResult},
 };
@@ -119,7 +118,9 @@ pub(super) struct Props {
     /// Whether the session's lesson is still being fetched.
     pub comes: bool,
     /// The user's progress through the open lesson.
-    pub seen: Rc<LessonProgress>,
+    pub seen: Rc<Progress>,
+    /// The step most recently completed since this session became the current one.
+    pub last_completed_step: Option<usize>,
     /// The index of the answer that the user chose for the current step's question.
     pub guess: Option<usize>,
     /// The number of hints requested in the current step.
@@ -178,7 +179,8 @@ impl Props {
         self.heads
             .iter()
             .skip_while(|head| head.name != name)
-            .nth(1)
+            .skip(1)
+            .find(|head| head.is_listed())
     }
 
     /// Whether the lesson is homework, and the student must answer before running the step.
@@ -216,6 +218,15 @@ impl Props {
     pub(super) fn render_edition_notice(&self) -> Option<Html> {
         let lesson = self.lesson.as_ref().filter(|_| self.homework.is_none())?;
         let strings = &self.words.teaching;
+        if let Some(name) = lesson::merged_into(&lesson.name).filter(|_| !self.is_presenting) {
+            return Some(html! {
+                <div class="homework-bar edition-notice" data-testid="merged-notice">
+                    { strings.lesson_merged }
+                    <button type="button" class="button" data-kind="small"
+                        onclick={self.on_click(LessonAction::OpenLesson(name.to_owned()))}>{ strings.open_merged_lesson }</button>
+                </div>
+            });
+        }
         (lesson.edition() < current_edition(&lesson.name)).then(|| html! {
             <div class="homework-bar edition-notice" data-testid="edition-notice">
                 { strings.lesson_revised }
@@ -331,7 +342,6 @@ fn progress_announcement(props: &Props) -> String {
     let steps = props.lesson.as_ref().map(|lesson| &lesson.steps);
     // A user who has moved on to a later step doesn't need the announcement.
     let Some(step_index) = props
-        .seen
         .last_completed_step
         .filter(|step_index| *step_index >= props.seen.current_step)
     else {

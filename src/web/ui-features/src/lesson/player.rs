@@ -11,7 +11,8 @@ use super::{
     question::render_question,
     step,
 };
-use session::lesson::{Lesson, LessonSource, Text};
+use lesson::{Lesson, Text};
+use session::play::LessonSource;
 use ui_base::{
     drawing::{
         icon::{Glyph, icon},
@@ -65,7 +66,7 @@ pub(super) fn render_step_player(props: &Props, lesson: &Lesson) -> Html {
 /// each step.
 fn render_progress_bar(props: &Props, lesson: &Lesson) -> Html {
     let (strings, current_step) = (&props.words.lesson, props.seen.current_step);
-    let segment = |(index, step): (usize, &session::lesson::Step)| {
+    let segment = |(index, step): (usize, &lesson::Step)| {
         let name = (props.words.player.step)(index + 1, &strip_markup((strings.text)(&step.title)));
         html! {
             <li data-testid={format!("step-{}", index + 1)} data-state={props.seen.step_state_name(index)}

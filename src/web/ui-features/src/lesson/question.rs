@@ -4,7 +4,7 @@
 use yew::prelude::*;
 
 use super::{actions::LessonAction, panel::Props};
-use session::lesson::{Choice, Question};
+use lesson::{Choice, Question};
 use ui_base::{
     drawing::{
         icon::{Glyph, icon},

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use session::lesson::LessonSummary;
+use lesson::LessonSummary;
 use ui_base::{name_map::NameMap, platform::browser};
 
 /// The browser storage key for the number of completed steps of each lesson.
@@ -111,7 +111,7 @@ mod tests {
 
     #[test]
     fn saved_progress_resumes_at_the_same_step_after_steps_are_reordered() {
-        let mut head = session::lesson::lesson_summaries().remove(0);
+        let mut head = lesson::lesson_summaries().remove(0);
         (head.name, head.steps, head.moved) = ("a".to_owned(), 5, vec![1, 3, 4, 5]);
         let saved = |steps| {
             SavedProgress::parse(&format!("{FILE_HEADER} a={steps}"))

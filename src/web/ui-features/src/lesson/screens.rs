@@ -12,11 +12,8 @@ use crate::{
     presentation,
     tab::{self, Tab},
 };
-use session::{
-    lesson::{LessonSource, is_in_course},
-    sheet::Sheet,
-    task::Task,
-};
+use lesson::is_in_course;
+use session::{play::LessonSource, sheet::Sheet, task::Task};
 use ui_base::{
     drawing::prose::strip_markup,
     platform::{

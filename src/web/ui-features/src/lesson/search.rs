@@ -13,10 +13,7 @@ use super::{
     catalog,
     panel::{PanelView, Props},
 };
-use session::{
-    errors::KnownError,
-    lesson::{Answer, Hit, parse_answers, search},
-};
+use lesson::{Answer, Hit, errors::KnownError, parse_answers, search};
 use ui_base::{
     command::LayoutCommand,
     drawing::{

@@ -10,7 +10,7 @@ use super::{
     panel::Props,
     question::{answer_feedback, render_question},
 };
-use session::lesson::{Lesson, Step, Text};
+use lesson::{Lesson, Step, Text};
 use ui_base::drawing::{
     icon::{Glyph, icon},
     prose,

@@ -46,7 +46,8 @@ fn status_message(
             has_other_saved: false,
             ..
         } if browser::is_in_iframe()
-            || (is_in_learn() && (host.read(Session::is_guided) || host.guide().is_some())) =>
+            || (is_in_learn()
+                && (host.read(Session::is_guided) || host.staged_player().is_some())) =>
         {
             return None;
         }

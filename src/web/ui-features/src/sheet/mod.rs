@@ -17,6 +17,7 @@ pub(crate) use worksheet::Worksheet;
 use yew::prelude::*;
 
 use crate::{share, share_url};
+use session::lesson::Released;
 use session::{sheet::Sheet, task::TaskKind};
 use ui_base::{
     drawing::icon::{Glyph, icon},
@@ -27,7 +28,7 @@ use ui_base::{
 /// Returns the localized title of a lab sheet.
 pub(crate) fn sheet_title(strings: &Strings, sheet: Sheet) -> String {
     match sheet {
-        Sheet::Task(kind, _) => (strings.lesson.text)(&kind.title()).to_owned(),
+        Sheet::Task(kind, _) => (strings.lesson.text)(&kind.title().to_model()).to_owned(),
         _ => strings.sheet.text_for(sheet).title.to_owned(),
     }
 }

@@ -3,7 +3,8 @@
 //! This module holds plain values and must not depend on the browser. Virtual time is advanced
 //! explicitly and is never read from the wall clock.
 
-use session::lesson::{Expect, POLL_INTERVAL, Pace};
+use lesson::{Expect, Pace};
+use session::play::POLL_INTERVAL;
 use units::{Index, LeaseId, Micros};
 
 /// The ratio of virtual time to wall-clock time, in thousandths: 1,000 is real time.
@@ -123,10 +124,9 @@ impl GoalRun {
 }
 
 /// A period during which a lesson's clock runs. The clock pauses again once no command is running
-/// and all expectations are met.
+/// and the player has reached its goal.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LessonRun {
-    pub expectations: Vec<Expect>,
     /// The virtual time at which the lesson's command was submitted.
     pub started_at: Micros,
     /// The virtual time at which the clock pauses even if expectations are still unmet.
@@ -137,7 +137,7 @@ pub struct LessonRun {
 impl LessonRun {
     /// Returns the virtual time left until the expectations are next checked.
     pub fn time_to_next_check(&self, now: Micros) -> Micros {
-        Micros(POLL_INTERVAL.0 - now.since(self.started_at).0 % POLL_INTERVAL.0)
+        session::play::time_to_next_poll(self.started_at, now)
     }
 }
 
@@ -175,8 +175,8 @@ pub struct PlaybackClock {
     /// Whether real etcd clients are connected through `etcdscope-serve`. They run in real time, so
     /// the speed is fixed at 1×.
     pub has_external_clients: bool,
-    /// The current speed while a guided tour drives the clock, or `None` otherwise.
-    pub guide_speed: Option<Speed>,
+    /// The current speed while a stage of a lesson drives the clock, or `None` otherwise.
+    pub stage_speed: Option<Speed>,
     /// Whether writes and elections are slowed down enough to follow each message, as in the Learn
     /// view.
     pub is_learn_view: bool,
@@ -198,7 +198,7 @@ impl Default for PlaybackClock {
             goal_run: None,
             is_suspended: false,
             has_external_clients: false,
-            guide_speed: None,
+            stage_speed: None,
             is_learn_view: false,
             is_voting: false,
         }
@@ -218,7 +218,7 @@ impl PlaybackClock {
     /// Returns whether the clock is set to run, even if it is temporarily suspended.
     pub fn is_running(&self) -> bool {
         self.playing
-            || self.guide_speed.is_some()
+            || self.stage_speed.is_some()
             || self.goal_run.is_some()
             || self.lesson_run.is_some()
     }
@@ -257,7 +257,13 @@ impl PlaybackClock {
     pub fn pause(&mut self) {
         (self.playing, self.auto_pauses) = (false, false);
         (self.goal_run, self.lesson_run, self.slowed_for) = (None, None, None);
-        (self.gave_up_after, self.guide_speed, self.is_voting) = (None, None, false);
+        (self.gave_up_after, self.stage_speed, self.is_voting) = (None, None, false);
+    }
+
+    /// Pauses the clock until the next command.
+    pub fn wait_for_reader(&mut self) {
+        self.pause();
+        self.auto_pauses = true;
     }
 
     /// Starts continuous playback, canceling every run and slowdown in progress.
@@ -322,7 +328,7 @@ impl PlaybackClock {
     pub fn effective_speed(&self) -> Speed {
         if self.has_external_clients {
             Speed::REAL_TIME
-        } else if let Some(speed) = self.guide_speed {
+        } else if let Some(speed) = self.stage_speed {
             speed
         } else if self.is_voting {
             self.speed.min(Speed::LEARN_ELECTION)

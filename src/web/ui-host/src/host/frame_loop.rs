@@ -103,10 +103,10 @@ impl Host {
 
     /// Advances virtual time in chunks by the equivalent of `wall` at the current speed. Stops
     /// early when the wall clock reaches `deadline`, in milliseconds.
-    fn advance_for_elapsed_wall_time(&self, wall: Micros, deadline: f64) {
+    pub fn advance_for_elapsed_wall_time(&self, wall: Micros, deadline: f64) {
         let clock = self.clock();
-        if clock.guide_speed.is_some() {
-            return self.advance_guided_tour(wall, deadline);
+        if clock.stage_speed.is_some() {
+            return self.advance_stage(wall, deadline);
         }
         let awaits_votes = clock.is_learn_view
             && !clock.is_fast_forwarding()
@@ -123,7 +123,7 @@ impl Host {
             let chunk = if is_unthrottled {
                 self.next_time_step()
             } else if awaits_votes {
-                FINE_CHUNK.min(remaining)
+                self.next_time_step().min(FINE_CHUNK).min(remaining)
             } else {
                 self.next_time_step().min(remaining)
             };

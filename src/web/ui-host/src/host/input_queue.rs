@@ -18,9 +18,10 @@ use yew::Callback;
 use super::{
     Action, DeferredAction, EditedFile, Goal, GoalRun, Host, PlaybackClock, Seek, Session, Speed,
 };
+use lesson::LessonLine;
 use session::{
     commands::{ClockCommand, parse_clock_command, parse_editor_command},
-    lesson::LessonLine,
+    play,
     view::{Line, LineKind, ShellKind, ShellState},
 };
 use ui_base::{name_map::NameMap, platform::go};
@@ -79,21 +80,6 @@ impl TerminalState {
 }
 
 impl Host {
-    /// Runs a lesson's command in its shell, opening the shell if needed. Returns the shell's name,
-    /// or `None` if no command was submitted.
-    pub fn run_lesson_line(&self, line: &LessonLine) -> Option<String> {
-        for action in self.read(|session| line.actions(session)) {
-            match action {
-                Action::Submit { shell, line } => {
-                    self.type_lines(&shell, [line]);
-                    return Some(shell);
-                }
-                other => self.apply(other),
-            }
-        }
-        None
-    }
-
     /// Queues lines in a shell, each to run after the previous one has finished. If the session is
     /// rewound, a new branch is forked first and the clock stays paused. Lines that are all clock
     /// commands, such as `sim pause`, cause no fork.
@@ -358,7 +344,7 @@ impl Host {
 
     /// Slows the clock down until the shell's command gets its response. Does nothing if auto
     /// slowdown is off, more commands are queued, or a timed challenge is in progress.
-    fn slow_down_for_command(&self, shell: &str) {
+    pub(super) fn slow_down_for_command(&self, shell: &str) {
         let now = self.now();
         let is_single_command = |session: &Session| {
             session.queued_command_count(shell) == 0 && session.task().is_none()

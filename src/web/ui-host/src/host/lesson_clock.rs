@@ -1,62 +1,131 @@
-//! The clock during a lesson: it runs while commands execute, and pauses while the user reads.
+//! The clock during a lesson: it runs while the player or a command needs it, and stops while the
+//! user reads. Messages take milliseconds and leases seconds, so a stage adapts its speed to what is
+//! in flight. A step can run thousands of requests, so it uses the ordinary clock's slowdowns.
 
-use super::{Host, LessonRun, Session};
-use session::lesson::{Expect, POLL_INTERVAL};
+use super::{Action, Host, LessonRun, Session, Speed};
+use lesson::Pace;
+use session::{play::POLL_INTERVAL, view::Traffic};
+use ui_base::platform::browser;
 use units::Micros;
 
-/// The virtual time after which a lesson's clock pauses even if its expectations are unmet.
+/// The virtual time after which a lesson's clock stops even if a command is still running.
 const LESSON_RUN_TIMEOUT: Micros = Micros::from_secs(120);
 
+/// Returns the playback speed for the traffic in flight, and how long the animation pauses when a
+/// write is committed.
+fn speed_and_commit_pause(traffic: Traffic, pace: Pace) -> (Speed, Micros) {
+    let ([clients, members, quiet], pause_ms) = match pace {
+        Pace::Slow => ([2, 5, 500], 900),
+        Pace::Normal => ([3, 9, 1_500], 500),
+        Pace::Fast => ([4, 20, 1_500], 0),
+    };
+    let speed = match traffic {
+        Traffic::Clients => clients,
+        Traffic::Members => members,
+        Traffic::Quiet => quiet,
+    };
+    (Speed(speed), Micros::from_ms(pause_ms))
+}
+
 impl Host {
-    /// Runs a lesson's clock until all commands have finished and `expectations` are met. Has no
-    /// effect while the clock is playing.
-    pub fn run_lesson_clock_until(&self, expectations: Vec<Expect>) {
-        let now = self.now();
-        // Keep the check schedule, so that a user who runs the next command early ends at the same
-        // virtual time as one who waits.
-        let started_at = self
-            .clock()
-            .lesson_run
-            .map_or(now, |lesson_run| lesson_run.started_at);
-        let deadline = now + LESSON_RUN_TIMEOUT;
-        let lesson_run = Some(LessonRun {
-            expectations,
-            started_at,
-            deadline,
-            pace: self.clock().lesson_pace(),
-        });
-        let lesson_run = lesson_run.filter(|lesson_run| !self.is_lesson_run_complete(lesson_run));
-        self.set_clock(|clock| {
-            if !clock.playing {
-                (clock.auto_pauses, clock.lesson_run) = (true, lesson_run);
-            }
-        });
+    /// Runs the clock until all commands and the step's playback have ended. Has no effect while the
+    /// clock is playing.
+    pub(super) fn run_lesson_clock(&self) {
+        let (now, clock) = (self.now(), self.clock());
+        let playing_since = self
+            .with_step_player(|player, _| player.playing_since())
+            .flatten();
+        let running_since = clock.lesson_run.as_ref().map(|run| run.started_at);
+        let run = LessonRun {
+            started_at: playing_since.or(running_since).unwrap_or(now),
+            deadline: now + LESSON_RUN_TIMEOUT,
+            pace: clock.lesson_pace(),
+        };
+        let run = Some(run).filter(|run| !self.is_lesson_run_complete(run));
+        if !clock.playing {
+            self.set_clock(|clock| (clock.auto_pauses, clock.lesson_run) = (true, run));
+        }
     }
 
-    /// Returns whether all commands have finished and all expectations are met. This is only
-    /// checked once per `POLL_INTERVAL` and is `false` in between.
-    pub(super) fn is_lesson_run_complete(&self, lesson_run: &LessonRun) -> bool {
-        self.are_input_queues_empty()
-            && lesson_run.time_to_next_check(self.now()) == POLL_INTERVAL
-            && !self.read(Session::has_work_in_progress)
-            && self.read(|session| {
-                lesson_run
-                    .expectations
-                    .iter()
-                    .all(|expect| session.has_happened(expect))
+    /// This is only checked once per `POLL_INTERVAL`, and is `false` in between.
+    pub(super) fn is_lesson_run_complete(&self, run: &LessonRun) -> bool {
+        let is_playing = || {
+            self.with_step_player(|player, session| {
+                player.poll(session);
+                player.is_playing()
             })
+        };
+        self.are_input_queues_empty()
+            && run.time_to_next_check(self.now()) == POLL_INTERVAL
+            && !self.read(Session::has_work_in_progress)
+            && is_playing() != Some(true)
     }
 
-    /// Runs an auto-paused lesson clock for a command that the user entered, keeping any pending
-    /// expectations.
+    /// Ends a step's playback if the user has taken over the clock since it began.
+    pub(super) fn drop_interrupted_playback(&self) {
+        if self.clock().lesson_run.is_none() {
+            self.with_step_player(|player, _| player.stop());
+        }
+    }
+
+    /// Runs a clock that is waiting for the reader, for a command that they entered.
     pub(super) fn run_lesson_clock_for_command(&self) {
-        let clock = self.clock();
-        if clock.auto_pauses {
-            self.run_lesson_clock_until(
-                clock
-                    .lesson_run
-                    .map_or_else(Vec::new, |lesson_run| lesson_run.expectations),
+        if self.clock().auto_pauses {
+            self.drop_interrupted_playback();
+            self.run_lesson_clock();
+        }
+    }
+
+    /// Plays the current stage, event by event, for the wall-clock duration `wall`.
+    /// Stops early at the frame's `deadline`.
+    pub(super) fn advance_stage(&self, mut wall: Micros, deadline: f64) {
+        let Some(mut player) = self.staged_player() else {
+            return;
+        };
+        let (was_playing, pace) = (player.is_playing(), player.stage().pace);
+        let mut result = Ok(());
+        while result.is_ok() && player.is_playing() == was_playing && browser::wall_ms() < deadline
+        {
+            self.process_input_queues();
+            let pause = self
+                .inner
+                .player
+                .commit_pause
+                .replace_with(|pause| pause.since(wall));
+            wall = wall.since(pause);
+            let mut session = self.inner.session.borrow_mut();
+            let (speed, pause) = match session.traffic() {
+                Traffic::Quiet if !was_playing => (Speed::REAL_TIME, Micros::ZERO),
+                traffic => speed_and_commit_pause(traffic, pace),
+            };
+            let (limit, before, commit) = (
+                speed.to_virtual_time(wall),
+                session.now(),
+                session.commit_index(),
             );
+            if limit == Micros::ZERO {
+                break;
+            }
+            if let Some(guided) = &mut self.inner.clock.borrow_mut().stage_speed {
+                *guided = speed;
+            }
+            result = if was_playing {
+                player.advance(&mut session, limit)
+            } else {
+                let to_event = session
+                    .next_event_time()
+                    .map_or(limit, |at| at.since(before));
+                session.apply(Action::Advance(limit.min(to_event)))
+            };
+            wall = wall.since(Micros(session.now().since(before).0 * 1_000 / speed.0));
+            if session.commit_index() > commit {
+                self.inner.player.commit_pause.replace(pause);
+            }
+        }
+        let has_ended = player.is_playing() != was_playing;
+        self.store_player(player);
+        if has_ended || result.is_err() {
+            self.with_player(|_, _| result);
         }
     }
 }

@@ -10,7 +10,6 @@ mod editing;
 mod external_clients;
 mod external_files;
 mod frame_loop;
-mod guide;
 pub mod initial_session;
 mod input_queue;
 mod lesson_clock;
@@ -19,6 +18,7 @@ mod local_output;
 pub mod motion;
 mod navigation;
 mod notifications;
+mod player;
 mod programs;
 mod saved;
 mod session_origin;
@@ -66,7 +66,7 @@ struct HostState {
     sessions: sessions::Sessions,
     navigation: navigation::Navigation,
     driver: frame_loop::FrameLoop,
-    lesson_guide: guide::GuideState,
+    player: player::PlayerState,
     animations: Animations,
     external_clients: external_clients::ExternalClients,
     render_schedule: notifications::Notifier,
@@ -127,7 +127,7 @@ impl Host {
             sessions: sessions::Sessions::default(),
             navigation: navigation::Navigation::default(),
             driver: frame_loop::FrameLoop::default(),
-            lesson_guide: guide::GuideState::default(),
+            player: player::PlayerState::default(),
             animations: Animations::default(),
             external_clients: external_clients::ExternalClients::default(),
             render_schedule: notifications::Notifier::default(),

@@ -61,8 +61,7 @@ impl Host {
     /// # Errors
     /// As [`Session::apply`].
     pub fn try_navigate(&self, action: Action) -> Result<(), Refusal> {
-        self.inner.fork_offer.take();
-        self.inner.seek_count.set(self.navigation_count() + 1);
+        self.begin_navigation();
         let was_past = self.read(Session::is_in_past);
         // Forking and stepping forward don't resume playback.
         let forward = matches!(action, Action::Seek(Seek::Forward));
@@ -78,6 +77,11 @@ impl Host {
             _ => {}
         }
         result
+    }
+
+    pub(super) fn begin_navigation(&self) {
+        self.inner.fork_offer.take();
+        self.inner.seek_count.set(self.navigation_count() + 1);
     }
 
     /// Returns how many times the user has sought, stepped or changed branches.

@@ -5,10 +5,8 @@ use bytes::Bytes;
 use yew::prelude::*;
 
 use super::{StoreDiagram, layout::MARGIN};
-use session::{
-    lesson::{Highlight, Target, Text},
-    view::KeyVersion,
-};
+use lesson::{Highlight, Target, Text};
+use session::view::KeyVersion;
 use ui_base::drawing::{
     geometry::{Point, text::sans_width},
     svg,

@@ -3,7 +3,8 @@
 use yew::prelude::*;
 
 use super::{StoreDiagram, callouts::CalloutAnchor};
-use session::{lesson::Target, view::KeyVersion};
+use lesson::Target;
+use session::view::KeyVersion;
 use ui_base::drawing::{
     geometry::{Rect, svg_number},
     svg::centered_rect,

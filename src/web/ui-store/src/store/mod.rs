@@ -36,7 +36,7 @@ pub use internals::StoreInternals;
 use layout::StoreLayout;
 use session::{
     PaneData,
-    lesson::REVISIONS_SHOWN,
+    play::REVISIONS_SHOWN,
     view::{StoreQuery, StoreView},
 };
 use state::DiagramState;

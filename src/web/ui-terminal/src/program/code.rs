@@ -11,10 +11,8 @@ use super::{
     go,
 };
 use goprogram::Highlight;
-use session::{
-    lesson::Target,
-    view::{GoroutineSnapshot, VariableSnapshot},
-};
+use lesson::Target;
+use session::view::{GoroutineSnapshot, VariableSnapshot};
 use ui_base::{
     drawing::{geometry::Size, measure::use_size, spotlight::use_spotlight},
     i18n::Strings,

@@ -23,7 +23,7 @@ use super::{
     write_outcome::OutcomeContext,
 };
 use session::{
-    lesson::{Reason, SuggestedCommand},
+    play::{Reason, SuggestedCommand},
     view::{self, ShellKind, ShellState},
 };
 use ui_base::{i18n::Strings, platform::browser};

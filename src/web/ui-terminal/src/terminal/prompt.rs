@@ -20,7 +20,7 @@ use super::{
     welcome::WELCOME_DESCRIPTION_ID,
 };
 use session::{
-    lesson::SuggestedCommand,
+    play::SuggestedCommand,
     view::{ShellKind, ShellState},
 };
 use ui_base::{

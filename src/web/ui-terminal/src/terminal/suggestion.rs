@@ -10,7 +10,8 @@ use super::{
     events::PromptEvents,
     wrap::{Keep, render_text_keeping_words_whole},
 };
-use session::lesson::{LessonLine, Reason};
+use lesson::LessonLine;
+use session::play::Reason;
 use ui_base::{
     command::UiCommand,
     drawing::icon::{Glyph, icon},
@@ -126,7 +127,12 @@ impl PromptEvents {
             .borrow_mut()
             .history
             .push(std::slice::from_ref(&next.line));
-        host.run_lesson_line(&line);
+        for action in host.read(|session| session::play::actions(&line, session)) {
+            match action {
+                session::Action::Submit { shell, line } => host.type_lines(&shell, [line]),
+                other => host.apply(other),
+            }
+        }
         // A phone is too narrow for two shells.
         if next.beside.is_some() && browser::matches_media("(min-width: 641px)") {
             UiCommand::SelectShell(shell_name.to_string()).send();

@@ -3,10 +3,8 @@
 use yew::prelude::*;
 
 use super::wrap::{Keep, render_text_keeping_words_whole};
-use session::{
-    lesson::Door,
-    view::{Shell, ShellKind},
-};
+use lesson::Door;
+use session::view::{Shell, ShellKind};
 use ui_base::{
     command::{InspectorTab, LayoutCommand, PanelId},
     drawing::icon::{Glyph, icon},

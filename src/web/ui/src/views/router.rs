@@ -24,7 +24,7 @@ pub(super) fn use_router(host: &Host, mode: &UseStateHandle<Mode>, prefs: Prefs)
                 host.request_screen(Route::current().screen(), RequestPhase::Waiting);
                 let entry = history::current_entry();
                 if let Some(entry) = &entry {
-                    host.close_guide();
+                    host.close_staged_player();
                     mode.set(entry.mode);
                 }
                 if !entry.is_some_and(|entry| host.resume_session(&entry.session_key)) {

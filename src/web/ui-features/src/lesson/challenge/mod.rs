@@ -11,6 +11,7 @@ use yew::prelude::*;
 use super::{actions::LessonAction, panel::Props};
 use crate::sheet::Exercise;
 use clock::{ChallengeTimer, format_minutes_seconds};
+use session::lesson::Released;
 use session::{
     sheet::Sheet,
     task::{Task, TaskKind, TaskResult},
@@ -47,7 +48,7 @@ pub(super) fn render_challenge_list(props: &Props) -> Html {
                     } else {
                         { icon(Glyph::Clock) }
                     }
-                    <span>{ (props.words.lesson.text)(&kind.title()) }</span>
+                    <span>{ (props.words.lesson.text)(&kind.title().to_model()) }</span>
                     <small>{ (strings.minutes)(minutes) }</small>
                 </button>
             </li>
@@ -76,7 +77,7 @@ pub(super) fn render_challenge(props: &Props, task: Task) -> Html {
     html! {
         <>
             <div class="lesson-body task" data-testid="task">
-                <h2 tabindex="-1">{ (props.words.lesson.text)(&task.kind.title()) }</h2>
+                <h2 tabindex="-1">{ (props.words.lesson.text)(&task.kind.title().to_model()) }</h2>
                 { render_instructions(props, task) }
                 if let Some(result) = &props.handed {
                     { render_result(props, task, result, render_result_actions(props, task)) }
@@ -115,7 +116,7 @@ pub(super) fn render_challenge_in_sheet(props: &Props, sheet: Sheet) -> Html {
 fn render_instructions(props: &Props, task: Task) -> Html {
     html! {
         <>
-            <p class="wanted">{ render_prose((props.words.lesson.text)(&task.statement())) }</p>
+            <p class="wanted">{ render_prose((props.words.lesson.text)(&task.statement().to_model())) }</p>
             <p class="aside">{ props.words.task.rules }</p>
         </>
     }
@@ -155,7 +156,7 @@ fn render_result(props: &Props, task: Task, verdict: &TaskResult, actions: Html)
     let unmet_goals: Vec<String> = verdict
         .open
         .iter()
-        .map(|text| (props.words.lesson.text)(text).to_owned())
+        .map(|text| (props.words.lesson.text)(&text.to_model()).to_owned())
         .collect();
     let harm = verdict.harm.iter();
     let harm: Vec<String> = harm

@@ -2,7 +2,7 @@
 //! is kept too, so that opening a file or drafting from a session loses nothing.
 
 use crate::homework::{Answers, version::LessonVersion};
-use session::lesson::LessonSource;
+use session::play::LessonSource;
 use ui_base::platform::stored;
 use ui_host::host::Host;
 

@@ -13,7 +13,8 @@ use yew::prelude::*;
 
 use super::{actions::LessonController, cache::fetch_lesson_resources, panel::PanelView};
 pub(super) use draft::editable_text;
-use session::lesson::{Lesson, parse};
+use lesson::{Lesson, parse};
+use session::play;
 use ui_base::{
     command::LayoutCommand,
     i18n::Language,
@@ -218,7 +219,7 @@ impl LessonController {
 
     /// Opens a user-written lesson in a new session, or shows why that failed.
     fn open_custom_lesson(&self, lesson: &Lesson, text: &str) {
-        match lesson.open_custom(text) {
+        match play::open_custom(&lesson, text) {
             Ok(session) => self.switch_session(|_| false, || Some(session)),
             Err(error) => self.state.borrow_mut().error = Some(error.to_string()),
         }

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::{EditorView, Validation};
-use session::lesson::{Question, Step, Text};
+use lesson::{Question, Step, Text};
 use ui_base::{
     drawing::{
         icon::{Glyph, icon},

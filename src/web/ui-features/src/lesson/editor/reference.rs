@@ -26,7 +26,7 @@ pub(super) fn render_reference(strings: &Strings) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use session::lesson::parse_head;
+    use lesson::parse_head;
     use ui_base::i18n::Language;
 
     /// The sections are in the order of a lesson file, so their examples form one.

@@ -5,7 +5,8 @@ use yew::prelude::*;
 
 use super::{EditorView, Validation, preview::render_preview, reference::render_reference};
 use crate::{homework::AssignButton, lesson::actions::LessonAction};
-use session::lesson::{LessonSource, parse};
+use lesson::parse;
+use session::play::LessonSource;
 use ui_base::{
     drawing::{
         icon::{Glyph, icon},

@@ -5,7 +5,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use session::{
-    lesson::LOG_ENTRIES_SHOWN,
+    play::{self, LOG_ENTRIES_SHOWN},
     view::{EntryAction, LogEntry, LogTail, Power},
 };
 use ui_base::{
@@ -66,7 +66,7 @@ pub(super) fn LogPicture(pane: &PanelProps) -> Html {
             );
         !is_startup
             || spotlight
-                .data_spot_value(|target| target.matches_entry(entry))
+                .data_spot_value(|target| play::matches_entry(&target, entry))
                 .is_some()
     };
     let first_relevant = entries()
@@ -96,7 +96,7 @@ pub(super) fn LogPicture(pane: &PanelProps) -> Html {
         let is_committed = entry.is_drawn_committed(is_down, &logs);
         let state = strings.pictures.entry_states[usize::from(is_committed)];
         html! {
-            <td class={tint} data-spot={spotlight.data_spot_value(|target| target.matches_entry(entry))}>
+            <td class={tint} data-spot={spotlight.data_spot_value(|target| play::matches_entry(&target, entry))}>
                 <div class="log-cell" data-committed={is_committed.to_string()} title={state}>
                     <small data-even={(entry.term.0 % 2 == 0).to_string()}>
                         { if is_compact { entry.term.0.to_string() } else { (strings.store.term)(entry.term.0) } }

@@ -12,11 +12,8 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use super::progress::LessonProgress;
-use session::{
-    PaneData,
-    lesson::{Highlight, Lesson, Picture, Step, Target},
-};
+use lesson::{Highlight, Lesson, Picture, Step, Target};
+use session::{PaneData, play::Progress};
 use ui_base::{drawing::spotlight::Spotlight, platform::browser};
 use ui_cluster::{
     cluster::{ClusterPicture, LessonOptions},
@@ -45,7 +42,7 @@ pub(super) struct Props {
     /// The ID of the current session.
     pub(super) visit: u32,
     pub(super) lesson: Option<Rc<Lesson>>,
-    pub(super) seen: Rc<LessonProgress>,
+    pub(super) seen: Rc<Progress>,
 }
 
 impl Props {

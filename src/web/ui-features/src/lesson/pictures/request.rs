@@ -3,7 +3,7 @@
 
 use yew::prelude::*;
 
-use session::lesson::{Picture, Target};
+use lesson::{Picture, Target};
 use ui_base::drawing::spotlight::use_spotlight;
 use ui_host::{PanelProps, host::Session};
 use ui_terminal::requests::RequestWaterfall;

@@ -4,10 +4,8 @@
 use yew::prelude::*;
 
 use super::log::entry_label_and_tint;
-use session::{
-    lesson::{Structure, Target},
-    view::{BucketRow, EntryAction, FieldValue, LogEntry, Storage, StorageQuery, TreeKey},
-};
+use lesson::{Structure, Target};
+use session::view::{BucketRow, EntryAction, FieldValue, LogEntry, Storage, StorageQuery, TreeKey};
 use ui_base::drawing::{
     formatting, geometry::text::elide_middle, labels::tint_class, spotlight::use_spotlight,
 };

@@ -3,7 +3,7 @@
 use raft::{Decision, VoteRefusal};
 use yew::prelude::*;
 
-use session::lesson::Picture;
+use lesson::Picture;
 use ui_cluster::decisions::member_name_lookup;
 use ui_host::PanelProps;
 use units::Micros;

@@ -48,7 +48,7 @@ impl Substitution {
                     .collect()
             }
         };
-        choices.retain(|choice| choice.text != session::lesson::LEASE);
+        choices.retain(|choice| choice.text != lesson::LEASE);
         let proposed = match proposal {
             Proposal::Value(text) => {
                 let listed = choices.iter().position(|choice| choice.text == *text);

@@ -13,7 +13,8 @@ use std::{rc::Rc, sync::Arc};
 use yew::prelude::*;
 
 use header::Header;
-use session::lesson::{Guide, Lesson};
+use lesson::Lesson;
+use session::play::Player;
 use tour::Tour;
 use ui_base::{
     drawing::memo::AlwaysEqual,
@@ -60,16 +61,16 @@ fn use_learn_clock(host: &Host, tab: Tab, lesson: &Arc<Lesson>) {
     use_effect_with((), move |()| {
         clock_host.set_clock(|clock| clock.is_learn_view = true);
         move || {
-            clock_host.close_guide();
+            clock_host.close_staged_player();
             clock_host.set_clock(|clock| clock.is_learn_view = false);
         }
     });
     let (host, lesson) = (host.clone(), lesson.clone());
     let is_settled = host.screen_request().is_none();
     use_effect_with((host.session_id(), tab, is_settled), move |_| {
-        let has_begun = host.has_started_guide() || host.read(Session::is_guided);
-        if is_settled && tab == Tab::Tour && has_begun && host.guide().is_none() {
-            host.open_guide(lesson);
+        let has_begun = host.has_started_stages() || host.read(Session::is_guided);
+        if is_settled && tab == Tab::Tour && has_begun && host.staged_player().is_none() {
+            host.open_player(lesson);
         }
     });
 }
@@ -115,9 +116,9 @@ pub(crate) fn Learn(props: &Props) -> Html {
     };
     let tour = (tab == Tab::Tour).then(|| Tour {
         pane,
-        guide: host
-            .guide()
-            .unwrap_or_else(|| host.read(|session| Guide::new((*lesson).clone(), session))),
+        player: host
+            .staged_player()
+            .unwrap_or_else(|| host.read(|session| Player::new((*lesson).clone(), session))),
         lesson: (*lesson).clone(),
         on_playground: on_tab.reform(|()| Tab::Playground),
         on_lessons: on_tab.reform(|_| Tab::Lessons),

@@ -9,11 +9,8 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use super::Tab;
-use session::{
-    FIRST_SHELL, Refusal,
-    lesson::{Guide, Lesson, Stage, StageAction, Target, Text},
-    view::ShellState,
-};
+use lesson::{Lesson, Stage, StageAction, Target, Text};
+use session::{FIRST_SHELL, Refusal, play::Player, view::ShellState};
 use ui_base::{
     command::UiCommand,
     drawing::{
@@ -37,7 +34,7 @@ use ui_store::store::callouts::LessonPresentation;
 
 pub(super) struct Tour<'a> {
     pub(super) pane: &'a PanelProps,
-    pub(super) guide: Guide,
+    pub(super) player: Player,
     pub(super) lesson: Arc<Lesson>,
     pub(super) on_playground: Callback<()>,
     pub(super) on_lessons: Callback<MouseEvent>,
@@ -45,12 +42,12 @@ pub(super) struct Tour<'a> {
 
 impl Tour<'_> {
     fn stage(&self) -> &Stage {
-        self.guide.stage()
+        self.player.stage()
     }
 
     /// Returns a lesson text in the user's language, with its variables filled in.
     fn localize(&self, text: &Text) -> String {
-        self.guide
+        self.player
             .variables()
             .substitute((self.pane.words.lesson.text)(text))
     }
@@ -60,7 +57,7 @@ impl Tour<'_> {
             .pane
             .words
             .page_title(&strip_markup(&self.localize(&self.stage().title)));
-        match self.guide.index() {
+        match self.player.index() {
             _ if self.pane.host.read(Session::is_guided) => (Screen::Custom, title),
             0 => (Screen::Start, self.pane.words.page_title("")),
             stage => (Screen::Tour { stage }, title),
@@ -75,7 +72,7 @@ impl Tour<'_> {
     }
 
     fn is_first_screen(&self) -> bool {
-        self.guide.index() == 0
+        self.player.index() == 0
     }
 
     /// Whether this is the tour's first screen, before anything has run.
@@ -101,18 +98,18 @@ impl Tour<'_> {
             .into_iter()
             .find(|(target, _)| self.has_highlight(target))
         {
-            Some((_, name)) if !self.guide.is_playing() => name,
+            Some((_, name)) if !self.player.is_playing() => name,
             _ => "none",
         }
     }
 
     pub(super) fn store_presentation(&self) -> LessonPresentation {
-        let so_far = self.lesson.stages().take(self.guide.index() + 1);
+        let so_far = self.lesson.stages().take(self.player.index() + 1);
         let mut earlier = so_far.flat_map(|(_, stage)| &stage.highlights);
         LessonPresentation {
             has_handle: earlier
                 .any(|highlight| matches!(highlight.target, Target::Handle | Target::Read(_))),
-            step: self.guide.index() * 2 + usize::from(self.guide.is_playing()),
+            step: self.player.index() * 2 + usize::from(self.player.is_playing()),
             ..LessonPresentation::from_highlights(&self.stage().highlights, &|label| {
                 self.localize(label)
             })
@@ -122,24 +119,24 @@ impl Tour<'_> {
     pub(super) fn cluster_options(&self) -> LessonOptions {
         LessonOptions {
             is_interactive: !self.is_first_screen(),
-            leader_continues: self.has_highlight(&Target::Leader) && !self.guide.is_playing(),
+            leader_continues: self.has_highlight(&Target::Leader) && !self.player.is_playing(),
             ..LessonOptions::with_clients(&self.lesson.clients, self.pane.words)
         }
     }
 
-    /// Returns a callback that calls `action` on the `Guide`, which plays the tour. It
+    /// Returns a callback that calls `action` on the `Player`, which plays the tour. It
     /// starts the tour first if needed.
-    fn guide_callback(
+    fn player_callback(
         &self,
-        action: fn(&mut Guide, &mut Session) -> Result<(), Refusal>,
+        action: fn(&mut Player, &mut Session) -> Result<(), Refusal>,
     ) -> Callback<()> {
         let (host, lesson) = (self.pane.host.clone(), self.lesson.clone());
         Callback::from(move |()| {
-            if host.guide().is_none() {
-                host.open_guide(lesson.clone());
+            if host.staged_player().is_none() {
+                host.open_player(lesson.clone());
                 Tab::Tour.select(&host);
             }
-            host.with_guide(action);
+            host.with_player(action);
         })
     }
 
@@ -147,7 +144,7 @@ impl Tour<'_> {
         let (strings, steps, current) = (
             &self.pane.words.learn,
             &self.lesson.steps,
-            self.guide.step(),
+            self.player.step(),
         );
         let segment = |index: usize| html! { <i data-done={(index <= current).to_string()} /> };
         let tool = |label: &'static str, glyph, action: Callback<()>| {
@@ -163,9 +160,9 @@ impl Tour<'_> {
                 <span aria-hidden="true">{ for (0..steps.len()).map(segment) }</span>
                 <p data-testid="tour-progress">{ label }</p>
                 if !self.is_first_screen() {
-                    { UiCommand::PreviousSlide.bind(&self.guide_callback(Guide::back)) }
-                    { tool(strings.back, Glyph::Left, self.guide_callback(Guide::back)) }
-                    { tool(strings.replay, Glyph::Replay, self.guide_callback(Guide::replay)) }
+                    { UiCommand::PreviousSlide.bind(&self.player_callback(Player::back)) }
+                    { tool(strings.back, Glyph::Left, self.player_callback(Player::back)) }
+                    { tool(strings.replay, Glyph::Replay, self.player_callback(Player::replay)) }
                 }
             </div>
         }
@@ -176,7 +173,7 @@ impl Tour<'_> {
     /// title.
     fn render_upcoming_commands_or_title(&self) -> Html {
         let (strings, mut previous_shell) = (&self.pane.words.learn, None);
-        let fill = |text: &str| self.guide.variables().substitute(text);
+        let fill = |text: &str| self.player.variables().substitute(text);
         let client = |shell: &Option<String>| match shell {
             Some(shell) => self.cluster_options().client_name(shell),
             None => strings.you.to_owned(),
@@ -205,7 +202,7 @@ impl Tour<'_> {
             Some(html! { <>if let Some(label) = label { <small>{ label }</small> }{ line }</> })
         };
         let lines: Vec<Html> = self.stage().actions.iter().filter_map(line).collect();
-        let next = self.lesson.stages().nth(self.guide.index() + 1);
+        let next = self.lesson.stages().nth(self.player.index() + 1);
         match next {
             _ if !lines.is_empty() => html! { <div class="tour-commands">{ for lines }</div> },
             Some((_, next)) if self.stage().button.is_none() => html! {
@@ -222,47 +219,47 @@ impl Tour<'_> {
             .iter()
             .any(|action| matches!(action, StageAction::Run(_)));
         let (label, glyph, proceed) = match &stage.button {
-            _ if self.guide.is_at_end() => (
+            _ if self.player.is_at_end() => (
                 strings.to_playground.to_owned(),
                 Glyph::Right,
                 self.on_playground.clone(),
             ),
-            _ if self.guide.is_playing() => (
+            _ if self.player.is_playing() => (
                 strings.skip.to_owned(),
                 Glyph::FastForward,
-                self.guide_callback(Guide::skip),
+                self.player_callback(Player::skip),
             ),
             Some(label) => (
                 self.localize(label),
                 Glyph::Play,
-                self.guide_callback(Guide::press),
+                self.player_callback(Player::press),
             ),
             None if has_commands => (
                 strings.run.to_owned(),
                 Glyph::Play,
-                self.guide_callback(Guide::press),
+                self.player_callback(Player::press),
             ),
             None => (
                 strings.next.to_owned(),
                 Glyph::Right,
-                self.guide_callback(Guide::press),
+                self.player_callback(Player::press),
             ),
         };
         let is_wide = !has_commands && stage.button.is_some();
         html! {
             <div class="tour-action" data-wide={is_wide.to_string()}>
-                if self.guide.is_at_end() {
+                if self.player.is_at_end() {
                     <div class="tour-more">
                         <button type="button" onclick={self.on_lessons.clone()}>{ strings.lessons }</button>
-                        <button type="button" onclick={self.guide_callback(Guide::restart).reform(drop)}>{ strings.start_over }</button>
+                        <button type="button" onclick={self.player_callback(Player::restart).reform(drop)}>{ strings.start_over }</button>
                     </div>
                 } else {
                     { self.render_upcoming_commands_or_title() }
                 }
-                <button type="button" id={MAIN_BUTTON_ID} data-testid={MAIN_BUTTON_ID} data-playing={self.guide.is_playing().to_string()}
-                    data-clicker={(!self.guide.is_at_end()).then_some("forward")} onclick={proceed.reform(drop)}>
+                <button type="button" id={MAIN_BUTTON_ID} data-testid={MAIN_BUTTON_ID} data-playing={self.player.is_playing().to_string()}
+                    data-clicker={(!self.player.is_at_end()).then_some("forward")} onclick={proceed.reform(drop)}>
                     { UiCommand::Continue.bind(&proceed) }
-                    if !self.guide.is_at_end() { { UiCommand::NextSlide.bind(&proceed) } }
+                    if !self.player.is_at_end() { { UiCommand::NextSlide.bind(&proceed) } }
                     { icon(glyph) }{ label }
                 </button>
             </div>
@@ -274,7 +271,7 @@ impl Tour<'_> {
         Answers::load(&self.pane.host.read(LessonVersion::of)?)?;
         Some(html! {
             <HomeworkBar words={self.pane.words} host={StableHost(self.pane.host.clone())}
-                lesson={Rc::new((*self.lesson).clone())} on_discard={self.guide_callback(Guide::restart).reform(drop)} />
+                lesson={Rc::new((*self.lesson).clone())} on_discard={self.player_callback(Player::restart).reform(drop)} />
         })
     }
 
@@ -282,7 +279,7 @@ impl Tour<'_> {
         let (strings, stage) = (&self.pane.words.learn, self.stage());
         let title = self.localize(&stage.title);
         let paragraphs: Vec<String> = stage.says.iter().map(|text| self.localize(text)).collect();
-        let note = self.guide.has_rewound().then_some(strings.set_aside);
+        let note = self.player.has_rewound().then_some(strings.set_aside);
         let announcement = strip_markup(&format!(
             "{} {title}. {}",
             note.unwrap_or_default(),
@@ -290,7 +287,7 @@ impl Tour<'_> {
         ));
         html! {
             <section class="tour" aria-label={strings.tour} data-first={self.is_first_screen().to_string()}
-                data-stage={self.guide.index().to_string()} data-testid="tour">
+                data-stage={self.player.index().to_string()} data-testid="tour">
                 <div class="tour-caption">
                     { self.render_progress() }
                     <h1>{ render_prose(&title) }</h1>
@@ -311,7 +308,7 @@ impl Tour<'_> {
         let played = self
             .lesson
             .stages()
-            .take(self.guide.index() + usize::from(self.guide.is_playing()));
+            .take(self.player.index() + usize::from(self.player.is_playing()));
         let shells =
             played
                 .flat_map(|(_, stage)| &stage.actions)
@@ -334,7 +331,7 @@ impl Tour<'_> {
 pub(super) fn use_tour_terminal(host: &Host, tour: Option<&Tour<'_>>) {
     let shell_host = host.clone();
     use_effect_with(tour.and_then(Tour::secondary_shell), move |shell| {
-        if shell_host.guide().is_some() {
+        if shell_host.staged_player().is_some() {
             visible_shells::show_shells(&shell_host, FIRST_SHELL, shell.as_deref());
         }
     });

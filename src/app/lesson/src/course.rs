@@ -1,0 +1,239 @@
+//! The built-in lessons, in the catalog's order.
+//!
+//! The app embeds only each lesson's header, which is extracted at compile time. It fetches the
+//! full text when a lesson is opened.
+
+use super::{Door, Text, Track, parse_head};
+
+/// A part of the lesson catalog, which groups several [`Track`]s.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Part {
+    /// Lessons about keys, revisions, leases and watches.
+    Store,
+    /// Lessons about how the members of a cluster work together.
+    Cluster,
+    /// Lessons about use cases of etcd.
+    Scenes,
+}
+
+impl Part {
+    pub const ALL: [Self; 3] = [Self::Store, Self::Cluster, Self::Scenes];
+
+    const fn for_track(track: Track) -> Self {
+        match track {
+            Track::Keys | Track::Leases => Self::Store,
+            Track::Go | Track::Redis => Self::Scenes,
+            _ => Self::Cluster,
+        }
+    }
+}
+
+/// The metadata of a lesson that the catalog shows.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LessonSummary {
+    /// The name of the lesson's file, without the extension.
+    pub name: String,
+    pub track: Track,
+    pub part: Part,
+    pub title: Text,
+    pub about: Text,
+    /// The values of the `door` URL parameter that link directly to this lesson's track (its group
+    /// of related lessons).
+    pub doors: Vec<Door>,
+    /// The file name of the snapshot that the lesson's members start from, if any.
+    pub database: Option<String>,
+    /// The number of steps in the lesson.
+    pub steps: usize,
+    /// Maps each step's position when the lesson was first published to its current one-based
+    /// number. Empty if the steps were never rearranged. See [`super::Lesson::moved`].
+    pub moved: Vec<usize>,
+}
+
+impl LessonSummary {
+    /// Returns whether the catalog lists the lesson. See [`merged_into`].
+    pub fn is_listed(&self) -> bool {
+        merged_into(&self.name).is_none()
+    }
+
+    /// Returns the estimated duration of the lesson, at a minute and a half per step.
+    pub const fn estimated_minutes(&self) -> usize {
+        (self.steps * 3).div_ceil(2)
+    }
+
+    /// Converts a step index from the lesson's first published version to the current index, since
+    /// steps may have been rearranged. An index past the last step stays past the last step.
+    pub fn current_index(&self, released: usize) -> usize {
+        match self.moved.get(released) {
+            Some(number) => number - 1,
+            None if self.moved.is_empty() => released,
+            None => self.steps,
+        }
+    }
+}
+
+macro_rules! course {
+    ($($track:ident $($name:literal)+;)+ [$($figure:literal)+]) => {
+        /// The names of the lessons in the track [`Track::Paper`].
+        pub const FIGURES: &[&str] = &[$($figure),+];
+
+        course! { @all $($track $($name)+;)+ Paper $($figure)+; }
+    };
+    (@all $($track:ident $($name:literal)+;)+) => {
+        /// Each lesson's file name and text.
+        pub const FILES: &[(&str, &str)] = &[$($((
+            concat!($name, ".story"),
+            include_str!(concat!("course/", $name, ".story")),
+        ),)+)+];
+
+        /// Each lesson's name, track, header text and number of steps.
+        const HEADS: &[(&str, Track, &str, usize)] = &[$($({
+            const TEXT: &str = include_str!(concat!("course/", $name, ".story"));
+            const CUT: [u8; lesson_header_end(TEXT)] = prefix_bytes(TEXT);
+            ($name, Track::$track, bytes_to_str(&CUT), count_steps(TEXT))
+        },)+)+];
+    };
+}
+
+course! {
+    Keys "basics" "revisions" "txn" "roles" "one-put";
+    Leases "leases" "watch" "discovery" "config" "balance";
+    Faults "quorum" "election" "partition" "reads" "catchup" "repair";
+    Go "article" "go-connect" "go-register" "go-watch" "go-retry" "go-paging" "go-restore" "lock"
+        "leader" "queue";
+    Operations "space" "full" "disk" "replace" "members" "alone" "damaged";
+    Kubernetes "kubernetes" "pods" "backup";
+    Outages "outage-partition" "outage-locks" "outage-frozen";
+    Redis "redis" "redis-keys" "redis-feeds" "redis-disk";
+    ["paper-election" "paper-split" "paper-disk" "paper-matching" "paper-commit" "paper-read"
+        "paper-members" "paper-compaction" "paper-client" "paper-lease"]
+}
+
+/// The text of the tour.
+pub const TOUR: &str = include_str!("tour.story");
+
+/// Returns the lesson that has taken over this one's content. A merged lesson is in no list, but
+/// its links, its article and homework for it still work.
+pub fn merged_into(name: &str) -> Option<&'static str> {
+    match name {
+        "config" | "redis-feeds" => Some("watch"),
+        "balance" => Some("discovery"),
+        "outage-locks" => Some("lock"),
+        "reads" | "repair" => Some("partition"),
+        _ => None,
+    }
+}
+
+/// Maps each rule in `raft::Rules` to the lesson that shows what breaks without it. Disabling an
+/// unlisted rule loses no data. A test checks that this table agrees with the lessons.
+const LESSONS_BY_RULE: &[(&str, &str)] = &[
+    ("commit-own-term-only", "paper-commit"),
+    ("vote-is-durable", "paper-election"),
+    ("acknowledge-after-sync", "paper-disk"),
+    ("check-log-match", "paper-matching"),
+    ("votes-count-in-their-term", "paper-split"),
+    ("one-change-at-a-time", "paper-members"),
+    ("refuse-old-snapshots", "paper-compaction"),
+    ("confirm-reads", "paper-read"),
+    ("leader-expires-leases", "paper-lease"),
+];
+
+/// Returns the name of the lesson that shows what breaks when `rule` is disabled, if there is one.
+pub fn lesson_for_rule(rule: &str) -> Option<&'static str> {
+    let found = LESSONS_BY_RULE.iter().find(|(known, _)| *known == rule);
+    found.map(|(_, lesson)| *lesson)
+}
+
+/// Returns the summaries of all built-in lessons, in the catalog's order.
+pub fn lesson_summaries() -> Vec<LessonSummary> {
+    let head = |&(name, track, text, steps): &(&str, Track, &str, usize)| {
+        let lesson = parse_head(name, text).ok()?;
+        Some(LessonSummary {
+            name: lesson.name,
+            track,
+            part: Part::for_track(track),
+            title: lesson.title,
+            about: lesson.about,
+            doors: Vec::from_iter(track.door()),
+            database: lesson.database.map(|database| database.file),
+            steps,
+            moved: lesson.moved,
+        })
+    };
+    HEADS.iter().filter_map(head).collect()
+}
+
+/// Returns whether there is a built-in lesson called `name`.
+pub(super) fn contains_lesson(name: &str) -> bool {
+    HEADS.iter().any(|head| head.0 == name)
+}
+
+/// Returns whether the line at this byte offset starts with `prefix`.
+const fn line_starts_with(text: &[u8], offset: usize, prefix: &[u8]) -> bool {
+    if offset + prefix.len() >= text.len() {
+        return false;
+    }
+    let mut index = 0;
+    while index < prefix.len() {
+        if text[offset + index] != prefix[index] {
+            return false;
+        }
+        index += 1;
+    }
+    true
+}
+
+/// Returns whether the line at this byte offset is exactly `expected`.
+const fn line_equals(text: &[u8], offset: usize, expected: &[u8]) -> bool {
+    line_starts_with(text, offset, expected) && text[offset + expected.len()] == b'\n'
+}
+
+const fn next_line_start(text: &[u8], mut offset: usize) -> usize {
+    while offset + 1 < text.len() && text[offset] != b'\n' {
+        offset += 1;
+    }
+    offset + 1
+}
+
+/// Returns the byte offset where a lesson's header ends, which is at the first `prelude`, `step` or
+/// `paper` line.
+const fn lesson_header_end(text: &str) -> usize {
+    let text = text.as_bytes();
+    let mut offset = 0;
+    while offset < text.len()
+        && !line_equals(text, offset, b"prelude")
+        && !line_equals(text, offset, b"step")
+        && !line_starts_with(text, offset, b"paper ")
+    {
+        offset = next_line_start(text, offset);
+    }
+    offset
+}
+
+const fn count_steps(text: &str) -> usize {
+    let text = text.as_bytes();
+    let (mut offset, mut steps) = (0, 0);
+    while offset < text.len() {
+        if line_equals(text, offset, b"step") {
+            steps += 1;
+        }
+        offset = next_line_start(text, offset);
+    }
+    steps
+}
+
+const fn prefix_bytes<const N: usize>(text: &str) -> [u8; N] {
+    let mut prefix = [0; N];
+    let mut index = 0;
+    while index < N {
+        prefix[index] = text.as_bytes()[index];
+        index += 1;
+    }
+    prefix
+}
+
+const fn bytes_to_str(bytes: &'static [u8]) -> &'static str {
+    match str::from_utf8(bytes) {
+        Ok(text) => text,
+        Err(_) => panic!("a lesson's head ends in the middle of a UTF-8 character"),
+    }
+}

@@ -1,0 +1,43 @@
+//! The lesson format and its only parser, the built-in lessons, and the error catalog.
+//!
+//! This crate knows nothing about the simulator, so that the static site's generator can use it too.
+//! `session::play` runs lessons. The crate is internal, and its types may gain fields and variants.
+//! The released types in `session::lesson` are conversions of them.
+
+mod answers;
+mod course;
+mod disabled_rule;
+mod door;
+mod edition;
+mod error;
+pub mod errors;
+mod expect;
+mod figure;
+mod messages;
+mod model;
+mod parse;
+mod picture;
+mod search;
+mod stage;
+mod state;
+mod track;
+
+pub use answers::{ANSWERS, Answer, parse_answers};
+pub use course::{
+    FIGURES, FILES, LessonSummary, Part, TOUR, lesson_for_rule, lesson_summaries, merged_into,
+};
+pub use disabled_rule::{DISABLED_RULE_SUFFIX, base_lesson_name, is_in_course};
+pub use door::Door;
+pub use edition::{FIRST_EDITION, current_edition, earlier_edition_text, edition_file_name};
+pub use error::{LessonError, LessonErrorKind, SourceLine};
+pub use expect::{Expect, Hop};
+pub use figure::Figure;
+pub use model::{
+    CaptionCondition, Choice, Database, LEASE, Lesson, LessonLine, Question, Reference, Step, Text,
+};
+pub use parse::{parse, parse_head};
+pub use picture::{Highlight, Picture, Structure, Target};
+pub use search::{Hit, search, search_index};
+pub use stage::{Pace, Stage, StageAction, Until};
+pub use state::{MemberRole, StateCondition};
+pub use track::Track;

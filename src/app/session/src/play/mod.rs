@@ -1,0 +1,46 @@
+//! Plays the lessons of the `lesson` crate in a session, and checks their conditions. This module is
+//! internal. [`crate::lesson`] has the released API.
+//!
+//! Progress is a pure function of
+//! the session at the current playhead. Each `expect` states that something *has happened* (a
+//! revision was created, a member was stopped, a line was printed), never what was typed. A
+//! completed step therefore stays completed unless the user rewinds to before it. The history that
+//! is checked has the limits of the session state: 5,000 lines for each shell, including closed
+//! ones, and 10,000 requests.
+
+mod autoplay;
+mod awaited;
+mod demos;
+mod draft;
+mod edition;
+mod expectations;
+mod highlights;
+mod hops;
+mod player;
+mod preview;
+mod progress;
+mod rejected;
+mod state;
+mod suggestions;
+mod typed;
+
+pub use autoplay::{
+    is_at_step, open_at_step, open_custom_at_step, play_step, play_step_with_programs,
+    step_start_position, violation_observed_at,
+};
+pub use awaited::{Awaited, awaited};
+pub use demos::{CLASSROOM_DEMOS, ClassroomDemo};
+pub use expectations::{correct_choice, has_happened};
+pub use highlights::{LOG_ENTRIES_SHOWN, REVISIONS_SHOWN, is_target_visible, matches_entry};
+pub use player::{
+    Outcome, Player, Progress, Variables, play_stage, time_to_next_poll, wait_until_met,
+};
+pub use preview::step_transcripts;
+pub use progress::{
+    CUSTOM_LESSON_FILE, ExecutedCommand, LessonSource, POLL_INTERVAL, actions, config,
+    executed_commands, executed_commands_after, lease_for_step, open, open_custom, progress,
+    text_with_lease, times_typed,
+};
+pub use rejected::find_rejected_command;
+pub use suggestions::{Reason, SuggestedCommand};
+pub use typed::step_command_positions;

@@ -1,0 +1,233 @@
+//! The lesson player, which every view uses for the tour and for lessons.
+//!
+//! The player shows one caption at a time: a stage or, in a lesson without stages, a step. Its
+//! button starts a `Playback`, which stops the simulation at the moment that the next text describes.
+//! The player has no clock. Its owner lets time pass while [`Player::is_playing`].
+
+mod playback;
+mod progress;
+mod stages;
+mod steps;
+mod variables;
+
+use std::sync::Arc;
+
+use crate::{Action, Position, Refusal, Seek, Session, Stamp, play};
+use lesson::{Lesson, Stage, Step};
+use playback::Playback;
+pub use playback::{Outcome, play_stage, time_to_next_poll, wait_until_met};
+pub use progress::Progress;
+use progress::StepOpening;
+use units::Micros;
+pub use variables::Variables;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Player {
+    lesson: Arc<Lesson>,
+    /// The index of the caption that is shown.
+    index: usize,
+    /// For each step without stages, when it was opened. `None` if it has not been.
+    openings: Vec<Option<StepOpening>>,
+    /// The session position at which the reader pressed the button of each earlier stage (captioned
+    /// part of the lesson). While the current stage is playing, its position is included too.
+    pressed_at: Vec<Position>,
+    /// The session position at which the current stage began.
+    stage_start: Position,
+    playback: Option<Playback>,
+    variables: Variables,
+    /// The session's input count after the player's last input. `None` once the reader has added
+    /// inputs of their own.
+    expected_inputs: Option<usize>,
+    /// Whether the last button press had to rewind the session and leave the reader's commands on a
+    /// branch.
+    has_rewound: bool,
+}
+
+impl Player {
+    /// Creates a player at the first stage, or at the first step that `session` has not completed.
+    pub fn new(lesson: Arc<Lesson>, session: &Session) -> Self {
+        Self {
+            index: if lesson.has_stages() {
+                0
+            } else {
+                progress::first_unfinished_step(session, &lesson)
+            },
+            openings: vec![None; lesson.steps.len()],
+            pressed_at: Vec::new(),
+            stage_start: session.position(),
+            playback: None,
+            variables: Variables::default(),
+            expected_inputs: lesson.has_stages().then(|| session.position().inputs),
+            has_rewound: false,
+            lesson,
+        }
+    }
+
+    pub fn lesson(&self) -> &Lesson {
+        &self.lesson
+    }
+
+    /// Returns the index of the current caption. Stages are counted across all steps.
+    pub fn index(&self) -> usize {
+        self.index
+    }
+
+    /// Returns the current stage of a lesson that has stages.
+    pub fn stage(&self) -> &Stage {
+        let stages = self.lesson.stages().take(self.index() + 1);
+        stages.last().expect("a player's lesson has stages").1
+    }
+
+    /// Returns the index of the current step.
+    pub fn step(&self) -> usize {
+        self.lesson
+            .stages()
+            .nth(self.index())
+            .map_or(self.index, |(step, _)| step)
+    }
+
+    pub fn is_playing(&self) -> bool {
+        self.playback.is_some()
+    }
+
+    pub fn is_at_end(&self) -> bool {
+        self.index() + 1 >= self.lesson.stages().count().max(self.lesson.steps.len())
+    }
+
+    pub fn has_rewound(&self) -> bool {
+        self.has_rewound
+    }
+
+    /// Returns the values of variables such as `$LEADER` for use in captions, as they were when the
+    /// current stage began.
+    pub fn variables(&self) -> &Variables {
+        &self.variables
+    }
+
+    /// Returns the time at which the current playback began.
+    pub fn playing_since(&self) -> Option<Micros> {
+        self.playback.as_ref().map(|playback| playback.started_at)
+    }
+
+    /// Presses the main button, which plays what the caption announces or shows the next stage.
+    ///
+    /// # Errors
+    /// Fails if a command is rejected, or a rewind needs a branch that the session cannot create.
+    pub fn press(&mut self, session: &mut Session) -> Result<(), Refusal> {
+        if self.lesson.has_stages() {
+            return self.press_stage(session);
+        }
+        let progress = self.progress(session);
+        match progress.next_command().filter(|_| !progress.is_busy) {
+            Some(command) => self.run_command(session, command).map(drop),
+            None => self.resume(session),
+        }
+    }
+
+    /// Undoes the last press of the main button.
+    ///
+    /// # Errors
+    /// As for [`Self::press`].
+    pub fn back(&mut self, session: &mut Session) -> Result<(), Refusal> {
+        match self.lesson.has_stages() {
+            true => self.back_one_stage(session),
+            false => self.back_one_command(session),
+        }
+    }
+
+    /// Encodes the player's place as text, to be stored with the session.
+    pub fn encode(&self) -> String {
+        match self.lesson.has_stages() {
+            true => self.encode_stages(),
+            false => self.index.to_string(),
+        }
+    }
+
+    /// Restores a player from the result of [`Self::encode`].
+    pub fn decode(lesson: Arc<Lesson>, text: &str, session: &mut Session) -> Option<Self> {
+        if lesson.has_stages() {
+            return Self::decode_stages(lesson, text, session);
+        }
+        let (step, mut player) = (text.parse().ok()?, Self::new(lesson, session));
+        player.show_step(step);
+        Some(player)
+    }
+
+    /// While playing, advances the simulation to the next check, but by no more than `limit`.
+    ///
+    /// # Errors
+    /// As for [`Self::press`].
+    pub fn advance(&mut self, session: &mut Session, limit: Micros) -> Result<(), Refusal> {
+        self.detect_user_inputs(session);
+        let outcome = self
+            .playback
+            .as_mut()
+            .and_then(|playback| playback.advance(session, limit));
+        self.expected_inputs = self.expected_inputs.map(|_| session.position().inputs);
+        match outcome {
+            // A step keeps its caption, and adds the result to it.
+            Some(_) if !self.lesson.has_stages() => self.playback = None,
+            Some(Outcome::Finished) => self.enter_stage(session),
+            Some(Outcome::Failed) => {
+                self.abort_playback();
+                self.rewind_to_finishable_point(session)?;
+            }
+            None => {}
+        }
+        Ok(())
+    }
+
+    /// Plays the rest of the current playback immediately.
+    ///
+    /// # Errors
+    /// As for [`Self::press`].
+    pub fn skip(&mut self, session: &mut Session) -> Result<(), Refusal> {
+        while self.is_playing() {
+            self.advance(session, Micros::from_secs(1))?;
+        }
+        Ok(())
+    }
+
+    /// Rewinds to the most recent stage that runs the simulation, skipping caption-only stages, and
+    /// plays that stage again.
+    ///
+    /// # Errors
+    /// As for [`Self::press`].
+    pub fn replay(&mut self, session: &mut Session) -> Result<(), Refusal> {
+        self.back(session)?;
+        while !self.stage().has_playback() && self.index() > 0 {
+            self.back(session)?;
+        }
+        self.press(session)
+    }
+
+    /// Goes back to the first stage.
+    ///
+    /// # Errors
+    /// As for [`Self::press`].
+    pub fn restart(&mut self, session: &mut Session) -> Result<(), Refusal> {
+        self.pressed_at.truncate(1);
+        self.back(session)
+    }
+
+    fn detect_user_inputs(&mut self, session: &Session) {
+        self.expected_inputs = self
+            .expected_inputs
+            .filter(|inputs| *inputs == session.position().inputs);
+    }
+
+    /// Rewinds the session to `to` and continues from there. The undone part is kept as a branch if
+    /// it includes the reader's own inputs.
+    fn rewind_session(&mut self, session: &mut Session, to: Position) -> Result<(), Refusal> {
+        let mut rewound = session.clone();
+        rewound.apply(Action::Seek(Seek::At(to)))?;
+        if rewound.is_in_past()
+            && !(self.expected_inputs.is_some() && rewound.discard_future_if_single_branch())
+        {
+            rewound.apply(Action::Fork { name: None })?;
+        }
+        *session = rewound;
+        self.expected_inputs = self.expected_inputs.map(|_| session.position().inputs);
+        Ok(())
+    }
+}
