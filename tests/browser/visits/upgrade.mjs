@@ -1,0 +1,35 @@
+// Saved sessions, progress and links of each release still open. See ../record-storage.mjs.
+
+import assert from "node:assert/strict";
+import { readFileSync, readdirSync } from "node:fs";
+
+import { Visitor } from "../visitor.mjs";
+
+const RECORDINGS = new URL("../storage/", import.meta.url);
+
+const opens = (file) => async (browser, base) => {
+  const { hash, fragment, local, session } = JSON.parse(readFileSync(new URL(file, RECORDINGS), "utf8"));
+  const store = (page) => page.addInitScript(([local, session]) => {
+    Object.assign(localStorage, local);
+    Object.assign(sessionStorage, session);
+  }, [local, session]);
+  const assertLesson = async (user) => {
+    await user.page.locator("[data-testid=step-1][data-state=done]").waitFor();
+    assert.equal(await user.page.evaluate(() => window.etcdscope.hash()), hash);
+    assert.equal((await user.exec("cat note")).stdout, "mine\n");
+  };
+
+  const recipient = await Visitor.open(browser, base, { query: fragment });
+  await assertLesson(recipient);
+  await recipient.leave();
+
+  const owner = await Visitor.open(browser, base, { prepare: store });
+  await assertLesson(owner);
+  await owner.page.locator(".lesson-foot .leave").click();
+  assert.match(await owner.byTestId("lesson-quorum").textContent(), /1 of 4/);
+  assert.equal((await owner.exec("etcdctl get my/own")).stdout, "my/own\n1\n");
+  await owner.leave();
+};
+
+export const visits = readdirSync(RECORDINGS).map((file) =>
+  [`upgrade: the sessions, progress and link in ${file} open with the same hash`, opens(file), { replay: true }]);
