@@ -7,7 +7,7 @@ use anyhow::{Result, anyhow};
 use super::{failure, lesson, output, text};
 use crate::{
     export::{PageStrings, Strings},
-    proof::{harness::recorded, lessons},
+    proof::harness::recorded,
     session::Session,
 };
 

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 
+import { violations } from "../axe.mjs";
 import { Student } from "../lessons.mjs";
 
 const keys = (user) => user.page.evaluate(async () => (await window.etcdscope.exec("etcdctl get my/ --prefix --keys-only")).stdout.trim());
@@ -93,7 +94,94 @@ async function backToSharedSession(browser, base) {
   await user.leave();
 }
 
+async function typingOnFirstScreen(browser, base) {
+  const user = await Student.open(browser, base);
+  await user.enter("etcdctl put my/own 1", "OK");
+  assert.equal(await user.byTestId("learn").getAttribute("data-tab"), "tour");
+  await user.page.reload();
+  await onTab(user, "tour");
+  await user.skipStage();
+  await user.atStage(1);
+  assert.equal(await keys(user), "my/own");
+  await user.leave();
+}
+
+async function runOverRestoredSession(browser, base) {
+  const user = await Student.open(browser, base, { query: "&mode=playground" });
+  await user.enter("etcdctl put my/own 1", "OK");
+  await user.page.goto(`${base}?lang=en&run=etcdctl+put+my/link+1%0Aetcdctl+put+my/link+2`);
+  await user.health("revision", /r3$/, 15_000);
+  await user.exec("etcdctl put my/more 1");
+  await user.page.reload();
+  await user.health("revision", /r4$/);
+  assert.equal(await keys(user), "my/link\n\nmy/more");
+  await user.page.goBack();
+  await onTab(user, "playground");
+  assert.equal(await keys(user), "my/own");
+  await user.leave();
+}
+
+async function twoClosedTabs(browser, base) {
+  const user = await Student.open(browser, base);
+  const openTab = async () => {
+    const tab = { page: await user.context.newPage() };
+    await tab.page.goto(`${base}?mode=playground`);
+    await onTab(tab, "playground");
+    return tab;
+  };
+  const tabs = [await openTab(), await openTab()];
+  for (const [index, { page }] of tabs.entries()) {
+    await page.evaluate((key) => window.etcdscope.exec(`etcdctl put my/${key} 1`), index);
+    await page.goto("about:blank");
+  }
+  assert.deepEqual([await keys(await openTab()), await keys(await openTab())], ["my/1", "my/0"]);
+  await user.leave();
+}
+
+async function fullStorage(browser, base) {
+  const fill = () => {
+    for (let size = 2 ** 22; size >= 1; size /= 2) {
+      try {
+        localStorage.setItem("x", (localStorage.getItem("x") ?? "") + "x".repeat(size));
+      } catch {
+        // A smaller piece may still fit.
+      }
+    }
+  };
+  const user = await Student.open(browser, base, { prepare: (page) => page.addInitScript(fill) });
+  await user.exec("etcdctl put my/own 1");
+  await user.byTestId("kept").getByText(/storage is full/).waitFor({ timeout: 15_000 });
+  await user.page.reload();
+  await onTab(user, "playground");
+  assert.equal(await keys(user), "my/own");
+  await user.leave();
+}
+
+async function mergedLesson(browser, base) {
+  const user = await Student.open(browser, base, { query: "&lesson=reads" });
+  await user.finishStep();
+  await user.byTestId("merged-notice").getByRole("button").click({ timeout: 15_000 });
+  await user.page.waitForURL(/lesson=partition/);
+  await user.tab("Lessons").click();
+  await user.byTestId("lesson-partition").waitFor();
+  assert.equal(await user.byTestId("lesson-reads").count(), 0);
+  await user.leave();
+}
+
+async function workbenchLessonLandmarks(browser, base) {
+  const user = await Student.open(browser, base, { query: "&mode=workbench&lesson=quorum&goto=2" });
+  await user.page.getByRole("button", { name: /^Previous step/ }).waitFor();
+  assert.deepEqual(await violations(user.page, undefined, ["region"]), []);
+  await user.leave();
+}
+
 export const visits = [
+  ["navigation: a command typed on the first screen stays in the tour", typingOnFirstScreen],
+  ["navigation: a newly opened run link wins over the restored session, once", runOverRestoredSession],
+  ["navigation: two closed tabs both come back", twoClosedTabs],
+  ["navigation: full storage is reported, and a reload stays in Learn", fullStorage, { full: true }],
+  ["navigation: a merged lesson still plays, and leads to its successor", mergedLesson],
+  ["navigation: a lesson in the Workbench has landmarks and matching labels", workbenchLessonLandmarks, { full: true }],
   ["navigation: Back, Forward and reload return to each page's session", backAndForward],
   ["navigation: the tour and the user's own session coexist without a notice", tourBesideOwnSession],
   ["navigation: lessons are links, and have a link and an article", links],

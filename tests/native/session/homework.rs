@@ -13,7 +13,7 @@ fn lesson_text(name: &str) -> &'static str {
     found.expect("a built-in lesson").1
 }
 
-/// Homework for the partition lesson, with two of four steps done, one right answer and one wrong one.
+/// Homework for the partition lesson, with two of seven steps done, one right answer and one wrong one.
 fn half_done() -> Homework {
     let lesson = parse("partition", lesson_text("partition")).expect("a valid lesson");
     let session = lesson.open_at_step(2).expect("the steps play");
@@ -26,11 +26,14 @@ fn grading_finds_the_completed_steps_and_correct_answers() {
     let grade = homework
         .grade(lesson_text("partition"), None)
         .expect("the session replays");
-    assert_eq!(grade.steps_done, [true, true, false, false]);
+    assert_eq!(
+        grade.steps_done,
+        [true, true, false, false, false, false, false]
+    );
     let lesson = homework
         .parse_lesson(&grade.lesson_text)
         .expect("a valid lesson");
-    assert_eq!(homework.score(&lesson), (1, 3));
+    assert_eq!(homework.score(&lesson), (1, 6));
     assert_eq!((&*homework.student, homework.is_edited), ("王 小明", false));
 }
 

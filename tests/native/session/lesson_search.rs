@@ -47,7 +47,10 @@ fn common_questions_find_their_lesson_among_the_first_three_results() {
 #[test]
 fn every_title_finds_its_lesson_first() {
     let search = build_search_fn();
-    for head in lesson_summaries() {
+    for head in lesson_summaries()
+        .iter()
+        .filter(|head| lesson::merged_into(&head.name).is_none())
+    {
         for title in [&head.title.en, &head.title.zh] {
             let first = search(title)
                 .into_iter()

@@ -8,10 +8,7 @@ use etcdscope::{
     units::{Index, LeaseId, Micros, Revision, Term},
 };
 use ui_host::follow::{SharedSelection, TraceTarget};
-use ui_store::revisions::{
-    self,
-    card::{self, KeyValueCard},
-};
+use ui_store::revisions::card::{self, KeyValueCard};
 
 use super::{chinese_strings, count_matches, english_strings, render_html};
 

@@ -60,7 +60,7 @@ fn play_step_to_completion(
     let expects = std::mem::take(&mut step.expects);
     play::play_step(session, &step).expect("the step's commands succeed");
     assert!(
-        !play::progress(&session, lesson)[step_index],
+        !play::progress(session, lesson)[step_index],
         "{context} completed too early"
     );
     (step.lines, step.expects) = (vec![last], expects);
@@ -69,7 +69,7 @@ fn play_step_to_completion(
 
 /// Plays a lesson step by step, asserting that the logs after each step match `expected_logs`.
 fn play_and_assert_logs(lesson: &Lesson, expected_logs: &[&str], seed: u64) -> Session {
-    let mut session = play::open(&lesson).expect("the lesson's setup succeeds");
+    let mut session = play::open(lesson).expect("the lesson's setup succeeds");
     let mut positions = vec![session.position()];
     for (step_index, (step, end)) in lesson.steps.iter().zip(expected_logs).enumerate() {
         let context = format!("seed {seed}, {}", step.title.en);

@@ -1,8 +1,11 @@
 //! Browser APIs, the URL, drawing helpers, UI strings and commands for the web app.
 
+pub mod assets;
 pub mod command;
 pub mod drawing;
+pub mod go;
 pub mod i18n;
+pub mod labels;
 pub mod name_map;
 pub mod platform;
 pub mod prefs;

@@ -4,7 +4,7 @@
 use std::{cell::RefCell, rc::Rc};
 
 use lesson::errors::{KnownError, find, read};
-use ui_base::{name_map::NameMap, platform::assets};
+use ui_base::{assets, name_map::NameMap};
 
 /// The attribute of an element that shows an error's explanation when clicked. Its value is the
 /// error's name.

@@ -7,7 +7,7 @@ use session::{
     FIRST_SHELL,
     view::{Shell, ShellKind, ShellState},
 };
-use ui_base::{command::UiCommand, platform::go};
+use ui_base::{command::UiCommand, go};
 
 const PANEL_STATE_KEY: &str = "terminal";
 

@@ -20,7 +20,7 @@ use ui_host::host::{self, Host};
 pub fn mount() {
     platform::browser::install_panic_hook();
     platform::rest::prevent_dead_code_removal();
-    platform::go::register_runner();
+    ui_base::go::register_runner();
     let host = Host::new(host::initial_session::new_session());
     let prefs = prefs::Prefs::load();
     prefs.apply_to_document();

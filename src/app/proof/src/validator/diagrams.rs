@@ -52,5 +52,5 @@ pub(super) fn is_highlight_visible(session: &Session, step: &Step, highlight: &H
     let mut programs = goprogram::built_in_programs();
     let program = programs.find(|(name, _)| step.program.as_deref() == Some(name));
     let program = program.map_or("", |(_, text)| text);
-    play::is_target_visible(&session, step, &highlight.target, program)
+    play::is_target_visible(session, step, &highlight.target, program)
 }

@@ -105,7 +105,7 @@ fn play_steps(session: &mut Session, lesson: &Lesson, pause: Micros) -> Result<(
         let since = session.now();
         check_captions(session, &step.conditions, false)?;
         let mut expects = step.expects.iter().zip(&step.expects_at);
-        if let Some((_, at)) = expects.find(|(expect, _)| play::has_happened(&session, expect)) {
+        if let Some((_, at)) = expects.find(|(expect, _)| play::has_happened(session, expect)) {
             return Err(lesson_error(*at, LessonErrorKind::Early));
         }
         let mut unseen: Vec<_> = step.highlights.iter().collect();
@@ -184,7 +184,7 @@ fn check_answers_unchanged(
     answers: &[(usize, &Question, Option<usize>)],
 ) -> Result<(), LessonError> {
     for (_, question, answer) in answers {
-        if play::correct_choice(&session, question) != *answer {
+        if play::correct_choice(session, question) != *answer {
             return Err(lesson_error(question.at, LessonErrorKind::AnswerChanges));
         }
     }
@@ -209,7 +209,7 @@ fn check_expectations(
     since: Micros,
 ) -> Result<(), LessonError> {
     let mut expects = step.expects.iter().zip(&step.expects_at);
-    let Some((missing, at)) = expects.find(|(expect, _)| !play::has_happened(&session, expect))
+    let Some((missing, at)) = expects.find(|(expect, _)| !play::has_happened(session, expect))
     else {
         return Ok(());
     };
@@ -229,7 +229,7 @@ fn check_first_choice_is_correct(
     session: &Session,
     question: &Question,
 ) -> Result<Option<usize>, LessonError> {
-    let answer = play::correct_choice(&session, question);
+    let answer = play::correct_choice(session, question);
     if answer == Some(0) {
         return Ok(answer);
     }
@@ -300,7 +300,7 @@ pub fn check_alternative_solution(lesson: &Lesson) -> Result<Session, LessonErro
         run_command(&mut session, line)?;
     }
     advance_until(&mut session, |session| {
-        play::progress(&session, lesson).iter().all(|done| *done)
+        play::progress(session, lesson).iter().all(|done| *done)
     });
     let done = play::progress(&session, lesson);
     match done.iter().position(|done| !done) {
@@ -324,7 +324,7 @@ pub fn check_wrong_solution(lesson: &Lesson) -> Result<(), LessonError> {
     for line in &lesson.wrong_way {
         run_command(&mut session, line)?;
     }
-    let done = |session: &Session| play::progress(&session, lesson).iter().all(|done| *done);
+    let done = |session: &Session| play::progress(session, lesson).iter().all(|done| *done);
     advance_until(&mut session, done);
     if done(&session) {
         return Err(lesson_error(
@@ -343,7 +343,7 @@ fn first_line_location(lines: &[LessonLine]) -> SourceLine {
 /// Opens a lesson and checks its setup: the cluster settings, database, programs, diagrams, and the
 /// commands that run before the first step.
 fn open_and_check_setup(lesson: &Lesson) -> Result<Session, LessonError> {
-    if play::config(&lesson).is_err() {
+    if play::config(lesson).is_err() {
         let mut settings = lesson.world.split_whitespace();
         let setting = settings.find(|setting| script::parse_config(setting).is_err());
         let setting = setting.unwrap_or(&lesson.world).to_owned();
@@ -377,7 +377,7 @@ fn open_and_check_setup(lesson: &Lesson) -> Result<Session, LessonError> {
         SourceLine(0) => lesson.database_at,
         at => at,
     };
-    let opened = play::open(&lesson);
+    let opened = play::open(lesson);
     let session =
         opened.map_err(|error| lesson_error(at, LessonErrorKind::Refused(error.to_string())))?;
     check_no_rejected_command(&session, &lesson.prelude, None, Micros::ZERO)?;
@@ -395,7 +395,7 @@ fn check_no_rejected_command(
     step: Option<&Step>,
     since: Micros,
 ) -> Result<(), LessonError> {
-    let Some((typed, why)) = play::find_rejected_command(&session, step, since) else {
+    let Some((typed, why)) = play::find_rejected_command(session, step, since) else {
         return Ok(());
     };
     let first = |line: &&LessonLine| line.text.lines().next() == Some(&*typed);
@@ -409,7 +409,7 @@ fn check_no_rejected_command(
 /// Runs a lesson command in the same way as clicking its button in the web app, and waits for the
 /// command to finish.
 fn run_command(session: &mut Session, line: &LessonLine) -> Result<(), LessonError> {
-    let actions = play::actions(&line, session);
+    let actions = play::actions(line, session);
     if actions.is_empty() {
         return Err(lesson_error(line.at, LessonErrorKind::Lease));
     }

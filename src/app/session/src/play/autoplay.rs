@@ -1,15 +1,15 @@
 //! Plays lesson steps automatically, as their buttons would, so that a link can open a lesson at
 //! any step.
 
-use super::{POLL_INTERVAL, expectations::first_printed_at};
+use super::expectations::first_printed_at;
 use crate::{Action, Refusal, Session, play, time::Position, view::LineKind};
-use lesson::{LEASE, Lesson, LessonLine, Step};
+use lesson::{Lesson, Step};
 use units::Micros;
 
 /// Returns whether `session` has completed the steps that lead to the given step, but not that
 /// step itself.
 pub fn is_at_step(lesson: &Lesson, session: &Session, step_index: usize) -> bool {
-    let done = play::progress(&session, lesson);
+    let done = play::progress(session, lesson);
     lesson
         .prerequisite_steps(step_index)
         .iter()
@@ -22,7 +22,7 @@ pub fn is_at_step(lesson: &Lesson, session: &Session, step_index: usize) -> bool
 /// # Errors
 /// Fails if the session rejects one of the commands.
 pub fn open_at_step(lesson: &Lesson, step_index: usize) -> Result<Session, Refusal> {
-    play_to_step(&lesson, step_index, play::open(&lesson)?)
+    play_to_step(lesson, step_index, play::open(lesson)?)
 }
 
 /// Opens a session at the start of the given step of a custom lesson, whose source is `text`.
@@ -34,7 +34,7 @@ pub fn open_custom_at_step(
     text: &str,
     step_index: usize,
 ) -> Result<Session, Refusal> {
-    play_to_step(&lesson, step_index, play::open_custom(&lesson, text)?)
+    play_to_step(lesson, step_index, play::open_custom(lesson, text)?)
 }
 
 fn play_to_step(
@@ -43,7 +43,7 @@ fn play_to_step(
     mut session: Session,
 ) -> Result<Session, Refusal> {
     for step in lesson.prerequisite_steps(step_index) {
-        play_step_with_programs(&lesson, &lesson.steps[step], &mut session)?;
+        play_step_with_programs(lesson, &lesson.steps[step], &mut session)?;
     }
     Ok(session)
 }
@@ -87,7 +87,7 @@ pub fn play_step(session: &mut Session, step: &Step) -> Result<(), Refusal> {
         play::play_stage(session, stage);
     }
     for line in &step.lines {
-        for action in play::actions(&line, session) {
+        for action in play::actions(line, session) {
             session.apply(action)?;
         }
         play::wait_until_met(session, &[]);
@@ -125,7 +125,7 @@ pub fn violation_observed_at(session: &Session, lesson: &Lesson) -> Option<Micro
         if !step
             .expects
             .iter()
-            .all(|expect| play::has_happened(&session, expect))
+            .all(|expect| play::has_happened(session, expect))
         {
             return None;
         }

@@ -40,7 +40,7 @@ pub fn awaited(session: &Session, step: &Step, ran: &[Option<ExecutedCommand>]) 
         match step
             .expects
             .iter()
-            .find(|expect| !play::has_happened(&session, expect))?
+            .find(|expect| !play::has_happened(session, expect))?
         {
             Expect::Expired { .. } => Awaited::Expiry,
             Expect::Led { .. } => Awaited::Election,

@@ -127,9 +127,9 @@ pub fn has_happened(session: &Session, expect: &Expect) -> bool {
         }
         Expect::Any(alternatives) => alternatives
             .iter()
-            .any(|alternative| has_happened(&session, alternative)),
+            .any(|alternative| has_happened(session, alternative)),
         Expect::State(condition) => super::state::holds(session, condition),
-        Expect::Not(negated) => !has_happened(&session, negated),
+        Expect::Not(negated) => !has_happened(session, negated),
         Expect::Reached(hop, key, value) => session.put_has_reached(*hop, key, value),
         Expect::Printed(lines) => was_printed(&session.scene, Micros::ZERO, lines),
     }
@@ -144,7 +144,7 @@ pub fn correct_choice(session: &Session, question: &Question) -> Option<usize> {
         choice
             .holds
             .as_ref()
-            .is_some_and(|expect| has_happened(&session, expect))
+            .is_some_and(|expect| has_happened(session, expect))
     };
     let fallback = || {
         question

@@ -85,7 +85,7 @@ pub fn is_target_visible(session: &Session, step: &Step, target: &Target, progra
             let logs = session.log_tails(LOG_ENTRIES_SHOWN);
             logs.iter()
                 .flat_map(|log| &log.entries)
-                .any(|entry| matches_entry(&target, entry))
+                .any(|entry| matches_entry(target, entry))
         }
         Target::Call => session.last_request().is_some(),
         Target::Line(code) => program.lines().any(|line| line.contains(code)),

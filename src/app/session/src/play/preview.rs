@@ -39,13 +39,13 @@ impl TranscriptMarks {
 /// step that cannot be played.
 pub fn step_transcripts(lesson: &Lesson) -> Vec<String> {
     let mut transcripts = Vec::new();
-    let mut starts: Vec<Session> = play::open(&lesson).into_iter().collect();
+    let mut starts: Vec<Session> = play::open(lesson).into_iter().collect();
     for (index, step) in lesson.steps.iter().enumerate() {
         let Some(mut session) = starts.get(step.after.unwrap_or(index)).cloned() else {
             break;
         };
         let marks = TranscriptMarks::at_end(&session);
-        if play::play_step_with_programs(&lesson, step, &mut session).is_err() {
+        if play::play_step_with_programs(lesson, step, &mut session).is_err() {
             break;
         }
         let mut lines = marks.new_lines(&session);

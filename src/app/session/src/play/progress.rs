@@ -70,10 +70,10 @@ pub fn config(lesson: &Lesson) -> Result<Config, String> {
 /// # Errors
 /// Fails if the lesson's snapshot cannot be loaded, or the session rejects a command.
 pub fn open(lesson: &Lesson) -> Result<Session, Refusal> {
-    let config = config(&lesson).unwrap_or_else(|_| Config::tutorial());
-    let mut session = create_session(&lesson, config)?;
+    let config = config(lesson).unwrap_or_else(|_| Config::tutorial());
+    let mut session = create_session(lesson, config)?;
     session.record_lesson_edition(lesson.edition())?;
-    run_prelude(&lesson, session)
+    run_prelude(lesson, session)
 }
 
 /// Creates a session with `config`, starting from the lesson's snapshot if it has one.
@@ -95,14 +95,14 @@ fn create_session(lesson: &Lesson, config: Config) -> Result<Session, Refusal> {
 /// # Errors
 /// Fails like `crate::play::open`, or if the text is too long.
 pub fn open_custom(lesson: &Lesson, text: &str) -> Result<Session, Refusal> {
-    let mut config = config(&lesson).unwrap_or_else(|_| Config::tutorial());
+    let mut config = config(lesson).unwrap_or_else(|_| Config::tutorial());
     CUSTOM_LESSON_FILE.clone_into(&mut config.token);
-    let mut session = create_session(&lesson, config)?;
+    let mut session = create_session(lesson, config)?;
     session.apply(Action::File {
         path: CUSTOM_LESSON_FILE.to_owned(),
         bytes: text.as_bytes().to_vec().into(),
     })?;
-    run_prelude(&lesson, session)
+    run_prelude(lesson, session)
 }
 
 /// Runs the prelude's commands, closes the extra shells that they opened, and advances to the
@@ -141,10 +141,10 @@ pub fn text_with_lease(command: &LessonLine, session: &Session) -> Option<String
 /// is opened or interrupted as needed. Otherwise the first shell that is not blocked is used,
 /// or a new one. Returns an empty list if the command uses `$LEASE` and no lease exists.
 pub fn actions(command: &LessonLine, session: &Session) -> Vec<Action> {
-    let Some(line) = text_with_lease(&command, session) else {
+    let Some(line) = text_with_lease(command, session) else {
         return Vec::new();
     };
-    let (shell, mut actions) = choose_shell(&command, session);
+    let (shell, mut actions) = choose_shell(command, session);
     let shell = shell.unwrap_or_else(|| session.free_shell_name());
     if session.shell_state(&shell).is_none() {
         let name = shell.clone();
@@ -282,14 +282,14 @@ pub fn progress(session: &Session, lesson: &Lesson) -> Vec<bool> {
     let happened = |step: &Step| {
         step.expects
             .iter()
-            .all(|expect| play::has_happened(&session, expect))
+            .all(|expect| play::has_happened(session, expect))
     };
     let mut done: Vec<bool> = steps.map(happened).collect();
     if let Some(last) = done
         .last_mut()
         .filter(|done| **done && lesson.is_rule_disabled())
     {
-        *last = play::violation_observed_at(&session, lesson).is_some();
+        *last = play::violation_observed_at(session, lesson).is_some();
     }
     // A step with `after` undoes the steps in between, but the reader has already seen those.
     for (index, step) in lesson.steps.iter().enumerate() {
@@ -307,7 +307,7 @@ pub fn executed_commands(
     step: &Step,
     since: Micros,
 ) -> Vec<Option<ExecutedCommand>> {
-    executed_commands_after(&session, step, since, &[])
+    executed_commands_after(session, step, since, &[])
 }
 
 /// Returns how many times each of the step's commands has been typed at or after `since`.

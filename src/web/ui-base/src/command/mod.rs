@@ -38,6 +38,9 @@ pub enum UiCommand {
     Fork,
     CutLinks,
     Heal,
+    /// Starts the tour if its first screen is shown, so that a typed command does not replace it
+    /// with the playground.
+    StartTour,
     /// Does what the main button of the tour or lesson does.
     Continue,
     /// A clicker's forward key. Unlike `Continue`, it never leaves the lesson.
@@ -73,7 +76,7 @@ pub enum LayoutCommand {
 }
 
 /// The single-key shortcuts, spelled as in `aria-keyshortcuts`. Digits select inspector tabs.
-static SHORTCUTS: [(&str, UiCommand); 17] = [
+static SHORTCUTS: &[(&str, UiCommand)] = &[
     ("`", UiCommand::FocusPrompt),
     ("?", UiCommand::ShowShortcuts),
     ("Space", UiCommand::TogglePlayback),
@@ -125,6 +128,20 @@ impl UiCommand {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn every_shortcut_is_in_the_help_dialog() {
+        for (shortcut, _) in SHORTCUTS {
+            let key = shortcut.trim_start_matches("Shift+");
+            let mut listed = crate::i18n::menu::SHORTCUT_HELP
+                .iter()
+                .flat_map(|row| row.0.split(' '));
+            assert!(
+                listed.any(|listed| listed == key),
+                "add {key} to SHORTCUT_HELP"
+            );
+        }
+    }
 
     #[test]
     fn keys_map_to_the_documented_shortcuts() {

@@ -5,7 +5,6 @@ pub mod formatting;
 pub mod geometry;
 pub mod glossary;
 pub mod icon;
-pub mod labels;
 pub mod lookup;
 pub mod measure;
 pub mod memo;

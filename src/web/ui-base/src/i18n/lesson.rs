@@ -151,7 +151,7 @@ texts! {
     no_lease: &'static str = "Grant a lease first.", "请先创建一个租约。";
 
     /// The labels of the buttons for the previous and the next step.
-    back_and_next: [&'static str; 2] = ["Back", "Next"], ["上一步", "下一步"];
+    back_and_next: [&'static str; 2] = ["Previous", "Next"], ["上一步", "下一步"];
 
     /// Describes the Back button's target. Takes the previous step's title.
     previous_step: fn(&str) -> String =

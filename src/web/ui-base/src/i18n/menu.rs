@@ -63,44 +63,61 @@ texts! {
          keystrokes go to the terminal.",
         "先按 F6 聚焦一个面板，再使用这些快捷键。没有面板获得焦点时，键盘输入会进入终端。";
 
-    /// The description of each shortcut in [`ui::views::bar::shortcuts_dialog::SHORTCUT_KEYS`].
-    keys: [&'static str; 17] =
-        [
-            "Play or pause",
-            "Step back or forward",
-            "Jump to the next commit, election or lease expiry (Shift: previous)",
-            "Slow down or speed up",
-            "Close a dialog, return to the present, or stop following an item",
-            "Focus the command line",
-            "Switch inspector tabs",
-            "Show or hide the lessons",
-            "Focus the next panel (Shift: previous)",
-            "Move between items in a panel (Enter: activate)",
-            "Create a branch at the selected point in time",
-            "On a member: kill, isolate, freeze, or open a new shell",
-            "Cut network links, or heal all links",
-            "On the timeline slider: move by one event (Shift: 100 ms, Ctrl: 1 s)",
-            "On a branch: rename it",
-            "In presentation mode: step back or forward in the lesson",
-            "Show this list",
-        ],
-        [
-            "播放或暂停",
-            "后退一步、前进一步",
-            "跳到下一次提交、选举、租约到期（加 Shift 为上一次）",
-            "减速、加速",
-            "关闭对话框、回到现在或停止追踪",
-            "聚焦命令行",
-            "切换详情标签页",
-            "显示或隐藏课程",
-            "聚焦下一个面板（加 Shift 为上一个）",
-            "在面板内的各项之间移动（按 Enter 执行）",
-            "在选中的时间点新建分支",
-            "选中成员时：杀掉、隔离、冻结、新建终端",
-            "切断链路、恢复所有链路",
-            "选中时间线滑块时：移动一个事件（加 Shift 为 100 毫秒，加 Ctrl 为 1 秒）",
-            "选中分支时：重命名",
-            "演示模式下：后退一步；运行课程的下一条命令，没有则前进一步",
-            "显示本列表",
-        ];
 }
+
+/// The rows of the keyboard shortcuts dialog: the keys, and their effect in English and Chinese.
+pub const SHORTCUT_HELP: &[(&str, &str, &str)] = &[
+    ("Space", "Play or pause", "播放或暂停"),
+    (", .", "Step back or forward", "后退一步、前进一步"),
+    (
+        "C E L",
+        "Jump to the next commit, election or lease expiry (Shift: previous)",
+        "跳到下一次提交、选举、租约到期（加 Shift 为上一次）",
+    ),
+    ("[ ]", "Slow down or speed up", "减速、加速"),
+    (
+        "Esc",
+        "Close a dialog, return to the present, or stop following an item",
+        "关闭对话框、回到现在或停止追踪",
+    ),
+    ("`", "Focus the command line", "聚焦命令行"),
+    ("1…8", "Switch inspector tabs", "切换详情标签页"),
+    ("S", "Show or hide the lessons", "显示或隐藏课程"),
+    (
+        "F6",
+        "Focus the next panel (Shift: previous)",
+        "聚焦下一个面板（加 Shift 为上一个）",
+    ),
+    (
+        "← → ↑ ↓",
+        "Move between items in a panel (Enter: activate)",
+        "在面板内的各项之间移动（按 Enter 执行）",
+    ),
+    (
+        "Shift F",
+        "Create a branch at the selected point in time",
+        "在选中的时间点新建分支",
+    ),
+    (
+        "K I F N",
+        "On a member: kill, isolate, freeze, or open a new shell",
+        "选中成员时：杀掉、隔离、冻结、新建终端",
+    ),
+    (
+        "X H",
+        "Cut network links, or heal all links",
+        "切断链路、恢复所有链路",
+    ),
+    (
+        "← →",
+        "On the timeline slider: move by one event (Shift: 100 ms, Ctrl: 1 s)",
+        "选中时间线滑块时：移动一个事件（加 Shift 为 100 毫秒，加 Ctrl 为 1 秒）",
+    ),
+    ("F2", "On a branch: rename it", "选中分支时：重命名"),
+    (
+        "PageUp PageDown",
+        "In presentation mode: step back or forward in the lesson",
+        "演示模式下：后退一步；运行课程的下一条命令，没有则前进一步",
+    ),
+    ("?", "Show this list", "显示本列表"),
+];

@@ -8,6 +8,10 @@ texts! {
         "Your last session is saved in this browser.",
         "上次的会话已保存在此浏览器中。";
 
+    storage_full: &'static str =
+        "This browser's storage is full, so this session will be lost when you close the tab.",
+        "浏览器的存储空间已满，关闭标签页后本会话会丢失。";
+
     /// The notice shown when a saved session can be restored, but the app crashed or hung during
     /// that session.
     crashed: &'static str =

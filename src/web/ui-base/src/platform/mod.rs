@@ -1,13 +1,11 @@
 //! Browser plumbing: web APIs, the JavaScript API, workers, focus and announcements.
 
 pub mod announce;
-pub mod assets;
 pub mod browser;
 pub mod clipboard;
 pub mod compression;
 pub mod file_upload;
 pub mod focus;
-pub mod go;
 pub mod rest;
 pub mod route;
 pub mod stored;

@@ -12,9 +12,9 @@ use ui_base::{
     command::UiCommand,
     drawing::{
         geometry::{Point, circle_dash_array, polygon_points, svg_number},
-        labels,
         svg::{self, centered_rect},
     },
+    labels,
 };
 use units::Index;
 

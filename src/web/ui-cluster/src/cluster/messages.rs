@@ -16,9 +16,9 @@ use ui_base::{
     drawing::{
         formatting,
         geometry::{Point, elapsed_fraction, round_down_to_quarter, text},
-        labels,
         svg::{self, centered_rect},
     },
+    labels,
     platform::browser,
 };
 use ui_host::host::motion::AnimationFrame;

@@ -8,9 +8,9 @@ use yew::prelude::*;
 use super::rows::{Rows, RowsAction, Work};
 use crate::sheet::build_measure_request;
 use lesson::{current_edition, is_in_course};
-use ui_base::platform::{
+use ui_base::{
     assets,
-    work::{Worker, WorkerMessage, WorkerRequest},
+    platform::work::{Worker, WorkerMessage, WorkerRequest},
 };
 
 /// Fetches what the worker needs to check a submission. Returns `None` if a download fails.

@@ -21,11 +21,12 @@ use ::article::ArticleChecker;
 use lesson::{Lesson, LessonSummary, Pace, parse};
 use session::{
     Seek,
-    play::{self, LessonSource, Player},
+    play::{LessonSource, Player},
 };
 use ui_base::{
     command::{InspectorTab, LayoutCommand, PanelId},
-    platform::{browser, file_upload, go},
+    go,
+    platform::{browser, file_upload},
     prefs,
 };
 use ui_host::{
@@ -342,7 +343,7 @@ impl LessonController {
         }
         match host.run_lesson_command(command_index, line) {
             Some(shell) => {
-                self.state.borrow_mut().pending_shell = Some((shell, line.shell.is_some()))
+                self.state.borrow_mut().pending_shell = Some((shell, line.shell.is_some()));
             }
             // The session has no branch left.
             None if host.read(Session::is_in_past) => self.restart_at_step(step),

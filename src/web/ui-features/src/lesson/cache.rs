@@ -5,10 +5,7 @@ use std::rc::Rc;
 use super::LessonVersion;
 use lesson::{Lesson, base_lesson_name, parse};
 use session::play::LessonSource;
-use ui_base::{
-    name_map::NameMap,
-    platform::{assets, go},
-};
+use ui_base::{assets, go, name_map::NameMap};
 
 /// The lessons that have been loaded and parsed.
 #[derive(Debug, Default)]

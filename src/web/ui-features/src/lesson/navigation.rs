@@ -7,9 +7,9 @@ use super::{
     actions::{AutoplayPhase, LessonController, reveal_lesson_panel},
     homework,
 };
-use lesson::{DISABLED_RULE_SUFFIX, Lesson, Step, current_edition};
+use lesson::{DISABLED_RULE_SUFFIX, Lesson, current_edition};
 use session::{
-    Seek, Session,
+    Session,
     play::{self, LessonSource, Player},
 };
 use ui_base::command::LayoutCommand;
@@ -35,7 +35,7 @@ impl LessonController {
                         && (!needs_same_edition || session.lesson_edition() == version.edition)
                         && step.is_none_or(|step| {
                             play::is_at_step(&lesson, session, step)
-                                && play::step_command_positions(&session, &lesson, step).is_empty()
+                                && play::step_command_positions(session, &lesson, step).is_empty()
                         })
                 };
                 let saved = controller
@@ -97,7 +97,7 @@ impl LessonController {
             return false;
         };
         self.pane.host.read(|session| {
-            let done = play::progress(&session, &lesson);
+            let done = play::progress(session, &lesson);
             !session.is_in_past()
                 && lesson
                     .prerequisite_steps(step)
@@ -174,20 +174,20 @@ impl LessonController {
     fn open_at_end_of_step(&self, lesson: &Lesson, step: usize) {
         let version = self.pane.host.read(LessonVersion::of);
         let is_at_end = |session: &Session| {
-            let has_run_all = play::step_command_positions(&session, lesson, step).len()
+            let has_run_all = play::step_command_positions(session, lesson, step).len()
                 == lesson.steps[step].lines.len();
             LessonVersion::of(session) == version
                 && has_run_all
-                && play::progress(&session, lesson).get(step..step + 2) == Some(&[true, false])
+                && play::progress(session, lesson).get(step..step + 2) == Some(&[true, false])
         };
         let play = || {
             let mut session = match version.as_ref().map(|version| &version.source) {
                 Some(LessonSource::Own(text)) => {
-                    play::open_custom_at_step(&lesson, text, step).ok()?
+                    play::open_custom_at_step(lesson, text, step).ok()?
                 }
-                _ => play::open_at_step(&lesson, step).ok()?,
+                _ => play::open_at_step(lesson, step).ok()?,
             };
-            play::play_step_with_programs(&lesson, &lesson.steps[step], &mut session).ok()?;
+            play::play_step_with_programs(lesson, &lesson.steps[step], &mut session).ok()?;
             Some(session)
         };
         self.switch_session(is_at_end, play);
@@ -219,8 +219,8 @@ impl LessonController {
             _ => None,
         };
         let open = || match custom_text {
-            Some(text) => play::open_custom_at_step(&lesson, &text, step),
-            None => play::open_at_step(&lesson, step),
+            Some(text) => play::open_custom_at_step(lesson, &text, step),
+            None => play::open_at_step(lesson, step),
         };
         self.switch_session(|_| false, || open().ok());
         self.show_step(lesson, step);

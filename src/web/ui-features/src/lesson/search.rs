@@ -15,12 +15,13 @@ use super::{
 };
 use lesson::{Answer, Hit, errors::KnownError, parse_answers, search};
 use ui_base::{
+    assets,
     command::LayoutCommand,
     drawing::{
         icon::{Glyph, icon},
         prose::render_prose,
     },
-    platform::{announce, assets},
+    platform::announce,
 };
 use ui_host::errors;
 

@@ -34,6 +34,7 @@ struct Autosaver {
     tab_lock_name: String,
     save_state: Cell<serialize::AutosaveState>,
     holds_tab_lock: Cell<bool>,
+    has_warned: Cell<bool>,
 }
 
 /// Restores this tab's last session, opens the shared link in the URL if there is one, and starts
@@ -73,7 +74,14 @@ fn start_autosave(host: &Host) {
         tab_lock_name: format!("etcdscope {}", js_sys::Math::random()),
         save_state: Cell::default(),
         holds_tab_lock: Cell::new(false),
+        has_warned: Cell::new(false),
     });
+    EventListener::new(&window, "pageshow", |event| {
+        if js_sys::Reflect::get(event, &"persisted".into()).is_ok_and(|cached| cached.is_truthy()) {
+            storage::reopen_tab();
+        }
+    })
+    .forget();
     let saver = autosaver.clone();
     EventListener::new(&window, "pagehide", move |_| saver.save(true, true)).forget();
     let saver = autosaver.clone();
@@ -105,7 +113,11 @@ impl Autosaver {
             if !self.holds_tab_lock.replace(true) {
                 storage::acquire_tab_lock(&self.tab_lock_name);
             }
-            storage::save_session(&text, &self.tab_lock_name, is_closing);
+            if !storage::save_session(&text, &self.tab_lock_name, is_closing)
+                && !self.has_warned.replace(true)
+            {
+                self.host.set_restore_status(RestoreStatus::StorageFull);
+            }
             storage::set_crash_flag(false);
         } else if is_closing {
             storage::set_crash_flag(false);

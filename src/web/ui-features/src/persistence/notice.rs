@@ -70,6 +70,7 @@ fn status_message(
             };
             format!("{text}{}", another_suffix(another))
         }
+        RestoreStatus::StorageFull => strings.storage_full.to_owned(),
         RestoreStatus::RestoredInBackground => strings.restored_in_background.to_owned(),
         RestoreStatus::Damaged {
             has_other_saved: another,

@@ -10,7 +10,7 @@ use super::{
     storage,
 };
 use session::script::{Playback, ScriptError};
-use ui_base::platform::{assets, browser};
+use ui_base::{assets, platform::browser};
 use ui_host::host::{
     FRAME_BUDGET_MS, Host, ReplayOutcome, ReplayedSession, RestoreStatus, links, missing_file,
 };

@@ -1,7 +1,7 @@
 //! Stores saved sessions in the browser.
 //!
 //! Each tab keeps its own sessions in `sessionStorage`, where they survive a reload. `localStorage`
-//! holds the session of the last closed tab, for the next new tab, and the most recently saved
+//! holds the sessions of the last closed tabs, for the next new tabs, and the most recently saved
 //! session of any open tab, in case that tab crashes.
 //!
 //! This module treats a serialized session as opaque text.
@@ -24,10 +24,15 @@ const EARLIER_SESSIONS_KEY: &str = "etcdscope.earlier";
 /// The `sessionStorage` key of a flag that is set while a session is being replayed and after the
 /// app has crashed. A flagged session is not restored automatically.
 const CRASH_FLAG_KEY: &str = "etcdscope.trouble";
-/// The `localStorage` key of the sessions of the last closed tab.
-const CLOSED_TAB_KEY: &str = "etcdscope.closed";
-/// The `sessionStorage` key of the value that `CLOSED_TAB_KEY` had before this tab overwrote it on
-/// unload. The value is put back if the tab was only reloaded.
+/// The `localStorage` keys of the sessions of the last closed tabs, newest first.
+const CLOSED_TAB_KEYS: [&str; 4] = [
+    "etcdscope.closed",
+    "etcdscope.closed-2",
+    "etcdscope.closed-3",
+    "etcdscope.closed-4",
+];
+/// The `sessionStorage` key of the closed tab that this tab pushed out of that list on unload. It is
+/// put back if this tab was only reloaded.
 const PREVIOUS_CLOSED_TAB_KEY: &str = "etcdscope.before";
 /// The `localStorage` key of the most recently saved session of any open tab, prefixed with the
 /// name of that tab's lock.
@@ -149,6 +154,59 @@ fn entries_for_next_tab(current: &str) -> String {
     )
 }
 
+fn load_closed_tabs() -> Vec<String> {
+    CLOSED_TAB_KEYS
+        .iter()
+        .filter_map(|key| read_item(true, key))
+        .collect()
+}
+
+/// Stores as many of `tabs` as fit. Returns whether the first one did.
+fn store_closed_tabs(tabs: &[String]) -> bool {
+    for key in CLOSED_TAB_KEYS {
+        write_item(true, key, None);
+    }
+    let stored = CLOSED_TAB_KEYS
+        .iter()
+        .zip(tabs)
+        .take_while(|(key, tab)| write_item(true, key, Some(tab)));
+    stored.count() > 0
+}
+
+/// Removes what this tab wrote on unload, because it turned out not to be closed.
+fn undo_closing(current: &str) {
+    let mut tabs = load_closed_tabs();
+    if let Some(own) = tabs
+        .iter()
+        .position(|tab| tab.split(ENTRY_TERMINATOR).next() == Some(current))
+    {
+        tabs.remove(own);
+        tabs.extend(read_item(false, PREVIOUS_CLOSED_TAB_KEY));
+        store_closed_tabs(&tabs);
+    }
+}
+
+/// Leaves this tab's sessions for the next new tab. If they don't fit, leaves only the current one.
+fn record_closing(entry: &str) {
+    let others = load_closed_tabs();
+    write_item(
+        false,
+        PREVIOUS_CLOSED_TAB_KEY,
+        others.get(CLOSED_TAB_KEYS.len() - 1).map(String::as_str),
+    );
+    let store_with = |own: String| store_closed_tabs(&[&[own], &others[..]].concat());
+    if !store_with(entries_for_next_tab(entry)) && !store_with(entry.to_owned()) {
+        store_closed_tabs(&others);
+    }
+}
+
+/// Called when the browser shows this page again from its back/forward cache.
+pub(super) fn reopen_tab() {
+    if let Some(current) = read_item(false, CURRENT_SESSION_KEY) {
+        undo_closing(&current);
+    }
+}
+
 /// Encodes a serialized session and the URL it was saved under as one storage entry.
 fn encode_entry(url: &SessionUrl, text: &str) -> String {
     format!("{}\n{}\n{text}", url.cluster_params, url.fragment)
@@ -174,16 +232,7 @@ pub(super) fn find_saved_session() -> Option<SavedSession> {
     let current = read_item(false, CURRENT_SESSION_KEY);
     let crashed = read_item(false, CRASH_FLAG_KEY).is_some();
     if let Some(current) = &current {
-        let is_from_this_tab =
-            |text: String| text.split(ENTRY_TERMINATOR).next() == Some(current.as_str());
-        if read_item(true, CLOSED_TAB_KEY).is_some_and(is_from_this_tab) {
-            // The tab was reloaded, not closed, so undo what it wrote on unload.
-            write_item(
-                true,
-                CLOSED_TAB_KEY,
-                read_item(false, PREVIOUS_CLOSED_TAB_KEY).as_deref(),
-            );
-        }
+        undo_closing(current);
         let (saved_url, text) = decode_entry(current)?;
         if crashed
             || (!current_url.cluster_params.is_empty()
@@ -200,7 +249,7 @@ pub(super) fn find_saved_session() -> Option<SavedSession> {
         set_crash_flag(false);
         return Some(SavedSession::Offer(crashed));
     }
-    let closed = read_item(true, CLOSED_TAB_KEY)
+    let closed = read_item(true, CLOSED_TAB_KEYS[0])
         .filter(|_| may_take_over_other_tabs_session(&current_url))?;
     let (current, earlier) = closed.split_once(ENTRY_TERMINATOR).unwrap_or((&closed, ""));
     let (saved_url, text) = decode_entry(current)?;
@@ -209,7 +258,7 @@ pub(super) fn find_saved_session() -> Option<SavedSession> {
     {
         return None;
     }
-    write_item(true, CLOSED_TAB_KEY, None);
+    store_closed_tabs(load_closed_tabs().get(1..).unwrap_or_default());
     write_item(false, CURRENT_SESSION_KEY, Some(current));
     write_item(
         false,
@@ -309,31 +358,27 @@ pub(super) fn archive_current_session() {
 }
 
 /// Saves this tab's current session. Outside of iframes, also saves a copy for other tabs.
-/// `tab_lock` is the lock name that was passed to [`acquire_tab_lock`].
-pub(super) fn save_session(text: &str, tab_lock: &str, is_closing: bool) {
+/// `tab_lock` is the lock name that was passed to [`acquire_tab_lock`]. Returns `false` if storage is
+/// too full for that copy.
+pub(super) fn save_session(text: &str, tab_lock: &str, is_closing: bool) -> bool {
     let entry = encode_entry(&SessionUrl::current(), text);
     write_item(false, CURRENT_SESSION_KEY, Some(&entry));
     if browser::is_in_iframe() {
-        return;
+        return true;
     }
     let is_from_this_tab = |text: &String| text.split('\n').next() == Some(tab_lock);
     if is_closing {
-        write_item(
-            false,
-            PREVIOUS_CLOSED_TAB_KEY,
-            read_item(true, CLOSED_TAB_KEY).as_deref(),
-        );
-        if !write_item(true, CLOSED_TAB_KEY, Some(&entries_for_next_tab(&entry))) {
-            write_item(true, CLOSED_TAB_KEY, Some(&entry));
-        }
+        record_closing(&entry);
         if read_item(true, OPEN_TAB_KEY)
             .as_ref()
             .is_some_and(is_from_this_tab)
         {
             write_item(true, OPEN_TAB_KEY, None);
         }
+        true
     } else {
-        write_item(true, OPEN_TAB_KEY, Some(&format!("{tab_lock}\n{entry}")));
+        write_item(true, OPEN_TAB_KEY, Some(&format!("{tab_lock}\n{entry}")))
+            || web_storage(true).is_none()
     }
 }
 

@@ -17,11 +17,11 @@ use session::{
     task::{Task, TaskResult},
 };
 use ui_base::{
+    assets,
     drawing::prose::render_prose,
     i18n::Strings,
     platform::{
         announce::Announcement,
-        assets,
         work::{Worker, WorkerMessage, WorkerRequest},
     },
 };

@@ -3,8 +3,7 @@
 //! This module holds plain values and must not depend on the browser. Virtual time is advanced
 //! explicitly and is never read from the wall clock.
 
-use lesson::{Expect, Pace};
-use session::play::POLL_INTERVAL;
+use lesson::Pace;
 use units::{Index, LeaseId, Micros};
 
 /// The ratio of virtual time to wall-clock time, in thousandths: 1,000 is real time.

@@ -8,9 +8,9 @@ use bytes::Bytes;
 use wasm_bindgen_futures::spawn_local;
 
 use crate::host::{Host, Session};
-use ui_base::platform::{
+use ui_base::{
     assets,
-    route::{Param, Route},
+    platform::route::{Param, Route},
 };
 
 /// The snapshot file that a kubeadm cluster starts from. The Kubernetes lessons use the same one.

@@ -18,13 +18,11 @@ use yew::Callback;
 use super::{
     Action, DeferredAction, EditedFile, Goal, GoalRun, Host, PlaybackClock, Seek, Session, Speed,
 };
-use lesson::LessonLine;
 use session::{
     commands::{ClockCommand, parse_clock_command, parse_editor_command},
-    play,
     view::{Line, LineKind, ShellKind, ShellState},
 };
-use ui_base::{name_map::NameMap, platform::go};
+use ui_base::{go, name_map::NameMap};
 use units::Micros;
 
 /// The virtual time after which "Run until response" gives up.

@@ -7,9 +7,10 @@ use session::{
     link::{LinkError, packed, validate_script},
     script::{Playback, ScriptError},
 };
-use ui_base::platform::{
+use ui_base::{
     assets::{fetch_lesson_database, referenced_database},
-    browser, compression, go,
+    go,
+    platform::{browser, compression},
 };
 use units::{normalize_text, strip_ansi_escapes};
 

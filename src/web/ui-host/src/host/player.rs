@@ -161,7 +161,7 @@ impl Host {
             Some(_) => clock.pause(),
             // Only the Workbench lets the user keep the clock running through a lesson.
             None if has_moved || (clock.playing && clock.is_learn_view && !flows) => {
-                clock.wait_for_reader()
+                clock.wait_for_reader();
             }
             None => {}
         });

@@ -1,7 +1,7 @@
 //! Go programs in the app's editor. A command that names a program sees the editor's current text.
 
 use super::{Action, Host};
-use ui_base::platform::go;
+use ui_base::go;
 
 /// The key prefix under which edited Go programs are stored among the drafts. The prefix alone is
 /// the key for the program that is open in the editor.

@@ -48,6 +48,8 @@ pub enum RestoreStatus {
     NeedsFile,
     /// The user left this session for a new one, so it must not be saved again.
     Abandoned,
+    /// Browser storage has no room, so the session will not outlast its tab.
+    StorageFull,
 }
 
 /// The result of replaying a saved or shared session.

@@ -5,10 +5,12 @@
 use yew::prelude::*;
 
 use super::{StoreDiagram, layout::LeaseScale};
-use ui_base::drawing::{
-    geometry::{Point, text::sans_width},
+use ui_base::{
+    drawing::{
+        geometry::{Point, text::sans_width},
+        svg::{self, centered_rect},
+    },
     labels,
-    svg::{self, centered_rect},
 };
 use units::Micros;
 

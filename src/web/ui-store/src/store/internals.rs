@@ -12,10 +12,12 @@ use session::{
     Session,
     view::{EntryAction, LogEntry, LogTail},
 };
-use ui_base::drawing::{
-    geometry::Point,
+use ui_base::{
+    drawing::{
+        geometry::Point,
+        svg::{self, centered_rect},
+    },
     labels,
-    svg::{self, centered_rect},
 };
 
 const ENTRY_WIDTH: f64 = 88.0;

@@ -9,14 +9,16 @@ use yew::prelude::*;
 
 use super::StoreDiagram;
 use session::view::{Ending, KeyVersion, PrefixRow, StoreRow};
-use ui_base::drawing::{
-    formatting,
-    geometry::{
-        Point, Rect, svg_number,
-        text::{mono_width, sans_width},
+use ui_base::{
+    drawing::{
+        formatting,
+        geometry::{
+            Point, Rect, svg_number,
+            text::{mono_width, sans_width},
+        },
+        svg::{self, centered_rect},
     },
     labels,
-    svg::{self, centered_rect},
 };
 use units::Revision;
 

@@ -2,8 +2,8 @@
 //! Right of it, the x axis shows the time until a lease expires.
 
 use session::view::{EntryAction, StoreView};
-use ui_base::drawing::{
-    geometry::{Size, text},
+use ui_base::{
+    drawing::geometry::{Size, text},
     labels,
 };
 use units::Micros;

@@ -21,11 +21,9 @@ use super::{
 };
 use session::view::LeaseBar;
 use ui_base::{
-    drawing::{
-        geometry::{Point, svg_number, text::sans_width},
-        labels,
-    },
+    drawing::geometry::{Point, svg_number, text::sans_width},
     i18n::store::Store as Words,
+    labels,
     platform::browser::{self, set_attribute_if_changed},
 };
 use ui_host::host::{

@@ -4,12 +4,15 @@ use yew::prelude::*;
 
 use super::{StoreDiagram, layout::EYE_WIDTH};
 use session::view::WatchRow;
-use ui_base::drawing::{
-    geometry::{
-        Point,
-        text::{mono_width, sans_width},
+use ui_base::{
+    drawing::{
+        geometry::{
+            Point,
+            text::{mono_width, sans_width},
+        },
+        svg,
     },
-    labels, svg,
+    labels,
 };
 
 impl StoreDiagram<'_> {

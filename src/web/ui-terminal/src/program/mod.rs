@@ -30,8 +30,9 @@ use steps::StepSize;
 use ui_base::{
     command::{InspectorTab, LayoutCommand, PanelId, UiCommand},
     drawing::icon::{Glyph, icon},
+    go,
     i18n::Strings,
-    platform::{announce, browser, go},
+    platform::{announce, browser},
 };
 use ui_host::{
     PanelProps,

@@ -26,7 +26,7 @@ use session::{
     play::{Reason, SuggestedCommand},
     view::{self, ShellKind, ShellState},
 };
-use ui_base::{i18n::Strings, platform::browser};
+use ui_base::{command::UiCommand, i18n::Strings, platform::browser};
 use ui_host::{
     follow::SharedSelection,
     host::{Host, Session},
@@ -93,7 +93,8 @@ pub(super) fn ShellBody(props: &Props) -> Html {
     let on_enter = {
         let scroll = scroll.clone();
         Callback::from(move |()| scroll.scroll_to_end_and_follow())
-    };
+    }
+    .reform(|()| _ = UiCommand::StartTour.send());
     let on_edit = {
         let scroll = scroll.clone();
         Callback::from(move |event: Event| scroll.reveal_prompt(&event))

@@ -7,7 +7,7 @@ use shell::{
     CompletionItem, Completions,
     grammar::{self, LastCommand},
 };
-use ui_base::{i18n::Strings, platform::go};
+use ui_base::{go, i18n::Strings};
 use ui_host::host::{Host, Session};
 
 /// The maximum number of keys, leases, users, roles or files offered at once.

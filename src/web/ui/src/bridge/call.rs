@@ -13,9 +13,9 @@ use session::{
     commands::{self, ClockCommand},
     link::packed,
 };
-use ui_base::platform::route::Screen;
 use ui_base::{
-    platform::{browser, file_upload, go},
+    go,
+    platform::{browser, file_upload, route::Screen},
     prefs::Prefs,
 };
 use ui_features::{persistence::database_copy, share};

@@ -11,7 +11,7 @@ use super::{
 };
 use article::{Instruction, Mode, Runner};
 use session::{Refusal, Report, Status, Ticket, commands};
-use ui_base::platform::go;
+use ui_base::go;
 
 /// The exit code reported for a rejected command line. bash uses the same code for syntax errors.
 const REJECTED_EXIT_CODE: i32 = 2;

@@ -79,7 +79,7 @@ pub(crate) fn Workbench(props: &Props) -> Html {
                     if !shown.contains(&PanelId::Inspector) { { trace_bar(&pane) } }
                 </div>
             </main>
-            { render_splitter(&splitters, Splitter::Axis) }
+            <section class="seam-region" aria-label={strings.app.dividers[Splitter::Axis as usize]}>{ render_splitter(&splitters, Splitter::Axis) }</section>
             if host.is_startup_complete() {
                 <Timeline {pane} />
             } else {

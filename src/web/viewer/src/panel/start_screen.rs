@@ -2,11 +2,7 @@
 
 use database::{SNAPSHOT_COMMANDS, SnapshotCommand};
 use js_sys::{Array, Reflect};
-use ui_base::{
-    drawing::prose::render_prose,
-    i18n::Language,
-    platform::{assets, browser},
-};
+use ui_base::{assets, drawing::prose::render_prose, i18n::Language, platform::browser};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{File, HtmlInputElement};

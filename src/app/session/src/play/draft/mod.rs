@@ -52,11 +52,11 @@ impl Rehearsal {
         };
         for session in &mut self.0 {
             let since = session.now();
-            if play::actions(&line, session).is_empty() {
+            if play::actions(line, session).is_empty() {
                 return Err("no lease".to_owned());
             }
             play::play_step(session, &step).map_err(|error| error.to_string())?;
-            if let Some((_, error)) = play::find_rejected_command(&session, None, since) {
+            if let Some((_, error)) = play::find_rejected_command(session, None, since) {
                 return Err(error);
             }
         }
@@ -71,7 +71,7 @@ impl Rehearsal {
     fn count_sessions_that_meet(&self, expect: &Expect) -> usize {
         self.0
             .iter()
-            .filter(|session| play::has_happened(&session, expect))
+            .filter(|session| play::has_happened(session, expect))
             .count()
     }
 }

@@ -12,8 +12,8 @@ mod variables;
 
 use std::sync::Arc;
 
-use crate::{Action, Position, Refusal, Seek, Session, Stamp, play};
-use lesson::{Lesson, Stage, Step};
+use crate::{Action, Position, Refusal, Seek, Session};
+use lesson::{Lesson, Stage};
 use playback::Playback;
 pub use playback::{Outcome, play_stage, time_to_next_poll, wait_until_met};
 pub use progress::Progress;

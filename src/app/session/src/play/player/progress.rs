@@ -75,7 +75,7 @@ pub(super) struct StepOpening {
 fn opening_from_history(session: &Session, lesson: &Lesson, index: usize) -> Option<StepOpening> {
     let (step, positions) = (
         &lesson.steps[index],
-        play::step_command_positions(&session, lesson, index),
+        play::step_command_positions(session, lesson, index),
     );
     let at = positions.first()?.stamp.time;
     let already_run = &step.lines[..positions.len()];
@@ -85,7 +85,7 @@ fn opening_from_history(session: &Session, lesson: &Lesson, index: usize) -> Opt
     let times_typed = step
         .lines
         .iter()
-        .zip(play::times_typed(&session, step, at))
+        .zip(play::times_typed(session, step, at))
         .map(typed_earlier)
         .collect();
     Some(StepOpening { at, times_typed })
@@ -97,7 +97,7 @@ pub(super) fn first_unfinished_step(session: &Session, lesson: &Lesson) -> usize
     let has_begun_alternative = |index: &usize| {
         lesson.steps[*index].after.is_some()
             && !done[*index]
-            && !play::step_command_positions(&session, lesson, *index).is_empty()
+            && !play::step_command_positions(session, lesson, *index).is_empty()
     };
     let next = (0..done.len())
         .find(has_begun_alternative)
@@ -125,7 +125,7 @@ impl Player {
             },
             (None, false) => StepOpening {
                 at: now,
-                times_typed: play::times_typed(&session, step, now),
+                times_typed: play::times_typed(session, step, now),
             },
         };
         let previous = openings[current_step]
@@ -157,16 +157,16 @@ impl Player {
             }
             done[later] = false;
         }
-        let command_runs = play::executed_commands_after(&session, step, since, &typed);
+        let command_runs = play::executed_commands_after(session, step, since, &typed);
         Progress {
             current_step,
             highlighted_output: output,
             is_busy: session.has_work_in_progress(),
-            awaited: play::awaited(&session, step, &command_runs),
+            awaited: play::awaited(session, step, &command_runs),
             command_runs,
-            correct_answer: question.and_then(|question| play::correct_choice(&session, question)),
-            lease: play::lease_for_step(&session, step, since),
-            data_loss_at: play::violation_observed_at(&session, lesson)
+            correct_answer: question.and_then(|question| play::correct_choice(session, question)),
+            lease: play::lease_for_step(session, step, since),
+            data_loss_at: play::violation_observed_at(session, lesson)
                 .filter(|_| current_step + 1 == done.len()),
             steps_done: done,
         }

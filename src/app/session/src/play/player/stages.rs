@@ -160,5 +160,5 @@ impl Player {
 fn is_step_done(step: &Step, session: &Session) -> bool {
     step.expects
         .iter()
-        .all(|expect| play::has_happened(&session, expect))
+        .all(|expect| play::has_happened(session, expect))
 }

@@ -96,9 +96,7 @@ impl Route {
     /// Keeps only what carries over to another page, such as the language and cluster settings.
     #[must_use]
     pub fn settings(self) -> Self {
-        Param::OF_ONE_PAGE
-            .into_iter()
-            .fold(self.without_fragment(), Self::without)
+        Param::of_one_page().fold(self.without_fragment(), Self::without)
     }
 }
 

@@ -1,98 +1,73 @@
 //! The app's URL parameters, which `docs/links.md` describes.
 
-/// A parameter in the query string.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Param {
-    Lang,
-    Theme,
-    Mode,
-    Members,
-    World,
-    Run,
-    View,
-    Article,
-    Lesson,
-    Goto,
-    Step,
-    Stage,
-    Door,
-    Error,
-    Task,
-    Sheet,
-    Present,
-    Homework,
-    Submissions,
-    Editor,
+#[derive(PartialEq)]
+enum Scope {
+    /// The parameter says what one page shows, so going to another page removes it.
+    Page,
+    /// The parameter carries over from page to page.
+    Site,
+}
+
+macro_rules! params {
+    ($($variant:ident $name:literal $scope:ident $opens:literal,)+) => {
+        /// A parameter in the query string.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        pub enum Param { $($variant,)+ }
+
+        const TABLE: &[(Param, &str, Scope, &str)] =
+            &[$((Param::$variant, $name, Scope::$scope, $opens),)+];
+    };
+}
+
+// The last column is what the parameter opens, if anything. `choice.js` needs that before the app
+// has loaded, and the test below generates its list.
+params! {
+    Lang "lang" Site "",
+    Theme "theme" Site "",
+    Mode "mode" Page "",
+    Run "run" Page "workbench",
+    Article "article" Page "workbench",
+    Members "members" Site "workbench",
+    World "world" Site "workbench",
+    View "view" Site "",
+    Lesson "lesson" Page "lessons",
+    Goto "goto" Page "",
+    Step "step" Page "",
+    Stage "stage" Page "learn",
+    Door "door" Page "lessons",
+    Error "error" Page "lessons",
+    Task "task" Page "lessons",
+    Sheet "sheet" Page "lessons",
+    Present "present" Site "learn",
+    Homework "homework" Page "lessons",
+    Submissions "submissions" Page "lessons",
+    Editor "editor" Page "lessons",
 }
 
 impl Param {
-    /// The parameters that say what a page shows. The others carry over from page to page.
-    pub(super) const OF_ONE_PAGE: [Self; 14] = [
-        Self::Mode,
-        Self::Run,
-        Self::Article,
-        Self::Lesson,
-        Self::Goto,
-        Self::Step,
-        Self::Stage,
-        Self::Door,
-        Self::Error,
-        Self::Task,
-        Self::Sheet,
-        Self::Homework,
-        Self::Submissions,
-        Self::Editor,
-    ];
+    pub(super) fn of_one_page() -> impl Iterator<Item = Self> {
+        TABLE
+            .iter()
+            .filter(|row| row.2 == Scope::Page)
+            .map(|row| row.0)
+    }
 
     pub(super) const fn name(self) -> &'static str {
-        match self {
-            Self::Lang => "lang",
-            Self::Theme => "theme",
-            Self::Mode => "mode",
-            Self::Members => "members",
-            Self::World => "world",
-            Self::Run => "run",
-            Self::View => "view",
-            Self::Article => "article",
-            Self::Lesson => "lesson",
-            Self::Goto => "goto",
-            Self::Step => "step",
-            Self::Stage => "stage",
-            Self::Door => "door",
-            Self::Error => "error",
-            Self::Task => "task",
-            Self::Sheet => "sheet",
-            Self::Present => "present",
-            Self::Homework => "homework",
-            Self::Submissions => "submissions",
-            Self::Editor => "editor",
-        }
+        TABLE[self as usize].1
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::Param::{self, *};
-
-    /// Returns the group of a parameter in `choice.js`, which reads the URL before the app loads.
-    const fn startup_group(param: Param) -> &'static str {
-        match param {
-            Run | Members | World | Article => "workbench",
-            Lesson | Door | Error | Task | Sheet | Homework | Submissions | Editor => "lessons",
-            Stage | Present => "learn",
-            Lang | Theme | Mode | View | Goto | Step => "",
-        }
-    }
+    use super::TABLE;
 
     #[test]
     fn the_startup_script_has_the_generated_list() {
         let groups = ["workbench", "lessons", "learn"].map(|group| {
-            let all = Param::OF_ONE_PAGE
-                .into_iter()
-                .chain([Members, World, Present]);
-            let names: Vec<_> = all
-                .filter(|param| startup_group(*param) == group)
-                .map(Param::name)
+            let names: Vec<_> = TABLE
+                .iter()
+                .filter(|row| row.3 == group)
+                .map(|row| row.1)
                 .collect();
             format!("    {group}: {names:?},\n")
         });

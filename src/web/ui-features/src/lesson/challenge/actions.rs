@@ -17,9 +17,12 @@ use session::{
     sheet::Sheet,
     task::{SEED_COUNT, START_TIME, Task, TaskKind},
 };
-use ui_base::platform::{
-    assets, clipboard,
-    route::{Param, Route},
+use ui_base::{
+    assets,
+    platform::{
+        clipboard,
+        route::{Param, Route},
+    },
 };
 use ui_host::host::{PlaybackClock, Session};
 

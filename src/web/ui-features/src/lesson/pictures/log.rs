@@ -12,11 +12,11 @@ use ui_base::{
     drawing::{
         formatting,
         geometry::{Size, text::elide_middle},
-        labels,
         measure::use_size,
         spotlight::use_spotlight,
     },
     i18n::Strings,
+    labels,
 };
 use ui_host::PanelProps;
 
@@ -66,7 +66,7 @@ pub(super) fn LogPicture(pane: &PanelProps) -> Html {
             );
         !is_startup
             || spotlight
-                .data_spot_value(|target| play::matches_entry(&target, entry))
+                .data_spot_value(|target| play::matches_entry(target, entry))
                 .is_some()
     };
     let first_relevant = entries()
@@ -96,7 +96,7 @@ pub(super) fn LogPicture(pane: &PanelProps) -> Html {
         let is_committed = entry.is_drawn_committed(is_down, &logs);
         let state = strings.pictures.entry_states[usize::from(is_committed)];
         html! {
-            <td class={tint} data-spot={spotlight.data_spot_value(|target| play::matches_entry(&target, entry))}>
+            <td class={tint} data-spot={spotlight.data_spot_value(|target| play::matches_entry(target, entry))}>
                 <div class="log-cell" data-committed={is_committed.to_string()} title={state}>
                     <small data-even={(entry.term.0 % 2 == 0).to_string()}>
                         { if is_compact { entry.term.0.to_string() } else { (strings.store.term)(entry.term.0) } }

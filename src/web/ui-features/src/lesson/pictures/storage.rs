@@ -6,8 +6,9 @@ use yew::prelude::*;
 use super::log::entry_label_and_tint;
 use lesson::{Structure, Target};
 use session::view::{BucketRow, EntryAction, FieldValue, LogEntry, Storage, StorageQuery, TreeKey};
-use ui_base::drawing::{
-    formatting, geometry::text::elide_middle, labels::tint_class, spotlight::use_spotlight,
+use ui_base::{
+    drawing::{formatting, geometry::text::elide_middle, spotlight::use_spotlight},
+    labels::tint_class,
 };
 use ui_host::{PanelProps, host::Session};
 

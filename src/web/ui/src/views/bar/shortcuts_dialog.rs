@@ -2,41 +2,21 @@
 
 use yew::prelude::*;
 
-use ui_base::i18n::Strings;
+use ui_base::i18n::{Language, Strings, menu::SHORTCUT_HELP};
 
 /// The dialog's element ID, which buttons use as their `popovertarget`.
 pub const DIALOG_ID: &str = "keyboard-map";
 
-/// The keys of each shortcut, in the same order as their descriptions in [`ui_base::i18n::menu`].
-pub const SHORTCUT_KEYS: [&str; 17] = [
-    "Space",
-    ", .",
-    "C E L",
-    "[ ]",
-    "Esc",
-    "`",
-    "1…8",
-    "S",
-    "F6",
-    "← → ↑ ↓",
-    "Shift F",
-    "K I F N",
-    "X H",
-    "← →",
-    "F2",
-    "PageUp PageDown",
-    "?",
-];
-
 /// Renders the keyboard shortcuts dialog. Escape or a click outside closes it.
 pub(super) fn render_shortcuts_dialog(strings: &'static Strings) -> Html {
-    let rows = SHORTCUT_KEYS
-        .iter()
-        .zip(strings.menu.keys)
-        .map(|(keys, text)| {
-            let keys = keys.split(' ').map(|part| html! { <kbd>{ part }</kbd> });
-            html! { <><dt>{ for keys }</dt><dd>{ text }</dd></> }
-        });
+    let rows = SHORTCUT_HELP.iter().map(|&(keys, english, chinese)| {
+        let text = match strings.language {
+            Language::En => english,
+            Language::Zh => chinese,
+        };
+        let keys = keys.split(' ').map(|part| html! { <kbd>{ part }</kbd> });
+        html! { <><dt>{ for keys }</dt><dd>{ text }</dd></> }
+    });
     html! {
         <div class="map" id={DIALOG_ID} popover="auto" role="dialog" aria-labelledby="map-title">
             <div class="map-head">

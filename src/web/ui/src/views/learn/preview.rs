@@ -5,10 +5,10 @@ use yew::prelude::*;
 use ui_base::{
     drawing::{
         geometry::Point,
-        labels::tint_class,
         svg::{self, centered_rect},
     },
     i18n::learn::Learn as Words,
+    labels::tint_class,
 };
 
 fn render_value_bar(

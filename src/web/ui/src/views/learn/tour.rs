@@ -287,7 +287,7 @@ impl Tour<'_> {
         ));
         html! {
             <section class="tour" aria-label={strings.tour} data-first={self.is_first_screen().to_string()}
-                data-stage={self.player.index().to_string()} data-testid="tour">
+                data-stage={self.player.index().to_string()} data-untouched={self.has_run_no_commands().to_string()} data-testid="tour">
                 <div class="tour-caption">
                     { self.render_progress() }
                     <h1>{ render_prose(&title) }</h1>
@@ -297,6 +297,7 @@ impl Tour<'_> {
                 </div>
                 { self.render_action_bar() }
                 if let Some(note) = note { <p class="tour-note" data-testid="tour-note">{ note }</p> }
+                if self.pane.host.staged_player().is_none() { { UiCommand::StartTour.bind(&self.player_callback(|_, _| Ok(()))) } }
                 <Announcement text={announcement} />
             </section>
         }
@@ -351,7 +352,13 @@ pub(super) fn use_tour_terminal(host: &Host, tour: Option<&Tour<'_>>) {
                 }
             })
         });
-        move || drop(listener)
+        // `deferred.js` sends this before the lines that were typed while the app was loading.
+        let early_input = browser::window().map(|window| {
+            EventListener::new(&window, "etcdscope-typed", |_| {
+                _ = UiCommand::StartTour.send();
+            })
+        });
+        move || drop((listener, early_input))
     });
 }
 

@@ -59,7 +59,7 @@ pub fn render_status_bar(host: &Host, app_strings: &'static Strings) -> Html {
     let cluster_summary =
         (strings.cluster)(&health, &|index| cluster.member_name(index).to_owned());
     html! {
-        <div class="banner" data-past={past.to_string()} data-state={state} data-testid="status">
+        <div class="banner" role="region" aria-label={strings.health} data-past={past.to_string()} data-state={state} data-testid="status">
             <details class="sentence">
                 <summary>
                     <span class="state">

@@ -2,10 +2,12 @@
 
 use wasm_bindgen::JsValue;
 
-use crate::platform::{
-    browser::{await_promise, call_method, window},
-    compression::gunzip_if_needed,
+use crate::{
     go,
+    platform::{
+        browser::{await_promise, call_method, window},
+        compression::gunzip_if_needed,
+    },
 };
 use lesson::{edition_file_name, lesson_summaries};
 
