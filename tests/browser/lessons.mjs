@@ -145,7 +145,9 @@ export class Student extends Learner {
     const back = this.page.locator("[data-act=catalog]");
     await back.or(this.byTestId("catalog")).first().waitFor();
     if (!(await this.byTestId("catalog").count())) await back.click();
-    await this.byTestId(`lesson-${lesson}`).click();
+    const row = this.byTestId(`lesson-${lesson}`);
+    await row.evaluate((link) => link.closest("details")?.setAttribute("open", ""));
+    await row.click();
     await this.page.locator(".player").waitFor();
   }
 }

@@ -100,9 +100,11 @@ async function typingOnFirstScreen(browser, base) {
   assert.equal(await user.byTestId("learn").getAttribute("data-tab"), "tour");
   await user.page.reload();
   await onTab(user, "tour");
-  await user.skipStage();
-  await user.atStage(1);
   assert.equal(await keys(user), "my/own");
+  // The tour's first write must be revision 2, so it moves the user's write to a branch, and says so.
+  await user.byTestId("tour-button").click();
+  await user.byTestId("tour-note").waitFor();
+  await user.skipStage();
   await user.leave();
 }
 
@@ -164,7 +166,7 @@ async function mergedLesson(browser, base) {
   await user.page.waitForURL(/lesson=partition/);
   await user.tab("Lessons").click();
   await user.byTestId("lesson-partition").waitFor();
-  assert.equal(await user.byTestId("lesson-reads").count(), 0);
+  assert.equal(await user.byTestId("lesson-reads").isVisible(), false);
   await user.leave();
 }
 

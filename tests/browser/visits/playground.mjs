@@ -33,6 +33,8 @@ async function faultsAndRewind(browser, base) {
   const learner = await Learner.open(browser, base);
   const { page } = learner;
   await learner.enter("etcdctl put hello world", "OK");
+  await learner.tab("Playground").click();
+  await learner.byTestId("scrubber").waitFor();
   await learner.byTestId("node-infra1").click();
   await page.getByRole("menuitem", { name: "Kill" }).click();
   await page.getByText("Vote for me?").first().waitFor();

@@ -34,6 +34,17 @@ pub(super) fn page(language: Language, content: &Content, index: usize) -> Page 
     for (number, step) in (1..).zip(&lesson.steps) {
         body += &render_step(language, lesson, step, number);
     }
+    for part in content
+        .lessons
+        .iter()
+        .filter(|part| merged_into(&part.name) == Some(&lesson.name))
+    {
+        let label = language.pick("See also: ", "另见：");
+        body += &format!(
+            "<p class=\"note\">{label}{}</p>\n",
+            lesson_link(part, language)
+        );
+    }
     body += &errors::render_lesson_errors(language, &content.errors, &lesson.name);
     body += &render_references(&lesson.references, language);
     if let Some(next) = content.lessons[index + 1..]

@@ -111,7 +111,7 @@ course! {
 /// The text of the tour.
 pub const TOUR: &str = include_str!("tour.story");
 
-/// Returns the lesson that has taken over this one's content. A merged lesson is in no list, but
+/// Returns the lesson that has taken over this one's content. The catalog folds such a lesson away, but
 /// its links, its article and homework for it still work.
 pub fn merged_into(name: &str) -> Option<&'static str> {
     match name {

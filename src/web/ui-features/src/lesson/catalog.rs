@@ -167,6 +167,11 @@ fn render_track(props: &Props, track: Track) -> Html {
             .iter()
             .filter(|summary| summary.track == track && summary.is_listed())
     };
+    let mut merged = props
+        .heads
+        .iter()
+        .filter(|summary| summary.track == track && !summary.is_listed())
+        .peekable();
     let done = heads()
         .filter(|summary| props.done.completed_steps(summary) == summary.steps)
         .count();
@@ -175,6 +180,12 @@ fn render_track(props: &Props, track: Track) -> Html {
             { render_section_heading(props, (strings.track)(track), track.door()) }
             <p>{ (strings.track_progress)(done, heads().count()) }</p>
             <ul data-testid={format!("track-{}", track.as_str())}>{ for heads().map(|summary| render_lesson_row(props, summary)) }</ul>
+            if merged.peek().is_some() {
+                <details class="merged-lessons">
+                    <summary>{ strings.merged }</summary>
+                    <ul>{ for merged.map(|summary| render_lesson_row(props, summary)) }</ul>
+                </details>
+            }
         </>
     }
 }

@@ -118,7 +118,7 @@ impl Tour<'_> {
 
     pub(super) fn cluster_options(&self) -> LessonOptions {
         LessonOptions {
-            is_interactive: !self.is_first_screen(),
+            is_interactive: !self.has_run_no_commands(),
             leader_continues: self.has_highlight(&Target::Leader) && !self.player.is_playing(),
             ..LessonOptions::with_clients(&self.lesson.clients, self.pane.words)
         }
