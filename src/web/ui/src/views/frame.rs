@@ -53,6 +53,23 @@ fn initial_layout() -> Layout {
     view_in_url().map_or(layout, |view| layout.reduce(&view))
 }
 
+/// Returns the value of `data-shown`, by which the style sheet shows and hides panels.
+pub(super) fn shown_panel_names(layout: Layout) -> String {
+    let shown = layout.panels.visible_panels(layout.shape);
+    shown
+        .iter()
+        .map(|panel| panel.as_str())
+        .collect::<Vec<_>>()
+        .join(" ")
+}
+
+/// On a busy machine Yew renders several keystrokes later, and a hidden prompt would miss them.
+fn show_panels_now(layout: Layout) -> Option<()> {
+    let app = browser::document()?.query_selector(".app").ok()??;
+    app.set_attribute("data-shown", &shown_panel_names(layout))
+        .ok()
+}
+
 #[hook]
 pub(super) fn use_layout_state() -> Layout {
     let (state, redraw) = (use_mut_ref(initial_layout), use_force_update());
@@ -70,6 +87,7 @@ pub(super) fn use_layout_state() -> Layout {
             store_panel_layout(after.panels);
         }
         if after != before {
+            show_panels_now(after);
             redraw.force_update();
         }
         after != before

@@ -26,11 +26,10 @@ use ui_host::{
 /// Handles the commands that belong to no panel.
 fn handle_global_command(host: &Host, command: &UiCommand) -> bool {
     match *command {
-        // The panel is rendered before a typed character is inserted.
-        UiCommand::FocusPrompt if LayoutCommand::RevealPanel(PanelId::Terminal).send() => {
-            wasm_bindgen_futures::spawn_local(async { focus::focus_prompt() });
+        UiCommand::FocusPrompt => {
+            LayoutCommand::RevealPanel(PanelId::Terminal).send();
+            focus::focus_prompt();
         }
-        UiCommand::FocusPrompt => focus::focus_prompt(),
         UiCommand::ChangeSpeed(by) => host.set_clock(|clock| {
             let stop = clock.speed.slider_stop().saturating_add_signed(by);
             clock.speed = Speed::from_slider_stop(stop);

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::views::{
     bar::Bar,
-    frame::{panel_of_title_bar, use_layout_state},
+    frame::{panel_of_title_bar, shown_panel_names, use_layout_state},
     inspector::Inspector,
     panel_switcher::render_panel_switcher,
     splitters::{Splitters, render_splitter},
@@ -49,11 +49,10 @@ pub(crate) fn Workbench(props: &Props) -> Html {
     let ondblclick =
         |event| _ = panel_of_title_bar(&event).map(|panel| LayoutCommand::TapPanel(panel).send());
     let shown = layout.panels.visible_panels(layout.shape);
-    let list: Vec<&str> = shown.iter().map(|panel| panel.as_str()).collect();
     let large = layout.maximized_panel();
     let (pane, stable) = (props.pane.clone(), &props.stable_pane);
     let app = html! {
-        <div class="app" data-shape={layout.shape.as_str()} data-shown={list.join(" ")}
+        <div class="app" data-shape={layout.shape.as_str()} data-shown={shown_panel_names(layout)}
             data-large={large.is_some().to_string()}>
             <Bar host={stable.host.clone()} words={strings} prefs={props.prefs} choose={props.on_prefs.clone()}
                 on_learn={props.on_learn.clone()} />
