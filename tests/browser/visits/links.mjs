@@ -86,7 +86,7 @@ async function drawPartition(browser, base) {
   const { command } = await visitor.lastAnswer();
   assert.match(command, /sim partition infra1 infra2 \/ infra3/);
   // A press on the cut heals it.
-  const wall = await page.locator(".wall-hit").boundingBox();
+  const wall = await page.locator(".wall-hit").first().boundingBox();
   await page.mouse.click(wall.x + wall.width / 2, wall.y + wall.height / 2);
   await visitor.until(async () => (await cuts(visitor)) === 0, "the wall did not heal");
   await visitor.leave();

@@ -349,7 +349,7 @@ function crowded() {
   // Letters are lower than their boxes.
   const meet = (a, b) => a.left + 2 < b.right && b.left + 2 < a.right && a.top + 4 < b.bottom && b.top + 4 < a.bottom;
   const texts = [".member-label text", ".client rect", ".wall-note", ".message-label"].flatMap(all);
-  const members = all(".role").map(([, it]) => ["a member", it]);
+  const members = all(".learn-member .learn-shape").map(([, it]) => ["a member", it]);
   const over = texts.flatMap(([name, a], nth) => [...texts.slice(nth + 1), ...members]
     .filter(([, b]) => meet(a, b)).map(([other]) => `${name} over ${other}`));
   const cut = texts.filter(([, it]) => it.left < panel.left - 1 || it.right > panel.right + 1);
@@ -381,7 +381,7 @@ async function apart(browser, base) {
 async function roles(browser, base) {
   const visitor = await Visitor.open(browser, base, { viewport: { width: 360, height: 640 } });
   await visitor.exec("sim isolate infra3");
-  const role = visitor.page.locator(".member-role.pre-candidate");
+  const role = visitor.page.locator(".scene .pre-candidate .learn-role");
   await role.waitFor();
   const { x, width } = await role.boundingBox();
   assert.ok(x >= 0 && x + width <= 360, `it ends at ${x + width} of 360`);

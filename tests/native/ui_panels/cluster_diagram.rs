@@ -8,11 +8,15 @@ use etcdscope::{
     units::{Index, Micros, NodeId, Term},
 };
 use ui_base::{
-    drawing::geometry::stage::{self, message_path_between},
+    drawing::geometry::{
+        links::message_path_between,
+        members::{Detail, Layout},
+    },
     i18n::Strings,
 };
+use ui_cluster::diagram::flight::FlightPath;
 use ui_cluster::stage::{
-    in_flight, ring,
+    ring,
     scene::{self, Scene},
 };
 
@@ -99,7 +103,11 @@ fn append_message(id: u64, from: usize, to: usize) -> view::Message {
 }
 
 fn render_cluster_diagram(view: &view::Cluster, strings: &'static Strings) -> String {
-    let layout = stage::lay_out_members(ui_cluster::stage::DEFAULT_SIZE, view.members.len());
+    let layout = Layout::new(
+        view.members.len(),
+        ui_cluster::stage::DEFAULT_SIZE,
+        Detail::Protocol,
+    );
     render_html(scene::render_scene(&Scene {
         view: Rc::new(view.clone()),
         layout: Rc::new(layout),
@@ -143,7 +151,7 @@ fn down_member_is_labeled_down_and_has_no_timer() {
 #[test]
 fn message_position_follows_its_time_in_flight() {
     let view = sample_cluster();
-    let layout = stage::lay_out_members(ui_cluster::stage::DEFAULT_SIZE, 3);
+    let layout = Layout::new(3, ui_cluster::stage::DEFAULT_SIZE, Detail::Protocol);
     let html = render_cluster_diagram(&view, english_strings());
     assert!(html.contains("aria-label=\"MsgApp entry 29, infra2 to infra1\""));
     assert!(html.contains("data-testid=\"msg-4127\""));
@@ -155,7 +163,7 @@ fn message_position_follows_its_time_in_flight() {
 
     let mut lost = append_message(1, 1, 2);
     lost.lost = Some(Micros::from_ms(27_217));
-    let at = in_flight::message_position(&layout, &lost, Micros::from_ms(27_500), false);
+    let at = FlightPath::of_message(&layout, &lost).position(Micros::from_ms(27_500), false);
     assert_eq!(
         at,
         message_path_between(&layout, 1, 2).point_at(0.25),
@@ -176,7 +184,7 @@ fn many_messages_on_one_link_are_drawn_as_one_icon_with_a_count() {
 }
 
 #[test]
-fn isolated_member_is_drawn_behind_one_partition_line() {
+fn isolated_member_has_one_heal_button_for_all_its_links() {
     let mut view = sample_cluster();
     for link in view
         .links
@@ -231,21 +239,21 @@ fn partitioned_five_member_cluster() -> view::Cluster {
 }
 
 #[test]
-fn five_member_partition_is_drawn_with_one_line_and_one_caption() {
+fn five_member_partition_has_one_heal_button_and_one_caption() {
     let html = render_cluster_diagram(&partitioned_five_member_cluster(), english_strings());
     assert_eq!(count_matches(&html, "class=\"wall\""), 1, "{html}");
     assert_eq!(
         count_matches(&html, ">36 messages lost since 26.400</text>"),
         1
     );
-    // A single line cannot separate two groups whose members alternate in the diagram.
+    // The groups need not be neighbors in the diagram.
     let mut view = partitioned_five_member_cluster();
     for link in &mut view.links {
         let sides = [link.from, link.to].map(|member| member % 2);
         link.cut_since = (sides[0] != sides[1]).then_some(Micros::from_ms(26_400));
     }
     let html = render_cluster_diagram(&view, english_strings());
-    assert_eq!(count_matches(&html, "class=\"wall\""), 6);
+    assert_eq!(count_matches(&html, "class=\"wall-hit\""), 6);
     assert_eq!(count_matches(&html, " lost since 26.400</text>"), 1);
 }
 

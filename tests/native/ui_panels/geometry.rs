@@ -2,10 +2,13 @@
 
 use etcdscope::units::Micros;
 use ui_base::drawing::geometry::{
-    Point, Rect, Size, elapsed_fraction,
+    Point, Rect, Size,
+    clients::{client_height, place_clients},
+    elapsed_fraction,
     labels::{self, LabelRequest},
+    links::message_path_between,
+    members::{Detail, Layout},
     menu, round_down_to_quarter,
-    stage::{self, message_path_between},
     text::elide_middle,
 };
 
@@ -25,14 +28,14 @@ fn members_fit_in_the_cluster_diagram_without_overlapping() {
             .iter()
             .copied()
         {
-            let layout = stage::lay_out_members(Size::new(w, h), members);
-            let (radius, Size { w, h }) = (layout.ring_radius, layout.size);
-            for (nth, place) in layout.positions.iter().enumerate() {
-                let Point { x, y } = place.center;
+            let layout = Layout::new(members, Size::new(w, h), Detail::Protocol);
+            let (radius, Size { w, h }) = (layout.ring_radius(), layout.size);
+            for (nth, place) in layout.members.iter().enumerate() {
+                let Point { x, y } = *place;
                 let inside = x >= radius && x <= w - radius && y >= radius && y <= h - radius;
                 assert!(inside, "member {nth} of {members} at {x} {y} in {w}×{h}");
-                for other in &layout.positions[..nth] {
-                    let gap = place.center.distance(other.center);
+                for other in &layout.members[..nth] {
+                    let gap = place.distance(*other);
                     assert!(
                         gap > 2.0 * radius,
                         "{members} members, {gap} apart in {w}×{h}"
@@ -51,9 +54,11 @@ fn member_labels_fit_without_overlapping_at_any_panel_size() {
     for members in 1..=7 {
         for w in widths {
             for h in [100.0, 115.0, 150.0, 190.0, 240.0, 320.0, 500.0, 760.0] {
-                let layout = stage::lay_out_members(Size::new(w, h), members);
-                let boxes: Vec<Rect> = (0..members)
-                    .map(|member| labels::member_label_bounds(&layout, member))
+                let layout = Layout::new(members, Size::new(w, h), Detail::Protocol);
+                let boxes: Vec<Rect> = layout
+                    .captions
+                    .iter()
+                    .map(|caption| caption.bounds)
                     .collect();
                 for (nth, own) in boxes.iter().enumerate() {
                     let inside = own.x >= -2.0
@@ -82,7 +87,7 @@ fn message_label_is_visible_along_most_of_its_path() {
         (390.0, 500.0),
     ];
     for (w, h) in stages {
-        let layout = stage::lay_out_members(Size::new(w, h), 3);
+        let layout = Layout::new(3, Size::new(w, h), Detail::Protocol);
         for (from, to) in [(0, 1), (1, 0), (0, 2), (2, 0), (1, 2), (2, 1)] {
             let shown = |step: u32| {
                 let at = message_path_between(&layout, from, to).point_at(f64::from(step) / 20.0);
@@ -105,33 +110,24 @@ fn client_badges_do_not_overlap_members_or_labels_or_each_other() {
     for members in 1..=7 {
         for w in [300.0, 360.0, 390.0, 480.0, 560.0, 660.0, 900.0, 1_440.0] {
             for h in [100.0, 115.0, 150.0, 190.0, 240.0, 320.0, 500.0, 760.0] {
-                let layout = stage::lay_out_members(Size::new(w, h), members);
-                if layout.chip_width == 0.0 {
-                    continue;
-                }
-                let chips: Vec<Rect> = (0..members)
-                    .filter(|member| stage::max_client_boxes(&layout, *member) > 0)
-                    .map(|member| {
-                        let Point { x, y } =
-                            stage::lay_out_client_box(&layout, member, 0, 1).top_left;
-                        let (w, h) = (layout.chip_width, stage::CHIP_HEIGHT);
-                        Rect { x, y, w, h }
-                    })
-                    .collect();
+                let layout = Layout::new(members, Size::new(w, h), Detail::Protocol);
+                let clients = Vec::from_iter((0..members).map(|member| (Some(member), 58.0)));
+                let size = Size::new(58.0, client_height(&layout));
+                let centers = place_clients(&layout, &clients).into_iter().flatten();
+                let chips: Vec<Rect> = centers.map(|at| Rect::centered(at, size)).collect();
+                assert!(
+                    members > 3 || !chips.is_empty(),
+                    "{members} in {w}×{h}: no client fits"
+                );
                 for (nth, own) in chips.iter().enumerate() {
-                    let taken = layout.positions.iter().map(|place| Rect {
-                        x: place.center.x - layout.ring_radius,
-                        y: place.center.y - layout.ring_radius,
-                        w: 2.0 * layout.ring_radius,
-                        h: 2.0 * layout.ring_radius,
-                    });
-                    let labels =
-                        (0..members).map(|member| labels::member_label_bounds(&layout, member));
+                    let is_clear = |at: &Point| own.distance(*at) > layout.ring_radius();
+                    assert!(
+                        layout.members.iter().all(is_clear),
+                        "{members} in {w}×{h}: {own:?}"
+                    );
+                    let labels = layout.captions.iter().map(|caption| caption.bounds);
                     let others = chips[..nth].iter().copied();
-                    let overlaps = taken
-                        .chain(labels)
-                        .chain(others)
-                        .find(|rect| rect.intersects(*own));
+                    let overlaps = labels.chain(others).find(|rect| rect.intersects(*own));
                     assert!(
                         overlaps.is_none(),
                         "{members} in {w}×{h}: {own:?} on {overlaps:?}"
@@ -146,13 +142,13 @@ fn client_badges_do_not_overlap_members_or_labels_or_each_other() {
 
 #[test]
 fn message_paths_start_and_end_at_the_edges_of_the_member_circles() {
-    let layout = stage::lay_out_members(Size::new(660.0, 212.0), 3);
+    let layout = Layout::new(3, Size::new(660.0, 212.0), Detail::Protocol);
     for (from, to) in [(0, 1), (1, 0), (0, 2), (2, 1)] {
         let lane = message_path_between(&layout, from, to);
         for (end, member) in [(lane.start, from), (lane.end, to)] {
-            let gap = end.distance(layout.positions[member].center);
+            let gap = end.distance(layout.members[member]);
             assert!(
-                (layout.ring_radius..layout.ring_radius + 12.0).contains(&gap),
+                (layout.ring_radius()..layout.ring_radius() + 12.0).contains(&gap),
                 "{gap}"
             );
         }

@@ -9,24 +9,25 @@ use etcdscope::{
 use ui_base::drawing::geometry::{
     Point,
     cut::{connected_groups, crossed_links},
-    stage::{self, message_path_between},
+    links::message_path_between,
+    members::{Detail, Layout},
 };
-use ui_cluster::stage::{
-    cut_gesture::{plan_link_cuts_for_dragged_line, render_cut_preview},
+use ui_cluster::diagram::{
     link_menu::render_link_menu,
     message_menu::render_message_menu,
     node_menu::render_member_menu,
     overlay::{MenuContext, Overlay},
     partition_dialog::render_partition_dialog,
 };
+use ui_cluster::stage::cut_gesture::{plan_link_cuts_for_dragged_line, render_cut_preview};
 use yew::{Callback, Html, NodeRef};
 
 use super::{
     chinese_strings, cluster_diagram::sample_cluster, count_matches, english_strings, render_html,
 };
 
-fn three_member_layout() -> stage::Layout {
-    stage::lay_out_members(ui_cluster::stage::DEFAULT_SIZE, 3)
+fn three_member_layout() -> Layout {
+    Layout::new(3, ui_cluster::stage::DEFAULT_SIZE, Detail::Protocol)
 }
 
 /// Returns the end points of a line that crosses both links of the third member.

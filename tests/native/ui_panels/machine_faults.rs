@@ -9,16 +9,19 @@ use etcdscope::{
     units::{Index, Micros, NodeId},
 };
 use ui_base::{
-    drawing::geometry::{stage, text},
+    drawing::geometry::{
+        members::{Detail, Layout},
+        text,
+    },
     i18n::Strings,
 };
-use ui_cluster::stage::{
+use ui_cluster::diagram::{
     machine_faults::summarize_machine_faults,
     machine_menu::machine_menu,
     node_menu::render_member_menu,
     overlay::{MenuContext, Overlay},
-    scene::{self, Scene},
 };
+use ui_cluster::stage::scene::{self, Scene};
 use yew::{Callback, Html, NodeRef};
 
 use super::{
@@ -26,7 +29,11 @@ use super::{
 };
 
 fn render_cluster_diagram(view: &view::Cluster, strings: &'static Strings) -> String {
-    let layout = stage::lay_out_members(ui_cluster::stage::DEFAULT_SIZE, view.members.len());
+    let layout = Layout::new(
+        view.members.len(),
+        ui_cluster::stage::DEFAULT_SIZE,
+        Detail::Protocol,
+    );
     render_html(scene::render_scene(&Scene {
         view: Rc::new(view.clone()),
         layout: Rc::new(layout),
@@ -124,7 +131,7 @@ fn down_member_shows_its_exit_reason() {
         lost,
     ];
     for strings in [english_strings(), chinese_strings()] {
-        // This is the width that `stage::lay_out_members` leaves beside the outermost of four or
+        // This is the width that `Layout::new` leaves beside the outermost of four or
         // more members. Text renders about 10% narrower than `text::sans_width` estimates.
         let max_width = (190.0 - 26.0 - 9.0) * 1.1;
         for exit in exits {

@@ -3,6 +3,7 @@
 pub mod checks;
 pub mod cluster;
 pub mod decisions;
+pub mod diagram;
 pub mod log;
 pub mod redis;
 pub mod stage;

@@ -1,17 +1,24 @@
-//! Draws members and the links between them.
+//! Makes members and links clickable, and annotates them with faults, writes and logs.
 
 use raft::Role;
 use yew::prelude::*;
 
 use super::{ClusterRenderer, messages::is_write};
-use crate::stage::overlay::{Overlay, StageAction};
-use lesson::Target;
-use session::view::{EntryAction, LogEntry, Member, Power};
+use crate::diagram::{
+    link::{render_cut_mark, render_wire},
+    link_faults::is_cut_between,
+    member::render_member_body,
+    overlay::{Overlay, StageAction},
+};
+use session::{
+    lesson::Target,
+    view::{EntryAction, LogEntry, Member, Power},
+};
 use sim::Delay;
 use ui_base::{
     command::UiCommand,
     drawing::{
-        geometry::{Point, circle_dash_array, polygon_points, svg_number},
+        geometry::{Point, circle_dash_array, members::Detail, svg_number},
         svg::{self, centered_rect},
     },
     labels,
@@ -77,15 +84,6 @@ impl ClusterRenderer<'_> {
         }
     }
 
-    pub(super) fn is_link_cut(&self, a: usize, b: usize) -> bool {
-        let mut links = self
-            .cluster
-            .links
-            .iter()
-            .filter(|link| link.cut_since.is_some());
-        links.any(|link| [link.from, link.to] == [a, b] || [link.to, link.from] == [a, b])
-    }
-
     /// Returns a label for the link between two members if it loses or delays messages in either
     /// direction.
     fn link_fault_label(&self, a: usize, b: usize) -> Option<&'static str> {
@@ -103,28 +101,15 @@ impl ClusterRenderer<'_> {
     }
 
     pub(super) fn render_link(&self, a: usize, b: usize) -> Html {
-        let (cluster, is_cut) = (self.cluster, self.is_link_cut(a, b));
-        let is_up = [a, b]
-            .iter()
-            .all(|end| cluster.members[*end].power == Power::Up);
-        let state = match cluster.leader {
-            _ if is_cut => "cut",
-            _ if !is_up => "silent",
-            Some(leader) if leader == a || leader == b => "leading",
-            _ => "idle",
-        };
+        let (cluster, is_cut) = (self.cluster, is_cut_between(self.cluster, a, b));
         let (from, to) = (self.layout.members[a], self.layout.members[b]);
         let middle = from.lerp(to, 0.5);
         let mut parts = vec![
-            svg::line("learn-wire", from, to),
+            render_wire(cluster, self.layout, (a, b)),
             svg::circle("learn-link-target", middle, 13.0),
         ];
         if is_cut {
-            let radius = self.layout.font_size * 0.75;
-            parts.extend([
-                svg::circle("learn-cut", middle, radius),
-                svg::cross("store-cross", middle, radius * 0.36),
-            ]);
+            parts.push(render_cut_mark(middle, self.layout.font_size * 0.75));
         }
         let fault = self.link_fault_label(a, b).filter(|_| !is_cut);
         if let Some(fault) = fault {
@@ -133,7 +118,7 @@ impl ClusterRenderer<'_> {
         let mut label = (self.words.link)(cluster.member_name(a), cluster.member_name(b), is_cut);
         label.extend(fault.map(|fault| format!(" ({fault})")));
         self.render_menu_button(
-            classes!("learn-link", state),
+            classes!("learn-link"),
             Some(label),
             Overlay::Link(a, b),
             parts,
@@ -142,12 +127,12 @@ impl ClusterRenderer<'_> {
 
     pub(super) fn render_member(&self, index: usize, member: &Member) -> Html {
         let (layout, strings) = (self.layout, self.words);
-        let (at, radius, font) = (layout.members[index], layout.radius, layout.font_size);
+        let (at, radius) = (layout.members[index], layout.radius);
         let mut others = (0..self.cluster.members.len())
             .filter(|other| *other != index)
             .peekable();
-        let is_isolated =
-            others.peek().is_some() && others.all(|other| self.is_link_cut(index, other));
+        let is_isolated = others.peek().is_some()
+            && others.all(|other| is_cut_between(self.cluster, index, other));
         let (class, role) = match (member.power, member.role) {
             (Power::Down, _) => ("down", strings.down),
             (Power::Frozen, _) => ("down", strings.frozen),
@@ -159,12 +144,7 @@ impl ClusterRenderer<'_> {
         let transform = format!("translate({})", at.to_svg_coords());
         let mut parts =
             Vec::from_iter(is_isolated.then(|| svg::circle("learn-wall", at, radius + 13.0)));
-        parts.push(match class {
-            "leader" => html! {
-                <polygon class="learn-shape" points={polygon_points(6, radius + 4.0)} transform={transform.clone()} />
-            },
-            _ => svg::circle("learn-shape", at, radius),
-        });
+        parts.extend(render_member_body(layout, at, class, &member.name, role));
         // A follower that hears heartbeats resets its timer every tick or two.
         if class == "follower"
             && !is_isolated
@@ -173,25 +153,10 @@ impl ClusterRenderer<'_> {
         {
             let waited = f64::from(member.election_elapsed) / f64::from(member.election_timeout);
             parts.push(html! {
-                <circle class="learn-timer" r={svg_number(radius + 6.0)} stroke-dasharray={circle_dash_array(radius + 6.0, waited)}
+                <circle class="learn-timer" r={svg_number(layout.ring_radius())} stroke-dasharray={circle_dash_array(layout.ring_radius(), waited)}
                     transform={format!("{transform} rotate(-90)")} />
             });
         }
-        let name = labels::shorten_name_to_fit(&member.name, 2.0 * radius - 4.0, font);
-        parts.extend([
-            svg::text(
-                "learn-name middle",
-                at.translated(0.0, -font * 0.6),
-                font + 1.0,
-                format!("{name} "),
-            ),
-            svg::text(
-                "learn-role middle",
-                at.translated(0.0, font * 0.65),
-                font,
-                role,
-            ),
-        ]);
         if member.disk.slow != Delay::default() {
             parts.push(svg::text(
                 "learn-fault",
@@ -251,7 +216,7 @@ impl ClusterRenderer<'_> {
             .pane
             .host
             .read(|session| session.dropped_entries(index, first_dropped));
-        let row = at.translated(0.0, font * 1.9);
+        let row = self.layout.log_row_center(index);
         if self.staging.is_some() {
             let has_room = row.y + font / 2.0 <= self.layout.size.h;
             let text = dropped
@@ -259,6 +224,9 @@ impl ClusterRenderer<'_> {
                 .filter(|_| has_room)
                 .map(|entry| entry.asked.trim_start_matches("etcdctl ").to_owned());
             parts.extend(text.map(|text| svg::text("learn-dropped middle", row, font, text)));
+            return svg::group("learn-below", parts);
+        }
+        if self.layout.detail != Detail::Logs {
             return svg::group("learn-below", parts);
         }
         let entry_position = |index: u64| {
@@ -301,13 +269,7 @@ impl ClusterRenderer<'_> {
         }
         for entry in dropped {
             let at: Point = entry_position(entry.index.0).translated(6.0, -5.0);
-            let shape = svg::group(
-                "",
-                vec![
-                    svg::circle("learn-cut", at, 5.0),
-                    svg::cross("store-cross", at, 1.8),
-                ],
-            );
+            let shape = render_cut_mark(at, 5.0);
             parts.push(tagged(
                 "dropped",
                 entry.index.0,

@@ -1,29 +1,32 @@
-//! Draws the clients and the messages in flight in the cluster diagram.
+//! Chooses the clients and messages that the Learn view shows, and labels them in plain words.
 
-use wasm_bindgen::JsCast;
-use web_sys::Element;
 use yew::prelude::*;
 
-use super::{
-    ClusterRenderer,
-    layout::{COMPACT_WIDTH, is_phone_sized},
+use super::ClusterRenderer;
+use crate::diagram::{
+    client::{client_size, render_client_body},
+    flight::{FlightPath, Timing},
+    link_faults::is_cut_between,
 };
 use session::{
     FIRST_SHELL,
     view::{ClientActor, ClientContent, EntryAction, LogEntry, Message, MessageKind, Power},
 };
-use ui_base::{
-    drawing::{
-        formatting,
-        geometry::{Point, elapsed_fraction, round_down_to_quarter, text},
-        svg::{self, centered_rect},
+use ui_base::drawing::{
+    formatting,
+    geometry::{
+        Point,
+        clients::place_clients,
+        links::{Segment, message_path_between},
+        members::COMPACT_WIDTH,
+        text,
     },
     labels,
-    platform::browser,
+    svg::{self, centered_rect},
 };
-use ui_host::host::motion::AnimationFrame;
 use units::Micros;
 
+const MAX_CLIENTS: usize = 4;
 const ORIGIN: Point = Point::new(0.0, 0.0);
 /// The number of heartbeats that one moving dot represents. Ten heartbeats a second are too many to
 /// follow.
@@ -37,18 +40,6 @@ pub(super) struct AnimatedMessage {
     pub(super) test_id: Option<String>,
 }
 
-#[derive(Clone, Copy)]
-pub(super) struct FlightPath {
-    ends: (Point, Point),
-    timing: Timing,
-}
-
-#[derive(Clone, Copy)]
-enum Timing {
-    Once(Micros, Micros),
-    Repeats(Micros),
-}
-
 /// Whether the entry is a write by a client, or by the leader for an expired lease, rather than
 /// cluster bookkeeping.
 pub(super) fn is_write(entry: &LogEntry) -> bool {
@@ -56,37 +47,6 @@ pub(super) fn is_write(entry: &LogEntry) -> bool {
         entry.action,
         EntryAction::NewLeader | EntryAction::Membership | EntryAction::Other
     )
-}
-
-/// Moves each message element to its position for this animation frame. Returns `None` if an
-/// element is missing.
-pub(super) fn animate_messages(
-    drawing: &Element,
-    paths: &[FlightPath],
-    frame: &AnimationFrame,
-) -> Option<()> {
-    let elements = drawing.query_selector_all(".learn-message").ok()?;
-    for (index, path) in (0..).zip(paths) {
-        let fraction = match path.timing {
-            Timing::Once(sent, arrives) => elapsed_fraction(sent, arrives, frame.now),
-            Timing::Repeats(period) => (frame.now.0 % period.0) as f64 / period.0 as f64,
-        };
-        let at = path.ends.0.lerp(
-            path.ends.1,
-            if frame.reduced_motion {
-                round_down_to_quarter(fraction)
-            } else {
-                fraction
-            },
-        );
-        let element: Element = elements.get(index)?.dyn_into().ok()?;
-        browser::set_attribute_if_changed(
-            &element,
-            "transform",
-            &format!("translate({})", at.to_svg_coords()),
-        );
-    }
-    Some(())
 }
 
 impl ClusterRenderer<'_> {
@@ -100,7 +60,7 @@ impl ClusterRenderer<'_> {
             &formatting::truncate_and_escape_bytes(value, 40).0,
             max_chars - 1,
         );
-        if is_phone_sized(self.layout.size) {
+        if self.layout.is_phone_sized() {
             return value;
         }
         format!(
@@ -177,24 +137,16 @@ impl ClusterRenderer<'_> {
         )
     }
 
-    /// Returns the endpoints of the line between two members, inset so that it doesn't overlap
-    /// their shapes.
-    fn link_endpoints(&self, from: usize, to: usize) -> (Point, Point) {
-        let (from, to) = (self.layout.members[from], self.layout.members[to]);
-        let inset = (self.layout.radius / from.distance(to).max(1.0)).min(0.4);
-        (from.lerp(to, inset), from.lerp(to, 1.0 - inset))
-    }
-
     fn animation_for_peer_message(&self, message: &Message) -> Option<AnimatedMessage> {
         let log = self.logs.iter().find(|log| log.member == message.from);
         let mut entries = log.into_iter().flat_map(|log| &log.entries);
         let write = entries
             .rfind(|entry| is_write(entry) && message.carries_entry((entry.index, entry.term)));
         let drawing = match (message.kind, write) {
+            _ if message.lost.is_some() => return None,
             (MessageKind::Append, Some(entry)) => {
                 self.render_boxed_entry_label(entry, ORIGIN, entry.is_committed)
             }
-            _ if message.lost.is_some() => return None,
             (MessageKind::Vote, _)
                 if self.staging.is_some() && self.layout.size.w < COMPACT_WIDTH =>
             {
@@ -225,19 +177,7 @@ impl ClusterRenderer<'_> {
             }
             _ => svg::circle("learn-pulse", ORIGIN, 4.0),
         };
-        let (from, to) = self.link_endpoints(message.from, message.to);
-        let held_at = message
-            .held
-            .map(|held| elapsed_fraction(message.sent, message.arrives, held));
-        let ends = match (message.lost, held_at) {
-            (Some(_), _) => return None,
-            (_, Some(fraction)) => (from.lerp(to, fraction), from.lerp(to, fraction)),
-            _ => (from, to),
-        };
-        let path = FlightPath {
-            ends,
-            timing: Timing::Once(message.sent, message.arrives),
-        };
+        let path = FlightPath::of_message(self.layout, message);
         Some(AnimatedMessage {
             path,
             drawing,
@@ -250,14 +190,14 @@ impl ClusterRenderer<'_> {
     fn heartbeat_dots(&self) -> Vec<AnimatedMessage> {
         let members = &self.cluster.members;
         let flight = |(index, member): (usize, &session::view::Member)| {
-            let leader = member
-                .leader
-                .filter(|leader| *leader != index && !self.is_link_cut(index, *leader))?;
+            let leader = member.leader.filter(|leader| {
+                *leader != index && !is_cut_between(self.cluster, index, *leader)
+            })?;
             let is_receiving = member.power == Power::Up && members[leader].heartbeat_at.is_some();
             let period = Micros((member.tick.0 * HEARTBEATS_PER_DOT).max(1));
             is_receiving.then(|| AnimatedMessage {
                 path: FlightPath {
-                    ends: self.link_endpoints(leader, index),
+                    segment: message_path_between(self.layout, leader, index),
                     timing: Timing::Repeats(period),
                 },
                 drawing: svg::circle("learn-pulse heartbeat", ORIGIN, self.layout.font_size * 0.3),
@@ -275,23 +215,18 @@ impl ClusterRenderer<'_> {
         }
     }
 
-    fn client_half_width(&self, actor: &ClientActor) -> f64 {
-        (text::sans_width(&self.client_label(actor), self.layout.font_size + 1.0) / 2.0 + 9.0)
-            .max(24.0)
-    }
-
     pub(super) fn client_positions(&self) -> Vec<Point> {
-        let members: Vec<_> = self.actors.iter().map(|actor| actor.member).collect();
-        let half_widths: Vec<_> = self
-            .actors
-            .iter()
-            .map(|actor| self.client_half_width(actor))
-            .collect();
-        self.layout.client_positions(&members, &half_widths)
+        let width = |actor| client_size(self.layout, &self.client_label(actor)).w;
+        let actors = self.actors.iter().take(MAX_CLIENTS);
+        let clients: Vec<_> = actors.map(|actor| (actor.member, width(actor))).collect();
+        place_clients(self.layout, &clients)
+            .into_iter()
+            .flatten()
+            .collect()
     }
 
     pub(super) fn render_client(&self, actor: &ClientActor, at: Point) -> Html {
-        let (font, half) = (self.layout.font_size, self.client_half_width(actor));
+        let font = self.layout.font_size;
         let has_crashed =
             actor.is_interrupted && self.staging.is_some() && actor.shell != FIRST_SHELL;
         let is_cut_off = actor
@@ -303,27 +238,8 @@ impl ClusterRenderer<'_> {
             true => "learn-client busy",
             false => "learn-client",
         };
-        let member = actor
-            .member
-            .and_then(|member| self.layout.members.get(member));
-        let mut parts = Vec::from_iter(
-            member
-                .filter(|_| !has_crashed)
-                .map(|to| svg::line("learn-wire", at, *to)),
-        );
-        parts.extend([
-            svg::rect(
-                "learn-shape",
-                centered_rect(at.x - half, at.x + half, at.y, font + 15.0),
-                8.0,
-            ),
-            svg::text(
-                "learn-name middle",
-                at,
-                font + 1.0,
-                self.client_label(actor),
-            ),
-        ]);
+        let member = actor.member.filter(|_| !has_crashed);
+        let mut parts = render_client_body(self.layout, at, self.client_label(actor), member);
         let note = match has_crashed {
             true => Some(self.words.crashed),
             false => actor.has_timed_out.then_some(self.words.timed_out),
@@ -398,10 +314,16 @@ impl ClusterRenderer<'_> {
             let near = member.lerp(*at, self.layout.radius / member.distance(*at).max(1.0));
             flights.extend(actor.messages.iter().map(|message| AnimatedMessage {
                 path: FlightPath {
-                    ends: if message.content.is_request() {
-                        (*at, near)
+                    segment: if message.content.is_request() {
+                        Segment {
+                            start: *at,
+                            end: near,
+                        }
                     } else {
-                        (near, *at)
+                        Segment {
+                            start: near,
+                            end: *at,
+                        }
                     },
                     timing: Timing::Once(send_time_of(message.arrives), message.arrives),
                 },

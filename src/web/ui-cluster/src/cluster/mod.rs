@@ -1,30 +1,34 @@
-//! The Learn view's cluster diagram: members on a ring, clients next to them, and the messages that
-//! carry writes and votes.
+//! The Learn view's cluster panel. It adds writes, votes and a status line to the parts in
+//! `diagram`.
 
 mod commit_animation;
-mod layout;
 mod members;
-mod menu;
 mod messages;
 
 use raft::Role;
-use web_sys::Element;
 use yew::prelude::*;
 
 use crate::{
     cluster::commit_animation::use_commit_animation,
-    stage::overlay::{MenuContext, Overlay, StageAction},
+    diagram::{
+        controls::{render_open_menu, use_overlay},
+        flight::animate_messages,
+        link::linked_pairs,
+        overlay::{Overlay, StageAction},
+    },
 };
-use layout::Layout;
-use lesson::Text;
-use messages::{AnimatedMessage, animate_messages};
+use messages::AnimatedMessage;
 use session::{
     FIRST_SHELL, PaneData,
     view::{ClientActor, Cluster, EntryAction, LogEntry, LogTail, Power},
 };
 use ui_base::{
     drawing::{
-        geometry::{Size, svg_number},
+        geometry::{
+            Size,
+            members::{Detail, Layout},
+            svg_number,
+        },
         measure::use_size,
         spotlight::{Spotlight, use_spotlight},
     },
@@ -197,29 +201,20 @@ fn use_messages_in_flight(
 #[component]
 pub fn ClusterPicture(props: &Props) -> Html {
     let pane = &use_panel_updates(&props.pane, PaneData::Cluster);
-    let (section, body) = (use_node_ref(), use_node_ref());
+    let (section, body, messages) = (use_node_ref(), use_node_ref(), use_node_ref());
     let measured = use_size(&body, DEFAULT_SIZE);
     let spotlight = use_spotlight();
-    let open = use_state_eq(|| Overlay::Nothing);
-    let on_act = {
-        let (host, open) = (pane.host.clone(), open.setter());
-        Callback::from(move |act| {
-            open.set(if let StageAction::Open(next) = act {
-                next
-            } else {
-                Overlay::Nothing
-            });
-            if let StageAction::RunCommands(lines) = act {
-                host.run_lines(lines);
-            }
-        })
-    };
+    let (open, on_act) = use_overlay(&pane.host);
     let cluster = pane.host.cluster();
     let has_second_row = props.staging.is_none() || measured.h > 300.0;
     let layout = Layout::new(
         cluster.members.len(),
         measured,
-        if has_second_row { 40.0 } else { 16.0 },
+        if has_second_row {
+            Detail::Logs
+        } else {
+            Detail::Writes
+        },
     );
     let picture = ClusterRenderer {
         pane,
@@ -235,14 +230,12 @@ pub fn ClusterPicture(props: &Props) -> Html {
     let client_positions = picture.client_positions();
     let flights = use_messages_in_flight(&picture, &client_positions);
     {
-        let (body, paths) = (
-            body.clone(),
+        let (messages, paths) = (
+            messages.clone(),
             Vec::from_iter(flights.iter().map(|flight| flight.path)),
         );
         use_animation(&pane.host, move |frame| {
-            if let Some(body) = body.cast::<Element>() {
-                animate_messages(&body, &paths, frame);
-            }
+            animate_messages(&messages, &paths, frame);
         });
     }
     let landing = use_commit_animation(&pane.host, cluster.revision);
@@ -253,21 +246,10 @@ pub fn ClusterPicture(props: &Props) -> Html {
             .enumerate()
             .filter(|(_, member)| !member.is_removed_and_down())
     };
-    let pairs = members().flat_map(|(a, _)| {
-        members()
-            .filter(move |(b, _)| a < *b)
-            .map(move |(b, _)| (a, b))
-    });
+    let pairs = linked_pairs(&cluster, &layout);
     let flight = |flight: AnimatedMessage| html! { <g class="learn-message" data-testid={flight.test_id}>{ flight.drawing }</g> };
     let (kind, counted, summary) = picture.cluster_status_line();
     let dot = |index: usize| html! { <i data-on={(index < counted).to_string()} /> };
-    let menu = MenuContext {
-        open: *open,
-        strings: pane.words,
-        stage: &section,
-        on_action: &on_act,
-        in_challenge: false,
-    };
     html! {
         <section class="learn-cluster" ref={section.clone()} aria-label={picture.words.cluster} data-testid="stage">
             <div ref={body}>
@@ -276,7 +258,7 @@ pub fn ClusterPicture(props: &Props) -> Html {
                     <g>{ for pairs.map(|(a, b)| picture.render_link(a, b)) }</g>
                     <g>{ for members().map(|(index, member)| picture.render_member(index, member)) }</g>
                     <g aria-hidden="true">
-                        <g>{ for flights.into_iter().map(flight) }</g>
+                        <g ref={messages}>{ for flights.into_iter().map(flight) }</g>
                         <g>{ for members().map(|(index, member)| picture.render_member_log(index, member)) }</g>
                     </g>
                 </svg>
@@ -284,7 +266,7 @@ pub fn ClusterPicture(props: &Props) -> Html {
             <p data-kind={kind} data-testid="cluster-summary">{ for (0..cluster.voters).map(dot) }{ summary }</p>
             if props.staging.is_none() { <small>{ picture.words.legend }</small> }
             { landing }
-            if *open != Overlay::Nothing { { menu::render_fault_menu(&menu, &cluster, |a, b| picture.is_link_cut(a, b)) } }
+            if open != Overlay::Nothing { { render_open_menu(pane, &cluster, layout.detail, &section, open, &on_act) } }
         </section>
     }
 }

@@ -8,7 +8,7 @@ use yew::prelude::*;
 use super::{
     axis::render_axis, dropped::render_dropped_markers, labels::entry_aria_label, progress,
 };
-use crate::stage::role_glyph::render_role_glyph;
+use crate::diagram::member::render_role_glyph;
 use raft::Role;
 use session::view::{Entry, EntryState, Log, LogRow, Power};
 use ui_base::{

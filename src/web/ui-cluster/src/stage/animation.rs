@@ -7,11 +7,15 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::{in_flight, link_faults::degraded_link_directions, message::label_attributes, ring};
+use super::{in_flight, message::label_attributes, ring};
+use crate::diagram::{
+    flight::{FlightPath, animate_messages},
+    link_faults::degraded_link_directions,
+};
 use raft::Role;
 use session::view::{Cluster, Member};
 use ui_base::{
-    drawing::geometry::{circle_dash_array, stage::Layout},
+    drawing::geometry::{circle_dash_array, members::Layout},
     platform::browser,
 };
 use ui_host::host::motion::AnimationFrame;
@@ -34,7 +38,7 @@ pub fn animate_frame(
             member.role == Role::Leader,
         );
         Some((
-            circle_dash_array(layout.ring_radius, progress),
+            circle_dash_array(layout.ring_radius(), progress),
             ring::is_near_timeout(heartbeat, progress),
         ))
     });
@@ -48,6 +52,8 @@ pub fn animate_frame(
 /// Moves each message and its label to their positions for this frame.
 fn move_messages(frame: &AnimationFrame, view: &Cluster, layout: &Layout, messages: &NodeRef) {
     let (single, _) = in_flight::separate_messages_from_crowded_links(view);
+    let path = |message| FlightPath::of_message(layout, message);
+    animate_messages(messages, &Vec::from_iter(single.iter().map(path)), frame);
     if let Some(group) = messages.cast::<Element>() {
         let children = group.children();
         let faulty = degraded_link_directions(view);
@@ -58,11 +64,8 @@ fn move_messages(frame: &AnimationFrame, view: &Cluster, layout: &Layout, messag
             frame.now,
             frame.reduced_motion,
         );
-        for (index, (message, label)) in (0..).zip(single.iter().zip(&labels)) {
-            let at = in_flight::message_position(layout, message, frame.now, frame.reduced_motion);
+        for (index, label) in (0..).zip(&labels) {
             if let Some(child) = children.item(index) {
-                let at = format!("translate({})", at.to_svg_coords());
-                browser::set_attribute_if_changed(&child, "transform", &at);
                 // The label is the last child of its message's group.
                 let text = child.last_element_child().filter(|_| label.is_some());
                 if let Some((text, label)) = text.zip(label.as_ref()) {

@@ -1,24 +1,25 @@
-//! Draws each client as a small chip, joined by a line to the member that it is connected to.
+//! Chooses the clients that the Workbench shows. A click on a client selects its shell.
 
 use yew::prelude::*;
 
 use super::scene::Backdrop;
+use crate::diagram::client::{client_size, render_client_body};
 use session::view::Client;
 use ui_base::{
     command::UiCommand,
-    drawing::geometry::{
-        stage::{CHIP_HEIGHT, client_box_text_capacity, lay_out_client_box, max_client_boxes},
-        svg_number,
-        text::elide_middle,
-    },
+    drawing::geometry::{Point, Rect, clients::place_clients, text::elide_middle},
 };
 
-/// The content of one of the small boxes beside a member that represent its connected clients.
-enum ChipContent<'a> {
-    /// A single client.
-    Client(&'a Client),
-    /// The number of additional clients that don't fit.
-    More(usize),
+/// The maximum number of boxes for one member's clients.
+const MAX_BOXES: usize = 3;
+
+/// A box that represents one client, or all of a member's clients that don't fit.
+struct ClientBox {
+    member: usize,
+    title: String,
+    label: String,
+    shell: Option<String>,
+    is_busy: bool,
 }
 
 /// Shortens a client's title to `max_columns` columns. A Go program loses its `.go` extension and
@@ -33,89 +34,86 @@ fn shorten_title(title: &str, max_columns: usize) -> String {
     }
 }
 
-/// Renders one chip in a member's stack of clients, with its connecting line.
-fn render_client_chip(
-    backdrop: &Backdrop,
-    member: usize,
-    (index, count): (usize, usize),
-    content: &ChipContent<'_>,
-) -> Html {
-    let chip = lay_out_client_box(&backdrop.layout, member, index, count);
-    let name = backdrop.view.member_name(member);
-    let max_columns = client_box_text_capacity(&backdrop.layout);
-    let (title, text, busy) = match content {
-        ChipContent::Client(client) => {
-            let title = match &client.shell {
-                Some(shell) => backdrop.strings.shell_tab_title(shell, &client.title),
-                None => client.title.clone(),
-            };
-            let text = shorten_title(&title, max_columns);
-            (title, text, client.busy)
-        }
-        ChipContent::More(more) => {
-            let title = (backdrop.strings.stage.more_clients)(*more);
-            (title, format!("+{more}"), true)
+/// Returns at most `limit` boxes for a member's clients. The last one counts any that are left.
+fn boxes_of_member(backdrop: &Backdrop, member: usize, limit: usize) -> Vec<ClientBox> {
+    let max_columns = if backdrop.layout.size.w < 620.0 {
+        7
+    } else {
+        12
+    };
+    let to_box = |client: &Client| {
+        let title = match &client.shell {
+            Some(shell) => backdrop.strings.shell_tab_title(shell, &client.title),
+            None => client.title.clone(),
+        };
+        ClientBox {
+            member,
+            label: shorten_title(&title, max_columns),
+            title,
+            shell: client.shell.clone(),
+            is_busy: client.busy,
         }
     };
-    // A click selects the shell's tab. Keyboard users can use the tab itself.
-    let onclick = match content {
-        ChipContent::Client(client) => client.shell.as_deref(),
-        ChipContent::More(_) => None,
-    };
-    let onclick = onclick.map(|shell| UiCommand::SelectShell(shell.to_owned()).on_click());
-    let middle = chip
-        .top_left
-        .translated(backdrop.layout.chip_width / 2.0, CHIP_HEIGHT / 2.0 + 4.0);
-    html! {
-        <g class="client" role="img" data-busy={busy.to_string()}
-            aria-label={(backdrop.strings.stage.client)(&title, name)} {onclick}>
-            <path class="client-thread" d={chip.connector.svg_path()} />
-            <rect x={svg_number(chip.top_left.x)} y={svg_number(chip.top_left.y)} rx="4"
-                width={svg_number(backdrop.layout.chip_width)} height={svg_number(CHIP_HEIGHT)} />
-            <text x={svg_number(middle.x)} y={svg_number(middle.y)} text-anchor="middle">
-                { text }
-            </text>
-        </g>
-    }
-}
-
-/// Renders the clients that are connected to one member. If they don't all fit, the last chip shows
-/// a count of the rest.
-fn render_member_clients(backdrop: &Backdrop, member: usize) -> Html {
-    let connected: Vec<&Client> = backdrop
-        .view
-        .clients
-        .iter()
+    let clients = backdrop.view.clients.iter();
+    let mut boxes: Vec<_> = clients
         .filter(|client| client.member == Some(member))
+        .map(to_box)
         .collect();
-    let max_chips = max_client_boxes(&backdrop.layout, member);
-    if max_chips == 0 {
-        return Html::default();
+    if boxes.len() > limit {
+        let more = boxes.drain(limit - 1..).count();
+        boxes.push(ClientBox {
+            member,
+            title: (backdrop.strings.stage.more_clients)(more),
+            label: format!("+{more}"),
+            shell: None,
+            is_busy: true,
+        });
     }
-    let fits = connected.len() <= max_chips;
-    let (shown, more) = connected.split_at(if fits { connected.len() } else { max_chips - 1 });
-    let mut chips: Vec<ChipContent<'_>> = shown
-        .iter()
-        .map(|client| ChipContent::Client(client))
-        .collect();
-    if !more.is_empty() {
-        chips.push(ChipContent::More(more.len()));
-    }
-    let count = chips.len();
-    let chips = chips
-        .iter()
-        .enumerate()
-        .map(|(index, shown)| render_client_chip(backdrop, member, (index, count), shown));
-    html! { { for chips } }
+    boxes
 }
 
-/// Renders the clients of all members, unless the layout has no space for them.
-pub fn render_clients(backdrop: &Backdrop) -> Html {
-    if backdrop.layout.chip_width <= 0.0 {
-        return html! {};
+/// Returns the boxes with their centers, merging each member's clients until they fit.
+fn place_boxes(backdrop: &Backdrop, limit: usize) -> Vec<(ClientBox, Point)> {
+    let layout = &backdrop.layout;
+    let boxes: Vec<_> = (0..layout.members.len())
+        .flat_map(|member| boxes_of_member(backdrop, member, limit))
+        .collect();
+    let request = |client: &ClientBox| (Some(client.member), client_size(layout, &client.label).w);
+    let centers = place_clients(layout, &Vec::from_iter(boxes.iter().map(request)));
+    if limit > 1 && centers.contains(&None) {
+        return place_boxes(backdrop, limit - 1);
     }
-    let members = 0..backdrop.view.members.len();
-    html! { <g class="clients">{ for members.map(|member| render_member_clients(backdrop, member)) }</g> }
+    boxes
+        .into_iter()
+        .zip(centers)
+        .filter_map(|(client, at)| Some((client, at?)))
+        .collect()
+}
+
+/// Returns the areas that the clients cover.
+pub fn client_bounds(backdrop: &Backdrop) -> Vec<Rect> {
+    let boxes = place_boxes(backdrop, MAX_BOXES).into_iter();
+    boxes
+        .map(|(client, at)| Rect::centered(at, client_size(&backdrop.layout, &client.label)))
+        .collect()
+}
+
+pub fn render_clients(backdrop: &Backdrop) -> Html {
+    let render = |(client, at): (ClientBox, Point)| {
+        let name = backdrop.view.member_name(client.member);
+        // Keyboard users can use the shell's tab instead.
+        let onclick = client
+            .shell
+            .map(|shell| UiCommand::SelectShell(shell).on_click());
+        html! {
+            <g class={classes!("client", "learn-client", client.is_busy.then_some("busy"))} role="img"
+                data-busy={client.is_busy.to_string()}
+                aria-label={(backdrop.strings.stage.client)(&client.title, name)} {onclick}>
+                { for render_client_body(&backdrop.layout, at, client.label, Some(client.member)) }
+            </g>
+        }
+    };
+    html! { <g class="clients">{ for place_boxes(backdrop, MAX_BOXES).into_iter().map(render) }</g> }
 }
 
 #[cfg(test)]

@@ -8,16 +8,15 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, SvgElement};
 use yew::prelude::*;
 
-use super::{
-    PointerState,
-    keyboard::handle_cluster_diagram_key,
+use super::{PointerState, keyboard::handle_cluster_diagram_key};
+use crate::diagram::{
     link_faults::{connected_groups, describe_quorums, format_groups, is_cut},
     overlay::{Overlay, StageAction},
 };
 use session::view::Cluster;
 use ui_base::{
     drawing::geometry::{
-        Point, Size, curve::svg_line_path, cut::crossed_links, stage::Layout, svg_number, text,
+        Point, Size, cut::crossed_links, links::svg_line_path, members::Layout, svg_number, text,
     },
     i18n::Strings,
 };

@@ -3,14 +3,14 @@
 
 use yew::prelude::*;
 
-use super::{
-    legend,
+use super::legend;
+use crate::checks;
+use crate::diagram::{
     link_faults::has_fault,
     machine_faults::has_healable_fault,
     message_glyph::render_message_glyph,
     overlay::{Overlay, StageAction},
 };
-use crate::checks;
 use session::view::{Cluster, MessageKind};
 use ui_base::{
     command::{LayoutCommand, PanelId, UiCommand},

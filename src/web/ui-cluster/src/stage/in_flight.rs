@@ -4,12 +4,12 @@
 //! A lane is one direction of a link. A lane with too many messages shows a single glyph with their
 //! count.
 
+use crate::diagram::flight::FlightPath;
 use session::view::{Cluster, Message, MessageKind};
 use ui_base::drawing::geometry::{
-    Point, elapsed_fraction,
+    Point,
     labels::{self, LabelPosition, LabelRequest},
-    round_down_to_quarter,
-    stage::{Layout, message_path_between},
+    members::Layout,
     text,
 };
 use units::Micros;
@@ -50,32 +50,6 @@ pub fn separate_messages_from_crowded_links(
     (individual, crowded)
 }
 
-/// Returns a message's position at time `now`. A lost or held message stays where it was lost or
-/// held. With reduced motion, messages move in steps of a quarter of the link.
-pub fn message_position(
-    layout: &Layout,
-    message: &Message,
-    now: Micros,
-    reduced_motion: bool,
-) -> Point {
-    let at = message.held.or(message.lost).unwrap_or(now).min(now);
-    let (since, covered) = message.leg;
-    let covered = f64::from(covered) / 1e6;
-    let part = covered + (1.0 - covered) * elapsed_fraction(since, message.arrives, at);
-    let part = if reduced_motion {
-        round_down_to_quarter(part)
-    } else {
-        part
-    };
-    message_path_between(layout, message.from, message.to).point_at(part)
-}
-
-/// Returns the angle from a message's sender to its receiver, in degrees. It is used to rotate
-/// arrow-shaped symbols.
-pub fn message_angle(layout: &Layout, message: &Message) -> f64 {
-    message_path_between(layout, message.from, message.to).chord_angle()
-}
-
 /// The label of an in-flight message, with its position.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MessageLabel {
@@ -107,7 +81,7 @@ pub fn place_message_labels(
     let texts: Vec<Option<String>> = texts.collect();
     let positions = messages
         .iter()
-        .map(|message| message_position(layout, message, now, reduced_motion));
+        .map(|message| FlightPath::of_message(layout, message).position(now, reduced_motion));
     let positions: Vec<Point> = positions.collect();
     let requests = |((message, at), text): ((&Message, &Point), &Option<String>)| {
         Some(LabelRequest {

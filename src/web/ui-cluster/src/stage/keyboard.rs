@@ -5,7 +5,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, SvgElement};
 use yew::prelude::*;
 
-use super::{node_menu::MemberAction, overlay::StageAction};
+use crate::diagram::{node_menu::MemberAction, overlay::StageAction};
 use session::view::Cluster;
 use ui_base::platform::focus::navigation::dispatch_click;
 

@@ -2,17 +2,18 @@
 
 use yew::prelude::*;
 
-use super::{
-    legend_marks::render_log_and_store_legend,
+use super::{legend_marks::render_log_and_store_legend, message::PAUSE_MARK_PATH};
+use crate::diagram::{
+    link::render_cut_mark,
     machine_faults::{render_clock_icon, render_disk_icon},
-    message::PAUSE_MARK_PATH,
+    member::{render_role_glyph, render_state_glyph},
     message_glyph::render_message_glyph,
-    role_glyph::{render_membership_glyph, render_role_glyph},
 };
 use raft::Role;
 use session::view::{MessageKind, Power};
 use ui_base::{
     drawing::{
+        geometry::Point,
         glossary::{FieldTerm, render_glossary_term, render_tabbable_glossary_term},
         memo::render_memoized,
     },
@@ -138,12 +139,12 @@ fn render_member_section(strings: &'static Strings) -> Html {
             <ul>
                 { role(Role::Leader, FieldTerm::Leader, strings.leader) }
                 { role(Role::Follower, FieldTerm::Follower, strings.follower) }
-                { render_glossary_entry(render_membership_glyph("learner", 6.5), FieldTerm::Learner, strings.learner) }
+                { render_glossary_entry(render_state_glyph("learner", 6.5), FieldTerm::Learner, strings.learner) }
                 { role(Role::PreCandidate, FieldTerm::PreCandidate, strings.pre_candidate) }
                 { role(Role::Candidate, FieldTerm::Candidate, strings.candidate) }
                 { render_legend_entry(render_role_glyph(Role::Follower, Power::Down, 6.5), strings.down) }
-                { render_legend_entry(render_membership_glyph("waiting", 6.5), strings.waiting) }
-                { render_legend_entry(render_membership_glyph("removed", 6.5), strings.removed) }
+                { render_legend_entry(render_state_glyph("waiting", 6.5), strings.waiting) }
+                { render_legend_entry(render_state_glyph("removed", 6.5), strings.removed) }
                 { render_legend_entry(html! { <path class="badge-frozen" d="M-3-5v10M3-5v10" /> },
                     strings.frozen) }
                 { render_glossary_entry(ring("election"), FieldTerm::ElectionTimer, strings.legend_timer) }
@@ -154,7 +155,7 @@ fn render_member_section(strings: &'static Strings) -> Html {
                     { render_disk_icon("full") }</g> }, machine.legend_disk) }
                 { render_legend_entry(html! { <g class="badge-clock">{ render_clock_icon() }</g> },
                     machine.legend_clock) }
-                { render_legend_entry(html! { <g class="wall"><path d="M0-8V8" /></g> }, strings.legend_cut) }
+                { render_legend_entry(render_cut_mark(Point::default(), 7.0), strings.legend_cut) }
                 { render_legend_entry(html! { <path class="lane" data-faulty="true" d="M-8 0H8" /> },
                     strings.legend_slow) }
             </ul>

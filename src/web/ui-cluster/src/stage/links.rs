@@ -1,16 +1,19 @@
-//! Draws the links between members, with one line for each direction. A line shows its active
-//! faults and opens the link menu when clicked.
+//! Adds a lane for each direction to the links between members. A lane shows its faults and opens
+//! the link menu when clicked.
 
 use yew::prelude::*;
 
-use super::{
+use super::scene::Backdrop;
+use crate::diagram::{
+    link::{linked_pairs, render_wire},
     link_faults::{degraded_link_directions, describe_degradation, is_degraded},
     overlay::{Overlay, StageAction},
-    scene::Backdrop,
 };
-use session::view::{Link, Member};
+use session::view::Link;
 use ui_base::drawing::geometry::{
-    labels::place_lane_labels, stage::message_path_between, svg_number,
+    labels::place_lane_labels,
+    links::{message_path_between, svg_line_path},
+    svg_number,
 };
 
 /// Renders the label beside a degraded link that describes its faults, such as delay or loss.
@@ -29,7 +32,7 @@ fn render_fault_label(link: &Link, backdrop: &Backdrop) -> Option<Html> {
 /// Renders one direction of a link as a clickable line.
 fn render_link(link: &Link, backdrop: &Backdrop) -> Html {
     let lane = message_path_between(&backdrop.layout, link.from, link.to);
-    let (middle, path) = (lane.point_at(0.5), lane.svg_path());
+    let (middle, path) = (lane.point_at(0.5), svg_line_path(lane.start, lane.end));
     let menu = Overlay::Link(link.from, link.to);
     let name = |index: usize| backdrop.view.member_name(index);
     let onclick = backdrop
@@ -54,12 +57,13 @@ fn render_link(link: &Link, backdrop: &Backdrop) -> Html {
 }
 
 pub fn render_links(backdrop: &Backdrop) -> Html {
-    // A member that has been removed and is down exchanges no messages, so its links are not drawn.
-    let is_removed = |index: usize| {
-        let member = backdrop.view.members.get(index);
-        member.is_some_and(Member::is_removed_and_down)
-    };
-    let links = backdrop.view.links.iter();
-    let links = links.filter(|link| !is_removed(link.from) && !is_removed(link.to));
-    html! { <g class="links">{ for links.map(|visible_link| render_link(visible_link, backdrop)) }</g> }
+    let (view, layout) = (&backdrop.view, &*backdrop.layout);
+    let pairs: Vec<_> = linked_pairs(view, layout).collect();
+    let is_drawn = |link: &&Link| pairs.contains(&(link.from.min(link.to), link.from.max(link.to)));
+    html! {
+        <g class="links">
+            <g>{ for pairs.iter().map(|pair| render_wire(view, layout, *pair)) }</g>
+            { for view.links.iter().filter(is_drawn).map(|link| render_link(link, backdrop)) }
+        </g>
+    }
 }

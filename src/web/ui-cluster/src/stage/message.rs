@@ -2,15 +2,15 @@
 
 use yew::prelude::*;
 
-use super::{
-    in_flight::{self, MessageLabel},
+use super::{in_flight::MessageLabel, scene::Scene};
+use crate::diagram::{
+    flight::FlightPath,
     message_glyph::{is_directional, render_message_glyph},
     overlay::{Overlay, StageAction},
-    scene::Scene,
 };
 use session::view::{Message, MessageKind};
 use ui_base::{
-    drawing::geometry::{labels::LabelPosition, svg_number},
+    drawing::geometry::{labels::LabelPosition, links::message_path_between, svg_number},
     i18n::Strings,
 };
 
@@ -81,8 +81,8 @@ fn render_message_label(label: &MessageLabel) -> Html {
 /// Renders an in-flight message as a button that opens its menu, with its label if it has one.
 pub fn render_message(scene: &Scene, message: &Message, label: Option<&MessageLabel>) -> Html {
     let (view, layout) = (&scene.view, &scene.layout);
-    let at = in_flight::message_position(layout, message, view.now, false);
-    let angle = in_flight::message_angle(layout, message);
+    let at = FlightPath::of_message(layout, message).position(view.now, false);
+    let angle = message_path_between(layout, message.from, message.to).angle();
     let rotation = is_directional(message.kind).then(|| format!("rotate({})", svg_number(angle)));
     let menu = Overlay::Message(message.id);
     let names = (view.member_name(message.from), view.member_name(message.to));

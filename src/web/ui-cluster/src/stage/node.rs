@@ -1,16 +1,17 @@
-//! Draws one member in the cluster diagram: its shape, timer ring and label, and a button that
-//! opens its menu.
+//! Adds the Workbench's detail to a member: its caption, timer ring, fault badges and menu button.
 
 use std::rc::Rc;
 
 use yew::prelude::*;
 
 use super::{
-    machine_faults,
-    overlay::{Overlay, StageAction},
     ring::{self, render_timer_ring},
-    role_glyph::{membership_state, render_membership_glyph, render_role_glyph, role_state_name},
     votes,
+};
+use crate::diagram::{
+    machine_faults,
+    member::{member_state_name, render_member_body},
+    overlay::{Overlay, StageAction},
 };
 use raft::Role;
 use session::view::{Member, Power, Queues};
@@ -19,8 +20,8 @@ use ui_base::{
     drawing::{
         geometry::{
             Point,
-            stage::{Arrangement, LINE_HEIGHT, Layout, MemberPosition},
-            svg_number, text,
+            members::{Caption, LINE_HEIGHT, Layout, ROLE_RADIUS, Side, WIDE_CAPTION},
+            svg_number,
         },
         glossary::FieldTerm,
         memo::AlwaysEqual,
@@ -57,19 +58,24 @@ pub struct MemberNode {
     pub on_focus: AlwaysEqual<Overlay>,
 }
 
-/// Returns the member's state identifier, such as `"leader"` or `"removed"`, which markup, CSS and
-/// tests rely on.
-fn member_state_name(member: &Member) -> &'static str {
-    membership_state(member).unwrap_or_else(|| role_state_name(member.role, member.power))
+impl MemberNode {
+    fn caption(&self) -> Option<&Caption> {
+        self.layout.captions.get(self.index)
+    }
+
+    fn has_narrow_caption(&self) -> bool {
+        self.caption()
+            .is_none_or(|caption| caption.bounds.w < WIDE_CAPTION)
+    }
 }
 
 /// Returns the localized name of a member's role, or of its status if it is down, frozen, waiting
 /// to start or removed.
 pub fn role_label(member: &Member, strings: &'static Strings) -> &'static str {
-    match membership_state(member) {
-        Some("removed") => return strings.stage.removed,
-        Some("waiting") => return strings.stage.waiting,
-        Some(_) if member.power == Power::Up => return strings.stage.learner,
+    match member_state_name(member) {
+        "removed" => return strings.stage.removed,
+        "waiting" => return strings.stage.waiting,
+        "learner" if member.power == Power::Up => return strings.stage.learner,
         _ => {}
     }
     match (member.power, member.role) {
@@ -95,20 +101,22 @@ pub fn member_aria_label(member: &Member, strings: &'static Strings) -> String {
 pub fn status_line(node: &MemberNode) -> (String, bool, Option<FieldTerm>) {
     let member = &node.member;
     let strings = &node.strings.stage;
-    let timer = if node.layout.is_narrow {
+    let timer = if node.has_narrow_caption() {
         strings.timer_short
     } else {
         strings.timer
     };
     let timer = || timer(member.election_elapsed, member.election_timeout);
-    // The circular layout has space for only one item, and the ring shows the timer anyway.
-    let with_timer = |status: String| match node.layout.arrangement {
-        Arrangement::Ellipse => status,
-        _ if member.election_timeout == 0 => status,
-        Arrangement::Row | Arrangement::Triangle => format!("{status} · {}", timer()),
+    // A narrow caption has space for only one item, and the ring shows the timer anyway.
+    let with_timer = |status: String| {
+        if node.has_narrow_caption() || member.election_timeout == 0 {
+            status
+        } else {
+            format!("{status} · {}", timer())
+        }
     };
     match member.power {
-        Power::Down if membership_state(member) == Some("waiting") => {
+        Power::Down if member_state_name(member) == "waiting" => {
             return (strings.not_started.to_owned(), true, None);
         }
         Power::Down if member.disk.wiped => {
@@ -169,96 +177,70 @@ fn format_addresses(node: &MemberNode) -> String {
         _ => peer.clone(),
     };
     let label = node.strings.stage.peer;
-    if node.layout.is_narrow {
+    if node.has_narrow_caption() {
         format!(":{port} · {label} {peer}")
     } else {
         format!("{client} · {label} {peer}")
     }
 }
 
-/// Renders a member's text label with as many lines as the layout allows. Screen readers read the
-/// member's button instead, so the label is hidden from them, except for a status line that links
-/// to the glossary.
-fn render_member_label(node: &MemberNode, placement: &MemberPosition) -> Html {
-    let member = &node.member;
-    let Point { x, y } = placement
-        .label
-        .translated(-placement.center.x, -placement.center.y);
-    let line = |row: usize| svg_number(y + row as f64 * LINE_HEIGHT);
-    let (x, anchor) = (svg_number(x), placement.side.text_anchor());
-    let (status, warn, term) = status_line(node);
-    let name = html! { <tspan class="member-name">{ &member.name }</tspan> };
-    if node.layout.label_lines == 1 {
-        return html! {
-            <g class="member-label" text-anchor={anchor} aria-hidden="true">
-                <text {x} y={line(0)}>{ name }</text>
-            </g>
-        };
-    }
-    // The vote can replace the role, because the shape already identifies a follower.
-    let vote = votes::voted_for_label(node).filter(|_| node.layout.has_short_labels);
-    let role_text = vote.unwrap_or_else(|| role_label(member, node.strings).to_owned());
-    // In the short layout, a long role name leaves no space for the term.
-    let fits_term = !node.layout.has_short_labels || text::sans_width(&role_text, 12.5) < 58.0;
-    let state = member_state_name(member);
-    let role = html! {
-        <>
-            <tspan class={classes!("member-role", state)} data-long={(!fits_term).to_string()}
-                data-explains={FieldTerm::from_name(state).map(FieldTerm::name)}
-                dx={if node.layout.has_short_labels { "0" } else { "7" }}>{ role_text }</tspan>
-            if fits_term {
-                <tspan class="member-term" data-explains={FieldTerm::Term.name()} dx="6">
-                    { member.term.to_string() }
-                </tspan>
-            }
-        </>
+/// Renders as many lines of a member's caption as fit. Screen readers read the member's button
+/// instead, so the caption is hidden from them, except for a status that links to the glossary.
+fn render_caption(node: &MemberNode, center: Point) -> Option<Html> {
+    let Caption {
+        bounds,
+        side,
+        lines,
+    } = *node.caption()?;
+    let indent = match side {
+        Side::Left => bounds.w,
+        Side::Middle => bounds.w / 2.0,
+        Side::Right => 0.0,
     };
-    if node.layout.has_short_labels {
-        return html! {
-            <g class="member-label" text-anchor={anchor} aria-hidden="true">
-                <text x={x.clone()} y={line(0)}>{ name }</text>
-                <text {x} y={line(1)}>{ role }</text>
-            </g>
-        };
-    }
-    html! {
-        <g class="member-label" text-anchor={anchor}>
-            <text x={x.clone()} y={line(0)} aria-hidden="true">{ name }{ role }</text>
-            if node.layout.label_lines > 2 {
+    let x = svg_number(bounds.x + indent - center.x);
+    let line = |row: usize| svg_number(bounds.y - center.y + 11.5 + row as f64 * LINE_HEIGHT);
+    let (status, warn, term) = status_line(node);
+    Some(html! {
+        <g class="member-label" text-anchor={side.text_anchor()}>
+            <text class="member-position" x={x.clone()} y={line(0)} aria-hidden="true">
+                <tspan class="member-term" data-explains={FieldTerm::Term.name()}>{ node.member.term.to_string() }</tspan>
+                if lines > 1 { { format!(" · {}", node.strings.stage.log) } }
+                { format!(" {}", node.member.last_index) }
+            </text>
+            if lines > 1 {
+                <text class="member-fact" data-warn={warn.to_string()} x={x.clone()}
+                    y={line(1)} data-explains={term.map(FieldTerm::name)}
+                    role={term.map(|_| "button")} tabindex={term.map(|_| "-1")}
+                    aria-hidden={term.is_none().then_some("true")}>
+                    { status }
+                </text>
+            }
+            if lines > 2 {
                 <text class="member-address" data-explains={FieldTerm::Addresses.name()}
-                    x={x.clone()} y={line(1)} aria-hidden="true">
+                    {x} y={line(2)} aria-hidden="true">
                     { format_addresses(node) }
                 </text>
             }
-            <text class="member-fact" data-warn={warn.to_string()} {x}
-                y={line(node.layout.label_lines - 1)} data-explains={term.map(FieldTerm::name)}
-                role={term.map(|_| "button")} tabindex={term.map(|_| "-1")}
-                aria-hidden={term.is_none().then_some("true")}>
-                { status }
-            </text>
         </g>
-    }
+    })
 }
 
-/// Renders a member's last log index inside its shape. In layouts with short labels, a candidate's
-/// shape shows the vote tally instead, because the label has no space for the tally.
-fn render_last_index(node: &MemberNode) -> Html {
-    let member = &node.member;
-    if let (true, Some(votes)) = (node.layout.has_short_labels, votes::vote_tally(node)) {
-        return html! { <text class="member-index" y="5">{ votes }</text> };
-    }
-    // Indexes with three or more digits use a smaller font, so that they fit inside the shape.
-    let long = member.last_index.0 > 99;
-    html! {
-        <>
-            <text class="member-index" y={if node.layout.has_short_labels { "5" } else { "1" }}
-                data-long={long.to_string()}>
-                { member.last_index.to_string() }
-            </text>
-            if !node.layout.has_short_labels {
-                <text class="member-log" y="13">{ node.strings.stage.log }</text>
-            }
-        </>
+/// Returns the text under a member's name. The shape already shows the role, so the role gives way
+/// to votes, or to the term and last index, when the caption has no room for them.
+fn subtitle(node: &MemberNode) -> String {
+    let (member, lines) = (
+        &node.member,
+        node.caption().map_or(0, |caption| caption.lines),
+    );
+    // The name of a pre-candidate's role is too long for its shape.
+    let shows_votes = lines < 2 || member.role == Role::PreCandidate;
+    match votes::vote_tally(node).or_else(|| votes::voted_for_label(node)) {
+        Some(votes) if shows_votes => votes,
+        _ if lines > 0 || member.power != Power::Up => role_label(member, node.strings).to_owned(),
+        _ if node.layout.radius < ROLE_RADIUS && member.last_index.0 > 99 => {
+            member.last_index.to_string()
+        }
+        _ => format!("{} {}", member.term, member.last_index),
     }
 }
 
@@ -268,26 +250,21 @@ fn render_member_shape(node: &MemberNode) -> Html {
     // `animation::animate_frame` animates the ring between ticks.
     let progress = ring::timer_progress_in_whole_ticks(member);
     let timeout = (member.role != Role::Leader).then_some(member.election_timeout);
-    let badge = svg_number(node.layout.ring_radius * 0.72);
+    let state = member_state_name(member);
+    let badge = svg_number(node.layout.ring_radius() * 0.72);
     html! {
         <>
             if let Some(progress) = progress {
-                { render_timer_ring(node.layout.ring_radius, progress, timeout) }
+                { render_timer_ring(node.layout.ring_radius(), progress, timeout) }
             }
-            if let Some(mark) = membership_state(member) {
-                { render_membership_glyph(mark, node.layout.radius) }
-            } else {
-                { render_role_glyph(member.role, member.power, node.layout.radius) }
-            }
-            // The smallest shapes have no space for a number.
-            if member.power != Power::Down && node.layout.label_lines > 1 {
-                { render_last_index(node) }
-            }
+            <g class={classes!("learn-member", state)}>
+                { for render_member_body(&node.layout, Point::default(), state, &member.name, &subtitle(node)) }
+            </g>
             if member.power == Power::Frozen {
                 <path class="badge-frozen" d="M-5-5v10M1-5v10"
                     transform={format!("translate({badge} {badge})")} />
             }
-            { machine_faults::render_machine_badges(member, node.layout.ring_radius * 0.72, node.strings) }
+            { machine_faults::render_machine_badges(member, node.layout.ring_radius() * 0.72, node.strings) }
         </>
     }
 }
@@ -295,7 +272,7 @@ fn render_member_shape(node: &MemberNode) -> Html {
 /// Renders one member: its shape, its label and the button that opens its menu.
 pub fn render_member_node(node: &MemberNode) -> Html {
     let index = node.index;
-    let Some(placement) = node.layout.positions.get(index) else {
+    let Some(&center) = node.layout.members.get(index) else {
         return html! {};
     };
     let state = member_state_name(&node.member);
@@ -314,16 +291,19 @@ pub fn render_member_node(node: &MemberNode) -> Html {
     html! {
         <g key={node.member.name.clone()} class="member" data-state={state}
             data-left={is_stale.to_string()}
-            transform={format!("translate({})", placement.center.to_svg_coords())} {onclick}>
+            transform={format!("translate({})", center.to_svg_coords())} {onclick}>
             <g aria-hidden="true">{ render_member_shape(node) }</g>
-            { render_member_label(node, placement) }
+            { render_caption(node, center) }
             // The button has no text content, so `aria-label` must describe the member completely.
-            <circle class="member-hit" r={svg_number(node.layout.ring_radius + 5.0)}
+            <circle class="member-hit" r={svg_number(node.layout.ring_radius() + 2.0)}
                 data-member={index.to_string()} data-testid={format!("node-{}", node.member.name)}
                 role="button" tabindex={if node.is_tab_stop { "0" } else { "-1" }}
                 aria-label={label_parts.join(node.strings.stage.comma)}
                 aria-haspopup="menu" aria-expanded={node.is_menu_open.to_string()}
                 {onfocus} />
+            // The button covers the role, so this area opens the role's glossary entry.
+            <rect class="member-role" x="-22" y="3" width="44" height="13"
+                data-explains={FieldTerm::from_name(state).map(FieldTerm::name)} />
         </g>
     }
 }

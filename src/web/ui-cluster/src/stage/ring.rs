@@ -72,8 +72,8 @@ pub fn timer_progress(member: &Member, now: Micros) -> Option<f64> {
 fn tick_mark_path(radius: f64, index: u32, ticks: u32) -> String {
     let angle = std::f64::consts::TAU * f64::from(index) / f64::from(ticks);
     let (sin, cos) = geometry::trig::sin_cos(angle);
-    let at = |r: f64| geometry::Point::new(r * sin, -r * cos);
-    geometry::curve::svg_line_path(at(radius - 2.0), at(radius + 2.0))
+    let at = |r: f64| geometry::Point::new(r * cos, r * sin);
+    geometry::links::svg_line_path(at(radius - 2.0), at(radius + 2.0))
 }
 
 /// Renders a timer ring that is filled to `progress`, from 0 to 1. `timeout` is the election
@@ -81,7 +81,8 @@ fn tick_mark_path(radius: f64, index: u32, ticks: u32) -> String {
 pub fn render_timer_ring(radius: f64, progress: f64, timeout: Option<u32>) -> Html {
     let r = geometry::svg_number(radius);
     let ticks = timeout.unwrap_or(0).min(MAX_TICK_MARKS);
-    let marks: String = (0..ticks)
+    // Marks have the background color, so beyond the filled part they would only cut into links.
+    let marks: String = (1..=(progress * f64::from(ticks)).round() as u32)
         .map(|index| tick_mark_path(radius, index, ticks))
         .collect();
     let is_heartbeat = timeout.is_none();

@@ -9,20 +9,23 @@ use super::{
     clients::render_clients,
     cut_gesture::{PointerEvents, plan_link_cuts_for_dragged_line, render_cut_preview},
     in_flight,
-    link_faults::{connected_groups, degraded_link_directions, has_quorum},
     links::render_links,
     message::render_message,
     node::{MemberNode, render_member_node},
-    overlay::{Overlay, StageAction},
-    partition_dialog::split_members_by_selection,
     rendered_view::{ms_until_heartbeat, without_animated_fields},
     walls::render_walls,
+};
+use crate::diagram::{
+    link_faults::{connected_groups, degraded_link_directions, has_quorum},
+    overlay::{Overlay, StageAction},
+    partition_dialog::split_members_by_selection,
 };
 use session::view::{Cluster, Member};
 use ui_base::{
     drawing::{
         geometry::{
-            stage::{Layout, group_outline_path, message_path_between},
+            links::{group_outline_path, message_path_between},
+            members::Layout,
             svg_number,
         },
         memo::{AlwaysEqual, render_memoized},
@@ -103,6 +106,7 @@ impl Backdrop {
             ..Member::default()
         };
         let view = Cluster {
+            leader: view.leader,
             voters: view.voters,
             members: view.members.iter().map(member).collect(),
             links: view.links.clone(),
@@ -123,8 +127,8 @@ impl Backdrop {
         html! {
             <>
                 { render_partition_groups(&self.view, &self.layout, &self.groups) }
-                { render_links(self) }
                 { render_clients(self) }
+                { render_links(self) }
                 { render_walls(self) }
             </>
         }
@@ -136,7 +140,7 @@ impl Backdrop {
 fn render_group_tint(group: &[usize], view: &Cluster, layout: &Layout) -> Html {
     html! {
         <path class="group" data-quorum={has_quorum(view, group).to_string()}
-            d={group_outline_path(layout, group)} stroke-width={svg_number(2.0 * (layout.ring_radius + 7.0))} />
+            d={group_outline_path(layout, group)} stroke-width={svg_number(2.0 * (layout.ring_radius() + 3.0))} />
     }
 }
 

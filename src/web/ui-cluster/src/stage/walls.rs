@@ -1,20 +1,22 @@
-//! Draws network cuts as solid walls across the links, captioned with the number of lost messages.
+//! Makes the marks on cut links into buttons that heal them, and counts the lost messages.
 
 use yew::prelude::*;
 
 use super::{
+    clients::client_bounds,
     cuts::{Cut, compute_cuts},
+    scene::Backdrop,
+};
+use crate::diagram::{
+    link::{linked_pairs, render_cut_mark},
     link_faults::{connected_groups, format_groups},
     overlay::StageAction,
-    scene::Backdrop,
 };
 use session::view::Cluster;
 use ui_base::drawing::{
     formatting::format_seconds,
-    geometry::{
-        stage::{self, Arrangement},
-        svg_number, text,
-    },
+    geometry::{Point, Rect, Size, links::message_path_between, text},
+    svg,
 };
 use units::Micros;
 
@@ -33,38 +35,50 @@ fn commands_to_heal_cut(cut: &Cut, view: &Cluster) -> Vec<String> {
 fn caption_for_network_cut(lost: u64, since: Micros, backdrop: &Backdrop) -> String {
     let (strings, layout) = (&backdrop.strings.stage, &backdrop.layout);
     let since = format_seconds(since);
-    match (lost, layout.is_narrow || layout.label_lines == 1) {
+    match (lost, layout.size.w < 620.0) {
         (0, _) => (strings.cut_since)(&since),
         (lost, true) => (strings.lost)(lost),
         (lost, false) => (strings.lost_since)(lost, &since),
     }
 }
 
-/// Renders one caption for all network cuts in a corner of the diagram. Only the circular layout
-/// needs this, because there the cuts are too close together for individual captions.
-fn render_cuts_summary(cuts: &[Cut], backdrop: &Backdrop) -> Html {
-    let layout = &backdrop.layout;
-    let since = cuts.iter().map(|cut| cut.since).min();
-    let Some(since) = since.filter(|_| layout.arrangement == Arrangement::Ellipse) else {
-        return Html::default();
-    };
-    let lost = cuts.iter().map(|cut| cut.lost).sum();
-    html! {
-        <text class="wall-note" x={svg_number(layout.size.w - 8.0)} y="13" text-anchor="end"
-            aria-hidden="true">
-            { caption_for_network_cut(lost, since, backdrop) }
-        </text>
-    }
+/// Renders one caption for all cuts, at the first place along the canvas's edge that is free.
+fn render_cuts_summary(cuts: &[Cut], backdrop: &Backdrop) -> Option<Html> {
+    let since = cuts.iter().map(|cut| cut.since).min()?;
+    let caption = caption_for_network_cut(cuts.iter().map(|cut| cut.lost).sum(), since, backdrop);
+    let (layout, clients) = (&backdrop.layout, client_bounds(backdrop));
+    let size = Size::new(text::sans_width(&caption, 12.0) + 8.0, 16.0);
+    let columns = [
+        layout.size.w / 2.0,
+        layout.size.w - size.w / 2.0 - 2.0,
+        size.w / 2.0 + 2.0,
+    ];
+    let corners = [layout.size.h - 9.0, 9.0]
+        .into_iter()
+        .flat_map(|y| columns.map(|x| Point::new(x, y)));
+    let sides = (2..12)
+        .flat_map(|row| [columns[1], columns[2]].map(|x| Point::new(x, f64::from(row) * 10.0)));
+    let at = corners.chain(sides).find(|at| {
+        let bounds = Rect::centered(*at, size);
+        layout.is_free(bounds) && !clients.iter().any(|client| client.intersects(bounds))
+    })?;
+    Some(html! { <g aria-hidden="true">{ svg::text("wall-note middle", at, 12.0, caption) }</g> })
 }
 
 fn render_wall(cut: &Cut, backdrop: &Backdrop) -> Html {
     let caption = caption_for_network_cut(cut.lost, cut.since, backdrop);
-    let half = text::sans_width(&caption, 12.0) / 2.0 + 6.0;
-    let at = stage::barrier_caption_position(&backdrop.layout, &cut.wall);
-    let size = backdrop.layout.size;
-    let x =
-        at.x.clamp(half.min(size.w / 2.0), (size.w - half).max(size.w / 2.0));
-    let y = at.y.min(size.h - 5.0);
+    let layout = &backdrop.layout;
+    let mark = |&(from, to): &(usize, usize)| {
+        let at = match cut.one_way {
+            Some(_) => message_path_between(layout, from, to).point_at(0.5),
+            None => layout.members[from].lerp(layout.members[to], 0.5),
+        };
+        let radius = layout.font_size * if layout.members.len() > 3 { 0.55 } else { 0.75 };
+        [
+            render_cut_mark(at, radius),
+            svg::circle("wall-hit", at, 12.0),
+        ]
+    };
     let name = |index: usize| backdrop.view.member_name(index);
     let label = match cut.one_way {
         Some((from, to)) => (backdrop.strings.stage.one_way)(name(from), name(to)),
@@ -82,17 +96,16 @@ fn render_wall(cut: &Cut, backdrop: &Backdrop) -> Html {
         <g class="wall" role="button" tabindex="-1"
             aria-label={format!("{label}. {caption}")} {onclick}>
             <title>{ backdrop.strings.stage.click_heals }</title>
-            <path class="wall-hit" d={cut.wall.svg_path()} />
-            <path d={cut.wall.svg_path()} />
-            if backdrop.layout.arrangement != Arrangement::Ellipse {
-                <text x={svg_number(x)} y={svg_number(y)} text-anchor="middle">{ caption }</text>
-            }
+            { for cut.pairs.iter().flat_map(mark) }
         </g>
     }
 }
 
 pub fn render_walls(backdrop: &Backdrop) -> Html {
-    let cuts = compute_cuts(&backdrop.view, &backdrop.layout);
+    let cuts = compute_cuts(
+        &backdrop.view,
+        linked_pairs(&backdrop.view, &backdrop.layout).collect(),
+    );
     html! {
         <g class="walls">
             { for cuts.iter().map(|cut| render_wall(cut, backdrop)) }

@@ -1,28 +1,16 @@
 //! Geometry for partitioning the cluster by drawing a line across the diagram: the links that the
 //! line cuts, and the groups of members that remain connected.
 
-use super::{
-    Point,
-    stage::{Layout, message_path_between},
-};
+use super::{Point, members::Layout};
 use units::Arrange;
-
-/// The number of straight segments that approximate the curved link between two members in
-/// intersection tests.
-const SEGMENTS_PER_LANE: u32 = 12;
 
 /// Returns the pairs of members whose link the line from `a` to `b` crosses, each with the lower
 /// index first.
 pub fn crossed_links(layout: &Layout, a: Point, b: Point) -> Vec<(usize, usize)> {
-    let members = layout.positions.len();
-    let pairs = (0..members).flat_map(|low| (low + 1..members).map(move |high| (low, high)));
-    pairs
+    layout
+        .pairs()
         .filter(|(low, high)| {
-            let curve = message_path_between(layout, *low, *high);
-            let at =
-                |segment: u32| curve.point_at(f64::from(segment) / f64::from(SEGMENTS_PER_LANE));
-            (0..SEGMENTS_PER_LANE)
-                .any(|segment| segments_intersect((a, b), (at(segment), at(segment + 1))))
+            segments_intersect((a, b), (layout.members[*low], layout.members[*high]))
         })
         .collect()
 }

@@ -3,8 +3,8 @@
 
 use super::{
     Point, Rect, Size,
-    members::{LINE_HEIGHT, Layout, Side, label_width},
-    stage::{lane_label_anchor, message_path_between},
+    links::{lane_label_anchor, message_path_between},
+    members::{Layout, Side},
 };
 use units::Arrange;
 
@@ -24,24 +24,14 @@ pub struct LabelPosition {
     pub side: Side,
 }
 
-/// Returns the bounding box of a text whose first baseline is anchored at `at`.
-fn text_bounds(at: Point, side: Side, width: f64, lines: usize) -> Rect {
+/// Returns the bounding box of a text whose baseline is anchored at `at`.
+fn text_bounds(at: Point, side: Side, width: f64) -> Rect {
     let x = match side {
         Side::Left => at.x - width,
         Side::Middle => at.x - width / 2.0,
         Side::Right => at.x,
     };
-    let height = TEXT_HEIGHT + (lines.max(1) - 1) as f64 * LINE_HEIGHT;
-    Rect::new(Point::new(x, at.y - 10.0), Size::new(width, height))
-}
-
-/// Returns the bounding box of a member's label at its maximum width.
-pub fn member_label_bounds(layout: &Layout, index: usize) -> Rect {
-    let Some(member) = layout.positions.get(index) else {
-        return Rect::default();
-    };
-    let width = label_width(layout);
-    text_bounds(member.label, member.side, width, layout.label_lines)
+    Rect::new(Point::new(x, at.y - 10.0), Size::new(width, TEXT_HEIGHT))
 }
 
 /// A message in flight that needs a label.
@@ -65,39 +55,14 @@ struct OccupiedAreas<'a> {
 
 impl<'a> OccupiedAreas<'a> {
     fn from_members(layout: &'a Layout) -> Self {
-        // A member's name is taller than other text.
-        let taller = |rect: Rect| {
-            Rect::new(
-                Point::new(rect.x, rect.y - 3.0),
-                Size::new(rect.w, rect.h + 3.0),
-            )
-        };
-        let members =
-            (0..layout.positions.len()).map(|index| taller(member_label_bounds(layout, index)));
         Self {
             layout,
-            rects: members.collect(),
+            rects: Vec::new(),
         }
     }
 
     fn collides(&self, bounds: Rect) -> bool {
-        let Size { w, h } = self.layout.size;
-        let inside = bounds.x >= 0.0
-            && bounds.x + bounds.w <= w
-            && bounds.y >= 0.0
-            && bounds.y + bounds.h <= h;
-        let on_member = |at: Point| {
-            let x = at.x.clamp(bounds.x, bounds.x + bounds.w);
-            let y = at.y.clamp(bounds.y, bounds.y + bounds.h);
-            at.distance(Point::new(x, y)) < self.layout.ring_radius + 2.0
-        };
-        !inside
-            || self
-                .layout
-                .positions
-                .iter()
-                .any(|member| on_member(member.center))
-            || self.rects.iter().any(|rect| rect.intersects(bounds))
+        !self.layout.is_free(bounds) || self.rects.iter().any(|rect| rect.intersects(bounds))
     }
 }
 
@@ -110,7 +75,7 @@ fn candidate_positions(occupied: &OccupiedAreas<'_>, request: &LabelRequest) -> 
     let (below, above) = ((0.0, under, Middle), (0.0, -11.0, Middle));
     // Prefer below on horizontal lanes, so that two messages that a member sends at once both stay
     // readable.
-    let is_horizontal = !(5.0..175.0).contains(&lane.chord_angle().abs());
+    let is_horizontal = !(5.0..175.0).contains(&lane.angle().abs());
     let [first, second] = if is_horizontal {
         [below, above]
     } else {
@@ -152,7 +117,6 @@ impl LabelPosition {
             message.translated(self.offset.x, self.offset.y),
             self.side,
             width,
-            1,
         )
     }
 }
@@ -171,7 +135,7 @@ pub fn place_lane_labels(layout: &Layout, lanes: &[(usize, usize)]) -> Vec<(Poin
     let place_label = |lane: &(usize, usize)| {
         let candidates =
             LANE_LABEL_FRACTIONS.map(|fraction| lane_label_anchor(layout, *lane, fraction));
-        let rect = |(at, side): (Point, Side)| text_bounds(at, side, LANE_LABEL_WIDTH, 1);
+        let rect = |(at, side): (Point, Side)| text_bounds(at, side, LANE_LABEL_WIDTH);
         let free = candidates
             .into_iter()
             .find(|spot| !occupied.collides(rect(*spot)));
@@ -194,7 +158,7 @@ pub fn place_message_labels(
 ) -> Vec<Option<LabelPosition>> {
     let mut occupied = OccupiedAreas::from_members(layout);
     let lane_labels = place_lane_labels(layout, lanes).into_iter();
-    let lane_labels = lane_labels.map(|(at, side)| text_bounds(at, side, LANE_LABEL_WIDTH, 1));
+    let lane_labels = lane_labels.map(|(at, side)| text_bounds(at, side, LANE_LABEL_WIDTH));
     occupied.rects.extend(lane_labels);
     let candidates: Vec<Vec<LabelPosition>> = requests
         .iter()

@@ -4,13 +4,13 @@
 //! of its view model, its measured size and the virtual time.
 
 pub mod canvas;
-pub mod curve;
+pub mod clients;
 pub mod cut;
 pub mod labels;
+pub mod links;
 pub mod log_grid;
 pub mod members;
 pub mod menu;
-pub mod stage;
 pub mod text;
 pub mod time;
 pub mod trig;
@@ -102,6 +102,18 @@ impl Rect {
             w: size.w,
             h: size.h,
         }
+    }
+
+    #[must_use]
+    pub fn centered(center: Point, size: Size) -> Self {
+        Self::new(center.translated(-size.w / 2.0, -size.h / 2.0), size)
+    }
+
+    /// Returns the distance to `point`, which is 0 inside the rectangle.
+    pub fn distance(self, point: Point) -> f64 {
+        let x = point.x.max(self.x).min(self.x + self.w);
+        let y = point.y.max(self.y).min(self.y + self.h);
+        point.distance(Point::new(x, y))
     }
 
     /// Whether two rectangles overlap. Touching edges don't count.

@@ -12,7 +12,7 @@ use ui_base::{
     platform::{announce, browser, route::history},
     prefs::Prefs,
 };
-use ui_cluster::{checks, stage::menu::handle_menu_key};
+use ui_cluster::{checks, diagram::menu::handle_menu_key};
 use ui_features::{
     article::open_dialog, link_notice::switch_session_label, persistence, presentation,
     save_picture, share::OFFLINE,

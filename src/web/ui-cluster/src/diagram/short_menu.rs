@@ -3,18 +3,15 @@
 
 use yew::prelude::*;
 
-use crate::stage::{
+use super::{
+    link_faults::is_cut_between,
     menu::{MenuItem, render_menu, render_menu_item},
     node_menu::{MemberAction, MemberState},
     overlay::{MenuContext, Overlay, StageAction},
 };
 use session::view::Cluster;
 
-pub(super) fn render_fault_menu(
-    context: &MenuContext<'_>,
-    cluster: &Cluster,
-    is_cut: impl Fn(usize, usize) -> bool,
-) -> Html {
+pub fn render_fault_menu(context: &MenuContext<'_>, cluster: &Cluster) -> Html {
     let strings = &context.strings.learn;
     let entry = |deed: &'static str, label: &str, act| {
         render_menu_item(
@@ -51,7 +48,11 @@ pub(super) fn render_fault_menu(
             )
         }
         Overlay::Link(a, b) => {
-            let (is_cut, a, b) = (is_cut(a, b), cluster.member_name(a), cluster.member_name(b));
+            let (is_cut, a, b) = (
+                is_cut_between(cluster, a, b),
+                cluster.member_name(a),
+                cluster.member_name(b),
+            );
             let (verb, label) = if is_cut {
                 ("heal", strings.repair_link)
             } else {

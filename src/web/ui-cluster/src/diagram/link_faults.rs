@@ -49,6 +49,11 @@ pub fn is_cut(view: &Cluster, from: usize, to: usize) -> bool {
     find_link(view, from, to).is_some_and(|link| link.cut_since.is_some())
 }
 
+/// Returns whether the link between two members is cut in either direction.
+pub fn is_cut_between(view: &Cluster, a: usize, b: usize) -> bool {
+    is_cut(view, a, b) || is_cut(view, b, a)
+}
+
 /// Groups the members by connectivity, largest group first. A pair is disconnected if both
 /// directions are cut, or if `extra_cuts` lists it as `(lower index, higher index)`.
 pub fn connected_groups(view: &Cluster, extra_cuts: &[(usize, usize)]) -> Vec<Vec<usize>> {

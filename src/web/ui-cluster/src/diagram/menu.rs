@@ -148,7 +148,7 @@ pub fn render_menu_popover(
     let on_close = menu.on_action.reform(|()| StageAction::Close);
     html! {
         <Popover key={open.element_key()} drawing={menu.stage.clone()} object={open.anchor_selector()}
-            others=".member-hit, .member-label, .wall path"
+            others=".member-hit, .member-label, .wall-hit"
             {role} {label} {on_close} {onkeydown} {children} />
     }
 }
