@@ -66,6 +66,9 @@ const mouse = (lang) => async (browser, base) => {
   const visitor = await opened(browser, base, { lang });
   const { page } = visitor;
   await visitor.types("etcdctl put hello world", "OK");
+  await term(visitor, "follower").hover();
+  await explains(visitor, "follower", words.follower);
+  await page.keyboard.press("Escape");
   await term(visitor, "replicate").hover();
   await explains(visitor, "replicate", words.replicate);
   await term(visitor, "election-timer").hover();
@@ -140,8 +143,8 @@ const touch = (lang) => async (browser, base) => {
   await explains(visitor, "quorum", words.quorum);
   await page.locator(".halves").tap({ position: { x: 200, y: 200 } });
   await closed(visitor);
-  await term(visitor, "follower").tap();
-  await explains(visitor, "follower", words.follower);
+  await page.locator(".member-term").first().tap();
+  await explanation(visitor).getByText(words.raftTerm).waitFor();
   assert.equal(await page.getByRole("menu").count(), 0, "the member's menu opened, too");
   await term(visitor, "quorum").tap();
   await explanation(visitor).getByRole("link", { name: words.lesson }).tap();

@@ -64,12 +64,12 @@ pub fn render_member_body(
     let (width, font) = (2.0 * layout.radius, layout.font_size);
     // Even the smallest member has room for a default name, such as `infra1`.
     let name = labels::shorten_name_to_fit(name, (width - 4.0).max(font * 3.9), font);
-    let name_font = if layout.radius < ROLE_RADIUS {
-        font
+    let (name_font, subtitle_font) = if layout.radius < ROLE_RADIUS {
+        let fitting = font * width / text::sans_width(subtitle, font);
+        (font, fitting.clamp(font - 2.0, font))
     } else {
-        font + 1.0
+        (font + 1.0, font)
     };
-    let subtitle_font = (font * width / text::sans_width(subtitle, font)).clamp(font - 2.0, font);
     [
         render_shape(state, at, layout.radius),
         svg::text(

@@ -200,12 +200,14 @@ fn render_caption(node: &MemberNode, center: Point) -> Option<Html> {
     let x = svg_number(bounds.x + indent - center.x);
     let line = |row: usize| svg_number(bounds.y - center.y + 11.5 + row as f64 * LINE_HEIGHT);
     let (status, warn, term) = status_line(node);
+    let names_role = lines > 1 && member_state_name(&node.member) == "pre-candidate";
     Some(html! {
         <g class="member-label" text-anchor={side.text_anchor()}>
             <text class="member-position" x={x.clone()} y={line(0)} aria-hidden="true">
                 <tspan class="member-term" data-explains={FieldTerm::Term.name()}>{ node.member.term.to_string() }</tspan>
-                if lines > 1 { { format!(" · {}", node.strings.stage.log) } }
+                if lines > 1 && !names_role { { format!(" · {}", node.strings.stage.log) } }
                 { format!(" {}", node.member.last_index) }
+                if names_role { { format!(" · {}", node.strings.stage.pre_candidate) } }
             </text>
             if lines > 1 {
                 <text class="member-fact" data-warn={warn.to_string()} x={x.clone()}

@@ -25,6 +25,12 @@ pub fn place_clients(layout: &Layout, clients: &[(Option<usize>, f64)]) -> Vec<O
         .members
         .first()
         .map_or(0.0, |first| first.y - layout.radius * 0.55);
+    // A large ring leaves only the corners free.
+    let top = if is_protocol && layout.members.len() > 3 {
+        height / 2.0 + 1.0
+    } else {
+        top
+    };
     let reach = layout
         .members
         .iter()

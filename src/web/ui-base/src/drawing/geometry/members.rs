@@ -111,6 +111,8 @@ impl Layout {
         if detail == Detail::Protocol {
             // The link between the lower members must pass below the top member.
             radius = radius.min(size.h * 0.23);
+            // In a narrow panel, large members would leave no room for the labels of messages.
+            radius = radius.min((size.w / 13.0).max(smallest));
             let with_captions = |caption| Self::with_captions(count, size, radius, caption);
             if let Some(layout) = CAPTION_SIZES.into_iter().find_map(with_captions) {
                 return layout;
@@ -167,7 +169,7 @@ impl Layout {
                 gap + width
             };
         // Links must stay long enough to follow a message along them.
-        if size.w / 2.0 - margin < radius * 3.2 {
+        if count > 1 && size.w / 2.0 - margin < radius * 3.2 {
             return None;
         }
         layout.place_on_ring(count, margin, if is_below { height + 6.0 } else { 0.0 });
