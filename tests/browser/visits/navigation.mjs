@@ -101,10 +101,11 @@ async function typingOnFirstScreen(browser, base) {
   await user.page.reload();
   await onTab(user, "tour");
   assert.equal(await keys(user), "my/own");
-  // The tour's first write must be revision 2, so it moves the user's write to a branch, and says so.
-  await user.byTestId("tour-button").click();
-  await user.byTestId("tour-note").waitFor();
+  await user.byTestId("tour").getByText("stay in the Playground").waitFor();
   await user.skipStage();
+  await user.tab("Playground").click();
+  await onTab(user, "playground");
+  assert.equal(await keys(user), "my/own");
   await user.leave();
 }
 

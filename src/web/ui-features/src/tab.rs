@@ -11,6 +11,8 @@ use ui_host::host::{Host, Session, SessionOrigin, initial_session};
 
 /// The key under which the selected tab is saved with the session.
 const TAB_STATE_KEY: &str = "learn";
+/// Its value while the tour's first screen shows the user's own commands.
+const FIRST_SCREEN: &str = "first-screen";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tab {
@@ -28,8 +30,8 @@ impl Tab {
         }
     }
 
-    /// Returns the tab to show. If the user has not selected a tab, this is the tour until they run
-    /// a command, and then the playground.
+    /// Returns the tab to show. If the user has not selected a tab, this is the tour until a command
+    /// comes through the API, and then the playground.
     pub fn current(host: &Host) -> Self {
         if let Some(tab) = host
             .screen_request()
@@ -43,6 +45,7 @@ impl Tab {
             "lessons" => Self::Lessons,
             _ if !is_staged && host.read(is_lesson_session) => Self::Lessons,
             "playground" => Self::Playground,
+            FIRST_SCREEN => Self::Tour,
             "tour" if host.has_started_stages() => Self::Tour,
             _ if is_staged => Self::Tour,
             "" if is_in_url(Self::Playground) => Self::Playground,
@@ -84,6 +87,14 @@ impl Tab {
         host.set_panel_state(TAB_STATE_KEY, self.as_str().to_owned());
         host.notify_changed();
     }
+}
+
+pub fn stay_on_first_screen(host: &Host) {
+    host.set_panel_state(TAB_STATE_KEY, FIRST_SCREEN.to_owned());
+}
+
+pub fn has_typed_on_first_screen(host: &Host) -> bool {
+    host.panel_state(TAB_STATE_KEY) == FIRST_SCREEN && host.input_count() > 0
 }
 
 /// The tour runs on the user's cluster if that is untouched, and otherwise on a cluster of its own.

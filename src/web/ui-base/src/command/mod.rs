@@ -38,9 +38,8 @@ pub enum UiCommand {
     Fork,
     CutLinks,
     Heal,
-    /// Starts the tour if its first screen is shown, so that a typed command does not replace it
-    /// with the playground.
-    StartTour,
+    /// Keeps the tour's first screen, which a command would otherwise replace with the playground.
+    StayInTour,
     /// Does what the main button of the tour or lesson does.
     Continue,
     /// A clicker's forward key. Unlike `Continue`, it never leaves the lesson.

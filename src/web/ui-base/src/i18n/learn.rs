@@ -41,6 +41,9 @@ texts! {
     up_next: &'static str = "Up next", "接下来";
     to_playground: &'static str = "Keep playing", "自由练习";
     start_over: &'static str = "Start over", "重新开始";
+    kept_in_playground: &'static str =
+        "Your commands stay in the Playground. The tour will start on a new cluster.",
+        "你的命令会保留在“自由练习”中，导览将使用新的集群。";
     set_aside: &'static str =
         "The tour undid your changes so that it could continue. You can find your changes on a \
          timeline branch in the Workbench.",

@@ -10,10 +10,8 @@ use crate::diagram::{
     member::render_member_body,
     overlay::{Overlay, StageAction},
 };
-use session::{
-    lesson::Target,
-    view::{EntryAction, LogEntry, Member, Power},
-};
+use lesson::Target;
+use session::view::{EntryAction, LogEntry, Member, Power};
 use sim::Delay;
 use ui_base::{
     command::UiCommand,
@@ -21,7 +19,6 @@ use ui_base::{
         geometry::{Point, circle_dash_array, members::Detail, svg_number},
         svg::{self, centered_rect},
     },
-    labels,
 };
 use units::Index;
 

@@ -12,17 +12,19 @@ use session::{
     FIRST_SHELL,
     view::{ClientActor, ClientContent, EntryAction, LogEntry, Message, MessageKind, Power},
 };
-use ui_base::drawing::{
-    formatting,
-    geometry::{
-        Point,
-        clients::place_clients,
-        links::{Segment, message_path_between},
-        members::COMPACT_WIDTH,
-        text,
+use ui_base::{
+    drawing::{
+        formatting,
+        geometry::{
+            Point,
+            clients::place_clients,
+            links::{Segment, message_path_between},
+            members::COMPACT_WIDTH,
+            text,
+        },
+        svg::{self, centered_rect},
     },
     labels,
-    svg::{self, centered_rect},
 };
 use units::Micros;
 

@@ -17,6 +17,7 @@ use crate::{
         overlay::{Overlay, StageAction},
     },
 };
+use lesson::Text;
 use messages::AnimatedMessage;
 use session::{
     FIRST_SHELL, PaneData,

@@ -5,13 +5,16 @@ use yew::prelude::*;
 use raft::Role;
 use session::view::{Member, Power};
 use sim::MembershipState;
-use ui_base::drawing::{
-    geometry::{
-        Point,
-        members::{Layout, ROLE_RADIUS},
-        polygon_points, text,
+use ui_base::{
+    drawing::{
+        geometry::{
+            Point,
+            members::{Layout, ROLE_RADIUS},
+            polygon_points, text,
+        },
+        svg,
     },
-    labels, svg,
+    labels,
 };
 
 /// Returns the identifier of a member's state, such as `"leader"` or `"removed"`, which markup, CSS

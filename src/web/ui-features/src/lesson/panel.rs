@@ -220,7 +220,7 @@ impl Props {
         let strings = &self.words.teaching;
         if let Some(name) = lesson::merged_into(&lesson.name).filter(|_| !self.is_presenting) {
             return Some(html! {
-                <div class="homework-bar edition-notice" data-testid="merged-notice">
+                <div class="homework-bar edition-notice merged" data-testid="merged-notice">
                     { strings.lesson_merged }
                     <button type="button" class="button" data-kind="small"
                         onclick={self.on_click(LessonAction::OpenLesson(name.to_owned()))}>{ strings.open_merged_lesson }</button>

@@ -94,7 +94,7 @@ pub(super) fn ShellBody(props: &Props) -> Html {
         let scroll = scroll.clone();
         Callback::from(move |()| scroll.scroll_to_end_and_follow())
     }
-    .reform(|()| _ = UiCommand::StartTour.send());
+    .reform(|()| _ = UiCommand::StayInTour.send());
     let on_edit = {
         let scroll = scroll.clone();
         Callback::from(move |event: Event| scroll.reveal_prompt(&event))

@@ -66,7 +66,7 @@ fn open_current_url(host: &Host, mode: Mode) {
         (Mode::Learn, Screen::Start) if entry.is_none() && presentation::is_on() => {
             return host.request_screen(Screen::Catalog, phase);
         }
-        (_, Screen::Start) if entry.is_none() => {}
+        (_, Screen::Start) if entry.is_none() || tab::has_typed_on_first_screen(host) => {}
         (Mode::Learn, Screen::Tour { stage }) if !is_resumed => tab::open_tour_at(host, stage),
         (Mode::Learn, Screen::Start | Screen::Tour { .. }) => Tab::Tour.select(host),
         (Mode::Learn, Screen::Custom) if is_staged() => Tab::Tour.select(host),

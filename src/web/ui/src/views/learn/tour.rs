@@ -24,6 +24,7 @@ use ui_cluster::cluster::LessonOptions;
 use ui_features::{
     homework::{Answers, HomeworkBar, version::LessonVersion},
     lesson::MAIN_BUTTON_ID,
+    tab,
 };
 use ui_host::{
     PanelProps,
@@ -133,8 +134,8 @@ impl Tour<'_> {
         let (host, lesson) = (self.pane.host.clone(), self.lesson.clone());
         Callback::from(move |()| {
             if host.staged_player().is_none() {
-                host.open_player(lesson.clone());
                 Tab::Tour.select(&host);
+                host.open_player(lesson.clone());
             }
             host.with_player(action);
         })
@@ -278,8 +279,14 @@ impl Tour<'_> {
     pub(super) fn render_panel(&self) -> Html {
         let (strings, stage) = (&self.pane.words.learn, self.stage());
         let title = self.localize(&stage.title);
-        let paragraphs: Vec<String> = stage.says.iter().map(|text| self.localize(text)).collect();
+        let mut paragraphs: Vec<String> =
+            stage.says.iter().map(|text| self.localize(text)).collect();
+        let host = self.pane.host.clone();
+        if tab::has_typed_on_first_screen(&host) {
+            paragraphs = vec![strings.kept_in_playground.to_owned()];
+        }
         let note = self.player.has_rewound().then_some(strings.set_aside);
+        let stay = Callback::from(move |()| tab::stay_on_first_screen(&host));
         let announcement = strip_markup(&format!(
             "{} {title}. {}",
             note.unwrap_or_default(),
@@ -297,7 +304,7 @@ impl Tour<'_> {
                 </div>
                 { self.render_action_bar() }
                 if let Some(note) = note { <p class="tour-note" data-testid="tour-note">{ note }</p> }
-                if self.pane.host.staged_player().is_none() { { UiCommand::StartTour.bind(&self.player_callback(|_, _| Ok(()))) } }
+                if self.pane.host.staged_player().is_none() { { UiCommand::StayInTour.bind(&stay) } }
                 <Announcement text={announcement} />
             </section>
         }
@@ -355,7 +362,7 @@ pub(super) fn use_tour_terminal(host: &Host, tour: Option<&Tour<'_>>) {
         // `deferred.js` sends this before the lines that were typed while the app was loading.
         let early_input = browser::window().map(|window| {
             EventListener::new(&window, "etcdscope-typed", |_| {
-                _ = UiCommand::StartTour.send();
+                _ = UiCommand::StayInTour.send();
             })
         });
         move || drop((listener, early_input))
