@@ -161,6 +161,10 @@ fn validator_reports_a_false_caption() {
         "say T\nwhile uncommitted *",
         "say T\nwhile running *",
         "say T\nwhile lease-left 1",
+        "say T\nwhile term * t3",
+        "say T\nwhile sending infra2 infra3",
+        "say T\nwhile revoking",
+        "say T\nwhile primary *",
     ] {
         assert_eq!(
             error(wrong),

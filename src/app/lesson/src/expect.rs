@@ -21,7 +21,7 @@ use super::{LessonErrorKind, StateCondition};
 /// unmet KEY                                         a transaction that compared the key failed
 /// printed "LINE" …                                  a shell printed these consecutive lines
 /// reached HOP KEY = VALUE                           the latest such put has reached this `Hop`
-/// role, behind, uncommitted, running, lease-left    see `StateCondition`
+/// role, term, behind and others                     see `StateCondition`
 /// not A                                             the expectation does not hold
 /// A or B                                            either expectation holds
 /// ```

@@ -15,6 +15,14 @@ pub enum StateCondition {
     Running(String),
     /// A lease has this many whole seconds left.
     LeaseLeft(u64),
+    /// The member is in this term.
+    Term(String, u64),
+    /// A message from the first member is on its way to the second.
+    Sending(String, String),
+    /// The leader's heap still has a lease that has expired.
+    Revoking,
+    /// Redis on this member's machine considers itself the primary.
+    Primary(String),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,11 +40,27 @@ impl StateCondition {
         arguments: &[&str],
     ) -> Option<Result<Self, LessonErrorKind>> {
         let only = (arguments.len() == 1).then(|| arguments[0].to_owned());
+        let pair = <[&str; 2]>::try_from(arguments).ok();
         let (condition, usage) = match keyword {
             "role" => (
                 parse_role(arguments),
                 "role infra1 leader (or follower, pre-candidate, candidate)",
             ),
+            "term" => (
+                pair.and_then(|[member, term]| {
+                    Some(Self::Term(
+                        member.to_owned(),
+                        term.strip_prefix('t')?.parse().ok()?,
+                    ))
+                }),
+                "term infra3 t8",
+            ),
+            "sending" => (
+                pair.map(|[from, to]| Self::Sending(from.to_owned(), to.to_owned())),
+                "sending infra1 infra3",
+            ),
+            "revoking" => (arguments.is_empty().then_some(Self::Revoking), "revoking"),
+            "primary" => (only.map(Self::Primary), "primary infra1"),
             "behind" => (only.map(Self::Behind), "behind infra3"),
             "uncommitted" => (only.map(Self::Uncommitted), "uncommitted infra1"),
             "running" => (only.map(Self::Running), "running SHELL"),

@@ -2,13 +2,15 @@
 
 use crate::{
     Session,
-    view::{Power, ShellState},
+    view::{Cluster, Power, ServerRole, ShellState},
 };
 use lesson::{MemberRole, StateCondition};
 use raft::Role;
 
 pub(super) fn holds(session: &Session, condition: &StateCondition) -> bool {
-    let members = session.cluster().members;
+    let Cluster {
+        members, messages, ..
+    } = session.cluster();
     let is_named = |name: &str, wanted: &str| wanted == "*" || name == wanted;
     let named = |wanted| {
         members
@@ -25,6 +27,22 @@ pub(super) fn holds(session: &Session, condition: &StateCondition) -> bool {
             };
             named(name).any(|member| member.power != Power::Down && member.role == role)
         }
+        StateCondition::Term(name, term) => named(name).any(|member| member.term.0 == *term),
+        StateCondition::Sending(from, to) => messages.iter().any(|message| {
+            message.lost.is_none()
+                && is_named(&members[message.from].name, from)
+                && is_named(&members[message.to].name, to)
+        }),
+        StateCondition::Revoking => {
+            let leases = session.leases();
+            leases.heap.len() > leases.count
+        }
+        StateCondition::Primary(name) => session.etcd_redis_comparison().is_some_and(|systems| {
+            let mut machines = members.iter().zip(&systems.redis.machines);
+            machines.any(|(member, machine)| {
+                is_named(&member.name, name) && machine.duty == ServerRole::Leads
+            })
+        }),
         StateCondition::Behind(name) => {
             named(name).any(|member| members.iter().any(|other| other.applied > member.applied))
         }
