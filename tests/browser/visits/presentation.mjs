@@ -73,7 +73,7 @@ async function fromWorkbench(browser, base) {
   await visitor.types("etcdctl put price 11", "OK");
   await visitor.button("Menu").click();
   await visitor.page.getByRole("menuitem", { name: "Toggle presentation mode" }).click();
-  const name = visitor.page.locator(".learn-name", { hasText: "infra1" });
+  const name = visitor.page.locator(".learn .learn-name", { hasText: "infra1" });
   assert.ok((await name.boundingBox()).height >= 24);
   assert.doesNotMatch(await visitor.page.evaluate(() => window.etcdscope.link()), /present/);
   await visitor.page.locator(".learn-member").nth(1).click();

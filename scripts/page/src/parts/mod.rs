@@ -14,6 +14,7 @@
 mod coverage;
 mod data;
 mod link_map;
+mod order;
 mod outline;
 mod program;
 mod write;
@@ -48,10 +49,10 @@ pub struct SplitModule {
 
 /// The assignment of a wasm module's functions and data to the first part and the deferred part.
 struct SplitPlan {
-    /// For each function index, whether the function itself, rather than a stub, is in the first
-    /// part.
-    in_first_part: Vec<bool>,
-    /// The deferred functions that need a stub in the first part, sorted by index. This is also
+    /// The functions that each part defines, in order, without stubs.
+    first: Vec<u32>,
+    deferred: Vec<u32>,
+    /// The deferred functions that need a stub in the first part, sorted by type. This is also
     /// their order in the stub table.
     stubs: Vec<u32>,
     /// The functions of the first part that the deferred part calls.
@@ -98,17 +99,25 @@ pub fn split(wasm: &[u8], coverage: &[u8], link_map: &str) -> BuildResult<SplitM
     called.extend(program.roots());
     let called_later = program.callees_of(|function| !in_first_part[function]);
     let is_first = |function: &u32| in_first_part[*function as usize];
+    let defined = program.import_count as u32..program.function_types.len() as u32;
+    let (first, deferred): (Vec<u32>, Vec<u32>) = defined.partition(is_first);
+    let first = order::by_similarity(&program, &first);
+    let mut shared: Vec<u32> = called_later.into_iter().filter(is_first).collect();
+    order::sort_imports(&program, &mut shared, &first);
+    let mut stubs: Vec<u32> = called.into_iter().filter(|each| !is_first(each)).collect();
+    stubs.sort_by_key(|function| program.function_types[*function as usize]);
     let plan = SplitPlan {
-        stubs: called.into_iter().filter(|each| !is_first(each)).collect(),
-        shared: called_later.into_iter().filter(is_first).collect(),
+        stubs,
+        shared,
         data: data::plan(&program, &in_first_part, coverage, link_map)?,
-        in_first_part,
+        first,
+        deferred: order::by_similarity(&program, &deferred),
         loader,
     };
     Ok(SplitModule {
         first: write::encode_first_part(&program, &plan, &outlined)?,
         rest: write::encode_deferred_part(&program, &plan)?,
-        first_functions: first_function_sizes(&original, &program, &plan),
+        first_functions: first_function_sizes(&original, &program, &in_first_part),
     })
 }
 
@@ -150,11 +159,11 @@ fn keep_likely_callees(
 fn first_function_sizes(
     original: &WasmProgram<'_>,
     outlined: &WasmProgram<'_>,
-    plan: &SplitPlan,
+    in_first_part: &[bool],
 ) -> Vec<(usize, String)> {
     let mut sizes: Vec<_> = (outlined.import_count..)
         .zip(&outlined.bodies)
-        .filter(|(index, _)| plan.in_first_part[*index])
+        .filter(|(index, _)| in_first_part[*index])
         .map(|(index, body)| {
             let name = original.names.get(&(index as u32)).unwrap_or(&"(unnamed)");
             (body.range().len(), (*name).to_owned())

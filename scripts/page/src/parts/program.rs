@@ -43,6 +43,16 @@ impl<'a> WasmProgram<'a> {
         Ok(program)
     }
 
+    /// Returns how many functions refer to each function.
+    pub(super) fn caller_counts(&self) -> Vec<usize> {
+        let mut counts = vec![0; self.function_types.len()];
+        self.callees
+            .iter()
+            .flatten()
+            .for_each(|callee| counts[*callee as usize] += 1);
+        counts
+    }
+
     fn add_payload(&mut self, payload: Payload<'a>) -> BuildResult {
         match payload {
             Payload::TypeSection(types) => {

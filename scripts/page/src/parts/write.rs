@@ -78,12 +78,8 @@ pub(super) fn encode_first_part(
     wasm: &[u8],
 ) -> BuildResult<Vec<u8>> {
     let imported = 0..program.import_count as u32;
-    let defined = program.import_count as u32..program.function_types.len() as u32;
-    let is_kept = |function: &u32| plan.in_first_part[*function as usize];
     // The stubs are similar, so they compress best when they are adjacent.
-    let included: Vec<u32> = (defined.filter(is_kept))
-        .chain(plan.stubs.iter().copied())
-        .collect();
+    let included: Vec<u32> = [&plan.first[..], &plan.stubs].concat();
     let index_map = FunctionIndexMap::from_order(
         program.function_types.len(),
         imported.chain(included.iter().copied()),
@@ -200,13 +196,12 @@ impl Reencode for FirstPartEncoder<'_> {
         out: &mut CodeSection,
         _: CodeSectionReader<'_>,
     ) -> ReencodeResult {
-        for function in self.functions.clone() {
-            if let Ok(slot) = self.plan.stubs.binary_search(&function) {
-                out.function(&self.build_stub(slot, function));
-            } else {
-                let body = &self.program.bodies[function as usize - self.program.import_count];
-                self.parse_function_body(out, body.clone())?;
-            }
+        for function in &self.plan.first {
+            let body = &self.program.bodies[*function as usize - self.program.import_count];
+            self.parse_function_body(out, body.clone())?;
+        }
+        for (slot, function) in self.plan.stubs.iter().enumerate() {
+            out.function(&self.build_stub(slot, *function));
         }
         out.function(&self.build_ensure_loaded_function()?);
         Ok(())
@@ -241,10 +236,7 @@ pub(super) fn encode_deferred_part(
     program: &WasmProgram<'_>,
     plan: &SplitPlan,
 ) -> BuildResult<Vec<u8>> {
-    let deferred: Vec<u32> = (program.import_count as u32..program.function_types.len() as u32)
-        .filter(|candidate| !plan.in_first_part[*candidate as usize])
-        .collect();
-    let order = plan.shared.iter().chain(&deferred).copied();
+    let order = plan.shared.iter().chain(&plan.deferred).copied();
     let mut index_map = FunctionIndexMap::from_order(program.function_types.len(), order);
     let mut types = TypeSection::new();
     let type_reader = program
@@ -274,7 +266,7 @@ pub(super) fn encode_deferred_part(
 
     let mut functions = FunctionSection::new();
     let mut code = CodeSection::new();
-    for function in deferred {
+    for &function in &plan.deferred {
         functions.function(program.function_types[function as usize]);
         index_map.parse_function_body(
             &mut code,

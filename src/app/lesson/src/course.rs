@@ -85,10 +85,13 @@ macro_rules! course {
             include_str!(concat!("course/", $name, ".story")),
         ),)+)+];
 
+        /// The app checks names at startup, when `HEADS` has not been downloaded yet.
+        const NAMES: &[&str] = &[$($($name,)+)+];
+
         /// Each lesson's name, track, header text and number of steps.
         const HEADS: &[(&str, Track, &str, usize)] = &[$($({
             const TEXT: &str = include_str!(concat!("course/", $name, ".story"));
-            const CUT: [u8; lesson_header_end(TEXT)] = prefix_bytes(TEXT);
+            const CUT: [u8; summary_lines::<0>(TEXT).1] = summary_lines(TEXT).0;
             ($name, Track::$track, bytes_to_str(&CUT), count_steps(TEXT))
         },)+)+];
     };
@@ -164,7 +167,7 @@ pub fn lesson_summaries() -> Vec<LessonSummary> {
 
 /// Returns whether there is a built-in lesson called `name`.
 pub(super) fn contains_lesson(name: &str) -> bool {
-    HEADS.iter().any(|head| head.0 == name)
+    NAMES.contains(&name)
 }
 
 /// Returns whether the line at this byte offset starts with `prefix`.
@@ -221,14 +224,24 @@ const fn count_steps(text: &str) -> usize {
     steps
 }
 
-const fn prefix_bytes<const N: usize>(text: &str) -> [u8; N] {
-    let mut prefix = [0; N];
-    let mut index = 0;
-    while index < N {
-        prefix[index] = text.as_bytes()[index];
-        index += 1;
+/// Returns the first `N` bytes of the header lines that a summary needs, and their full length.
+const fn summary_lines<const N: usize>(text: &str) -> ([u8; N], usize) {
+    let (end, text) = (lesson_header_end(text), text.as_bytes());
+    let (mut lines, mut length, mut offset) = ([0; N], 0, 0);
+    while offset < end {
+        let next = next_line_start(text, offset);
+        let is_unused = line_starts_with(text, offset, b"#")
+            || line_starts_with(text, offset, b"keywords ")
+            || line_starts_with(text, offset, b"reference ");
+        while !is_unused && offset < next {
+            if length < N {
+                lines[length] = text[offset];
+            }
+            (length, offset) = (length + 1, offset + 1);
+        }
+        offset = next;
     }
-    prefix
+    (lines, length)
 }
 
 const fn bytes_to_str(bytes: &'static [u8]) -> &'static str {

@@ -1,0 +1,87 @@
+//! Orders functions so that a module compresses well.
+//!
+//! gzip finds repetitions only within the last 32 KiB. This module therefore always continues with
+//! the function that shares the most rare byte sequences with the code just before it.
+
+use std::collections::VecDeque;
+
+use super::program::WasmProgram;
+
+const SEQUENCE_BYTES: usize = 6;
+/// A sequence that more functions contain says little about which ones belong together.
+const MAX_SHARERS: usize = 600;
+const WINDOW_BYTES: usize = 28_000;
+/// The number of function indexes that are encoded in one byte.
+const SHORT_INDEXES: usize = 128;
+
+/// Returns, for each rare byte sequence, the indexes of the bodies that contain it.
+fn find_sharers(bodies: &[&[u8]]) -> Vec<Vec<usize>> {
+    let mut occurrences = Vec::new();
+    for (index, body) in bodies.iter().enumerate() {
+        for sequence in body.windows(SEQUENCE_BYTES) {
+            let mut bytes = [0; 8];
+            bytes[..SEQUENCE_BYTES].copy_from_slice(sequence);
+            occurrences.push((u64::from_le_bytes(bytes), index));
+        }
+    }
+    occurrences.sort_unstable();
+    occurrences.dedup();
+    let groups = occurrences.chunk_by(|left, right| left.0 == right.0);
+    let rare = groups.filter(|group| (2..=MAX_SHARERS).contains(&group.len()));
+    rare.map(|group| group.iter().map(|(_, index)| *index).collect())
+        .collect()
+}
+
+/// Returns `functions`, which must not be imports, with similar ones close together.
+pub(super) fn by_similarity(program: &WasmProgram<'_>, functions: &[u32]) -> Vec<u32> {
+    let body =
+        |function: &u32| program.bodies[*function as usize - program.import_count].as_bytes();
+    let bodies: Vec<&[u8]> = functions.iter().map(body).collect();
+    let sharers = find_sharers(&bodies);
+    let mut sequences_of = vec![Vec::new(); bodies.len()];
+    for (sequence, group) in sharers.iter().enumerate() {
+        group
+            .iter()
+            .for_each(|index| sequences_of[*index].push(sequence));
+    }
+    let mut copies_in_window = vec![0_i64; sharers.len()];
+    // Updates the scores when a function enters the window (1) or leaves it (-1).
+    let mut count = |scores: &mut [i64], index: usize, change: i64| {
+        for &sequence in &sequences_of[index] {
+            let (copies, group) = (&mut copies_in_window[sequence], &sharers[sequence]);
+            if *copies == 0 || *copies + change == 0 {
+                let weight = change * 1_000_000 / (group.len() as i64 + 10);
+                group.iter().for_each(|sharer| {
+                    scores[*sharer] += weight / (bodies[*sharer].len() as i64 + 16)
+                });
+            }
+            *copies += change;
+        }
+    };
+    let mut scores = vec![0; bodies.len()];
+    // Reversed, because a tie goes to the last one.
+    let mut remaining: Vec<usize> = (0..bodies.len()).rev().collect();
+    let (mut order, mut window, mut window_bytes) = (Vec::new(), VecDeque::new(), 0);
+    while let Some(best) = (0..remaining.len()).max_by_key(|at| scores[remaining[*at]]) {
+        let index = remaining.remove(best);
+        order.push(functions[index]);
+        window_bytes += bodies[index].len();
+        while let Some(oldest) = window.pop_front_if(|_| window_bytes > WINDOW_BYTES) {
+            count(&mut scores, oldest, -1);
+            window_bytes -= bodies[oldest].len();
+        }
+        count(&mut scores, index, 1);
+        window.push_back(index);
+    }
+    order
+}
+
+/// Orders the functions that the deferred part imports: first the most used ones, which get short
+/// indexes, and then the others as they appear in `first_part`.
+pub(super) fn sort_imports(program: &WasmProgram<'_>, imports: &mut [u32], first_part: &[u32]) {
+    let callers = program.caller_counts();
+    imports.sort_by_key(|function| std::cmp::Reverse(callers[*function as usize]));
+    if let Some(others) = imports.get_mut(SHORT_INDEXES..) {
+        others.sort_by_cached_key(|function| first_part.iter().position(|other| other == function));
+    }
+}
