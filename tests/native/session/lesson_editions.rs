@@ -60,8 +60,9 @@ fn lesson_database() -> Bytes {
         .into()
 }
 
-/// Removes the lines that a student never sees and that play no part in grading.
-fn without_caption_conditions(text: &str) -> String {
+/// Fills in the number placeholders, and removes the lines that a student never sees and that play no part in grading.
+fn as_students_see_it(text: &str) -> String {
+    let text = lesson::fill_numbers(text, &mut |_, number| number);
     let lines = text.split_inclusive('\n');
     lines
         .filter(|line| !line.starts_with("while ") && !line.starts_with("format "))
@@ -97,7 +98,7 @@ fn released_homework_is_graded_with_the_released_text() {
             let grade = homework.grade(current, Some(&database)).expect(&file);
             if !digests.contains(&format!(
                 "{:x}  {file}\n",
-                Sha256::digest(without_caption_conditions(&grade.lesson_text))
+                Sha256::digest(as_students_see_it(&grade.lesson_text))
             )) {
                 changed.push(file);
             }

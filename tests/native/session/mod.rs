@@ -55,6 +55,7 @@ mod time_travel;
 mod tour;
 mod view_models;
 mod wait_reasons;
+mod wandering;
 mod watchers_view;
 mod write_outcomes;
 

@@ -17,7 +17,7 @@ use units::Micros;
 const FRAME: Micros = Micros(16_667);
 const FRAMES_PER_MINUTE: usize = 3_600;
 
-fn load_lesson(file: &str) -> Lesson {
+pub(super) fn load_lesson(file: &str) -> Lesson {
     load(&format!("src/app/lesson/src/course/{file}")).expect(file)
 }
 
@@ -176,18 +176,19 @@ fn validator_reports_a_false_caption() {
 
 #[test]
 fn newer_format_is_rejected() {
-    let error = parse("a", "format 3\ntitle T").expect_err("the format is unknown");
-    assert_eq!(error.wrong, LessonErrorKind::UnknownFormat("3".to_owned()));
+    let error = parse("a", "format 4\ntitle T").expect_err("the format is unknown");
+    assert_eq!(error.wrong, LessonErrorKind::UnknownFormat("4".to_owned()));
 }
 
 #[test]
-fn released_types_lose_only_the_caption_conditions() {
+fn released_types_lose_only_caption_conditions_and_placeholders() {
     for mut lesson in all_lessons() {
         let converted = session::lesson::Lesson::from_model(&lesson).to_model();
         lesson
             .steps
             .iter_mut()
-            .for_each(|step| step.conditions.clear());
+            .for_each(|step| (step.conditions, step.citations) = Default::default());
+        lesson.source = None;
         assert_eq!(converted, lesson);
     }
     let error = session::lesson::parse("a", &lesson_ending_with("expect not role * leader"));

@@ -263,10 +263,10 @@ fn invalid_script_reports_the_line_and_reason() {
         error_kind(&"^C\n".repeat(INPUTS_MAX + 1)),
         Err(ScriptErrorKind::TooLong)
     );
-    let branches: String = (1..=64)
+    let branches: String = (1..=256)
         .map(|number| format!("branch {number} main 0 0s\n"))
         .collect();
-    let many = Refusal::TooManyBranches(64);
+    let many = Refusal::TooManyBranches(256);
     assert_eq!(error_kind(&branches), Err(ScriptErrorKind::Refused(many)));
     let error = Session::from_script("5s $ a\n\n+1 nobody ^C").expect_err("there is no such shell");
     assert_eq!(

@@ -15,6 +15,7 @@ mod expect;
 mod figure;
 mod messages;
 mod model;
+mod numbers;
 mod parse;
 mod picture;
 mod search;
@@ -34,7 +35,9 @@ pub use expect::{Expect, Hop};
 pub use figure::Figure;
 pub use model::{
     CaptionCondition, Choice, Database, LEASE, Lesson, LessonLine, Question, Reference, Step, Text,
+    matches_command,
 };
+pub use numbers::{Citation, Counter, Renumber, fill_numbers, lease_label};
 pub use parse::{parse, parse_head};
 pub use picture::{Highlight, Picture, Structure, Target};
 pub use search::{Hit, search, search_index};

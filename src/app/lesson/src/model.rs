@@ -1,6 +1,6 @@
 //! A parsed lesson file.
 
-use super::{Door, Expect, Figure, Highlight, Pace, Picture, SourceLine, Stage};
+use super::{Citation, Door, Expect, Figure, Highlight, Pace, Picture, SourceLine, Stage};
 
 /// The placeholder in a lesson's commands for the lease granted last.
 pub const LEASE: &str = "$LEASE";
@@ -104,6 +104,7 @@ pub struct Step {
     pub highlights: Vec<Highlight>,
     pub pace: Pace,
     pub conditions: Vec<CaptionCondition>,
+    pub citations: Vec<Citation>,
 }
 
 /// A `while` line: a passing state that a caption describes, such as the lack of a leader.
@@ -199,15 +200,27 @@ pub struct Lesson {
     pub moved: Vec<usize>,
     /// The edition of a built-in lesson, unless it is the current one.
     pub earlier_edition: Option<u32>,
+    /// The file's text, if its format has number placeholders. See [`Lesson::renumbered`].
+    pub source: Option<String>,
+}
+
+/// Returns whether `typed` is a lesson's `command`, with any value in place of a variable such as
+/// `$LEASE`. As at the prompt, the word `etcdctl` is optional.
+pub fn matches_command(command: &str, typed: &str) -> bool {
+    let [command, typed] = [command, typed].map(|text| text.trim().trim_start_matches("etcdctl "));
+    let mut variables = [LEASE, "$LEADER", "$CANDIDATE", "$DOWN", "$ISOLATED"].into_iter();
+    match variables.find_map(|variable| command.split_once(variable)) {
+        Some((prefix, suffix)) => typed
+            .strip_prefix(prefix)
+            .is_some_and(|rest| rest.ends_with(suffix)),
+        None => typed == command,
+    }
 }
 
 impl LessonLine {
-    /// Returns whether `typed` is this command, with any lease ID in place of `$LEASE`.
+    /// See [`matches_command`].
     pub fn matches_typed(&self, typed: &str) -> bool {
-        match self.text.split_once(LEASE) {
-            Some((prefix, suffix)) => typed.starts_with(prefix) && typed.ends_with(suffix),
-            None => typed == self.text,
-        }
+        matches_command(&self.text, typed)
     }
 
     /// Returns whether this command runs the Go program called `name`.

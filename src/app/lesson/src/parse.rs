@@ -1,13 +1,15 @@
 //! Parses lesson files, and reports each error with its line number.
 
 use super::{
-    CaptionCondition, Choice, Database, Door, Expect, Highlight, Lesson, LessonError,
-    LessonErrorKind, LessonLine, Pace, Picture, Reference, SourceLine, Stage, StageAction, Step,
-    Text, stage::split_shell_prefix,
+    CaptionCondition, Choice, Citation, Database, Door, Expect, Highlight, Lesson, LessonError,
+    LessonErrorKind, LessonLine, Pace, Picture, Reference, Renumber, SourceLine, Stage,
+    StageAction, Step, Text, fill_numbers, numbers::find_literal_numbers,
+    stage::split_shell_prefix,
 };
 
 /// The newest version of the lesson format. Each version extends the previous one.
-const FORMAT: u32 = 2;
+const FORMAT: u32 = 3;
+const FIRST_FORMAT_WITH_PLACEHOLDERS: u32 = 3;
 
 /// The sections of a lesson file, in order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -22,6 +24,7 @@ enum Section {
 /// The state of the parser for one lesson file.
 struct LessonParser {
     lesson: Lesson,
+    format: u32,
     section: Section,
     /// The keyword of the previous line, if that line was English text. The next line may then give
     /// the Chinese translation.
@@ -38,8 +41,18 @@ struct LessonParser {
 /// # Errors
 /// Reports the first invalid line or incomplete section.
 pub fn parse(file: &str, text: &str) -> Result<Lesson, LessonError> {
+    parse_with_numbers(file, text, &|_, number| number)
+}
+
+pub(super) fn parse_with_numbers(
+    file: &str,
+    text: &str,
+    renumber: Renumber<'_>,
+) -> Result<Lesson, LessonError> {
     let mut parser = LessonParser::new(file);
-    parser.parse_lines(text)?;
+    parser.parse_lines(text, renumber)?;
+    parser.lesson.source =
+        (parser.format >= FIRST_FORMAT_WITH_PLACEHOLDERS).then(|| text.to_owned());
     parser.at = SourceLine(text.lines().count().max(1));
     let end = parser.check_end_of_file();
     end.map_err(|problem| parser.error_at_line(problem))?;
@@ -52,7 +65,7 @@ pub fn parse(file: &str, text: &str) -> Result<Lesson, LessonError> {
 /// Reports the first invalid line.
 pub fn parse_head(file: &str, text: &str) -> Result<Lesson, LessonError> {
     let mut parser = LessonParser::new(file);
-    parser.parse_lines(text)?;
+    parser.parse_lines(text, &|_, number| number)?;
     Ok(parser.lesson)
 }
 
@@ -65,6 +78,7 @@ impl LessonParser {
                 name,
                 ..Lesson::default()
             },
+            format: 1,
             section: Section::Head,
             pending_translation: None,
             at: SourceLine::default(),
@@ -72,16 +86,31 @@ impl LessonParser {
         }
     }
 
-    fn parse_lines(&mut self, text: &str) -> Result<(), LessonError> {
+    fn parse_lines(&mut self, text: &str, renumber: Renumber<'_>) -> Result<(), LessonError> {
         for (number, line) in (1..).zip(text.lines()) {
             let line = line.trim();
             if line.is_empty() || line.starts_with('#') {
                 continue;
             }
-            let (keyword, rest) = line.split_once(char::is_whitespace).unwrap_or((line, ""));
+            let mut citations = Vec::new();
+            find_literal_numbers(line, &mut citations);
+            let line = match self.format {
+                ..FIRST_FORMAT_WITH_PLACEHOLDERS => line.to_owned(),
+                _ => fill_numbers(line, &mut |counter, number| {
+                    citations.push(Citation {
+                        counter,
+                        number: Some(number),
+                    });
+                    renumber(counter, number)
+                }),
+            };
+            let (keyword, rest) = line.split_once(char::is_whitespace).unwrap_or((&line, ""));
             self.at = SourceLine(number);
             let result = self.parse_line(keyword, rest.trim());
             result.map_err(|problem| self.error_at_line(problem))?;
+            if let Ok((step, _)) = self.current_step() {
+                step.citations.append(&mut citations);
+            }
         }
         Ok(())
     }
@@ -165,12 +194,12 @@ impl LessonParser {
                 step.expects_at.push(at);
             }
             "format" if self.section == Section::Head => {
-                if !rest
+                let number = rest
                     .parse()
-                    .is_ok_and(|number| (1..=FORMAT).contains(&number))
-                {
-                    return Err(LessonErrorKind::UnknownFormat(rest.to_owned()));
-                }
+                    .ok()
+                    .filter(|number| (1..=FORMAT).contains(number));
+                self.format =
+                    number.ok_or_else(|| LessonErrorKind::UnknownFormat(rest.to_owned()))?;
             }
             "while" => {
                 let (step, at) = self.current_step()?;

@@ -67,6 +67,12 @@ pub enum Pace {
 }
 
 impl Stage {
+    pub fn runs_commands(&self) -> bool {
+        self.actions
+            .iter()
+            .any(|action| matches!(action, StageAction::Run(_)))
+    }
+
     /// Returns whether pressing the button runs the simulation, instead of only showing the next
     /// caption.
     pub fn has_playback(&self) -> bool {

@@ -1,5 +1,5 @@
 # The tour of the Learn view. docs/writing-lessons.md describes the format.
-format 2
+format 3
 title en The tour
 title zh 导览
 client en web server
@@ -39,8 +39,8 @@ expect put city = paris
 stage
 title en Write twice more
 title zh 再写两次
-say en “The store” is the data that every server holds; a server’s label is only its latest write. Give `hello` a new value, and watch what happens to the old one.
-say zh “存储”是每台服务器都保存的数据，服务器下的标签只是它最新的一次写入。给 `hello` 写入新值，看看旧值会怎样。
+say en This chart shows the store, and every server has a full copy of it. Give `hello` a new value, and watch what happens to the old one.
+say zh 图中就是存储的内容，每台服务器都有完整的一份。给 `hello` 写入新值，看看旧值会怎样。
 highlight key hello
 label key
 highlight value hello
@@ -53,8 +53,8 @@ $ etcdctl put city paris
 stage
 title en Nothing was overwritten
 title zh 旧值没有被覆盖
-say en Every change gets the next number, called a **revision**. All keys share one counter. An empty store is revision 1, so your first write made 2.
-say zh 每次修改都会得到一个递增的版本号，叫作 **revision**，所有 key 共用。存储为空时是 1，所以你的第一次写入是 2。
+say en Every change gets the next number, called a **revision**. All keys share one counter. An empty store is revision 1, so your first write made {r2}.
+say zh 每次修改都会得到一个递增的版本号，叫作 **revision**，所有 key 共用。存储为空时是 1，所以你的第一次写入是 {r2}。
 highlight old hello
 label en old value, still kept
 label zh 旧值仍然保留
@@ -67,19 +67,19 @@ expect printed "hello" "world"
 stage
 title en Read the past
 title zh 读取历史版本
-say en You can read the store as it was at any earlier revision. Try dragging the yellow handle to the left. Then run this to read revision 2.
-say zh 任意历史版本都可以读取。先把黄色滑块向左拖一拖，再运行这条命令读取 revision 2。
+say en You can read the store as it was at any earlier revision. Try dragging the yellow handle to the left. Then run this to read revision {r2}.
+say zh 任意历史版本都可以读取。先把黄色滑块向左拖一拖，再运行这条命令读取 revision {r2}。
 highlight handle
 highlight key hello
 pace fast
-$ etcdctl get hello --rev=2
+$ etcdctl get hello --rev={r2}
 
 stage
 title en The old value is still there
 title zh 旧值还在
 say en The yellow line is your read: it returns the values that it crosses. Old revisions stay readable until you discard them, which is called **compaction**.
 say zh 黄线就是这次读取：它穿过哪些值，就读到哪些值。旧的 revision 一直可以读取，直到被清理。清理历史版本的操作叫 compact（**压缩**）。
-highlight read r2
+highlight read r{r2}
 highlight key hello
 
 step

@@ -13,7 +13,6 @@ use units::{Index, LeaseId, Micros};
 
 /// The number of log entries to search backward for the latest change.
 const LOOKBACK_ENTRIES: u64 = 50;
-const ALPHABET_LEN: usize = 26;
 
 impl Session {
     /// Returns each member's entries among the last `count` indexes of the longest log.
@@ -55,11 +54,7 @@ impl Session {
         let Some(number) = grants.position(|event| event.lease == id) else {
             return format!("{:04x}", id.0 & 0xffff);
         };
-        let letter = char::from(b'A' + (number % ALPHABET_LEN) as u8);
-        match number / ALPHABET_LEN {
-            0 => letter.to_string(),
-            round => format!("{letter}{}", round + 1),
-        }
+        lesson::lease_label(number as u64 + 1)
     }
 
     /// Returns the most recent applied entry that changed a key or a lease, or compacted the store.

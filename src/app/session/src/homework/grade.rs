@@ -82,7 +82,7 @@ impl Homework {
             .lesson_model(&lesson_text)
             .ok_or(ReplayError::WrongLesson)?;
         Ok(Grade {
-            steps_done: play::progress(&session, &lesson),
+            steps_done: play::progress_with_own_numbers(&session, &lesson),
             lesson_text,
         })
     }

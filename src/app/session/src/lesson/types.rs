@@ -70,7 +70,7 @@ released! {
         expects: Vec<Expect>, expects_at: Vec<SourceLine>, then: Vec<Text>, after: Option<usize>,
         damage: Vec<String>, lost: Vec<Text>, stages: Vec<Stage>, shown: Vec<Picture>,
         filter: String, highlights: Vec<Highlight>, pace: Pace,
-    } without conditions
+    } without conditions, citations
 }
 
 released! {
@@ -98,7 +98,7 @@ released! {
         another_way: Vec<LessonLine>, wrong_way: Vec<LessonLine>, clients: Vec<Text>,
         programs: Vec<(String, String)>, keywords: String, references: Vec<Reference>,
         moved: Vec<usize>,
-    } without earlier_edition
+    } without earlier_edition, source
 }
 
 released! {

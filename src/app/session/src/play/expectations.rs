@@ -55,6 +55,10 @@ impl Session {
     }
 }
 
+pub fn are_met(session: &Session, expects: &[Expect]) -> bool {
+    expects.iter().all(|expect| has_happened(session, expect))
+}
+
 /// Returns whether the expectation `expect` is met at the current playhead.
 pub fn has_happened(session: &Session, expect: &Expect) -> bool {
     let history = SceneHistory {

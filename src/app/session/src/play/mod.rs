@@ -11,6 +11,7 @@
 mod autoplay;
 mod awaited;
 mod demos;
+mod detour;
 mod draft;
 mod edition;
 mod expectations;
@@ -30,10 +31,11 @@ pub use autoplay::{
 };
 pub use awaited::{Awaited, awaited};
 pub use demos::{CLASSROOM_DEMOS, ClassroomDemo};
-pub use expectations::{correct_choice, has_happened};
+pub use detour::{Difference, progress_with_own_numbers};
+pub use expectations::{are_met, correct_choice, has_happened};
 pub use highlights::{LOG_ENTRIES_SHOWN, REVISIONS_SHOWN, is_target_visible, matches_entry};
 pub use player::{
-    Outcome, Player, Progress, Variables, play_stage, time_to_next_poll, wait_until_met,
+    Outcome, Player, Progress, Standing, Variables, play_stage, time_to_next_poll, wait_until_met,
 };
 pub use preview::step_transcripts;
 pub use progress::{

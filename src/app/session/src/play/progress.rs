@@ -10,7 +10,8 @@ use crate::{
 };
 use ctl::job::Signal;
 use lesson::{
-    FIGURES, LEASE, Lesson, LessonLine, Step, base_lesson_name, is_in_course, parse_head,
+    FIGURES, LEASE, Lesson, LessonLine, Step, base_lesson_name, is_in_course, matches_command,
+    parse_head,
 };
 use sim::Config;
 use units::{FileError, LeaseId, Micros, Release, StateHash};
@@ -176,7 +177,7 @@ fn choose_shell(command: &LessonLine, session: &Session) -> (Option<String>, Vec
 impl Session {
     /// Returns every execution of the command `line` in its shell at or after `since`, oldest
     /// first.
-    fn executions_of(&self, line: &LessonLine, since: Micros) -> Vec<ExecutedCommand> {
+    fn executions_of(&self, line: &LessonLine, since: Micros) -> Vec<(Micros, ExecutedCommand)> {
         let shells = self.scene.transcripts();
         let matching_shells =
             shells.filter(|(name, _)| line.shell.as_ref().is_none_or(|shell| shell == name));
@@ -193,7 +194,7 @@ impl Session {
             }
         }
         executions.sort_by_key(|(at, _)| *at);
-        executions.into_iter().map(|(_, ran)| ran).collect()
+        executions
     }
 
     /// Returns the time when the command `line` was first typed in any shell.
@@ -279,12 +280,9 @@ impl Session {
 /// Returns, for each step of `lesson`, whether it is complete at the current playhead.
 pub fn progress(session: &Session, lesson: &Lesson) -> Vec<bool> {
     let steps = lesson.steps.iter();
-    let happened = |step: &Step| {
-        step.expects
-            .iter()
-            .all(|expect| play::has_happened(session, expect))
-    };
-    let mut done: Vec<bool> = steps.map(happened).collect();
+    let mut done: Vec<bool> = steps
+        .map(|step| play::are_met(session, &step.expects))
+        .collect();
     if let Some(last) = done
         .last_mut()
         .filter(|done| **done && lesson.is_rule_disabled())
@@ -327,6 +325,7 @@ pub fn executed_commands_after(
     since: Micros,
     earlier: &[usize],
 ) -> Vec<Option<ExecutedCommand>> {
+    let mut preceding_ran_at = Micros::ZERO;
     let ran = |(index, line): (usize, &LessonLine)| {
         let count_identical = |lines: &[LessonLine]| {
             lines
@@ -339,9 +338,17 @@ pub fn executed_commands_after(
             .len()
             .saturating_sub(count_identical(&step.lines))
             .max(earlier.get(index).copied().unwrap_or(0));
-        executions
-            .into_iter()
-            .nth(newest + count_identical(&step.lines[..index]))
+        let (repeats, skipped) = (
+            count_identical(&step.lines[..index]),
+            earlier.get(index).copied().unwrap_or(0),
+        );
+        // A read that was typed ahead of the write that it follows has to run again.
+        let (_, run) = executions
+            .get(newest + repeats)
+            .filter(|(at, _)| *at >= preceding_ran_at)?;
+        let mut times = executions.iter().skip(skipped).map(|(at, _)| *at);
+        preceding_ran_at = times.find(|at| *at >= preceding_ran_at)?;
+        Some(run.clone())
     };
     step.lines.iter().enumerate().map(ran).collect()
 }
@@ -369,12 +376,6 @@ fn find_command_in_transcript(
     text: &str,
     since: Micros,
 ) -> Vec<(Micros, String, bool, Option<i32>)> {
-    let is_match = |line: &str, typed: &str| match line.split_once(LEASE) {
-        Some((prefix, suffix)) => typed
-            .strip_prefix(prefix)
-            .is_some_and(|rest| rest.ends_with(suffix)),
-        None => typed == line,
-    };
     let expected: Vec<&str> = text.lines().collect();
     let is_input = |kind| matches!(kind, LineKind::Command | LineKind::Input);
     let lines = transcript.lines_from(0).filter(|line| line.time >= since);
@@ -382,7 +383,7 @@ fn find_command_in_transcript(
     let found = lines.windows(expected.len().max(1)).filter(|lines| {
         let mut pairs = lines.iter().zip(&expected);
         lines[0].kind == LineKind::Command
-            && pairs.all(|(candidate, line)| is_match(line, &candidate.text))
+            && pairs.all(|(candidate, line)| matches_command(line, &candidate.text))
     });
     let summarize = |found: &[&Line]| {
         let rows: Vec<&str> = found.iter().map(|line| line.text.as_str()).collect();

@@ -26,7 +26,7 @@ use crate::{Action, Refusal, Session, Stamp, scene::Scene, view::Landmark};
 use units::Micros;
 
 /// The maximum number of branches in a session.
-pub(super) const BRANCHES_MAX: usize = 64;
+pub(super) const BRANCHES_MAX: usize = 256;
 
 /// The name of a session's first branch.
 pub(super) const MAIN_BRANCH: &str = "main";
@@ -164,6 +164,38 @@ impl Session {
         self.branches.push(new);
         self.current_branch = self.branches.len() - 1;
         Ok(())
+    }
+
+    /// Starts a branch at the playhead. A session that is at its limit first drops the oldest branch
+    /// that the user has not named.
+    pub(crate) fn fork_replacing_oldest(&mut self) -> Result<(), Refusal> {
+        let is_unnamed = |index: &usize| {
+            *index != self.current_branch && self.branches[*index].name.starts_with("fork ")
+        };
+        if self.branches.len() >= BRANCHES_MAX
+            && let Some(oldest) = (1..self.branches.len()).find(is_unnamed)
+        {
+            self.remove_branch(oldest);
+        }
+        self.apply(Action::Fork { name: None })
+    }
+
+    /// Every branch holds its whole history, so the children can fork from their grandparent instead.
+    fn remove_branch(&mut self, index: usize) {
+        let grandparent = self.branches.remove(index).parent;
+        for fork in self
+            .branches
+            .iter_mut()
+            .filter_map(|branch| branch.parent.as_mut())
+        {
+            match grandparent.filter(|_| fork.branch == index) {
+                Some(grandparent) => {
+                    (fork.branch, fork.at) = (grandparent.branch, fork.at.min(grandparent.at));
+                }
+                None => fork.branch -= usize::from(fork.branch > index),
+            }
+        }
+        self.current_branch -= usize::from(self.current_branch > index);
     }
 
     /// Discards everything after the playhead if there is only one branch. Returns `false` and does

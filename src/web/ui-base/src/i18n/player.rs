@@ -1,6 +1,6 @@
 //! Strings for the lesson player in the Learn view.
 
-use session::play::Awaited;
+use session::play::{Awaited, Difference};
 
 texts! {
     pub struct Player;
@@ -13,7 +13,7 @@ texts! {
     copy_link: &'static str = "Copy link", "复制链接";
     read_article: &'static str = "Read as an article", "阅读文章版";
     commands: &'static str = "Commands", "命令";
-    in_shell: fn(&str) -> String = |shell| format!("In the shell “{shell}”"), |shell| format!("在终端“{shell}”中");
+    in_shell: fn(&str) -> String = |shell| format!("In the shell “{shell}”"), |shell| format!("在“{shell}”中");
     show_as: &'static str = "Show commands as", "命令的显示方式";
     run_all: fn(usize) -> String = |count| format!("Run all {count}"), |count| format!("运行全部 {count} 条");
     in_own_shell: &'static str = "In your shell", "在你的终端中";
@@ -23,6 +23,51 @@ texts! {
     /// Comes before the next lesson's title.
     next: &'static str = "Next: ", "下一课：";
     next_lesson: &'static str = "Next lesson", "下一课";
+    back_to_script: &'static str = "Back to the script", "撤销，回到主线";
+    kept_as_branch: &'static str = "Your experiment is kept as a branch in the Workbench.", "你的实验会作为分支保留在工作台里。";
+    returned: &'static str = "You are back on the script.", "已回到主线。";
+    /// Takes the cause, and the number of the step that cannot work.
+    off_script: fn(&Difference, usize) -> String =
+        |difference, step| {
+            let cause = match difference {
+                Difference::Key(key) => &format!("The key `{key}` has changed"),
+                Difference::Members => "The servers or their network have changed",
+                Difference::Leader => "There has been another election",
+                Difference::Compaction => "Old revisions have been compacted",
+                _ => "Your experiment changed what happens next",
+            };
+            format!("{cause}, so step {step} can’t work as written.")
+        },
+        |difference, step| {
+            let cause = match difference {
+                Difference::Key(key) => &format!("`{key}` 这个 key 被改动了"),
+                Difference::Members => "服务器或网络的状态变了",
+                Difference::Leader => "集群又进行了一次选举",
+                Difference::Compaction => "旧的 revision 已被压缩",
+                _ => "你的实验改变了后续的结果",
+            };
+            format!("{cause}，第 {step} 步无法照常进行。")
+        };
+    drifted: &'static str =
+        "Keep exploring. This part depends on the exact order of events, so continuing rewinds to before your commands.",
+        "可以接着试。这一段依赖确切的先后顺序，继续时会先退回到你输入命令之前。";
+    moved_on: &'static str = "Time passed while your command ran, so the picture is now ahead of this text.", "你的命令让时间往前走了，图中已经是这段文字之后的状态。";
+    own_way: &'static str = "You got there yourself. Well done!", "你自己做到了，很好！";
+    goal_reached: &'static str = "You reached the goal. The explanation refers to these commands, so run them too.", "你已经达成目标。后面的讲解要用到这些命令，请再运行一遍。";
+    still_running: &'static str = "Your command is still running.", "你的命令还在运行。";
+    stop_command: &'static str = "Stop it", "停止";
+    recap: &'static str = "In short", "本课回顾";
+
+    rewind: &'static str = "Rewind", "回看";
+    /// The names of the slider's marks.
+    marks: [&'static str; 3] = ["write", "fault", "election"], ["写入", "故障", "选举"];
+    elected: fn(&str) -> String = |member| format!("{member} elected"), |member| format!("{member} 当选");
+    now: &'static str = "Now", "现在";
+    ago: fn(&str) -> String = |seconds| format!("{seconds} s ago"), |seconds| format!("{seconds} 秒前");
+    continue_from_here: &'static str = "Continue from here", "从这里继续";
+    later_is_kept: &'static str = "What happened later is kept as a branch in the Workbench.", "之后发生的事会作为分支保留在工作台里。";
+    back_to_now: &'static str = "Back to now", "回到现在";
+
     waiting: fn(Awaited) -> &'static str =
         |awaited| match awaited {
             Awaited::Expiry => "Waiting for the lease to expire…",

@@ -94,7 +94,7 @@ fn HandIn(HandInProps { bar, name }: &HandInProps) -> Html {
     let (strings, host) = (&bar.words.teaching, &bar.host.0);
     let (status, is_confirming) = (use_state_eq(|| ""), use_state_eq(|| false));
     let answers = current_answers(host);
-    let done = host.read(|session| play::progress(session, &bar.lesson));
+    let done = host.read(|session| play::progress_with_own_numbers(session, &bar.lesson));
     let progress = (strings.hand_in_progress)(
         done.iter().filter(|done| **done).count(),
         done.len(),

@@ -59,6 +59,9 @@ pub(super) enum LessonAction {
     ToggleRule(String),
     /// Rewinds to the start of the current step, so that the user can do it again on a new branch.
     RetryStep,
+    /// Undoes the user's commands that keep the lesson from working.
+    ReturnToScript,
+    StopOwnCommands,
     /// Moves the session to this simulated time.
     SeekTo(Micros),
     /// Shows the index of lessons on the Raft paper's figures.
@@ -153,6 +156,11 @@ pub(super) struct LessonController {
 impl LessonController {
     pub(super) fn dispatch(&self, action: LessonAction) {
         match action {
+            _ if !self.prepare_for(&action) => {}
+            LessonAction::ReturnToScript => self.return_to_script(),
+            LessonAction::StopOwnCommands => {
+                _ = self.pane.host.with_player(Player::stop_own_commands);
+            }
             LessonAction::SetView(at) => {
                 let mut state = self.state.borrow_mut();
                 LayoutCommand::ExpandLesson.send();
@@ -368,7 +376,11 @@ impl LessonController {
             };
             let progress = state.progress.latest();
             let next = progress.command_runs.iter().position(Option::is_none);
-            if progress.current_step != step || next.is_none() || host.read(Session::is_in_past) {
+            if progress.current_step != step
+                || next.is_none()
+                || progress.standing.needs_return()
+                || host.read(Session::is_in_past)
+            {
                 state.autoplay = None;
             }
             (next, autoplay)

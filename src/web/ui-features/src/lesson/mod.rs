@@ -11,6 +11,7 @@ mod challenge;
 mod chip;
 mod commands;
 mod demos;
+mod detour;
 mod editor;
 mod error;
 mod figure;
@@ -40,6 +41,7 @@ use crate::{
 use ::article::ArticleChecker;
 use actions::{AutoplayPhase, LessonAction, LessonController};
 use cache::LessonCache;
+pub use detour::detour_note;
 use editor::EditorState;
 use lesson::{Door, Lesson, LessonSummary, Picture, Track, lesson_summaries};
 use panel::{ClockState, Panel, PanelView};
@@ -187,6 +189,7 @@ pub fn LessonPanel(Props { pane, learn }: &Props) -> Html {
         &pane.host,
         lesson.as_ref().map_or(0, |lesson| lesson.steps.len()),
     );
+    let lesson = lesson.map(|lesson| state.progress.renumbered().unwrap_or(lesson));
     let mut answers = version.as_ref().and_then(homework::load_answers);
     let source = version.map(|version| version.source);
     if let (Some(lesson), Some(answers)) = (&lesson, &mut answers) {

@@ -4,13 +4,13 @@ use wasm_bindgen_futures::spawn_local;
 
 use super::{
     HEADING_SELECTOR, LessonVersion,
-    actions::{AutoplayPhase, LessonController, reveal_lesson_panel},
+    actions::{AutoplayPhase, LessonAction, LessonController, reveal_lesson_panel},
     homework,
 };
 use lesson::{DISABLED_RULE_SUFFIX, Lesson, current_edition};
 use session::{
     Session,
-    play::{self, LessonSource, Player},
+    play::{self, LessonSource, Player, Standing},
 };
 use ui_base::command::LayoutCommand;
 
@@ -96,6 +96,7 @@ impl LessonController {
         let Some((lesson, _)) = self.current_lesson_and_step() else {
             return false;
         };
+        let lesson = self.state.borrow().progress.renumbered().unwrap_or(lesson);
         self.pane.host.read(|session| {
             let done = play::progress(session, &lesson);
             !session.is_in_past()
@@ -135,6 +136,36 @@ impl LessonController {
         {
             Some(true) => self.show_step(&lesson, index),
             _ => self.open_new_session_at_step(&lesson, index),
+        }
+    }
+
+    /// Before an action that continues a lesson, returns to the moment that the lesson depends on if
+    /// that has passed. Returns whether the action still applies.
+    pub(super) fn prepare_for(&self, action: &LessonAction) -> bool {
+        let progress = self.state.borrow().progress.latest();
+        let continues = match action {
+            LessonAction::GoToStep(step) => *step == progress.current_step + 1,
+            _ => matches!(
+                action,
+                LessonAction::RunCommand(_) | LessonAction::RunAllCommands | LessonAction::Continue
+            ),
+        };
+        let must_return = continues
+            && (progress.standing == Standing::Drifted || progress.is_exploring)
+            && self.on_workbench.is_some();
+        !must_return || self.pane.host.with_player(Player::prepare_press) != Some(false)
+    }
+
+    pub(super) fn return_to_script(&self) {
+        let host = &self.pane.host;
+        host.with_player(Player::return_to_script);
+        self.state.borrow_mut().pending_focus = Some(HEADING_SELECTOR);
+        // The session may have no branch left, or no longer hold the moment to return to.
+        if let Some(progress) = host
+            .lesson_progress()
+            .filter(|progress| progress.standing.needs_return())
+        {
+            self.restart_at_step(progress.current_step);
         }
     }
 

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::{
     actions::LessonAction,
-    catalog, challenge, commands, figure,
+    catalog, challenge, commands, detour, figure,
     lesson_links::LessonLinks,
     panel::{PanelView, Props},
     question::render_question,
@@ -57,7 +57,10 @@ pub(super) fn render_step_player(props: &Props, lesson: &Lesson) -> Html {
                 if is_last && is_finished { { render_lesson_end(props, lesson) } }
             </div>
             <Announcement key="aloud" text={strip_markup(&announcement.collect::<Vec<_>>().join(" "))} />
-            <div key="commands" class="player-action">{ commands::render_command_card(props, lesson, step) }</div>
+            <div key="commands" class="player-action">
+                <div>{ detour::render_note(props) }</div>
+                { detour::render_way_back(props).unwrap_or_else(|| commands::render_command_card(props, lesson, step)) }
+            </div>
         </>
     }
 }
@@ -97,10 +100,12 @@ fn render_progress_bar(props: &Props, lesson: &Lesson) -> Html {
     }
 }
 
-/// Renders the end of a finished lesson: its sources and a challenge on the same topic.
+/// Renders the end of a finished lesson: its summary, its sources and a challenge on the same topic.
 fn render_lesson_end(props: &Props, lesson: &Lesson) -> Html {
     html! {
         <div class="player-ending">
+            <h2>{ props.words.player.recap }</h2>
+            <p>{ render_prose((props.words.lesson.text)(&lesson.about)) }</p>
             { catalog::render_references(props, &lesson.references) }
             { challenge::render_related_challenge_link(props, &lesson.name) }
         </div>

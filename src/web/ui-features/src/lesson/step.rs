@@ -11,6 +11,7 @@ use super::{
     question::{answer_feedback, render_question},
 };
 use lesson::{Lesson, Step, Text};
+use session::play::Standing;
 use ui_base::drawing::{
     icon::{Glyph, icon},
     prose,
@@ -43,26 +44,43 @@ pub(super) fn render_step(props: &Props, lesson: &Lesson, index: usize) -> Html 
                 </button>
             </h3>
             if is_current {
-                { render_skipped_steps_notice(props, lesson, index) }
+                { render_obstacle(props, lesson, index) }
                 { render_step_body(props, lesson, step, is_done) }
             }
         </li>
     }
 }
 
-/// Renders a notice if this step builds on earlier steps that are unfinished, with a button that
-/// plays them.
-fn render_skipped_steps_notice(props: &Props, lesson: &Lesson, index: usize) -> Html {
+/// Renders a notice if this step builds on earlier steps that are unfinished, or cannot work
+/// after the user's commands, with a button that remedies it.
+fn render_obstacle(props: &Props, lesson: &Lesson, index: usize) -> Html {
     let strings = &props.words.lesson;
     let done = |before: &usize| props.seen.steps_done.get(*before) == Some(&true);
-    if props.past || props.shows || lesson.prerequisite_steps(index).iter().all(done) {
-        return Html::default();
-    }
+    let way_back = |text| {
+        (
+            text,
+            props.words.player.back_to_script,
+            LessonAction::ReturnToScript,
+        )
+    };
+    let (text, label, action) = match &props.seen.standing {
+        _ if props.past || props.shows => return Html::default(),
+        _ if !lesson.prerequisite_steps(index).iter().all(done) => (
+            strings.skipped.to_owned(),
+            strings.run_earlier_steps,
+            LessonAction::RestartStep,
+        ),
+        Standing::OffScript(step, difference) => {
+            way_back((props.words.player.off_script)(difference, step + 1))
+        }
+        Standing::Drifted => way_back(props.words.player.moved_on.to_owned()),
+        _ => return Html::default(),
+    };
     html! {
         <div class="skipped">
-            <span>{ strings.skipped }</span>
+            <span>{ prose::render_prose(&text) }</span>
             <button type="button" class="button" data-kind="small"
-                onclick={props.on_click(LessonAction::RestartStep)}>{ strings.run_earlier_steps }</button>
+                onclick={props.on_click(action)}>{ label }</button>
         </div>
     }
 }

@@ -78,6 +78,21 @@ impl Host {
         self.with_step_player(|player, session| player.progress(session))
     }
 
+    pub fn player_lesson(&self) -> Option<Arc<Lesson>> {
+        self.with_step_player(|player, _| player.lesson().clone())
+    }
+
+    /// Lets a player with stages take the reader's latest commands into account. Notifies nobody.
+    pub fn review_stage(&self) {
+        if let Some((session, player)) = &mut *self.inner.player.open.borrow_mut()
+            && *session == self.session_id()
+            && player.lesson().has_stages()
+            && !player.is_playing()
+        {
+            self.read(|session| player.review(session));
+        }
+    }
+
     /// Returns whether a lesson with stages was ever started in the active session.
     pub fn has_started_stages(&self) -> bool {
         !self.panel_state(STAGE_KEY).is_empty()

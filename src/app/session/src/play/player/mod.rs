@@ -6,18 +6,22 @@
 
 mod playback;
 mod progress;
+mod review;
 mod stages;
 mod steps;
+mod trial;
 mod variables;
 
 use std::sync::Arc;
 
-use crate::{Action, Position, Refusal, Seek, Session};
+use crate::{Action, Position, Refusal, Seek, Session, play::detour::Reference};
 use lesson::{Lesson, Stage};
 use playback::Playback;
 pub use playback::{Outcome, play_stage, time_to_next_poll, wait_until_met};
 pub use progress::Progress;
 use progress::StepOpening;
+use review::ReviewKey;
+pub use review::Standing;
 use units::Micros;
 pub use variables::Variables;
 
@@ -35,12 +39,15 @@ pub struct Player {
     stage_start: Position,
     playback: Option<Playback>,
     variables: Variables,
-    /// The session's input count after the player's last input. `None` once the reader has added
-    /// inputs of their own.
-    expected_inputs: Option<usize>,
-    /// Whether the last button press had to rewind the session and leave the reader's commands on a
-    /// branch.
-    has_rewound: bool,
+    /// The script's own run. It is played when the reader first adds something.
+    reference: Option<Arc<Reference>>,
+    /// The current values of the lesson's number placeholders.
+    numbers: Vec<u64>,
+    standing: Standing,
+    has_reached_goal_early: bool,
+    reviewed: Option<ReviewKey>,
+    /// The caption and the session's input count just after the last return to the script.
+    returned_at: Option<(usize, usize)>,
 }
 
 impl Player {
@@ -57,13 +64,18 @@ impl Player {
             stage_start: session.position(),
             playback: None,
             variables: Variables::default(),
-            expected_inputs: lesson.has_stages().then(|| session.position().inputs),
-            has_rewound: false,
+            reference: None,
+            numbers: Vec::new(),
+            standing: Standing::Following,
+            has_reached_goal_early: false,
+            reviewed: None,
+            returned_at: None,
             lesson,
         }
     }
 
-    pub fn lesson(&self) -> &Lesson {
+    /// Returns the lesson, with the numbers that it has in the session.
+    pub fn lesson(&self) -> &Arc<Lesson> {
         &self.lesson
     }
 
@@ -94,8 +106,9 @@ impl Player {
         self.index() + 1 >= self.lesson.stages().count().max(self.lesson.steps.len())
     }
 
+    /// Returns whether the player has just returned to the script.
     pub fn has_rewound(&self) -> bool {
-        self.has_rewound
+        self.returned_at.is_some()
     }
 
     /// Returns the values of variables such as `$LEADER` for use in captions, as they were when the
@@ -117,11 +130,10 @@ impl Player {
         if self.lesson.has_stages() {
             return self.press_stage(session);
         }
-        let progress = self.progress(session);
-        match progress.next_command().filter(|_| !progress.is_busy) {
-            Some(command) => self.run_command(session, command).map(drop),
-            None => self.resume(session),
+        if self.prepare_press(session)? {
+            self.press_step(session)?;
         }
+        Ok(())
     }
 
     /// Undoes the last press of the main button.
@@ -158,20 +170,15 @@ impl Player {
     /// # Errors
     /// As for [`Self::press`].
     pub fn advance(&mut self, session: &mut Session, limit: Micros) -> Result<(), Refusal> {
-        self.detect_user_inputs(session);
         let outcome = self
             .playback
             .as_mut()
             .and_then(|playback| playback.advance(session, limit));
-        self.expected_inputs = self.expected_inputs.map(|_| session.position().inputs);
         match outcome {
             // A step keeps its caption, and adds the result to it.
             Some(_) if !self.lesson.has_stages() => self.playback = None,
             Some(Outcome::Finished) => self.enter_stage(session),
-            Some(Outcome::Failed) => {
-                self.abort_playback();
-                self.rewind_to_finishable_point(session)?;
-            }
+            Some(Outcome::Failed) => self.return_to_script(session)?,
             None => {}
         }
         Ok(())
@@ -210,24 +217,16 @@ impl Player {
         self.back(session)
     }
 
-    fn detect_user_inputs(&mut self, session: &Session) {
-        self.expected_inputs = self
-            .expected_inputs
-            .filter(|inputs| *inputs == session.position().inputs);
-    }
-
     /// Rewinds the session to `to` and continues from there. The undone part is kept as a branch if
     /// it includes the reader's own inputs.
     fn rewind_session(&mut self, session: &mut Session, to: Position) -> Result<(), Refusal> {
         let mut rewound = session.clone();
         rewound.apply(Action::Seek(Seek::At(to)))?;
-        if rewound.is_in_past()
-            && !(self.expected_inputs.is_some() && rewound.discard_future_if_single_branch())
-        {
-            rewound.apply(Action::Fork { name: None })?;
+        let is_only_script = self.lesson.has_stages() && self.detours(session).inputs.is_empty();
+        if rewound.is_in_past() && !(is_only_script && rewound.discard_future_if_single_branch()) {
+            rewound.fork_replacing_oldest()?;
         }
         *session = rewound;
-        self.expected_inputs = self.expected_inputs.map(|_| session.position().inputs);
         Ok(())
     }
 }

@@ -108,15 +108,17 @@ impl Playback {
             self.stop_at = match &self.goal {
                 Goal::Stage(until) => stop_time(*until, self.lease, session),
                 Goal::Met(expects) => (!session.has_work_in_progress()
-                    && expects
-                        .iter()
-                        .all(|expect| play::has_happened(session, expect)))
+                    && play::are_met(session, expects))
                 .then(|| session.now()),
             };
         }
         self.stop_at
             .filter(|end| session.now() >= *end)
             .map(|_| Outcome::Finished)
+    }
+
+    pub(super) fn ending_by(self, deadline: Micros) -> Self {
+        Self { deadline, ..self }
     }
 
     pub(super) fn run_to_end(&mut self, session: &mut Session) -> Outcome {
@@ -150,11 +152,10 @@ impl Playback {
         match action {
             StageAction::Run(mut line) => {
                 line.text = variables.substitute(&line.text);
-                self.shell = Some(
-                    line.shell
-                        .get_or_insert_with(|| FIRST_SHELL.to_owned())
-                        .clone(),
-                );
+                if line.shell.is_none() {
+                    line.shell = Some(reader_shell(session)?);
+                }
+                self.shell.clone_from(&line.shell);
                 play::actions(&line, session)
                     .into_iter()
                     .try_for_each(|action| session.apply(action))
@@ -178,6 +179,30 @@ impl Playback {
             StageAction::Close(_) => Ok(()),
         }
     }
+}
+
+/// Returns the shell for a command of the reader's. While their own watch or lock occupies the first
+/// shell, this is another one with the same endpoint.
+fn reader_shell(session: &mut Session) -> Result<String, Refusal> {
+    let shells = session.shells();
+    let Some(first) = shells
+        .iter()
+        .find(|shell| shell.name == FIRST_SHELL && shell.state == ShellState::Holding)
+    else {
+        return Ok(FIRST_SHELL.to_owned());
+    };
+    let idle = shells
+        .iter()
+        .find(|shell| shell.name.starts_with("shell ") && shell.state == ShellState::Idle);
+    let name = idle.map_or_else(|| session.free_shell_name(), |shell| shell.name.clone());
+    if idle.is_none() {
+        session.apply(Action::OpenShell { name: name.clone() })?;
+    }
+    session.apply(Action::Endpoint {
+        shell: name.clone(),
+        endpoint: first.endpoint.clone(),
+    })?;
+    Ok(name)
 }
 
 /// Returns the time until the next check of a playback that began at `started_at`.

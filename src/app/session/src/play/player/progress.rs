@@ -1,9 +1,9 @@
 //! Derives the reader's progress through a lesson's steps from the session.
 
-use super::Player;
+use super::{Player, Standing};
 use crate::{
     Session,
-    play::{self, Awaited, ExecutedCommand},
+    play::{self, Awaited, ExecutedCommand, detour::script_lease},
 };
 use lesson::{Lesson, Target};
 use units::{LeaseId, Micros};
@@ -30,6 +30,13 @@ pub struct Progress {
     pub data_loss_at: Option<Micros>,
     /// Whether a command is running.
     pub is_busy: bool,
+    /// Whether the running command is the reader's own.
+    pub is_exploring: bool,
+    /// Whether the reader's commands met the step's conditions, but the script's are needed too.
+    pub has_reached_goal_early: bool,
+    pub standing: Standing,
+    /// Whether the player has just returned to the script.
+    pub has_rewound: bool,
     /// The event that the current step is waiting for, if any.
     pub awaited: Option<Awaited>,
     /// The shell name and line ID of the terminal output that the step highlights.
@@ -49,8 +56,13 @@ impl Progress {
     /// Whether the step's goal is reached and no more commands need to run. Once the user has run
     /// any of the step's commands, all of them must finish, even if the goal was reached earlier.
     pub fn is_finished(&self) -> bool {
-        let has_more =
-            self.has_run_any_command() && (self.is_busy || self.next_command().is_some());
+        let is_pending = (self.is_busy && !self.is_exploring) || self.next_command().is_some();
+        let has_more = match self.standing {
+            Standing::Following => self.has_run_any_command() && is_pending,
+            Standing::OwnWay => false,
+            Standing::OffScript(step, _) if step == self.current_step => true,
+            _ => is_pending,
+        };
         self.steps_done.get(self.current_step) == Some(&true) && !has_more
     }
 
@@ -68,7 +80,7 @@ impl Progress {
 /// at that same instant.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct StepOpening {
-    at: Micros,
+    pub(super) at: Micros,
     times_typed: Vec<usize>,
 }
 
@@ -109,6 +121,12 @@ pub(super) fn first_unfinished_step(session: &Session, lesson: &Lesson) -> usize
 impl Player {
     /// Returns the progress at the playhead. The first call for a step marks it as opened.
     pub fn progress(&mut self, session: &Session) -> Progress {
+        self.review(session);
+        self.progress_unreviewed(session)
+    }
+
+    pub(super) fn progress_unreviewed(&mut self, session: &Session) -> Progress {
+        let is_exploring = session.has_work_in_progress() && self.detours(session).is_running();
         let current_step = self.step();
         let (lesson, openings) = (&*self.lesson, &mut self.openings);
         let mut done = play::progress(session, lesson);
@@ -117,7 +135,7 @@ impl Player {
         // A step that is already done counts every command since the start.
         let opening = || match (
             opening_from_history(session, lesson, current_step),
-            done[current_step],
+            done[current_step] && self.standing == Standing::Following,
         ) {
             (Some(opening), _) => opening,
             (None, true) => StepOpening {
@@ -163,10 +181,15 @@ impl Player {
             current_step,
             highlighted_output: output,
             is_busy: session.has_work_in_progress(),
+            has_reached_goal_early: self.has_reached_goal_early,
+            is_exploring,
+            standing: self.standing.clone(),
+            has_rewound: self.returned_at.is_some(),
             awaited: play::awaited(session, step, &command_runs),
             command_runs,
             correct_answer: question.and_then(|question| play::correct_choice(session, question)),
-            lease: play::lease_for_step(session, step, since),
+            lease: play::lease_for_step(session, step, since)
+                .map(|newest| script_lease(session, lesson).unwrap_or(newest)),
             data_loss_at: play::violation_observed_at(session, lesson)
                 .filter(|_| current_step + 1 == done.len()),
             steps_done: done,

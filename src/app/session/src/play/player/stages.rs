@@ -1,15 +1,11 @@
 //! Moves between stages. The player remembers where each began, because their commands contain
 //! variables and cannot be found in the journal.
-//!
-//! The reader may type commands between stages. If they did, the rest of the lesson is first tried
-//! on a copy of the session. If that trial fails, the session is rewound to the latest point from
-//! which the lesson still works, and the reader's commands are kept on a branch.
 
 use std::sync::Arc;
 
-use super::{Outcome, Playback, Player, play_stage};
-use crate::{Action, Position, Refusal, Seek, Session, Stamp, play};
-use lesson::{Lesson, Step};
+use super::{Playback, Player, Standing};
+use crate::{Action, Position, Refusal, Seek, Session, Stamp};
+use lesson::{Lesson, StageAction};
 use units::Micros;
 
 impl Player {
@@ -18,29 +14,40 @@ impl Player {
         if self.is_playing() || self.is_at_end() {
             return Ok(());
         }
-        self.detect_user_inputs(session);
-        self.has_rewound = false;
         if session.is_in_past() {
             session.apply(Action::Seek(Seek::Now))?;
         }
-        if self.expected_inputs.is_none()
-            && !self.can_finish_lesson_from(self.index(), session.clone())
-        {
-            return self.rewind_to_finishable_point(session);
+        // Time may have passed since the last review.
+        if self.stage().flows || session.has_work_in_progress() {
+            self.review_now(session);
+        }
+        if !self.prepare_press(session)? {
+            return Ok(());
         }
         self.pressed_at.push(session.position());
-        let stage = self.lesson.stages().nth(self.pressed_at.len() - 1);
-        match stage.filter(|(_, stage)| stage.has_playback()) {
-            Some((_, stage)) => self.playback = Some(Playback::new(stage, session)),
-            None => self.enter_stage(session),
+        self.playback = self.stage_playback(session, self.standing == Standing::OwnWay);
+        if !self.is_playing() {
+            self.enter_stage(session);
         }
         Ok(())
     }
 
+    /// Returns the current stage's playback, or `None` if the stage is only a caption.
+    pub(super) fn stage_playback(
+        &self,
+        session: &Session,
+        skips_commands: bool,
+    ) -> Option<Playback> {
+        let mut stage = self.stage().clone();
+        stage
+            .actions
+            .retain(|action| !(skips_commands && matches!(action, StageAction::Run(_))));
+        stage.has_playback().then(|| Playback::new(&stage, session))
+    }
+
     /// Goes back to the previous stage, or to the start of the one that is playing.
     pub(super) fn back_one_stage(&mut self, session: &mut Session) -> Result<(), Refusal> {
-        self.detect_user_inputs(session);
-        self.has_rewound = false;
+        self.returned_at = None;
         let Some(&pressed_at) = self.pressed_at.last() else {
             return Ok(());
         };
@@ -57,50 +64,11 @@ impl Player {
         self.variables.update(session);
     }
 
-    /// Abandons the stage that is playing.
+    /// Abandons the playback. A stage then starts over.
     pub(super) fn abort_playback(&mut self) {
-        if self.playback.take().is_some() {
+        if self.playback.take().is_some() && self.lesson.has_stages() {
             self.stage_start = self.pressed_at.pop().unwrap_or_default();
         }
-    }
-
-    /// Goes back to the latest point from which the lesson can be finished.
-    pub(super) fn rewind_to_finishable_point(
-        &mut self,
-        session: &mut Session,
-    ) -> Result<(), Refusal> {
-        let points = [&self.pressed_at[..], &[self.stage_start]].concat();
-        let can_finish_from = |index: &usize| {
-            let mut copy = session.clone();
-            copy.apply(Action::Seek(Seek::At(points[*index]))).is_ok()
-                && self.can_finish_lesson_from(*index, copy)
-        };
-        let index = (1..points.len()).rfind(can_finish_from).unwrap_or(0);
-        self.rewind_session(session, points[index])?;
-        self.pressed_at.truncate(index);
-        self.enter_stage(session);
-        self.has_rewound = true;
-        Ok(())
-    }
-
-    /// Returns whether the lesson can be completed in `session`, by playing every stage from index
-    /// `first` on and checking each step's expectations.
-    fn can_finish_lesson_from(&self, first: usize, mut session: Session) -> bool {
-        session.discard_future_and_other_branches();
-        let mut skipped = first;
-        self.lesson.steps.iter().all(|step| {
-            let stages = step
-                .stages
-                .get(skipped..)
-                .filter(|stages| !stages.is_empty());
-            skipped = skipped.saturating_sub(step.stages.len());
-            stages.is_none_or(|stages| {
-                stages
-                    .iter()
-                    .all(|stage| play_stage(&mut session, stage) == Outcome::Finished)
-                    && is_step_done(step, &session)
-            })
-        })
     }
 
     /// Encodes the player's progress as text, to be stored with the session.
@@ -146,7 +114,6 @@ impl Player {
             index: departures.len(),
             pressed_at: departures,
             stage_start: arrival,
-            expected_inputs: None,
             ..Self::new(lesson, session)
         };
         if state == "playing" {
@@ -155,10 +122,4 @@ impl Player {
         player.variables.update(session);
         Some(player)
     }
-}
-
-fn is_step_done(step: &Step, session: &Session) -> bool {
-    step.expects
-        .iter()
-        .all(|expect| play::has_happened(session, expect))
 }

@@ -3,6 +3,7 @@
 
 use super::{Playback, Player};
 use crate::{Action, Refusal, Seek, Session, play};
+use lesson::LEASE;
 use units::Micros;
 
 /// The simulated time after which a step stops waiting for its expectations.
@@ -12,6 +13,15 @@ impl Player {
     /// Shows a step's text, and leaves the session as it is.
     pub fn show_step(&mut self, step: usize) {
         self.index = step.min(self.lesson.steps.len().saturating_sub(1));
+    }
+
+    /// Starts the step's next command, or else lets time pass.
+    pub(super) fn press_step(&mut self, session: &mut Session) -> Result<(), Refusal> {
+        let progress = self.progress_unreviewed(session);
+        match progress.next_command().filter(|_| !progress.is_busy) {
+            Some(command) => self.run_command(session, command).map(drop),
+            None => self.resume(session),
+        }
     }
 
     /// Starts one of the step's commands, and returns the name of its shell. After the last command,
@@ -30,24 +40,28 @@ impl Player {
             return Ok(None);
         };
         if let Some(after) = step.after
-            && !self.progress(session).has_run_any_command()
+            && !self.progress_unreviewed(session).has_run_any_command()
             && play::progress(session, &lesson)[after]
         {
             self.rewind_to_step(session, after)?;
         }
         self.leave_the_past(session)?;
-        let runs = self.progress(session).command_runs;
-        let is_last = runs
-            .iter()
-            .enumerate()
-            .all(|(index, run)| index == command || run.is_some());
+        let mut line = line.clone();
+        if let Some(lease) = self.progress_unreviewed(session).lease {
+            line.text = line.text.replace(LEASE, &lease.to_string());
+        }
         let mut used_shell = None;
-        for action in play::actions(line, session) {
+        for action in play::actions(&line, session) {
             if let Action::Submit { shell, .. } = &action {
                 used_shell = Some(shell.clone());
             }
             session.apply(action)?;
         }
+        let runs = self.progress_unreviewed(session).command_runs;
+        let is_last = runs
+            .iter()
+            .enumerate()
+            .all(|(index, run)| index == command || run.is_some());
         self.start_playback(session, is_last);
         Ok(used_shell)
     }
@@ -58,7 +72,7 @@ impl Player {
     /// As for [`Self::press`].
     pub fn resume(&mut self, session: &mut Session) -> Result<(), Refusal> {
         self.leave_the_past(session)?;
-        let has_run_all = self.progress(session).next_command().is_none();
+        let has_run_all = self.progress_unreviewed(session).next_command().is_none();
         self.start_playback(session, has_run_all);
         Ok(())
     }
@@ -101,7 +115,9 @@ impl Player {
         if step <= self.index {
             self.rewind_to_step(session, step)?;
         }
-        let is_at_step = play::is_at_step(&self.lesson, session, step);
+        let progress = self.progress(session);
+        let is_next = step == self.index + 1 && progress.is_finished();
+        let is_at_step = is_next || play::is_at_step(&self.lesson, session, step);
         if is_at_step {
             self.reopen_step(step);
         }
@@ -125,7 +141,7 @@ impl Player {
         last.map_or(Ok(()), |last| session.apply(Action::Seek(Seek::At(last))))
     }
 
-    fn reopen_step(&mut self, step: usize) {
+    pub(super) fn reopen_step(&mut self, step: usize) {
         self.stop();
         self.index = step;
         self.openings[step..].fill(None);
@@ -135,7 +151,7 @@ impl Player {
     fn leave_the_past(&mut self, session: &mut Session) -> Result<(), Refusal> {
         if session.is_in_past() {
             self.stop();
-            session.apply(Action::Fork { name: None })?;
+            session.fork_replacing_oldest()?;
         }
         Ok(())
     }

@@ -3,7 +3,7 @@
 
 use raft::Role;
 
-use crate::{FIRST_SHELL, Session, view::Power};
+use crate::{Session, view::Power};
 use units::{LeaseId, Micros};
 
 /// The names and values of the stage variables, such as `$LEADER`, that currently have a value.
@@ -59,13 +59,13 @@ impl Variables {
 }
 
 /// Returns the lease that `$LEASE` stands for. It prefers a live lease granted in a shell that the
-/// lesson opened, because the reader may grant unrelated leases in the first shell. Otherwise it is
+/// lesson opened, because the reader may grant unrelated leases in their own shells. Otherwise it is
 /// the most recently granted lease.
 pub(super) fn lesson_lease(session: &Session) -> Option<LeaseId> {
     let shells = session
         .shells()
         .into_iter()
-        .filter(|shell| shell.name != FIRST_SHELL);
+        .filter(|shell| !shell.name.starts_with("shell "));
     let granted = shells.filter_map(|shell| shell.lease).next_back();
     let mut leases = session.leases().leases.into_iter().map(|lease| lease.id);
     let live_lease = leases.find(|id| granted == Some(id.to_string()));

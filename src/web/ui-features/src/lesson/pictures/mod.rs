@@ -1,6 +1,7 @@
 //! The diagrams and the terminal that the Learn view shows next to a lesson step, a challenge or an
 //! error explanation. A narrow window shows one diagram at a time, with tabs.
 
+mod arrangement;
 mod log;
 mod pages;
 mod request;
@@ -28,9 +29,6 @@ use ui_terminal::{
     program::{self, Program},
     terminal::Terminal,
 };
-
-/// The terminal and diagram that are shown when no lesson is open.
-const DEFAULT_PICTURES: [Picture; 2] = [Picture::Terminal, Picture::Cluster];
 
 /// The time to wait for the diagrams to redraw before scrolling to a highlight.
 const SCROLL_DELAY_MS: i32 = 120;
@@ -117,11 +115,17 @@ impl Props {
 #[component]
 pub(super) fn Pictures(props: &Props) -> Html {
     let (strings, spotlight) = (props.pane.words, props.spotlight());
-    let named = props
-        .current_step()
-        .map_or(&DEFAULT_PICTURES[..], Step::pictures);
-    let mut pictures = named.to_vec();
-    pictures.retain(|picture| *picture != Picture::Terminal);
+    let named = props.current_step().map_or(&[][..], Step::pictures);
+    let (pictures, terminal_size) = match (&props.lesson, props.current_step()) {
+        (Some(lesson), Some(step)) => (
+            arrangement::arrange_pictures(lesson, step),
+            arrangement::terminal_size(lesson),
+        ),
+        _ => (vec![Picture::Cluster], "true"),
+    };
+    let named = named
+        .iter()
+        .filter(|picture| **picture != Picture::Terminal);
     let all_highlights = props
         .current_step()
         .map_or(&[][..], |step| &step.highlights);
@@ -130,9 +134,10 @@ pub(super) fn Pictures(props: &Props) -> Html {
             .iter()
             .any(|highlight| highlight.target.is_drawn_in(**picture))
     };
-    let main = pictures
-        .iter()
+    let main = named
+        .clone()
         .find(has_highlight)
+        .or(named.clone().next())
         .or(pictures.first())
         .copied();
     let step_id = (props.visit, props.seen.current_step);
@@ -176,7 +181,7 @@ pub(super) fn Pictures(props: &Props) -> Html {
     html! {
         <ContextProvider<Spotlight> context={spotlight.clone()}>
             <div class="pictures" data-count={pictures.len().to_string()}
-                data-large-terminal={named.contains(&Picture::Terminal).to_string()}>
+                data-large-terminal={terminal_size}>
                 <div key={props.visit} class="picture-cards">{ for pictures.iter().map(card) }</div>
                 <div key="tabs" class="segmented picture-tabs" role="group" aria-label={strings.pictures.tabs}>
                     { for pictures.iter().map(tab) }

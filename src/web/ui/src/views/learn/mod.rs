@@ -114,6 +114,7 @@ pub(crate) fn Learn(props: &Props) -> Html {
             }
         })
     };
+    host.review_stage();
     let tour = (tab == Tab::Tour).then(|| Tour {
         pane,
         player: host

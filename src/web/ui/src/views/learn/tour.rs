@@ -10,7 +10,11 @@ use yew::prelude::*;
 
 use super::Tab;
 use lesson::{Lesson, Stage, StageAction, Target, Text};
-use session::{FIRST_SHELL, Refusal, play::Player, view::ShellState};
+use session::{
+    FIRST_SHELL, Refusal,
+    play::{Player, Standing},
+    view::ShellState,
+};
 use ui_base::{
     command::UiCommand,
     drawing::{
@@ -23,7 +27,7 @@ use ui_base::{
 use ui_cluster::cluster::LessonOptions;
 use ui_features::{
     homework::{Answers, HomeworkBar, version::LessonVersion},
-    lesson::MAIN_BUTTON_ID,
+    lesson::{MAIN_BUTTON_ID, detour_note},
     tab,
 };
 use ui_host::{
@@ -147,7 +151,14 @@ impl Tour<'_> {
             &self.lesson.steps,
             self.player.step(),
         );
-        let segment = |index: usize| html! { <i data-done={(index <= current).to_string()} /> };
+        let segment = |step: usize| {
+            let stages = self
+                .lesson
+                .stages()
+                .enumerate()
+                .filter(|(_, (of, _))| *of == step);
+            html! { <i>{ for stages.map(|(index, _)| html! { <b data-done={(index <= self.player.index()).to_string()} /> }) }</i> }
+        };
         let tool = |label: &'static str, glyph, action: Callback<()>| {
             let onclick = action.reform(drop);
             html! { <button type="button" data-clicker={(glyph == Glyph::Left).then_some("back")} aria-label={label} title={label} {onclick}>{ icon(glyph) }</button> }
@@ -205,7 +216,9 @@ impl Tour<'_> {
         let lines: Vec<Html> = self.stage().actions.iter().filter_map(line).collect();
         let next = self.lesson.stages().nth(self.player.index() + 1);
         match next {
-            _ if !lines.is_empty() => html! { <div class="tour-commands">{ for lines }</div> },
+            _ if !lines.is_empty() && *self.player.standing() != Standing::OwnWay => {
+                html! { <div class="tour-commands">{ for lines }</div> }
+            }
             Some((_, next)) if self.stage().button.is_none() => html! {
                 <div class="tour-next"><small>{ strings.up_next }</small>{ strip_markup(&self.localize(&next.title)) }</div>
             },
@@ -213,12 +226,11 @@ impl Tour<'_> {
         }
     }
 
-    fn render_action_bar(&self) -> Html {
+    fn render_action_bar(&self, note: Option<(&'static str, String)>) -> Html {
         let (strings, stage) = (&self.pane.words.learn, self.stage());
-        let has_commands = stage
-            .actions
-            .iter()
-            .any(|action| matches!(action, StageAction::Run(_)));
+        let has_commands = stage.runs_commands() && *self.player.standing() != Standing::OwnWay;
+        let is_off_script =
+            matches!(self.player.standing(), Standing::OffScript(..)) && !self.player.is_at_end();
         let (label, glyph, proceed) = match &stage.button {
             _ if self.player.is_at_end() => (
                 strings.to_playground.to_owned(),
@@ -229,6 +241,11 @@ impl Tour<'_> {
                 strings.skip.to_owned(),
                 Glyph::FastForward,
                 self.player_callback(Player::skip),
+            ),
+            _ if is_off_script => (
+                self.pane.words.player.back_to_script.to_owned(),
+                Glyph::Replay,
+                self.player_callback(Player::press),
             ),
             Some(label) => (
                 self.localize(label),
@@ -246,10 +263,13 @@ impl Tour<'_> {
                 self.player_callback(Player::press),
             ),
         };
-        let is_wide = !has_commands && stage.button.is_some();
+        let is_wide = !has_commands && stage.button.is_some() && !is_off_script;
         html! {
             <div class="tour-action" data-wide={is_wide.to_string()}>
-                if self.player.is_at_end() {
+                if let Some((kind, text)) = note { <p class="detour" data-kind={kind} data-testid="tour-note">{ render_prose(&text) }</p> }
+                if is_off_script {
+                    <div class="tour-next"><small>{ self.pane.words.player.kept_as_branch }</small></div>
+                } else if self.player.is_at_end() {
                     <div class="tour-more">
                         <button type="button" onclick={self.on_lessons.clone()}>{ strings.lessons }</button>
                         <button type="button" onclick={self.player_callback(Player::restart).reform(drop)}>{ strings.start_over }</button>
@@ -285,11 +305,16 @@ impl Tour<'_> {
         if tab::has_typed_on_first_screen(&host) {
             paragraphs = vec![strings.kept_in_playground.to_owned()];
         }
-        let note = self.player.has_rewound().then_some(strings.set_aside);
+        let note = detour_note(
+            self.pane.words,
+            self.player.standing(),
+            self.player.has_rewound(),
+        )
+        .filter(|_| !self.player.is_playing());
         let stay = Callback::from(move |()| tab::stay_on_first_screen(&host));
         let announcement = strip_markup(&format!(
             "{} {title}. {}",
-            note.unwrap_or_default(),
+            note.as_ref().map_or("", |(_, text)| text),
             paragraphs.join(" ")
         ));
         html! {
@@ -302,8 +327,7 @@ impl Tour<'_> {
                         { for paragraphs.iter().map(|text| html! { <p>{ render_prose(text) }</p> }) }
                     </div>
                 </div>
-                { self.render_action_bar() }
-                if let Some(note) = note { <p class="tour-note" data-testid="tour-note">{ note }</p> }
+                { self.render_action_bar(note) }
                 if self.pane.host.staged_player().is_none() { { UiCommand::StayInTour.bind(&stay) } }
                 <Announcement text={announcement} />
             </section>
@@ -329,7 +353,16 @@ impl Tour<'_> {
                 .host
                 .read(|session| session.shell_state(shell).is_some())
         };
-        shells.filter(exists).last()
+        // While the user's watch occupies their shell, the tour runs their commands in a second one.
+        let spare = || {
+            self.pane
+                .host
+                .read(Session::shells)
+                .into_iter()
+                .map(|shell| shell.name)
+                .rfind(|name| name != FIRST_SHELL)
+        };
+        shells.filter(exists).last().or_else(spare)
     }
 }
 

@@ -1,0 +1,72 @@
+//! Tells the reader what their own commands mean for the tour or lesson, and offers the way back.
+
+use yew::prelude::*;
+
+use super::{MAIN_BUTTON_ID, actions::LessonAction, panel::Props};
+use session::play::Standing;
+use ui_base::{
+    command::UiCommand,
+    drawing::{
+        icon::{Glyph, icon},
+        prose::{render_prose, strip_markup},
+    },
+    i18n::Strings,
+    platform::announce::Announcement,
+};
+
+/// Returns the note about the reader's commands, and its `data-kind` for the CSS.
+pub fn detour_note(
+    words: &Strings,
+    standing: &Standing,
+    has_rewound: bool,
+) -> Option<(&'static str, String)> {
+    let strings = &words.player;
+    Some(match standing {
+        Standing::OffScript(step, difference) => {
+            ("off", (strings.off_script)(difference, step + 1))
+        }
+        Standing::Drifted => ("drifted", strings.drifted.to_owned()),
+        Standing::OwnWay => ("own", strings.own_way.to_owned()),
+        Standing::MovedOn => ("moved", strings.moved_on.to_owned()),
+        _ if has_rewound => ("back", strings.returned.to_owned()),
+        _ => return None,
+    })
+}
+
+pub(super) fn render_note(props: &Props) -> Html {
+    let (strings, progress) = (&props.words.player, &props.seen);
+    if progress.is_exploring {
+        return html! {
+            <p key="running" class="detour" data-kind="running">
+                { strings.still_running }
+                <button type="button" class="player-link" onclick={props.on_click(LessonAction::StopOwnCommands)}>{ strings.stop_command }</button>
+            </p>
+        };
+    }
+    let has_reached_goal = progress
+        .has_reached_goal_early
+        .then(|| ("own", strings.goal_reached.to_owned()));
+    match detour_note(props.words, &progress.standing, progress.has_rewound).or(has_reached_goal) {
+        Some((kind, text)) => html! {
+            <p key="note" class="detour" data-kind={kind} data-testid="detour">{ render_prose(&text) }<Announcement text={strip_markup(&text)} /></p>
+        },
+        None => Html::default(),
+    }
+}
+
+/// Renders the button that replaces a step's commands while they cannot work.
+pub(super) fn render_way_back(props: &Props) -> Option<Html> {
+    let (strings, go_back) = (
+        &props.words.player,
+        props.callback(LessonAction::ReturnToScript),
+    );
+    matches!(props.seen.standing, Standing::OffScript(..)).then(|| html! {
+        <div class="player-buttons">
+            <div><small class="tour-next">{ strings.kept_as_branch }</small></div>
+            <button type="button" id={MAIN_BUTTON_ID} data-testid="player-button" data-clicker="forward" data-playing="false" data-finished="false" onclick={go_back.reform(drop)}>
+                { for [UiCommand::Continue, UiCommand::NextSlide, UiCommand::PreviousSlide].map(|command| command.bind(&go_back)) }
+                { icon(Glyph::Replay) }{ strings.back_to_script }
+            </button>
+        </div>
+    })
+}

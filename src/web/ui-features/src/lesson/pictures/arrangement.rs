@@ -1,0 +1,95 @@
+//! Decides where a step's pictures go. The whole lesson is considered, so that a panel keeps its place
+//! from step to step.
+
+use lesson::{Lesson, Picture, Step};
+
+/// The heap is a detail of the store, and takes the same place.
+fn panel_of(picture: Picture) -> Picture {
+    if picture == Picture::Heap {
+        Picture::Store
+    } else {
+        picture
+    }
+}
+
+fn shows(step: &Step, panel: Picture) -> bool {
+    step.pictures()
+        .iter()
+        .any(|picture| panel_of(*picture) == panel)
+}
+
+fn steps_showing(lesson: &Lesson, panel: Picture) -> usize {
+    lesson
+        .steps
+        .iter()
+        .filter(|step| shows(step, panel))
+        .count()
+}
+
+/// Returns a step's pictures from left to right, without the terminal. The more steps show a picture,
+/// the further left it is. The first stays on screen throughout if most steps show it.
+pub(super) fn arrange_pictures(lesson: &Lesson, step: &Step) -> Vec<Picture> {
+    let mut panels: Vec<Picture> = Vec::new();
+    for panel in lesson
+        .steps
+        .iter()
+        .flat_map(Step::pictures)
+        .map(|picture| panel_of(*picture))
+    {
+        if panel != Picture::Terminal && !panels.contains(&panel) {
+            let place = panels.partition_point(|other| {
+                steps_showing(lesson, *other) >= steps_showing(lesson, panel)
+            });
+            panels.insert(place, panel);
+        }
+    }
+    let has_room = step.pictures().len() < 3 && !shows(step, Picture::Program);
+    let stays = |panel: Picture| {
+        has_room
+            && panel == panels[0]
+            && panel != Picture::Program
+            && 2 * steps_showing(lesson, panel) > lesson.steps.len()
+    };
+    let named = |panel: Picture| {
+        step.pictures()
+            .iter()
+            .copied()
+            .find(|picture| panel_of(*picture) == panel)
+    };
+    panels
+        .iter()
+        .filter_map(|panel| named(*panel).or(stays(*panel).then_some(*panel)))
+        .collect()
+}
+
+/// Returns the value of `data-large-terminal`, which sets one terminal height for the whole lesson.
+pub(super) fn terminal_size(lesson: &Lesson) -> &'static str {
+    match steps_showing(lesson, Picture::Terminal) {
+        0 => "false",
+        steps if 4 * steps < 3 * lesson.steps.len() => "medium",
+        _ => "true",
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn cluster_stays_on_the_left_throughout_the_election_lesson() {
+        let (file, text) = lesson::FILES
+            .iter()
+            .find(|(file, _)| *file == "election.story")
+            .expect("the lesson exists");
+        let lesson = lesson::parse(file, text).expect("the lesson parses");
+        for step in &lesson.steps {
+            let pictures = arrange_pictures(&lesson, step);
+            assert_eq!(pictures[0], Picture::Cluster);
+            assert!(
+                step.pictures()
+                    .iter()
+                    .all(|picture| pictures.contains(picture))
+            );
+        }
+    }
+}

@@ -1,0 +1,421 @@
+//! A reader who leaves the script at random, in the tour and in every lesson.
+
+use std::sync::Arc;
+
+use super::player::{all_lessons, load_lesson};
+use lesson::{Lesson, TOUR, parse};
+use session::{
+    Action, Seek, Session,
+    play::{self, Difference, Player, Standing},
+    view::ShellState,
+};
+use units::{Micros, Rng};
+
+/// `KEY` stands for a key in the store, and `REVISION` for the store's revision.
+const UNRELATED: [&str; 8] = [
+    "get KEY",
+    "get KEY --count-only -w fields",
+    "watch KEY",
+    "sleep 2",
+    "put mine 1",
+    "put mine 2; del mine",
+    "lease grant 900",
+    "gte KEY",
+];
+const DISRUPTIVE: [&str; 7] = [
+    "put KEY changed",
+    "del KEY",
+    "del '' --from-key",
+    "compaction REVISION",
+    "sim kill infra1",
+    "sim kill infra3",
+    "sim isolate infra2",
+];
+
+#[derive(Clone)]
+struct Reader {
+    player: Player,
+    session: Session,
+}
+
+impl Reader {
+    fn open(lesson: &Lesson, step: usize) -> Self {
+        let mut session = match lesson.has_stages() {
+            true => ui_host::host::initial_session::new_session(),
+            false => play::open_at_step(lesson, step).expect("the lesson opens"),
+        };
+        for (name, text) in &lesson.programs {
+            session
+                .apply(Action::File {
+                    path: name.clone(),
+                    bytes: text.clone().into(),
+                })
+                .expect("the program is small");
+        }
+        let mut player = Player::new(Arc::new(lesson.clone()), &session);
+        player.show_step(step);
+        player.progress(&session);
+        Self { player, session }
+    }
+
+    fn store(&self) -> &etcdscope::etcd::store::Store {
+        let node = self
+            .session
+            .world()
+            .node(self.session.best_informed_member());
+        &node.expect("the member exists").state().store
+    }
+
+    fn enter(&mut self, line: &str) -> Standing {
+        let idle = self
+            .session
+            .shells()
+            .into_iter()
+            .find(|shell| shell.state == ShellState::Idle && shell.name.starts_with("shell"));
+        let shell = idle.map_or_else(|| self.session.free_shell_name(), |shell| shell.name);
+        let line = lesson::LessonLine {
+            shell: Some(shell),
+            text: line.to_owned(),
+            ..Default::default()
+        };
+        for action in play::actions(&line, &self.session) {
+            self.session
+                .apply(action)
+                .expect("the shell accepts the line");
+        }
+        play::wait_until_met(&mut self.session, &[]);
+        self.standing()
+    }
+
+    fn standing(&mut self) -> Standing {
+        self.player.progress(&self.session).standing
+    }
+
+    fn is_step_finished(&mut self) -> bool {
+        !self.player.lesson().has_stages() && self.player.progress(&self.session).is_finished()
+    }
+
+    fn is_done(&mut self) -> bool {
+        self.player.is_at_end() && (self.player.lesson().has_stages() || self.is_step_finished())
+    }
+
+    /// Presses the main button, and waits for the result.
+    fn press(&mut self) {
+        let (is_finished, next) = (self.is_step_finished(), self.player.index() + 1);
+        let Self { player, session } = self;
+        if !is_finished {
+            player.press(session).expect("the button works");
+            player.skip(session).expect("the playback works");
+        } else if player.prepare_press(session).expect("the button works")
+            && !player.go_to_step(session, next).expect("the step opens")
+        {
+            assert!(player.lesson().steps[next].after.is_some());
+            *self = Self::open(&player.lesson().renumbered(&|_, number| number), next);
+        }
+    }
+
+    fn finish(&mut self) {
+        for _ in 0..200 {
+            if self.is_done() {
+                return;
+            }
+            self.press();
+        }
+        panic!("stuck at caption {}", self.player.index());
+    }
+
+    /// Returns the caption's text and commands, in both languages.
+    fn caption(&self) -> String {
+        let step = &self.player.lesson().steps[self.player.step()];
+        match step.stages.is_empty() {
+            true => format!("{:?} {:?} {:?}", step.says, step.lines, step.then),
+            false => format!("{:?}", self.player.stage().says),
+        }
+    }
+
+    fn numbers_after(&self, prefix: &str) -> Vec<u64> {
+        let number = |rest: &str| {
+            rest.split(|ch: char| !ch.is_ascii_digit())
+                .next()?
+                .parse()
+                .ok()
+        };
+        self.caption()
+            .split(prefix)
+            .skip(1)
+            .filter_map(number)
+            .collect()
+    }
+
+    fn change_at(&self, revision: u64) -> Option<(Vec<u8>, usize)> {
+        let change = self
+            .store()
+            .changes_in_revision_range(revision..=revision)
+            .next()?;
+        // The keys of locks end in a lease ID.
+        Some((
+            change.key().iter().take(4).copied().collect(),
+            change.to_key_version().value.len(),
+        ))
+    }
+
+    /// Checks that each revision in the caption is the same change as for a reader who never wandered.
+    fn has_true_numbers(&self, obedient: &Self) -> bool {
+        let source = self.player.lesson().source.clone().unwrap_or_default();
+        ["evision ", "--rev=", "compaction "].iter().all(|prefix| {
+            obedient
+                .numbers_after(prefix)
+                .into_iter()
+                .zip(self.numbers_after(prefix))
+                .all(|(written, shown)| {
+                    let is_relative = |offset: &i64| {
+                        source.contains(&format!(
+                            "{{r{}{:+}}}",
+                            written.saturating_add_signed(*offset),
+                            -offset
+                        ))
+                    };
+                    let offset = [1, -1].into_iter().find(is_relative).unwrap_or(0);
+                    let expected = obedient.change_at(written.saturating_add_signed(offset));
+                    expected.is_none()
+                        || self.change_at(shown.saturating_add_signed(offset)) == expected
+                })
+        })
+    }
+
+    fn shows_result(&mut self) -> bool {
+        self.player.lesson().has_stages() || self.is_step_finished()
+    }
+}
+
+/// Returns a reader at the result of each caption, who has only pressed the button.
+fn follow_script(lesson: &Lesson) -> Vec<Reader> {
+    let (mut reader, mut results) = (Reader::open(lesson, 0), Vec::new());
+    loop {
+        assert_eq!(reader.standing(), Standing::Following, "{}", lesson.name);
+        if reader.shows_result() {
+            results.push(reader.clone());
+        }
+        if reader.is_done() {
+            return results;
+        }
+        reader.press();
+    }
+}
+
+/// Plays the lesson with three detours. With an even seed, all are unrelated to the lesson.
+/// `log` receives each detour and its effect.
+fn wander(
+    lesson: &Lesson,
+    obedient: &[Reader],
+    seed: u64,
+    log: &mut Vec<(usize, String, Standing)>,
+) -> Result<(), &'static str> {
+    let mut rng =
+        Rng::new(seed ^ (lesson.title.en.len() * 1000 + lesson.about.en.len() * 100_000) as u64);
+    let (mut reader, is_gentle) = (Reader::open(lesson, 0), seed.is_multiple_of(2));
+    let presses: usize = lesson
+        .steps
+        .iter()
+        .map(|step| step.stages.len().max(step.lines.len() + 1))
+        .sum();
+    let detours_at = [(); 3].map(|()| rng.below(presses as u64) as usize);
+    let lines = if is_gentle {
+        UNRELATED.to_vec()
+    } else {
+        [&UNRELATED[..], &DISRUPTIVE, &DISRUPTIVE, &["rewind"; 3]].concat()
+    };
+    for press in 0..4 * presses {
+        if reader.standing().needs_return() {
+            return Err("the lesson broke later than the detour");
+        }
+        if reader.shows_result() && !reader.has_true_numbers(&obedient[reader.player.index()]) {
+            return Err("a caption cites the wrong revision");
+        }
+        if reader.is_done() {
+            return Ok(());
+        }
+        for _ in detours_at.iter().filter(|at| **at == press) {
+            let key = reader
+                .store()
+                .keys(b"")
+                .nth(rng.below(3) as usize % reader.store().total_keys_written().max(1));
+            let key = key.map_or("none".into(), |key| String::from_utf8_lossy(key));
+            let line = lines[rng.below(lines.len() as u64) as usize]
+                .replace("KEY", &key)
+                .replace("REVISION", &reader.store().revision().to_string());
+            if line == "rewind" {
+                let Reader { player, session } = &mut reader;
+                match lesson.has_stages() {
+                    true => player.back(session),
+                    false => player
+                        .go_to_step(session, player.index().saturating_sub(1))
+                        .map(drop),
+                }
+                .expect("the player rewinds");
+            } else {
+                reader.enter(&line);
+            }
+            log.push((reader.player.index(), line, reader.standing()));
+            if is_gentle && matches!(reader.standing(), Standing::OffScript(..)) {
+                return Err("an unrelated command needs the way back");
+            }
+        }
+        let (branch, hash, must_return) = (
+            reader.session.branch_name().to_owned(),
+            reader.session.hash(),
+            reader.standing().needs_return(),
+        );
+        if !reader.is_done() {
+            reader.press();
+        }
+        if must_return && lesson.steps[reader.player.step()].after.is_none() {
+            let mut experiment = reader.session.clone();
+            experiment
+                .apply(Action::Switch { name: branch })
+                .expect("the branch exists");
+            assert_eq!(experiment.hash(), hash, "the experiment is kept");
+        }
+    }
+    Err("the lesson does not end")
+}
+
+#[test]
+fn wandering_reader_sees_true_captions_and_finishes_every_lesson() {
+    let seeds = if std::env::var("TEST_TIER").is_ok_and(|tier| tier == "full") {
+        10
+    } else {
+        2
+    };
+    let (mut failures, mut detours) = (Vec::new(), Vec::new());
+    for lesson in all_lessons().into_iter().chain(parse("tour", TOUR)) {
+        let obedient = follow_script(&lesson);
+        for seed in 0..seeds {
+            let mut log = Vec::new();
+            if let Err(error) = wander(&lesson, &obedient, seed, &mut log) {
+                failures.push(format!(
+                    "{} seed {seed}: {error}, after {log:?}",
+                    lesson.name
+                ));
+            }
+            detours.extend(log.into_iter().filter(|_| seed.is_multiple_of(2)));
+        }
+    }
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+    // Undoing every detour would pass the checks above.
+    let undone = detours
+        .iter()
+        .filter(|(.., standing)| *standing == Standing::Drifted)
+        .count();
+    println!(
+        "{undone} of {} unrelated detours were undone",
+        detours.len()
+    );
+    assert!(undone * 5 < detours.len());
+}
+
+#[test]
+fn own_write_shifts_the_revisions_in_texts_commands_and_grades() {
+    let mut reader = Reader::open(&load_lesson("basics.story"), 1);
+    assert_eq!(reader.enter("put mine 1"), Standing::Adapted);
+    reader.finish();
+    let caption = reader.caption();
+    assert!(
+        caption.contains("get color --rev=7") && caption.contains("created revision 9"),
+        "{caption}"
+    );
+    assert_eq!(
+        (
+            reader.store().revision(),
+            reader.session.branch_names().len()
+        ),
+        (9, 1)
+    );
+
+    let lesson = load_lesson("txn.story");
+    let mut reader = Reader::open(&lesson, 0);
+    reader.enter("put mine 1");
+    reader.finish();
+    assert_eq!(
+        play::progress(&reader.session, &lesson),
+        [true, true, false]
+    );
+    assert_eq!(
+        play::progress_with_own_numbers(&reader.session, &lesson),
+        [true; 3]
+    );
+}
+
+#[test]
+fn way_back_names_the_step_and_undoes_only_what_broke_it() {
+    let mut reader = Reader::open(&load_lesson("basics.story"), 1);
+    reader.enter("put mine 1");
+    assert_eq!(
+        reader.enter("compaction 3"),
+        Standing::OffScript(2, Difference::Compaction)
+    );
+    reader.enter("put later 1");
+    reader.press();
+    assert!(reader.player.has_rewound());
+    assert_eq!(
+        (
+            reader.standing(),
+            reader.player.index(),
+            reader.store().revision()
+        ),
+        (Standing::Adapted, 1, 3)
+    );
+}
+
+#[test]
+fn changed_value_is_never_restored_as_the_old_one() {
+    let mut reader = Reader::open(&load_lesson("basics.story"), 3);
+    assert_eq!(
+        reader.enter("put color purple"),
+        Standing::OffScript(4, Difference::Key("color".to_owned()))
+    );
+}
+
+#[test]
+fn goal_reached_another_way_is_recognized() {
+    let mut reader = Reader::open(&load_lesson("basics.story"), 3);
+    assert_eq!(reader.enter("del col --prefix"), Standing::OwnWay);
+    assert!(reader.is_step_finished());
+
+    let mut reader = Reader::open(&parse("tour", TOUR).expect("the tour parses"), 0);
+    (0..2).for_each(|_| reader.press());
+    assert_eq!(reader.enter("put hello etcd"), Standing::Adapted);
+    assert_eq!(reader.enter("put city paris"), Standing::OwnWay);
+    reader.press();
+    assert_eq!((reader.player.index(), reader.store().revision()), (3, 4));
+}
+
+#[test]
+fn read_typed_ahead_of_its_write_runs_again() {
+    let mut reader = Reader::open(&load_lesson("basics.story"), 0);
+    assert_eq!(reader.enter("etcdctl get color"), Standing::Adapted);
+    (0..2).for_each(|_| reader.press());
+    assert!(reader.is_step_finished());
+}
+
+#[test]
+fn detours_beyond_the_branch_limit_replace_the_oldest() {
+    let mut reader = Reader::open(&load_lesson("basics.story"), 4);
+    for detour in 0..300 {
+        if detour % 20 == 0 {
+            reader.enter("put mine 1");
+        }
+        assert!(reader.enter("compaction 7").needs_return());
+        reader.press();
+    }
+    reader.finish();
+    assert_eq!(reader.session.branch_names().len(), 256);
+    let mut reopened = Session::from_script(&reader.session.script()).expect("the script replays");
+    assert_eq!(
+        (reopened.hash(), reopened.format_branches()),
+        (reader.session.hash(), reader.session.format_branches())
+    );
+    reopened
+        .apply(Action::Seek(Seek::To(Micros::ZERO)))
+        .expect("the history is whole");
+}
