@@ -112,8 +112,8 @@ async function ownCommands(browser, base) {
   await learner.sentence().getByText("mine was set").waitFor();
   await learner.skipTo("Read the past");
   await learner.enter("sim kill infra3", "infra3 killed");
-  await learner.button("Run").click();
-  await learner.byTestId("tour-note").waitFor();
+  await learner.byTestId("tour-note").getByText("step 6 can’t work").waitFor();
+  await learner.button("Back to the script").click();
   await learner.skipTo("When to use it");
   await learner.button("Keep playing").click();
   await learner.enter("etcdctl get mine --print-value-only", /^1$/);

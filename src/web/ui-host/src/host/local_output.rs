@@ -20,13 +20,15 @@ impl Host {
         self.notify_changed();
     }
 
-    /// Returns the lines that the app itself printed in a shell's transcript.
+    /// Returns the lines that the app itself printed in a shell's transcript, up to the playhead.
     pub fn local_lines(&self, shell: &str) -> Vec<LocalLine> {
-        let typed = self.inner.typed.borrow();
-        typed
-            .local_lines
-            .get(shell)
-            .map_or_else(Vec::new, |lines| lines.iter().cloned().collect())
+        let (typed, now) = (self.inner.typed.borrow(), self.now());
+        // In the Workbench, the `sim seek` that led into the past stays in view.
+        let is_learn_view = self.clock().is_learn_view;
+        let is_shown = |(_, line): &&LocalLine| !is_learn_view || line.time <= now;
+        typed.local_lines.get(shell).map_or_else(Vec::new, |lines| {
+            lines.iter().filter(is_shown).cloned().collect()
+        })
     }
 
     /// Removes the app's own lines from all transcripts.

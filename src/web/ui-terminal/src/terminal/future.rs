@@ -22,7 +22,7 @@ use ui_host::{changes_since::ChangesSinceButton, host::Session};
 const MAX_FUTURE_LINES: usize = 40;
 
 /// Renders the "you are here" marker, the later outcomes of the commands above it, and the
-/// grayed-out future lines. Renders nothing at the end of a branch. In a lesson or challenge only
+/// grayed-out future lines. Renders nothing at the end of a branch. In Learn, a lesson or a challenge, only
 /// the marker is shown, so that students work out what happens next.
 pub(super) fn render_future_transcript_section(
     context: OutcomeContext<'_>,
@@ -32,7 +32,7 @@ pub(super) fn render_future_transcript_section(
     if !host.read(Session::is_in_past) {
         return Html::default();
     }
-    if host.read(Session::is_guided) {
+    if host.clock().is_learn_view || host.read(Session::is_guided) {
         return html! {
             <div class="row here">
                 { icon(Glyph::Clock) }

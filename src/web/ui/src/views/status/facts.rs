@@ -14,7 +14,7 @@ use units::Micros;
 
 /// Renders the leader, term, revision and quorum, preceded by the time until the next lease
 /// expires, if one will.
-pub(super) fn render_cluster_facts(
+pub(crate) fn render_cluster_facts(
     cluster: &Cluster,
     health: &Health,
     now: Micros,

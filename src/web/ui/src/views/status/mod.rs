@@ -11,7 +11,7 @@ mod facts;
 use yew::prelude::*;
 
 use crate::views::banner::render_fork_and_return_buttons;
-use facts::render_cluster_facts;
+pub(super) use facts::render_cluster_facts;
 use ui_base::{
     drawing::formatting::{format_countdown, format_millis},
     i18n::{Strings, status::PlaybackStatus},
