@@ -8,7 +8,7 @@ import { dice } from "../random.mjs";
 const LINES = ["put mine 1", "get '' --prefix", "del '' --prefix", "compaction 2", "watch mine", "sleep 1", "sim kill infra3", "gte a"];
 
 async function openLesson(browser, base, lesson, step) {
-  const student = await Student.open(browser, base, { query: `&lesson=${lesson}&step=${step}` });
+  const student = await Student.open(browser, base, { query: `&lesson=${lesson}&goto=${step}` });
   await student.atStep(step);
   return student;
 }

@@ -28,6 +28,7 @@ macro_rules! earlier_editions {
 earlier_editions! {
     "alone" 1;
     "backup" 1;
+    "basics" 1;
     "damaged" 1;
     "discovery" 1;
     "disk" 1;

@@ -97,7 +97,22 @@ impl<'a> Detours<'a> {
                 ));
             }
             // After a step that was done another way, the script's inputs no longer come first.
-            detours.recent = if found.is_some() {
+            // A command that runs the reader's version of a program is theirs.
+            let runs_own_program = matches!(
+                &detours.inputs[..],
+                [
+                    ..,
+                    (
+                        _,
+                        Entry {
+                            action: Action::File { .. },
+                            ..
+                        }
+                    ),
+                    _
+                ]
+            );
+            detours.recent = if found.is_some() && !runs_own_program {
                 0
             } else {
                 detours.recent + 1
@@ -161,7 +176,10 @@ impl<'a> Detours<'a> {
                 .iter()
                 .any(|fault| fault.at > *start && fault.at.stamp.time == at.stamp.time)
         };
-        !self.recent().iter().any(has_caused_fault)
+        !self
+            .recent()
+            .iter()
+            .any(|input| has_caused_fault(input) || matches!(input.1.action, Action::File { .. }))
             && self
                 .session
                 .scene
