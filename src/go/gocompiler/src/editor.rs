@@ -3,7 +3,7 @@
 use super::{
     parse,
     scan::Scanner,
-    show,
+    show, snippet,
     syntax::{Declaration, File, Function, StatementKind},
     token::Token,
 };
@@ -66,10 +66,16 @@ pub fn highlight(text: &str) -> Vec<(usize, Highlight)> {
 
 /// Turns a file that only declares functions into a program. Renames the package to `main` and
 /// appends a `main` function, headed by `comment`, that calls the functions with sample arguments.
+/// A snippet without a package clause also gets its imports and an etcd client.
 ///
 /// Returns `None` if the file doesn't parse, already has a `main` function, or has no function that
 /// can be called this way.
 pub fn with_generated_main(text: &str, comment: &str) -> Option<String> {
+    append_main(text, comment).or_else(|| snippet::complete_snippet(text, comment))
+}
+
+/// Does the work of [`with_generated_main`] for a file that has a package clause.
+pub(super) fn append_main(text: &str, comment: &str) -> Option<String> {
     let file = parse::parse_file(text, 0, &mut 0).0.ok()?;
     let functions = || file.declarations.iter().filter_map(as_plain_function);
     if functions().any(|function| function.name.text == "main") {
@@ -78,9 +84,10 @@ pub fn with_generated_main(text: &str, comment: &str) -> Option<String> {
     let calls: Vec<(bool, String)> = functions()
         .filter_map(generate_sample_call_source)
         .collect();
-    let (endless, returning): (Vec<_>, Vec<_>) = calls.into_iter().partition(|call| call.0);
-    if endless.is_empty() && returning.is_empty() {
-        return None;
+    let (mut endless, mut returning): (Vec<_>, Vec<_>) = calls.into_iter().partition(|call| call.0);
+    if returning.is_empty() {
+        // If every call were a goroutine, the program would exit at once.
+        returning.push(endless.pop()?);
     }
     let mut lines: Vec<String> = endless
         .iter()

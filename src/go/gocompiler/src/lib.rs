@@ -16,6 +16,7 @@ mod library;
 mod parse;
 mod scan;
 mod show;
+mod snippet;
 mod syntax;
 mod token;
 mod type_names;

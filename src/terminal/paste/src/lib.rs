@@ -35,7 +35,7 @@ pub use cluster_values::{ClusterValue, ClusterValueKind, find_cluster_values, re
 pub use compat::root::*;
 pub use interactive_input::clean_program_input;
 pub use pieces::defined_names;
-pub use program::extract_go_program;
+pub use program::{extract_go_program, extract_go_source};
 pub use words::{find_placeholders, is_usage_synopsis, strip_comment};
 
 /// A run of consecutive pasted lines that form one command, its output or other text.

@@ -16,10 +16,30 @@ pub fn extract_go_program(text: &str) -> Option<String> {
             is_package_name(rest) && (has_line_starting("func ") || has_line_starting("import"))
         }
         "import" => has_line_starting("func ") && (first_line.ends_with('(') || rest.contains('"')),
-        "func" => first_line.ends_with('{') && has_line_starting("}"),
+        "func" => first_line.contains('(') && first_line.contains('{') && lines.len() > 1,
+        "var" | "const" | "type" => has_line_starting("func "),
         _ => false,
     };
     is_program.then(|| format!("{}\n", lines.join("\n").trim_end()))
+}
+
+/// Like [`extract_go_program`], but also accepts Go statements that use the etcd client.
+pub fn extract_go_source(text: &str) -> Option<String> {
+    extract_go_program(text).or_else(|| {
+        let lines: Vec<&str> = text
+            .lines()
+            .filter(|line| !line.starts_with("```"))
+            .collect();
+        let first = lines.iter().find(|line| !is_blank_or_comment(line))?.trim();
+        let assigns = first
+            .split_once(" := ")
+            .or_else(|| first.split_once(", err = "));
+        let is_name_list = |names: &str| names.split(',').all(is_package_name);
+        let is_statement =
+            first.starts_with("cli.") || assigns.is_some_and(|(names, _)| is_name_list(names));
+        let uses_client = text.contains("cli.") || text.contains("clientv3.");
+        (is_statement && uses_client && text.contains('(')).then(|| lines.join("\n") + "\n")
+    })
 }
 
 /// Returns whether a line is blank or looks like part of a Go comment.
@@ -46,6 +66,8 @@ mod tests {
         let main = "package main\n\nfunc main() {\n}\n";
         for text in [
             main,
+            "func Unclosed() {\n\tprintln()\n",
+            "var n int\n\nfunc init() {\n}\n",
             "```go\npackage main\n\nfunc main() {\n}\n```\n",
             "// Watches a key.\npackage src // etcd\nimport \"fmt\"\n",
             "func PutKey(key string) {\n\tfmt.Println(key)\n}\n",
