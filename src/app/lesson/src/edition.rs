@@ -27,6 +27,7 @@ macro_rules! earlier_editions {
 // One line per lesson, such as `"quorum" 1 2;`.
 earlier_editions! {
     "alone" 1;
+    "article" 1;
     "backup" 1;
     "basics" 1;
     "damaged" 1;
