@@ -123,7 +123,7 @@ const past = async (browser, base) => {
   await step.locator(".chip").click();
   await state("done");
   assert.equal(await step.locator(".chip").getAttribute("aria-label"),
-    "Run etcdctl get /services/ --prefix");
+    "Run go run client-prefix.go");
   await visitor.leave();
 };
 

@@ -48,9 +48,28 @@ pub const LESSON_PROGRAMS: &[(&str, &str)] = &[
     ),
 ];
 
+macro_rules! client_programs {
+    ($($name:literal)+) => {
+        &[$((
+            concat!("client-", $name, ".go"),
+            concat!(
+                include_str!("samples/client/imports.go"),
+                include_str!(concat!("samples/client/", $name, ".go")),
+                include_str!("samples/client/shared.go"),
+            ),
+        )),+]
+    };
+}
+
+/// The programs of the clientv3 lesson, which share their imports and helper functions.
+const CLIENT_PROGRAMS: &[(&str, &str)] = client_programs!(
+    "prefix" "status" "timeout" "put" "lease" "get" "history" "delete" "watch" "replay" "events"
+    "compacted"
+);
+
 /// Returns the file name and source of every program that the editor offers.
 pub fn built_in_programs() -> impl Iterator<Item = &'static (&'static str, &'static str)> {
-    SAMPLES.iter().chain(LESSON_PROGRAMS)
+    SAMPLES.iter().chain(LESSON_PROGRAMS).chain(CLIENT_PROGRAMS)
 }
 
 const CHINESE_TRANSLATIONS: &str = include_str!("samples/chinese.txt");
