@@ -57,6 +57,20 @@ impl Session {
         lesson::lease_label(number as u64 + 1)
     }
 
+    /// Returns the lease for which [`Self::lease_letter`] returns a name such as `A` or `B2`.
+    pub(crate) fn lease_with_letter(&self, name: &str) -> Option<LeaseId> {
+        let events = self.branches[self.current_branch].chronicle.leases.iter();
+        let mut grants = events
+            .filter(|event| event.what == LeaseEvent::Granted)
+            .enumerate();
+        Some(
+            grants
+                .find(|(number, _)| lesson::lease_label(*number as u64 + 1) == name)?
+                .1
+                .lease,
+        )
+    }
+
     /// Returns the most recent applied entry that changed a key or a lease, or compacted the store.
     pub(super) fn latest_store_event(&self, node: &Node) -> Option<StoreEvent> {
         let (log, store) = (MemberLog::new(node), &node.state().store);

@@ -11,6 +11,20 @@ pub struct Hint {
 }
 
 sentences! {
+    /// Explains that a command used a lease's label from the pictures in place of its ID.
+    #[derive(Clone, Debug, PartialEq, Eq)]
+    #[non_exhaustive]
+    pub enum LeaseLabelHint;
+
+    Live(label: String, id: String)
+        "`{label}` is only this lease's label in the picture. etcd knows it by its ID, `{id}`.",
+        "`{label}` 只是这个租约在图里的标签，etcd 只认它的 ID：`{id}`。";
+    Ended(label: String, id: String)
+        "`{label}` is only the picture's label for lease `{id}`, which has expired or was revoked.",
+        "`{label}` 只是租约 `{id}` 在图里的标签，而且这个租约已经到期或被撤销。";
+}
+
+sentences! {
     /// The kind of mistake that a hint explains. `Display` writes the hint, in which text between
     /// backticks is rendered as code.
     #[derive(Clone, Debug, PartialEq, Eq)]

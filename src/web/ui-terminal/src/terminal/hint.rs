@@ -13,7 +13,7 @@ use super::{
     wrap::{Keep, render_text_keeping_words_whole},
     write_outcome::last_output_index,
 };
-use session::view::{Hint, Line, LineKind, ShellState, Waiting};
+use session::view::{HintKind, LeaseLabelHint, Line, LineKind, ShellState, Waiting};
 use ui_base::drawing::{
     icon::{Glyph, icon},
     prose::render_prose,
@@ -23,6 +23,15 @@ use units::Micros;
 
 /// The maximum number of characters of a suggested command shown on its button.
 const MAX_SUGGESTION_CHARS: usize = 120;
+
+/// An explanation, and the corrected command if there is one.
+type Hint = (Reason, Option<String>);
+
+#[derive(Clone, Debug)]
+enum Reason {
+    LeaseLabel(LeaseLabelHint),
+    Other(HintKind),
+}
 
 /// The cached hints for a shell's commands, sorted by line ID, so that each hint is computed only
 /// once.
@@ -135,9 +144,13 @@ fn cached_hint(transcript: &Transcript<'_>, line: &Line) -> Option<Hint> {
     {
         return entries[at].2.clone();
     }
-    let hint = transcript
-        .host
-        .read(|session| session.hint(transcript.shell, line.id));
+    let hint = transcript.host.read(|session| {
+        if let Some((why, command)) = session.lease_label_hint(transcript.shell, line.id) {
+            return Some((Reason::LeaseLabel(why), command));
+        }
+        let hint = session.hint(transcript.shell, line.id)?;
+        Some((Reason::Other(hint.why), hint.line))
+    });
     let entry = (line.id, (line.time, exit, line.text.clone()), hint.clone());
     match at {
         Ok(at) => entries[at] = entry,
@@ -146,12 +159,17 @@ fn cached_hint(transcript: &Transcript<'_>, line: &Line) -> Option<Hint> {
     hint
 }
 
-fn render_hint_row(transcript: &Transcript<'_>, id: u64, hint: &Hint) -> Html {
+fn render_hint_row(transcript: &Transcript<'_>, id: u64, (reason, command): &Hint) -> Html {
+    let language = transcript.strings.language;
+    let (text, class) = match reason {
+        Reason::LeaseLabel(why) => (language.localize(why), "row lease-label-hint"),
+        Reason::Other(why) => (language.localize(why), "row"),
+    };
     html! {
-        <div key={format!("hint {id}")} class="row" data-kind="hint"
-            lang={transcript.strings.language.tag()}>
-            <span class="text">{ render_prose(&transcript.strings.language.localize(&hint.why)) }</span>
-            if let Some(line) = &hint.line { { render_suggested_command_button(transcript, line) } }
+        <div key={format!("hint {id}")} {class} data-kind="hint"
+            lang={language.tag()}>
+            <span class="text">{ render_prose(&text) }</span>
+            if let Some(line) = command { { render_suggested_command_button(transcript, line) } }
         </div>
     }
 }

@@ -4,7 +4,7 @@ use super::invocation::{Invocation, format_command, make_hint};
 use crate::{
     terminal::shell::LEASE,
     time::LeaseEvent,
-    view::{Hint, HintKind},
+    view::{Hint, HintKind, LeaseLabelHint},
 };
 use etcd::api::Error;
 use units::LeaseId;
@@ -28,7 +28,11 @@ pub(super) fn hint(invocation: &Invocation<'_>) -> Option<Hint> {
     if is_malformed {
         return malformed_id_hint(invocation, index, &id);
     }
-    let is_not_found = invocation.last_error() == Some(&Error::LeaseNotFound)
+    is_not_found(invocation).then(|| lease_not_found_hint(invocation, index, &id))?
+}
+
+fn is_not_found(invocation: &Invocation<'_>) -> bool {
+    invocation.last_error() == Some(&Error::LeaseNotFound)
         || invocation
             .stdout
             .iter()
@@ -36,8 +40,25 @@ pub(super) fn hint(invocation: &Invocation<'_>) -> Option<Hint> {
         || invocation
             .stdout
             .iter()
-            .any(|text| text.ends_with("expired or revoked."));
-    is_not_found.then(|| lease_not_found_hint(invocation, index, &id))?
+            .any(|text| text.ends_with("expired or revoked."))
+}
+
+/// Returns a hint and a corrected command if a label such as `A` was given as the lease ID.
+pub(super) fn label_hint(invocation: &Invocation<'_>) -> Option<(LeaseLabelHint, Option<String>)> {
+    if !invocation.stderr.contains("bad lease ID") && !is_not_found(invocation) {
+        return None;
+    }
+    let (index, typed) = lease_id_arg(invocation)?;
+    let label = typed.to_ascii_uppercase();
+    let lease = invocation.session.lease_with_letter(&label)?;
+    let id = lease.to_string();
+    if invocation.state.lessor.get(lease).is_some() {
+        let line = command_with_lease_id(invocation, index, &id);
+        return Some((LeaseLabelHint::Live(label, id), line));
+    }
+    let line = command_with_new_lease(invocation, index, SUGGESTED_TTL_SECONDS);
+    let line = line.filter(|_| invocation.subcommand_path() == "put");
+    Some((LeaseLabelHint::Ended(label, id), line))
 }
 
 /// Returns the index in `argv` of the argument that holds the lease ID, and the ID as typed.

@@ -19,7 +19,7 @@ mod typos;
 
 use crate::{
     Session,
-    view::{Hint, HintKind, Line, LineKind},
+    view::{Hint, HintKind, LeaseLabelHint, Line, LineKind},
 };
 use ctl::Note;
 use invocation::Invocation;
@@ -42,6 +42,21 @@ const HINT_PROVIDERS: [fn(&Invocation<'_>) -> Option<Hint>; 9] = [
 ];
 
 impl Session {
+    /// Returns an explanation and a corrected command if the command on `line` failed because it
+    /// used a [lease's label](Self::lease_letter) as its ID. Where labels are shown, prefer this to
+    /// [`Self::hint`].
+    pub fn lease_label_hint(
+        &self,
+        shell: &str,
+        line: u64,
+    ) -> Option<(LeaseLabelHint, Option<String>)> {
+        let run = self.scene.run_started_by(shell, line)?;
+        let shell = self.scene.shell(shell)?;
+        let invocations = Invocation::all_started_by_command_line(self, shell, (run, line));
+        let mut newest = invocations.iter().rev().take(MAX_INSPECTED_PROGRAMS);
+        newest.find_map(leases::label_hint)
+    }
+
     /// Explains why a command failed or did something unintended, and suggests what to type
     /// instead. Returns `None` if no problem is recognized.
     ///
