@@ -165,8 +165,7 @@ impl Host {
         QueuedInput::GoDownload(fetched)
     }
 
-    /// Runs a command from a menu in the first idle shell. If no shell is idle, a fault command is
-    /// applied directly and any other command is ignored.
+    /// Runs one command as [`Self::run_lines`] does.
     pub fn run_line(&self, line: &str) {
         self.run_lines(vec![line.to_owned()]);
     }
@@ -178,8 +177,8 @@ impl Host {
     }
 
     /// Runs commands from a menu in the first idle shell. If no shell is idle, fault commands are
-    /// applied directly and the rest are ignored. While rewound, the commands wait for the user to
-    /// agree to a fork, unless all are clock commands.
+    /// applied directly and the rest use a second shell. While rewound, the commands wait for the
+    /// user to agree to a fork, unless all are clock commands.
     pub fn run_lines(&self, lines: Vec<String>) {
         let shells = self.read(Session::shells);
         let idle = shells.iter().find(|shell| shell.state == ShellState::Idle);
@@ -190,6 +189,9 @@ impl Host {
                 .or(shells.first())
                 .map_or_else(String::new, |idle| idle.name.clone());
             return self.defer_until_fork(DeferredAction::Lines { shell, lines });
+        }
+        if (idle.is_none() || self.clock().is_learn_view) && !self.are_all_fault_commands(&lines) {
+            return self.type_lines(&self.show_available_shell(), lines);
         }
         if let Some(shell) = idle {
             return self.type_lines(&shell.name, lines);

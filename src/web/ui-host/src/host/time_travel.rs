@@ -116,14 +116,16 @@ impl Host {
             DeferredAction::Action(action) => self.apply(action),
             // Don't queue faults: they would be stuck behind a command that is waiting for the
             // paused clock.
-            DeferredAction::Lines { lines, .. } if self.are_all_fault_commands(&lines) => {
+            DeferredAction::Lines { lines, .. }
+                if self.clock().is_learn_view || self.are_all_fault_commands(&lines) =>
+            {
                 self.run_lines(lines);
             }
             DeferredAction::Lines { shell, lines } => self.type_lines(&shell, lines),
         }
     }
 
-    fn are_all_fault_commands(&self, lines: &[String]) -> bool {
+    pub(super) fn are_all_fault_commands(&self, lines: &[String]) -> bool {
         let is_fault = |line: &String| self.read(|session| session.parse_faults(line)).is_some();
         lines.iter().all(is_fault)
     }

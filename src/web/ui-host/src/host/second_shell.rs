@@ -1,0 +1,53 @@
+//! Moves input to a second shell when it would otherwise wait behind a command that never ends.
+
+use super::{Action, Host, Session};
+use crate::visible_shells::{activate_shell, open_shell};
+use session::view::{Shell, ShellKind, ShellState};
+
+fn is_occupied(shell: &Shell) -> bool {
+    shell.state == ShellState::Holding || shell.serves
+}
+
+impl Host {
+    /// Returns the shell for commands that the user entered in the shell `name`. In the Learn view,
+    /// this is another shell if a watch, lock or long-running program occupies that one.
+    pub fn shell_for_typed_input(&self, name: &str, text: &str) -> String {
+        let mut shells = self.read(Session::shells).into_iter();
+        let occupied = shells.find(|shell| {
+            shell.name == name
+                && shell.kind == ShellKind::Etcdctl
+                && shell.state != ShellState::Reading
+                && is_occupied(shell)
+        });
+        let Some(occupied) = occupied.filter(|_| self.clock().is_learn_view) else {
+            return name.to_owned();
+        };
+        if self.read(Session::is_in_past) {
+            self.fork();
+        }
+        let shell = self.show_available_shell();
+        // Each shell has its own variables, but the user means the lease that they granted.
+        if let Some(lease) = occupied.lease.filter(|_| text.contains("$LEASE")) {
+            self.apply(Action::Submit {
+                shell: shell.clone(),
+                line: format!("LEASE={lease}"),
+            });
+        }
+        shell
+    }
+
+    /// Shows a shell that is idle or soon will be, opening one if needed, and returns its name.
+    /// Shells with a custom name are left to the lesson or script that opened them.
+    pub(super) fn show_available_shell(&self) -> String {
+        let shells = self.read(Session::shells);
+        let in_state = |state| {
+            shells.iter().find(|shell| {
+                shell.state == state && shell.name.starts_with("shell ") && !is_occupied(shell)
+            })
+        };
+        let found = in_state(ShellState::Idle).or_else(|| in_state(ShellState::Running));
+        let name = found.map_or_else(|| open_shell(self, false), |shell| shell.name.clone());
+        activate_shell(self, &name);
+        name
+    }
+}
