@@ -56,8 +56,7 @@ async function resize(picture, kind, width) {
     if (hidden < 2 || height === MAX_HEIGHT) break;
     height = Math.min(height + hidden + 4, MAX_HEIGHT);
   }
-  // In the editor, annotations stick to the right edge. In a narrow figure they would cover the code for good.
-  for (const note of picture.querySelectorAll(".code-effect")) if (note instanceof HTMLElement) note.style.position = "static";
+  picture.querySelector(".program-head")?.setAttribute("style", "display: none");
   picture.querySelector(".log-picture")?.scrollTo({ left: 100_000 });
   const highlight = picture.querySelector("#program-spot") ?? [...picture.querySelectorAll(":is(td, tr)[data-spot]")].at(-1);
   highlight?.scrollIntoView({ block: "nearest", inline: "nearest" });

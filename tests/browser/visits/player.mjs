@@ -55,10 +55,12 @@ async function goSwitch(browser, base) {
   const student = await Student.open(browser, base, { query: "&lesson=basics" });
   const commands = student.page.getByRole("list", { name: "Commands" });
   assert.match(await commands.innerText(), /etcdctl\s+put/);
-  await student.button("Go").click();
-  await commands.getByText("cli.Put(").waitFor();
+  await student.button("Compare with Go").click();
+  const comparison = student.page.getByRole("figure", { name: "The same in Go, for comparison only" });
+  await comparison.getByText("cli.Put(").waitFor();
+  assert.match(await commands.innerText(), /etcdctl\s+put/, "the command that Run runs stays in view");
   await student.page.goto(`${base}?lang=en&lesson=revisions`);
-  await commands.getByText("cli.Put(").first().waitFor();
+  await comparison.getByText("cli.Put(").first().waitFor();
   await student.leave();
 }
 

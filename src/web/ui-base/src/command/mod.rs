@@ -27,6 +27,8 @@ pub enum UiCommand {
     SplitTerminal,
     /// Reveals the terminal if it is hidden, and focuses its prompt.
     FocusPrompt,
+    /// Opens this source code in the Learn view's Go editor.
+    OpenGoProgram(String),
     ShowShortcuts,
     TogglePlayback,
     StepForward,

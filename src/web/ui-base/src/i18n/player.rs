@@ -14,7 +14,6 @@ texts! {
     read_article: &'static str = "Read as an article", "阅读文章版";
     commands: &'static str = "Commands", "命令";
     in_shell: fn(&str) -> String = |shell| format!("In the shell “{shell}”"), |shell| format!("在“{shell}”中");
-    show_as: &'static str = "Show commands as", "命令的显示方式";
     run_all: fn(usize) -> String = |count| format!("Run all {count}"), |count| format!("运行全部 {count} 条");
     in_own_shell: &'static str = "In your shell", "在你的终端中";
     resume: &'static str = "Continue", "继续";

@@ -19,6 +19,16 @@ texts! {
     /// The button that creates a new program.
     new: &'static str = "New", "新建";
 
+    edit: &'static str = "Edit", "编辑";
+
+    output: &'static str = "Output", "输出";
+
+    run_again: &'static str = "Run again", "再次运行";
+
+    /// The button that shows the Go equivalent of a lesson's commands, and the label of that code.
+    compare: &'static str = "Compare with Go", "对照 Go 写法";
+    comparison: &'static str = "The same in Go, for comparison only", "对应的 Go 写法，仅供对照，不会运行";
+
     file_name: &'static str = "File name", "文件名";
 
     /// Label of the field for command-line arguments.
@@ -71,9 +81,8 @@ texts! {
 
     resume_help: &'static str = "Resume the simulation and the program", "继续运行模拟和程序";
 
-    /// Formats the message for a program's first compiler error. Takes the line number and the
-    /// error text.
-    compile_error: fn(u32, &str) -> String =
+    /// Prefixes a compiler error or a call's outcome with its line number.
+    at_line: fn(u32, &str) -> String =
         |line, why| format!("line {line}: {why}"),
         |line, why| format!("第 {line} 行：{why}");
 

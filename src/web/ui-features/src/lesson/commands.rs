@@ -1,4 +1,4 @@
-//! The card below a step's text in the Learn view: the step's commands or their Go equivalents,
+//! The card below a step's text in the Learn view: the step's commands and their Go equivalents,
 //! what it is waiting for, and the main button that advances the lesson.
 
 use yew::prelude::*;
@@ -75,13 +75,15 @@ pub(super) fn render_command_card(props: &Props, lesson: &Lesson, step: &Step) -
     html! {
         <>
             if !is_finished && !is_hidden && !step.lines.is_empty() {
-                <ol key={format!("{} {shows_go}", progress.current_step)} class="player-commands tour-commands" lang="en" tabindex="0"
+                if shows_go {
+                    <figure class="go-comparison" tabindex="0">
+                        <figcaption>{ props.words.program.comparison }</figcaption>
+                        { for step.go.iter().map(|call| html! { <code lang="en">{ prose::render_go_call(call) }</code> }) }
+                    </figure>
+                }
+                <ol key={progress.current_step} class="player-commands tour-commands" lang="en" tabindex="0"
                     aria-label={strings.commands}>
-                    if shows_go {
-                        { for step.go.iter().map(|call| html! { <li class="go"><code>{ prose::render_go_call(call) }</code></li> }) }
-                    } else {
-                        { for (0..step.lines.len()).map(|index| render_command_row(props, &step.lines, index)) }
-                    }
+                    { for (0..step.lines.len()).map(|index| render_command_row(props, &step.lines, index)) }
                 </ol>
             }
             <div key="buttons" class="player-buttons">
@@ -94,8 +96,9 @@ pub(super) fn render_command_card(props: &Props, lesson: &Lesson, step: &Step) -
                     <p role="status" aria-live="off">{ announce::render_text_and_read_aloud(status) }</p>
                     if is_finished {
                         { render_up_next(props, lesson) }
+                        { render_run_again_button(props, step) }
                     } else if !is_waiting && !needs_answer {
-                        if !step.go.is_empty() { { render_etcdctl_or_go_toggle(props) } }
+                        if !step.go.is_empty() && !is_hidden { { render_comparison_toggle(props) } }
                         if remaining > 1 && !is_hidden && !props.shows {
                             <button type="button" class="player-link" onclick={props.on_click(LessonAction::RunAllCommands)}>{ (strings.run_all)(remaining) }</button>
                         } else if remaining == 0 && !step.lines.is_empty() {
@@ -197,16 +200,23 @@ fn render_command_row(props: &Props, lines: &[LessonLine], index: usize) -> Html
     }
 }
 
-fn render_etcdctl_or_go_toggle(props: &Props) -> Html {
-    let choice = |name: &'static str, is_go: bool| {
-        html! {
-            <button type="button" aria-pressed={(props.shows_go == is_go).to_string()}
-                onclick={props.on_click(LessonAction::ShowGo(is_go))}>{ name }</button>
-        }
-    };
+fn render_comparison_toggle(props: &Props) -> Html {
     html! {
-        <div class="segmented" role="group" aria-label={props.words.player.show_as}>
-            { choice("etcdctl", false) }{ choice("Go", true) }
-        </div>
+        <button type="button" class="go-toggle" aria-pressed={props.shows_go.to_string()}
+            onclick={props.on_click(LessonAction::ShowGo(!props.shows_go))}>{ props.words.program.compare }</button>
     }
+}
+
+/// Renders the button that runs a finished step's Go program again, with the user's edits.
+fn render_run_again_button(props: &Props, step: &Step) -> Option<Html> {
+    let name = step.program.as_ref()?;
+    let index = step
+        .lines
+        .iter()
+        .rposition(|line| line.runs_program(name))?;
+    Some(html! {
+        <button type="button" class="player-link" onclick={props.on_click(LessonAction::RunCommand(index))}>
+            { props.words.program.run_again }
+        </button>
+    })
 }

@@ -14,6 +14,7 @@ use goprogram::Highlight;
 use lesson::Target;
 use session::view::{GoroutineSnapshot, VariableSnapshot};
 use ui_base::{
+    command::Layout,
     drawing::{geometry::Size, measure::use_size, spotlight::use_spotlight},
     i18n::Strings,
     platform::browser,
@@ -22,6 +23,14 @@ use ui_base::{
 /// The source size above which syntax highlighting is turned off, because each colored token is a
 /// DOM element.
 const MAX_HIGHLIGHTED_BYTES: usize = 100_000;
+
+/// Below this width, long lines wrap in the Workbench too. In the Learn view, they always do.
+const WRAP_BELOW_PX: i32 = 400;
+/// The width of a character, and of the line numbers and padding, as in `style/program.css`.
+const CHARACTER_PX: usize = 8;
+const GUTTER_PX: usize = 56;
+/// How many of the latest outcomes may be listed below the code.
+const MAX_LISTED_EFFECTS: usize = 2;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct Props {
@@ -50,13 +59,30 @@ pub(super) fn Code(props: &Props) -> Html {
         .and_then(|looked| looked.places.first());
     let current_line = current_line.map_or(0, |(_, line)| *line);
     let container = use_node_ref();
-    let height = use_size(&container, Size::new(0.0, 0.0)).h as i32;
+    let size = use_size(&container, Size::new(0.0, 0.0));
+    let (width, height) = (size.w as i32, size.h as i32);
+    let wraps = use_context::<Layout>().is_none() || (1..WRAP_BELOW_PX).contains(&width);
+    let (inline_effects, listed_effects): (Vec<_>, Vec<_>) = props
+        .effects
+        .iter()
+        .partition(|effect| !wraps || fits_beside_line(&props.draft.text, effect, width));
     let marked = highlighted_line_numbers(&props.draft.text, &use_spotlight().targets);
     use_effect_with(
-        (current_line, height, props.follows, marked.clone()),
+        (
+            current_line,
+            height,
+            props.effects.len(),
+            props.follows,
+            marked.clone(),
+        ),
         |(.., follows, marked)| {
-            if !marked.is_empty() {
+            if browser::element_exists(".learn .code:focus-within") {
+                // Leave the caret in view.
+            } else if !marked.is_empty() {
+                // Show the call after the highlight too, if both fit.
                 browser::scroll_into_view("#program-spot");
+                browser::scroll_into_view(".code-line[data-spot] ~ [data-called]");
+                browser::scroll_into_view(".code-line[data-spot]");
             } else if *follows {
                 browser::center_if_out_of_view("program-now", ".code");
             }
@@ -85,24 +111,57 @@ pub(super) fn Code(props: &Props) -> Html {
             }
         })
     };
+    let first_marked = marked.first().copied();
+    let onfocus = move |event: FocusEvent| {
+        if let Some(line) = first_marked {
+            place_unused_caret(&event.target_unchecked_into(), line);
+        }
+    };
     let lines = highlight_lines(&text);
     let numbers: String = (1..=lines.len())
         .map(|number| format!("{number}\n"))
         .collect();
     html! {
-        // Key by file name, so that each program gets its own `textarea` and undo history.
-        <div class="code" key={props.draft.name.to_string()} data-testid="program-code" ref={container}>
-            <div class="code-sheet" lang={if text.chars().any(is_chinese) { "zh" } else { "en" }}>
-                <pre aria-hidden="true">
-                    { for lines.iter().zip(1..).map(|(pieces, line_number)| render_line(props, pieces, line_number, current_line, &marked)) }
-                </pre>
-                <div class="code-numbers" aria-hidden="true">{ numbers }</div>
-                <textarea id={EDITOR_ID} aria-label={props.words.program.text}
-                    autocomplete="off" autocapitalize="off" spellcheck="false" wrap="off"
-                    value={text} {oninput} {onkeydown} />
+        <div class="code-frame">
+            // Key by file name, so that each program gets its own `textarea` and undo history.
+            <div class="code" key={props.draft.name.to_string()} data-testid="program-code" data-wrap={wraps.then_some("true")} ref={container}>
+                <div class="code-sheet" lang={if text.chars().any(is_chinese) { "zh" } else { "en" }}>
+                    <pre aria-hidden="true">
+                        { for lines.iter().zip(1..).map(|(pieces, line_number)| render_line(props, pieces, line_number, current_line, &marked, &inline_effects)) }
+                    </pre>
+                    <div class="code-numbers" aria-hidden="true">{ numbers }</div>
+                    <textarea id={EDITOR_ID} aria-label={props.words.program.text}
+                        autocomplete="off" autocapitalize="off" spellcheck="false" wrap={if wraps { "soft" } else { "off" }}
+                        value={text} {oninput} {onkeydown} {onfocus} />
+                </div>
             </div>
+            <p key="effects" class="code-effects">
+                { for listed_effects.iter().take(MAX_LISTED_EFFECTS).rev().map(|effect| render_effect(effect, &(props.words.program.at_line)(effect.line, &effect.text))) }
+            </p>
         </div>
     }
+}
+
+/// Moves the caret to the end of a line, unless the user has already put it inside the text.
+fn place_unused_caret(field: &HtmlTextAreaElement, line: u32) {
+    let (text, before) = (field.value(), text_before_caret(field));
+    if before.is_empty() || before == text {
+        let lines = text.split_inclusive('\n').take(line as usize);
+        let caret = lines.flat_map(str::encode_utf16).count().saturating_sub(1) as u32;
+        drop(field.set_selection_range(caret, caret));
+    }
+}
+
+/// Whether an annotation has room after its line. Otherwise, it is listed below the code.
+fn fits_beside_line(text: &str, effect: &LineAnnotation, width: i32) -> bool {
+    let line = text.lines().nth((effect.line as usize).saturating_sub(1));
+    let characters = line.unwrap_or_default().chars().chain(effect.text.chars());
+    let columns = characters.map(|ch| 1 + usize::from(ch == '\t' || !ch.is_ascii()));
+    GUTTER_PX + columns.sum::<usize>() * CHARACTER_PX <= width.unsigned_abs() as usize
+}
+
+fn render_effect(effect: &LineAnnotation, text: &str) -> Html {
+    html! { <i class="code-effect" data-kind={effect.kind}>{ text }</i> }
 }
 
 /// Returns the 1-based numbers of the source lines that a lesson step highlights.
@@ -210,6 +269,7 @@ fn render_line(
     line_number: u32,
     current_line: u32,
     marked: &[u32],
+    inline_effects: &[&LineAnnotation],
 ) -> Html {
     let is_on_line = |goroutine: &&GoroutineSnapshot| {
         goroutine
@@ -264,11 +324,12 @@ fn render_line(
     html! {
         <div class="code-line" data-at={at} id={(current_line == line_number).then_some("program-now")}
             data-spot={marked.contains(&line_number).then_some("true")}
+            data-called={props.effects.iter().any(|effect| effect.line == line_number).then_some("true")}
             data-who={Some(labels.join(" ")).filter(|who| at.is_some() && !who.trim().is_empty())}>
             if marked.last() == Some(&line_number) { <i id="program-spot" /> }
             { for pieces.iter().map(piece) }
-            if let Some(effect) = props.effects.iter().find(|effect| effect.line == line_number) {
-                <i class="code-effect" data-kind={effect.kind}>{ &effect.text }</i>
+            if let Some(effect) = inline_effects.iter().find(|effect| effect.line == line_number) {
+                { render_effect(effect, &effect.text) }
             }
             if !values.is_empty() { <i class="code-value">{ values.join("  ") }</i> }
             { for errors.map(|(_, error)| html! {

@@ -22,7 +22,7 @@ const ARGUMENTS_DRAFT_PREFIX: &str = "arguments/";
 const RENAME_DRAFT_KEY: &str = "naming";
 
 /// The initial source of a new program.
-const NEW_PROGRAM_TEMPLATE: &str = include_str!("new.go");
+pub const NEW_PROGRAM_TEMPLATE: &str = include_str!("new.go");
 
 /// The state and callbacks needed to render the program picker and the `go run` fields.
 pub(super) struct FileControls<'a> {

@@ -11,6 +11,7 @@ mod code;
 mod draft;
 mod effects;
 mod files;
+mod output;
 mod steps;
 
 use std::rc::Rc;
@@ -18,10 +19,11 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
+use crate::keyboard;
 pub use draft::select_program;
 use draft::{Draft, use_draft};
 use files::FileControls;
-pub use files::{DEFAULT_FILE_NAME, import_program};
+pub use files::{DEFAULT_FILE_NAME, NEW_PROGRAM_TEMPLATE, import_program};
 use session::{
     PaneData,
     view::{GoRun, GoroutineSnapshot, VariableSnapshot},
@@ -169,6 +171,7 @@ fn Editor(pane: &PanelProps) -> Html {
                     beside={goroutine_lines_of_other_runs(&draft_runs, shown.as_deref(), strings)}
                     follows={!host.clock().is_advancing()} looked={routine.clone()} run={callback_to_run_draft(&context)} />
                 if let Some(run) = shown {
+                    <output::Output pane={pane.clone()} run={run.clone()} />
                     <calls::Calls ..calls::Props { pane: pane.clone(), run } />
                 }
             </div>
@@ -180,7 +183,7 @@ fn Editor(pane: &PanelProps) -> Html {
 fn render_compile_error((line, message): &(u32, String), strings: &Strings) -> Html {
     html! {
         <p class="program-note refused" role="alert" aria-live="off">
-            { announce::render_error_and_read_aloud((strings.program.compile_error)(*line, message)) }
+            { announce::render_error_and_read_aloud((strings.program.at_line)(*line, message)) }
         </p>
     }
 }
@@ -325,7 +328,10 @@ fn callback_to_run_draft(context: &EditorContext<'_>) -> Callback<()> {
 /// `start_paused` is set, the program starts paused.
 fn compile_and_run(host: &Host, draft: &Draft, change: &Callback<Draft>, start_paused: bool) {
     let ready = draft.prepare_to_run(host);
-    if ready.text != draft.text {
+    if keyboard::is_touch_screen() {
+        // The keyboard would hide the output.
+        keyboard::close();
+    } else if ready.text != draft.text {
         browser::replace_field_text(draft::EDITOR_ID, &ready.text);
     }
     change.emit(ready.clone());
@@ -383,7 +389,7 @@ fn render_toolbar(context: &EditorContext<'_>) -> Html {
             { files.render_command_fields() }
             <button type="button" class="button" data-kind="main" title={tooltip}
                 onclick={run}>{ icon(Glyph::Play) }{ label }</button>
-            <button type="button" class="button" disabled={!is_running} onclick={stop}>
+            <button type="button" class="button program-stop" disabled={!is_running} onclick={stop}>
                 { strings.stop }
             </button>
             // Keep these buttons while any program runs, so that no other button slides under the
@@ -394,6 +400,8 @@ fn render_toolbar(context: &EditorContext<'_>) -> Html {
                 { render_step_button(context, StepSize::Into, strings.step_into, strings.step_into_help) }
                 { render_step_button(context, StepSize::Event, strings.event, strings.event_help) }
             </span>
+            <label class="button program-edit" for={draft::EDITOR_ID}>{ icon(Glyph::Pen) }{ strings.edit }</label>
+            { keyboard::render_done_button(context.words) }
         </div>
     }
 }

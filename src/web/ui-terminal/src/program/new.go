@@ -20,5 +20,9 @@ func main() {
 	defer cli.Close()
 
 	resp, err := cli.Put(context.Background(), "hello", "world")
-	fmt.Println(resp, err)
+	if err != nil {
+		fmt.Println(err)
+		return
+	}
+	fmt.Println("revision", resp.Header.Revision)
 }

@@ -3,11 +3,14 @@
 use super::{draft::Draft, files::program_arguments};
 use forms::quoting;
 use session::{
-    Action, Session,
+    Session,
     view::{CallStatus, GoRun, ShellKind, ShellState},
 };
 use ui_base::command::UiCommand;
-use ui_host::host::{Goal, GoalRun, Host, PlaybackClock};
+use ui_host::{
+    host::{Goal, GoalRun, Host, PlaybackClock},
+    visible_shells::{activate_shell, open_shell},
+};
 use units::Micros;
 
 /// How far one debugger step advances the program.
@@ -51,7 +54,11 @@ pub(super) fn run_program(host: &Host, draft: &Draft, start_paused: bool) {
         // The clock was paused, so run it only until the command finishes.
         host.run_until_response(&shell);
     }
-    UiCommand::SelectShell(shell).send();
+    if host.clock().is_learn_view {
+        activate_shell(host, &shell);
+    } else {
+        UiCommand::SelectShell(shell).send();
+    }
 }
 
 /// Runs a `sim` subcommand, such as `freeze` or `kill`, against a running program.
@@ -71,11 +78,7 @@ fn find_or_open_idle_shell(host: &Host) -> String {
         shell.state == ShellState::Idle && shell.kind == ShellKind::Etcdctl
     };
     let shell = shells.iter().find(is_idle).map(|shell| shell.name.clone());
-    shell.unwrap_or_else(|| {
-        let name = host.read(Session::free_shell_name);
-        host.apply(Action::OpenShell { name: name.clone() });
-        name
-    })
+    shell.unwrap_or_else(|| open_shell(host, false))
 }
 
 /// Advances the clock to a goroutine's next line or to the next simulation event, then pauses.

@@ -16,6 +16,7 @@ use super::{
     retry,
     welcome::suggested_first_command,
 };
+use crate::keyboard::is_touch_screen;
 use session::view::{ShellKind, ShellState};
 use shell::grammar;
 use ui_base::platform::browser;
@@ -201,6 +202,8 @@ impl PromptEvents {
         let is_mid_token = text.len() < LONG_LINE_BYTES && !before.ends_with(char::is_whitespace);
         if is_mid_token && !text.is_empty() {
             aid.popup = self.completion_popup(&before, &after);
+        } else if text.len() < LONG_LINE_BYTES && !text.is_empty() {
+            aid.popup = self.next_word_popup_for_touch(&before, &after);
         }
         let redraw = shown || aid.popup.is_some();
         drop(aid);
@@ -227,6 +230,12 @@ impl PromptEvents {
             ShellKind::Etcdctl => complete_line(host, strings, lease.as_deref(), before),
         };
         CompletionPopup::open(before, after, found)
+    }
+
+    /// A touch screen has no Tab key, so it lists the next word unasked, unless that is a flag.
+    fn next_word_popup_for_touch(&self, before: &str, after: &str) -> Option<CompletionPopup> {
+        let popup = is_touch_screen().then(|| self.completion_popup(before, after))?;
+        popup.filter(|popup| !popup.items[0].text.starts_with('-'))
     }
 
     /// Handles Tab: accepts the only completion, or lists several. Returns `false`, which lets the
@@ -261,9 +270,10 @@ impl PromptEvents {
         let (before, after) = popup.completed_line();
         let continues = popup.items[popup.selected].open;
         self.set_text(&before, &after);
-        if continues {
-            self.aid.borrow_mut().popup = self.completion_popup(&before, &after);
-        }
+        self.aid.borrow_mut().popup = match continues {
+            true => self.completion_popup(&before, &after),
+            false => self.next_word_popup_for_touch(&before, &after),
+        };
         self.redraw.force_update();
     }
 
@@ -366,18 +376,35 @@ impl PromptEvents {
             .borrow_mut()
             .record_submission(&self.props.shell, &lines);
         self.props.on_enter.emit(());
-        if let Some((line, text)) = self.localized_help(&lines) {
-            self.props
-                .host
-                .print_local_response(&self.props.shell, line, text);
-        } else if !lines.is_empty() {
-            self.props.host.type_lines(&self.props.shell, lines);
+        if lines.is_empty() {
+            return;
         }
+        let shell = self.choose_shell(text);
+        match self.localized_help(&shell, &lines) {
+            Some((line, text)) => self.props.host.print_local_response(&shell, line, text),
+            None => self.props.host.type_lines(&shell, lines),
+        }
+    }
+
+    /// Returns the shell that will run `text`. If that is another shell, the focus follows.
+    pub(super) fn choose_shell(&self, text: &str) -> String {
+        let shell = self
+            .props
+            .host
+            .shell_for_typed_input(&self.props.shell, text);
+        if shell != self.props.shell {
+            browser::reveal_when_rendered("#command:not(:focus)".to_owned());
+        }
+        shell
     }
 
     /// If the input is a single help request, such as `help sim` or `sim help`, returns that
     /// command and its translated help text. Returns `None` if there is no translation.
-    fn localized_help<'a>(&self, lines: &'a [String]) -> Option<(&'a str, &'static str)> {
+    fn localized_help<'a>(
+        &self,
+        shell: &str,
+        lines: &'a [String],
+    ) -> Option<(&'a str, &'static str)> {
         let [line] = lines else { return None };
         let args: Vec<&str> = line.split_whitespace().collect();
         let topic = match &args[..] {
@@ -385,7 +412,8 @@ impl PromptEvents {
             [program, "help"] => (*program).to_owned(),
             _ => return None,
         };
-        let idle = self.props.state == ShellState::Idle && self.props.kind != ShellKind::Go;
+        let state = self.props.host.read(|session| session.shell_state(shell));
+        let idle = state == Some(ShellState::Idle) && self.props.kind != ShellKind::Go;
         let text = (self.props.words.terminal.help)(&topic).filter(|_| idle)?;
         Some((line, text))
     }

@@ -3,13 +3,17 @@
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use super::assist::CompletionPopup;
-use ui_base::{i18n::Strings, platform::browser};
+use super::{assist::CompletionPopup, completion_notes::localize_note};
+use crate::keyboard::is_touch_screen;
+use ui_base::{
+    i18n::{Language, Strings},
+    platform::browser,
+};
 
 /// The number of completions visible at once. The list scrolls to follow the highlighted one.
 const VISIBLE_ROWS: usize = 8;
-/// The space that the list needs above the prompt, in CSS pixels. With less space, it opens below
-/// the prompt.
+/// The space that the list needs above the prompt, in CSS pixels. With less space, it opens on the
+/// side that has more.
 const LIST_HEIGHT_PX: i32 = 240;
 
 /// Returns the DOM ID of the completion with the given index.
@@ -24,17 +28,23 @@ pub(super) fn render_completion_list(
     node: &NodeRef,
     on_accept: &Callback<usize>,
 ) -> Html {
-    let strings = &strings.terminal;
+    let (language, strings) = (strings.language, &strings.terminal);
     let count = popup.items.len();
+    // Without arrow keys, the user scrolls through the whole list.
+    let row_count = if is_touch_screen() {
+        count
+    } else {
+        VISIBLE_ROWS
+    };
     let first = popup
         .selected
         .saturating_sub(VISIBLE_ROWS / 2)
-        .min(count.saturating_sub(VISIBLE_ROWS));
+        .min(count.saturating_sub(row_count));
     // Keep the focus in the prompt.
     let keep_focus = Callback::from(|event: MouseEvent| event.prevent_default());
     let rows = (first..count)
-        .take(VISIBLE_ROWS)
-        .map(|index| render_completion_row(popup, index, on_accept));
+        .take(row_count)
+        .map(|index| render_completion_row(popup, index, language, on_accept));
     html! {
         <div class="completions" ref={node} onmousedown={keep_focus}>
             <div role="listbox" id="completions" aria-label={strings.completions}>
@@ -54,6 +64,7 @@ pub(super) fn render_completion_list(
 fn render_completion_row(
     popup: &CompletionPopup,
     index: usize,
+    language: Language,
     on_accept: &Callback<usize>,
 ) -> Html {
     let pick = &popup.items[index];
@@ -67,7 +78,7 @@ fn render_completion_row(
             aria-selected={(index == popup.selected).to_string()}
             aria-setsize={popup.items.len().to_string()} aria-posinset={(index + 1).to_string()}>
             <span class="pick-text" lang="en"><b>{ typed }</b>{ rest }</span>
-            <span class="pick-note">{ &pick.note }</span>
+            <span class="pick-note">{ localize_note(&pick.note, language) }</span>
         </div>
     }
 }
@@ -85,15 +96,10 @@ pub(super) fn position_completion_list(list: &NodeRef, field: &NodeRef, column: 
         to_whole_pixels(rect.left()),
     );
     let height = browser::window().and_then(|window| window.inner_height().ok()?.as_f64());
-    let side = if top < LIST_HEIGHT_PX {
-        "below"
-    } else {
-        "above"
-    };
-    let offset = if top < LIST_HEIGHT_PX {
-        bottom
-    } else {
-        to_whole_pixels(height.unwrap_or_default()) - top
+    let height = to_whole_pixels(height.unwrap_or_default());
+    let (side, offset) = match top < LIST_HEIGHT_PX.min(height - bottom) {
+        true => ("below", bottom),
+        false => ("above", height - top),
     };
     drop(list.set_attribute("data-side", side));
     let style = list.style();

@@ -7,6 +7,7 @@
 mod assist;
 mod body;
 mod completion;
+mod completion_notes;
 mod editor;
 mod endpoint;
 mod enlarge;
@@ -46,6 +47,7 @@ use std::{cell::RefCell, rc::Rc};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
+use crate::keyboard;
 use body::ShellBody;
 use endpoint::{render_endpoint_picker, use_endpoint_picker};
 use enlarge::use_terminal_enlarged_state;
@@ -88,7 +90,7 @@ pub fn Terminal(pane: &PanelProps) -> Html {
     let status = use_state_eq(|| "");
     let (is_enlarged, toggle_enlarged) = use_terminal_enlarged_state();
     let shells = pane.host.read(Session::shells);
-    use_focus_and_tab_scroll(pane.host.session_id(), &visible.0, shells.len());
+    keyboard::use_keyboard_tracking();
     let find_shell = |name: &String| shells.iter().find(|shell| shell.name == *name);
     let picker = use_endpoint_picker(find_shell(&visible.0).or_else(|| shells.first()));
     let visible_names = [Some(&visible.0), visible.1.as_ref()];
@@ -98,6 +100,9 @@ pub fn Terminal(pane: &PanelProps) -> Html {
         .map(String::as_str)
         .collect();
     let unread = use_unread_watch_events(&pane.host, &shells, &visible_names);
+    let title_lengths = shells.iter().map(|shell| shell.title.len());
+    let tab_contents = title_lengths.chain(unread.values().map(|unread| unread.events));
+    use_focus_and_tab_scroll(pane.host.session_id(), &visible.0, tab_contents.sum());
     let Some(active) = find_shell(&visible.0).or_else(|| shells.first()) else {
         return Html::default();
     };
@@ -148,6 +153,7 @@ pub fn Terminal(pane: &PanelProps) -> Html {
                 { toolbar(&tool) }
                 { enlarge::render_enlarge_button(is_enlarged, toggle_enlarged, pane.words) }
                 { render_endpoint_picker(&pane.host, active, &picker, pane.words) }
+                { keyboard::render_done_button(pane.words) }
                 { unread::announce_unread_events(&shells, &unread, pane.words) }
             </div>
             <div class="halves">{ for shells.iter().filter(is_visible).map(half) }</div>
@@ -156,12 +162,13 @@ pub fn Terminal(pane: &PanelProps) -> Html {
 }
 
 /// Focuses the prompt on startup, moves the focus from the second prompt to the active one when the
-/// active shell changes, and scrolls the active tab into view.
+/// active shell changes, and scrolls the active tab into view. `tab_contents` changes when the
+/// tabs may have changed their widths.
 #[hook]
-fn use_focus_and_tab_scroll(session_id: u32, active: &str, count: usize) {
+fn use_focus_and_tab_scroll(session_id: u32, active: &str, tab_contents: usize) {
     use_effect_with(session_id, focus_prompt_on_startup);
     use_effect_with(active.to_owned(), |_| focus::refocus_active_prompt());
-    use_effect_with((active.to_owned(), count), |pair| {
+    use_effect_with((active.to_owned(), tab_contents), |pair| {
         browser::scroll_tab_into_view(&tab_id(&pair.0));
     });
 }

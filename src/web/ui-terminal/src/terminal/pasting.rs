@@ -12,7 +12,7 @@ use super::{
 };
 use crate::program;
 use session::view::{LineKind, ShellKind, ShellState};
-use ui_base::platform::browser;
+use ui_base::{command::UiCommand, platform::browser};
 use ui_host::{
     host::{OpenStatus, PlaybackClock, Session, initial_session},
     visible_shells,
@@ -47,7 +47,7 @@ impl PromptEvents {
             .clipboard_data()
             .and_then(|transfer| transfer.get_data("text/plain").ok());
         let Some(pasted) = pasted else { return };
-        if is_multiline_or_long(&pasted) {
+        if is_multiline_or_long(&pasted) || self.go_source(&pasted).is_some() {
             event.prevent_default();
             self.insert_pasted_text(&pasted);
         } else if let Some(line) = self.parse_pasted_line_if_it_needs_changes(&pasted) {
@@ -90,9 +90,7 @@ impl PromptEvents {
     fn insert_pasted_text(&self, text: &str) {
         let text = normalize_text(text);
         let (before, after) = self.field.text_around_selection();
-        if self.props.state != ShellState::Reading
-            && let Some(program) = paste::extract_go_program(&text)
-        {
+        if let Some(program) = self.go_source(&text) {
             return self.open_pasted_go_program(&program);
         }
         if self.props.state == ShellState::Reading {
@@ -118,8 +116,20 @@ impl PromptEvents {
         });
     }
 
+    /// Returns pasted Go that belongs in the editor. A Go shell runs statements itself.
+    fn go_source(&self, text: &str) -> Option<String> {
+        match (self.props.state, self.props.kind) {
+            (ShellState::Reading, _) => None,
+            (_, ShellKind::Go) => paste::extract_go_program(text),
+            (_, ShellKind::Etcdctl) => paste::extract_go_source(text),
+        }
+    }
+
     /// Opens a pasted Go program in the editor, because programs run from files.
     fn open_pasted_go_program(&self, text: &str) {
+        if UiCommand::OpenGoProgram(text.to_owned()).send() {
+            return;
+        }
         let Props {
             host,
             words: strings,
@@ -201,7 +211,7 @@ impl PromptEvents {
         let Some(pasted) = self.take_paste() else {
             return;
         };
-        let (host, shell) = (&self.props.host, &self.props.shell);
+        let (host, shell) = (&self.props.host, &self.choose_shell(pasted.text()));
         self.props
             .memory
             .borrow_mut()

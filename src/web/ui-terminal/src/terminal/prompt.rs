@@ -11,6 +11,7 @@ use yew::prelude::*;
 
 use super::{
     assist::PromptAssist,
+    completion_notes::use_chinese_notes,
     events::PromptEvents,
     field::PromptField,
     listbox::{self, render_completion_list},
@@ -25,7 +26,7 @@ use session::{
 };
 use ui_base::{
     drawing::icon::{Glyph, icon},
-    i18n::Strings,
+    i18n::{Language, Strings},
     platform::{announce::Announcement, browser},
 };
 use ui_host::host::Host;
@@ -114,12 +115,22 @@ pub(super) fn Prompt(props: &Props) -> Html {
             events.restore_rejected_input();
         });
     }
+    let needs_notes = props.words.language == Language::Zh && events.aid.borrow().popup.is_some();
+    use_chinese_notes(needs_notes, &events.redraw);
     use_native_listeners(&events);
     use_popup_position(&events, &list);
     let prompt_symbol = match props.state {
         ShellState::Idle if props.kind == ShellKind::Go => "go>",
         ShellState::Idle => "$",
         ShellState::Running | ShellState::Holding | ShellState::Reading => ">",
+    };
+    let placeholder = match (props.kind, props.state) {
+        (ShellKind::Go, ShellState::Idle) => Some(r#"cli.Get(ctx, "hello")"#),
+        (ShellKind::Etcdctl, ShellState::Idle) => placeholder,
+        (ShellKind::Etcdctl, ShellState::Holding) => {
+            placeholder.and(Some(props.words.terminal.second_shell))
+        }
+        _ => None,
     };
     html! {
         <>
@@ -129,7 +140,7 @@ pub(super) fn Prompt(props: &Props) -> Html {
                 <i class="prompt-sign" aria-hidden="true">{ prompt_symbol }</i>
                 <div class="prompt-field">
                     { render_inline_completion_hint(&events) }
-                    { render_prompt_textarea(&events, placeholder.filter(|_| prompt_symbol == "$")) }
+                    { render_prompt_textarea(&events, placeholder) }
                 </div>
                 { render_touch_screen_run_button(&events) }
                 { render_next_command_suggestion(&events) }

@@ -15,6 +15,9 @@ use units::{Micros, Release};
 /// long.
 const MAX_INITIAL_CHARS: usize = 1_000;
 
+/// The column at which descriptions start in `help` and `help sim`, and in `help goreman`.
+const HELP_DESCRIPTION_COLUMNS: [usize; 2] = [25, 30];
+
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct Props {
     pub line: Line,
@@ -155,6 +158,14 @@ fn render_line_text(props: &Props, text: &str, find: &str) -> Html {
         render_parts_keeping_words_whole(part, keep, &render)
     };
     if props.line.kind != LineKind::Command {
+        if let Some(start) = help_description_start(text) {
+            return html! {
+                <>
+                    <span class="help-term">{ part(0, &text[..start], Keep::Flags) }</span>
+                    <span class="help-text">{ part(start, &text[start..], Keep::Flags) }</span>
+                </>
+            };
+        }
         // A table scrolls instead of wrapping.
         return match is_table_line(&props.line) {
             true => highlight_matches(text, 0..text.len(), &matches),
@@ -174,6 +185,14 @@ fn render_line_text(props: &Props, text: &str, find: &str) -> Html {
             html! { <span {class}>{ part(start, words, Keep::Words) }</span> }
         });
     html! { <><i class="prompt-sign">{ "$ " }</i>{ for words }</> }
+}
+
+/// If the line is laid out like a row of `help`, returns the offset of its second column. A narrow
+/// terminal puts that column below the first.
+fn help_description_start(text: &str) -> Option<usize> {
+    let start = text.rfind("  ")? + 2;
+    let has_two_columns = !text[..start].trim().contains("  ") && !text.contains(['|', '│']);
+    (HELP_DESCRIPTION_COLUMNS.contains(&start) && has_two_columns).then_some(start)
 }
 
 /// Returns the byte ranges where a lowercase search term occurs in the text, ignoring ASCII case.

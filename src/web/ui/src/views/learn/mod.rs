@@ -2,7 +2,9 @@
 //! to them is either the tour's panel or the playground's buttons. The third tab, Lessons, is
 //! implemented in `ui_features::lesson`.
 
+mod go_editor;
 mod header;
+mod playground;
 mod preview;
 mod scrubber;
 mod suggestions;
@@ -102,6 +104,7 @@ pub(crate) fn Learn(props: &Props) -> Html {
     });
     let tab = Tab::current(host);
     use_learn_clock(host, tab, &lesson);
+    go_editor::use_pasted_go(host);
     let on_tab = {
         let host = host.clone();
         Callback::from(move |chosen: Tab| match (tab, chosen) {
@@ -142,10 +145,11 @@ pub(crate) fn Learn(props: &Props) -> Html {
                 <LessonPanel pane={pane.clone()} learn={(stable(), props.on_workbench_once.clone())} />
             } else {
                 <main>
-                    { tour.map_or_else(|| suggestions::render_playground_panel(pane), Tour::render_panel) }
+                    { tour.map_or_else(|| html! { <playground::PlaygroundPanel ..pane.clone() /> }, Tour::render_panel) }
                     <ClusterPicture pane={stable()} {staging} />
                     <Store pane={stable()} presentation={tour.map(Tour::store_presentation)} />
                     { tour.filter(|tour| tour.has_run_no_commands()).map(|_| preview::render_tour_preview(&pane.words.learn)).unwrap_or_default() }
+                    if tour.is_none() && go_editor::is_open(host) { { go_editor::render(stable()) } }
                     <ContextProvider<TerminalLabels> context={labels}>
                         <Terminal key={host.session_id()} ..stable() />
                     </ContextProvider<TerminalLabels>>

@@ -3,35 +3,16 @@
 
 use yew::prelude::*;
 
-use session::view::{Cluster, Power};
+use super::go_editor;
+use session::view::{Cluster, Power, ShellState};
 use sim::MembershipState;
-use ui_base::platform::route::Screen;
-use ui_host::{
-    PanelProps,
-    host::{RequestPhase, Session},
-};
+use ui_host::{PanelProps, host::Session};
 
 /// The values that the playground's write button stores. Each click puts the next one.
 const SAMPLE_VALUES: [&str; 4] = ["world", "etcd", "again", "there"];
 
-pub(super) fn render_playground_panel(pane: &PanelProps) -> Html {
-    let (strings, host) = (&pane.words.learn, pane.host.clone());
-    let draft_lesson = move |_| {
-        host.request_screen(Screen::Editor { from_session: true }, RequestPhase::Open);
-    };
-    html! {
-        <section class="learn-guide" aria-label={strings.playground}>
-            <h1>{ strings.playground }</h1>
-            <p>{ strings.introduction }</p>
-            { render_suggestions(pane) }
-            <button type="button" class="learn-to-lesson" disabled={pane.host.input_count() == 0} onclick={draft_lesson}>
-                { pane.words.editor.from_session }
-            </button>
-        </section>
-    }
-}
-
-fn render_suggestions(pane: &PanelProps) -> Html {
+/// Renders the buttons. One that has nothing to run passes the reason to `on_notice`.
+pub(super) fn render_suggestions(pane: &PanelProps, on_notice: &Callback<&'static str>) -> Html {
     let (strings, cluster) = (&pane.words.learn, pane.host.cluster());
     let leader = cluster.leader.map(|leader| cluster.member_name(leader));
     // The shell's default endpoint may be down or partitioned, so use a reachable one.
@@ -47,29 +28,54 @@ fn render_suggestions(pane: &PanelProps) -> Html {
         "etcdctl put web/state ready --lease=$LEASE",
     ];
     let repairs = commands_to_repair_cluster(&cluster);
-    let fault = |verb: &str| Vec::from_iter(leader.map(|name| format!("sim {verb} {name}")));
+    let fault = |verb: &str| {
+        leader
+            .map(|name| vec![format!("sim {verb} {name}")])
+            .ok_or(strings.needs_leader)
+    };
     let last = match repairs.is_empty() {
         true => (strings.cut, fault("isolate")),
-        false => (strings.repair, repairs),
+        false => (strings.repair, Ok(repairs)),
+    };
+    let mut shells = pane.host.read(Session::shells).into_iter();
+    let is_watching = shells
+        .any(|shell| shell.state == ShellState::Holding && shell.title.ends_with("watch hello"));
+    let watch = match is_watching {
+        true => Err(strings.already_watching),
+        false => Ok(vec![format!("etcdctl{endpoint} watch hello")]),
     };
     let buttons = [
         (
             strings.write,
-            vec![format!("etcdctl put hello {value}{endpoint}")],
+            Ok(vec![format!("etcdctl put hello {value}{endpoint}")]),
         ),
+        (strings.watch, watch),
         (
             strings.grant,
-            lease.map(|line| format!("{line}{endpoint}")).into(),
+            Ok(lease.map(|line| format!("{line}{endpoint}")).into()),
         ),
         (strings.kill, fault("kill")),
         last,
     ];
-    let button = |(label, commands): (&'static str, Vec<String>)| {
-        let (host, disabled) = (pane.host.clone(), commands.is_empty());
-        let onclick = move |_| host.run_lines(commands.clone());
+    let button = |(label, commands): (&'static str, Result<Vec<String>, &'static str>)| {
+        let (host, on_notice) = (pane.host.clone(), on_notice.clone());
+        let disabled = commands.is_err();
+        let onclick = move |_| match commands.clone() {
+            Ok(commands) => host.run_lines(commands),
+            Err(reason) => on_notice.emit(reason),
+        };
         html! { <li><button type="button" aria-disabled={disabled.to_string()} {onclick}>{ label }</button></li> }
     };
-    html! { <ul class="learn-suggestions" aria-label={strings.suggestions}>{ for buttons.map(button) }</ul> }
+    let (host, is_open) = (pane.host.clone(), go_editor::is_open(&pane.host));
+    html! {
+        <ul class="learn-suggestions" aria-label={strings.suggestions}>
+            { for buttons.map(button) }
+            <li>
+                <button type="button" class="learn-go" aria-expanded={is_open.to_string()}
+                    onclick={move |_| go_editor::set_open(&host, !is_open)}>{ strings.run_go }</button>
+            </li>
+        </ul>
+    }
 }
 
 /// Returns the commands that heal all cut links and restart or thaw every stopped member.

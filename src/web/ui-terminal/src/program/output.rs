@@ -1,0 +1,42 @@
+//! What a program has printed, shown below its code while the Workbench hides the terminal.
+
+use yew::prelude::*;
+
+use session::{PaneData, view::LineKind};
+use ui_base::command::{Layout, PanelId};
+use ui_host::use_panel_updates;
+
+/// The number of lines shown. The terminal has the earlier ones.
+const MAX_LINES: usize = 100;
+
+#[component]
+pub(super) fn Output(props: &super::calls::Props) -> Html {
+    let pane = use_panel_updates(&props.pane, PaneData::Shells);
+    let shows_terminal = |layout: Layout| {
+        layout
+            .panels
+            .visible_panels(layout.shape)
+            .contains(&PanelId::Terminal)
+    };
+    if use_context::<Layout>().is_none_or(shows_terminal) {
+        return Html::default();
+    }
+    let lines = pane
+        .host
+        .read(|session| session.shell_lines_from(&props.run.shell, 0));
+    let command = lines
+        .iter()
+        .rposition(|line| line.kind == LineKind::Command && line.text == props.run.line);
+    let printed: Vec<&str> = lines[command.map_or(0, |index| index + 1)..]
+        .iter()
+        .take_while(|line| line.kind != LineKind::Command)
+        .filter(|line| matches!(line.kind, LineKind::Out | LineKind::Err))
+        .map(|line| line.text.as_str())
+        .collect();
+    let text = printed[printed.len().saturating_sub(MAX_LINES)..].join("\n");
+    html! {
+        <section class="program-output" aria-label={pane.words.program.output} tabindex="0">
+            <pre>{ format!("$ {}\n{text}", props.run.line) }</pre>
+        </section>
+    }
+}

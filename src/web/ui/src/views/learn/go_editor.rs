@@ -1,0 +1,86 @@
+//! The playground's Go editor. Go that is pasted anywhere in the Learn view opens in it.
+
+use gloo::events::{EventListener, EventListenerOptions};
+use wasm_bindgen::JsCast;
+use yew::prelude::*;
+
+use ui_base::{
+    command::{UiCommand, use_command_handler},
+    drawing::icon::{Glyph, icon},
+    platform::browser,
+};
+use ui_features::tab::Tab;
+use ui_host::{
+    PanelProps,
+    host::{Host, PROGRAM_DRAFT_PREFIX},
+};
+use ui_terminal::program::{self, Program};
+
+/// The panel state that is not empty while the editor is open.
+const STATE_KEY: &str = "go-editor";
+
+pub(super) fn is_open(host: &Host) -> bool {
+    !host.panel_state(STATE_KEY).is_empty()
+}
+
+pub(super) fn set_open(host: &Host, open: bool) {
+    if open && host.drafts().borrow().get(PROGRAM_DRAFT_PREFIX).is_none() {
+        program::import_program(
+            host,
+            program::DEFAULT_FILE_NAME,
+            program::NEW_PROGRAM_TEMPLATE,
+        );
+    }
+    host.set_panel_state(STATE_KEY, if open { "open" } else { "" }.to_owned());
+    host.notify_changed();
+    let target = if open { ".learn-editor" } else { ".learn-go" };
+    browser::reveal_when_rendered(target.to_owned());
+}
+
+/// Opens pasted Go in the playground, where it cannot disturb a lesson.
+#[hook]
+pub(super) fn use_pasted_go(host: &Host) {
+    let host = host.clone();
+    use_command_handler(Callback::from(move |command| {
+        let UiCommand::OpenGoProgram(text) = command else {
+            return false;
+        };
+        host.finish_screen_request();
+        Tab::Playground.select(&host);
+        program::import_program(&host, program::DEFAULT_FILE_NAME, &text);
+        set_open(&host, true);
+        true
+    }));
+    use_effect_with((), |()| {
+        let options = EventListenerOptions::enable_prevent_default();
+        let listener = browser::window().map(|window| {
+            EventListener::new_with_options(&window, "paste", options, |event| _ = on_paste(event))
+        });
+        move || drop(listener)
+    });
+}
+
+fn on_paste(event: &Event) -> Option<()> {
+    // The prompt and the editors handle their own pastes.
+    if event.default_prevented() || browser::element_exists("textarea:focus") {
+        return None;
+    }
+    let clipboard = event
+        .unchecked_ref::<web_sys::ClipboardEvent>()
+        .clipboard_data()?;
+    let text = units::normalize_text(&clipboard.get_data("text/plain").ok()?).to_string();
+    UiCommand::OpenGoProgram(paste::extract_go_source(&text)?).send();
+    event.prevent_default();
+    Some(())
+}
+
+pub(super) fn render(pane: PanelProps) -> Html {
+    let (strings, host) = (&pane.words.learn, pane.host.clone());
+    html! {
+        <section class="learn-editor" aria-label={strings.go_editor} tabindex="-1">
+            <Program ..pane />
+            <button type="button" class="button" data-kind="quiet" data-shape="square" aria-label={strings.close_editor}
+                onclick={move |_| set_open(&host, false)}>{ icon(Glyph::Cross) }</button>
+        </section>
+    }
+}

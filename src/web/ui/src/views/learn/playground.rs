@@ -1,0 +1,116 @@
+//! The playground's panel: the choice of cluster, a line of guidance, and the buttons.
+
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+use super::suggestions::render_suggestions;
+use ui_base::platform::{announce::Announcement, route::Screen};
+use ui_features::tab::Tab;
+use ui_host::{
+    PanelProps,
+    host::{Host, RequestPhase, Session, initial_session},
+};
+
+const CLUSTER_SIZES: [usize; 2] = [3, 5];
+
+#[component]
+pub(super) fn PlaygroundPanel(pane: &PanelProps) -> Html {
+    let (strings, host) = (&pane.words.learn, pane.host.clone());
+    // A button's response. It is shown until the next input or change of leader.
+    let notice = use_state(|| None);
+    let moment = |host: &Host| (host.session_id(), host.input_count(), host.cluster().leader);
+    let on_notice = {
+        let (notice, host) = (notice.setter(), host.clone());
+        Callback::from(move |text: &'static str| notice.set(Some((moment(&host), text))))
+    };
+    let health = host.read(Session::health);
+    let (kind, text) = match *notice {
+        Some((at, text)) if at == moment(&host) => (Some("notice"), text.to_owned()),
+        _ if !health.quorum => (
+            Some("alarm"),
+            (strings.no_quorum)(health.reachable_voter_count(), health.voters.len()),
+        ),
+        _ => (None, strings.introduction.to_owned()),
+    };
+    let draft_lesson = move |_| {
+        host.request_screen(Screen::Editor { from_session: true }, RequestPhase::Open);
+    };
+    html! {
+        <section class="learn-guide" aria-label={strings.playground}>
+            <h1>{ strings.playground }</h1>
+            { render_reset_buttons(pane, health.voters.len(), &on_notice) }
+            <p data-testid="playground-note" data-kind={kind}>{ &text }</p>
+            <Announcement text={kind.map(|_| text).unwrap_or_default()} />
+            { render_suggestions(pane, &on_notice) }
+            <button type="button" class="learn-to-lesson" disabled={pane.host.input_count() == 0} onclick={draft_lesson}>
+                { pane.words.editor.from_session }
+            </button>
+            { render_earlier_clusters(pane) }
+        </section>
+    }
+}
+
+fn render_reset_buttons(
+    pane: &PanelProps,
+    size: usize,
+    on_notice: &Callback<&'static str>,
+) -> Html {
+    let strings = &pane.words.learn;
+    let reset = |members: Option<usize>| {
+        let host = pane.host.clone();
+        on_notice.reform(move |_: MouseEvent| {
+            if members == Some(size) {
+                return strings.same_size;
+            }
+            let current = host.read(|session| session.world().config().clone());
+            let settings = format!(
+                "release={} members={}",
+                current.flags.release.name(),
+                members.unwrap_or(size)
+            );
+            let earlier_count = host.earlier_clusters().len();
+            host.reset_cluster(initial_session::parse_new_config(&settings).unwrap_or(current));
+            Tab::Playground.select(&host);
+            match host.earlier_clusters().len() > earlier_count {
+                true => strings.reset_and_kept,
+                false => strings.new_cluster,
+            }
+        })
+    };
+    let choice = |members: usize| {
+        html! {
+            <button type="button" aria-pressed={(members == size).to_string()} onclick={reset(Some(members))}>
+                { (strings.servers)(members) }
+            </button>
+        }
+    };
+    html! {
+        <div class="learn-reset">
+            <div class="segmented">{ for CLUSTER_SIZES.map(choice) }</div>
+            <button type="button" onclick={reset(None)}>{ strings.reset }</button>
+        </div>
+    }
+}
+
+fn render_earlier_clusters(pane: &PanelProps) -> Option<Html> {
+    let (strings, host) = (&pane.words.learn, pane.host.clone());
+    let clusters = Some(host.earlier_clusters()).filter(|clusters| !clusters.is_empty())?;
+    let onchange = move |event: Event| {
+        let select: HtmlSelectElement = event.target_unchecked_into();
+        let key = select.value();
+        select.set_value("");
+        host.return_to_cluster(&key);
+        Tab::Playground.select(&host);
+    };
+    let option = |(key, members, revision): (String, usize, u64)| {
+        html! {
+            <option value={key}>{ format!("{} · revision {revision}", (strings.servers)(members)) }</option>
+        }
+    };
+    Some(html! {
+        <select aria-label={strings.earlier_clusters} {onchange}>
+            <option value="" selected=true hidden=true>{ strings.earlier_clusters }</option>
+            { for clusters.into_iter().map(option) }
+        </select>
+    })
+}
