@@ -64,7 +64,17 @@ export class Learner extends Visitor {
   async enter(line, output) {
     await this.page.locator("#command").fill(line);
     await this.page.keyboard.press("Enter");
-    await this.page.getByRole("log").getByText(output).last().waitFor();
+    await this.printed(output);
+  }
+
+  /** The prompt of the active shell. A second shell may be beside it. */
+  prompt() {
+    return this.page.locator("#command");
+  }
+
+  /** Waits until a visible shell has printed the text. */
+  printed(text) {
+    return this.page.getByRole("log").getByText(text).last().waitFor();
   }
 
   sentence() {

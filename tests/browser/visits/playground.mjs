@@ -129,7 +129,68 @@ async function ownStagedLesson(browser, base) {
   await learner.leave();
 }
 
+async function openPlayground(browser, base) {
+  const learner = await Learner.open(browser, base, { reducedMotion: "reduce" });
+  await learner.tab("Playground").click();
+  await learner.byTestId("scrubber").waitFor();
+  return learner;
+}
+
+async function secondShell(browser, base) {
+  const learner = await openPlayground(browser, base);
+  const [watcher, second] = [0, 1].map((index) => learner.page.locator(".half").nth(index));
+  await learner.enter("lease grant 600", "granted");
+  await learner.enter("watch hello", "watch");
+  await learner.enter("put hello typed --lease=$LEASE", "OK");
+  await watcher.getByText("typed", { exact: true }).waitFor();
+  await second.locator("textarea:focus").waitFor();
+  await learner.button("Close shell 2").click();
+  await learner.button("Write a key").click();
+  await second.getByText("OK").waitFor();
+  await watcher.getByText("etcd", { exact: true }).waitFor();
+  await learner.button("Watch a key").dispatchEvent("click");
+  await learner.byTestId("playground-note").getByText("already watching").waitFor();
+  await learner.enter("read name; echo got $name", "read");
+  await learner.enter("input", "got input");
+  assert.equal(await learner.shellTabs().count(), 2);
+  await learner.leave();
+}
+
+async function leaseLabel(browser, base) {
+  const learner = await openPlayground(browser, base);
+  await learner.enter("lease grant 600", "granted");
+  await learner.enter("put x y --lease=B", "never existed");
+  await learner.enter("lease revoke a", "only this lease's label");
+  await learner.page.getByRole("button", { name: /Insert command: lease revoke \w{16}$/ }).click();
+  await learner.page.keyboard.press("Enter");
+  await learner.printed(/^lease \w+ revoked/);
+  await learner.enter("put x y --lease=A", "which has expired or was revoked");
+  await learner.leave();
+}
+
+async function resetAndQuorum(browser, base) {
+  const learner = await openPlayground(browser, base);
+  const earlier = learner.page.getByRole("combobox", { name: "Earlier clusters" });
+  await learner.enter("put mine kept", "OK");
+  await learner.button("5 servers").click();
+  await learner.button("Watch a key").click();
+  await learner.enter("sim kill 1; sim kill 2; sim kill 3", "infra3");
+  await learner.byTestId("playground-note").getByText("3 of 5 servers, but can reach 2").waitFor();
+  await learner.button("Reset").click();
+  await learner.health("quorum", /5\/5/);
+  await learner.page.reload();
+  await earlier.selectOption({ label: "3 servers · revision 2" });
+  await learner.health("quorum", /3\/3/);
+  await learner.enter("get mine", /^kept$/);
+  await earlier.selectOption({ label: "5 servers · revision 1" });
+  await learner.health("quorum", /2\/5/);
+  await learner.leave();
+}
+
 export const visits = [
+  ["playground: commands and buttons use a second shell during a watch", secondShell],
+  ["playground: a lease's label leads to its ID", leaseLabel, { full: true }],
+  ["playground: Reset keeps every cluster, and a lost quorum is explained", resetAndQuorum, { full: true }],
   ["playground: a command through the API opens it, with the documented test IDs", throughTheApi],
   ["playground: members and links offer faults, and the scrubber rewinds", faultsAndRewind],
   ["playground: one to seven members", everySize, { full: true }],
