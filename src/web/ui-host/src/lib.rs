@@ -33,7 +33,8 @@ pub mod follow;
 pub mod host;
 pub mod snapshot_viewer;
 pub mod trace_bar;
-pub mod visible_shells;
+
+pub use host::visible_shells;
 
 use follow::SharedSelection;
 use host::Host;

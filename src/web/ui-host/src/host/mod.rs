@@ -27,6 +27,7 @@ mod session_origin;
 mod session_switch;
 mod sessions;
 mod time_travel;
+pub mod visible_shells;
 
 use std::{
     cell::{Cell, RefCell},

@@ -1,7 +1,9 @@
 //! Moves input to a second shell when it would otherwise wait behind a command that never ends.
 
-use super::{Action, Host, Session};
-use crate::visible_shells::{activate_shell, open_shell};
+use super::{
+    Action, Host, Session,
+    visible_shells::{activate_shell, open_shell},
+};
 use session::view::{Shell, ShellKind, ShellState};
 
 fn is_occupied(shell: &Shell) -> bool {

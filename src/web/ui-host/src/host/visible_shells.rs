@@ -2,7 +2,7 @@
 
 use wasm_bindgen_futures::spawn_local;
 
-use crate::host::{Action, Host, Session};
+use super::{Action, Host, Session};
 use session::{
     FIRST_SHELL,
     view::{Shell, ShellKind, ShellState},
