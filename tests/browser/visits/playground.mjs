@@ -156,6 +156,14 @@ async function secondShell(browser, base) {
   await learner.leave();
 }
 
+async function startingLock(browser, base) {
+  const learner = await openPlayground(browser, base);
+  await learner.button("Pause time").click();
+  await learner.enter("lock job", "lock");
+  await learner.enter("echo not queued", /^not queued$/);
+  await learner.leave();
+}
+
 async function leaseLabel(browser, base) {
   const learner = await openPlayground(browser, base);
   await learner.enter("lease grant 600", "granted");
@@ -189,6 +197,7 @@ async function resetAndQuorum(browser, base) {
 
 export const visits = [
   ["playground: commands and buttons use a second shell during a watch", secondShell],
+  ["playground: a command does not queue behind a lock that is starting", startingLock, { full: true }],
   ["playground: a lease's label leads to its ID", leaseLabel, { full: true }],
   ["playground: Reset keeps every cluster, and a lost quorum is explained", resetAndQuorum, { full: true }],
   ["playground: a command through the API opens it, with the documented test IDs", throughTheApi],

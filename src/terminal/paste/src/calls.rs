@@ -115,7 +115,7 @@ impl Invocation<'_> {
 
 /// Returns whether a script runs until it is interrupted, because of an endless loop or a command
 /// such as `watch`.
-pub(super) fn runs_until_interrupted(text: &str) -> bool {
+pub fn runs_until_interrupted(text: &str) -> bool {
     let keywords = [
         "watch",
         "lock",

@@ -28,6 +28,7 @@ mod words;
 use std::collections::BTreeSet;
 
 pub use addresses::find_addresses;
+pub use calls::runs_until_interrupted;
 pub use change::Change;
 pub use classify::referenced_variables;
 pub use cluster_values::{ClusterValue, ClusterValueKind, find_cluster_values, replace_ranges};

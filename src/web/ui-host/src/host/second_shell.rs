@@ -6,20 +6,37 @@ use super::{
 };
 use session::view::{Shell, ShellKind, ShellState};
 
-fn is_occupied(shell: &Shell) -> bool {
-    shell.state == ShellState::Holding || shell.serves
-}
-
 impl Host {
+    /// Whether a command that may never end runs in the shell, is starting, or is queued there.
+    fn is_occupied(&self, shell: &Shell) -> bool {
+        let was_given_endless_command = |session: &Session| {
+            let journal = session.journal();
+            let last = journal
+                .entries
+                .iter()
+                .rev()
+                .find_map(|entry| match &entry.action {
+                    Action::Submit { shell: name, line } if *name == shell.name => Some(line),
+                    _ => None,
+                });
+            last.is_some_and(|line| {
+                line.starts_with("go run")
+                    || paste::runs_until_interrupted(line.trim_start_matches("./"))
+            })
+        };
+        match shell.state {
+            ShellState::Holding => true,
+            ShellState::Running => shell.serves || self.read(was_given_endless_command),
+            ShellState::Idle | ShellState::Reading => false,
+        }
+    }
+
     /// Returns the shell for commands that the user entered in the shell `name`. In the Learn view,
     /// this is another shell if a watch, lock or long-running program occupies that one.
     pub fn shell_for_typed_input(&self, name: &str, text: &str) -> String {
         let mut shells = self.read(Session::shells).into_iter();
         let occupied = shells.find(|shell| {
-            shell.name == name
-                && shell.kind == ShellKind::Etcdctl
-                && shell.state != ShellState::Reading
-                && is_occupied(shell)
+            shell.name == name && shell.kind == ShellKind::Etcdctl && self.is_occupied(shell)
         });
         let Some(occupied) = occupied.filter(|_| self.clock().is_learn_view) else {
             return name.to_owned();
@@ -44,7 +61,7 @@ impl Host {
         let shells = self.read(Session::shells);
         let in_state = |state| {
             shells.iter().find(|shell| {
-                shell.state == state && shell.name.starts_with("shell ") && !is_occupied(shell)
+                shell.state == state && shell.name.starts_with("shell ") && !self.is_occupied(shell)
             })
         };
         let found = in_state(ShellState::Idle).or_else(|| in_state(ShellState::Running));
