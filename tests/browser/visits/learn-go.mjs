@@ -50,6 +50,11 @@ async function editedLesson(browser, base) {
   await student.page.getByText("Edit", { exact: true }).click();
   const source = student.page.getByRole("textbox", { name: "Source code" });
   const edit = async (from, to) => source.fill((await source.inputValue()).replace(from, to));
+  await edit("cli.Get", "cli.Gte");
+  await student.mainButton().click();
+  await student.page.locator(".program-note").getByText(/^line 13: /).waitFor();
+  await student.button("Reset example").click();
+  await student.button("Reset example").waitFor({ state: "hidden" });
   await edit("%s = %s", "%s is at %s");
   await student.finishStep();
   await student.printed("/services/web/1 is at 10.0.0.11:8080");

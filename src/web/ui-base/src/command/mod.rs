@@ -29,6 +29,8 @@ pub enum UiCommand {
     FocusPrompt,
     /// Opens this source code in the Learn view's Go editor.
     OpenGoProgram(String),
+    /// Marks the compile errors in the Go editor. It counts as handled only if there are any.
+    ShowCompileErrors,
     ShowShortcuts,
     TogglePlayback,
     StepForward,

@@ -64,7 +64,7 @@ pub(super) fn render_command_card(props: &Props, lesson: &Lesson, step: &Step) -
     let proceed = if needs_answer {
         Callback::noop()
     } else {
-        props.callback(action)
+        checked_callback(props, action)
     };
     let shows_go = props.shows_go && !step.go.is_empty();
     let status = match progress.awaited.filter(|_| is_waiting) {
@@ -96,17 +96,17 @@ pub(super) fn render_command_card(props: &Props, lesson: &Lesson, step: &Step) -
                     <p role="status" aria-live="off">{ announce::render_text_and_read_aloud(status) }</p>
                     if is_finished {
                         { render_up_next(props, lesson) }
-                        { render_run_again_button(props, step) }
                     } else if !is_waiting && !needs_answer {
                         if !step.go.is_empty() && !is_hidden { { render_comparison_toggle(props) } }
                         if remaining > 1 && !is_hidden && !props.shows {
-                            <button type="button" class="player-link" onclick={props.on_click(LessonAction::RunAllCommands)}>{ (strings.run_all)(remaining) }</button>
+                            <button type="button" class="player-link" onclick={checked_callback(props, LessonAction::RunAllCommands).reform(drop)}>{ (strings.run_all)(remaining) }</button>
                         } else if remaining == 0 && !step.lines.is_empty() {
                             <button type="button" class="player-link" onclick={props.on_click(LessonAction::RestartStep)}>
                                 { props.words.lesson.repeat_step }
                             </button>
                         }
                     }
+                    if is_finished || (remaining == 0 && !progress.is_busy) { { render_run_again_button(props, step) } }
                 </div>
                 <button type="button" id={MAIN_BUTTON_ID} data-testid="player-button" data-playing={is_waiting.to_string()}
                     // A press too many on the clicker must not leave the lesson.
@@ -119,6 +119,21 @@ pub(super) fn render_command_card(props: &Props, lesson: &Lesson, step: &Step) -
             </div>
         </>
     }
+}
+
+/// Returns a callback for `action`. It runs no command while the user's edits do not compile, so
+/// that a typo does not use up the step.
+fn checked_callback(props: &Props, action: LessonAction) -> Callback<()> {
+    let runs = matches!(
+        action,
+        LessonAction::RunCommand(_) | LessonAction::RunAllCommands
+    );
+    let proceed = props.callback(action);
+    Callback::from(move |()| {
+        if !(runs && UiCommand::ShowCompileErrors.send()) {
+            proceed.emit(());
+        }
+    })
 }
 
 /// Returns the label, icon and action of the main button for a finished step. The button leads to
@@ -207,7 +222,7 @@ fn render_comparison_toggle(props: &Props) -> Html {
     }
 }
 
-/// Renders the button that runs a finished step's Go program again, with the user's edits.
+/// Renders the button that runs the step's Go program again, with the user's edits.
 fn render_run_again_button(props: &Props, step: &Step) -> Option<Html> {
     let name = step.program.as_ref()?;
     let index = step
@@ -215,7 +230,7 @@ fn render_run_again_button(props: &Props, step: &Step) -> Option<Html> {
         .iter()
         .rposition(|line| line.runs_program(name))?;
     Some(html! {
-        <button type="button" class="player-link" onclick={props.on_click(LessonAction::RunCommand(index))}>
+        <button type="button" class="player-link" onclick={checked_callback(props, LessonAction::RunCommand(index)).reform(drop)}>
             { props.words.program.run_again }
         </button>
     })

@@ -145,7 +145,8 @@ pub(super) fn Code(props: &Props) -> Html {
 /// Moves the caret to the end of a line, unless the user has already put it inside the text.
 fn place_unused_caret(field: &HtmlTextAreaElement, line: u32) {
     let (text, before) = (field.value(), text_before_caret(field));
-    if before.is_empty() || before == text {
+    let has_selection = field.selection_start() != field.selection_end();
+    if !has_selection && (before.is_empty() || before == text) {
         let lines = text.split_inclusive('\n').take(line as usize);
         let caret = lines.flat_map(str::encode_utf16).count().saturating_sub(1) as u32;
         drop(field.set_selection_range(caret, caret));

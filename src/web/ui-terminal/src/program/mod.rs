@@ -30,7 +30,7 @@ use session::{
 };
 use steps::StepSize;
 use ui_base::{
-    command::{InspectorTab, LayoutCommand, PanelId, UiCommand},
+    command::{InspectorTab, LayoutCommand, PanelId, UiCommand, use_command_handler},
     drawing::icon::{Glyph, icon},
     go,
     i18n::Strings,
@@ -98,6 +98,7 @@ fn selection_for_shell(
 fn Editor(pane: &PanelProps) -> Html {
     let (host, strings) = (&pane.host, pane.words);
     let (draft, on_change) = use_draft(host, strings.language);
+    use_compile_check(host, &draft, &on_change);
     let chosen = use_state_eq(RunSelection::default);
     let runs = host.read(Session::go_runs).into_iter();
     let runs: Vec<Rc<GoRun>> = runs.map(Rc::new).collect();
@@ -177,6 +178,18 @@ fn Editor(pane: &PanelProps) -> Html {
             </div>
         </div>
     }
+}
+
+/// Handles [`UiCommand::ShowCompileErrors`].
+#[hook]
+fn use_compile_check(host: &Host, draft: &Draft, on_change: &Callback<Draft>) {
+    let (host, draft, on_change) = (host.clone(), draft.clone(), on_change.clone());
+    use_command_handler(Callback::from(move |command| {
+        let checked =
+            (command == UiCommand::ShowCompileErrors).then(|| draft.prepare_to_run(&host));
+        let broken = checked.filter(|checked| !checked.compile_errors.is_empty());
+        broken.map(|broken| on_change.emit(broken)).is_some()
+    }));
 }
 
 /// Renders a compiler error with its line number.
