@@ -47,6 +47,7 @@ async function waysIn(browser, base) {
 
 async function editedLesson(browser, base) {
   const student = await Student.open(browser, base, { query: "&lesson=article" });
+  await student.page.locator(".code-line", { hasText: "/services/" }).waitFor();
   await student.page.getByText("Edit", { exact: true }).click();
   const source = student.page.getByRole("textbox", { name: "Source code" });
   const edit = async (from, to) => source.fill((await source.inputValue()).replace(from, to));

@@ -127,7 +127,7 @@ pub(super) fn Code(props: &Props) -> Html {
             <div class="code" key={props.draft.name.to_string()} data-testid="program-code" data-wrap={wraps.then_some("true")} ref={container}>
                 <div class="code-sheet" lang={if text.chars().any(is_chinese) { "zh" } else { "en" }}>
                     <pre aria-hidden="true">
-                        { for lines.iter().zip(1..).map(|(pieces, line_number)| render_line(props, pieces, line_number, current_line, &marked, &inline_effects)) }
+                        { for lines.iter().zip(1..).map(|(pieces, line_number)| render_line(props, pieces, line_number, current_line, &marked, &inline_effects, wraps)) }
                     </pre>
                     <div class="code-numbers" aria-hidden="true">{ numbers }</div>
                     <textarea id={EDITOR_ID} aria-label={props.words.program.text}
@@ -271,6 +271,7 @@ fn render_line(
     current_line: u32,
     marked: &[u32],
     inline_effects: &[&LineAnnotation],
+    wraps: bool,
 ) -> Html {
     let is_on_line = |goroutine: &&GoroutineSnapshot| {
         goroutine
@@ -328,6 +329,7 @@ fn render_line(
             data-called={props.effects.iter().any(|effect| effect.line == line_number).then_some("true")}
             data-who={Some(labels.join(" ")).filter(|who| at.is_some() && !who.trim().is_empty())}>
             if marked.last() == Some(&line_number) { <i id="program-spot" /> }
+            if wraps { <span class="code-number">{ line_number }</span> }
             { for pieces.iter().map(piece) }
             if let Some(effect) = inline_effects.iter().find(|effect| effect.line == line_number) {
                 { render_effect(effect, &effect.text) }
