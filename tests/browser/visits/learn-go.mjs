@@ -75,7 +75,7 @@ async function badgeOnPhone(browser, base) {
 
 export const visits = [
   ["Go in Learn: a lesson's program can be edited and run", editedLesson],
-  ["Go in Learn: pasted snippets run", pastedSnippets],
+  ["Go in Learn: pasted snippets run", pastedSnippets, { full: true }],
   ["Go in Learn: a paste outside the prompt and a button open the editor", waysIn, { full: true }],
   ["Go in Learn: a phone wraps the code and lists outcomes below it", badgeOnPhone, { full: true }],
 ];
