@@ -39,7 +39,7 @@ async function detours(browser, base, count) {
   }
   await student.page.reload();
   await student.finishStep();
-  assert.equal((await student.page.evaluate(() => etcdscope.branches())).match(/forked from/g).length, count);
+  assert.equal((await student.page.evaluate(() => window.etcdscope.branches())).match(/forked from/g).length, count);
   await student.leave();
 }
 

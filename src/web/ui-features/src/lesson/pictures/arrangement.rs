@@ -66,6 +66,8 @@ pub(super) fn arrange_pictures(lesson: &Lesson, step: &Step) -> Vec<Picture> {
 pub(super) fn terminal_size(lesson: &Lesson) -> &'static str {
     match steps_showing(lesson, Picture::Terminal) {
         0 => "false",
+        // Code needs the height more than its output does.
+        steps if steps < steps_showing(lesson, Picture::Program) => "false",
         steps if 4 * steps < 3 * lesson.steps.len() => "medium",
         _ => "true",
     }
