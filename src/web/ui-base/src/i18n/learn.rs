@@ -44,10 +44,6 @@ texts! {
     kept_in_playground: &'static str =
         "Your commands stay in the Playground. The tour will start on a new cluster.",
         "你的命令会保留在“自由练习”中，导览将使用新的集群。";
-    set_aside: &'static str =
-        "The tour undid your changes so that it could continue. You can find your changes on a \
-         timeline branch in the Workbench.",
-        "为了继续导览，已撤销你的改动。这些改动保留在工作台时间线的一个分支里。";
 
     /// The accessible name of the list of suggested actions.
     suggestions: &'static str = "Things to try", "可以试试";
