@@ -13,7 +13,9 @@ use crate::{
     kubelet::Kubelet,
     requests::{
         exchange::{Exchanges, StartedProgram},
+        outcomes::Outcomes,
         renewal::Renewal,
+        watch_log::WatchRecord,
     },
     terminal::{
         shell::{self, FIRST_SHELL, RunningCommand, Shell},
@@ -81,6 +83,10 @@ pub(super) struct Scene {
     pub(super) external_responses: Vec<(u64, ResponsePart)>,
     /// The latest keep-alive request for each lease.
     pub(super) renewals: Map<LeaseId, Renewal>,
+    /// How recent requests ended.
+    pub(super) outcomes: Arc<Outcomes>,
+    /// The open watches, and the ones that ended most recently.
+    pub(super) watch_log: Vec<WatchRecord>,
 }
 
 /// An event that is shown on the timeline but cannot be read from the simulation's state.
@@ -142,6 +148,8 @@ impl Scene {
             external_calls: Map::new(),
             external_call_times: Map::new(),
             renewals: Map::new(),
+            outcomes: Arc::default(),
+            watch_log: Vec::new(),
             external_responses: Vec::new(),
         };
         let first = scene.new_shell(FIRST_SHELL);
@@ -257,6 +265,8 @@ impl Scene {
     pub(super) fn step(&mut self) -> Happened {
         let waits = self.wait_reasons_if_timeout_is_next();
         let happened = self.world.step();
+        let watch_log = std::mem::take(&mut self.watch_log);
+        self.watch_log = self.updated_watch_log(watch_log);
         for notice in self.world.take_notices() {
             if self.handle_kubelet_timer(&notice) || self.buffer_notice_if_frozen(&notice) {
                 continue;

@@ -72,7 +72,7 @@ impl Session {
     }
 
     /// Returns the most recent applied entry that changed a key or a lease, or compacted the store.
-    pub(super) fn latest_store_event(&self, node: &Node) -> Option<StoreEvent> {
+    pub(super) fn latest_store_event(&self, node: &Node) -> Option<(Index, StoreEvent)> {
         let (log, store) = (MemberLog::new(node), &node.state().store);
         let applied = log.applied_index().0;
         let mut indexes = (applied.saturating_sub(LOOKBACK_ENTRIES)..=applied)
@@ -89,11 +89,14 @@ impl Session {
                 _ => revision.is_some(),
             };
             let changed = revision.map_or(0, |at| store.changes_in_revision_range(at..=at).count());
-            took_effect.then_some(StoreEvent {
-                action,
-                revision,
-                changed,
-            })
+            took_effect.then_some((
+                index,
+                StoreEvent {
+                    action,
+                    revision,
+                    changed,
+                },
+            ))
         })
     }
 

@@ -1,6 +1,7 @@
 //! Builds the view models in [`crate::view`] from the session state. Nothing in this module
 //! modifies the session.
 
+mod activity;
 mod changed;
 mod cluster;
 mod decisions;

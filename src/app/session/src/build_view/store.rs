@@ -6,6 +6,7 @@ use super::tree::{self, KeyRow};
 use crate::{
     Session,
     analysis::{best_informed_member, watchers::first_revision},
+    requests::watch_log::WATCHES_MAX,
     view::{Ending, KeyVersion, LeaseBar, PrefixRow, StoreQuery, StoreRow, StoreView, WatchRow},
 };
 use etcd::store::{Change, Store};
@@ -15,7 +16,6 @@ use units::{LeaseId, Micros, Revision, StateHash};
 /// The number of keys above which rows are grouped by prefix.
 const FOLD_ABOVE: usize = 16;
 const ROWS_MAX: usize = 100;
-const WATCHES_MAX: usize = 8;
 const KEYLESS_LEASES_MAX: usize = 6;
 
 impl Session {
@@ -60,7 +60,7 @@ impl Session {
             is_folded,
             watches: self.watch_rows(store, window),
             leases: self.lease_bars(&rows),
-            latest: self.latest_store_event(node),
+            latest: self.latest_store_event(node).map(|(_, event)| event),
             rows,
         }
     }
@@ -72,11 +72,13 @@ impl Session {
         Some((change.key().clone(), change.revision()))
     }
 
-    /// Returns a hash that changes whenever [`Self::store_view`] could return a different result
-    /// for this member.
+    /// Returns a hash that changes whenever [`Self::store_view`] or [`Self::store_activity`] could
+    /// return a different result for this member.
     pub fn store_view_fingerprint(&self, member: usize) -> u64 {
         let mut hash = StateHash::new();
-        hash.u64(self.navigation_count).len(self.current_branch);
+        hash.u64(self.navigation_count)
+            .len(self.current_branch)
+            .u64(self.scene.outcomes.version);
         for node in self
             .scene
             .world()
@@ -84,11 +86,15 @@ impl Session {
             .into_iter()
             .chain(self.lessor_node())
         {
-            hash.u64(node.state().hash()).flag(node.server().is_some());
+            hash.u64(node.state().hash())
+                .flag(node.server().is_some())
+                .flag(self.has_recent_expiry(node));
             node.state().lessor.hash_into(&mut hash);
         }
         for watching in self.scene.world().client_watchers() {
-            hash.u64(watching.key.0).i64(watching.next);
+            hash.u64(watching.key.0)
+                .i64(watching.next)
+                .flag(watching.member.and(watching.served).is_some());
         }
         hash.finish()
     }

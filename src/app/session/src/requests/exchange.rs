@@ -127,6 +127,7 @@ impl Scene {
         let Some(asked) = asked else {
             return;
         };
+        self.supersede_outcomes(&asked);
         if self.exchanges.len() >= MAX_STORED_EXCHANGES {
             self.evict_exchange();
         }
@@ -316,6 +317,7 @@ impl Scene {
         self.record_keep_alive_response(run, event);
         let (number, answer) = match event {
             Event::Response { call, result, .. } => {
+                self.record_outcome(run, *call, result);
                 let answer = match result {
                     Ok(response) => Ok(ClientResponse::Response(truncate_response(response))),
                     Err(error) => Err(error.clone()),
@@ -323,6 +325,11 @@ impl Scene {
                 (*call, answer)
             }
             Event::Message { stream, message } => {
+                if let StreamResponse::Watch(answer) = message
+                    && answer.compact_revision > 0
+                {
+                    self.record_compacted_watch(run, answer.compact_revision.cast_unsigned());
+                }
                 if let StreamResponse::Watch(answer) = message
                     && answer.events.len() > MAX_STORED_KEYS
                 {

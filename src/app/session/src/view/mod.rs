@@ -6,6 +6,7 @@
 
 #![warn(clippy::wildcard_enum_match_arm)]
 
+mod activity;
 mod changed;
 mod cluster;
 mod diagnostic;
@@ -36,6 +37,7 @@ mod write_outcome;
 
 #[doc(hidden)]
 pub use crate::compat::view::*;
+pub use activity::*;
 pub use changed::StateChange;
 pub use cluster::*;
 pub(crate) use diagnostic::Remedy;

@@ -1,0 +1,189 @@
+//! Records when watches were connected and how far they got. The simulation forgets a watch when it
+//! ends, but the store diagram shows what its client misses afterward. This data is not part of any
+//! state hash.
+
+use crate::{
+    analysis::watchers::first_revision,
+    scene::Scene,
+    view::{EventDelivery, WatchStatus},
+};
+use etcd::{StreamKey, api::WatchCreateRequest};
+use sim::ClientWatcher;
+
+/// The maximum number of open watches that the store diagram shows.
+pub(crate) const WATCHES_MAX: usize = 8;
+const CONNECTIONS_MAX: usize = 50;
+
+/// A period in which one member served a watch.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Connection {
+    /// The store's revision when the period began.
+    pub(crate) opened: u64,
+    pub(crate) closed: Option<u64>,
+    /// The client has received the revisions `first..next`.
+    first: u64,
+    next: u64,
+}
+
+/// One client's successive watches of the same keys.
+#[derive(Clone, Debug)]
+pub(crate) struct WatchRecord {
+    pub(crate) shell: String,
+    pub(crate) request: WatchCreateRequest,
+    pub(crate) status: WatchStatus,
+    pub(crate) connections: Vec<Connection>,
+    /// The first revision that the client asked for, or `u64::MAX` before it connects.
+    pub(crate) start: u64,
+    run: u64,
+    stream: StreamKey,
+    /// Whether the record outlives its watch. A lock's watch of one key ends because it is done.
+    is_kept: bool,
+}
+
+impl WatchRecord {
+    pub(crate) const fn is_active(&self) -> bool {
+        matches!(
+            self.status,
+            WatchStatus::Connected | WatchStatus::Connecting
+        )
+    }
+
+    pub(crate) fn delivery_of(&self, revision: u64) -> EventDelivery {
+        let mut undelivered = EventDelivery::Missed;
+        for connection in self.connections.iter().rev() {
+            if (connection.first..connection.next).contains(&revision) {
+                return match revision > connection.opened {
+                    true => EventDelivery::Live,
+                    false => EventDelivery::Replayed,
+                };
+            }
+            if connection.closed.is_none() && revision >= connection.first {
+                undelivered = EventDelivery::Pending;
+            }
+        }
+        undelivered
+    }
+
+    fn is_of(&self, watcher: &ClientWatcher<'_>) -> bool {
+        self.stream == watcher.key && self.is_active() && self.request == *watcher.asked
+    }
+
+    fn open_connection(&mut self, watcher: &ClientWatcher<'_>, revision: u64) {
+        let next = watcher.next.cast_unsigned();
+        let (opened, first) = match (watcher.began, first_revision(watcher)) {
+            (Some(began), Some(first)) if watcher.heard.len() == 1 => {
+                (began.cast_unsigned(), first)
+            }
+            // A member that has just restarted reports an old revision, so use the cluster's.
+            _ => (revision, next),
+        };
+        // After a restore, the recorded revisions belong to a history that no longer exists.
+        if self
+            .connections
+            .last()
+            .is_some_and(|last| last.next > revision + 1)
+        {
+            self.connections.clear();
+            self.start = opened + 1;
+        }
+        if self.connections.len() == CONNECTIONS_MAX {
+            self.start = self.connections.remove(0).next;
+        }
+        self.start = self.start.min(first);
+        self.connections.push(Connection {
+            opened,
+            closed: None,
+            first,
+            next,
+        });
+    }
+
+    fn update(&mut self, scene: &Scene) {
+        let watcher = scene
+            .world
+            .client_watchers()
+            .find(|watcher| self.is_of(watcher));
+        let was_connected = self.status == WatchStatus::Connected;
+        if let Some(watcher) =
+            watcher.filter(|watcher| watcher.member.and(watcher.served).is_some())
+        {
+            self.status = WatchStatus::Connected;
+            match self.connections.last_mut().filter(|_| was_connected) {
+                Some(connection) => connection.next = watcher.next.cast_unsigned(),
+                None => self.open_connection(&watcher, scene.highest_applied_revision()),
+            }
+            return;
+        }
+        self.status = watcher.map_or(WatchStatus::Ended, |_| WatchStatus::Connecting);
+        if let Some(connection) = self.connections.last_mut().filter(|_| was_connected) {
+            connection.closed = Some(scene.highest_applied_revision());
+        }
+    }
+}
+
+impl Scene {
+    /// Returns `records`, brought up to date with the simulation's watches.
+    pub(crate) fn updated_watch_log(&self, mut records: Vec<WatchRecord>) -> Vec<WatchRecord> {
+        for record in records.iter_mut().filter(|record| record.is_active()) {
+            record.update(self);
+        }
+        records.retain(|record| record.is_kept || record.is_active());
+        for watcher in self.world.client_watchers().take(WATCHES_MAX) {
+            if records.iter().filter(|record| record.is_active()).count() < WATCHES_MAX
+                && !records.iter().any(|record| record.is_of(&watcher))
+            {
+                self.add_watch_record(&mut records, &watcher);
+            }
+        }
+        records
+    }
+
+    /// Continues the record of the ended watch that `watcher` resumes. A watch that resumes none
+    /// replaces all ended ones.
+    fn add_watch_record(&self, records: &mut Vec<WatchRecord>, watcher: &ClientWatcher<'_>) {
+        let (run, request) = (watcher.owner.0, watcher.asked);
+        let mut record = WatchRecord {
+            shell: self
+                .command_of_run(run)
+                .map_or_else(String::new, |command| command.shell.clone()),
+            request: request.clone(),
+            status: WatchStatus::Connecting,
+            connections: Vec::new(),
+            start: u64::MAX,
+            run,
+            stream: watcher.key,
+            is_kept: !request.range_end.is_empty() || self.has_command_argument(run, "watch"),
+        };
+        let is_resumable = |old: &WatchRecord| {
+            !old.is_active()
+                && old.request.key == request.key
+                && old.request.range_end == request.range_end
+        };
+        let own = records
+            .iter()
+            .position(|old| is_resumable(old) && old.shell == record.shell);
+        let any = records
+            .iter()
+            .position(is_resumable)
+            .filter(|_| request.start_revision > 0);
+        if let Some(index) = own.or(any) {
+            record.connections = std::mem::take(&mut records[index].connections);
+            record.start = records[index].start;
+            records[index] = record;
+        } else {
+            records.retain(WatchRecord::is_active);
+            records.push(record);
+        }
+    }
+
+    /// Records that etcd canceled a watch of `run` because it had compacted the revisions before
+    /// `oldest`.
+    pub(crate) fn record_compacted_watch(&mut self, run: u64, oldest: u64) {
+        for record in &mut self.watch_log {
+            let wanted = record.connections.last().map_or(oldest, |last| last.next);
+            if record.run == run && record.status == WatchStatus::Ended && wanted < oldest {
+                record.status = WatchStatus::Compacted { wanted, oldest };
+            }
+        }
+    }
+}
