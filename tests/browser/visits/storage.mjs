@@ -19,7 +19,7 @@ const WORDS = {
   zh: {
     storage: "存储",
     request: "请求",
-    noMemory: /^该成员已停机。启动时会根据 key bucket 重建内存索引/,
+    noMemory: /^该成员已宕机。启动时会根据 key bucket 重建内存索引/,
     value: "r3 的值",
     forwarded: "转发给 infra1：MsgProp",
     way: /毫秒后得到响应$/,

@@ -13,7 +13,7 @@ mod raft_rules;
 mod request_trace;
 mod revisions;
 mod sample_decisions;
-mod store;
+pub(super) mod store;
 mod timeline;
 
 use ui_base::i18n::{Language, Strings};

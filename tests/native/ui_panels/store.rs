@@ -1,7 +1,7 @@
 //! Tests for the store diagram: rendering from fixed views, and keyboard navigation.
 
 use bytes::Bytes;
-use etcdscope::session::view::{Ending, KeyVersion, StoreRow, StoreView};
+use etcdscope::session::view::{Ending, KeyVersion, StoreActivity, StoreRow, StoreView};
 use ui_base::{drawing::geometry::Size, i18n::Strings};
 use ui_store::store::{StoreDiagram, layout::StoreLayout, state::DiagramState};
 
@@ -55,9 +55,26 @@ fn render_store_diagram(
     state: &DiagramState,
     strings: &'static Strings,
 ) -> String {
+    render_with_activity(view, &StoreActivity::default(), state, strings)
+}
+
+pub(crate) fn render_with_activity(
+    view: &StoreView,
+    activity: &StoreActivity,
+    state: &DiagramState,
+    strings: &'static Strings,
+) -> String {
     let picture = StoreDiagram {
         view,
-        layout: &StoreLayout::new(view, Size::new(860.0, 300.0), false),
+        activity,
+        is_past: false,
+        layout: &StoreLayout::new(
+            view,
+            activity,
+            &strings.store,
+            Size::new(860.0, 300.0),
+            false,
+        ),
         strings: &strings.store,
         read: state.read,
         selected: state.selected.as_ref(),

@@ -7,7 +7,7 @@ use crate::{
     },
     i18n::store::Store as Words,
 };
-use session::view::{EntryAction, KeyVersion, StoreRow, WatchRow};
+use session::view::{EntryAction, KeyVersion, RequestOutcome, StoreRow, WatchRow};
 use units::Micros;
 
 /// The maximum number of bytes of a value to format. No row is wide enough for more.
@@ -27,6 +27,8 @@ const TINTS: [&str; 7] = [
 /// The multiplier of the hash that picks a key's color. It is chosen so that the keys in the
 /// introductory tour and in common examples get different colors.
 const TINT_SEED: u32 = 87;
+/// The CSS classes of a log entry that failed when it was applied.
+pub const REJECTED_TINT: &str = "tint-rejected no-effect";
 
 /// Returns a row's key without the prefix that its parent row already shows.
 pub fn row_name(row: &StoreRow) -> String {
@@ -158,6 +160,41 @@ pub fn describe_entry(action: &EntryAction, strings: &Words) -> (&'static str, S
         EntryAction::NewLeader => (strings.new_leader, String::new()),
         EntryAction::Membership => (strings.membership, String::new()),
         EntryAction::Other => (strings.bookkeeping, String::new()),
+    }
+}
+
+/// Returns the `data-kind` and the summary of a write's outcome, or `None` if the outcome needs no
+/// remark.
+pub fn describe_outcome(
+    outcome: &RequestOutcome,
+    strings: &Words,
+) -> Option<(&'static str, &'static str)> {
+    Some(match outcome {
+        RequestOutcome::Rejected(_) => ("rejected", strings.write_rejected),
+        RequestOutcome::AppliedWithError(_) => ("warning", strings.saved_with_error),
+        RequestOutcome::DeletedNothing => ("unchanged", strings.deleted_nothing),
+        RequestOutcome::Branch {
+            succeeded: true, ..
+        } => ("then", strings.branches[1]),
+        RequestOutcome::Branch { .. } => ("else", strings.branches[0]),
+        _ => return None,
+    })
+}
+
+/// Adapts a log entry's label and color class to its outcome. The style sheet strikes out an entry
+/// that had no effect.
+pub fn mark_outcome(
+    (label, tint): (String, &'static str),
+    outcome: Option<&RequestOutcome>,
+) -> (String, &'static str) {
+    match outcome {
+        Some(RequestOutcome::Rejected(_)) => (label, REJECTED_TINT),
+        Some(RequestOutcome::DeletedNothing) => (label, "tint-none no-effect"),
+        Some(RequestOutcome::Branch {
+            succeeded: true, ..
+        }) => ("txn: Then".to_owned(), tint),
+        Some(RequestOutcome::Branch { .. }) => ("txn: Else".to_owned(), tint),
+        _ => (label, tint),
     }
 }
 

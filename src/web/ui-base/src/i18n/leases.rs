@@ -88,7 +88,7 @@ texts! {
 
     down: fn(&str) -> String =
         |name| format!("{name} is down."),
-        |name| format!("{name} 已停机。");
+        |name| format!("{name} 已宕机。");
 
     no_keys: &'static str = "no keys", "没有 key";
 

@@ -5,6 +5,9 @@ use lesson::Picture;
 texts! {
     pub struct Pictures;
 
+    /// The buttons that page through the Raft log, in order: backward, forward.
+    log_pages: [&'static str; 2] = ["Earlier entries", "Later entries"], ["更早的条目", "更新的条目"];
+
     tabs: &'static str = "Pictures", "图";
     title: fn(Picture) -> &'static str =
         |picture| match picture {

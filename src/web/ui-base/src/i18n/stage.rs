@@ -46,7 +46,7 @@ texts! {
     not_started: &'static str = "not started: run sim start", "未启动：请运行 sim start";
 
     /// State of a member whose process is not running.
-    down: &'static str = "down", "已停机";
+    down: &'static str = "down", "已宕机";
 
     /// State of a member whose process is suspended.
     frozen: &'static str = "frozen", "已冻结";

@@ -81,7 +81,7 @@ texts! {
     /// Replaces the tree index while the member is down.
     no_memory: &'static str =
         "This member is down. It rebuilds the in-memory index from the key bucket at startup.",
-        "该成员已停机。启动时会根据 key bucket 重建内存索引。";
+        "该成员已宕机。启动时会根据 key bucket 重建内存索引。";
 
     /// Formats the "and N more" label for keys that are not shown.
     more: fn(usize) -> String =

@@ -20,6 +20,8 @@ texts! {
     title: &'static str = "The store", "存储";
     revision: &'static str = "revision", "revision";
     now: &'static str = "now", "现在";
+    /// Replaces `now` while the user has rewound.
+    past: &'static str = "past", "过去";
     compacted: &'static str = "compacted", "已压缩";
     deleted: &'static str = "deleted", "已删除";
     expired: &'static str = "expired", "已过期";
@@ -30,10 +32,56 @@ texts! {
     lanes: &'static str =
         "Keys and their values. Use the arrow keys to select one.",
         "各个 key 及其值。用方向键选择。";
-    watch: &'static str = "watch", "监听";
     earlier: &'static str = "earlier revisions", "更早的 revision";
     newest: &'static str = "newest", "最新";
 
+    /// A watch's status, in order: connected, connecting, ended, canceled by etcd.
+    watch_states: [&'static str; 4] =
+        ["watching", "connecting", "disconnected", "canceled"],
+        ["监听中", "正在连接", "已断开", "已取消"];
+    replayed: &'static str = "replayed", "补发";
+    missed: &'static str = "missed", "错过";
+    pending: &'static str = "waiting", "待送达";
+    start_compacted: fn(u64) -> String =
+        |revision| format!("revision {revision} was compacted"),
+        |revision| format!("revision {revision} 已被压缩");
+    /// Takes the revision that the watch needed, and the oldest one that was left.
+    watch_canceled: fn(u64, u64) -> String =
+        |wanted, oldest| format!("Watch canceled: it needs revision {wanted}, but history starts at {oldest}."),
+        |wanted, oldest| format!("监听被取消：它需要 revision {wanted}，但 {oldest} 之前的历史已被压缩。");
+    watch_missed: fn(u64) -> String =
+        |revision| format!("A watcher missed revision {revision}."),
+        |revision| format!("有监听者错过了 revision {revision}。");
+    watch_replayed: fn(u64) -> String =
+        |revision| format!("etcd replayed the changes up to revision {revision} from its history."),
+        |revision| format!("etcd 从历史中补发了截至 revision {revision} 的修改。");
+
+    rejected: &'static str = "rejected", "被拒绝";
+    write_rejected: &'static str = "Write rejected", "写入被拒绝";
+    saved_with_error: &'static str = "Saved despite an error", "虽然报错，但已写入";
+    deleted_nothing: &'static str = "No key matched: nothing deleted", "没有匹配的 key，未删除任何内容";
+    /// Says which branch of a transaction ran, in order: failure, success.
+    branches: [&'static str; 2] =
+        ["Condition false: the Else branch ran", "Transaction: the Then branch ran"],
+        ["条件不成立，执行了 Else 分支", "事务执行了 Then 分支"];
+    /// Takes the summary of a write's outcome, and the error.
+    with_error: fn(&str, &str) -> String =
+        |summary, error| format!("{summary}: {error}."),
+        |summary, error| format!("{summary}：{error}。");
+    /// Takes the summary of a write's outcome, the store's revision and the number of changed keys.
+    with_changes: fn(&str, u64, usize) -> String =
+        |summary, revision, count| match count {
+            0 => format!("{summary}. The revision is still {revision}."),
+            _ => format!("{summary}. Revision {revision} changed {}.", format_key_count(count)),
+        },
+        |summary, revision, count| match count {
+            0 => format!("{summary}。revision 仍是 {revision}。"),
+            _ => format!("{summary}。revision {revision} 修改了 {count} 个 key。"),
+        };
+
+    read_returned: fn(usize) -> String =
+        |count| format!("The read returned {}.", format_key_count(count)),
+        |count| format!("这次读取返回了 {count} 个 key。");
     read_at: &'static str = "Read at revision", "在指定 revision 读取";
     reading: fn(u64) -> String =
         |revision| format!("Read at revision {revision}"),
@@ -179,7 +227,7 @@ texts! {
     new_leader: &'static str = "new leader", "新 Leader";
     membership: &'static str = "members", "成员变更";
     bookkeeping: &'static str = "internal", "内部条目";
-    min_heap: &'static str = "Min-heap", "最小堆";
+    min_heap: &'static str = "Lease min-heap", "租约最小堆";
     heap_order: &'static str = "soonest on top", "堆顶最先到期";
     /// States how many lease heap entries lie below the levels that are drawn.
     deeper: fn(usize) -> String =

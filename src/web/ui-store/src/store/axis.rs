@@ -81,7 +81,12 @@ impl StoreDiagram<'_> {
             }
         }
         if self.shows_now_line() {
-            let half = sans_width(self.strings.now, 12.0) / 2.0 + 9.0;
+            let label = if self.is_past {
+                self.strings.past
+            } else {
+                self.strings.now
+            };
+            let half = sans_width(label, 12.0) / 2.0 + 9.0;
             let at = Point::new(layout.now_x, if self.has_title_row() { TITLE_Y } else { y });
             parts.extend([
                 svg::vertical_line("store-now", at.x, at.y, self.axis_height()),
@@ -90,7 +95,7 @@ impl StoreDiagram<'_> {
                     centered_rect(at.x - half, at.x + half, at.y, 20.0),
                     10.0,
                 ),
-                svg::text("store-now-text middle", at, 12.0, self.strings.now),
+                svg::text("store-now-text middle", at, 12.0, label),
             ]);
         }
         html! { <g aria-hidden="true">{ for parts }</g> }

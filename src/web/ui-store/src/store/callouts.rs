@@ -29,7 +29,7 @@ pub struct LessonPresentation {
     /// Identifies the lesson step. When the step changes, the revision being read and the selection
     /// are reset.
     pub step: usize,
-    /// The targets to highlight in yellow.
+    /// The targets to frame.
     pub highlighted: Vec<Target>,
     /// Only keys with this prefix are shown.
     pub filter: String,
@@ -124,9 +124,9 @@ impl StoreDiagram<'_> {
             .iter()
             .chain(&layout.watches)
             .chain(keyless.map(|(y, _)| y));
-        let next = others
-            .filter(|y| **y > top)
-            .map(|y| y - layout.lane_height / 2.0);
+        let next = others.filter(|y| **y > top).map(|y| {
+            y - layout.lane_height / 2.0 - if layout.has_names_above { 16.0 } else { 0.0 }
+        });
         let free_height = next.fold(layout.size.h, f64::min) - top;
         let end = Point::new(x + 12.0, top + (free_height - 10.0).min(20.0));
         let fits = !callout.text.is_empty()

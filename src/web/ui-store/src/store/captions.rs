@@ -4,13 +4,16 @@
 use yew::prelude::*;
 
 use super::StoreDiagram;
-use session::view::{EntryAction, KeyVersion, StoreRow};
+use session::view::{
+    EntryAction, EventDelivery, KeyVersion, RequestOutcome, StoreRow, WatchStatus,
+};
 use ui_base::{
     drawing::{
         formatting::{self, shell_quote},
         geometry::text::elide_middle,
         icon::{Glyph, icon},
     },
+    labels,
     platform::browser,
 };
 use units::LeaseId;
@@ -47,6 +50,61 @@ impl StoreDiagram<'_> {
             EntryAction::Compact { revision } => (strings.was_compacted)(*revision),
             _ => (strings.were_changed)(revision, count),
         }
+    }
+
+    /// Returns the `data-kind` and the sentence for a write that was not simply applied.
+    fn describe_outcome(&self) -> Option<(&'static str, String)> {
+        let (outcome, strings) = (self.activity.outcome.as_ref()?, self.strings);
+        let (kind, summary) = labels::describe_outcome(outcome, strings)?;
+        let changed = match outcome {
+            RequestOutcome::Rejected(error) | RequestOutcome::AppliedWithError(error) => {
+                return Some((
+                    kind,
+                    (strings.with_error)(summary, error.trim_start_matches("etcdserver: ")),
+                ));
+            }
+            RequestOutcome::Branch {
+                has_changes: true, ..
+            } => self.view.latest.as_ref()?.changed,
+            _ => 0,
+        };
+        Some((
+            kind,
+            (strings.with_changes)(summary, self.view.revision, changed),
+        ))
+    }
+
+    /// Returns the `data-kind` and the sentence for a watch that was canceled or caught up at the
+    /// newest revision.
+    fn describe_watches(&self) -> Option<(&'static str, String)> {
+        let newest = self.view.revision;
+        self.activity.watches.iter().find_map(|lane| {
+            lane.connections
+                .last()
+                .filter(|(opened, _)| *opened == newest)?;
+            if let WatchStatus::Compacted { wanted, oldest } = lane.status {
+                return Some(("canceled", (self.strings.watch_canceled)(wanted, oldest)));
+            }
+            // A lease grant or a compaction creates no revision, and may be more recent.
+            self.view.latest.as_ref()?.revision?;
+            let event = lane
+                .events
+                .last()
+                .filter(|event| event.revision == newest)?;
+            match event.delivery {
+                EventDelivery::Replayed => Some(("write", (self.strings.watch_replayed)(newest))),
+                EventDelivery::Missed => Some(("missed", (self.strings.watch_missed)(newest))),
+                _ => None,
+            }
+        })
+    }
+
+    /// Returns the `data-kind` and the sentence for the latest read, write outcome or watch.
+    fn describe_activity(&self) -> Option<(&'static str, String)> {
+        let read = self.activity.read.as_ref();
+        read.map(|read| ("returned", (self.strings.read_returned)(read.count)))
+            .or_else(|| self.describe_outcome())
+            .or_else(|| self.describe_watches())
     }
 
     /// Returns the row of the key that the caption describes when reading at a past revision. This
@@ -100,19 +158,23 @@ impl StoreDiagram<'_> {
     /// at.
     pub(super) fn read_slider_value_text(&self) -> String {
         match self.read_revision() {
-            revision if revision == self.view.revision => (self.strings.reading_now)(revision),
+            revision if revision == self.view.revision && !self.is_past => {
+                (self.strings.reading_now)(revision)
+            }
             revision => self.describe_read(revision),
         }
     }
 
     /// Renders the caption below the diagram. While reading at a past revision, it shows the result
     /// and the matching command. Otherwise it describes the selected deletion, or else the latest
-    /// change.
+    /// activity or change.
     pub fn render_caption(&self) -> Html {
         let latest = self.view.latest.as_ref().map(|latest| &latest.action);
+        let activity = self.describe_activity();
         let (kind, text) = match (self.read, self.describe_selected_deletion(), latest) {
             (Some(revision), ..) => ("read", self.describe_read(revision)),
             (_, Some(text), _) => ("delete", text),
+            _ if activity.is_some() => activity.unwrap_or_default(),
             (
                 ..,
                 Some(

@@ -4,13 +4,16 @@
 use yew::prelude::*;
 
 use super::{StoreInternals, callouts::LessonPresentation, layout::StoreLayout, state::Selection};
-use session::view::{RequestTrace, StoreRow, StoreView};
+use session::view::{RequestTrace, StoreActivity, StoreRow, StoreView};
 use ui_base::{drawing::svg, i18n::store::Store as Words};
 
 /// All inputs for drawing the store diagram. They do not include the current time, because the
 /// `motion` module positions the parts that move with time.
 pub struct StoreDiagram<'a> {
     pub view: &'a StoreView,
+    pub activity: &'a StoreActivity,
+    /// Whether the user has rewound to an earlier moment.
+    pub is_past: bool,
     pub layout: &'a StoreLayout,
     pub strings: &'static Words,
     /// The past revision that the user is reading at, which is within the visible range. `None`
@@ -63,6 +66,21 @@ impl StoreDiagram<'_> {
         }
     }
 
+    /// Returns the bottom of the lowest watch lane that has news at the newest revision.
+    pub(super) fn active_watch_bottom(&self) -> Option<f64> {
+        let newest = self.view.revision;
+        let index = self.activity.watches.iter().rposition(|lane| {
+            lane.events
+                .last()
+                .is_some_and(|event| event.revision == newest)
+                || lane
+                    .connections
+                    .last()
+                    .is_some_and(|(opened, _)| *opened == newest)
+        })?;
+        Some(self.layout.watches[index] + self.layout.watch_height / 2.0 + 6.0)
+    }
+
     pub(super) fn shows_now_line(&self) -> bool {
         let has_begun = self.view.revision > 1 || self.layout.scale.is_some();
         has_begun && self.view.window.1 == self.view.revision
@@ -71,18 +89,19 @@ impl StoreDiagram<'_> {
     /// Renders all layers between the axis and the Internals section, from back to front.
     pub fn render_body(&self) -> Html {
         let (view, layout, height) = (self.view, self.layout, self.layout.size.h);
-        let has_nothing = view.rows.is_empty() && view.watches.is_empty() && view.leases.is_empty();
+        let has_nothing =
+            view.rows.is_empty() && layout.watches.is_empty() && view.leases.is_empty();
         let read_line =
             |read| svg::vertical_line("store-read-line", layout.revision_x(read), 0.0, height);
         let layers = [
+            self.presentation.map(|_| self.render_highlights()),
             Some(self.render_backdrop()),
             layout
                 .scale
                 .map(|scale| self.render_lease_area(scale, height)),
             self.read.map(read_line),
             has_nothing.then(|| self.render_placeholder()),
-            self.presentation.map(|_| self.render_highlights()),
-            Some(self.render_watches()),
+            Some(self.render_watch_lines()),
             Some(self.render_multi_key_revisions()),
             Some(svg::group(
                 "store-lanes",
@@ -90,6 +109,7 @@ impl StoreDiagram<'_> {
                     .map(|index| self.render_key_row(index))
                     .collect(),
             )),
+            Some(self.render_watches()),
             self.shows_now_line()
                 .then(|| svg::vertical_line("store-now", layout.now_x, 0.0, height)),
             layout.scale.map(|scale| self.render_lease_bars(scale)),

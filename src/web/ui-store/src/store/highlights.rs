@@ -11,7 +11,7 @@ use ui_base::drawing::{
 };
 
 /// The distance that a highlight extends beyond its target, in pixels.
-const PADDING: f64 = 5.0;
+const PADDING: f64 = 4.0;
 
 impl StoreDiagram<'_> {
     pub(super) fn render_highlights(&self) -> Html {
@@ -27,7 +27,7 @@ impl StoreDiagram<'_> {
     pub(super) fn highlight_areas(&self) -> Vec<Rect> {
         let marked = self.presentation.map_or(&[][..], |step| &step.highlighted);
         let layout = self.layout;
-        let watch = |y: &f64| self.row_area(*y, 18.0);
+        let watch = |y: &f64| self.row_area(*y, layout.watch_height);
         let areas = |target: &Target| match target {
             Target::Watch => layout.watches.iter().map(watch).collect(),
             Target::Lease(letter) => Vec::from_iter(self.lease_highlight_area(letter)),
@@ -45,7 +45,8 @@ impl StoreDiagram<'_> {
             left,
             layout.now_x + PADDING,
             y - above / 2.0,
-            height + above + 2.0 * PADDING,
+            // The frames of adjacent rows meet without crossing.
+            (height + above + 2.0 * PADDING).min(layout.pitch.max(height + 6.0 + above)),
         )
     }
 
@@ -79,7 +80,8 @@ impl StoreDiagram<'_> {
             CalloutAnchor::Deletion => {
                 let revision = values.iter().rev().find_map(KeyVersion::deletion)?.main;
                 let x = layout.revision_x(revision.min(last));
-                return Some(centered_rect(x - 20.0, x + 20.0, y, height.min(40.0)));
+                let half = self.deletion_radius() + PADDING + 1.0;
+                return Some(centered_rect(x - half, x + half, y, 2.0 * half));
             }
         };
         let left = match value.mod_revision < first {

@@ -10,7 +10,7 @@ use super::{
 };
 use session::{
     Session,
-    view::{EntryAction, LogEntry, LogTail},
+    view::{EntryAction, LogEntry, LogTail, RequestOutcome},
 };
 use ui_base::{
     drawing::{
@@ -33,6 +33,8 @@ pub struct StoreInternals {
     /// a single one with an empty name.
     logs: Vec<(String, LogTail)>,
     member_count: usize,
+    /// The entries that were not simply applied.
+    outcomes: Vec<(LogEntry, RequestOutcome)>,
     /// The first entries of the leader's lease heap, in array order.
     pub(super) heap: Vec<HeapEntry>,
     /// The number of heap entries that are not drawn.
@@ -64,8 +66,12 @@ impl StoreInternals {
             letter: session.lease_letter(node.lease),
             expires: (!leases.is_revoke_retry_entry(node)).then_some(node.expires),
         });
+        let entries = tails.iter().flat_map(|tail| &tail.entries);
         Self {
             member_count,
+            outcomes: entries
+                .filter_map(|entry| Some((entry.clone(), session.entry_outcome(entry)?)))
+                .collect(),
             hidden_heap_entries: match leases.primary {
                 true => leases
                     .heap
@@ -95,10 +101,10 @@ impl StoreDiagram<'_> {
     pub fn render_internals(&self, internals: &StoreInternals) -> Html {
         let mut parts = vec![svg::group("store-log", self.render_raft_log(internals))];
         if let Some(scale) = self.layout.scale {
-            parts.extend([
-                self.render_lease_area(scale, internals.height()),
-                self.render_lease_heap(internals),
-            ]);
+            parts.push(self.render_lease_area(scale, internals.height()));
+            if !internals.heap.is_empty() {
+                parts.push(self.render_lease_heap(internals));
+            }
         }
         svg::group("store-internals", parts)
     }
@@ -194,6 +200,14 @@ impl StoreDiagram<'_> {
             EntryAction::Put { key, .. } | EntryAction::Delete { key } => labels::tint_class(key),
             _ => "tint-none",
         };
+        let mut outcomes = self
+            .internals
+            .iter()
+            .flat_map(|internals| &internals.outcomes);
+        let outcome = outcomes
+            .find(|(other, _)| other == entry)
+            .map(|(_, outcome)| outcome);
+        let (verb, tint) = labels::mark_outcome((verb.to_owned(), tint), outcome);
         let class = if entry.is_committed {
             "store-entry"
         } else {
@@ -213,7 +227,7 @@ impl StoreDiagram<'_> {
             ),
         ];
         if height > 40.0 && !object.is_empty() {
-            parts.push(line("store-entry-text verb middle", verb, -8.0));
+            parts.push(line("store-entry-text verb middle", &verb, -8.0));
             parts.push(line("store-entry-text middle", &object, 8.0));
         } else {
             parts.push(line(

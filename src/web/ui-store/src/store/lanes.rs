@@ -205,7 +205,7 @@ impl StoreDiagram<'_> {
     /// Returns how far a value's bar extends to the left of its dot, in pixels.
     pub(super) fn value_bar_left_inset(&self) -> f64 {
         match self.layout.step >= MIN_STEP_FOR_DOTS {
-            true => (self.layout.lane_height * 0.26).clamp(8.0, 14.0),
+            true => self.layout.dot_inset(),
             false => 1.0,
         }
     }
@@ -241,40 +241,22 @@ impl StoreDiagram<'_> {
         let left_edge = dot.map_or(self.left_edge_before_window(), |_| SpanEdge::Round);
         let area = centered_rect(left, right.max(left + 2.0), y, layout.lane_height);
         let radius = (layout.font * 0.24).max(3.0);
-        let after_dot = dot.map(|dot| dot.x + radius + (layout.font * 0.28).max(4.0));
-        // In a short bar, the dot shrinks to a mark at the left edge to leave space for the text.
-        let text_width = mono_width(
-            &formatting::truncate_and_escape_bytes(&value.value, 64).0,
-            12.0,
-        );
-        let is_tight =
-            has_dots && after_dot.is_some_and(|start| right - start - 3.0 < text_width.min(64.0));
         let mark = dot.map(|dot| {
             let (area, corner) = match has_dots {
-                true if is_tight => (centered_rect(left, left + 2.5, y, layout.lane_height * 0.5), 1.0),
                 true => (centered_rect(dot.x - radius, dot.x + radius, y, 2.0 * radius), radius),
                 false => (self.tick_rect(value.mod_revision, y), 1.0),
             };
             html! { <g data-testid={revision_test_id(value.revision())}>{ svg::rect("store-dot", area, corner) }</g> }
         });
-        let start = if is_tight {
-            left + 5.0
-        } else {
-            after_dot.unwrap_or(left + 12.0)
-        };
-        let text = self.render_value_text(
-            row,
-            value,
-            Point::new(start, y),
-            if is_tight {
-                (right - start - 1.0).min(text_width + 1.0)
-            } else {
-                right - start - 3.0
-            },
-        );
+        let start = dot.map_or(left + 12.0, |dot| dot.x + layout.text_offset());
+        let text = self.render_value_text(row, value, Point::new(start, y), right - start - 3.0);
+        let mut returned = self.activity.read.iter().flat_map(|read| &read.versions);
+        let is_returned =
+            returned.any(|(key, revision)| *key == row.key && *revision == value.mod_revision);
         let state = match self.read {
             Some(read) if value.exists_at(read) => "read",
             Some(_) => "faded",
+            None if is_returned => "read",
             None if value.end.is_none() => "current",
             None => "old",
         };
@@ -371,8 +353,8 @@ impl StoreDiagram<'_> {
     }
 
     pub(super) fn deletion_radius(&self) -> f64 {
-        (self.layout.lane_height * 0.3)
-            .clamp(7.0, 13.0)
+        self.layout
+            .tombstone_radius()
             .min(self.layout.step.max(10.0) / 2.0)
     }
 }

@@ -1,9 +1,10 @@
 //! Computes the positions in the store diagram. Left of the *now* line, the x axis shows revisions.
 //! Right of it, the x axis shows the time until a lease expires.
 
-use session::view::{EntryAction, StoreView};
+use session::view::{EntryAction, StoreActivity, StoreView, WatchLane};
 use ui_base::{
     drawing::geometry::{Size, text},
+    i18n::store::Store as Words,
     labels,
 };
 use units::Micros;
@@ -20,8 +21,8 @@ const MIN_ROW_PITCH: f64 = 24.0;
 /// The minimum distance between rows at which a narrow diagram puts each key's name above its
 /// values.
 const MIN_PITCH_FOR_NAMES_ABOVE: f64 = 46.0;
-/// The height of a watch row, relative to the height of a key row.
-const WATCH_ROW_WEIGHT: f64 = 0.8;
+/// The minimum and maximum height of a watch row, whose label has two lines.
+const WATCH_PITCH: (f64, f64) = (32.0, 64.0);
 /// The width of the eye icon before a watch's label, including its gap.
 pub const EYE_WIDTH: f64 = 22.0;
 /// The possible ranges of the lease axis, in seconds. A bar that exceeds the largest one ends in an
@@ -38,14 +39,20 @@ pub struct StoreLayout {
     /// The x coordinate at which the name column ends and the revision history begins.
     pub history_left: f64,
     pub now_x: f64,
-    /// The horizontal distance between consecutive revisions.
+    /// The smallest horizontal distance between consecutive revisions.
     pub step: f64,
+    /// The number of oldest revisions to leave out so that the others have readable values.
+    pub excess_revisions: u64,
+    /// The height of the band that represents a connected watch.
+    pub watch_height: f64,
     /// Whether the visible range starts at the compacted revision.
     pub shows_compaction: bool,
     window: (u64, u64),
     first_x: f64,
-    /// The horizontal distance between the first two visible revisions.
-    first_step: f64,
+    /// The font size at which the longest name fills the name column.
+    fitting_name_font: f64,
+    /// The distance from each visible revision to the next one.
+    columns: Vec<f64>,
     /// The y coordinate of the center of each key or prefix row.
     pub rows: Vec<f64>,
     pub watches: Vec<f64>,
@@ -114,7 +121,13 @@ pub fn latest_expiry(view: &StoreView) -> Option<(u64, &str)> {
 impl StoreLayout {
     /// Lays out a store view in the `available` size. The resulting layout is taller if the rows do
     /// not fit.
-    pub fn new(view: &StoreView, available: Size, has_heap: bool) -> Self {
+    pub fn new(
+        view: &StoreView,
+        activity: &StoreActivity,
+        strings: &Words,
+        available: Size,
+        has_heap: bool,
+    ) -> Self {
         let is_narrow = available.w < NARROW_WIDTH_THRESHOLD;
         let mut layout = Self {
             size: available,
@@ -124,16 +137,30 @@ impl StoreLayout {
             window: view.window,
             ..Self::default()
         };
-        layout.place_rows(view);
-        layout.place_columns(view, has_heap);
+        layout.place_rows(view, &activity.watches);
+        layout.place_areas(view, activity, strings, has_heap);
+        layout.place_columns(layout.needed_column_widths(view, activity, strings));
         layout
     }
 
     pub fn revision_x(&self, revision: u64) -> f64 {
-        match revision.saturating_sub(self.window.0) {
-            0 => self.first_x,
-            steps => self.first_x + self.first_step + (steps - 1) as f64 * self.step,
-        }
+        let steps = revision.saturating_sub(self.window.0) as usize;
+        let beyond = steps.saturating_sub(self.columns.len()) as f64 * self.step;
+        self.first_x + self.columns.iter().take(steps).sum::<f64>() + beyond
+    }
+
+    /// Returns how far a value's bar extends to the left of its dot.
+    pub(super) fn dot_inset(&self) -> f64 {
+        (self.lane_height * 0.26).clamp(8.0, 14.0)
+    }
+
+    /// Returns the distance from the center of a value's dot to its text.
+    pub(super) fn text_offset(&self) -> f64 {
+        (self.font * 0.52).max(7.0)
+    }
+
+    pub(super) fn tombstone_radius(&self) -> f64 {
+        (self.lane_height * 0.3).clamp(7.0, 13.0)
     }
 
     /// Returns the visible revision that is nearest to the coordinate `x`.
@@ -155,8 +182,12 @@ impl StoreLayout {
         if self.is_narrow {
             12.0
         } else {
-            self.font.min(20.0)
+            self.font.min(self.fitting_name_font.clamp(12.5, 20.0))
         }
+    }
+
+    pub(super) fn watch_font(&self) -> f64 {
+        self.name_font().min(15.0)
     }
 
     /// Returns the gap between the name column and the revision history.
@@ -164,12 +195,31 @@ impl StoreLayout {
         if self.is_narrow { 6.0 } else { 14.0 }
     }
 
-    fn place_rows(&mut self, view: &StoreView) {
+    fn max_names_width(&self) -> f64 {
+        self.size.w * if self.is_narrow { 0.35 } else { 0.28 }
+    }
+
+    fn place_rows(&mut self, view: &StoreView, watches: &[WatchLane]) {
         let keyless = view.leases.iter().filter(|lease| lease.key_count == 0);
-        let weight = (view.rows.len() + keyless.count()) as f64
-            + view.watches.len() as f64 * WATCH_ROW_WEIGHT;
-        let available = (self.size.h - 8.0) / weight.max(1.0);
-        self.has_names_above = self.is_narrow && available >= MIN_PITCH_FOR_NAMES_ABOVE;
+        let (rows, lanes) = (
+            (view.rows.len() + keyless.count()) as f64,
+            watches.len() as f64,
+        );
+        let even = (self.size.h - 8.0) / (rows + lanes).max(1.0);
+        let names = view
+            .rows
+            .iter()
+            .map(|row| text::mono_width(&labels::row_name(row), 1.0));
+        self.fitting_name_font = self.max_names_width() / names.fold(1.0, f64::max);
+        // Lower bars are better than shortened names.
+        let squeeze = if self.fitting_name_font < 12.0 {
+            6.0
+        } else {
+            0.0
+        };
+        self.has_names_above = self.is_narrow && even + squeeze >= MIN_PITCH_FOR_NAMES_ABOVE;
+        let watch_pitch = even.clamp(WATCH_PITCH.0, WATCH_PITCH.1);
+        let available = (self.size.h - 8.0 - lanes * watch_pitch) / rows.max(1.0);
         let name_above = if self.has_names_above { 16.0 } else { 0.0 };
         let pitch = available.clamp(MIN_ROW_PITCH, if self.is_narrow { 84.0 } else { 128.0 });
         let row_height = pitch - name_above;
@@ -179,12 +229,14 @@ impl StoreLayout {
             .lane_height
             .min(if self.is_narrow { 44.0 } else { 72.0 });
         self.font = (self.lane_height * 0.4).clamp(12.5, 26.0);
-        self.size.h = self.size.h.max((weight * pitch + 8.0).floor());
+        self.watch_height = ((watch_pitch - name_above) * 0.8).min(42.0);
+        let total = rows * pitch + lanes * watch_pitch;
+        self.size.h = self.size.h.max((total + 8.0).floor());
 
-        let mut top = (self.size.h - weight * pitch) / 2.0;
-        let mut next = |weight: f64| {
-            top += weight * pitch;
-            top - weight * pitch / 2.0 + name_above / 2.0
+        let mut top = (self.size.h - total) / 2.0;
+        let mut next = |pitch: f64| {
+            top += pitch;
+            top - pitch / 2.0 + name_above / 2.0
         };
         // Place each watch below the last key that it covers, or below all keys if it covers none.
         let under = |watch: &session::view::WatchRow| {
@@ -192,15 +244,15 @@ impl StoreLayout {
             rows.rposition(|row| watch.covers(&row.key))
                 .map_or(view.rows.len(), |index| index + 1)
         };
-        self.watches = vec![0.0; view.watches.len()];
+        self.watches = vec![0.0; watches.len()];
         for placed in 0..=view.rows.len() {
-            for (index, watch) in view.watches.iter().enumerate() {
-                if under(watch) == placed {
-                    self.watches[index] = next(WATCH_ROW_WEIGHT);
+            for (index, lane) in watches.iter().enumerate() {
+                if under(&lane.watch) == placed {
+                    self.watches[index] = next(watch_pitch);
                 }
             }
             if placed < view.rows.len() {
-                self.rows.push(next(1.0));
+                self.rows.push(next(pitch));
             }
         }
         for lease in &view.leases {
@@ -210,29 +262,40 @@ impl StoreLayout {
                     let last = (first..view.rows.len()).take_while(is_attached).last();
                     self.rows[first].midpoint(self.rows[last.unwrap_or(first)])
                 }
-                None => next(1.0),
+                None => next(pitch),
             };
             self.leases.push(y);
         }
     }
 
-    fn place_columns(&mut self, view: &StoreView, has_heap: bool) {
+    /// Divides the width between the names, the history and the leases.
+    fn place_areas(
+        &mut self,
+        view: &StoreView,
+        activity: &StoreActivity,
+        strings: &Words,
+        has_heap: bool,
+    ) {
         let width = self.size.w;
         let names = view.rows.iter().map(|row| {
             text::mono_width(&labels::row_name(row), self.name_font())
                 + labels::name_indent(row)
                 + labels::key_count_width(row)
         });
-        let watches = view.watches.iter();
-        let watches = watches
-            .map(|watch| EYE_WIDTH + text::mono_width(&labels::watch_key_label(watch), 12.0));
-        let names = names.chain(watches).fold(60.0, f64::max).min(width * 0.26);
+        let watches = activity.watches.iter().map(|lane| {
+            super::watches::label_width(lane, &activity.watches, self.watch_font(), strings)
+        });
+        let names = names
+            .chain(watches)
+            .fold(60.0, f64::max)
+            .min(self.max_names_width());
         self.history_left = match self.has_names_above {
             true => self.margin,
             false => self.margin + names + self.name_gap(),
         };
 
-        let has_leases = !view.leases.is_empty() || latest_expiry(view).is_some();
+        let has_leases = !view.leases.is_empty()
+            || (activity.has_recent_expiry && latest_expiry(view).is_some());
         let lease_area = match (has_leases, self.is_narrow) {
             (false, _) => 30.0,
             _ if has_heap => (width * 0.36).min(300.0),
@@ -261,22 +324,18 @@ impl StoreLayout {
             0.0
         };
         self.first_x = self.history_left + compacted + 16.0;
-        let newest_width = if self.is_narrow {
-            62.0
-        } else {
-            (self.font * 5.0).max(84.0)
-        };
-        // A store with few revisions reserves space for the next ones, so that the columns don't
-        // jump.
-        let steps = (view.window.1 - view.window.0).max(if self.is_narrow { 2 } else { 4 });
-        let available_width = self.now_x - newest_width - self.first_x;
-        let even_step = (available_width / steps as f64).max(2.0);
-        // Revision 1 is the empty store, so it needs no space for a value.
-        self.first_step = if view.window.0 == 1 {
-            even_step.min(36.0)
-        } else {
-            even_step
-        };
-        self.step = ((available_width - self.first_step) / (steps - 1) as f64).max(2.0);
+    }
+
+    fn place_columns(&mut self, needed: Vec<f64>) {
+        let available = self.now_x - self.first_x;
+        let overflows = |skipped: &usize| needed[*skipped..].iter().sum::<f64>() > available;
+        self.excess_revisions = (0..needed.len()).take_while(overflows).count() as u64;
+        self.columns = self.fit_columns(needed, available, self.window.0);
+        self.step = self
+            .columns
+            .iter()
+            .copied()
+            .reduce(f64::min)
+            .unwrap_or(36.0);
     }
 }

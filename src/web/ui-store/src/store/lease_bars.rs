@@ -143,10 +143,11 @@ impl StoreDiagram<'_> {
         }
     }
 
-    /// Renders an empty outline for the lease that just expired. It stays until the next change.
+    /// Renders an empty outline for the lease that just expired. It stays for a few seconds.
     /// Returns `None` if none of the keys that the expiry deleted has a row.
     fn render_expired_lease(&self, scale: LeaseScale) -> Option<Html> {
-        let (revision, letter) = latest_expiry(self.view)?;
+        let (revision, letter) =
+            latest_expiry(self.view).filter(|_| self.activity.has_recent_expiry)?;
         let ended = |row: &StoreRow| {
             let last = row.values.last();
             last.is_some_and(|value| value.end == Some((revision, Ending::Expired)))

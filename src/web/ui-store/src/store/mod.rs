@@ -11,6 +11,7 @@ mod axis;
 mod backdrop;
 pub mod callouts;
 mod captions;
+mod columns;
 mod controls;
 mod diagram;
 mod heap;
@@ -37,7 +38,7 @@ use layout::StoreLayout;
 use session::{
     PaneData,
     play::REVISIONS_SHOWN,
-    view::{StoreQuery, StoreView},
+    view::{StoreActivity, StoreQuery, StoreView},
 };
 use state::DiagramState;
 use ui_base::{
@@ -56,6 +57,9 @@ use workbench::WorkbenchOptions;
 
 /// The size assumed for the area that holds the keys' rows until that area has been measured.
 const DEFAULT_SIZE: Size = Size::new(860.0, 300.0);
+
+/// The number of revisions that stay visible even if their values don't fit.
+const MIN_REVISIONS: u64 = 2;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct StoreProps {
@@ -81,7 +85,9 @@ pub fn Store(props: &StoreProps) -> Html {
     );
     let log_stamp = host.read(|session| session.panel_state_hash(PaneData::Log));
     let paused_at = (!host.animation_frame().playing).then(|| host.now());
-    html! { <StoreContent store={props.clone()} {member} {store_stamp} {log_stamp} {paused_at} /> }
+    // A lesson's text describes its step as the present, even after going back.
+    let is_past = props.presentation.is_none() && host.read(Session::is_in_past);
+    html! { <StoreContent store={props.clone()} {member} {store_stamp} {log_stamp} {paused_at} {is_past} /> }
 }
 
 #[derive(Clone, PartialEq, Properties)]
@@ -93,33 +99,65 @@ struct StoreContentProps {
     /// The current time if the clock is paused. There are no animation frames then, so a step in
     /// time must trigger a render.
     paused_at: Option<Micros>,
+    is_past: bool,
 }
 
+/// Reads the store and lays it out. The Learn view shows only as many revisions as have room for
+/// their values. The Workbench keeps a long range, and has a card for the selected value.
 #[hook]
-fn use_store_view(props: &StoreContentProps, state: &DiagramState, width: f64) -> Rc<StoreView> {
-    let (host, span) = (
-        props.store.pane.host.clone(),
-        layout::visible_revision_count(width),
-    );
+fn use_store_view(
+    props: &StoreContentProps,
+    state: &DiagramState,
+    size: Size,
+    has_heap: bool,
+) -> Rc<(Rc<StoreView>, StoreActivity, Rc<StoreLayout>)> {
+    let (pane, is_workbench) = (props.store.pane.clone(), props.store.workbench.is_some());
+    let span = layout::visible_revision_count(size.w);
     let span = props
         .store
         .presentation
         .as_ref()
         .map_or(span, |_| span.min(REVISIONS_SHOWN));
-    let newest = host.read(|session| {
+    let newest = pane.host.read(|session| {
         let node = session.world().node(props.member);
         node.map_or(0, |node| node.state().store.revision())
     });
+    // The span that fitted last time tells whether the read line has left the visible range.
+    let fitted = use_mut_ref(|| span);
     let query = StoreQuery {
         member: props.member,
         filter: state.filter.clone(),
-        until: state.window_end(span, newest),
+        until: state.window_end(*fitted.borrow(), newest),
         span,
         toggled: state.toggled_prefixes.clone(),
     };
-    use_memo((props.store_stamp, query), move |(_, query)| {
-        host.read(|session| session.store_view(query))
-    })
+    let (state, language) = (state.clone(), pane.words.store.title);
+    use_memo(
+        (query, props.store_stamp, size, has_heap, language),
+        move |(query, ..)| {
+            let mut query = query.clone();
+            loop {
+                query.until = state.window_end(query.span, newest);
+                let view = pane.host.read(|session| session.store_view(&query));
+                let mut activity = pane
+                    .host
+                    .read(|session| session.store_activity(query.member, &view));
+                // The Workbench marks the selected request instead.
+                activity.read.take_if(|_| is_workbench);
+                for lane in &mut activity.watches {
+                    lane.shell = pane.words.shell_name(&lane.shell);
+                }
+                let layout = StoreLayout::new(&view, &activity, &pane.words.store, size, has_heap);
+                let shown = (view.window.1 + 1).saturating_sub(view.window.0);
+                if is_workbench || layout.excess_revisions == 0 || shown <= MIN_REVISIONS {
+                    *fitted.borrow_mut() = query.span;
+                    return (Rc::new(view), activity, Rc::new(layout));
+                }
+                // Keys that leave the range make room too, so approach the span in steps.
+                query.span = (shown - layout.excess_revisions.div_ceil(2)).max(MIN_REVISIONS);
+            }
+        },
+    )
 }
 
 /// Returns the diagram's UI state, such as the selection and the filter, and resets it whenever the
@@ -141,9 +179,14 @@ fn use_diagram_state(step: Option<&LessonPresentation>) -> UseStateHandle<Diagra
 }
 
 /// Scrolls the diagram's most relevant row into view when that row, the selection or the layout
-/// changes.
+/// changes. An active watch is included if there is room for both.
 #[hook]
-fn use_scroll_to_most_relevant_row(diagram: &StoreDiagram<'_>, body: &NodeRef, zoom: f64) {
+fn use_scroll_to_most_relevant_row(
+    diagram: &StoreDiagram<'_>,
+    body: &NodeRef,
+    zoom: f64,
+    visible: Size,
+) {
     let (center, body) = (
         diagram.most_relevant_row_y().map(|y| y * zoom),
         body.clone(),
@@ -151,15 +194,20 @@ fn use_scroll_to_most_relevant_row(diagram: &StoreDiagram<'_>, body: &NodeRef, z
     let half_height = diagram.layout.pitch * zoom / 2.0 + 4.0;
     let (selected, revision) = (diagram.selected.cloned(), diagram.view.revision);
     let is_selected = selected.is_some();
+    let watch_bottom = diagram
+        .active_watch_bottom()
+        .filter(|_| !is_selected)
+        .unwrap_or(0.0)
+        * zoom;
     use_effect_with(
-        (center, selected.ok_or(revision), diagram.layout.size),
+        (center, watch_bottom, selected.ok_or(revision), visible),
         move |_| {
             let Some((body, center)) = body.cast::<Element>().zip(center) else {
                 return;
             };
             // Don't scroll under the pointer just because a write arrived.
             if is_selected || !body.matches(":hover").unwrap_or(false) {
-                let lowest = (center + half_height) as i32 - body.client_height();
+                let lowest = (center + half_height).max(watch_bottom) as i32 - body.client_height();
                 body.set_scroll_top(
                     body.scroll_top()
                         .max(lowest)
@@ -185,14 +233,12 @@ fn StoreContent(props: &StoreContentProps) -> Html {
         1.0
     };
     let size = Size::new(measured.w / zoom, (measured.h / zoom).floor());
-    let view = use_store_view(props, &state, size.w);
+    let allows_switch = presentation.is_none() && (size.w >= 520.0 || workbench.is_some());
+    let has_heap = presentation.map_or(*wants_internals && allows_switch, |step| step.shows_heap);
+    let content = use_store_view(props, &state, size, has_heap);
+    let (view, activity, layout) = &*content;
     let is_blank = view.revision <= 1 && view.leases.is_empty();
-    let has_switch =
-        !is_blank && presentation.is_none() && (size.w >= 520.0 || workbench.is_some());
-    let shows_internals = presentation.map_or(*wants_internals && has_switch, |step| {
-        step.shows_heap && !is_blank
-    });
-    let layout = Rc::new(StoreLayout::new(&view, size, shows_internals));
+    let (has_switch, shows_internals) = (allows_switch && !is_blank, has_heap && !is_blank);
     let internals = {
         let (host, width) = (pane.host.clone(), shows_internals.then_some(layout.now_x));
         use_memo((props.store_stamp, props.log_stamp, width), move |_| {
@@ -200,8 +246,10 @@ fn StoreContent(props: &StoreContentProps) -> Html {
         })
     };
     let diagram = StoreDiagram {
-        view: &view,
-        layout: &layout,
+        view,
+        activity,
+        layout,
+        is_past: props.is_past,
         strings,
         read: state
             .read
@@ -220,17 +268,17 @@ fn StoreContent(props: &StoreContentProps) -> Html {
     };
     motion::use_lease_motion(&pane.host, &section, diagram.animated_parts());
     workbench::use_workbench_sync(workbench, &controls, diagram.read, size.w);
-    use_scroll_to_most_relevant_row(&diagram, &body, zoom);
+    use_scroll_to_most_relevant_row(&diagram, &body, zoom, size);
 
     let on_internals = move |_| wants_internals.set(!*wants_internals);
-    let on_drag = controls.axis_drag_handler(&header, &layout);
+    let on_drag = controls.axis_drag_handler(&header, layout);
     let view_box = |height: f64| format!("0 0 {} {}", svg_number(size.w), svg_number(height));
     html! {
         <section class="store" ref={section} aria-label={strings.title} data-testid="store"
             data-narrow={layout.is_narrow.to_string()}>
             { controls.render_toolbar(strings, workbench) }
             <div class="store-header">
-                if workbench.is_none() { { controls.render_heading(strings, &layout) } }
+                if workbench.is_none() { { controls.render_heading(strings, layout) } }
                 <svg class="store-axis" ref={header} viewBox={view_box(diagram.axis_height())}
                     role="group" aria-label={strings.revision} onpointerdown={on_drag.clone()}
                     onpointermove={on_drag.clone()} onpointerup={on_drag.clone()}
@@ -255,7 +303,7 @@ fn StoreContent(props: &StoreContentProps) -> Html {
                     { diagram.render_internals(internals) }
                 </svg>
             }
-            if !is_blank {
+            if !is_blank || activity.outcome.is_some() {
                 <div class="store-foot">
                     { diagram.render_caption() }
                     if has_switch {

@@ -1,129 +1,282 @@
-//! Draws a watch as a line under its keys, with a mark for each event that its client received.
+//! Draws a watch as a lane under its keys. A band shows when the client was connected, and a dashed
+//! line when it was not. Each change to a watched key has a tag that says whether and how it arrived.
 
 use yew::prelude::*;
 
 use super::{StoreDiagram, layout::EYE_WIDTH};
-use session::view::WatchRow;
+use session::view::{EventDelivery, LaneEvent, WatchLane, WatchStatus};
 use ui_base::{
     drawing::{
         geometry::{
             Point,
             text::{mono_width, sans_width},
         },
-        svg,
+        svg::{self, centered_rect},
     },
+    i18n::store::Store as Words,
     labels,
 };
 
+const FONT: f64 = 12.0;
+/// The width of the gap between two connections if no revision lies between them.
+const MIN_GAP: f64 = 14.0;
+
+/// Returns the `data-delivery` and the label of an event's tag.
+fn describe_event(event: LaneEvent, strings: &Words) -> (&'static str, &'static str) {
+    match event.delivery {
+        EventDelivery::Live => ("live", if event.is_delete { "DELETE" } else { "PUT" }),
+        EventDelivery::Replayed => ("replayed", strings.replayed),
+        EventDelivery::Missed => ("missed", strings.missed),
+        _ => ("pending", strings.pending),
+    }
+}
+
+/// Returns the `data-status` and the label of a lane's status.
+fn describe_status(lane: &WatchLane, strings: &Words) -> (&'static str, &'static str) {
+    let (name, index) = match lane.status {
+        WatchStatus::Connected => ("connected", 0),
+        WatchStatus::Connecting => ("connecting", 1),
+        WatchStatus::Compacted { .. } => ("compacted", 3),
+        _ => ("ended", 2),
+    };
+    (name, strings.watch_states[index])
+}
+
+/// Returns a lane's keys, or its shell if another shell watches the same keys.
+fn lane_name(lane: &WatchLane, all: &[WatchLane]) -> String {
+    let is_shared = all
+        .iter()
+        .any(|other| other.watch.key == lane.watch.key && other.shell != lane.shell);
+    match is_shared && !lane.shell.is_empty() {
+        true => lane.shell.clone(),
+        false => labels::watch_key_label(&lane.watch),
+    }
+}
+
+fn tag_width(event: LaneEvent, strings: &Words) -> f64 {
+    // The capitals of a live event are wider.
+    let padding = if event.delivery == EventDelivery::Live {
+        20.0
+    } else {
+        12.0
+    };
+    sans_width(describe_event(event, strings).1, FONT) + padding
+}
+
+/// Returns the width that an event needs, including the gap if a connection ends after it.
+pub(super) fn column_width(lane: &WatchLane, event: LaneEvent, strings: &Words) -> f64 {
+    let is_last = lane
+        .connections
+        .iter()
+        .any(|(_, closed)| *closed == Some(event.revision));
+    tag_width(event, strings) + 8.0 + if is_last { MIN_GAP } else { 0.0 }
+}
+
+pub(super) fn label_width(lane: &WatchLane, all: &[WatchLane], font: f64, strings: &Words) -> f64 {
+    let name = EYE_WIDTH + mono_width(&lane_name(lane, all), font);
+    name.max(sans_width(describe_status(lane, strings).1, FONT) + 4.0)
+}
+
 impl StoreDiagram<'_> {
     pub(super) fn render_watches(&self) -> Html {
-        let watches = self.view.watches.iter().zip(&self.layout.watches);
+        let lanes = self.activity.watches.iter().zip(&self.layout.watches);
+
         svg::group(
             "store-watches",
-            watches
-                .map(|(watch, y)| self.render_watch(watch, *y))
-                .collect(),
+            lanes.map(|(lane, y)| self.render_watch(lane, *y)).collect(),
         )
     }
 
-    fn render_watch(&self, watch: &WatchRow, y: f64) -> Html {
-        let (layout, (first, last)) = (self.layout, self.view.window);
-        let start = match watch.start {
-            start if start <= first => layout.key_row_left_x(),
-            start if start > last => layout
-                .revision_x(last)
-                .midpoint(layout.now_x)
-                .min(layout.revision_x(start) - layout.step / 2.0),
-            start => layout.revision_x(start) - layout.step / 2.0,
-        };
-        let events = watch
-            .received
-            .iter()
-            .map(|revision| self.render_watch_event(watch, *revision, y));
-        svg::group(
-            "store-watch",
+    /// Renders a line from each delivered change to its tag. The lines pass behind other keys.
+    pub(super) fn render_watch_lines(&self) -> Html {
+        let mut lines = Vec::new();
+        for (lane, y) in self.activity.watches.iter().zip(&self.layout.watches) {
+            if !matches!(lane.status, WatchStatus::Compacted { .. }) {
+                for revision in &lane.watch.received {
+                    let top = self.changed_row_y(lane, *revision).unwrap_or(*y);
+                    lines.push(svg::vertical_line(
+                        "store-event-line",
+                        self.layout.revision_x(*revision),
+                        top,
+                        *y,
+                    ));
+                }
+            }
+        }
+        svg::group("", lines)
+    }
+
+    fn changed_row_y(&self, lane: &WatchLane, revision: u64) -> Option<f64> {
+        let mut rows = self.view.rows.iter();
+        let index =
+            rows.position(|row| lane.watch.covers(&row.key) && row.is_changed_in(revision))?;
+        Some(self.layout.rows[index])
+    }
+
+    fn render_watch(&self, lane: &WatchLane, y: f64) -> Html {
+        let mut parts = if let WatchStatus::Compacted { wanted, .. } = lane.status {
+            self.render_compacted_start(wanted, y)
+        } else {
+            let events = lane
+                .events
+                .iter()
+                .map(|event| self.render_watch_event(lane, *event, y));
             vec![
-                svg::vertical_line("store-watch-line", start, y - 5.0, y + 5.0),
-                svg::line(
-                    "store-watch-line",
-                    Point::new(start, y),
-                    Point::new(layout.now_x, y),
-                ),
+                self.render_connections(lane, y),
                 svg::group("store-events", events.collect()),
-                self.render_watch_label(watch, start, y),
+            ]
+        };
+        parts.push(self.render_watch_label(lane, y));
+        html! { <g class="store-watch" data-status={describe_status(lane, self.strings).0}>{ for parts }</g> }
+    }
+
+    /// Returns the x coordinate of a moment between `revision` and the next one.
+    fn x_after(&self, revision: u64) -> f64 {
+        let (layout, (first, last)) = (self.layout, self.view.window);
+        if revision < first {
+            layout.key_row_left_x()
+        } else if revision < last {
+            layout.revision_x(revision + 1) - self.value_bar_left_inset() - 4.0
+        } else if revision == last {
+            (layout.revision_x(last) + 80.0).min(layout.now_x - 12.0)
+        } else {
+            layout.now_x + MIN_GAP
+        }
+    }
+
+    fn render_connections(&self, lane: &WatchLane, y: f64) -> Html {
+        let (now_x, mut parts) = (self.layout.now_x, Vec::new());
+        let gap = |from: f64, to: f64| {
+            (from < to)
+                .then(|| svg::line("store-watch-gap", Point::new(from, y), Point::new(to, y)))
+        };
+        let mut end = self.x_after((lane.watch.start.max(1) - 1).min(self.view.revision));
+        for (opened, closed) in &lane.connections {
+            let left = self.x_after(*opened);
+            let right = closed.map_or(now_x, |closed| self.x_after(closed) - MIN_GAP);
+            if left < right {
+                parts.extend(gap(end, left));
+                // An open connection is square at the *now* line, like a current value.
+                let class = if closed.is_some() {
+                    "store-watch-band"
+                } else {
+                    "store-watch-band open"
+                };
+                let overhang = if closed.is_some() { 0.0 } else { 8.0 };
+                parts.push(svg::rect(
+                    class,
+                    centered_rect(left, right + overhang, y, self.layout.watch_height),
+                    8.0,
+                ));
+                end = right;
+            }
+        }
+        parts.extend(gap(end, now_x));
+        svg::group("store-connections", parts)
+    }
+
+    /// Renders an arrow into the compacted history, with the revision that the watch needed.
+    fn render_compacted_start(&self, wanted: u64, y: f64) -> Vec<Html> {
+        let (layout, label) = (self.layout, (self.strings.start_compacted)(wanted));
+        let left = layout.history_left + 28.0;
+        let fits = left + sans_width(&label, FONT) + 20.0 <= layout.now_x;
+        let label = if fits {
+            label
+        } else {
+            self.strings.compacted.to_owned()
+        };
+        let right = left + sans_width(&label, FONT) + 20.0;
+        vec![
+            svg::path(
+                "store-watch-reach",
+                format!("M{}h-22m6 -5l-6 5l6 5", Point::new(left, y).to_svg_coords()),
+            ),
+            svg::rect(
+                "store-watch-error",
+                centered_rect(left, right, y, 24.0),
+                12.0,
+            ),
+            svg::text(
+                "store-watch-reason middle",
+                Point::new(left.midpoint(right), y),
+                FONT,
+                label,
+            ),
+        ]
+    }
+
+    /// Renders an eye icon, the lane's name and its status.
+    fn render_watch_label(&self, lane: &WatchLane, y: f64) -> Html {
+        let (layout, status) = (self.layout, describe_status(lane, self.strings).1);
+        let font = layout.watch_font();
+        let (eye, end) = match layout.has_names_above {
+            true => (
+                Point::new(layout.key_row_left_x(), y - layout.watch_height / 2.0 - 9.0),
+                layout.now_x - sans_width(status, FONT) - 16.0,
+            ),
+            false => (
+                Point::new(layout.margin, y - font * 0.6),
+                layout.history_left - 4.0,
+            ),
+        };
+        let at = eye.translated(EYE_WIDTH, 0.0);
+        let name =
+            labels::shorten_name_to_fit(&lane_name(lane, &self.activity.watches), end - at.x, font);
+        let status_at = match layout.has_names_above {
+            true => at.translated(mono_width(&name, FONT) + 8.0, 0.0),
+            false => eye.translated(0.0, font * 1.2),
+        };
+        let slash = if lane.status == WatchStatus::Connected {
+            ""
+        } else {
+            "m2 6l12 -12"
+        };
+        svg::group(
+            "store-watch-label",
+            vec![
+                svg::path(
+                    "store-eye",
+                    format!("M{}q8 -10 16 0q-8 10 -16 0z{slash}", eye.to_svg_coords()),
+                ),
+                svg::circle("store-pupil", eye.translated(8.0, 0.0), 2.4),
+                svg::text("store-watched", at, font, name),
+                svg::text("store-watch-status", status_at, FONT, status),
             ],
         )
     }
 
-    /// Renders a watch's label: an eye icon, the word "watch" and the key. If they don't fit in the
-    /// name column, the key moves to the start of the watch's line, or else replaces the word.
-    fn render_watch_label(&self, watch: &WatchRow, start: f64, y: f64) -> Html {
-        let (layout, word, key) = (
-            self.layout,
-            self.strings.watch,
-            labels::watch_key_label(watch),
+    /// Renders an event's tag, which the style sheet moves from the changed key down into the lane.
+    fn render_watch_event(&self, lane: &WatchLane, event: LaneEvent, y: f64) -> Html {
+        let layout = self.layout;
+        let (revision, (delivery, label)) = (event.revision, describe_event(event, self.strings));
+        let x = layout.revision_x(revision);
+        let top = self.changed_row_y(lane, revision).unwrap_or(y);
+        let left = x - self.value_bar_left_inset();
+        let (right, height) = (
+            left + tag_width(event, self.strings),
+            (layout.watch_height - 6.0).clamp(17.0, 26.0),
         );
-        let (eye, end) = match layout.has_names_above {
-            true => (Point::new(layout.key_row_left_x(), y - 17.0), layout.now_x),
-            false => (Point::new(layout.margin, y), layout.history_left - 4.0),
-        };
-        let at = eye.translated(EYE_WIDTH, 0.0);
-        let after_word = at.translated(sans_width(word, 12.5) + 6.0, 0.0);
-        let mut parts = vec![
-            svg::path(
-                "store-eye",
-                format!("M{}q8 -10 16 0q-8 10 -16 0z", eye.to_svg_coords()),
-            ),
-            svg::circle("store-pupil", eye.translated(8.0, 0.0), 2.4),
-        ];
-        let (word, width) = (
-            svg::text("store-watch-word", at, 12.5, word),
-            mono_width(&key, 12.0),
-        );
-        if after_word.x + width <= end {
-            parts.extend([word, svg::text("store-watched", after_word, 12.0, key)]);
-        } else if after_word.x <= end + 6.0 && start - 6.0 - width >= layout.key_row_left_x() {
-            parts.extend([
-                word,
-                svg::text("store-watched end", Point::new(start - 6.0, y), 12.0, key),
-            ]);
+        let tag = if right <= self.x_after(revision) {
+            vec![
+                svg::rect(
+                    "store-event-shape",
+                    centered_rect(left, right, y, height),
+                    6.0,
+                ),
+                svg::text("middle", Point::new(left.midpoint(right), y), FONT, label),
+            ]
         } else {
-            parts.push(svg::text(
-                "store-watched",
-                at,
-                12.0,
-                labels::shorten_name_to_fit(&key, end - at.x, 12.0),
-            ));
-        }
-        svg::group("store-watch-label", parts)
-    }
-
-    fn render_watch_event(&self, watch: &WatchRow, revision: u64, y: f64) -> Html {
-        let (layout, mut rows) = (self.layout, self.view.rows.iter());
-        let (at, radius) = (
-            Point::new(layout.revision_x(revision), y),
-            (layout.step / 2.0).clamp(3.0, 8.0),
-        );
-        let source = rows.position(|row| watch.covers(&row.key) && row.is_changed_in(revision));
-        let top = source.map_or(y, |index| layout.rows[index]);
-        let arrow = format!(
-            "M{}l3 3.5l3 -3.5",
-            at.translated(-3.0, -1.5).to_svg_coords()
-        );
-        let line_path = format!(
-            "M{}L{}",
-            Point::new(at.x, top).to_svg_coords(),
-            at.to_svg_coords()
-        );
+            vec![svg::circle(
+                "store-event-shape",
+                Point::new(x, y),
+                (layout.step / 2.0).clamp(3.0, 7.0),
+            )]
+        };
+        // The tag's invisible line makes its group as high as the distance that it has to travel.
         html! {
-            <g key={revision} class={classes!("store-event", self.css_class_if_newest(revision))}>
-                { svg::path("store-event-line", line_path.clone()) }
-                // A round dash that the style sheet moves along the line.
-                <path class="store-event-drop" d={line_path} pathLength="1" />
-                <g class="store-event-mark">
-                    { svg::circle("", at, radius) }
-                    if radius >= 7.0 { { svg::path("", arrow) } }
-                </g>
+            <g key={format!("{revision}{delivery}")} class={classes!("store-delivery", self.css_class_if_newest(revision))}
+                data-delivery={delivery} data-event={revision.to_string()}>
+                <g class="store-event-tag">{ svg::vertical_line("", x, top + height / 2.0, y) }{ for tag }</g>
             </g>
         }
     }
