@@ -7,6 +7,7 @@ mod cluster_from_snapshot;
 mod commands;
 mod control_plane;
 mod delete_guard;
+mod drawn_outcomes;
 mod error_catalog;
 mod external_clients;
 mod goshell;

@@ -3,7 +3,10 @@
 use raft::Role;
 use yew::prelude::*;
 
-use super::{ClusterRenderer, messages::is_write};
+use super::{
+    ClusterRenderer,
+    messages::{Drawing, is_write},
+};
 use crate::diagram::{
     link::{render_cut_mark, render_wire},
     link_faults::is_cut_between,
@@ -11,12 +14,15 @@ use crate::diagram::{
     overlay::{Overlay, StageAction},
 };
 use lesson::Target;
-use session::view::{EntryAction, LogEntry, Member, Power};
+use session::view::{EntryAction, LogEntry, Member, Power, RequestOutcome};
 use sim::Delay;
 use ui_base::{
     command::UiCommand,
     drawing::{
-        geometry::{Point, circle_dash_array, members::Detail, svg_number},
+        geometry::{
+            Point, Rect, Size, circle_dash_array, links::message_path_between, members::Detail,
+            svg_number, text::sans_width,
+        },
         svg::{self, centered_rect},
     },
 };
@@ -33,7 +39,7 @@ impl ClusterRenderer<'_> {
         class: Classes,
         label: Option<String>,
         open: Overlay,
-        children: Vec<Html>,
+        mut children: Vec<Html>,
     ) -> Html {
         let (member, link) = match open {
             Overlay::Link(from, to) => (None, Some(format!("{from}-{to}"))),
@@ -68,6 +74,17 @@ impl ClusterRenderer<'_> {
                     .all(|end| one == name(*end) || other == name(*end)),
                 _ => false,
             });
+        if let Some(index) = member.filter(|_| highlight.is_some()) {
+            let (at, half) = (self.layout.members[index], self.layout.ring_radius() + 3.0);
+            children.insert(
+                0,
+                svg::rect(
+                    "learn-spot",
+                    centered_rect(at.x - half, at.x + half, at.y, 2.0 * half),
+                    12.0,
+                ),
+            );
+        }
         let is_button = self.staging.is_none_or(|staging| staging.is_interactive);
         html! {
             <g {class} role={is_button.then_some("button")} tabindex={is_button.then_some("0")}
@@ -82,8 +99,8 @@ impl ClusterRenderer<'_> {
     }
 
     /// Returns a label for the link between two members if it loses or delays messages in either
-    /// direction.
-    fn link_fault_label(&self, a: usize, b: usize) -> Option<&'static str> {
+    /// direction, and the place where the label covers no other text.
+    pub(super) fn link_fault_label(&self, a: usize, b: usize) -> Option<(&'static str, Rect)> {
         let links = || {
             self.cluster
                 .links
@@ -92,9 +109,17 @@ impl ClusterRenderer<'_> {
         };
         let is_lossy = links().any(|link| link.loss_ppm > 0);
         let is_slow = links().any(|link| link.delay != Delay::default());
-        is_lossy
+        let label = is_lossy
             .then_some(self.words.lossy)
-            .or(is_slow.then_some(self.words.slow))
+            .or(is_slow.then_some(self.words.slow))?;
+        let (link, size) = (
+            message_path_between(self.layout, a, b),
+            Size::new(sans_width(label, 13.0), 14.0),
+        );
+        let clear = link
+            .longest_clear_part(size, &self.text_areas(&[]))
+            .unwrap_or(link);
+        Some((label, Rect::centered(clear.point_at(0.5), size)))
     }
 
     pub(super) fn render_link(&self, a: usize, b: usize) -> Html {
@@ -109,11 +134,12 @@ impl ClusterRenderer<'_> {
             parts.push(render_cut_mark(middle, self.layout.font_size * 0.75));
         }
         let fault = self.link_fault_label(a, b).filter(|_| !is_cut);
-        if let Some(fault) = fault {
+        if let Some((fault, area)) = fault {
+            let middle = Point::new(area.x + area.w / 2.0, area.y + area.h / 2.0);
             parts.push(svg::text("learn-fault middle", middle, 12.0, fault));
         }
         let mut label = (self.words.link)(cluster.member_name(a), cluster.member_name(b), is_cut);
-        label.extend(fault.map(|fault| format!(" ({fault})")));
+        label.extend(fault.map(|(fault, _)| format!(" ({fault})")));
         self.render_menu_button(
             classes!("learn-link"),
             Some(label),
@@ -139,8 +165,9 @@ impl ClusterRenderer<'_> {
             _ => ("follower", strings.follower),
         };
         let transform = format!("translate({})", at.to_svg_coords());
-        let mut parts =
-            Vec::from_iter(is_isolated.then(|| svg::circle("learn-wall", at, radius + 13.0)));
+        let mut parts = Vec::from_iter(
+            is_isolated.then(|| svg::circle("learn-wall", at, (radius + 13.0).min(at.y - 1.0))),
+        );
         parts.extend(render_member_body(layout, at, class, &member.name, role));
         // A follower that hears heartbeats resets its timer every tick or two.
         if class == "follower"
@@ -154,10 +181,10 @@ impl ClusterRenderer<'_> {
                     transform={format!("{transform} rotate(-90)")} />
             });
         }
-        if member.disk.slow != Delay::default() {
+        if let Some(area) = self.slow_disk_label_area(index) {
             parts.push(svg::text(
                 "learn-fault",
-                at.translated(radius * 0.8, -radius * 0.85),
+                Point::new(area.x, area.y + area.h / 2.0),
                 12.0,
                 strings.slow_disk,
             ));
@@ -170,33 +197,47 @@ impl ClusterRenderer<'_> {
         )
     }
 
+    pub(super) fn slow_disk_label_area(&self, member: usize) -> Option<Rect> {
+        let (radius, width) = (self.layout.radius, sans_width(self.words.slow_disk, 12.5));
+        let at = self.layout.members[member].translated(radius * 0.8, -radius * 0.85);
+        let left = at.x.min(self.layout.size.w - width);
+        (self.cluster.members[member].disk.slow != Delay::default())
+            .then(|| centered_rect(left, left + width, at.y, 14.0))
+    }
+
     fn is_committed(&self, member: usize, entry: &LogEntry) -> bool {
         let is_down = self.cluster.members[member].power == Power::Down;
         entry.is_drawn_committed(is_down, &self.logs)
     }
 
     /// Returns the latest write in the member's log. Returns `None` if that write is already
-    /// committed and is not a put.
+    /// committed, is not a put, and was simply applied.
     pub(super) fn last_write_to_display(&self, member: usize) -> Option<&LogEntry> {
         let log = self.logs.iter().find(|log| log.member == member)?;
         let is_worth_showing = |entry: &&LogEntry| {
-            !self.is_committed(member, entry) || matches!(entry.action, EntryAction::Put { .. })
+            !self.is_committed(member, entry)
+                || matches!(entry.action, EntryAction::Put { .. })
+                || self.entry_outcome(entry).is_some()
         };
         let last = log.entries.iter().rfind(|entry| is_write(entry));
         last.filter(is_worth_showing)
     }
 
+    pub(super) fn entry_outcome(&self, entry: &LogEntry) -> Option<RequestOutcome> {
+        self.pane.host.read(|session| session.entry_outcome(entry))
+    }
+
+    pub(super) fn render_latest_write(&self, member: usize) -> Option<Drawing> {
+        let entry = self.last_write_to_display(member)?;
+        let at = self.layout.members[member].translated(0.0, self.layout.radius + 5.0);
+        Some(self.render_boxed_entry_label(entry, at, self.is_committed(member, entry)))
+    }
+
     /// Renders the area under a member: its latest write and any entries it dropped. The playground
     /// also shows the end of its log.
     pub(super) fn render_member_log(&self, index: usize, member: &Member) -> Html {
-        let (font, at) = (
-            self.layout.font_size,
-            self.layout.members[index].translated(0.0, self.layout.radius + 5.0),
-        );
-        let write = self.last_write_to_display(index);
-        let mut parts = Vec::from_iter(write.map(|entry| {
-            self.render_boxed_entry_label(entry, at, self.is_committed(index, entry))
-        }));
+        let font = self.layout.font_size;
+        let mut parts = Vec::from_iter(self.render_latest_write(index).map(|(label, _)| label));
         let entries = self
             .logs
             .iter()

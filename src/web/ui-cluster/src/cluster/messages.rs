@@ -16,7 +16,7 @@ use ui_base::{
     drawing::{
         formatting,
         geometry::{
-            Point,
+            Point, Rect, Size,
             clients::place_clients,
             links::{Segment, message_path_between},
             members::COMPACT_WIDTH,
@@ -42,6 +42,13 @@ pub(super) struct AnimatedMessage {
     pub(super) test_id: Option<String>,
 }
 
+/// The SVG of a message or label, and the area that its text needs. A dot has no such area.
+pub(super) type Drawing = (Html, Option<Rect>);
+
+fn dot(class: &'static str) -> Drawing {
+    (svg::circle(class, ORIGIN, 4.0), None)
+}
+
 /// Whether the entry is a write by a client, or by the leader for an expired lease, rather than
 /// cluster bookkeeping.
 pub(super) fn is_write(entry: &LogEntry) -> bool {
@@ -51,10 +58,22 @@ pub(super) fn is_write(entry: &LogEntry) -> bool {
     )
 }
 
+/// Shortens a key to its last path segments, or elides its middle if even the last is too long.
+fn shorten_key(key: &[u8], max_chars: usize) -> String {
+    let key = formatting::escape_key(key);
+    let mut tails = key.match_indices('/').map(|(slash, _)| &key[slash..]);
+    match tails.find(|tail| (2..max_chars).contains(&tail.len())) {
+        Some(tail) if key.chars().count() > max_chars => format!("…{tail}"),
+        _ => text::elide_middle(&key, max_chars),
+    }
+}
+
 impl ClusterRenderer<'_> {
     fn label_for_put(&self, key: &[u8], value: &[u8]) -> String {
         let max_chars = if self.layout.members.len() > 3 && self.layout.size.w < 500.0 {
             5
+        } else if self.layout.members.len() <= 3 && self.layout.size.w > 600.0 {
+            15
         } else {
             9
         };
@@ -62,25 +81,29 @@ impl ClusterRenderer<'_> {
             &formatting::truncate_and_escape_bytes(value, 40).0,
             max_chars - 1,
         );
-        if self.layout.is_phone_sized() {
-            return value;
+        let label = format!("{} = {value}", shorten_key(key, max_chars));
+        // Two labels must fit side by side.
+        let fits =
+            text::mono_width(&label, self.layout.font_size) + 16.0 <= self.layout.size.w / 2.0;
+        if fits && !self.layout.is_phone_sized() {
+            label
+        } else {
+            value
         }
-        format!(
-            "{} = {value}",
-            text::elide_middle(&formatting::escape_key(key), max_chars)
-        )
     }
 
     /// Returns the label of a log entry and the CSS class that colors it.
     pub(super) fn entry_label_and_tint(&self, entry: &LogEntry) -> (String, &'static str) {
-        if let EntryAction::Put { key, value } = &entry.action {
-            return (self.label_for_put(key, value), labels::tint_class(key));
-        }
-        let (verb, object) = labels::describe_entry(&entry.action, &self.pane.words.store);
-        (
-            text::elide_middle(format!("{verb} {object}").trim_end(), 16),
-            "tint-none",
-        )
+        let plain = if let EntryAction::Put { key, value } = &entry.action {
+            (self.label_for_put(key, value), labels::tint_class(key))
+        } else {
+            let (verb, object) = labels::describe_entry(&entry.action, &self.pane.words.store);
+            (
+                text::elide_middle(format!("{verb} {object}").trim_end(), 16),
+                "tint-none",
+            )
+        };
+        labels::mark_outcome(plain, self.entry_outcome(entry).as_ref())
     }
 
     /// Renders a boxed label, with a dashed outline until the entry is committed. The box is
@@ -90,7 +113,7 @@ impl ClusterRenderer<'_> {
         (label, tint): (String, &'static str),
         at: Point,
         is_committed: bool,
-    ) -> Html {
+    ) -> Drawing {
         let font = self.layout.font_size;
         let half = text::mono_width(&label, font) / 2.0 + 6.0;
         let x = if at == ORIGIN {
@@ -104,16 +127,10 @@ impl ClusterRenderer<'_> {
             "store-entry uncommitted"
         };
         let label = svg::text("store-entry-text middle", Point::new(x, at.y), font, label);
-        svg::group(
-            tint,
-            vec![
-                svg::rect(
-                    class,
-                    centered_rect(x - half, x + half, at.y, font + 9.0),
-                    6.0,
-                ),
-                label,
-            ],
+        let area = centered_rect(x - half, x + half, at.y, font + 9.0);
+        (
+            svg::group(tint, vec![svg::rect(class, area, 6.0), label]),
+            Some(area),
         )
     }
 
@@ -122,29 +139,42 @@ impl ClusterRenderer<'_> {
         entry: &LogEntry,
         at: Point,
         is_committed: bool,
-    ) -> Html {
+    ) -> Drawing {
         self.render_boxed_label(self.entry_label_and_tint(entry), at, is_committed)
     }
 
-    fn render_rounded_label(&self, class: &'static str, label: &str) -> Html {
+    fn render_rounded_label(&self, class: &'static str, label: &str) -> Drawing {
         let font = self.layout.font_size;
         let half = text::sans_width(label, font) / 2.0 + 9.0;
         let label = svg::text("middle", ORIGIN, font, label.to_owned());
-        svg::group(
-            class,
-            vec![
-                svg::rect("", centered_rect(-half, half, 0.0, font + 10.0), font),
-                label,
-            ],
+        let area = centered_rect(-half, half, 0.0, font + 10.0);
+        (
+            svg::group(class, vec![svg::rect("", area, font), label]),
+            Some(area),
         )
     }
 
-    fn animation_for_peer_message(&self, message: &Message) -> Option<AnimatedMessage> {
+    /// Returns the areas of the texts that a message must not cover.
+    pub(super) fn text_areas(&self, client_positions: &[Point]) -> Vec<Rect> {
+        let (font, mut areas) = (self.layout.font_size, Vec::new());
+        for (index, at) in self.layout.members.iter().enumerate() {
+            areas.push(Rect::centered(*at, Size::new(font * 4.6, font * 2.4)));
+            areas.extend(self.slow_disk_label_area(index));
+            areas.extend(self.render_latest_write(index).and_then(|(_, area)| area));
+        }
+        for (actor, at) in self.actors.iter().zip(client_positions) {
+            let size = client_size(self.layout, &self.client_label(actor));
+            areas.push(Rect::centered(*at, Size::new(size.w - 8.0, font + 4.0)));
+        }
+        areas
+    }
+
+    fn render_peer_message(&self, message: &Message) -> Option<Drawing> {
         let log = self.logs.iter().find(|log| log.member == message.from);
         let mut entries = log.into_iter().flat_map(|log| &log.entries);
         let write = entries
             .rfind(|entry| is_write(entry) && message.carries_entry((entry.index, entry.term)));
-        let drawing = match (message.kind, write) {
+        Some(match (message.kind, write) {
             _ if message.lost.is_some() => return None,
             (MessageKind::Append, Some(entry)) => {
                 self.render_boxed_entry_label(entry, ORIGIN, entry.is_committed)
@@ -166,9 +196,7 @@ impl ClusterRenderer<'_> {
                     self.words.vote_answers[usize::from(is_rejected)],
                 )
             }
-            (MessageKind::PreVote | MessageKind::PreVoteResponse, _) => {
-                svg::circle("learn-ballot", ORIGIN, 4.0)
-            }
+            (MessageKind::PreVote | MessageKind::PreVoteResponse, _) => dot("learn-ballot"),
             (MessageKind::Heartbeat | MessageKind::HeartbeatResponse, _) => return None,
             (MessageKind::AppendResponse, _)
                 if self
@@ -177,13 +205,7 @@ impl ClusterRenderer<'_> {
             {
                 self.render_rounded_label("learn-reply", self.words.saved)
             }
-            _ => svg::circle("learn-pulse", ORIGIN, 4.0),
-        };
-        let path = FlightPath::of_message(self.layout, message);
-        Some(AnimatedMessage {
-            path,
-            drawing,
-            test_id: Some(format!("msg-{}", message.id)),
+            _ => dot("learn-pulse"),
         })
     }
 
@@ -251,7 +273,7 @@ impl ClusterRenderer<'_> {
         svg::group(class, parts)
     }
 
-    fn render_client_message(&self, content: &ClientContent) -> Html {
+    fn render_client_message(&self, content: &ClientContent) -> Drawing {
         match content {
             ClientContent::Put { key, value } => self.render_boxed_label(
                 (self.label_for_put(key, value), labels::tint_class(key)),
@@ -259,7 +281,7 @@ impl ClusterRenderer<'_> {
                 false,
             ),
             ClientContent::Request(Some(name)) => self.render_rounded_label("learn-request", name),
-            ClientContent::Request(None) => svg::circle("learn-pulse", ORIGIN, 4.0),
+            ClientContent::Request(None) => dot("learn-pulse"),
             ClientContent::Response { is_error: false } => {
                 self.render_rounded_label("learn-reply", "OK")
             }
@@ -275,7 +297,7 @@ impl ClusterRenderer<'_> {
                 let object = if *count > 1 {
                     format!("×{count}")
                 } else {
-                    text::elide_middle(&formatting::escape_key(key), 10)
+                    shorten_key(key, 11)
                 };
                 self.render_boxed_label(
                     (format!("{verb} {object}"), labels::tint_class(key)),
@@ -302,10 +324,49 @@ impl ClusterRenderer<'_> {
                 self.heartbeat_dots()
             };
         }
-        let messages = self.cluster.messages.iter();
-        let mut flights: Vec<AnimatedMessage> = messages
-            .filter_map(|message| self.animation_for_peer_message(message))
-            .collect();
+        let (mut obstacles, mut flights) = (self.text_areas(client_positions), Vec::new());
+        obstacles.extend(
+            self.layout
+                .pairs()
+                .filter_map(|(a, b)| Some(self.link_fault_label(a, b)?.1)),
+        );
+        let mut labels: Vec<Rect> = Vec::new();
+        // A label travels only where it covers no text. If there is no such place, it becomes a dot.
+        let mut add = |mut path: FlightPath, (mut drawing, area): Drawing, test_id| {
+            // Dots are drawn first, so that they pass behind labels.
+            let mut index = 0;
+            if let Some(size) = area.map(|area| Size::new(area.w, area.h)) {
+                let clear = path.segment.longest_clear_part(size, &obstacles);
+                path.segment = clear.unwrap_or(path.segment);
+                let area = Rect::centered(path.position(frame.now, frame.reduced_motion), size);
+                // Labels may pass each other, but must not come to rest on each other.
+                if clear.is_none()
+                    || (!frame.playing && labels.iter().any(|other| other.intersects(area)))
+                {
+                    drawing = dot("learn-pulse").0;
+                } else {
+                    labels.push(area);
+                    index = flights.len();
+                }
+            }
+            flights.insert(
+                index,
+                AnimatedMessage {
+                    path,
+                    drawing,
+                    test_id,
+                },
+            );
+        };
+        for message in &self.cluster.messages {
+            if let Some(drawing) = self.render_peer_message(message) {
+                add(
+                    FlightPath::of_message(self.layout, message),
+                    drawing,
+                    Some(format!("msg-{}", message.id)),
+                );
+            }
+        }
         for (actor, at) in self.actors.iter().zip(client_positions) {
             let Some(member) = actor
                 .member
@@ -314,24 +375,18 @@ impl ClusterRenderer<'_> {
                 continue;
             };
             let near = member.lerp(*at, self.layout.radius / member.distance(*at).max(1.0));
-            flights.extend(actor.messages.iter().map(|message| AnimatedMessage {
-                path: FlightPath {
-                    segment: if message.content.is_request() {
-                        Segment {
-                            start: *at,
-                            end: near,
-                        }
-                    } else {
-                        Segment {
-                            start: near,
-                            end: *at,
-                        }
-                    },
+            for message in &actor.messages {
+                let (start, end) = if message.content.is_request() {
+                    (*at, near)
+                } else {
+                    (near, *at)
+                };
+                let path = FlightPath {
+                    segment: Segment { start, end },
                     timing: Timing::Once(send_time_of(message.arrives), message.arrives),
-                },
-                drawing: self.render_client_message(&message.content),
-                test_id: None,
-            }));
+                };
+                add(path, self.render_client_message(&message.content), None);
+            }
         }
         flights
     }

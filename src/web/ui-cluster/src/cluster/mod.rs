@@ -4,8 +4,8 @@
 mod commit_animation;
 mod members;
 mod messages;
+pub mod status_line;
 
-use raft::Role;
 use yew::prelude::*;
 
 use crate::{
@@ -21,7 +21,7 @@ use lesson::Text;
 use messages::AnimatedMessage;
 use session::{
     FIRST_SHELL, PaneData,
-    view::{ClientActor, Cluster, EntryAction, LogEntry, LogTail, Power},
+    view::{ClientActor, Cluster, LogTail},
 };
 use ui_base::{
     drawing::{
@@ -102,77 +102,6 @@ struct ClusterRenderer<'a> {
     spotlight: Spotlight,
 }
 
-impl ClusterRenderer<'_> {
-    /// Returns the status line below the diagram: its `data-kind`, the number of voter dots to
-    /// fill, and its text.
-    fn cluster_status_line(&self) -> (&'static str, usize, String) {
-        let (host, strings, cluster) = (&self.pane.host, self.words, self.cluster);
-        let health = host.read(Session::health);
-        let voters = health.voters.len();
-        let running = cluster
-            .members
-            .iter()
-            .filter(|member| member.power == Power::Up);
-        let candidates = running.filter(|member| member.role == Role::Candidate);
-        let votes = candidates.map(|member| member.votes.len().max(1)).max();
-        if let Some(votes) = votes.filter(|_| cluster.leader.is_none() || !health.quorum) {
-            return ("election", votes, (strings.votes)(votes, voters));
-        }
-        let copies =
-            |write: &LogEntry| host.read(|session| session.count_voters_with_entry(write.index));
-        let is_current = |write: &LogEntry| {
-            health.quorum
-                && write.term == cluster.term
-                && copies(write) <= health.reachable_voter_count()
-        };
-        let write = cluster
-            .leader
-            .and_then(|leader| self.last_write_to_display(leader));
-        if let Some(write) = write.filter(|write| !write.is_committed || is_current(write)) {
-            let copies = copies(write);
-            let kind = if write.is_committed {
-                "committed"
-            } else {
-                "pending"
-            };
-            return (
-                kind,
-                copies,
-                (strings.copies)(copies, voters, write.is_committed),
-            );
-        }
-        let has_just_won = |leader: &usize| {
-            let last = self
-                .logs
-                .iter()
-                .find(|log| log.member == *leader)
-                .and_then(|log| log.entries.last());
-            self.staging.is_some()
-                && health.quorum
-                && last.is_some_and(|entry| entry.action == EntryAction::NewLeader)
-        };
-        if let Some(leader) = cluster.leader.filter(has_just_won) {
-            let text = (strings.elected)(cluster.member_name(leader), health.quorum_size(), voters);
-            return ("election", health.quorum_size(), text);
-        }
-        match (cluster.leader, health.quorum) {
-            (None, true) => ("election", 0, strings.no_leader.to_owned()),
-            (_, quorum) => {
-                let text = (strings.connected)(
-                    health.reachable_voter_count(),
-                    voters,
-                    health.quorum_size(),
-                );
-                (
-                    if quorum { "idle" } else { "pending" },
-                    health.reachable_voter_count(),
-                    text,
-                )
-            }
-        }
-    }
-}
-
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
     pub pane: PanelProps,
@@ -249,7 +178,15 @@ pub fn ClusterPicture(props: &Props) -> Html {
     };
     let pairs = linked_pairs(&cluster, &layout);
     let flight = |flight: AnimatedMessage| html! { <g class="learn-message" data-testid={flight.test_id}>{ flight.drawing }</g> };
-    let (kind, counted, summary) = picture.cluster_status_line();
+    let (kind, counted, summary) = pane.host.read(|session| {
+        status_line::status_line(
+            session,
+            &cluster,
+            &picture.logs,
+            pane.words,
+            props.staging.is_some(),
+        )
+    });
     let dot = |index: usize| html! { <i data-on={(index < counted).to_string()} /> };
     html! {
         <section class="learn-cluster" ref={section.clone()} aria-label={picture.words.cluster} data-testid="stage">

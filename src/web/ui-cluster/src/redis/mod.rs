@@ -96,7 +96,7 @@ fn render_system_rows(
             <td data-duty={format!("{:?}", machine.duty)}>
                 { duty }
                 if let Some(port) = port {
-                    <span class="side-note">{ port }</span>
+                    { " " }<span class="side-note">{ port }</span>
                 }
             </td>
         }

@@ -59,17 +59,17 @@ pub fn place_clients(layout: &Layout, clients: &[(Option<usize>, f64)]) -> Vec<O
         let next_row = &mut rows_used[usize::from(is_right)];
         let preferred = slot(offset, *next_row);
         *next_row += 1;
-        if !is_protocol && layout.members.len() <= 5 {
-            return Some(preferred);
-        }
         let bounds = |at: Point| Rect::centered(at, Size::new(width, height));
-        let rows = (layout.size.h / pitch) as u32;
+        // The lowest members of a small ring have labels that reach the sides.
+        let is_small_ring = !is_protocol && layout.members.len() <= 5;
+        let rows = (layout.size.h / pitch * if is_small_ring { 0.65 } else { 1.0 }) as u32;
         let column = |offset| (0..rows).map(move |row| slot(offset, row));
         let free = column(offset).chain(column(-offset)).find(|at| {
             layout.is_free(bounds(*at)) && !taken.iter().any(|other| other.intersects(bounds(*at)))
         });
-        taken.extend(free.map(bounds));
-        free.or((!is_protocol).then_some(preferred))
+        let chosen = free.or((!is_protocol).then_some(preferred));
+        taken.extend(chosen.map(bounds));
+        chosen
     };
     clients.iter().map(place).collect()
 }

@@ -1,7 +1,7 @@
 //! Geometry of the links in the cluster diagram. A lane is one direction of a link.
 
 use super::{
-    Point,
+    Point, Rect, Size,
     members::{Detail, Layout, Side},
 };
 
@@ -19,6 +19,25 @@ impl Segment {
     /// Returns the point at `fraction` of the way, from 0 (start) to 1 (end).
     pub fn point_at(&self, fraction: f64) -> Point {
         self.start.lerp(self.end, fraction)
+    }
+
+    /// Returns the longest part along which a box of this size touches no obstacle, if there is one.
+    pub fn longest_clear_part(&self, size: Size, obstacles: &[Rect]) -> Option<Self> {
+        const STEPS: u32 = 32;
+        let at = |step: u32| self.point_at(f64::from(step) / f64::from(STEPS));
+        let (mut start, mut longest) = (0, None);
+        for step in 0..=STEPS {
+            let area = Rect::centered(at(step), size);
+            if obstacles.iter().any(|obstacle| obstacle.intersects(area)) {
+                start = step + 1;
+            } else if longest.is_none_or(|(first, last)| step - start > last - first) {
+                longest = Some((start, step));
+            }
+        }
+        longest.map(|(first, last)| Self {
+            start: at(first),
+            end: at(last),
+        })
     }
 
     /// Returns the direction in degrees.

@@ -218,6 +218,9 @@ impl Layout {
         };
         let (padding, shift) = if is_protocol {
             (18.0, 0.0)
+        } else if size.h > 300.0 {
+            // Leaves room for a highlight around the top member.
+            (28.0, 9.0)
         } else {
             (14.0, 3.0)
         };
@@ -273,7 +276,7 @@ impl Layout {
     }
 
     pub fn is_phone_sized(&self) -> bool {
-        self.size.h < 140.0 && self.size.w < COMPACT_WIDTH
+        self.size.h < 170.0 && self.size.w < COMPACT_WIDTH
     }
 
     /// Whether `area` is inside the canvas and covers no member or caption.
