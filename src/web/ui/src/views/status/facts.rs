@@ -28,10 +28,8 @@ pub(crate) fn render_cluster_facts(
         Some(member) => html! { <>{ icon(Glyph::Hexagon) }{ &member.name }</> },
         None => html! { strings.no_leader },
     };
-    // Round up, as a countdown timer does.
-    let seconds_left = health
-        .expires
-        .map(|at| at.since(now.min(at)).0.div_ceil(1_000_000));
+    // Round down, as the lease's bar and `etcdctl lease timetolive` do.
+    let seconds_left = health.expires.map(|at| at.since(now.min(at)).as_secs());
     let (term, revision) = (cluster.term.to_string(), format!("r{}", cluster.revision));
     html! {
         <dl class="health" aria-label={strings.health}>
