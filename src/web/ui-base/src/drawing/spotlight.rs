@@ -1,5 +1,5 @@
 //! A Yew context with the objects that the current lesson step highlights. Diagrams set the
-//! `data-spot` attribute on those objects, and the style sheet marks them in yellow.
+//! `data-spot` attribute on those objects, and the style sheet frames them.
 
 use std::rc::Rc;
 

@@ -93,7 +93,7 @@ pub(super) fn StoragePicture(pane: &PanelProps) -> Html {
         .find(|log| log.member == member)
         .map_or(&[][..], |log| &log.entries);
     let wal = entries.iter().map(|entry| {
-        let (text, class) = entry_label_and_tint(entry, pane.words);
+        let (text, class) = entry_label_and_tint(entry, pane);
         let pending = (entry.index > storage.reach.synced).then_some(strings.not_synced);
         render_record(entry.index.to_string(), text, class, pending)
     });
