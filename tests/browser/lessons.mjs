@@ -3,6 +3,7 @@
 import { readFileSync, readdirSync } from "node:fs";
 
 import { Learner } from "./learn.mjs";
+import { illegibleText } from "./legibility.mjs";
 
 const COURSE = new URL("../../src/app/lesson/src/course/", import.meta.url);
 
@@ -107,7 +108,7 @@ export class Student extends Learner {
     return seen;
   }
 
-  /** Walks an open lesson from its first step, and returns what was not in view. */
+  /** Walks an open lesson from its first step, and returns what was illegible or not in view. */
   async walk(lesson, onScreen = async () => {}) {
     const problems = [];
     for (const [index, { wanted, results }] of highlightsOf(lesson).entries()) {
@@ -116,6 +117,7 @@ export class Student extends Learner {
       await this.atStep(index + 1);
       if (await this.page.locator("[data-picture=program]").count()) await this.byTestId("program-code").waitFor({ state: "attached" });
       const before = await this.marksInView(wanted);
+      (await illegibleText(this.page)).forEach(problem);
       await onScreen(index + 1, "before");
       const choices = this.page.getByRole("radio");
       if (await choices.count()) await choices.first().check();
@@ -135,6 +137,7 @@ export class Student extends Learner {
       }
       if ((await this.page.locator("#step-then").count()) > (await this.inView("#step-then"))) problem("the explanation is not in view");
       if ((await choices.count()) && (await this.page.locator("label[data-right=true]").count()) !== 1) problem("no answer is right");
+      (await illegibleText(this.page)).forEach(problem);
       await onScreen(index + 1, "after");
     }
     return problems;

@@ -93,6 +93,18 @@ async function annotations(browser, base) {
   await student.leave();
 }
 
+async function logPages(browser, base) {
+  const student = await Student.open(browser, base, { query: "&lesson=partition&step=3", viewport: PHONE });
+  await student.page.locator(".picture-tabs").getByText("Raft log").click();
+  const entry = student.page.locator(".log-picture").getByText("put price 20").first();
+  await entry.waitFor();
+  await student.button("Earlier entries").click();
+  await entry.waitFor({ state: "detached" });
+  await student.button("Later entries").click();
+  await entry.waitFor();
+  await student.leave();
+}
+
 async function largeTerminal(browser, base) {
   for (const query of ["&lesson=backup", "&task=backup-1"]) {
     const student = await Student.open(browser, base, { query });
@@ -126,15 +138,16 @@ const groups = Array.from({ length: Math.ceil(LESSONS.length / GROUP_SIZE) }, (_
 export const visits = [
   ["player: commands and highlights are in view on a laptop", walks(SAMPLE, LAPTOP, "en")],
   ["player: commands and highlights are in view on a phone", walks(SAMPLE, PHONE, "zh")],
-  ...groups.flatMap((lessons) => [
-    [`player: every step from ${lessons[0]} to ${lessons.at(-1)} on a laptop`, walks(lessons, LAPTOP, "en"), { full: true }],
-    [`player: every step from ${lessons[0]} to ${lessons.at(-1)} on a phone`, walks(lessons, PHONE, "zh"), { full: true }],
-  ]),
+  ...groups.flatMap((lessons) => ["en", "zh"].flatMap((lang) => [
+    [`player: every step from ${lessons[0]} to ${lessons.at(-1)} on a laptop, ${lang}`, walks(lessons, LAPTOP, lang), { full: true }],
+    [`player: every step from ${lessons[0]} to ${lessons.at(-1)} on a phone, ${lang}`, walks(lessons, PHONE, lang), { full: true }],
+  ])),
   ["player: the quiz says whether the answer was right, and going back rewinds", quiz],
   ["player: a waiting step says why and can be skipped", waits],
   ["player: the Go switch is remembered", goSwitch, { full: true }],
   ["player: Enter alone leads through the steps, which are announced", keyboard, { full: true }],
   ["player: the editor marks the current line and annotates calls", annotations, { full: true }],
+  ["player: a narrow Raft log pages through its entries", logPages, { full: true }],
   ["player: vi shows 20 lines in operations lessons and challenges", largeTerminal],
   ["player: a challenge runs in the Learn view", challenge, { full: true }],
 ];

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { isDeepStrictEqual } from "node:util";
 
+import { illegibleText } from "../legibility.mjs";
 import { Visitor } from "../visitor.mjs";
 
 const lane = (visitor, key) => visitor.byTestId("store").locator(`[data-key="${key}"]`);
@@ -133,6 +134,8 @@ async function expiry(browser, base) {
   const animation = (element) => getComputedStyle(element).animationName;
   assert.equal(await lane(visitor, "web/addr").locator(".store-remnant").evaluate(animation), "store-withdraw");
   assert.equal(await bar.count(), 0);
+  await visitor.advance(5_000);
+  await visitor.page.locator(".store-future").waitFor({ state: "detached" });
   await visitor.leave();
 }
 
@@ -198,7 +201,89 @@ async function internals(browser, base) {
   await visitor.leave();
 }
 
+const PLAYGROUND = { query: "&mode=playground", viewport: { width: 1366, height: 650 } };
+
+async function type(visitor, line) {
+  await visitor.page.locator("#command").fill(line);
+  await visitor.page.keyboard.press("Enter");
+}
+
+/** Waits until the only watch lane has this status and these event tags. */
+async function watchLane(visitor, status, tags) {
+  const parts = visitor.page.locator(".store-watch").locator(".store-delivery, .store-watch-status");
+  await becomes(visitor, texts(parts), [...tags, status]);
+  assert.deepEqual(await illegibleText(visitor.page, ".store"), []);
+}
+
+async function interruptedWatch(browser, base) {
+  const visitor = await Visitor.open(browser, base, PLAYGROUND);
+  const { page } = visitor;
+  const interrupt = () => page.locator("#command").press("Control+c");
+  await type(visitor, "etcdctl watch k");
+  await watchLane(visitor, "watching", []);
+  await run(visitor, "put k one");
+  await watchLane(visitor, "watching", ["PUT"]);
+  assert.equal(await page.locator(".store-event-tag").evaluate((tag) => getComputedStyle(tag).animationName), "store-deliver");
+  await interrupt();
+  await run(visitor, "put k two", "put k three");
+  await watchLane(visitor, "disconnected", ["PUT", "missed", "missed"]);
+
+  await type(visitor, "etcdctl watch k --rev=4");
+  await watchLane(visitor, "watching", ["PUT", "missed", "replayed"]);
+  await run(visitor, "del k");
+  await watchLane(visitor, "watching", ["PUT", "missed", "replayed", "DELETE"]);
+  const gap = await page.locator(".store-watch-gap").boundingBox();
+  const dots = await Promise.all([2, 3, 4, 5].map((main) => center(visitor.byTestId(`rev-${main}-0`))));
+  assert.deepEqual(dots.map(({ x }) => x > gap.x && x < gap.x + gap.width), [false, true, true, false]);
+
+  await interrupt();
+  await run(visitor, "compaction 4");
+  await type(visitor, "etcdctl watch k --rev=3");
+  await watchLane(visitor, "canceled", []);
+  await page.locator(".store-watch").getByText("revision 3 was compacted").waitFor();
+  await caption(visitor, "Watch canceled: it needs revision 3, but history starts at 4.");
+  await visitor.leave();
+}
+
+async function watchOfDeadMember(browser, base) {
+  const visitor = await Visitor.open(browser, base, PLAYGROUND);
+  await type(visitor, "etcdctl watch k --endpoints=127.0.0.1:32379");
+  await watchLane(visitor, "watching", []);
+  await run(visitor, "put k one");
+  await watchLane(visitor, "watching", ["PUT"]);
+  await run(visitor, "sim kill infra3", "put k two");
+  await watchLane(visitor, "connecting", ["PUT", "missed"]);
+  await run(visitor, "sim restart infra3");
+  await visitor.advance(10_000);
+  await watchLane(visitor, "watching", ["PUT", "replayed"]);
+  assert.equal(await visitor.page.locator(".store-watch-band").count(), 2);
+  await visitor.leave();
+}
+
+async function outcomes(browser, base) {
+  const visitor = await Visitor.open(browser, base, PLAYGROUND);
+  const { page } = visitor;
+  await run(visitor, "for i in $(seq 10 29); do etcdctl put app/db value$i; done", "put apple red", "put b 1", "get app --prefix");
+  await becomes(visitor, texts(page.locator(".store-value.read")), ["value29", "red"]);
+  const values = await lane(visitor, "app/db").locator(".store-value").allTextContents();
+  assert.ok(values.length > 4 && values.every((value) => /^value\d\d$/.test(value)), values.join());
+
+  await visitor.exec("put x y --lease=1234");
+  await caption(visitor, "Write rejected: requested lease not found.");
+  await becomes(visitor, texts(visitor.byTestId("cluster-summary")), ["Write rejected"]);
+  await becomes(visitor, texts(page.locator(".learn-below > .tint-rejected")), ["x = y", "x = y", "x = y"]);
+
+  const { time } = await visitor.state();
+  await visitor.advance(20_000);
+  await page.evaluate((to) => window.etcdscope.seek(to), time);
+  await becomes(visitor, texts(page.locator(".store-now-text")), ["past"]);
+  await visitor.leave();
+}
+
 export const visits = [
+  ["store: a watch shows its gap, its replay and a compacted start", interruptedWatch],
+  ["store: a watch shows the gap while its member is down", watchOfDeadMember],
+  ["store: old values, a prefix read and a rejected write are legible", outcomes],
   ["store: values are written in their lanes", valuesInLanes],
   ["store: the read line moves by mouse and keyboard", readLine],
   ["store: a selected value is shown in full", selection],

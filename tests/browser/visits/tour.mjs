@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 
 import { violations } from "../axe.mjs";
 import { Learner } from "../learn.mjs";
+import { illegibleText } from "../legibility.mjs";
 
 /** What is on the screen, counted in the page. */
 function census() {
@@ -151,25 +152,13 @@ async function byKeyboard(browser, base) {
   await learner.leave();
 }
 
-/** What is cut off or covered, in the page. */
-function clipped() {
+/** Runs in the page: finds what scrolls although it should fit. */
+function overflowing() {
   const found = [];
   const caption = document.querySelector(".tour-caption");
   if (caption.scrollHeight > caption.clientHeight + 1) found.push("the caption does not fit");
   const root = document.documentElement;
   if (root.scrollWidth > innerWidth || root.scrollHeight > innerHeight) found.push("the page scrolls");
-  const picture = document.querySelector(".learn-cluster").getBoundingClientRect();
-  const texts = [...document.querySelectorAll(".learn-cluster text, .learn-cluster > p i")]
-    .filter((text) => !text.closest(".learn-message") && text.checkVisibility())
-    .map((text) => [text.textContent, text.getBoundingClientRect()]);
-  for (const [index, [text, a]] of texts.entries()) {
-    if (a.left < picture.left || a.right > picture.right || a.top < picture.top) found.push(`${text} is cut off`);
-    for (const [other, b] of texts.slice(0, index)) {
-      const across = Math.min(a.right, b.right) - Math.max(a.left, b.left);
-      const down = Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top);
-      if (across > 1 && down > a.height / 3) found.push(`${text} covers ${other}`);
-    }
-  }
   return found;
 }
 
@@ -180,7 +169,8 @@ async function fits(browser, base, lang, viewport) {
   for (;;) {
     await learner.keepDrawing(60);
     const stage = await learner.stage();
-    found.push(...(await learner.page.evaluate(clipped)).map((problem) => `stage ${stage}: ${problem}`));
+    const problems = [...(await learner.page.evaluate(overflowing)), ...(await illegibleText(learner.page))];
+    found.push(...problems.map((problem) => `stage ${stage}: ${problem}`));
     const { x, y, width, height } = await learner.byTestId("tour-button").boundingBox();
     bottoms.add(`${Math.round(x + width)} ${Math.round(y + height)}`);
     if (await learner.isAtEnd()) break;

@@ -1,0 +1,128 @@
+// Finds text that overlaps other text, is covered by a shape, or is clipped, in HTML and in SVG.
+
+/**
+ * @typedef {{ left: number, top: number, right: number, bottom: number }} Box
+ * @typedef {{ element: Element, name: string, box: Box }} TextLine
+ */
+
+/**
+ * Runs in the page. Text that the user can scroll to vertically is not clipped. Sideways scrolling
+ * is accepted only for code and terminal output, whose lines must not wrap.
+ *
+ * @param {string} rootSelector
+ * @returns {string[]}
+ */
+function inspect(rootSelector) {
+  const SCROLLS_SIDEWAYS = "pre, code, [role=log], .code-line";
+  const TOLERANCE = 1.5;
+  /** @type {Set<string>} */
+  const problems = new Set();
+  /** @type {(a: Box, b: Box) => Box} */
+  const intersect = (a, b) => ({
+    left: Math.max(a.left, b.left),
+    top: Math.max(a.top, b.top),
+    right: Math.min(a.right, b.right),
+    bottom: Math.min(a.bottom, b.bottom),
+  });
+  /** @type {(box: Box) => boolean} */
+  const hasArea = (box) => box.right - box.left > TOLERANCE && box.bottom - box.top > TOLERANCE;
+  /** @type {(element: Element) => boolean} */
+  const isPainted = (element) => element.checkVisibility({ visibilityProperty: true, opacityProperty: true });
+
+  /**
+   * Returns the part of a line that its ancestors leave visible, and reports the line if it is clipped.
+   *
+   * @param {TextLine} line
+   * @returns {Box}
+   */
+  function visiblePart({ element, name, box }) {
+    let [visible, isClipped] = [box, false];
+    for (let /** @type {Element | null} */ parent = element; parent; parent = parent.parentElement) {
+      const { overflowX, overflowY, display, clipPath, textOverflow } = getComputedStyle(parent);
+      if (clipPath === "inset(50%)") return new DOMRect();
+      const isWindow = parent === document.documentElement;
+      if (!isWindow && (overflowX === "visible" || display === "contents")) continue;
+      const area = isWindow ? new DOMRect(0, 0, innerWidth, innerHeight) : parent.getBoundingClientRect();
+      const part = intersect(visible, area);
+      // Screen reader text is in a box of one pixel.
+      if (!hasArea(area)) return part;
+      const lostWidth = visible.right - visible.left - (part.right - part.left);
+      const lostHeight = visible.bottom - visible.top - (part.bottom - part.top);
+      const [scrollsX, scrollsY] = [overflowX, overflowY].map((overflow) => ["auto", "scroll"].includes(overflow));
+      if (!hasArea(part) && (scrollsX || scrollsY)) return part;
+      // A label of any length, such as a command, may end in an ellipsis if its tooltip has all of it.
+      const tooltip = textOverflow === "ellipsis" && element.closest("[title]")?.getAttribute("title");
+      const isAbridged = tooltip && tooltip.includes(element.textContent ?? "");
+      isClipped ||= lostWidth > TOLERANCE && !isAbridged && !(scrollsX && element.closest(SCROLLS_SIDEWAYS));
+      isClipped ||= lostHeight > TOLERANCE && !scrollsY;
+      visible = part;
+      if (!hasArea(visible)) break;
+    }
+    if (isClipped) problems.add(`${name} is clipped`);
+    return visible;
+  }
+
+  /** @type {TextLine[]} */
+  const lines = [];
+  const root = document.querySelector(rootSelector);
+  if (!root) return [`${rootSelector} is missing`];
+  const [walker, range] = [document.createTreeWalker(root, NodeFilter.SHOW_TEXT), document.createRange()];
+  while (walker.nextNode()) {
+    const { parentElement: element, textContent } = walker.currentNode;
+    const text = textContent?.trim();
+    if (!text || !element || !isPainted(element)) continue;
+    const name = `"${text.slice(0, 30)}" (.${element.closest("[class]:not([class=''])")?.classList[0]})`;
+    const start = textContent?.indexOf(text) ?? 0;
+    range.setStart(walker.currentNode, start);
+    range.setEnd(walker.currentNode, start + text.length);
+    for (const { left, top, right, bottom, height } of range.getClientRects()) {
+      // A line's box has blank space above and below its letters.
+      const box = visiblePart({ element, name, box: { left, right, top: top + height / 6, bottom: bottom - height / 6 } });
+      if (hasArea(box)) lines.push({ element, name, box });
+    }
+  }
+
+  /** @type {(element: Element | null) => boolean} */
+  const isStickyHeader = (element) => {
+    if (!element) return false;
+    const { position, top } = getComputedStyle(element);
+    return (position === "sticky" && top !== "auto") || isStickyHeader(element.parentElement);
+  };
+  const shapes = [...root.querySelectorAll("svg :is(rect, circle)")]
+    .filter((shape) => isPainted(shape) && !/none|rgba|\//.test(getComputedStyle(shape).fill))
+    .map((shape) => ({ shape, area: shape.getBoundingClientRect() }));
+  for (const [index, { element, name, box }] of lines.entries()) {
+    for (const other of lines.slice(0, index)) {
+      // Text may scroll away under a header.
+      if (other.element !== element && hasArea(intersect(box, other.box)) && isStickyHeader(element) === isStickyHeader(other.element)) {
+        problems.add(`${name} overlaps ${other.name}`);
+      }
+    }
+    for (const { shape, area } of shapes) {
+      if (!hasArea(intersect(box, area)) || shape.closest("svg") !== element.closest("svg")) continue;
+      if (element.compareDocumentPosition(shape) === Node.DOCUMENT_POSITION_FOLLOWING) {
+        problems.add(`${name} is covered by .${shape.closest("[class]:not([class=''])")?.classList[0]}`);
+      }
+    }
+  }
+  return [...problems];
+}
+
+/**
+ * Describes each illegible text on the screen. Pictures take a few frames to adapt to a new size,
+ * so a problem counts only if it lasts.
+ *
+ * @param {import("playwright-core").Page} page
+ * @param {string} [rootSelector] The part of the page to check.
+ * @returns {Promise<string[]>}
+ */
+export async function illegibleText(page, rootSelector = "body") {
+  const first = await page.evaluate(inspect, rootSelector);
+  if (!first.length) return first;
+  await page.evaluate(async () => {
+    const ending = document.getAnimations().filter(({ effect }) => Number.isFinite(effect?.getComputedTiming().endTime));
+    for (const animation of ending) animation.finish();
+    for (let frame = 0; frame < 6; frame += 1) await new Promise(requestAnimationFrame);
+  });
+  return page.evaluate(inspect, rootSelector);
+}
