@@ -256,7 +256,7 @@ async function watchOfDeadMember(browser, base) {
   await run(visitor, "sim restart infra3");
   await visitor.advance(10_000);
   await watchLane(visitor, "watching", ["PUT", "replayed"]);
-  assert.equal(await visitor.page.locator(".store-watch-band").count(), 2);
+  assert.equal(await visitor.page.locator(".store-connections .store-span").count(), 2);
   await visitor.leave();
 }
 

@@ -45,14 +45,18 @@ impl StoreDiagram<'_> {
     }
 
     /// Returns the y coordinate of the row to keep scrolled into view. In order of priority, that
-    /// row is the selected key, the lesson's highlight, the selected lease, the lease at the heap's
+    /// row is the selected key, the lesson's top highlight, the selected lease, the lease at the heap's
     /// root, or the key that changed last.
     pub(super) fn most_relevant_row_y(&self) -> Option<f64> {
         let (view, layout, mut rows) = (self.view, self.layout, self.view.rows.iter());
         if let Some((key, _)) = self.selected {
             return Some(layout.rows[rows.position(|row| row.key == key)?]);
         }
-        if let Some(highlight) = self.highlight_areas().first() {
+        if let Some(highlight) = self
+            .highlight_areas()
+            .iter()
+            .min_by(|a, b| a.y.total_cmp(&b.y))
+        {
             return Some(highlight.y + highlight.h / 2.0);
         }
         let root = self.internals.and_then(|internals| internals.heap.first());

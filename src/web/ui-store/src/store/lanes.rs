@@ -28,7 +28,7 @@ const MIN_STEP_FOR_DOTS: f64 = 22.0;
 
 /// The shape of one end of the bar that represents a value.
 #[derive(Clone, Copy, PartialEq)]
-enum SpanEdge {
+pub(super) enum SpanEdge {
     Round,
     /// The value continues past the *now* line or into compacted history.
     Flat,
@@ -36,7 +36,7 @@ enum SpanEdge {
     Pointed,
 }
 
-fn render_value_bar(Rect { x, y, w, h }: Rect, left: SpanEdge, right: SpanEdge) -> Html {
+pub(super) fn render_value_bar(Rect { x, y, w, h }: Rect, left: SpanEdge, right: SpanEdge) -> Html {
     let radius = |edge| {
         if edge == SpanEdge::Flat {
             0.0

@@ -179,7 +179,7 @@ fn use_diagram_state(step: Option<&LessonPresentation>) -> UseStateHandle<Diagra
 }
 
 /// Scrolls the diagram's most relevant row into view when that row, the selection or the layout
-/// changes. An active watch is included if there is room for both.
+/// changes. Lower highlights and an active watch are included if there is room.
 #[hook]
 fn use_scroll_to_most_relevant_row(
     diagram: &StoreDiagram<'_>,
@@ -194,20 +194,21 @@ fn use_scroll_to_most_relevant_row(
     let half_height = diagram.layout.pitch * zoom / 2.0 + 4.0;
     let (selected, revision) = (diagram.selected.cloned(), diagram.view.revision);
     let is_selected = selected.is_some();
-    let watch_bottom = diagram
-        .active_watch_bottom()
-        .filter(|_| !is_selected)
-        .unwrap_or(0.0)
-        * zoom;
+    let highlights = diagram
+        .highlight_areas()
+        .into_iter()
+        .map(|area| area.y + area.h);
+    let bottoms = highlights.chain(diagram.active_watch_bottom());
+    let bottom = bottoms.filter(|_| !is_selected).fold(0.0, f64::max) * zoom;
     use_effect_with(
-        (center, watch_bottom, selected.ok_or(revision), visible),
+        (center, bottom, selected.ok_or(revision), visible),
         move |_| {
             let Some((body, center)) = body.cast::<Element>().zip(center) else {
                 return;
             };
             // Don't scroll under the pointer just because a write arrived.
             if is_selected || !body.matches(":hover").unwrap_or(false) {
-                let lowest = (center + half_height).max(watch_bottom) as i32 - body.client_height();
+                let lowest = (center + half_height).max(bottom) as i32 - body.client_height();
                 body.set_scroll_top(
                     body.scroll_top()
                         .max(lowest)

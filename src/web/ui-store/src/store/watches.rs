@@ -3,7 +3,11 @@
 
 use yew::prelude::*;
 
-use super::{StoreDiagram, layout::EYE_WIDTH};
+use super::{
+    StoreDiagram,
+    lanes::{SpanEdge, render_value_bar},
+    layout::EYE_WIDTH,
+};
 use session::view::{EventDelivery, LaneEvent, WatchLane, WatchStatus};
 use ui_base::{
     drawing::{
@@ -157,17 +161,9 @@ impl StoreDiagram<'_> {
             if left < right {
                 parts.extend(gap(end, left));
                 // An open connection is square at the *now* line, like a current value.
-                let class = if closed.is_some() {
-                    "store-watch-band"
-                } else {
-                    "store-watch-band open"
-                };
-                let overhang = if closed.is_some() { 0.0 } else { 8.0 };
-                parts.push(svg::rect(
-                    class,
-                    centered_rect(left, right + overhang, y, self.layout.watch_height),
-                    8.0,
-                ));
+                let edge = closed.map_or(SpanEdge::Flat, |_| SpanEdge::Round);
+                let area = centered_rect(left, right, y, self.layout.watch_height);
+                parts.push(render_value_bar(area, SpanEdge::Round, edge));
                 end = right;
             }
         }
