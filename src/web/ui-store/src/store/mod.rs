@@ -194,6 +194,7 @@ fn use_scroll_to_most_relevant_row(
     let half_height = diagram.layout.pitch * zoom / 2.0 + 4.0;
     let (selected, revision) = (diagram.selected.cloned(), diagram.view.revision);
     let is_selected = selected.is_some();
+    let must_reveal = is_selected || !diagram.highlight_areas().is_empty();
     let highlights = diagram
         .highlight_areas()
         .into_iter()
@@ -207,7 +208,7 @@ fn use_scroll_to_most_relevant_row(
                 return;
             };
             // Don't scroll under the pointer just because a write arrived.
-            if is_selected || !body.matches(":hover").unwrap_or(false) {
+            if must_reveal || !body.matches(":hover").unwrap_or(false) {
                 let lowest = (center + half_height).max(bottom) as i32 - body.client_height();
                 body.set_scroll_top(
                     body.scroll_top()
