@@ -132,8 +132,8 @@ pub(super) fn ShellBody(props: &Props) -> Html {
             ) }
             { render_prompt_or_editor(props, (&field_ref, field), (lines.next_id, shows_welcome), (on_enter, on_clear)) }
             </div>
-            { scroll.render_scroll_to_end_button(&lines, strings) }
         </div>
+        { scroll.render_scroll_to_end_button(&lines, strings) }
         </>
     }
 }
