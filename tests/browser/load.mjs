@@ -119,14 +119,14 @@ async function printDownloads({ url, files }) {
   const browser = await launch();
   const context = await browser.newContext({ serviceWorkers: "block" });
   const page = await context.newPage();
-  await page.route("**/*_rest.wasm", () => {});
+  await page.route("**/*_rest.wasm*", () => {});
   await page.goto(url);
   await page.evaluate(putThroughApi);
   const beforeFirstPut = [...files.keys()];
   await cacheApp(await browser.newContext(), url);
   await browser.close();
   const later = [...files.keys()].filter((name) => !beforeFirstPut.includes(name));
-  const isLarge = (name) => name.endsWith(".wasm");
+  const isLarge = (name) => name.includes(".wasm");
   const row = (label, names) => {
     const kilobytes = (size) => Math.round(names.reduce((sum, name) => sum + size(files.get(name)), 0) / 1000);
     return [label, { kB: kilobytes((file) => file.size), "kB gzipped": kilobytes((file) => file.gzipped.length) }];

@@ -19,7 +19,7 @@ async function serveWithStalls(...stalled) {
   let isCut = false;
   const server = createServer((request, response) => {
     const name = new URL(request.url, "http://localhost").pathname.slice(1) || "index.html";
-    const part = /^etcdscope.*_(bg|rest)\.wasm$/.exec(name)?.[1];
+    const part = /^etcdscope.*_(bg|rest)\.wasm(?:\.xz)?$/.exec(name)?.[1];
     if (part && isCut) return request.socket.destroy();
     const bytes = readFileSync(join(ROOT, "dist", name));
     response.writeHead(200, { "content-type": TYPES[extname(name)] ?? "text/plain", "content-length": bytes.length });

@@ -130,7 +130,24 @@ async function plain(browser) {
   await close();
 }
 
+async function compressedCopy(browser, base) {
+  for (const [status, expected] of [[200, ["wasm.xz"]], [404, ["wasm.xz", "wasm"]]]) {
+    const context = await browser.newContext({ serviceWorkers: "block" });
+    const requested = [];
+    await context.route("**/*_rest.*", (route) => {
+      requested.push(route.request().url().split("_rest.")[1]);
+      return status === 404 && requested.length === 1 ? route.fulfill({ status }) : route.continue();
+    });
+    const page = await context.newPage();
+    await page.goto(base);
+    await page.locator("[data-rest=here]").waitFor();
+    assert.deepEqual(requested, expected);
+    await context.close();
+  }
+}
+
 export const visits = [
+  ["hosts: the second wasm file is downloaded as xz, or plain if the host refuses that", compressedCopy, { full: true }],
   ["hosts: one that leads from x.html to x", leads, { full: true }],
   ["hosts: one that doesn't know what wasm is", wasm],
   ["hosts: a block of a post, from such a host", block, { full: true }],

@@ -187,7 +187,7 @@ const early = (press, options) => async (browser, base) => {
   const page = await context.newPage();
   let comes;
   const held = new Promise((resolve) => { comes = resolve; });
-  await page.route("**/*_rest.wasm", async (route) => {
+  await page.route("**/*_rest.wasm*", async (route) => {
     await held;
     await route.continue();
   });
