@@ -54,6 +54,20 @@ async function endlessCommand(browser, base) {
   await student.leave();
 }
 
+async function tourAndPlayground(browser, base) {
+  const student = await Student.open(browser, base);
+  await student.skipTo("Attach two keys");
+  await student.tab("Playground").click();
+  await student.enter("put mine 1; del hello", /^1$/);
+  await student.page.reload();
+  await student.tab("Tour").click();
+  await student.skipStage();
+  await student.enter("get hello", /^etcd$/);
+  await student.tab("Playground").click();
+  await student.enter("get mine", /^mine$/);
+  await student.leave();
+}
+
 async function rewindSlider(browser, base) {
   const student = await Student.open(browser, base);
   await student.tab("Playground").click();
@@ -68,8 +82,9 @@ async function rewindSlider(browser, base) {
   await student.byTestId("scrubber").press("ArrowLeft");
   await student.byTestId("status").getByText("ago · revision 2").waitFor();
   assert.doesNotMatch(await student.page.locator(".terminal").innerText(), /later|killed/);
-  await student.button("Continue from here").click();
   await student.enter("get a", /^1$/);
+  await student.button("Switch timeline (2/2)").click();
+  await student.page.getByRole("log").getByText(/^later$/).waitFor();
   await student.leave();
 }
 
@@ -164,6 +179,7 @@ export const visits = [
   ["wandering: 200 detours in one session", (browser, base) => detours(browser, base, 200), { full: true }],
   ["wandering: an endless command can be stopped from the lesson", endlessCommand, { full: true }],
   ["wandering: the rewind slider marks events and shows only the chosen moment", rewindSlider],
+  ["wandering: the tour and the playground do not change each other's cluster", tourAndPlayground, { full: true }],
   wanderIn("lesson=basics", 1, 12),
   ...["mode=learn&stage=3", "mode=playground", "lesson=watch", "lesson=election", "lesson=leases"].map((query, index) => wanderIn(query, index + 2, 30, { full: true })),
 ];

@@ -419,3 +419,18 @@ fn detours_beyond_the_branch_limit_replace_the_oldest() {
         .apply(Action::Seek(Seek::To(Micros::ZERO)))
         .expect("the history is whole");
 }
+
+#[test]
+fn tour_recovers_from_time_that_passed_without_a_command() {
+    let mut reader = Reader::open(&parse("tour", TOUR).expect("the tour parses"), 0);
+    while reader.player.stage().title.en != "Attach two keys" {
+        reader.press();
+    }
+    reader
+        .session
+        .apply(Action::Advance(Micros::from_secs(20)))
+        .expect("time passes");
+    assert_eq!(reader.enter("put mine 1"), Standing::Drifted);
+    reader.press();
+    assert_eq!(reader.player.stage().title.en, "Five seconds left");
+}

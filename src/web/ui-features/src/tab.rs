@@ -5,7 +5,10 @@ use std::sync::Arc;
 use crate::presentation;
 use article::ArticleChecker;
 use lesson::{Lesson, TOUR, parse};
-use session::play::{CUSTOM_LESSON_FILE, LessonSource};
+use session::{
+    Action,
+    play::{CUSTOM_LESSON_FILE, LessonSource},
+};
 use ui_base::platform::route::{Route, Screen};
 use ui_host::host::{Host, Session, SessionOrigin, initial_session};
 
@@ -81,7 +84,10 @@ impl Tab {
         let is_staged = host.read(custom_tour_style_lesson).is_some();
         match self {
             Self::Tour if !is_staged => switch_to_tour(host),
-            Self::Playground if !is_staged => leave_lesson(host),
+            Self::Playground if !is_staged => {
+                leave_lesson(host);
+                separate_from_tour(host);
+            }
             _ => {}
         }
         host.set_panel_state(TAB_STATE_KEY, self.as_str().to_owned());
@@ -112,6 +118,24 @@ fn switch_to_tour(host: &Host) {
         host.set_origin(SessionOrigin::Tour);
         host.open_player(built_in_tour());
     }
+}
+
+/// If the tour ran on the user's cluster, leaves that cluster to the tour and continues on a copy.
+/// Otherwise, the tour's lease would expire meanwhile, and its rewinds would undo the user's work.
+fn separate_from_tour(host: &Host) {
+    if host.origin() != SessionOrigin::Own || !host.has_started_stages() {
+        return;
+    }
+    let mut copy = host.read(Session::clone);
+    for client in &built_in_tour().clients {
+        // The tour may not have opened this shell.
+        drop(copy.apply(Action::CloseShell {
+            name: client.en.clone(),
+        }));
+    }
+    host.set_origin(SessionOrigin::Tour);
+    host.set_panel_state(TAB_STATE_KEY, Tab::Tour.as_str().to_owned());
+    host.switch_session(|_| false, || Some(copy));
 }
 
 pub fn built_in_tour() -> Arc<Lesson> {

@@ -148,7 +148,7 @@ impl<'a> Detours<'a> {
     /// Returns whether the recent inputs only read, waited, or wrote keys that are not the lesson's.
     pub(crate) fn are_unrelated(&self, is_lesson_key: &dyn Fn(&[u8]) -> bool) -> bool {
         let Some((start, first)) = self.recent().first().or(self.inputs.last()) else {
-            return false;
+            return true;
         };
         let faults = &self.session.branches[self.session.current_branch]
             .chronicle

@@ -117,7 +117,13 @@ impl Player {
     pub(super) fn review_now(&mut self, session: &Session) {
         self.has_reached_goal_early = false;
         let detours = self.detours(session);
-        if detours.inputs.is_empty() {
+        // The Workbench lets time pass without any input.
+        let has_waited = self.lesson.has_stages()
+            && self.index > 0
+            && !self.is_playing()
+            && !self.stage().flows
+            && session.now() > self.stage_start.stamp.time;
+        if detours.inputs.is_empty() && !has_waited {
             self.renumber(session);
             self.standing = Standing::Following;
             return;
@@ -171,6 +177,12 @@ impl Player {
             .iter()
             .map(|(at, _)| *at)
             .collect();
+        if self.lesson.has_stages() {
+            points.insert(
+                points.partition_point(|at| *at < self.stage_start),
+                self.stage_start,
+            );
+        }
         let mut target = points.first().copied().unwrap_or(self.stage_start);
         // The last input is usually to blame. Otherwise, a binary search keeps the trials few.
         let mut candidate = points.len().saturating_sub(1);
