@@ -135,11 +135,11 @@ pub fn tint_class(key: &[u8]) -> &'static str {
     TINTS[first.iter().fold(0, mix) as usize % TINTS.len()]
 }
 
-/// Formats a duration as whole seconds (up to 120), minutes (below 120) or hours, using the unit
+/// Formats a duration as whole seconds (up to 600), minutes (below 120) or hours, using the unit
 /// names in `units`. It rounds down, as `etcdctl lease timetolive` does.
 pub fn format_duration(time: Micros, units: [&str; 3]) -> String {
     match time.as_secs() {
-        seconds @ ..=120 => format!("{seconds} {}", units[0]),
+        seconds @ ..=600 => format!("{seconds} {}", units[0]),
         seconds @ ..7_200 => format!("{} {}", seconds / 60, units[1]),
         seconds => format!("{} {}", seconds / 3_600, units[2]),
     }

@@ -155,4 +155,12 @@ texts! {
     rewind: &'static str = "Rewind the cluster", "回退整个集群";
     play: &'static str = "Let time run", "让时间继续";
     pause: &'static str = "Pause time", "暂停时间";
+    endpoint_down: fn(&str) -> String =
+        |member| format!("The cluster still works, but your terminal talks to {member}, which is down."),
+        |member| format!("集群仍能工作，但你的终端连接的 {member} 已经宕机。");
+    use_member: fn(&str) -> String = |member| format!("Use {member}"), |member| format!("改连 {member}");
+    /// Takes the watch's start revision and the store's revision.
+    future_watch: fn(u64, u64) -> String =
+        |start, head| format!("Your watch starts at revision {start}. The store is only at {head}, so it stays silent until then."),
+        |start, head| format!("你的监听从 revision {start} 开始，而存储才到 {head}，在那之前它收不到任何事件。");
 }

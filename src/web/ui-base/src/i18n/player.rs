@@ -64,7 +64,8 @@ texts! {
     now: &'static str = "Now", "现在";
     ago: fn(&str) -> String = |seconds| format!("{seconds} s ago"), |seconds| format!("{seconds} 秒前");
     continue_from_here: &'static str = "Continue from here", "从这里继续";
-    later_is_kept: &'static str = "What happened later is kept as a branch in the Workbench.", "之后发生的事会作为分支保留在工作台里。";
+    later_is_kept: &'static str = "Continuing from the past starts a new timeline. The old one is kept.", "从过去继续会产生一条新的时间线，原来的那条仍然保留。";
+    switch_timeline: fn(usize, usize) -> String = |number, count| format!("Switch timeline ({number}/{count})"), |number, count| format!("切换时间线（{number}/{count}）");
     back_to_now: &'static str = "Back to now", "回到现在";
 
     waiting: fn(Awaited) -> &'static str =

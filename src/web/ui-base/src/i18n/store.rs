@@ -115,7 +115,7 @@ texts! {
     leases: &'static str = "Leases: time left", "租约：剩余时间";
     leases_short: &'static str = "Leases", "租约";
     /// The abbreviations for seconds, minutes and hours.
-    units: [&'static str; 3] = ["s", "min", "h"], ["秒", "分", "小时"];
+    units: [&'static str; 3] = ["s", "min", "h"], ["秒", "分钟", "小时"];
     lease: fn(&str) -> String = |letter| format!("Lease {letter}"), |letter| format!("租约 {letter}");
     /// The tooltip of a lease's bar. Takes the letter that identifies the lease in the UI, and its
     /// ID.

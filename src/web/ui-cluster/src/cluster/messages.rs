@@ -234,8 +234,10 @@ impl ClusterRenderer<'_> {
     fn client_label(&self, actor: &ClientActor) -> String {
         match self.staging {
             _ if actor.shell == FIRST_SHELL => self.words.you.to_owned(),
-            Some(staging) => staging.client_name(&actor.shell),
-            None => text::elide_middle(&self.pane.words.shell_name(&actor.shell), 12),
+            Some(staging) if !actor.shell.starts_with("shell ") => {
+                staging.client_name(&actor.shell)
+            }
+            _ => text::elide_middle(&self.pane.words.shell_name(&actor.shell), 12),
         }
     }
 

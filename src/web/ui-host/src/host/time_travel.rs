@@ -63,9 +63,10 @@ impl Host {
     pub fn try_navigate(&self, action: Action) -> Result<(), Refusal> {
         self.begin_navigation();
         let was_past = self.read(Session::is_in_past);
-        // Forking and stepping forward don't resume playback.
+        // Stepping forward doesn't resume playback, and forking does so only in the Learn view.
         let forward = matches!(action, Action::Seek(Seek::Forward));
-        let restores_playback = !forward && !matches!(action, Action::Fork { .. });
+        let restores_playback =
+            !forward && (self.clock().is_learn_view || !matches!(action, Action::Fork { .. }));
         let result = self.try_apply(action);
         match (was_past, self.read(Session::is_in_past)) {
             (false, true) => self.set_clock(PlaybackClock::pause_for_rewind),

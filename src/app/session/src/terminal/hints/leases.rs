@@ -7,7 +7,7 @@ use crate::{
     view::{Hint, HintKind, LeaseLabelHint},
 };
 use etcd::api::Error;
-use units::LeaseId;
+use units::{LeaseId, Micros};
 
 /// The TTL of a suggested lease, long enough to observe before it expires.
 const SUGGESTED_TTL_SECONDS: u64 = 60;
@@ -232,9 +232,10 @@ fn lease_not_found_hint(invocation: &Invocation<'_>, index: usize, typed: &str) 
             command_with_new_lease(invocation, index, seconds),
         );
     }
-    let line = match attaches_key {
-        true => command_with_new_lease(invocation, index, SUGGESTED_TTL_SECONDS),
-        false => format_command(&[b"etcdctl".to_vec(), b"lease".to_vec(), b"list".to_vec()]),
+    let line = match (attaches_key, invocation.session.last_lease(Micros::ZERO)) {
+        (true, Some(live)) => command_with_lease_id(invocation, index, &live.to_string()),
+        (true, None) => command_with_new_lease(invocation, index, SUGGESTED_TTL_SECONDS),
+        (false, _) => format_command(&[b"etcdctl".to_vec(), b"lease".to_vec(), b"list".to_vec()]),
     };
     make_hint(HintKind::LeaseNever(typed.to_owned()), line)
 }

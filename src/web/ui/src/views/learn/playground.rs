@@ -4,6 +4,7 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::suggestions::render_suggestions;
+use session::{Action, view::Power};
 use ui_base::platform::{announce::Announcement, route::Screen};
 use ui_features::tab::Tab;
 use ui_host::{
@@ -24,13 +25,26 @@ pub(super) fn PlaygroundPanel(pane: &PanelProps) -> Html {
         Callback::from(move |text: &'static str| notice.set(Some((moment(&host), text))))
     };
     let health = host.read(Session::health);
+    let reconnection = render_reconnect_button(pane).filter(|_| health.quorum);
+    let watchers = host.read(Session::watchers);
+    let future_watch = watchers
+        .all
+        .iter()
+        .find(|watcher| watcher.first > watchers.head + 1);
     let (kind, text) = match *notice {
         Some((at, text)) if at == moment(&host) => (Some("notice"), text.to_owned()),
         _ if !health.quorum => (
             Some("alarm"),
             (strings.no_quorum)(health.reachable_voter_count(), health.voters.len()),
         ),
-        _ => (None, strings.introduction.to_owned()),
+        _ => match (&reconnection, future_watch) {
+            (Some((member, _)), _) => (Some("notice"), (strings.endpoint_down)(member)),
+            (_, Some(watcher)) => (
+                Some("notice"),
+                (strings.future_watch)(watcher.first, watchers.head),
+            ),
+            _ => (None, strings.introduction.to_owned()),
+        },
     };
     let draft_lesson = move |_| {
         host.request_screen(Screen::Editor { from_session: true }, RequestPhase::Open);
@@ -39,7 +53,7 @@ pub(super) fn PlaygroundPanel(pane: &PanelProps) -> Html {
         <section class="learn-guide" aria-label={strings.playground}>
             <h1>{ strings.playground }</h1>
             { render_reset_buttons(pane, health.voters.len(), &on_notice) }
-            <p data-testid="playground-note" data-kind={kind}>{ &text }</p>
+            <p data-testid="playground-note" data-kind={kind}>{ &text }{ reconnection.map(|(_, button)| button) }</p>
             <Announcement text={kind.map(|_| text).unwrap_or_default()} />
             { render_suggestions(pane, &on_notice) }
             <button type="button" class="learn-to-lesson" disabled={pane.host.input_count() == 0} onclick={draft_lesson}>
@@ -48,6 +62,36 @@ pub(super) fn PlaygroundPanel(pane: &PanelProps) -> Html {
             { render_earlier_clusters(pane) }
         </section>
     }
+}
+
+/// If a shell's member is down, returns its name and a button that moves its shells to the leader.
+fn render_reconnect_button(pane: &PanelProps) -> Option<(String, Html)> {
+    let (host, cluster, mut shells) = (
+        pane.host.clone(),
+        pane.host.cluster(),
+        pane.host.read(Session::shells),
+    );
+    let leader = cluster
+        .members
+        .get(cluster.leader?)
+        .filter(|_| !host.read(Session::is_in_past))?;
+    let down = cluster.members.iter().find(|member| {
+        member.power == Power::Down && shells.iter().any(|shell| shell.endpoint == member.client)
+    })?;
+    shells.retain(|shell| shell.endpoint == down.client);
+    let endpoint = leader.client.clone();
+    let onclick = move |_| {
+        for shell in &shells {
+            host.apply(Action::Endpoint {
+                shell: shell.name.clone(),
+                endpoint: endpoint.clone(),
+            });
+        }
+    };
+    Some((
+        down.name.clone(),
+        html! { <button type="button" {onclick}>{ (pane.words.learn.use_member)(&leader.name) }</button> },
+    ))
 }
 
 fn render_reset_buttons(

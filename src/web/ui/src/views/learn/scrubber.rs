@@ -140,6 +140,28 @@ fn render_past_bar(pane: &PanelProps, moment: String) -> Html {
     }
 }
 
+/// Renders the button that leads to the history that a command in the past has replaced.
+fn render_timeline_switch(pane: &PanelProps) -> Option<Html> {
+    let (host, strings) = (pane.host.clone(), &pane.words.player);
+    let (label, previous) = host.read(|session| {
+        let count = session.branch_names().len();
+        let index = session
+            .branch_names()
+            .position(|name| name == session.branch_name())
+            .filter(|_| count > 1)?;
+        Some((
+            (strings.switch_timeline)(index + 1, count),
+            session
+                .branch_names()
+                .nth((index + count - 1) % count)?
+                .to_owned(),
+        ))
+    })?;
+    Some(html! {
+        <button type="button" class="rewind-switch" title={strings.later_is_kept} onclick={move |_| host.switch_branch(&previous)}>{ label }</button>
+    })
+}
+
 #[component]
 pub(super) fn Scrubber(pane: &PanelProps) -> Html {
     let (host, strings) = (&pane.host, &pane.words.player);
@@ -224,6 +246,7 @@ pub(super) fn Scrubber(pane: &PanelProps) -> Html {
                 <input type="range" min="0" max={SLIDER_MAX.to_string()} value={value.to_string()} aria-valuetext={moment.clone()}
                     aria-label={pane.words.learn.rewind} data-testid="scrubber" {oninput} {onkeydown} />
             </div>
+            { render_timeline_switch(pane) }
             { if is_past { render_past_bar(pane, moment) } else { render_status_bar(host, pane.words) } }
         </div>
     }
