@@ -13,7 +13,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 
-import { addCompressedCopy } from "./startup/compress.mjs";
+import { addCompressedCopies } from "./startup/compress.mjs";
 import { zip } from "./zip.mjs";
 
 const HERE = fileURLToPath(new URL("..", import.meta.url));
@@ -91,8 +91,7 @@ async function withPictures() {
 }
 
 const page = isPublished() || process.env.PICTURES ? await withPictures() : before;
-const hasCompressedCopy = isPublished() && addCompressedCopy(dist, engine.replace("_bg", "_rest"));
-writeFileSync(join(dist, "index.html"), hasCompressedCopy ? page.replace("<html", "<html data-xz") : page);
+writeFileSync(join(dist, "index.html"), isPublished() && !isForTests ? addCompressedCopies(dist, page, engine) : page);
 
 function alone() {
   const [choice, around] = [read("choice.js"), readFileSync(join(AROUND, "alone.js"), "utf8")];
@@ -124,7 +123,7 @@ function offline() {
   // These are asked for with the mark behind them (src/web/ui/src/boot.js).
   const asked = /^(confine|fetch|frame|gorun|judge|save-picture|to-svg|view|viewer|worker)(\.js|_bg\.wasm)$/;
   const address = (it) => (asked.test(it) ? `${it}?${glue.replace(/\.js$/, "")}` : it);
-  const wanted = files().filter((it) => !/^((errors|paper)\/.*\.html|lessons\/.*\.\w\w\.html|.*\/.*\.png|etcdscope\.html|sw\.js|.*\.mjs|.*\.zip|.*\.xz|xz\.js|package\.json|LICENSE|NOTICE)$/.test(it));
+  const wanted = files().filter((it) => !/^((errors|paper)\/.*\.html|lessons\/.*\.\w\w\.html|.*\/.*\.png|etcdscope\.html|sw\.js|.*\.mjs|.*\.zip|.*\.xz|package\.json|LICENSE|NOTICE)$/.test(it));
   const kept = wanted.map((it) => [
     it === "index.html" ? "./" : address(it),
     digest(readFileSync(join(dist, it))),

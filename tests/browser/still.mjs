@@ -18,7 +18,7 @@ export async function heldDist() {
   };
   hold();
   const server = createServer(async (request, response) => {
-    if (request.url.endsWith("_bg.wasm")) await gone;
+    if (request.url.includes("_bg.wasm")) await gone;
     const answer = await fetch(new URL(request.url, dist.url)).catch(() => null);
     if (!answer) return response.destroy(); // The visit is over.
     const type = answer.headers.get("content-type");

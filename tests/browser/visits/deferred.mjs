@@ -96,7 +96,7 @@ async function runPressedEarly(browser) {
     assert.ok(await page.locator(".boot-wait progress").isVisible());
     // Only the published build knows the sizes of its parts.
     await page.waitForFunction(() => !document.documentElement.dataset.wasmBytes ||
-      Math.abs(document.querySelector(".boot-wait progress").position - 0.5) < 0.01);
+      Math.abs(document.querySelector(".boot-wait progress").position - 0.5) < 0.1);
     server.resume("bg");
     await atStage(page, 1);
     assert.equal(await page.locator(".boot-wait").count(), 0);

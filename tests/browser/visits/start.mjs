@@ -32,7 +32,7 @@ async function causes(browser, base) {
     ["network gone before", breaks("**/etcdscope*.js"), /connection was lost/],
     ["half a program", answers("**/*_bg.wasm", { contentType: "application/wasm", body: "\0asm" }), /browser is not supported/],
   ]) {
-    const text = await told(browser, base, hinder);
+    const text = await told(browser, base, (page) => Promise.all([answers("**/*.xz", none)(page), hinder(page)]));
     assert.match(text, says, `${what}: ${text}`);
   }
   const old = (page) => page.addInitScript(() => delete HTMLElement.prototype.popover);

@@ -63,5 +63,7 @@ addEventListener("fetch", (event) => {
   const { request } = event;
   if (request.method !== "GET" || !request.url.startsWith(registration.scope)) return;
   const marked = /-[0-9a-f]{8,16}/.test(new URL(request.url).href.slice(registration.scope.length));
-  event.respondWith(marked ? kept(request).then((it) => it ?? fetch(request)) : newest(request));
+  // A wasm file is kept plain, so that later visits need not decode its xz copy.
+  const wanted = request.url.endsWith(".xz") ? request.url.slice(0, -3) : request;
+  event.respondWith(marked ? kept(wanted).then((it) => it ?? fetch(request)) : newest(request));
 });
