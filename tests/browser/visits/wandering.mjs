@@ -58,7 +58,7 @@ async function tourAndPlayground(browser, base) {
   const student = await Student.open(browser, base);
   await student.skipTo("Attach two keys");
   await student.tab("Playground").click();
-  await student.enter("put mine 1; del hello", /^1$/);
+  await student.enter("put mine 1; put hello changed; echo done", /^done$/);
   await student.page.reload();
   await student.tab("Tour").click();
   await student.skipStage();

@@ -5,12 +5,9 @@ use std::sync::Arc;
 use crate::presentation;
 use article::ArticleChecker;
 use lesson::{Lesson, TOUR, parse};
-use session::{
-    Action,
-    play::{CUSTOM_LESSON_FILE, LessonSource},
-};
+use session::play::{CUSTOM_LESSON_FILE, LessonSource};
 use ui_base::platform::route::{Route, Screen};
-use ui_host::host::{Host, Session, SessionOrigin, initial_session};
+use ui_host::host::{Host, PlaybackClock, Session, SessionOrigin, initial_session};
 
 /// The key under which the selected tab is saved with the session.
 const TAB_STATE_KEY: &str = "learn";
@@ -78,16 +75,16 @@ impl Tab {
     }
 
     pub fn select(self, host: &Host) {
-        if self != Self::Tour {
-            host.close_staged_player();
-        }
         let is_staged = host.read(custom_tour_style_lesson).is_some();
+        if let Some(player) = host.staged_player().filter(|_| self != Self::Tour) {
+            host.close_staged_player();
+            if !is_staged {
+                separate_from_tour(host, player.is_at_end());
+            }
+        }
         match self {
             Self::Tour if !is_staged => switch_to_tour(host),
-            Self::Playground if !is_staged => {
-                leave_lesson(host);
-                separate_from_tour(host);
-            }
+            Self::Playground if !is_staged => leave_lesson(host),
             _ => {}
         }
         host.set_panel_state(TAB_STATE_KEY, self.as_str().to_owned());
@@ -105,6 +102,10 @@ pub fn has_typed_on_first_screen(host: &Host) -> bool {
 
 /// The tour runs on the user's cluster if that is untouched, and otherwise on a cluster of its own.
 fn switch_to_tour(host: &Host) {
+    // Up to release 2926b7da, the playground went on in the tour's session.
+    if host.has_started_stages() && host.panel_state(TAB_STATE_KEY) == Tab::Playground.as_str() {
+        separate_from_tour(host, true);
+    }
     let is_tour = |_: &Session, origin| origin == SessionOrigin::Tour;
     if host.origin() == SessionOrigin::Tour || host.switch_session_by_origin(is_tour, || None) {
         return;
@@ -120,22 +121,20 @@ fn switch_to_tour(host: &Host) {
     }
 }
 
-/// If the tour ran on the user's cluster, leaves that cluster to the tour and continues on a copy.
-/// Otherwise, the tour's lease would expire meanwhile, and its rewinds would undo the user's work.
-fn separate_from_tour(host: &Host) {
-    if host.origin() != SessionOrigin::Own || !host.has_started_stages() {
-        return;
+/// Stops the tour's clock. If the tour ran on the user's cluster, it keeps that cluster, and the user
+/// gets a copy or a new one. If they shared it, the tour's lease would expire meanwhile, and its
+/// rewinds would undo the user's work.
+fn separate_from_tour(host: &Host, copies: bool) {
+    host.set_clock(PlaybackClock::wait_for_reader);
+    if host.origin() == SessionOrigin::Own {
+        let own = if copies {
+            host.read(Session::clone)
+        } else {
+            initial_session::new_session()
+        };
+        host.set_origin(SessionOrigin::Tour);
+        host.switch_session(|_| false, || Some(own));
     }
-    let mut copy = host.read(Session::clone);
-    for client in &built_in_tour().clients {
-        // The tour may not have opened this shell.
-        drop(copy.apply(Action::CloseShell {
-            name: client.en.clone(),
-        }));
-    }
-    host.set_origin(SessionOrigin::Tour);
-    host.set_panel_state(TAB_STATE_KEY, Tab::Tour.as_str().to_owned());
-    host.switch_session(|_| false, || Some(copy));
 }
 
 pub fn built_in_tour() -> Arc<Lesson> {
