@@ -9,7 +9,7 @@ texts! {
     about: fn(usize) -> String =
         |count| format!("{count} short lessons. Each runs on a simulated cluster that you can break."),
         |count| format!("{count} 节短课，每一节都在模拟集群上运行，可以随意折腾。");
-    merged: &'static str = "Now part of other lessons", "已并入其他课程";
+    merged: &'static str = "Short excerpts", "单独的小节";
     search: &'static str = "Search, or paste an error", "搜索，或粘贴报错信息";
     clear: &'static str = "Clear the search", "清空搜索";
     results: fn(usize) -> String =

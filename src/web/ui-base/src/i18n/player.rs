@@ -23,7 +23,7 @@ texts! {
     next: &'static str = "Next: ", "下一课：";
     next_lesson: &'static str = "Next lesson", "下一课";
     back_to_script: &'static str = "Back to the script", "撤销，回到主线";
-    kept_as_branch: &'static str = "Your experiment is kept as a branch in the Workbench.", "你的实验会作为分支保留在工作台里。";
+    kept_as_branch: &'static str = "Nothing is lost: the Workbench keeps your experiment.", "你的实验不会丢，工作台里还能找到。";
     returned: &'static str = "You are back on the script.", "已回到主线。";
     /// Takes the cause, and the number of the step that cannot work.
     off_script: fn(&Difference, usize) -> String =
@@ -55,6 +55,7 @@ texts! {
     goal_reached: &'static str = "You reached the goal. The explanation refers to these commands, so run them too.", "你已经达成目标。后面的讲解要用到这些命令，请再运行一遍。";
     still_running: &'static str = "Your command is still running.", "你的命令还在运行。";
     stop_command: &'static str = "Stop it", "停止";
+    paused: &'static str = "Time is paused while you read.", "你阅读时，时间是暂停的。";
     recap: &'static str = "In short", "本课回顾";
 
     rewind: &'static str = "Rewind", "回看";

@@ -36,11 +36,13 @@ texts! {
     /// Formats the label for a write's latency, such as "took 2 ms". Takes the milliseconds as
     /// text.
     took: fn(&str) -> String =
-        |ms| format!("took {ms} ms"),
+        |ms| format!("(took {ms} ms)"),
         |ms| format!("耗时 {ms} ms");
 
     /// Shown if the acknowledged value does not exist on any machine.
     lost: &'static str = "lost", "已丢失";
+
+    cut_off: &'static str = "cut off", "已隔离";
 
     /// Shown for a key that has no value.
     no_value: &'static str = "none", "无";

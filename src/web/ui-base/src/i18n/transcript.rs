@@ -41,6 +41,7 @@ impl Language {
         let name = line.split_whitespace().next()?;
         let lowercase = name.to_ascii_lowercase();
         if name != lowercase && command_names().any(|command| command == lowercase) {
+            let lowercase = line.trim().replacen(name, &lowercase, 1);
             return Some(match self {
                 Self::En => format!("etcdctl commands are lowercase. Try: {lowercase}"),
                 Self::Zh => format!("etcdctl 命令须用小写。试试：{lowercase}"),
@@ -72,6 +73,12 @@ fn etcdctl_args_for_redis_command(line: &str) -> Option<String> {
             ("set", [key, value]) => format!("put {key} {value}"),
             ("set" | "mset" | "hset", _) => "put KEY VALUE".to_owned(),
             ("keys" | "scan", _) => "get '' --prefix --keys-only".to_owned(),
+            ("expire", [key, seconds]) => {
+                format!("lease grant {seconds} && etcdctl put {key} --ignore-value --lease=$LEASE")
+            }
+            ("setex", [key, seconds, value]) => {
+                format!("lease grant {seconds} && etcdctl put {key} {value} --lease=$LEASE")
+            }
             ("expire" | "setex", _) => "lease grant SECONDS".to_owned(),
             ("subscribe" | "psubscribe", _) => "watch KEY".to_owned(),
             _ => return None,

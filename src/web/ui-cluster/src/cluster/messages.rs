@@ -233,7 +233,15 @@ impl ClusterRenderer<'_> {
 
     fn client_label(&self, actor: &ClientActor) -> String {
         match self.staging {
-            _ if actor.shell == FIRST_SHELL => self.words.you.to_owned(),
+            _ if actor.shell == FIRST_SHELL
+                && (self.staging.is_some()
+                    || self
+                        .pane
+                        .host
+                        .read(|session| session.shell_state("shell 2").is_none())) =>
+            {
+                self.words.you.to_owned()
+            }
             Some(staging) if !actor.shell.starts_with("shell ") => {
                 staging.client_name(&actor.shell)
             }

@@ -49,7 +49,19 @@ pub fn RedisPanel(pane: &PanelProps) -> Html {
         write_command: "redis-cli SET price 10",
     };
     let both = [(&systems.etcd, &etcd), (&systems.redis, &redis)];
-    let machines = systems.etcd.machines.iter();
+    let machines = systems.etcd.machines.iter().enumerate();
+    let cluster = pane.host.cluster();
+    let cut_off_label = |member: usize| {
+        let mut links = cluster
+            .links
+            .iter()
+            .filter(|link| link.from == member)
+            .peekable();
+        let is_cut_off = links.peek().is_some() && links.all(|link| link.cut_since.is_some());
+        is_cut_off.then(
+            || html! { <>{ " " }<strong class="side-cut">{ strings.redis.cut_off }</strong></> },
+        )
+    };
     html! {
         <div class="sides" data-testid="sides">
             <table>
@@ -58,7 +70,7 @@ pub fn RedisPanel(pane: &PanelProps) -> Html {
                     <tr>
                         <th scope="col">{ strings.redis.key }</th>
                         <th scope="col">{ strings.redis.acknowledged }</th>
-                        { for machines.map(|system| html! { <th scope="col">{ &system.name }</th> }) }
+                        { for machines.map(|(member, system)| html! { <th scope="col">{ &system.name }{ cut_off_label(member) }</th> }) }
                     </tr>
                 </thead>
                 { for both.map(|(system, labels)| render_system_rows(system, labels, strings, &run, &spotlight)) }

@@ -50,6 +50,12 @@ pub(super) fn render_note(props: &Props) -> Html {
         Some((kind, text)) => html! {
             <p key="note" class="detour" data-kind={kind} data-testid="detour">{ render_prose(&text) }<Announcement text={strip_markup(&text)} /></p>
         },
+        // A countdown that stands still needs an explanation.
+        None if progress.lease.is_some()
+            && props.lesson.as_ref().is_some_and(|lesson| !lesson.flows) =>
+        {
+            html! { <p key="paused" class="player-paused">{ strings.paused }</p> }
+        }
         None => Html::default(),
     }
 }

@@ -347,7 +347,16 @@ impl Host {
     pub(super) fn slow_down_for_command(&self, shell: &str) {
         let now = self.now();
         let is_single_command = |session: &Session| {
-            session.queued_command_count(shell) == 0 && session.task().is_none()
+            // A `sleep` sends nothing that slow motion would show.
+            let is_sleep = |entry: &session::Entry| matches!(&entry.action, Action::Submit { line, .. } if line.starts_with("sleep ") && !line.contains([';', '&']));
+            session.queued_command_count(shell) == 0
+                && session.task().is_none()
+                && !session
+                    .journal()
+                    .entries
+                    .iter()
+                    .next_back()
+                    .is_some_and(is_sleep)
         };
         let should_slow = self.read(is_single_command) && self.runner_queue_len(shell) == 0;
         let mut clock = self.inner.clock.borrow_mut();

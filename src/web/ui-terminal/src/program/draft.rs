@@ -153,7 +153,17 @@ pub(super) fn session_go_files(host: &Host) -> Vec<String> {
 
 /// Returns the unedited text of a program: the session's file, or else the sample with that name.
 fn original_source(host: &Host, name: &str) -> Option<String> {
-    host.read_text_file(name).or_else(|| sample_source(name))
+    // Rewinding to before the file was saved must not empty the editor.
+    let latest = || {
+        let mut session = host.read(|session| session.is_in_past().then(|| session.clone()))?;
+        session
+            .apply(session::Action::Seek(session::Seek::Now))
+            .ok()?;
+        Some(String::from_utf8_lossy(&session.files().read(name.as_bytes()).ok()?).into_owned())
+    };
+    host.read_text_file(name)
+        .or_else(|| sample_source(name))
+        .or_else(latest)
 }
 
 fn sample_source(name: &str) -> Option<String> {

@@ -123,6 +123,7 @@ pub(super) fn Pictures(props: &Props) -> Html {
         ),
         _ => (vec![Picture::Cluster], "true"),
     };
+    let is_about_output = named.first() == Some(&Picture::Terminal);
     let named = named
         .iter()
         .filter(|picture| **picture != Picture::Terminal);
@@ -181,7 +182,7 @@ pub(super) fn Pictures(props: &Props) -> Html {
     html! {
         <ContextProvider<Spotlight> context={spotlight.clone()}>
             <div class="pictures" data-count={pictures.len().to_string()}
-                data-large-terminal={terminal_size}>
+                data-large-terminal={terminal_size} data-output={is_about_output.to_string()}>
                 <div key={props.visit} class="picture-cards">{ for pictures.iter().map(card) }</div>
                 <div key="tabs" class="segmented picture-tabs" role="group" aria-label={strings.pictures.tabs}>
                     { for pictures.iter().map(tab) }

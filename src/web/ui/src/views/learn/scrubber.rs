@@ -26,7 +26,7 @@ const MAX_MARKS: usize = 40;
 /// The slider sticks to a mark within this distance.
 const SNAP_DISTANCE: u64 = 10;
 /// Commits within one such fraction of the session share a mark.
-const TIME_COLUMNS: u32 = 20_000;
+const TIME_COLUMNS: u32 = 200_000;
 /// A write's mark is this long after its commit, so that the client has its response.
 const RESPONSE_TIME: Micros = Micros::from_ms(20);
 
@@ -60,10 +60,16 @@ fn find_marks(pane: &PanelProps) -> Vec<Mark> {
             Mark { time, kind, label },
         );
     };
-    for commit in &timeline.commits {
+    for (index, commit) in timeline.commits.iter().enumerate() {
+        let until_next = timeline
+            .commits
+            .get(index + 1)
+            .map_or(RESPONSE_TIME, |next| {
+                next.time.since(commit.time + Micros(1))
+            });
         if let Some(revision) = commit.revision {
             add(
-                commit.time + RESPONSE_TIME,
+                commit.time + RESPONSE_TIME.min(until_next),
                 Kind::Write,
                 format!("revision {revision}"),
             );
