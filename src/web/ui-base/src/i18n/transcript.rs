@@ -208,7 +208,7 @@ mod tests {
             Language::En.localize_diagnostic(&unknown_program_error("GET"), "GET a");
         assert_eq!(
             uppercase_hint.as_deref(),
-            Some("etcdctl commands are lowercase. Try: get")
+            Some("etcdctl commands are lowercase. Try: get a")
         );
         assert_eq!(
             Language::En.localize_diagnostic(&unknown_program_error("pit"), "pit a 1"),
