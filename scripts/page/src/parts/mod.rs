@@ -142,6 +142,13 @@ fn keep_likely_callees(
         body.is_some_and(|body| body.range().len() < MIN_DEFERRED_BYTES)
             || is_runtime_function(original, function)
     };
+    // A hash table calls its key comparison through a pointer, and only when two hashes collide,
+    // which a recording may never see.
+    for (&function, name) in &original.names {
+        if name.contains("hashbrown") && is_likely(function as usize) {
+            in_first_part[function as usize] = true;
+        }
+    }
     loop {
         let callees = outlined.callees_of(|function| in_first_part[function]);
         let added: Vec<usize> = (callees.into_iter().map(|function| function as usize))
