@@ -94,7 +94,7 @@ impl Reference {
     }
 }
 
-/// Like [`play::progress`], but a step is also complete if its conditions are met with the numbers
+/// Like `play::progress`, but a step is also complete if its conditions are met with the numbers
 /// that the reader's own writes led to.
 pub fn progress_with_own_numbers(session: &Session, lesson: &Lesson) -> Vec<bool> {
     let mut done = play::progress(session, lesson);
