@@ -39,8 +39,8 @@ expect put city = paris
 stage
 title en Write twice more
 title zh 再写两次
-say en This chart shows the store, and every server has a full copy of it. Give `hello` a new value, and watch what happens to the old one.
-say zh 图中就是存储的内容，每台服务器都有完整的一份。给 `hello` 写入新值，看看旧值会怎样。
+say en Every server holds the whole store, but is labeled only with the last write. Give `hello` a new value, and watch what happens to the old one.
+say zh 每台服务器都有完整的“存储”，下方只标出最近一次写入。给 `hello` 写入新值，看看旧值会怎样。
 highlight key hello
 label key
 highlight value hello

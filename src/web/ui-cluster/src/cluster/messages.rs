@@ -359,6 +359,11 @@ impl ClusterRenderer<'_> {
                     index = flights.len();
                 }
             }
+            let dot_size = Size::new(self.layout.font_size * 0.7, self.layout.font_size * 0.7);
+            path.segment = path
+                .segment
+                .longest_clear_part(dot_size, &obstacles)
+                .unwrap_or(path.segment);
             flights.insert(
                 index,
                 AnimatedMessage {

@@ -122,9 +122,9 @@ pub(super) fn Code(props: &Props) -> Html {
         .map(|number| format!("{number}\n"))
         .collect();
     html! {
-        <div class="code-frame">
+        <div class="code-frame" ref={container}>
             // Key by file name, so that each program gets its own `textarea` and undo history.
-            <div class="code" key={props.draft.name.to_string()} data-testid="program-code" data-wrap={wraps.then_some("true")} ref={container}>
+            <div class="code" key={props.draft.name.to_string()} data-testid="program-code" data-wrap={wraps.then_some("true")}>
                 <div class="code-sheet" lang={if text.chars().any(is_chinese) { "zh" } else { "en" }}>
                     <pre aria-hidden="true">
                         { for lines.iter().zip(1..).map(|(pieces, line_number)| render_line(props, pieces, line_number, current_line, &marked, &inline_effects, wraps)) }
