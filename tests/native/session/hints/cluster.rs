@@ -49,7 +49,13 @@ fn invalid_lease_id_gets_an_explanation_and_a_fix() {
     let (_, hint) = run_and_get_hint(&mut session, "put k v --lease=1234abcd");
     let hint = hint.expect("an unknown lease gets a hint");
     assert!(matches!(hint.why, HintKind::LeaseNever(_)), "{hint:?}");
-    assert_eq!(hint.line.as_deref(), Some(new));
+    let (newest, _) = run_and_get_hint(&mut session, "echo $X | cut -d' ' -f2");
+    assert_eq!(hint.line, Some(format!("put k v --lease={newest}")));
+    let (_, without_leases) = run_and_get_hint(&mut ready_session(), "put k v --lease=1234abcd");
+    assert_eq!(
+        without_leases.and_then(|hint| hint.line).as_deref(),
+        Some(new)
+    );
     assert_eq!(run_and_get_hint(&mut session, new), ("OK".to_owned(), None));
     let (_, hint) = run_and_get_hint(&mut session, "put k v --lease=30");
     let hint = hint.expect("a TTL used as a lease ID gets a hint");
