@@ -26,6 +26,10 @@ impl PartialEq for Reference {
 
 impl Eq for Reference {}
 
+/// A reference never changes once it is built, so a panic cannot leave it half updated. The released
+/// `Guide` holds one, and must stay unwind safe.
+impl std::panic::RefUnwindSafe for Reference {}
+
 impl Reference {
     /// Plays `lesson` on a new cluster like that of `session`.
     pub(crate) fn play(lesson: &Lesson, session: &Session) -> Self {

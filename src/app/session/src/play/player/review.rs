@@ -1,4 +1,4 @@
-//! Keeps a lesson true when the reader runs commands of their own.
+//! Keeps a lesson's text and commands correct after the reader runs their own commands.
 //!
 //! After each such detour, the player renumbers the lesson, and tries the rest of it on a copy of the
 //! session. The result is a [`Standing`]. A reader who only follows the script pays for none of this.
