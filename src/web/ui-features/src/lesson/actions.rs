@@ -289,7 +289,9 @@ impl LessonController {
         let lesson = fetch_lesson(name, version.edition).await;
         let mut state = self.state.borrow_mut();
         let missing = self.pane.words.lesson.load_failed;
-        state.error = lesson.is_none().then(|| missing.to_owned());
+        // A restored lesson loads in the background, and must not hide an error about the URL.
+        let other_error = state.error.take().filter(|error| error != missing);
+        state.error = lesson.is_none().then(|| missing.to_owned()).or(other_error);
         state.lesson_cache.insert(lesson?);
         state.lesson_cache.get(version)
     }

@@ -1,4 +1,4 @@
-//! Tells the reader what their own commands mean for the tour or lesson, and offers the way back.
+//! Renders the notice about the reader's own commands, and the *Back to the script* button.
 
 use yew::prelude::*;
 
