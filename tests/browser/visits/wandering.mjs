@@ -104,7 +104,13 @@ function describeScreen() {
   const text = [...document.querySelectorAll(".tour, .player, .terminal, button, [role=menu], [role=dialog], [role=tooltip]")].map((part) => part.textContent + part.ariaLabel);
   const scrolls = [...document.querySelectorAll("main *")].map((element) => element.scrollTop + element.scrollLeft).filter(Boolean);
   const picture = document.querySelector("[data-tab=playground]") ? document.querySelectorAll(".store *").length : document.querySelector(".store")?.innerHTML;
-  return JSON.stringify([location.href, states.map((element) => element.cloneNode().outerHTML), text, scrolls, picture]);
+  return JSON.stringify([location.href, states.map((element) => element.cloneNode().outerHTML), text, scrolls, picture, window.clipboardWrites]);
+}
+
+/** Runs in the page. Copying twice shows the same confirmation, so only the clipboard changes. */
+function countClipboardWrites() {
+  window.clipboardWrites = 0;
+  if (navigator.clipboard) navigator.clipboard.writeText = async () => void (window.clipboardWrites += 1);
 }
 
 /** Clicks a random control, and returns its markup if that had no effect. */
@@ -130,7 +136,7 @@ async function clickRandomControl(page, roll) {
 }
 
 async function wander(browser, base, query, seed, moves) {
-  const student = await Student.open(browser, base, { query });
+  const student = await Student.open(browser, base, { query, prepare: (page) => page.addInitScript(countClipboardWrites) });
   const [{ page }, roll, log] = [student, dice(seed).below, []];
   for (let move = 0; move < moves; move += 1) {
     await page.locator(".learn main").waitFor();
