@@ -149,8 +149,10 @@ async function wander(browser, base, query, seed, moves) {
       await student.tab("Lessons").click();
       await student.byTestId("catalog").waitFor();
       await page.goBack();
+      await student.byTestId("catalog").waitFor({ state: "detached" });
     } else if (await student.byTestId("catalog").count()) {
       await page.goBack();
+      await student.byTestId("catalog").waitFor({ state: "detached" });
     } else if (kind === "type" && (await page.locator("#command").isVisible())) {
       log.push(LINES[roll(LINES.length)]);
       await page.locator("#command").fill(log.at(-1));
