@@ -223,7 +223,7 @@ async function tour(page, base) {
     document.getElementById("tour-button").click();
     return false;
   });
-  await printed(page, "right");
+  await printed(page, "milk");
   await page.click("#tour-button", "Keep playing");
   await page.click("button", "Pause time");
 }

@@ -92,7 +92,7 @@ fn tour_reaches_the_same_result_however_long_the_user_pauses() {
             assert!(!guide.has_rewound(), "seed {seed}, step {step}");
         }
         assert_eq!(session.progress(&parse_tour()), [true; 8], "seed {seed}");
-        assert_eq!(stored_value(&session, "hello").as_deref(), Some("right"));
+        assert_eq!(stored_value(&session, "hello").as_deref(), Some("milk"));
         // Revision 1, plus six puts, the lease expiry, and two more puts.
         assert_eq!(session.cluster().revision, 10, "seed {seed}");
     }

@@ -191,7 +191,7 @@ show cluster
 title en “Vote for me”
 title zh “请投我一票”
 say en $CANDIDATE starts an **election**: it votes for itself and asks the others. A server votes only for a candidate whose data is at least as new as its own.
-say zh $CANDIDATE 发起**选举**：先投自己一票，再向其他服务器拉票。候选者的数据不能比投票方旧，否则会被拒绝。
+say zh $CANDIDATE 发起**选举**：先投自己一票，再向其他服务器拉票。Candidate 的数据不能比投票方旧，否则会被拒绝。
 while role * candidate
 button en Count the votes
 button zh 看投票结果
@@ -220,8 +220,8 @@ until caught-up
 step
 title en A split network
 title zh 网络分区
-expect lost "*hello left*"
-expect put hello = right
+expect lost "*hello tea*"
+expect put hello = milk
 expect printed "Error: *"
 
 stage
@@ -231,15 +231,15 @@ title zh 为什么至少要两台？
 say en All three agree again. Now cut the leader’s network links to the other two. You can still reach it, so write to it.
 say zh 三台又一致了。现在切断 Leader 与另外两台之间的网络。你仍然连得上它，向它写入试试。
 $ sim isolate $LEADER
-$ etcdctl put hello left
+$ etcdctl put hello tea
 until quiet
 
 stage
 show cluster
 title en One is not enough
 title zh 一台不够
-say en Only $ISOLATED has “left”, so it is not committed, and you keep waiting. A read there would wait too, rather than risk an outdated answer.
-say zh `left` 只写到了 $ISOLATED，无法提交，你只能一直等。在这里读取也会等待，以免读到过时的值。
+say en Only $ISOLATED has “tea”, so it is not committed, and you keep waiting. A read there would wait too, rather than risk an outdated answer.
+say zh `tea` 只写到了 $ISOLATED，无法提交，你只能一直等。在这里读取也会等待，以免读到过时的值。
 while running *
 button en Keep waiting
 button zh 继续等待
@@ -252,14 +252,14 @@ title zh 另一边选出了 Leader
 say en The other two missed its heartbeats and elected $LEADER. $ISOLATED could not reach a majority, so it stepped down. A second client now writes to $LEADER.
 say zh 另外两台收不到心跳，选出了 $LEADER。$ISOLATED 联系不上多数派，主动退位。现在另一个客户端向 $LEADER 写入。
 connect [client 2] $LEADER
-$ [client 2] etcdctl put hello right
+$ [client 2] etcdctl put hello milk
 
 stage
 show cluster
 title en Only one side can say yes
 title zh 只有多数派能写入
-say en “right” was committed; your “left” timed out. If one server were enough, the two sides would now disagree. Only one side can have a majority, called a **quorum**.
-say zh `right` 已提交，你的 `left` 超时了。假如一台就能提交，两边的数据就会不一致。但最多只有一边是**多数派**（quorum），所以不会脑裂。
+say en “milk” was committed; your “tea” timed out. If one server were enough, the two sides would now disagree. Only one side can have a majority, called a **quorum**.
+say zh `milk` 已提交，你的 `tea` 超时了。假如一台就能提交，两边的数据就会不一致。但最多只有一边是**多数派**（quorum），所以不会脑裂。
 button en Repair
 button zh 修复网络
 $ sim heal
@@ -268,14 +268,14 @@ until caught-up
 step
 title en Recap
 title zh 总结
-expect printed "hello" "right"
+expect printed "hello" "milk"
 
 stage
 show cluster
 title en All three agree again
 title zh 三台恢复一致
-say en $ISOLATED dropped “left” and copied “right”. You never got `OK` for “left”, so no promise was broken. But a write that times out can also commit later.
-say zh $ISOLATED 丢弃了 `left`，复制了 `right`。`left` 从未返回 `OK`，所以不算丢数据。不过，超时的写入也可能稍后才提交。
+say en $ISOLATED dropped “tea” and copied “milk”. You never got `OK` for “tea”, so no promise was broken. But a write that times out can also commit later.
+say zh $ISOLATED 丢弃了 `tea`，复制了 `milk`。`tea` 从未返回 `OK`，所以不算丢数据。不过，超时的写入也可能稍后才提交。
 pace fast
 close [client 2]
 $ etcdctl get hello
