@@ -243,7 +243,7 @@ export const visits = [
     differs: "Not quite.", right: /^8/, then: /two of the three members/,
   })],
   ["course: a question, and what the cluster says, in Chinese", asked("zh", {
-    question: /infra3 会返回什么/, wrong: /^7/, now: "现在运行这一步，看看结果。",
+    question: /infra3 会返回什么/, wrong: /^新值 7/, now: "现在运行这一步，看看结果。",
     differs: "不对。", right: /^旧值 8/, then: /三个成员中有两个/,
   }), { full: true }],
   ["course: a lesson of one's own travels with its link", own],

@@ -79,7 +79,7 @@ async function keyboard(browser, base) {
       await student.page.keyboard.press("Enter");
     }
   }
-  await student.page.locator("[aria-live=polite]").getByText("Read a key’s history").first().waitFor({ state: "attached" });
+  await student.page.locator("[aria-live=polite]").getByText("Change a value").first().waitFor({ state: "attached" });
   await student.leave();
 }
 
