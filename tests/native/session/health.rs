@@ -66,13 +66,13 @@ fn status_text_describes_the_cluster_state() {
             "sim kill infra2\nsim freeze infra3",
             soon,
             "no quorum: infra2 down; infra3 frozen",
-            "没有 quorum：infra2 已停止；infra3 已冻结",
+            "没有多数派：infra2 已停止；infra3 已冻结",
         ),
         (
             "sim isolate infra1",
             soon,
             "infra1 has lost quorum, waiting for an election",
-            "infra1 已失去 quorum，即将选举",
+            "infra1 已失去多数派，即将选举",
         ),
         (
             "sim kill infra1",
@@ -90,7 +90,7 @@ fn status_text_describes_the_cluster_state() {
             "sim kill infra2\nsim kill infra3",
             late,
             "no quorum: infra2, infra3 down",
-            "没有 quorum：infra2、infra3 已停止",
+            "没有多数派：infra2、infra3 已停止",
         ),
     ] {
         assert_eq!(

@@ -124,7 +124,7 @@ fn drawn_line_becomes_a_partition_or_cut_command() {
         (a, b),
         chinese_strings(),
     ));
-    assert!(html.contains("infra3：不满足 quorum"));
+    assert!(html.contains("infra3：不满足多数派"));
     let middle = message_path_between(&layout, 0, 1).point_at(0.5);
     let (c, d) = (
         middle.translated(-15.0, -15.0),

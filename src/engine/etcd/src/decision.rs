@@ -155,7 +155,7 @@ sentences! { Decision:
     Self::TooFewStarted { started, voters } => [started, voters]
         "Rejects a membership change: only {started} of {voters} voters {started|have|has|have} \
          started, too few for a quorum after the change.",
-        "拒绝成员变更：{voters} 个投票成员中只有 {started} 个已启动，变更后达不到 quorum。";
+        "拒绝成员变更：{voters} 个投票成员中只有 {started} 个已启动，变更后达不到多数派。";
     Self::TooFewHealthy { healthy, voters, needed } => [healthy, voters, needed]
         "Rejects a membership change: it requires {needed} healthy voters, but only {healthy} of \
          {voters} {healthy|have|has|have} been connected long enough to count as healthy.",

@@ -130,7 +130,7 @@ sentences! {
         "任期 {term} 的 Leader {name} 仅凭副本数就提交了旧任期 {of} 的条目 {to}";
     CommitsAlone(name: String, index: Index, having: Vec<String>)
         "{name} committed entry {index} without a quorum (members that have it on disk: {having})",
-        "{name} 未达到 quorum 就提交了条目 {index}（已落盘的成员：{having}）";
+        "{name} 未达到多数派就提交了条目 {index}（已落盘的成员：{having}）";
     OutOfOrder(name: String, applied: Index, state: Index, committed: Index, last: Index)
         "{name}'s indexes are out of order: applied {applied}, state machine {state}, committed \
          {committed}, last {last}",

@@ -60,7 +60,7 @@ sentences! { TaskKind:
     Self::Backup => "Back up and restore", "备份与恢复";
     Self::Replace => "Replace a failed member", "替换故障成员";
     Self::Full => "No space left", "空间用完了";
-    Self::Alone => "Quorum lost", "失去 quorum";
+    Self::Alone => "Quorum lost", "失去多数派";
     Self::Damaged => "After a power failure", "断电之后";
     Self::Slow => "Every write is slow", "每次写入都很慢";
 }

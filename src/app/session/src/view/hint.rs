@@ -201,13 +201,13 @@ sentences! {
         "这里要用成员的 ID，不是名字 `{name}`。";
     DeadFirst(name: String)
         "`{name}` is down but still counts toward quorum. Remove it before you add a new member.",
-        "`{name}` 已停止，但仍计入 quorum。请先移除它，再添加新成员。";
+        "`{name}` 已停止，但仍计入多数派。请先移除它，再添加新成员。";
     /// Adding a member that is not running yet caused the cluster to lose its quorum. `needed` is
     /// the quorum size.
     Unstarted(name: String, needed: usize, up: usize)
         "`{name}` now counts toward quorum, so the cluster needs {needed} running members but has \
          only {up}. Writes will fail until you start `{name}`.",
-        "`{name}` 现在已计入 quorum，写入需要 {needed} 个成员在运行（目前 {up} 个）。启动它之前，\
+        "`{name}` 现在已计入多数派，写入需要 {needed} 个成员在运行（目前 {up} 个）。启动它之前，\
          写入都会失败。";
     /// A member was added but is not running yet.
     FirstStart(name: String)

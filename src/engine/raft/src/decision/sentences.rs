@@ -68,7 +68,7 @@ sentences! { Decision:
         "Rejects {to}'s {pre|vote|pre-vote} request for term {term}: the candidate's log (last \
          entry {their_last}, term {their_term}) is behind this member's (last entry {own_last}, \
          term {own_term}).",
-        "拒绝 {to} 在任期 {term} 的{pre|投票|预投票}请求：候选者的日志（最后条目 {their_last}，\
+        "拒绝 {to} 在任期 {term} 的{pre|投票|预投票}请求：Candidate 的日志（最后条目 {their_last}，\
          任期 {their_term}）落后于自己的（最后条目 {own_last}，任期 {own_term}）。";
     Self::VoteRefused { to, term, pre, why: VoteRefusal::OldTerm { term: old, own } } =>
         [to, term, pre, old, own]
@@ -144,7 +144,7 @@ sentences! { Decision:
     Self::QuorumLost { active, voters } => [active, voters]
         "Steps down because it lost quorum: only {active} of {voters} voters \
          {active|were|was|were} active within the last election timeout.",
-        "因失去 quorum 而退位：最近一个选举超时内，{voters} 个投票成员中只有 {active} 个保持活跃。";
+        "因失去多数派而退位：最近一个选举超时内，{voters} 个投票成员中只有 {active} 个保持活跃。";
     Self::SteppedDown { term, learner } => [term, learner]
         "Steps down in term {term}: a membership change {learner|removed it from the cluster|made \
          it a learner}.",
@@ -346,7 +346,7 @@ sentences! { Decision:
     Self::MessageIgnored { from, why: Ignored::NotAFollower } => [from]
         "Ignores {from}'s request to start an election: this member is already a candidate or the \
          leader.",
-        "忽略 {from} 要求发起选举的消息：自己已是候选者或 Leader。";
+        "忽略 {from} 要求发起选举的消息：自己已是 Candidate 或 Leader。";
     Self::MessageIgnored { from, why: Ignored::LeasesServeReads } => [from]
         "Ignores a ForgetLeader request: {from} uses lease-based reads, which depend on the \
          current leader.",

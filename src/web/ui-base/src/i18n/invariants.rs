@@ -34,7 +34,7 @@ const CHINESE_STATEMENTS: &[(&str, &str)] = &[
     ),
     (
         "one-vote-per-term",
-        "每个成员在一个任期内最多投票给一个候选者，重启后也是如此",
+        "每个成员在一个任期内最多投票给一个 Candidate，重启后也是如此",
     ),
     (
         "durable-promises",
@@ -149,7 +149,7 @@ const VIOLATION_SYMPTOMS: &[(&str, &str, &str)] = &[
     (
         "one-vote-per-term",
         "A member votes for two different candidates in one term.",
-        "一个成员在同一任期投票给了两个候选者。",
+        "一个成员在同一任期投票给了两个 Candidate。",
     ),
     (
         "durable-promises",

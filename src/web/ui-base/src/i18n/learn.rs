@@ -79,7 +79,7 @@ texts! {
     you: &'static str = "you", "你";
     leader: &'static str = "leader", "Leader";
     follower: &'static str = "follower", "Follower";
-    candidate: &'static str = "candidate", "候选者";
+    candidate: &'static str = "candidate", "Candidate";
     learner: &'static str = "learner", "Learner";
     down: &'static str = "down", "已宕机";
     frozen: &'static str = "frozen", "已冻结";

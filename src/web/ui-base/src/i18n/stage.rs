@@ -28,10 +28,10 @@ texts! {
     follower: &'static str = "follower", "Follower";
 
     /// The label of the candidate role.
-    candidate: &'static str = "candidate", "候选者";
+    candidate: &'static str = "candidate", "Candidate";
 
     /// The label of the pre-candidate role.
-    pre_candidate: &'static str = "pre-candidate", "预候选者";
+    pre_candidate: &'static str = "pre-candidate", "PreCandidate";
 
     /// The label of the learner (non-voting) role.
     learner: &'static str = "learner", "Learner";
@@ -287,10 +287,10 @@ texts! {
     do_partition: &'static str = "Partition", "分区";
 
     /// The partition preview's label for a group that still has a majority.
-    keeps_quorum: &'static str = "keeps quorum", "仍满足 quorum";
+    keeps_quorum: &'static str = "keeps quorum", "仍满足多数派";
 
     /// The partition preview's label for a group without a majority.
-    no_quorum: &'static str = "no quorum", "不满足 quorum";
+    no_quorum: &'static str = "no quorum", "不满足多数派";
 
     /// Hint while the dragged line does not cross any link.
     draw_across: &'static str = "Drag across links to cut them", "拖动划过链路即可切断";

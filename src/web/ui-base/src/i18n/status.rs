@@ -154,11 +154,11 @@ sentences! { HealthSummary<'_>:
     Self(Health { election: ElectionOutlook::None, .. }, wrong, _) =>
         [some = !wrong.is_empty(), wrong = Between(SEPARATORS, wrong)]
         "no quorum{some||: {wrong}}",
-        "没有 quorum{some||：{wrong}}";
+        "没有多数派{some||：{wrong}}";
     Self(Health { election, leader, .. }, _, name) =>
         [led = leader.is_some(), leader = leader.map(name), next = ElectionStatus(*election, *name)]
         "{led|no leader|{leader} has lost quorum}, {next}",
-        "{led|没有 Leader|{leader} 已失去 quorum}，{next}";
+        "{led|没有 Leader|{leader} 已失去多数派}，{next}";
 }
 
 /// The health summary for screen readers, with the term of a newly elected leader.

@@ -54,7 +54,7 @@ sentences! {
         "Leader 定期发送的消息；Follower 只要能收到，就不会发起选举。";
     Quorum:
         "A majority of the voting members. Without a quorum, the cluster can't commit writes.",
-        "超过半数的投票成员。达不到 quorum，集群就无法提交写入。";
+        "超过半数的投票成员。达不到多数派，集群就无法提交写入。";
     Log:
         "The ordered list of all changes. Each member keeps a copy.",
         "按顺序记下所有变更的列表；每个成员都保存一份。";
@@ -186,11 +186,11 @@ sentences! {
         "只有近期没收到 Leader 的消息、且请求方的日志不落后于自己时，成员才同意预投票。";
     MsgVote:
         "A candidate requests a member's vote for a new term.",
-        "候选者请求成员在新任期中为自己投票。";
+        "Candidate 请求成员在新任期中为自己投票。";
     MsgVoteResp:
         "The member grants or rejects the vote. A member votes once per term, and never for a \
          candidate whose log is behind its own.",
-        "成员同意或拒绝投票。每个任期只能投一票，且不会投给日志落后于自己的候选者。";
+        "成员同意或拒绝投票。每个任期只能投一票，且不会投给日志落后于自己的 Candidate。";
     MsgSnap:
         "The leader sends a snapshot of the entire store, because its log no longer has the \
          entries this member needs.",

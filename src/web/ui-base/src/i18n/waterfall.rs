@@ -22,7 +22,7 @@ texts! {
     /// Marks the time at which the leader knows that a quorum has the entry on disk.
     quorum: fn(&str) -> String =
         |index| format!("quorum: {index} committed"),
-        |index| format!("达到 quorum：{index} 已提交");
+        |index| format!("达到多数派：{index} 已提交");
 
     /// Tooltip of the slowest step.
     longest: &'static str = "slowest step", "最耗时的步骤";
