@@ -19,7 +19,7 @@ const MAX_HEIGHT = 640;
 
 /** Pictures start at these heights, or else at `MIN_HEIGHT`, and grow until their content fits.
     @type {Record<string, number>} */
-const HEIGHTS = { cluster: 320, heap: 440, log: 288, program: 340, storage: 240 };
+const HEIGHTS = { cluster: 320, heap: 440, log: 288, majorities: 280, program: 340, storage: 240 };
 const MIN_HEIGHT = 150;
 
 /** Waits until the app has measured its pictures and rendered them again. */

@@ -1,9 +1,8 @@
 //! The catalog's search finds the lesson or the short answer for the questions that people ask
 //! most.
 
-use etcdscope::session::{
-    errors,
-    lesson::{ANSWERS, Hit, lesson_summaries, parse_answers, search, search_index},
+use lesson::{
+    ANSWERS, Hit, errors, lesson_summaries, merged_into, parse_answers, search, search_index,
 };
 
 /// Common search queries. Each line has the acceptable lessons and answers, then the question in
@@ -12,7 +11,7 @@ const QUESTIONS: &str = include_str!("lesson_search.txt");
 
 fn build_search_fn() -> impl Fn(&str) -> Vec<Hit> {
     let answers = parse_answers(ANSWERS).expect("the answers are valid");
-    let index = search_index(&super::lessons::all_lessons(), &answers);
+    let index = search_index(&super::player::all_lessons(), &answers);
     let errors = errors::read(errors::TABLE).expect("the error catalog is valid");
     move |query| search(&index, &errors, query)
 }
@@ -26,9 +25,9 @@ fn common_questions_find_their_lesson_among_the_first_three_results() {
         for question in questions.split(" | ") {
             let hits = search(question);
             let is_expected = |hit: &Hit| match hit {
-                Hit::Lesson(name) | Hit::Answer(name) => {
-                    expected.split(' ').any(|expected| expected == name)
-                }
+                Hit::Lesson(name) | Hit::Answer(name) => expected
+                    .split(' ')
+                    .any(|expected| merged_into(expected).unwrap_or(expected) == name),
                 Hit::Error(_) => false,
             };
             question_count += 1;
@@ -45,11 +44,23 @@ fn common_questions_find_their_lesson_among_the_first_three_results() {
 }
 
 #[test]
+fn beginners_questions_find_their_lesson_first() {
+    let search = build_search_fn();
+    for (query, name) in [
+        ("why 2 of 3", "core-elections"),
+        ("应用场景", "use-cases"),
+        ("Leader 选举", "leader"),
+    ] {
+        assert_eq!(search(query)[0], Hit::Lesson(name.to_owned()), "{query}");
+    }
+}
+
+#[test]
 fn every_title_finds_its_lesson_first() {
     let search = build_search_fn();
     for head in lesson_summaries()
         .iter()
-        .filter(|head| lesson::merged_into(&head.name).is_none())
+        .filter(|head| merged_into(&head.name).is_none())
     {
         for title in [&head.title.en, &head.title.zh] {
             let first = search(title)

@@ -46,7 +46,7 @@ fn assert_every_lesson_passes(check: impl Fn(&Lesson) -> Result<(), LessonError>
 
 #[test]
 fn catalog_lists_every_lesson_file_with_matching_metadata() {
-    let (heads, lessons) = (lesson_summaries(), all_lessons());
+    let (heads, lessons) = (lesson::lesson_summaries(), super::player::all_lessons());
     let directory = concat!(env!("CARGO_MANIFEST_DIR"), "/src/app/lesson/src/course");
     let files = std::fs::read_dir(directory)
         .expect("the directory exists")

@@ -52,6 +52,7 @@ mod storage_view;
 mod store_view;
 mod suggestions;
 mod syntax_errors;
+mod tasks;
 mod time_travel;
 mod tour;
 mod view_models;

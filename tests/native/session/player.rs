@@ -75,6 +75,9 @@ fn lesson_captions_hold_when_they_appear_and_a_minute_later() {
         }
         for (index, step) in lesson.steps.iter().enumerate() {
             let mut expected = starts[step.after.unwrap_or(index)].clone();
+            if let Some(task) = &step.task {
+                play::set_up_task(&mut expected, task).expect("the setup runs");
+            }
             let host = open_in_learn(&lesson, expected.clone());
             host.with_player(|player, _| {
                 player.show_step(index);

@@ -1,4 +1,4 @@
-//! A lesson as an article: the short answer first, then a section with a figure for each step.
+//! A lesson as an article: a section with a figure for each step, then the recap.
 
 use super::{
     Content,
@@ -8,7 +8,7 @@ use super::{
     errors,
     language::{Language, escape},
 };
-use lesson::{Lesson, LessonLine, Question, Step, merged_into};
+use lesson::{Lesson, LessonLine, Question, Step, Task, Text, merged_into};
 
 /// Returns the page for the lesson at `index`.
 pub(super) fn page(language: Language, content: &Content, index: usize) -> Page {
@@ -22,7 +22,7 @@ pub(super) fn page(language: Language, content: &Content, index: usize) -> Page 
     let mut body = render_heading(
         &label,
         &language.html(&lesson.title),
-        &language.html(&lesson.about),
+        &summary.skill().map_or_else(|| language.pick("Predict each result, or skip to <a href=\"#recap\">the short answer</a>.", "建议边读边猜结果，也可以直接看<a href=\"#recap\">结论</a>。").to_owned(), |skill| language.html(skill)),
     );
     if let Some(merged) = merged_into(&lesson.name).and_then(|name| content.lesson(name).ok()) {
         let label = language.pick("This lesson is now part of: ", "本课已并入：");
@@ -34,6 +34,7 @@ pub(super) fn page(language: Language, content: &Content, index: usize) -> Page 
     for (number, step) in (1..).zip(&lesson.steps) {
         body += &render_step(language, lesson, step, number);
     }
+    body += &format!("<div id=\"recap\">\n<h2>{}</h2>\n{}</div>\n", language.pick("In short", "本课回顾"), render_list(language, lesson.closing_points()));
     for part in content
         .lessons
         .iter()
@@ -78,6 +79,10 @@ fn render_step(language: Language, lesson: &Lesson, step: &Step, number: usize) 
         html += &render_question(language, question);
     }
     let query = format!("mode=learn&lesson={}&goto={number}", lesson.name);
+    if let Some(task) = &step.task {
+        html += &render_task(language, step, task, &app_url(&query, language));
+        html += &format!("<details class=\"solution\"><summary>{}</summary>\n", language.pick("Show a solution", "查看参考答案"));
+    }
     html += &render_figure(
         &format!("data-step=\"{number}\""),
         &render_commands(&step.lines),
@@ -85,6 +90,7 @@ fn render_step(language: Language, lesson: &Lesson, step: &Step, number: usize) 
         language,
     );
     html += &language.paragraphs(&step.then);
+    if step.task.is_some() { html += "</details>\n"; }
     if !step.go.is_empty() {
         html += &format!(
             "<details class=\"code\"><summary>{}</summary><pre lang=\"en\">{}</pre></details>\n",
@@ -93,6 +99,23 @@ fn render_step(language: Language, lesson: &Lesson, step: &Step, number: usize) 
         );
     }
     html + "</section>\n"
+}
+
+fn render_list(language: Language, items: &[Text]) -> String {
+    let items: String = items.iter().map(|item| format!("<li>{}</li>\n", language.html(item))).collect();
+    format!("<ul>\n{items}</ul>\n")
+}
+
+/// Renders a task's goals, its hidden hints, and a link to `url`, where the reader can solve it.
+fn render_task(language: Language, step: &Step, task: &Task, url: &str) -> String {
+    let hint = |(number, hint): (usize, &Text)| format!("<details><summary>{} {number}</summary>{}</details>\n", language.pick("Hint", "提示"), language.html(hint));
+    format!(
+        "<div class=\"task\">\n<p><b>{}</b> <a href=\"{url}\">{}</a></p>\n{}{}</div>\n",
+        language.pick("Your turn.", "轮到你了。"),
+        language.pick("Solve it in the simulator", "到模拟器里做这道题"),
+        render_list(language, &task.goals),
+        (1..).zip(&step.hints).map(hint).collect::<String>()
+    )
 }
 
 /// Renders commands without their output, for builds that have no illustrations.
@@ -115,9 +138,11 @@ fn render_question(language: Language, question: &Question) -> String {
         .map(|(_, choice)| format!("<li>{}</li>\n", language.html(&choice.text)))
         .collect();
     let answer = question.choices.first();
+    let explained = question.choices.iter().filter(|choice| !choice.feedback.en.is_empty());
+    let feedback: String = explained.map(|choice| format!("<div><s>{}</s> {}</div>", language.html(&choice.text), language.html(&choice.feedback))).collect();
     format!(
         "<div class=\"quiz\">\n<p><b>{}</b></p>\n<ul>\n{choices}</ul>\n\
-         <details><summary>{}</summary><p>{}</p></details>\n</div>\n",
+         <details><summary>{}</summary><p>{}</p>{feedback}</details>\n</div>\n",
         language.html(&question.text),
         language.pick("Show the answer", "查看答案"),
         answer.map_or_else(String::new, |choice| language.html(&choice.text))

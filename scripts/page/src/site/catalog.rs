@@ -68,11 +68,11 @@ fn render_track(language: Language, content: &Content, track: Track) -> String {
         track.as_str(),
         language.pick(english, chinese)
     );
-    for (lesson, _) in &lessons {
+    for (lesson, summary) in &lessons {
         html += &format!(
             "<dt>{}</dt><dd>{}</dd>\n",
             lesson_link(lesson, language),
-            language.html(&lesson.about)
+            summary.skill().map_or_else(|| language.minutes(summary.estimated_minutes()), |skill| language.html(skill))
         );
     }
     let first = lessons.first().map_or("", |(lesson, _)| &lesson.name);

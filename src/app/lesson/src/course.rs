@@ -55,6 +55,12 @@ impl LessonSummary {
         merged_into(&self.name).is_none()
     }
 
+    /// Returns what a core lesson teaches the reader to do. In an elective, `about` is the answer to its
+    /// title, and is not shown before the end.
+    pub fn skill(&self) -> Option<&Text> {
+        (self.track == Track::Core).then_some(&self.about)
+    }
+
     /// Returns the estimated duration of the lesson, at a minute and a half per step.
     pub const fn estimated_minutes(&self) -> usize {
         (self.steps * 3).div_ceil(2)
@@ -72,11 +78,14 @@ impl LessonSummary {
 }
 
 macro_rules! course {
-    ($($track:ident $($name:literal)+;)+ [$($figure:literal)+]) => {
+    ([$($core:literal)+] $($track:ident $($name:literal)+;)+ [$($figure:literal)+]) => {
+        /// The names of the core course's lessons, which come first in every list of lessons.
+        pub const CORE: &[&str] = &[$($core),+];
+
         /// The names of the lessons in the track [`Track::Paper`].
         pub const FIGURES: &[&str] = &[$($figure),+];
 
-        course! { @all $($track $($name)+;)+ Paper $($figure)+; }
+        course! { @all Core $($core)+; $($track $($name)+;)+ Paper $($figure)+; }
     };
     (@all $($track:ident $($name:literal)+;)+) => {
         /// Each lesson's file name and text.
@@ -98,12 +107,13 @@ macro_rules! course {
 }
 
 course! {
-    Keys "basics" "revisions" "txn" "roles" "one-put";
-    Leases "leases" "watch" "discovery" "config" "balance";
+    ["core-keys" "core-revisions" "core-leases" "core-watches" "core-transactions" "core-locks"
+        "core-elections" "core-partitions" "core-go" "core-redis"]
+    Keys "basics" "revisions" "txn" "one-put" "leases" "watch";
+    Leases "use-cases" "discovery" "config" "balance" "lock" "leader" "queue";
     Faults "quorum" "election" "partition" "reads" "catchup" "repair";
-    Go "article" "go-connect" "go-register" "go-watch" "go-retry" "go-paging" "go-restore" "lock"
-        "leader" "queue";
-    Operations "space" "full" "disk" "replace" "members" "alone" "damaged";
+    Go "article" "go-connect" "go-register" "go-watch" "go-retry" "go-paging" "go-restore";
+    Operations "space" "full" "disk" "replace" "members" "alone" "damaged" "roles";
     Kubernetes "kubernetes" "pods" "backup";
     Outages "outage-partition" "outage-locks" "outage-frozen";
     Redis "redis" "redis-keys" "redis-feeds" "redis-disk";
@@ -114,10 +124,16 @@ course! {
 /// The text of the tour.
 pub const TOUR: &str = include_str!("tour.story");
 
-/// Returns the lesson that has taken over this one's content. The catalog folds such a lesson away, but
+/// Returns the lesson that has taken over this one's content. The catalog lists such a lesson last, and
 /// its links, its article and homework for it still work.
 pub fn merged_into(name: &str) -> Option<&'static str> {
     match name {
+        "basics" => Some("core-keys"),
+        "revisions" => Some("core-revisions"),
+        "txn" => Some("core-transactions"),
+        "quorum" => Some("core-elections"),
+        "go-connect" => Some("core-go"),
+        "redis" => Some("core-redis"),
         "config" | "redis-feeds" => Some("watch"),
         "balance" => Some("discovery"),
         "outage-locks" => Some("lock"),
@@ -232,6 +248,7 @@ const fn summary_lines<const N: usize>(text: &str) -> ([u8; N], usize) {
         let next = next_line_start(text, offset);
         let is_unused = line_starts_with(text, offset, b"#")
             || line_starts_with(text, offset, b"keywords ")
+            || line_starts_with(text, offset, b"recap ")
             || line_starts_with(text, offset, b"reference ");
         while !is_unused && offset < next {
             if length < N {

@@ -123,4 +123,22 @@ pub enum LessonErrorKind {
     UnknownFormat(String),
     /// A `while` condition does not hold at some time when its caption is shown.
     CaptionIsFalse,
+    /// The keyword needs this format or a later one.
+    NeedsFormat(u32),
+    /// The keyword is only allowed after a `task` line.
+    NoTask,
+    /// The line must follow a line with one of these keywords.
+    MustFollow(&'static str),
+    /// An ordinary step follows a task.
+    StepAfterTask,
+    /// A task has a question, stages or an `after` line.
+    MixedTask,
+    /// A task has an `expect printed` line.
+    TaskReadsOutput,
+    /// A `keep` or `when` line has no `feedback`.
+    NoFeedback,
+    /// A task's setup or solution breaks a `keep` line.
+    RuleBroken,
+    /// The error occurs only with this random seed.
+    OnSeed(u64, Box<Self>),
 }

@@ -1,6 +1,6 @@
 //! The syntax of expectations: the conditions that complete a lesson step.
 
-use super::{LessonErrorKind, StateCondition};
+use super::{HistoryCondition, LessonErrorKind, StateCondition};
 
 /// A condition on a session's history or current state. The first word selects the kind:
 ///
@@ -22,7 +22,9 @@ use super::{LessonErrorKind, StateCondition};
 /// printed "LINE" …                                  a shell printed these consecutive lines
 /// reached HOP KEY = VALUE                           the latest such put has reached this `Hop`
 /// role, term, behind and others                     see `StateCondition`
+/// together, guarded and others                      see `HistoryCondition`
 /// not A                                             the expectation does not hold
+/// A and B                                           both hold; binds more tightly than `or`
 /// A or B                                            either expectation holds
 /// ```
 ///
@@ -98,7 +100,9 @@ pub enum Expect {
     /// cluster.
     Reached(Hop, String, String),
     State(StateCondition),
+    History(HistoryCondition),
     Not(Box<Self>),
+    All(Vec<Self>),
 }
 
 /// A milestone on a put's path through the cluster.
@@ -157,9 +161,17 @@ impl Expect {
     pub fn parse(text: &str) -> Result<Self, LessonErrorKind> {
         // `or` may also be a key, or part of a quoted text. Then one of the parts does not parse.
         let alternatives: Result<Vec<Self>, _> =
-            text.split(" or ").map(Self::parse_negatable).collect();
+            text.split(" or ").map(Self::parse_conjunction).collect();
         match alternatives {
             Ok(alternatives) if alternatives.len() > 1 => Ok(Self::Any(alternatives)),
+            _ => Self::parse_conjunction(text),
+        }
+    }
+
+    fn parse_conjunction(text: &str) -> Result<Self, LessonErrorKind> {
+        let parts: Result<Vec<Self>, _> = text.split(" and ").map(Self::parse_negatable).collect();
+        match parts {
+            Ok(parts) if parts.len() > 1 => Ok(Self::All(parts)),
             _ => Self::parse_negatable(text),
         }
     }
@@ -184,6 +196,9 @@ impl Expect {
         };
         if let Some(condition) = StateCondition::parse(first, rest) {
             return condition.map(Self::State);
+        }
+        if let Some(condition) = HistoryCondition::parse(first, rest) {
+            return condition.map(Self::History);
         }
         if !EXPECTATION_KEYWORDS.contains(first) {
             return Err(LessonErrorKind::Expectation((*first).to_owned()));

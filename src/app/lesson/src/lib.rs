@@ -13,6 +13,7 @@ mod error;
 pub mod errors;
 mod expect;
 mod figure;
+mod history;
 mod messages;
 mod model;
 mod numbers;
@@ -21,11 +22,12 @@ mod picture;
 mod search;
 mod stage;
 mod state;
+mod task;
 mod track;
 
 pub use answers::{ANSWERS, Answer, parse_answers};
 pub use course::{
-    FIGURES, FILES, LessonSummary, Part, TOUR, lesson_for_rule, lesson_summaries, merged_into,
+    CORE, FIGURES, FILES, LessonSummary, Part, TOUR, lesson_for_rule, lesson_summaries, merged_into,
 };
 pub use disabled_rule::{DISABLED_RULE_SUFFIX, base_lesson_name, is_in_course};
 pub use door::Door;
@@ -33,6 +35,7 @@ pub use edition::{FIRST_EDITION, current_edition, earlier_edition_text, edition_
 pub use error::{LessonError, LessonErrorKind, SourceLine};
 pub use expect::{Expect, Hop};
 pub use figure::Figure;
+pub use history::{Field, HistoryCondition};
 pub use model::{
     CaptionCondition, Choice, Database, LEASE, Lesson, LessonLine, Question, Reference, Step, Text,
     matches_command,
@@ -43,4 +46,5 @@ pub use picture::{Highlight, Picture, Structure, Target};
 pub use search::{Hit, search, search_index};
 pub use stage::{Pace, Stage, StageAction, Until};
 pub use state::{MemberRole, StateCondition};
+pub use task::{Attempt, Check, Task};
 pub use track::Track;

@@ -19,6 +19,33 @@ sentences! { LessonErrorKind:
     Self::CaptionIsFalse =>
         "this condition does not hold while its text is shown",
         "显示对应文字时，这个条件并不成立";
+    Self::NeedsFormat(number) => [number]
+        "this keyword needs the line \"format {number}\" at the top of the file",
+        "使用这个关键字需要在文件开头加上 format {number}";
+    Self::NoTask =>
+        "this line must be inside a task: add a \"task\" line below \"step\"",
+        "这一行必须位于任务内：请在 step 下面添加 task 行";
+    Self::MustFollow(keywords) => [keywords]
+        "this line needs one of these lines above it: {keywords}",
+        "这一行上面需要有以下某一行：{keywords}";
+    Self::StepAfterTask =>
+        "only tasks can follow a task: move this step up",
+        "任务之后只能是任务：请把这一步移到前面";
+    Self::MixedTask =>
+        "a task cannot have \"ask\", \"stage\" or \"after\" lines",
+        "任务中不能使用 ask、stage 或 after";
+    Self::TaskReadsOutput =>
+        "a task cannot use \"expect printed\", because echo would pass it",
+        "任务不能使用 expect printed，否则用 echo 就能通过";
+    Self::NoFeedback =>
+        "each \"keep\" and \"when\" line of this task needs a \"feedback\" line below it",
+        "这个任务的每个 keep 和 when 下面都需要一行 feedback";
+    Self::RuleBroken =>
+        "the task's setup or solution breaks this rule",
+        "任务的 setup 或参考解法违反了这条规则";
+    Self::OnSeed(seed, error) => [seed, error = **error]
+        "the result depends on luck: with seed={seed}, {error}",
+        "结果取决于运气：seed={seed} 时，{error}";
     Self::NoStep =>
         "this line must be inside a step: add a \"step\" line above it",
         "这一行必须位于步骤内：请在上方添加 step 行";

@@ -1,6 +1,6 @@
 //! A parsed lesson file.
 
-use super::{Citation, Door, Expect, Figure, Highlight, Pace, Picture, SourceLine, Stage};
+use super::{Citation, Door, Expect, Figure, Highlight, Pace, Picture, SourceLine, Stage, Task};
 
 /// The placeholder in a lesson's commands for the lease granted last.
 pub const LEASE: &str = "$LEASE";
@@ -60,6 +60,8 @@ pub struct Choice {
     /// met, the first of those choices is correct. A choice without a condition is correct when no
     /// other choice's condition is met.
     pub holds: Option<Expect>,
+    /// What the reader is told after picking this choice. May be empty.
+    pub feedback: Text,
     /// The source line of the `holds` condition, or else of the choice.
     pub at: SourceLine,
 }
@@ -87,7 +89,8 @@ pub struct Step {
     pub expects_at: Vec<SourceLine>,
     /// The paragraphs that are shown once the step is complete.
     pub then: Vec<Text>,
-    /// The 1-based number of the step that this one continues from. `None` means the previous step.
+    /// The 1-based number of the step that this one continues from. `None` means the previous step,
+    /// and 0, which every task has, means the start of the lesson.
     pub after: Option<usize>,
     /// The output lines that show what goes wrong when the lesson is played with its Raft safety
     /// rule disabled.
@@ -105,6 +108,7 @@ pub struct Step {
     pub pace: Pace,
     pub conditions: Vec<CaptionCondition>,
     pub citations: Vec<Citation>,
+    pub task: Option<Task>,
 }
 
 /// A `while` line: a passing state that a caption describes, such as the lack of a leader.
@@ -175,6 +179,8 @@ pub struct Lesson {
     pub flows: bool,
     pub title: Text,
     pub about: Text,
+    /// The points that are listed at the end of the lesson, instead of `about`.
+    pub recap: Vec<Text>,
     /// The reader goals listed on the `doors` line, which only older lesson files have. The catalog
     /// does not use them.
     pub doors: Vec<Door>,
@@ -242,6 +248,19 @@ impl Lesson {
             };
             steps.insert(0, previous);
             step_index = previous;
+        }
+    }
+
+    /// Returns the steps before the first task. Only tasks can follow them.
+    pub fn guided_steps(&self) -> &[Step] {
+        &self.steps[..self.steps.partition_point(|step| step.task.is_none())]
+    }
+
+    /// Returns the points to show at the end of the lesson. They may contain its answers.
+    pub fn closing_points(&self) -> &[Text] {
+        match self.recap.is_empty() && !self.about.en.is_empty() {
+            true => std::slice::from_ref(&self.about),
+            false => &self.recap,
         }
     }
 

@@ -21,12 +21,14 @@ pub enum Picture {
     Pages,
     Program,
     Redis,
+    /// Two groups of members that the reader picks, to see that majorities overlap.
+    Majorities,
     /// Enlarges the terminal, which is always shown.
     Terminal,
 }
 
 impl Picture {
-    const NAMES: [(&str, Self); 11] = [
+    const NAMES: [(&str, Self); 12] = [
         ("store", Self::Store),
         ("heap", Self::Heap),
         ("cluster", Self::Cluster),
@@ -37,6 +39,7 @@ impl Picture {
         ("pages", Self::Pages),
         ("program", Self::Program),
         ("redis", Self::Redis),
+        ("majorities", Self::Majorities),
         ("terminal", Self::Terminal),
     ];
 
@@ -63,7 +66,7 @@ impl Picture {
 }
 
 const SHOW_USAGE: &str = "show store cluster log (one to three of: store, heap, cluster, log, votes, \
-     request, storage, pages, program, redis, terminal)";
+     request, storage, pages, program, redis, majorities, terminal)";
 
 const HIGHLIGHT_USAGE: &str = "highlight key KEY, value KEY, old KEY, deletion KEY, read r2, lease A, \
      watch, member infra2, leader, link infra1 infra2, entry KEY = VALUE, index 11, call, \

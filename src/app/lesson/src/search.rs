@@ -44,7 +44,10 @@ pub fn search_index(lessons: &[Lesson], answers: &[Answer]) -> String {
     };
     let lessons = lessons
         .iter()
-        .filter(|lesson| crate::merged_into(&lesson.name).is_none())
+        .filter(|lesson| {
+            crate::merged_into(&lesson.name)
+                .is_none_or(|name| lessons.iter().all(|other| other.name != name))
+        })
         .map(|lesson| {
             let steps = lesson.steps.iter().flat_map(|step| {
                 let question = step.question.iter().map(|question| &question.text);
@@ -53,7 +56,7 @@ pub fn search_index(lessons: &[Lesson], answers: &[Answer]) -> String {
                     .chain(&step.says)
                     .chain(&step.then)
             });
-            let body = steps.chain([&lesson.about]).collect();
+            let body = steps.chain([&lesson.about]).chain(&lesson.recap).collect();
             line(
                 "lesson",
                 &lesson.name,

@@ -23,6 +23,24 @@ pub enum StateCondition {
     Revoking,
     /// Redis on this member's machine considers itself the primary.
     Primary(String),
+    /// The last write of the key that Redis acknowledged had this value.
+    RedisAccepted(String, String),
+    /// Every Redis server is running, and none has the last acknowledged write of the key.
+    RedisLost(String),
+    /// The key exists, and is attached to a lease.
+    Leased(String),
+    /// There is a leader, and it can reach a majority.
+    Quorum,
+    /// No member is down, frozen, disconnected or lagging.
+    Healthy,
+    /// The leader's configuration has at least this many voters.
+    Voters(usize),
+    /// An alarm blocks writes.
+    Alarm,
+    /// A member's database file is larger than this many bytes.
+    DatabaseAbove(u64),
+    /// The leader's disk has been slowed down.
+    SlowLeader,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -61,6 +79,33 @@ impl StateCondition {
             ),
             "revoking" => (arguments.is_empty().then_some(Self::Revoking), "revoking"),
             "primary" => (only.map(Self::Primary), "primary infra1"),
+            "redis-accepted" => (
+                match *arguments {
+                    [key, "=", value] => {
+                        Some(Self::RedisAccepted(key.to_owned(), value.to_owned()))
+                    }
+                    _ => None,
+                },
+                "redis-accepted KEY = VALUE",
+            ),
+            "redis-lost" => (only.map(Self::RedisLost), "redis-lost KEY"),
+            "leased" => (only.map(Self::Leased), "leased KEY"),
+            "quorum" => (arguments.is_empty().then_some(Self::Quorum), "quorum"),
+            "healthy" => (arguments.is_empty().then_some(Self::Healthy), "healthy"),
+            "alarm" => (arguments.is_empty().then_some(Self::Alarm), "alarm"),
+            "slow-leader" => (
+                arguments.is_empty().then_some(Self::SlowLeader),
+                "slow-leader",
+            ),
+            "voters" => (
+                only.and_then(|count| count.parse().ok()).map(Self::Voters),
+                "voters 3",
+            ),
+            "database-above" => (
+                only.and_then(|bytes| bytes.parse().ok())
+                    .map(Self::DatabaseAbove),
+                "database-above 1000000",
+            ),
             "behind" => (only.map(Self::Behind), "behind infra3"),
             "uncommitted" => (only.map(Self::Uncommitted), "uncommitted infra1"),
             "running" => (only.map(Self::Running), "running SHELL"),

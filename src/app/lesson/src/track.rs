@@ -4,6 +4,8 @@ use super::Door;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Track {
+    /// The recommended course. All other tracks are electives.
+    Core,
     Keys,
     Leases,
     Faults,
@@ -17,21 +19,23 @@ pub enum Track {
 
 impl Track {
     /// All tracks, in the catalog's order.
-    pub const ALL: [Self; 9] = [
-        Self::Keys,
+    pub const ALL: [Self; 10] = [
+        Self::Core,
         Self::Leases,
-        Self::Faults,
         Self::Go,
+        Self::Redis,
+        Self::Keys,
+        Self::Faults,
         Self::Operations,
         Self::Paper,
         Self::Kubernetes,
         Self::Outages,
-        Self::Redis,
     ];
 
     /// Returns the track's name as used in test IDs and in the style sheet.
     pub const fn as_str(self) -> &'static str {
         match self {
+            Self::Core => "core",
             Self::Keys => "keys",
             Self::Leases => "leases",
             Self::Faults => "faults",
@@ -47,15 +51,16 @@ impl Track {
     /// Returns the track's English and Chinese titles.
     pub const fn titles(self) -> (&'static str, &'static str) {
         match self {
-            Self::Keys => ("Keys and revisions", "key 与 revision"),
-            Self::Leases => ("Leases and watches", "租约与监听"),
-            Self::Faults => ("When servers fail", "服务器出故障时"),
-            Self::Go => ("Programming in Go", "用 Go 编程"),
-            Self::Operations => ("Running a cluster", "运维集群"),
-            Self::Kubernetes => ("Kubernetes and the CKA exam", "Kubernetes 与 CKA 考试"),
-            Self::Outages => ("Real outages, replayed", "重演真实故障"),
-            Self::Redis => ("Coming from Redis", "与 Redis 对比"),
-            Self::Paper => ("The Raft paper", "Raft 论文"),
+            Self::Core => ("Core course", "核心课程"),
+            Self::Keys => ("Look under the hood", "深入内部原理"),
+            Self::Leases => ("Build on etcd", "用 etcd 解决实际问题"),
+            Self::Faults => ("Understand failures", "看懂故障"),
+            Self::Go => ("Write Go clients", "编写 Go 客户端"),
+            Self::Operations => ("Run a cluster", "运维集群"),
+            Self::Kubernetes => ("Run Kubernetes, pass the CKA", "运维 Kubernetes，备考 CKA"),
+            Self::Outages => ("Learn from real outages", "复盘真实事故"),
+            Self::Redis => ("Move from Redis", "从 Redis 迁移"),
+            Self::Paper => ("Read the Raft paper", "读懂 Raft 论文"),
         }
     }
 
@@ -67,7 +72,7 @@ impl Track {
             Self::Operations => Some(Door::Broken),
             Self::Kubernetes => Some(Door::Exam),
             Self::Paper => Some(Door::Teach),
-            Self::Leases | Self::Faults | Self::Outages | Self::Redis => None,
+            Self::Core | Self::Leases | Self::Faults | Self::Outages | Self::Redis => None,
         }
     }
 }

@@ -5,6 +5,9 @@
 //! Errors carry the line number in the lesson file, as parse errors do.
 
 mod diagrams;
+mod tasks;
+
+pub use tasks::check_tasks;
 
 use lesson::{
     CaptionCondition, Expect, Lesson, LessonError, LessonErrorKind, LessonLine, Question,
@@ -54,15 +57,24 @@ pub fn validate(lesson: &Lesson) -> Result<ValidationSummary, LessonError> {
         play_steps(&mut open_and_check_setup(lesson)?, lesson, LONG_PAUSE)?;
     }
     check_idling_completes_nothing(lesson)?;
+    check_tasks(lesson)?;
+    let has_attempt = |should_pass| {
+        let mut attempts = lesson
+            .steps
+            .iter()
+            .flat_map(|step| &step.task)
+            .flat_map(|task| &task.attempts);
+        attempts.any(|attempt| attempt.should_pass == should_pass)
+    };
     let summary = ValidationSummary {
         steps: lesson.steps.len(),
-        by_others: !lesson.another_way.is_empty(),
-        not_wrongly: !lesson.wrong_way.is_empty(),
+        by_others: !lesson.another_way.is_empty() || has_attempt(true),
+        not_wrongly: !lesson.wrong_way.is_empty() || has_attempt(false),
     };
-    if summary.by_others {
+    if !lesson.another_way.is_empty() {
         check_alternative_solution(lesson)?;
     }
-    if summary.not_wrongly {
+    if !lesson.wrong_way.is_empty() {
         check_wrong_solution(lesson)?;
     }
     Ok(summary)
@@ -101,11 +113,17 @@ fn play_steps(session: &mut Session, lesson: &Lesson, pause: Micros) -> Result<(
             answers.retain(|(step_index, ..)| *step_index < after);
             fork_at(session, end_positions[after]);
         }
+        if let Some(task) = &step.task {
+            tasks::set_up(session, step, task)?;
+        }
         advance_by(session, if lesson.flows { pause } else { Micros::ZERO });
         let since = session.now();
         check_captions(session, &step.conditions, false)?;
         let mut expects = step.expects.iter().zip(&step.expects_at);
-        if let Some((_, at)) = expects.find(|(expect, _)| play::has_happened(session, expect)) {
+        // A task may ask for something to be true again at its end.
+        if step.task.is_none()
+            && let Some((_, at)) = expects.find(|(expect, _)| play::has_happened(session, expect))
+        {
             return Err(lesson_error(*at, LessonErrorKind::Early));
         }
         let mut unseen: Vec<_> = step.highlights.iter().collect();
@@ -300,10 +318,9 @@ pub fn check_alternative_solution(lesson: &Lesson) -> Result<Session, LessonErro
         run_command(&mut session, line)?;
     }
     advance_until(&mut session, |session| {
-        play::progress(session, lesson).iter().all(|done| *done)
+        first_incomplete_step(session, lesson).is_none()
     });
-    let done = play::progress(&session, lesson);
-    match done.iter().position(|done| !done) {
+    match first_incomplete_step(&session, lesson) {
         Some(incomplete) => {
             let title = lesson.steps[incomplete].title.en.clone();
             Err(lesson_error(
@@ -324,7 +341,7 @@ pub fn check_wrong_solution(lesson: &Lesson) -> Result<(), LessonError> {
     for line in &lesson.wrong_way {
         run_command(&mut session, line)?;
     }
-    let done = |session: &Session| play::progress(session, lesson).iter().all(|done| *done);
+    let done = |session: &Session| first_incomplete_step(session, lesson).is_none();
     advance_until(&mut session, done);
     if done(&session) {
         return Err(lesson_error(
@@ -413,13 +430,8 @@ fn run_command(session: &mut Session, line: &LessonLine) -> Result<(), LessonErr
     if actions.is_empty() {
         return Err(lesson_error(line.at, LessonErrorKind::Lease));
     }
-    // As in the web app, a built-in program's file is created when a command runs it.
-    let programs = goprogram::built_in_programs().filter(|(name, _)| line.runs_program(name));
-    let files = programs.map(|(name, text)| Action::File {
-        path: (*name).to_owned(),
-        bytes: text.as_bytes().to_vec().into(),
-    });
-    for action in files.chain(actions) {
+    create_programs(session, line)?;
+    for action in actions {
         let done = session.apply(action);
         done.map_err(|error| lesson_error(line.at, LessonErrorKind::Refused(error.to_string())))?;
     }
@@ -428,6 +440,29 @@ fn run_command(session: &mut Session, line: &LessonLine) -> Result<(), LessonErr
         return Err(lesson_error(line.at, LessonErrorKind::Endless));
     }
     Ok(())
+}
+
+/// As in the web app, a built-in program's file is created when a command first runs it.
+fn create_programs(session: &mut Session, line: &LessonLine) -> Result<(), LessonError> {
+    for (name, text) in goprogram::built_in_programs() {
+        if line.runs_program(name) && session.files().read(name.as_bytes()).is_err() {
+            let created = session.apply(Action::File {
+                path: (*name).to_owned(),
+                bytes: text.as_bytes().into(),
+            });
+            created.map_err(|error| {
+                lesson_error(line.at, LessonErrorKind::Refused(error.to_string()))
+            })?;
+        }
+    }
+    Ok(())
+}
+
+/// Returns the first step that is not complete. Tasks have their own solutions, and are left out.
+fn first_incomplete_step(session: &Session, lesson: &Lesson) -> Option<usize> {
+    play::progress(session, lesson)[..lesson.guided_steps().len()]
+        .iter()
+        .position(|done| !done)
 }
 
 fn advance_until(session: &mut Session, done: impl Fn(&Session) -> bool) {

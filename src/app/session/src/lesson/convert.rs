@@ -84,8 +84,8 @@ macro_rules! released {
             }
         }
     };
-    ($(#[$meta:meta])* const enum $name:ident { $($variant:ident,)+ }) => {
-        released! { $(#[$meta])* enum $name { $($variant,)+ } }
+    ($(#[$meta:meta])* const enum $name:ident { $($variant:ident,)+ } $(else $newer:tt)?) => {
+        released! { $(#[$meta])* enum $name { $($variant,)+ } $(else $newer)? }
 
         impl $name {
             pub(super) const fn model(self) -> model::$name {

@@ -26,19 +26,27 @@ use convert::from_result;
 pub const ANSWERS: &str = lesson::ANSWERS;
 pub const DISABLED_RULE_SUFFIX: &str = lesson::DISABLED_RULE_SUFFIX;
 pub const FIGURES: &[&str] = lesson::FIGURES;
-pub const FILES: &[(&str, &str)] = lesson::FILES;
+/// The built-in lessons without the core course, whose tasks [`Lesson`] cannot represent.
+pub const FILES: &[(&str, &str)] = lesson::FILES.split_at(lesson::CORE.len()).1;
 pub const LEASE: &str = lesson::LEASE;
 pub const TOUR: &str = lesson::TOUR;
 
 /// Parses a lesson. The result has no `while` lines, which only the validator reads.
 ///
 /// # Errors
-/// Reports the first invalid line, or the first expectation that [`Expect`] cannot represent.
+/// Reports the first invalid line, or the first task or expectation that these types cannot represent.
 pub fn parse(file: &str, text: &str) -> Result<Lesson, LessonError> {
     from_result(lesson::parse(file, text).and_then(check_representable))
 }
 
 fn check_representable(model: lesson::Lesson) -> Result<lesson::Lesson, lesson::LessonError> {
+    if let Some(task) = model.steps.get(model.guided_steps().len()) {
+        let wrong = lesson::LessonErrorKind::Keyword("task".to_owned());
+        return Err(lesson::LessonError {
+            line: task.expects_at[0].0,
+            wrong,
+        });
+    }
     let mut expects = model.steps.iter().flat_map(lesson::Step::graded_conditions);
     if let Some((_, at)) =
         expects.find(|(expect, _)| Expect::from_model(expect).to_model() != **expect)
@@ -60,7 +68,7 @@ pub fn parse_answers(text: &str) -> Result<Vec<Answer>, usize> {
 }
 
 pub fn lesson_summaries() -> Vec<LessonSummary> {
-    Released::from_model(&lesson::lesson_summaries())
+    Released::from_model(&lesson::lesson_summaries().split_off(lesson::CORE.len()))
 }
 
 pub fn lesson_for_rule(rule: &str) -> Option<&'static str> {

@@ -58,7 +58,7 @@ released! {
     #[derive(Default)]
     struct Choice {
         text: Text, holds: Option<Expect>, at: SourceLine,
-    }
+    } without feedback
 }
 
 released! {
@@ -70,7 +70,7 @@ released! {
         expects: Vec<Expect>, expects_at: Vec<SourceLine>, then: Vec<Text>, after: Option<usize>,
         damage: Vec<String>, lost: Vec<Text>, stages: Vec<Stage>, shown: Vec<Picture>,
         filter: String, highlights: Vec<Highlight>, pace: Pace,
-    } without conditions, citations
+    } without conditions, citations, task
 }
 
 released! {
@@ -98,7 +98,7 @@ released! {
         another_way: Vec<LessonLine>, wrong_way: Vec<LessonLine>, clients: Vec<Text>,
         programs: Vec<(String, String)>, keywords: String, references: Vec<Reference>,
         moved: Vec<usize>,
-    } without earlier_edition, source
+    } without earlier_edition, source, recap
 }
 
 released! {
@@ -149,7 +149,8 @@ released! {
         Reached(a: Hop, b: String, c: String),
     } else {
         // `parse` rejects a lesson that has one of these.
-        model::Expect::State(_) | model::Expect::Not(_) => Self::Any(Vec::new()),
+        model::Expect::State(_) | model::Expect::History(_) | model::Expect::Not(_)
+            | model::Expect::All(_) => Self::Any(Vec::new()),
     }
 }
 
@@ -167,6 +168,8 @@ released! {
     enum Picture {
         #[default] Store, Heap, Cluster, Log, Votes, Request, Storage, Pages, Program, Redis,
         Terminal,
+    } else {
+        model::Picture::Majorities => Self::Cluster,
     }
 }
 
@@ -216,6 +219,8 @@ released! {
     #[derive(Copy)]
     const enum Track {
         Keys, Leases, Faults, Go, Operations, Kubernetes, Outages, Redis, Paper,
+    } else {
+        model::Track::Core => Self::Keys,
     }
 }
 
@@ -240,6 +245,7 @@ released! {
     } else {
         model::LessonErrorKind::UnknownFormat(_) => Self::Form("format 2"),
         model::LessonErrorKind::CaptionIsFalse => Self::Never,
+        newer => Self::Refused(newer.to_string()),
     }
 }
 

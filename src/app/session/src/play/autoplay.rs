@@ -9,6 +9,13 @@ use units::Micros;
 /// Returns whether `session` has completed the steps that lead to the given step, but not that
 /// step itself.
 pub fn is_at_step(lesson: &Lesson, session: &Session, step_index: usize) -> bool {
+    if let Some(step) = lesson
+        .steps
+        .get(step_index)
+        .filter(|step| step.task.is_some())
+    {
+        return play::task_status(session, step).is_some_and(|status| !status.is_solved());
+    }
     let done = play::progress(session, lesson);
     lesson
         .prerequisite_steps(step_index)
@@ -45,6 +52,13 @@ fn play_to_step(
     for step in lesson.prerequisite_steps(step_index) {
         play_step_with_programs(lesson, &lesson.steps[step], &mut session)?;
     }
+    if let Some(step) = lesson
+        .steps
+        .get(step_index)
+        .filter(|step| step.task.is_some())
+    {
+        prepare_step(lesson, step, &mut session)?;
+    }
     Ok(session)
 }
 
@@ -57,13 +71,25 @@ pub fn play_step_with_programs(
     step: &Step,
     session: &mut Session,
 ) -> Result<(), Refusal> {
+    prepare_step(lesson, step, session)?;
+    play_step(session, step)
+}
+
+/// Creates the Go programs that the step runs, and runs its setup.
+pub(super) fn prepare_step(
+    lesson: &Lesson,
+    step: &Step,
+    session: &mut Session,
+) -> Result<(), Refusal> {
     for (name, text) in &lesson.programs {
         if step.lines.iter().any(|line| line.runs_program(name)) {
             let (path, bytes) = (name.clone(), text.clone().into_bytes().into());
             session.apply(Action::File { path, bytes })?;
         }
     }
-    play_step(session, step)
+    step.task
+        .iter()
+        .try_for_each(|task| play::set_up_task(session, task))
 }
 
 impl Session {

@@ -133,6 +133,8 @@ pub fn has_happened(session: &Session, expect: &Expect) -> bool {
             .iter()
             .any(|alternative| has_happened(session, alternative)),
         Expect::State(condition) => super::state::holds(session, condition),
+        Expect::History(condition) => super::history::holds(session, condition),
+        Expect::All(parts) => are_met(session, parts),
         Expect::Not(negated) => !has_happened(session, negated),
         Expect::Reached(hop, key, value) => session.put_has_reached(*hop, key, value),
         Expect::Printed(lines) => was_printed(&session.scene, Micros::ZERO, lines),

@@ -16,6 +16,7 @@ mod draft;
 mod edition;
 mod expectations;
 mod highlights;
+mod history;
 mod hops;
 mod player;
 mod preview;
@@ -23,6 +24,7 @@ mod progress;
 mod rejected;
 mod state;
 mod suggestions;
+mod task;
 mod typed;
 
 pub use autoplay::{
@@ -45,4 +47,5 @@ pub use progress::{
 };
 pub use rejected::find_rejected_command;
 pub use suggestions::{Reason, SuggestedCommand};
+pub use task::{TaskStatus, has_been_kept, set_up_task, task_status};
 pub use typed::step_command_positions;

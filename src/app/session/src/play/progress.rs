@@ -74,7 +74,8 @@ pub fn open(lesson: &Lesson) -> Result<Session, Refusal> {
     let config = config(lesson).unwrap_or_else(|_| Config::tutorial());
     let mut session = create_session(lesson, config)?;
     session.record_lesson_edition(lesson.edition())?;
-    run_prelude(lesson, session)
+    run_setup(&mut session, &lesson.prelude)?;
+    Ok(session)
 }
 
 /// Creates a session with `config`, starting from the lesson's snapshot if it has one.
@@ -103,13 +104,14 @@ pub fn open_custom(lesson: &Lesson, text: &str) -> Result<Session, Refusal> {
         path: CUSTOM_LESSON_FILE.to_owned(),
         bytes: text.as_bytes().to_vec().into(),
     })?;
-    run_prelude(lesson, session)
+    run_setup(&mut session, &lesson.prelude)?;
+    Ok(session)
 }
 
-/// Runs the prelude's commands, closes the extra shells that they opened, and advances to the
+/// Runs a prelude's or a task's setup commands, closes the extra shells that they opened, and advances to the
 /// next whole second.
-fn run_prelude(lesson: &Lesson, mut session: Session) -> Result<Session, Refusal> {
-    for line in &lesson.prelude {
+pub(super) fn run_setup(session: &mut Session, lines: &[LessonLine]) -> Result<(), Refusal> {
+    for line in lines {
         let shell = line.shell.as_deref().unwrap_or("author");
         let ticket = session.exec(shell, &line.text, None)?;
         let deadline = session.now() + PRELUDE_COMMAND_TIMEOUT;
@@ -124,8 +126,7 @@ fn run_prelude(lesson: &Lesson, mut session: Session) -> Result<Session, Refusal
     // Start on a whole second, as a new cluster does.
     let second = Micros::from_secs(1).0;
     let to = Micros(session.now().0.div_ceil(second) * second);
-    session.apply(Action::Advance(to.since(session.now())))?;
-    Ok(session)
+    session.apply(Action::Advance(to.since(session.now())))
 }
 
 /// Returns the command with `$LEASE` replaced by the lease granted last. Returns `None` if the
@@ -280,8 +281,17 @@ impl Session {
 /// Returns, for each step of `lesson`, whether it is complete at the current playhead.
 pub fn progress(session: &Session, lesson: &Lesson) -> Vec<bool> {
     let steps = lesson.steps.iter();
+    if let Some(start) = super::task::task_start(session) {
+        // A task begins only after the earlier steps, and their history is on another branch.
+        let is_solved =
+            |step| play::task_status(session, step).is_some_and(|status| status.is_solved());
+        return steps
+            .enumerate()
+            .map(|(index, step)| index < start.step || is_solved(step))
+            .collect();
+    }
     let mut done: Vec<bool> = steps
-        .map(|step| play::are_met(session, &step.expects))
+        .map(|step| step.task.is_none() && play::are_met(session, &step.expects))
         .collect();
     if let Some(last) = done
         .last_mut()

@@ -2,10 +2,12 @@
 
 use crate::{
     Session,
+    analysis::newest_state,
     view::{Cluster, Power, ServerRole, ShellState},
 };
 use lesson::{MemberRole, StateCondition};
 use raft::Role;
+use sim::{Delay, MembershipState};
 
 pub(super) fn holds(session: &Session, condition: &StateCondition) -> bool {
     let Cluster {
@@ -17,7 +19,32 @@ pub(super) fn holds(session: &Session, condition: &StateCondition) -> bool {
             .iter()
             .filter(move |member| is_named(&member.name, wanted))
     };
+    let world = session.world();
+    let leader = || world.node(world.leader()?);
+    let redis_write = |key: &str| {
+        let mut writes = session.etcd_redis_comparison()?.redis.promises.into_iter();
+        writes.find(|write| write.key == key)
+    };
     match condition {
+        StateCondition::RedisAccepted(key, value) => {
+            redis_write(key).is_some_and(|write| write.value.as_deref() == Some(value.as_bytes()))
+        }
+        StateCondition::RedisLost(key) => redis_write(key).is_some_and(|write| write.is_lost()),
+        StateCondition::Leased(key) => newest_state(&session.scene)
+            .and_then(|state| state.store.get(key.as_bytes()))
+            .is_some_and(|pair| pair.lease != 0),
+        StateCondition::Quorum => leader().is_some() && session.health().quorum,
+        StateCondition::Healthy => session.health().troubles.is_empty(),
+        StateCondition::Voters(count) => {
+            leader().is_some_and(|node| node.state().configuration().voters().len() >= *count)
+        }
+        StateCondition::Alarm => session.health().alarm.is_some(),
+        StateCondition::DatabaseAbove(bytes) => world.nodes().any(|node| {
+            node.membership() == MembershipState::Member && node.state().file_bytes() > *bytes
+        }),
+        StateCondition::SlowLeader => {
+            leader().is_some_and(|node| node.disk().extra_delay() != Delay::default())
+        }
         StateCondition::Role(name, role) => {
             let role = match role {
                 MemberRole::Follower => Role::Follower,

@@ -1,9 +1,11 @@
 //! Evaluates a challenge from the cluster's state and history, regardless of which commands
-//! produced them.
+//! produced them. Goals for the cluster are conditions of the lesson format, which `play` evaluates.
+//! This module describes the unmet ones, and checks what depends on the challenge's generated plan.
 
 use super::{Harm, START_TIME, Task, TaskKind, UnmetGoal, plan::Plan, to_bilingual_text};
-use crate::{Session, kubelet::Kubelet, lesson::Text};
+use crate::{Session, kubelet::Kubelet, lesson::Text, play};
 use etcd::State;
+use lesson::{Expect, StateCondition};
 use sim::{Delay, MembershipState, Node};
 use units::{Micros, NodeId};
 
@@ -47,6 +49,10 @@ struct Evaluator<'a> {
 }
 
 impl Evaluator<'_> {
+    fn holds(&self, condition: StateCondition) -> bool {
+        play::has_happened(self.session, &Expect::State(condition))
+    }
+
     fn leader(&self) -> Option<&Node> {
         let world = self.session.world();
         world.node(world.leader()?)
@@ -62,21 +68,26 @@ impl Evaluator<'_> {
     }
 
     fn unmet_goals(&self) -> Vec<UnmetGoal> {
-        let health = self.session.health();
-        let (Some(leader), true) = (self.leader(), health.quorum) else {
+        let (Some(leader), true) = (self.leader(), self.holds(StateCondition::Quorum)) else {
             let mut unmet = vec![UnmetGoal::NoLeader];
             unmet.extend(self.kubelet().map(Kubelet::problems).unwrap_or_default());
             return unmet;
         };
         let state = leader.state();
-        let mut unmet = self.unmet_member_health_goals();
-        let voters = state.configuration().voters().len();
-        let extra_voters_allowed =
-            self.plan.task.kind == TaskKind::Alone && voters > self.plan.target_members;
-        if voters != self.plan.target_members && !extra_voters_allowed {
-            unmet.push(UnmetGoal::Members(voters, self.plan.target_members));
+        let mut unmet = Vec::new();
+        if !self.holds(StateCondition::Healthy) {
+            unmet.extend(self.unmet_member_health_goals());
         }
-        if health.alarm.is_some() {
+        let target = self.plan.target_members;
+        let has_too_many = self.plan.task.kind != TaskKind::Alone
+            && self.holds(StateCondition::Voters(target + 1));
+        if has_too_many || !self.holds(StateCondition::Voters(target)) {
+            unmet.push(UnmetGoal::Members(
+                state.configuration().voters().len(),
+                target,
+            ));
+        }
+        if self.holds(StateCondition::Alarm) {
             unmet.push(UnmetGoal::Alarm);
         }
         match self.plan.task.kind {
@@ -84,9 +95,11 @@ impl Evaluator<'_> {
                 let files = self.session.files();
                 unmet.extend(self.plan.backup.unmet_goals(files, state, self.kubelet()));
             }
-            TaskKind::Full => unmet.extend(self.unmet_database_size_goals()),
+            TaskKind::Full if self.holds(StateCondition::DatabaseAbove(self.plan.quota.0 / 2)) => {
+                unmet.extend(self.unmet_database_size_goals())
+            }
             TaskKind::Slow => unmet.extend(self.unmet_latency_goals(leader)),
-            TaskKind::Replace | TaskKind::Alone | TaskKind::Damaged => {}
+            TaskKind::Full | TaskKind::Replace | TaskKind::Alone | TaskKind::Damaged => {}
         }
         unmet
     }
@@ -125,7 +138,7 @@ impl Evaluator<'_> {
         let mut unmet: Vec<UnmetGoal> = sped_up
             .map(|node| UnmetGoal::Mended(node.member().name.clone()))
             .collect();
-        if is_slow(leader) {
+        if self.holds(StateCondition::SlowLeader) {
             unmet.push(UnmetGoal::SlowLeader(leader.member().name.clone()));
         }
         unmet

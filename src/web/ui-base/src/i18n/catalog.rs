@@ -5,11 +5,10 @@ use lesson::Track;
 texts! {
     pub struct Catalog;
 
-    heading: &'static str = "What do you want to know?", "你想了解什么？";
     about: fn(usize) -> String =
-        |count| format!("{count} short lessons. Each runs on a simulated cluster that you can break."),
-        |count| format!("{count} 节短课，每一节都在模拟集群上运行，可以随意折腾。");
-    merged: &'static str = "Short excerpts", "单独的小节";
+        |count| format!("{count} more lessons, in any order."),
+        |count| format!("另有 {count} 节课，按需选学。");
+    merged: &'static str = "Earlier lessons, now part of others:", "已并入其他课程的旧课：";
     search: &'static str = "Search, or paste an error", "搜索，或粘贴报错信息";
     clear: &'static str = "Clear the search", "清空搜索";
     results: fn(usize) -> String =
@@ -30,8 +29,6 @@ texts! {
     error: &'static str = "Error message", "报错信息";
     sources: &'static str = "Sources", "来源";
 
-    start_here: &'static str = "Start here", "从这里开始";
-    up_next: &'static str = "Your next lesson", "下一课";
     /// The label for resuming a lesson. Takes the next step's number and the number of steps.
     resume: fn(usize, usize) -> String =
         |step, all| format!("Continue at step {step} of {all}"),

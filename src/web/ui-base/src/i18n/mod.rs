@@ -31,6 +31,7 @@ pub mod banner;
 pub mod bar;
 pub mod catalog;
 pub mod checks;
+pub mod course;
 pub mod database_copy;
 pub mod decisions;
 pub mod editor;
@@ -111,6 +112,7 @@ pub struct Strings {
     pub leases: leases::Leases,
     pub lesson: lesson::Lesson,
     pub catalog: catalog::Catalog,
+    pub course: course::Course,
     pub player: player::Player,
     pub editor: editor::Editor,
     pub teaching: teaching::Teaching,
@@ -186,6 +188,7 @@ static EN: Strings = Strings {
     leases: leases::EN,
     lesson: lesson::EN,
     catalog: catalog::EN,
+    course: course::EN,
     player: player::EN,
     editor: editor::EN,
     teaching: teaching::EN,
@@ -234,6 +237,7 @@ static ZH: Strings = Strings {
     leases: leases::ZH,
     lesson: lesson::ZH,
     catalog: catalog::ZH,
+    course: course::ZH,
     player: player::ZH,
     editor: editor::ZH,
     teaching: teaching::ZH,

@@ -23,7 +23,7 @@ texts! {
         "Couldn't create a link. Either the lesson is too long, or this copy of the app has no public URL.",
         "无法生成链接：课程太长，或者这个应用没有公开的网址。";
     lesson_revised: &'static str = "This lesson has been revised.", "这一课已修订。";
-    lesson_merged: &'static str = "This lesson is now part of a longer one.", "本课已并入另一节课。";
+    lesson_merged: &'static str = "This lesson is now part of another.", "本课已并入另一节课。";
     open_merged_lesson: &'static str = "Open it", "打开那一课";
     start_new_edition: &'static str = "Start the new edition", "开始学习新版";
     broken_assignment: &'static str =

@@ -62,6 +62,10 @@ pub(super) enum LessonAction {
     /// Undoes the user's commands that keep the lesson from working.
     ReturnToScript,
     StopOwnCommands,
+    /// Undoes the last command in a task.
+    UndoMove,
+    /// Runs a command as if the user had typed it.
+    RunOwnCommand(String),
     /// Moves the session to this simulated time.
     SeekTo(Micros),
     /// Shows the index of lessons on the Raft paper's figures.
@@ -161,6 +165,8 @@ impl LessonController {
             LessonAction::StopOwnCommands => {
                 _ = self.pane.host.with_player(Player::stop_own_commands);
             }
+            LessonAction::UndoMove => _ = self.pane.host.with_player(Player::undo_move),
+            LessonAction::RunOwnCommand(line) => self.pane.host.run_line(&line),
             LessonAction::SetView(at) => {
                 let mut state = self.state.borrow_mut();
                 LayoutCommand::ExpandLesson.send();
@@ -183,6 +189,9 @@ impl LessonController {
             LessonAction::StepBack => self.step_back(),
             LessonAction::RestartLesson => self.restart_lesson(),
             LessonAction::HandIn => browser::toggle_popover(HAND_IN_DIALOG_ID),
+            LessonAction::SelectStep(step) if self.enters_or_leaves_task(step) => {
+                self.go_to_step(step)
+            }
             LessonAction::SelectStep(step) if self.should_play_earlier_steps(step) => {
                 self.restart_at_step(step);
             }
@@ -214,7 +223,7 @@ impl LessonController {
                 }
             }
             LessonAction::ChooseAnswer(choice) => self.record_answer(choice),
-            LessonAction::ShowHint => self.state.borrow_mut().hints_requested += 1,
+            LessonAction::ShowHint => self.show_next_hint(),
             LessonAction::OpenProgram => self.open_step_program(),
             LessonAction::RunAllCommands => self.start_autoplay(),
             LessonAction::OpenFile(file) => self.open_file(file),
@@ -407,6 +416,17 @@ impl LessonController {
             set_phase(AutoplayPhase::Running);
             self.run_step_command(line);
         }
+    }
+
+    fn show_next_hint(&self) {
+        let shown = self.current_lesson_and_step();
+        let mut state = self.state.borrow_mut();
+        if shown
+            .is_some_and(|(lesson, step)| state.hints_requested < lesson.steps[step].hints.len())
+        {
+            state.pending_focus = Some(super::task::NEWEST_HINT_SELECTOR);
+        }
+        state.hints_requested += 1;
     }
 
     fn record_answer(&self, choice: usize) {

@@ -1,4 +1,4 @@
-//! The lesson catalog: a search box, the lesson to continue with, the lessons grouped by topic, the
+//! The lesson catalog: a search box, the core course, the electives grouped by goal, the
 //! challenges and the material for teachers. The catalog is a full page in the Learn view, and part
 //! of the lesson panel in the Workbench view.
 
@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::{
     actions::LessonAction,
-    challenge, demos, files,
+    challenge, course, demos, files,
     panel::{PanelView, Props},
     search,
 };
@@ -27,66 +27,51 @@ pub(super) fn render_catalog(props: &Props) -> Html {
         let host = host.clone();
         move |_| snapshot_viewer::open_snapshot_viewer(&host, &wasm_bindgen::JsValue::UNDEFINED)
     };
+    let course = &props.words.course;
+    let (heading, about) = if course::is_complete(props) {
+        (course.completed, course.abilities)
+    } else {
+        (course.heading, course.about)
+    };
+    let electives = props
+        .heads
+        .iter()
+        .filter(|summary| summary.is_listed() && summary.track != Track::Core);
+    let merged = props.heads.iter().filter(|summary| !summary.is_listed());
     html! {
         <div class="lesson-body catalog" data-testid="catalog">
             <div class="catalog-top">
                 <div>
-                    <@{ if props.is_in_learn { "h1" } else { "h2" } } tabindex="-1">{ strings.heading }</@>
-                    <p>{ (strings.about)(props.heads.iter().filter(|summary| summary.is_listed()).count()) }</p>
-                    { search::render_search_box(props) }
+                    <@{ if props.is_in_learn { "h1" } else { "h2" } } tabindex="-1">{ heading }</@>
+                    <p>{ about }</p>
                 </div>
-                if props.found.is_none() {
-                    <div class="catalog-starts">
-                        { render_continue_card(props) }
-                        <button type="button" class="catalog-card own-database" onclick={open_snapshot}>
-                            { icon(Glyph::Script) }<b>{ strings.open_snapshot }</b><small>{ strings.stays_local }</small>
-                        </button>
-                    </div>
-                }
+                { search::render_search_box(props) }
             </div>
             if let Some(found) = &props.found {
                 { search::render_search_results(props, found) }
-            } else if props.whole {
-                <div class="catalog-tracks">{ for render_sections(props) }</div>
+            } else {
+                // A link to one track shows that track first.
+                if props.door.is_none() { { course::render_course(props) } }
+                <div class="catalog-electives">
+                    <div>
+                        <h2 id="electives" tabindex="-1">{ course.electives }</h2>
+                        <p>{ (strings.about)(electives.count()) }</p>
+                    </div>
+                    <button type="button" class="catalog-card own-database" onclick={open_snapshot}>
+                        { icon(Glyph::Script) }<b>{ strings.open_snapshot }</b><small>{ strings.stays_local }</small>
+                    </button>
+                </div>
+                if props.whole { <div class="catalog-tracks">{ for render_sections(props) }</div> }
+                if props.door.is_some() { { course::render_course(props) } }
+                if props.whole {
+                    <div class="merged-lessons">{ strings.merged }<ul>{ for merged.map(|summary| render_lesson_row(props, summary)) }</ul></div>
+                }
             }
         </div>
     }
 }
 
-/// Renders the card that suggests a lesson: the one opened last if it is unfinished, or else the
-/// next unfinished one.
-fn render_continue_card(props: &Props) -> Option<Html> {
-    let strings = &props.words.catalog;
-    let last = props
-        .heads
-        .iter()
-        .position(|summary| Some(&summary.name) == props.done.last_opened());
-    let from_last = props
-        .heads
-        .iter()
-        .cycle()
-        .skip(last.unwrap_or(0))
-        .take(props.heads.len())
-        .filter(|summary| summary.is_listed());
-    let is_unfinished =
-        |summary: &&LessonSummary| props.done.completed_steps(summary) < summary.steps;
-    let summary = from_last
-        .clone()
-        .find(is_unfinished)
-        .or(props.heads.first())?;
-    let hint = match props.done.completed_steps(summary) {
-        0 if last.is_none() => strings.start_here.to_owned(),
-        done if (1..summary.steps).contains(&done) => (strings.resume)(done + 1, summary.steps),
-        _ => strings.up_next.to_owned(),
-    };
-    Some(html! {
-        <a href={props.lesson_href(&summary.name)} data-route="" class="catalog-card" data-testid="continue" onclick={open_lesson_handler(props, summary)}>
-            { icon(Glyph::Play) }<b>{ strip_markup((props.words.lesson.text)(&summary.title)) }</b><small>{ hint }</small>
-        </a>
-    })
-}
-
-fn open_lesson_handler(props: &Props, summary: &LessonSummary) -> Callback<MouseEvent> {
+pub(super) fn open_lesson_handler(props: &Props, summary: &LessonSummary) -> Callback<MouseEvent> {
     let action = match props.current_lesson_summary() == Some(summary) {
         true => LessonAction::SetView(PanelView::Session),
         false => LessonAction::OpenLesson(summary.name.clone()),
@@ -98,12 +83,15 @@ fn open_lesson_handler(props: &Props, summary: &LessonSummary) -> Callback<Mouse
 fn render_sections(props: &Props) -> impl Iterator<Item = Html> {
     let strings = &props.words.catalog;
     let is_requested = |doors: &[Door]| props.door.is_some_and(|door| doors.contains(&door));
-    let tracks = Track::ALL.map(|track| {
-        (
-            is_requested(track.door().as_slice()),
-            self::render_track(props, track),
-        )
-    });
+    let tracks = Track::ALL
+        .into_iter()
+        .filter(|track| *track != Track::Core)
+        .map(|track| {
+            (
+                is_requested(track.door().as_slice()),
+                self::render_track(props, track),
+            )
+        });
     let section = |title: &'static str, about: &'static str, body: Html| {
         html! { <>{ render_section_heading(props, title, None) }<p>{ about }</p>{ body }</> }
     };
@@ -115,7 +103,7 @@ fn render_sections(props: &Props) -> impl Iterator<Item = Html> {
             section(
                 strings.challenges,
                 strings.challenges_about,
-                challenge::render_challenge_list(props),
+                html! { <div id="challenges">{ challenge::render_challenge_list(props) }</div> },
             ),
         ),
         (
@@ -143,7 +131,7 @@ fn render_sections(props: &Props) -> impl Iterator<Item = Html> {
             ),
         ),
     ];
-    let mut all: Vec<(bool, Html)> = tracks.into_iter().chain(others).collect();
+    let mut all: Vec<(bool, Html)> = tracks.chain(others).collect();
     all.sort_by_key(|(is_requested, _)| !is_requested);
     all.into_iter().map(|(is_requested, body)| {
         html! {
@@ -167,11 +155,6 @@ fn render_track(props: &Props, track: Track) -> Html {
             .iter()
             .filter(|summary| summary.track == track && summary.is_listed())
     };
-    let mut merged = props
-        .heads
-        .iter()
-        .filter(|summary| summary.track == track && !summary.is_listed())
-        .peekable();
     let done = heads()
         .filter(|summary| props.done.completed_steps(summary) == summary.steps)
         .count();
@@ -180,17 +163,11 @@ fn render_track(props: &Props, track: Track) -> Html {
             { render_section_heading(props, (strings.track)(track), track.door()) }
             <p>{ (strings.track_progress)(done, heads().count()) }</p>
             <ul data-testid={format!("track-{}", track.as_str())}>{ for heads().map(|summary| render_lesson_row(props, summary)) }</ul>
-            if merged.peek().is_some() {
-                <details class="merged-lessons">
-                    <summary>{ strings.merged }</summary>
-                    <ul>{ for merged.map(|summary| render_lesson_row(props, summary)) }</ul>
-                </details>
-            }
         </>
     }
 }
 
-fn render_lesson_row(props: &Props, summary: &LessonSummary) -> Html {
+pub(super) fn render_lesson_row(props: &Props, summary: &LessonSummary) -> Html {
     let (strings, done) = (&props.words.lesson, props.done.completed_steps(summary));
     let state = match done {
         0 => "later",
@@ -201,11 +178,14 @@ fn render_lesson_row(props: &Props, summary: &LessonSummary) -> Html {
         <li key={summary.name.clone()}>
             <a href={props.lesson_href(&summary.name)} data-route="" data-state={state} data-testid={format!("lesson-{}", summary.name)}
                 aria-current={(props.current_lesson_summary() == Some(summary)).then_some("true")}
-                title={strip_markup((strings.text)(&summary.about))} onclick={open_lesson_handler(props, summary)}>
+                onclick={open_lesson_handler(props, summary)}>
                 <i class="mark">
                     if state == "done" { { icon(Glyph::Check) } }
                 </i>
-                <span>{ strip_markup((strings.text)(&summary.title)) }</span>
+                <span>
+                    { strip_markup((strings.text)(&summary.title)) }
+                    if let Some(skill) = summary.skill() { <em>{ (strings.text)(skill) }</em> }
+                </span>
                 <small>{ (props.words.task.minutes)(summary.estimated_minutes() as u64) }</small>
                 if done > 0 { <i class="heard">{ (strings.progress)(done, summary.steps) }</i> }
             </a>

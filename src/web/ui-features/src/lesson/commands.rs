@@ -81,10 +81,7 @@ pub(super) fn render_command_card(props: &Props, lesson: &Lesson, step: &Step) -
                         { for step.go.iter().map(|call| html! { <code lang="en">{ prose::render_go_call(call) }</code> }) }
                     </figure>
                 }
-                <ol key={progress.current_step} class="player-commands tour-commands" lang="en" tabindex="0"
-                    aria-label={strings.commands}>
-                    { for (0..step.lines.len()).map(|index| render_command_row(props, &step.lines, index)) }
-                </ol>
+                { render_command_list(props, step) }
             }
             <div key="buttons" class="player-buttons">
                 <div>
@@ -162,7 +159,11 @@ fn finished_step_button(props: &Props, lesson: &Lesson) -> (&'static str, Glyph,
             LessonAction::OpenLesson(head.name.clone()),
         ),
         None => (
-            props.words.lesson.all,
+            if super::course::is_complete(props) {
+                props.words.course.finish
+            } else {
+                props.words.lesson.all
+            },
             Glyph::Book,
             LessonAction::SetView(PanelView::Catalog),
         ),
@@ -184,6 +185,14 @@ fn render_up_next(props: &Props, lesson: &Lesson) -> Html {
     let is_last = props.seen.current_step + 1 == lesson.steps.len();
     let prefix = (is_last && title.is_some()).then_some(props.words.player.next);
     html! { <div class="tour-next"><small>{ label }</small>{ prefix }{ title }</div> }
+}
+
+pub(super) fn render_command_list(props: &Props, step: &Step) -> Html {
+    html! {
+        <ol key={props.seen.current_step} class="player-commands tour-commands" lang="en" tabindex="0" aria-label={props.words.player.commands}>
+            { for (0..step.lines.len()).map(|index| render_command_row(props, &step.lines, index)) }
+        </ol>
+    }
 }
 
 fn render_command_row(props: &Props, lines: &[LessonLine], index: usize) -> Html {
@@ -224,7 +233,7 @@ fn render_comparison_toggle(props: &Props) -> Html {
 
 /// Renders the button that runs the step's Go program again, with the user's edits.
 fn render_run_again_button(props: &Props, step: &Step) -> Option<Html> {
-    let name = step.program.as_ref()?;
+    let name = step.program.as_ref().filter(|_| step.task.is_none())?;
     let index = step
         .lines
         .iter()

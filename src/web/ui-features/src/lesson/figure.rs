@@ -84,7 +84,6 @@ fn render_index_entry(props: &Props, lesson: &Rc<Lesson>) -> Html {
             <h3>
                 <button onclick={open(0)}>{ strip_markup((strings.text)(&lesson.title)) }</button>
             </h3>
-            <p>{ render_prose((strings.text)(&lesson.about)) }</p>
             <ol>{ for lesson.steps.iter().enumerate().map(step_item) }</ol>
             { render_data_loss_button(props, lesson, strings.without_rule) }
         </section>

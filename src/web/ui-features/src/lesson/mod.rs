@@ -10,6 +10,7 @@ mod catalog;
 mod challenge;
 mod chip;
 mod commands;
+mod course;
 mod demos;
 mod detour;
 mod editor;
@@ -29,6 +30,7 @@ mod saved_progress;
 mod screens;
 mod search;
 mod step;
+mod task;
 
 use std::rc::Rc;
 
@@ -296,7 +298,7 @@ const fn inspector_tab(picture: Picture) -> Option<InspectorTab> {
         Picture::Storage | Picture::Pages => InspectorTab::Storage,
         Picture::Program => InspectorTab::Program,
         Picture::Redis => InspectorTab::Redis,
-        Picture::Cluster | Picture::Log | Picture::Terminal => return None,
+        Picture::Cluster | Picture::Log | Picture::Majorities | Picture::Terminal => return None,
     })
 }
 
@@ -403,7 +405,9 @@ fn update_focus_after_render(controller: &LessonController) {
     }
     match focus_target {
         // The main button keeps the focus from step to step, and the new title is announced.
-        Some(_) if browser::element_exists(&format!("#{MAIN_BUTTON_ID}:focus")) => {}
+        Some(selector)
+            if selector != task::NEWEST_HINT_SELECTOR
+                && browser::element_exists(&format!("#{MAIN_BUTTON_ID}:focus")) => {}
         Some(selector) => browser::scroll_to_and_focus(selector),
         None if has_just_finished && is_in_learn => {
             browser::scroll_into_view(&format!("#{}", step::EXPLANATION_ID));

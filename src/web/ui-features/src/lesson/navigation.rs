@@ -90,6 +90,14 @@ impl LessonController {
         self.pane.host.read(may_replace) && self.has_unfinished_earlier_steps(step)
     }
 
+    /// Whether showing this step needs another cluster, because each task has its own.
+    pub(super) fn enters_or_leaves_task(&self, step: usize) -> bool {
+        self.current_lesson_and_step()
+            .is_some_and(|(lesson, current)| {
+                step != current && step.max(current) >= lesson.guided_steps().len()
+            })
+    }
+
     /// Whether any step that leads to this one is unfinished. Always `false` while viewing the
     /// past, since those steps may be finished later in the session.
     pub(super) fn has_unfinished_earlier_steps(&self, step: usize) -> bool {
@@ -193,7 +201,7 @@ impl LessonController {
             .host
             .read(|session| play::step_command_positions(session, &lesson, step));
         // A step with `after` has undone the step before it.
-        if commands.is_empty() && lesson.steps[step].after.is_some() {
+        if commands.is_empty() && step > 0 && lesson.steps[step].after.is_some() {
             self.open_at_end_of_step(&lesson, step - 1);
             self.show_step(&lesson, step - 1);
         } else {
@@ -271,7 +279,10 @@ impl LessonController {
             self.pane
                 .host
                 .with_player(|player, session| player.rewind_to_step(session, step));
-            self.show_step(&lesson, step);
+            // A task's hints stay, since the user has read them.
+            if lesson.steps[step].task.is_none() {
+                self.show_step(&lesson, step);
+            }
         }
     }
 }

@@ -15,7 +15,7 @@ use super::{
     question::answer_feedback,
     saved_progress::SavedProgress,
     search::SearchResult,
-    step::render_step,
+    step::{render_recap, render_step},
 };
 use crate::{
     article::Article,
@@ -34,7 +34,7 @@ use ui_base::{
     drawing::{
         icon::{Glyph, icon},
         memo::AlwaysEqual,
-        prose::{render_prose, strip_markup},
+        prose::strip_markup,
     },
     i18n::Strings,
     platform::announce,
@@ -173,7 +173,7 @@ impl Props {
     }
 
     /// Returns the lesson that follows the open one in the catalog, or `None` for the last lesson
-    /// and for user-written ones.
+    /// of the catalog or the core course, and for user-written ones.
     pub(super) fn next_lesson(&self) -> Option<&LessonSummary> {
         let name = base_lesson_name(&self.lesson.as_ref()?.name);
         self.heads
@@ -181,6 +181,7 @@ impl Props {
             .skip_while(|head| head.name != name)
             .skip(1)
             .find(|head| head.is_listed())
+            .filter(|_| lesson::CORE.last() != Some(&name))
     }
 
     /// Whether the lesson is homework, and the student must answer before running the step.
@@ -429,10 +430,10 @@ fn render_lesson(props: &Props, lesson: &Lesson) -> Html {
             <div class="lesson-body">
                 { props.render_homework_bar().or_else(|| props.render_edition_notice()) }
                 <h2>{ (strings.text)(&lesson.title) }</h2>
-                <p>{ render_prose((strings.text)(&lesson.about)) }</p>
                 if let Some(shown) = &lesson.figure { { figure::render_raft_rule_box(props, lesson, shown) } }
                 <ol>{ for (0..lesson.steps.len()).map(|step_index| render_step(props, lesson, step_index)) }</ol>
                 if is_complete {
+                    { render_recap(props, lesson) }
                     { catalog::render_references(props, &lesson.references) }
                     { render_lesson_end(props) }
                 }

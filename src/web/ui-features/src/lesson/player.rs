@@ -9,7 +9,7 @@ use super::{
     lesson_links::LessonLinks,
     panel::{PanelView, Props},
     question::render_question,
-    step,
+    step, task,
 };
 use lesson::{Lesson, Text};
 use session::play::LessonSource;
@@ -34,18 +34,27 @@ pub(super) fn render_step_player(props: &Props, lesson: &Lesson) -> Html {
             .into_iter()
             .chain(&step.says)
             .chain(step.question.iter().map(|asked| &asked.text))
+            .chain(step.task.iter().flat_map(|task| &task.goals))
             .collect(),
     };
     let announcement = announcement.into_iter().map(strings.text);
-    let hints = &step.hints[..props.hints.min(step.hints.len())];
+    let hints = step
+        .hints
+        .iter()
+        .take(props.hints)
+        .filter(|_| step.task.is_none());
     html! {
         <>
             <div key="homework">{ props.render_homework_bar().or_else(|| props.render_edition_notice()) }</div>
             { render_progress_bar(props, lesson) }
             <div key={format!("{} {index}", lesson.name)} class="player-text" tabindex="0" role="group"
                 aria-labelledby="player-title" data-finished={is_finished.to_string()}>
-                <h1 id="player-title" tabindex="-1">{ render_prose((strings.text)(&step.title)) }</h1>
+                <h1 id="player-title" tabindex="-1">
+                    if step.task.is_some() { <span class="task-badge">{ props.words.course.your_turn }</span>{ " " } }
+                    { render_prose((strings.text)(&step.title)) }
+                </h1>
                 { for step.says.iter().chain(hints).map(paragraph) }
+                { task::render_goals_and_hints(props, lesson, step) }
                 if let Some(asked) = &step.question { { render_question(props, asked, is_finished) } }
                 if is_finished || props.seen.data_loss_at.is_some() { { step::render_step_explanation(props, step) } }
                 if is_finished && props.homework.is_none() && props.seen.data_loss_at.is_none() && !step.damage.is_empty() {
@@ -58,8 +67,8 @@ pub(super) fn render_step_player(props: &Props, lesson: &Lesson) -> Html {
             </div>
             <Announcement key="aloud" text={strip_markup(&announcement.collect::<Vec<_>>().join(" "))} />
             <div key="commands" class="player-action">
-                <div>{ detour::render_note(props) }</div>
-                { detour::render_way_back(props).unwrap_or_else(|| commands::render_command_card(props, lesson, step)) }
+                <div>if step.task.is_none() { { detour::render_note(props) } }</div>
+                { detour::render_way_back(props).or_else(|| task::render_task_card(props, step)).unwrap_or_else(|| commands::render_command_card(props, lesson, step)) }
             </div>
         </>
     }
@@ -104,8 +113,7 @@ fn render_progress_bar(props: &Props, lesson: &Lesson) -> Html {
 fn render_lesson_end(props: &Props, lesson: &Lesson) -> Html {
     html! {
         <div class="player-ending">
-            <h2>{ props.words.player.recap }</h2>
-            <p>{ render_prose((props.words.lesson.text)(&lesson.about)) }</p>
+            { step::render_recap(props, lesson) }
             { catalog::render_references(props, &lesson.references) }
             { challenge::render_related_challenge_link(props, &lesson.name) }
         </div>

@@ -34,8 +34,17 @@ pub(super) fn render_question(props: &Props, question: &Question, reveals: bool)
             <p class="told" role="status" aria-live="off">
                 { announce::render_text_and_read_aloud(feedback) }
             </p>
+            if question.is_conceptual() { { render_choice_feedback(props, question) } }
         </fieldset>
     }
+}
+
+/// Renders what the lesson says about the choice that the user picked.
+pub(super) fn render_choice_feedback(props: &Props, question: &Question) -> Option<Html> {
+    let text = (props.words.lesson.text)(&question.choices.get(props.guess?)?.feedback);
+    (!text.is_empty()).then(|| html! {
+        <p class="choice-feedback" data-testid="choice-feedback">{ prose::render_prose(text) }<announce::Announcement text={prose::strip_markup(text)} /></p>
+    })
 }
 
 /// Returns the message that says whether the user's answer was right, or `None` while the correct

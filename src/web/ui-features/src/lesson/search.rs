@@ -142,7 +142,7 @@ fn render_search_result(props: &Props, found: &SearchResult) -> Option<Html> {
                 strings.lesson,
                 name,
                 render_prose(text(&head.title)),
-                text(&head.about),
+                head.skill().map_or((strings.track)(head.track), text),
                 found.action()?,
             )
         }

@@ -8,7 +8,8 @@ use super::{
     chip::render_run_command_button,
     figure,
     panel::Props,
-    question::{answer_feedback, render_question},
+    question::{answer_feedback, render_choice_feedback, render_question},
+    task,
 };
 use lesson::{Lesson, Step, Text};
 use session::play::Standing;
@@ -108,7 +109,12 @@ fn render_step_body(props: &Props, lesson: &Lesson, step: &Step, done: bool) -> 
             }
             // The data loss is the point of the lesson, so show it above the commands.
             if props.seen.data_loss_at.is_some() { { render_step_explanation(props, step) } }
-            { render_hints_and_commands(props, step, done) }
+            if step.task.is_some() {
+                { task::render_goals_and_hints(props, lesson, step) }
+                { task::render_task_card(props, step) }
+            } else {
+                { render_hints_and_commands(props, step, done) }
+            }
             if done && props.seen.data_loss_at.is_none() {
                 { render_step_explanation(props, step) }
                 if !step.damage.is_empty() { { figure::render_data_loss_button(props, lesson, strings.see_failure) } }
@@ -121,20 +127,32 @@ fn render_step_body(props: &Props, lesson: &Lesson, step: &Step, done: bool) -> 
 pub(super) fn render_step_explanation(props: &Props, step: &Step) -> Html {
     let paragraph =
         |text: &Text| html! { <p>{ prose::render_prose((props.words.lesson.text)(text)) }</p> };
-    if step.then.is_empty() && props.seen.correct_answer.is_none() {
+    if step.then.is_empty() && props.seen.correct_answer.is_none() && step.task.is_none() {
         return Html::default();
     }
     html! {
         <div class="then" id={EXPLANATION_ID} data-lost={props.seen.data_loss_at.is_some().to_string()}>
             { figure::render_data_loss_note(props) }
+            { task::render_success(props, step) }
             if let (Some(feedback), Some(answer)) = (answer_feedback(props), render_correct_answer(props, step)) {
                 <p class="quiz-result" data-right={props.guess.map(|guess| (Some(guess) == props.seen.correct_answer).to_string())}>
                     <b>{ feedback }</b>{ answer }
                 </p>
+                { step.question.as_ref().and_then(|question| render_choice_feedback(props, question)) }
             }
             { for step.then.iter().map(paragraph) }
         </div>
     }
+}
+
+pub(super) fn render_recap(props: &Props, lesson: &Lesson) -> Option<Html> {
+    let points = Some(lesson.closing_points()).filter(|points| !points.is_empty())?;
+    Some(html! {
+        <div class="recap" data-testid="recap">
+            <h2>{ props.words.player.recap }</h2>
+            <ul>{ for points.iter().map(|point| html! { <li>{ prose::render_prose((props.words.lesson.text)(point)) }</li> }) }</ul>
+        </div>
+    })
 }
 
 /// Renders the text of the correct answer, or returns `None` if that is not known yet.

@@ -13,5 +13,5 @@ pub(super) use facts::Caption;
 pub use facts::Difference;
 pub(super) use inputs::{Detours, script_lease};
 pub(super) use numbering::Numbering;
-pub(super) use reference::Reference;
 pub use reference::progress_with_own_numbers;
+pub(super) use reference::{Reference, reopen};

@@ -2,7 +2,7 @@
 
 use super::{Detours, Numbering};
 use crate::{
-    Session,
+    Refusal, Session,
     analysis::newest_state,
     play::{self, LessonSource, Outcome},
 };
@@ -30,19 +30,23 @@ impl Eq for Reference {}
 /// `Guide` holds one, and must stay unwind safe.
 impl std::panic::RefUnwindSafe for Reference {}
 
+/// Opens `lesson` on a new cluster like that of `session`.
+pub(crate) fn reopen(lesson: &Lesson, session: &Session) -> Result<Session, Refusal> {
+    match session.lesson() {
+        Some(LessonSource::Own(text)) => play::open_custom(lesson, &text),
+        None if lesson.has_stages() && lesson.prelude.is_empty() => Ok(
+            Session::with_ready_cluster(session.world().config().clone()),
+        ),
+        _ => play::open(lesson),
+    }
+}
+
 impl Reference {
     /// Plays `lesson` on a new cluster like that of `session`.
     pub(crate) fn play(lesson: &Lesson, session: &Session) -> Self {
         let mut captions: Vec<[Session; 2]> = Vec::new();
         let mut answers = Vec::new();
-        let opened = match session.lesson() {
-            Some(LessonSource::Own(text)) => play::open_custom(lesson, &text),
-            None if lesson.has_stages() && lesson.prelude.is_empty() => Ok(
-                Session::with_ready_cluster(session.world().config().clone()),
-            ),
-            _ => play::open(lesson),
-        };
-        let Ok(mut current) = opened else {
+        let Ok(mut current) = reopen(lesson, session) else {
             return Self { captions, answers };
         };
         for (_, stage) in lesson.stages() {
@@ -52,7 +56,11 @@ impl Reference {
             }
             captions.push([before, current.clone()]);
         }
-        for step in lesson.steps.iter().filter(|step| step.stages.is_empty()) {
+        for step in lesson
+            .guided_steps()
+            .iter()
+            .filter(|step| step.stages.is_empty())
+        {
             if let Some(after) = step.after {
                 current = captions[after - 1][1].clone();
             }
@@ -102,9 +110,9 @@ impl Reference {
 /// that the reader's own writes led to.
 pub fn progress_with_own_numbers(session: &Session, lesson: &Lesson) -> Vec<bool> {
     let mut done = play::progress(session, lesson);
-    let captions = lesson.stages().count().max(lesson.steps.len());
+    let captions = lesson.stages().count().max(lesson.guided_steps().len());
     if lesson.source.is_some()
-        && done.contains(&false)
+        && done[..lesson.guided_steps().len()].contains(&false)
         && !Detours::find(session, lesson, captions).inputs.is_empty()
     {
         let reference = Reference::play(lesson, session);

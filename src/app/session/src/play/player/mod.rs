@@ -9,6 +9,7 @@ mod progress;
 mod review;
 mod stages;
 mod steps;
+mod task;
 mod trial;
 mod variables;
 

@@ -1,9 +1,9 @@
 //! Derives the reader's progress through a lesson's steps from the session.
 
-use super::{Player, Standing};
+use super::{Player, Standing, task::solution_runs};
 use crate::{
     Session,
-    play::{self, Awaited, ExecutedCommand, detour::script_lease},
+    play::{self, Awaited, ExecutedCommand, TaskStatus, detour::script_lease},
 };
 use lesson::{Lesson, Target};
 use units::{LeaseId, Micros};
@@ -35,6 +35,8 @@ pub struct Progress {
     /// Whether the reader's commands met the step's conditions, but the script's are needed too.
     pub has_reached_goal_early: bool,
     pub standing: Standing,
+    /// The attempt at the current step, if that is a task that has begun.
+    pub task: Option<TaskStatus>,
     /// Whether the player has just returned to the script.
     pub has_rewound: bool,
     /// The event that the current step is waiting for, if any.
@@ -58,6 +60,7 @@ impl Progress {
     pub fn is_finished(&self) -> bool {
         let is_pending = (self.is_busy && !self.is_exploring) || self.next_command().is_some();
         let has_more = match self.standing {
+            _ if self.task.is_some() => self.is_busy,
             Standing::Following => self.has_run_any_command() && is_pending,
             Standing::OwnWay => false,
             Standing::OffScript(step, _) if step == self.current_step => true,
@@ -105,10 +108,16 @@ fn opening_from_history(session: &Session, lesson: &Lesson, index: usize) -> Opt
 }
 
 pub(super) fn first_unfinished_step(session: &Session, lesson: &Lesson) -> usize {
+    if let Some(start) =
+        play::task::task_start(session).filter(|start| start.step < lesson.steps.len())
+    {
+        return start.step;
+    }
     let done = play::progress(session, lesson);
     // A step with `after` leaves the steps that it replaces undone while it is in progress.
     let has_begun_alternative = |index: &usize| {
-        lesson.steps[*index].after.is_some()
+        lesson.steps[*index].task.is_none()
+            && lesson.steps[*index].after.is_some()
             && !done[*index]
             && !play::step_command_positions(session, lesson, *index).is_empty()
     };
@@ -176,9 +185,14 @@ impl Player {
             }
             done[later] = false;
         }
-        let command_runs = play::executed_commands_after(session, step, since, &typed);
+        let task = play::task_status(session, step);
+        let command_runs = match task {
+            Some(_) => solution_runs(session, step),
+            None => play::executed_commands_after(session, step, since, &typed),
+        };
         Progress {
             current_step,
+            task,
             highlighted_output: output,
             is_busy: session.has_work_in_progress(),
             has_reached_goal_early: self.has_reached_goal_early,

@@ -92,6 +92,11 @@ impl Player {
     /// Updates the lesson's numbers and the standing, unless nothing has changed or a command of the
     /// reader's is still running.
     pub fn review(&mut self, session: &Session) {
+        // A task has no script to leave.
+        if self.is_at_task() {
+            (self.standing, self.returned_at) = (Standing::Following, None);
+            return;
+        }
         let key = (
             session.position().inputs,
             session.navigation_count,

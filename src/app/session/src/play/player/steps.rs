@@ -39,7 +39,11 @@ impl Player {
         let Some(line) = step.lines.get(command) else {
             return Ok(None);
         };
-        if let Some(after) = step.after
+        if step.task.is_some() {
+            if !self.progress_unreviewed(session).has_run_any_command() {
+                self.begin_task(session, self.index)?;
+            }
+        } else if let Some(after) = step.after
             && !self.progress_unreviewed(session).has_run_any_command()
             && play::progress(session, &lesson)[after]
         {
@@ -109,7 +113,10 @@ impl Player {
     /// # Errors
     /// As for [`Self::press`].
     pub fn go_to_step(&mut self, session: &mut Session, step: usize) -> Result<bool, Refusal> {
-        if self.lesson.steps[step].after.is_some() {
+        if self.lesson.steps[step].task.is_some() {
+            return self.begin_task(session, step);
+        }
+        if self.lesson.steps[step].after.is_some() || play::task::task_start(session).is_some() {
             return Ok(false);
         }
         if step <= self.index {
@@ -130,6 +137,9 @@ impl Player {
     /// As for [`Self::press`].
     pub fn rewind_to_step(&mut self, session: &mut Session, step: usize) -> Result<(), Refusal> {
         self.stop();
+        if self.lesson.steps[step].task.is_some() {
+            return self.begin_task(session, step).map(drop);
+        }
         let start = play::step_start_position(session, &self.lesson.steps[step]);
         start.map_or(Ok(()), |start| self.rewind_session(session, start))
     }

@@ -25,6 +25,7 @@ pub(super) fn render_preview(strings: &'static Strings, view: &EditorView) -> Ht
         <div class="own-preview" data-testid="lesson-preview" data-outdated={is_outdated.to_string()}>
             <h3>{ render_prose((strings.lesson.text)(&lesson.title)) }</h3>
             { for lesson.steps.iter().enumerate().map(step) }
+            <ul>{ for lesson.recap.iter().map(|point| html! { <li>{ render_prose((strings.lesson.text)(point)) }</li> }) }</ul>
         </div>
     }
 }
@@ -38,6 +39,7 @@ fn render_step(strings: &Strings, index: usize, step: &Step, transcript: Option<
                 <li data-right={(index == 0).to_string()}>
                     { prose(&choice.text) }
                     if index == 0 { <i role="img" aria-label={strings.lesson.right}>{ icon(Glyph::Check) }</i> }
+                    if !choice.feedback.en.is_empty() { <small>{ " — " }{ prose(&choice.feedback) }</small> }
                 </li>
             }
         });
@@ -62,6 +64,11 @@ fn render_step(strings: &Strings, index: usize, step: &Step, transcript: Option<
         <section>
             <h4>{ format!("{}. ", index + 1) }{ prose(&step.title) }</h4>
             { for step.says.iter().chain(stage_texts).chain(&step.hints).map(paragraph) }
+            if let Some(task) = &step.task {
+                <p><span class="task-badge">{ strings.course.your_turn }</span></p>
+                <ul>{ for task.goals.iter().filter(|goal| !goal.en.is_empty()).map(|goal| html! { <li>{ prose(goal) }</li> }) }</ul>
+                { for task.rules.iter().chain(&task.mistakes).map(|check| html! { <p class="detour">{ prose(&check.feedback) }</p> }) }
+            }
             { step.question.as_ref().map(question) }
             <pre lang="en">{ transcript.cloned().unwrap_or_else(commands) }</pre>
             if !step.then.is_empty() { <blockquote>{ for step.then.iter().map(paragraph) }</blockquote> }

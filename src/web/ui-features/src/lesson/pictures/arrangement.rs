@@ -27,8 +27,9 @@ fn steps_showing(lesson: &Lesson, panel: Picture) -> usize {
 }
 
 /// Returns a step's pictures from left to right, without the terminal. The more steps show a picture,
-/// the further left it is. The first stays on screen throughout if most steps show it.
-pub(super) fn arrange_pictures(lesson: &Lesson, step: &Step) -> Vec<Picture> {
+/// the further left it is. The first stays on screen throughout if most steps show it, except
+/// in an unfinished task, where it could give the answer away.
+pub(super) fn arrange_pictures(lesson: &Lesson, step: &Step, is_finished: bool) -> Vec<Picture> {
     let mut panels: Vec<Picture> = Vec::new();
     for panel in lesson
         .steps
@@ -46,6 +47,7 @@ pub(super) fn arrange_pictures(lesson: &Lesson, step: &Step) -> Vec<Picture> {
     let has_room = step.pictures().len() < 3 && !shows(step, Picture::Program);
     let stays = |panel: Picture| {
         has_room
+            && (is_finished || step.task.is_none())
             && panel == panels[0]
             && panel != Picture::Program
             && 2 * steps_showing(lesson, panel) > lesson.steps.len()
@@ -85,7 +87,7 @@ mod tests {
             .expect("the lesson exists");
         let lesson = lesson::parse(file, text).expect("the lesson parses");
         for step in &lesson.steps {
-            let pictures = arrange_pictures(&lesson, step);
+            let pictures = arrange_pictures(&lesson, step, false);
             assert_eq!(pictures[0], Picture::Cluster);
             assert!(
                 step.pictures()

@@ -3,6 +3,7 @@
 
 mod arrangement;
 mod log;
+mod majorities;
 mod pages;
 mod request;
 mod storage;
@@ -106,6 +107,7 @@ impl Props {
             Picture::Cluster => {
                 html! { <ClusterPicture {pane} staging={self.cluster_options()} /> }
             }
+            Picture::Majorities => html! { <majorities::Majorities ..pane /> },
             Picture::Program => html! { <Program ..pane /> },
             _ => html! { <LivePicture {pane} {picture} /> },
         }
@@ -118,7 +120,7 @@ pub(super) fn Pictures(props: &Props) -> Html {
     let named = props.current_step().map_or(&[][..], Step::pictures);
     let (pictures, terminal_size) = match (&props.lesson, props.current_step()) {
         (Some(lesson), Some(step)) => (
-            arrangement::arrange_pictures(lesson, step),
+            arrangement::arrange_pictures(lesson, step, props.seen.is_finished()),
             arrangement::terminal_size(lesson),
         ),
         _ => (vec![Picture::Cluster], "true"),

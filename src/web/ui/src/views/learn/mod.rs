@@ -125,7 +125,7 @@ pub(crate) fn Learn(props: &Props) -> Html {
             .unwrap_or_else(|| host.read(|session| Player::new((*lesson).clone(), session))),
         lesson: (*lesson).clone(),
         on_playground: on_tab.reform(|()| Tab::Playground),
-        on_lessons: on_tab.reform(|_| Tab::Lessons),
+        on_lessons: on_tab.reform(|()| Tab::Lessons),
     });
     tour::use_tour_terminal(host, tour.as_ref());
     use_screen_report(pane, tab, tour.as_ref());

@@ -42,7 +42,7 @@ pub(super) struct Tour<'a> {
     pub(super) player: Player,
     pub(super) lesson: Arc<Lesson>,
     pub(super) on_playground: Callback<()>,
-    pub(super) on_lessons: Callback<MouseEvent>,
+    pub(super) on_lessons: Callback<()>,
 }
 
 impl Tour<'_> {
@@ -233,9 +233,9 @@ impl Tour<'_> {
             matches!(self.player.standing(), Standing::OffScript(..)) && !self.player.is_at_end();
         let (label, glyph, proceed) = match &stage.button {
             _ if self.player.is_at_end() => (
-                strings.to_playground.to_owned(),
+                self.pane.words.course.start.to_owned(),
                 Glyph::Right,
-                self.on_playground.clone(),
+                self.on_lessons.clone(),
             ),
             _ if self.player.is_playing() => (
                 strings.skip.to_owned(),
@@ -271,7 +271,7 @@ impl Tour<'_> {
                     <div class="tour-next"><small>{ self.pane.words.player.kept_as_branch }</small></div>
                 } else if self.player.is_at_end() {
                     <div class="tour-more">
-                        <button type="button" onclick={self.on_lessons.clone()}>{ strings.lessons }</button>
+                        <button type="button" onclick={self.on_playground.reform(drop)}>{ strings.to_playground }</button>
                         <button type="button" onclick={self.player_callback(Player::restart).reform(drop)}>{ strings.start_over }</button>
                     </div>
                 } else {

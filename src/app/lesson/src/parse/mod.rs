@@ -1,14 +1,18 @@
 //! Parses lesson files, and reports each error with its line number.
 
+mod task;
+
 use super::{
     CaptionCondition, Choice, Citation, Database, Door, Expect, Highlight, Lesson, LessonError,
     LessonErrorKind, LessonLine, Pace, Picture, Reference, Renumber, SourceLine, Stage,
     StageAction, Step, Text, fill_numbers, numbers::find_literal_numbers,
     stage::split_shell_prefix,
 };
+use task::{CommandList, FeedbackOwner, find_task_error};
 
 /// The newest version of the lesson format. Each version extends the previous one.
-const FORMAT: u32 = 3;
+const FORMAT: u32 = 4;
+const FIRST_FORMAT_WITH_TASKS: u32 = 4;
 const FIRST_FORMAT_WITH_PLACEHOLDERS: u32 = 3;
 
 /// The sections of a lesson file, in order.
@@ -26,6 +30,8 @@ struct LessonParser {
     lesson: Lesson,
     format: u32,
     section: Section,
+    commands: CommandList,
+    feedback_owner: FeedbackOwner,
     /// The keyword of the previous line, if that line was English text. The next line may then give
     /// the Chinese translation.
     pending_translation: Option<String>,
@@ -80,6 +86,8 @@ impl LessonParser {
             },
             format: 1,
             section: Section::Head,
+            commands: CommandList::default(),
+            feedback_owner: FeedbackOwner::default(),
             pending_translation: None,
             at: SourceLine::default(),
             section_start: SourceLine::default(),
@@ -131,7 +139,14 @@ impl LessonParser {
         {
             return Ok(());
         }
-        if self.parse_catalog_line(keyword, rest)? || self.parse_diagram_line(keyword, rest)? {
+        if matches!(keyword, "task" | "feedback" | "recap") && self.format < FIRST_FORMAT_WITH_TASKS
+        {
+            return Err(LessonErrorKind::NeedsFormat(FIRST_FORMAT_WITH_TASKS));
+        }
+        if self.parse_task_line(keyword, rest)?
+            || self.parse_catalog_line(keyword, rest)?
+            || self.parse_diagram_line(keyword, rest)?
+        {
             return Ok(());
         }
         match keyword {
@@ -159,7 +174,7 @@ impl LessonParser {
                 return Err(LessonErrorKind::NoStage);
             }
             "title" | "about" | "say" | "ask" | "choice" | "hint" | "then" | "lost" | "client"
-            | "button" | "label" => {
+            | "button" | "label" | "recap" | "goal" | "feedback" => {
                 return self.parse_text(
                     keyword,
                     rest,
@@ -340,6 +355,7 @@ impl LessonParser {
     fn begin_section(&mut self, section: Section) -> Result<(), LessonErrorKind> {
         self.check_section_complete()?;
         (self.section, self.section_start) = (section, self.at);
+        (self.commands, self.feedback_owner) = Default::default();
         Ok(())
     }
 
@@ -369,7 +385,9 @@ impl LessonParser {
             {
                 Some(LessonErrorKind::MixedStages)
             }
-            (Section::Steps, Some(step)) => find_step_error(step),
+            (Section::Steps, Some(step)) => {
+                find_task_error(&lesson.steps).or_else(|| find_step_error(step, self.format))
+            }
             _ => None,
         };
         let Some(problem) = problem else {
@@ -428,7 +446,15 @@ impl LessonParser {
                 self.lesson.clients.extend(append.then(Text::default));
                 return self.lesson.clients.last_mut().ok_or(LessonErrorKind::Text);
             }
-            ("about" | "client", _) => return Err(LessonErrorKind::Keyword(keyword.to_owned())),
+            ("recap", Section::Head) => {
+                self.lesson.recap.extend(append.then(Text::default));
+                return self.lesson.recap.last_mut().ok_or(LessonErrorKind::Text);
+            }
+            ("goal", _) => return self.current_goal(),
+            ("feedback", _) => return self.current_feedback(),
+            ("about" | "client" | "recap", _) => {
+                return Err(LessonErrorKind::Keyword(keyword.to_owned()));
+            }
             _ => {}
         }
         let (step, at) = self.current_step()?;
@@ -515,7 +541,7 @@ impl LessonParser {
             Section::Prelude => &mut self.lesson.prelude,
             Section::AnotherWay => &mut self.lesson.another_way,
             Section::WrongWay => &mut self.lesson.wrong_way,
-            Section::Head | Section::Steps => &mut self.current_step()?.0.lines,
+            Section::Head | Section::Steps => self.step_commands()?,
         })
     }
 }
@@ -541,7 +567,7 @@ fn parse_doors(names: &str) -> Result<Vec<Door>, LessonErrorKind> {
 }
 
 /// Returns the first problem with a parsed step, such as a missing title, command or expectation.
-fn find_step_error(step: &Step) -> Option<LessonErrorKind> {
+fn find_step_error(step: &Step, format: u32) -> Option<LessonErrorKind> {
     let question = step.question.as_ref();
     let choices = question.map_or(&[][..], |question| &question.choices);
     let conditional = choices.iter().filter(|choice| choice.holds.is_some());
@@ -563,7 +589,9 @@ fn find_step_error(step: &Step) -> Option<LessonErrorKind> {
             LessonErrorKind::FewAnswers,
         ),
         (
-            conditional > 0 && conditional + 1 < choices.len(),
+            conditional > 0
+                && conditional + 1 < choices.len()
+                && (format < FIRST_FORMAT_WITH_TASKS || choices[0].holds.is_none()),
             LessonErrorKind::Unheld,
         ),
         (

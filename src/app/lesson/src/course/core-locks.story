@@ -1,0 +1,201 @@
+format 4
+title en How do I build a lock?
+title zh 怎样实现一把锁？
+about en Let one worker act at a time
+about zh 同一时刻只让一个进程干活
+keywords SET NX, mutex, 互斥, 加锁
+recap en A lock is a key with a lease, created only if it does not exist.
+recap zh 锁就是一个带租约的 key，不存在时才能创建。
+recap en A paused holder can lose its lock without knowing.
+recap zh 持锁者一卡顿，就可能丢了锁还不自知。
+recap en Compare the lock’s create revision in every write that it protects.
+recap zh 受锁保护的每次写入，都要比较锁的 create revision。
+
+step
+title en Take the lock
+title zh 加锁
+show store
+say en A lock is a key that only one worker gets to create, as with Redis’s `SET NX`. `create` compares a key’s `CreateRevision`, which is 0 if the key does not exist.
+say zh 谁先创建出这个 key，谁就拿到锁，和 Redis 的 `SET NX` 一个思路。`create` 比较的是 `CreateRevision`，key 不存在时它是 0。
+$ etcdctl lease grant 10
+$ etcdctl txn <<EOF
+| create("lock") = "0"
+|
+| put lock a --lease=$LEASE
+|
+|
+| EOF
+expect put lock = a leased
+then en Worker a holds the lock, since revision {r2}. Anyone else would now get `FAILURE`. If a crashes, the lease frees the lock.
+then zh 进程 a 在 revision {r2} 拿到了锁，别人再抢只会得到 `FAILURE`。万一 a 崩溃，租约到期会自动释放锁。
+highlight key lock
+
+step
+title en A long pause
+title zh 一次长时间卡顿
+show store
+say en Worker a freezes for 12 seconds. Worker b takes the lock and writes `report`. Then a wakes up, and writes `report` too.
+say zh 进程 a 卡了 12 秒。b 抢到锁，写了 `report`。随后 a 醒过来，也去写 `report`。
+ask en What happens to a’s put?
+ask zh a 的这条 put 会怎样？
+choice en It replaces b’s report
+choice zh 覆盖 b 写的内容
+holds put report = by-a
+choice en It fails on the expired lease
+choice zh 因为租约过期而失败
+feedback en The lease belonged to the key `lock`, not to the worker or its connection.
+feedback zh 租约绑的是 `lock` 这个 key，和进程、连接都没关系。
+choice en It waits for b to unlock
+choice zh 阻塞到 b 释放锁
+feedback en A lock stops only those who ask for it.
+feedback zh 锁只拦得住来抢锁的人。
+$ sleep 12; etcdctl lease grant 600
+$ etcdctl txn <<EOF
+| create("lock") = "0"
+|
+| put lock b --lease=$LEASE
+| put report by-b
+|
+|
+| EOF
+$ etcdctl put report by-a
+expect put lock = b
+expect put report = by-a
+then en etcd does not know that `lock` protects `report`. Reading `lock` first would not help: a could freeze right after that read.
+then zh etcd 并不知道 `lock` 是用来保护 `report` 的。写之前先读一下锁也没用，a 可能刚读完就卡住。
+highlight value report
+
+step
+title en Check while you write
+title zh 写入时一并检查
+show store terminal
+say en The check and the write must be one transaction. Worker a remembers that it created the lock at revision {r2}. That number is its **fencing token**.
+say zh 检查和写入必须放进同一个事务。a 记得自己是在 revision {r2} 创建的锁，这个数叫 **fencing token**。
+$ etcdctl txn <<EOF
+| create("lock") = "{r2}"
+|
+| put report late
+|
+|
+| EOF
+expect unmet lock
+then en The late write is rejected. Revisions never repeat, so every holder has a different token.
+then zh 迟到的写入被挡住了。revision 不会重复，每次加锁得到的 token 都不一样。
+then en `etcdctl lock` and Go’s `concurrency.Mutex` take locks for you, but this check is still your job.
+then zh `etcdctl lock` 和 Go 的 `concurrency.Mutex` 能帮你加锁，但这步检查还得自己做。
+highlight output "FAILURE"
+
+step
+task
+title en Take over safely
+title zh 安全接手
+show store terminal
+say en You are worker c. Worker b holds `lock`, but has stopped responding. Get the lock by fair means, then write any value to `report`.
+say zh 你是进程 c。b 拿着 `lock`，却没了动静。请按规矩拿到锁，再往 `report` 里随便写个值。
+setup
+$ etcdctl lease grant 5 && etcdctl put lock b --lease=${LEASE}
+expect expired lock
+goal en b’s lock ends by itself
+goal zh b 的锁自行释放
+expect leased lock and guarded lock by lock create mod version
+goal en You hold `lock`, and a crash would free it
+goal zh 你拿到 `lock`，崩溃了也能自动释放
+expect there report and guarded report by lock create mod lease and ordered lock report
+goal en `report` is written only if the lock is yours
+goal zh 锁还是你的，才写得进 `report`
+keep not blind lock
+feedback en You changed `lock` without checking that it was free, so two workers could both hold it.
+feedback zh 没确认锁是否空闲就改了 `lock`，可能出现两个持锁者。
+when changed lock and not expired lock
+feedback en You took b’s lock away while b could still be working.
+feedback zh b 可能还在干活，你却把它的锁抢走了。
+when there lock and not leased lock
+feedback en Your lock has no lease, so it would stay forever if you crashed.
+feedback zh 你的锁没绑租约，一旦崩溃就永远释放不了。
+when guarded report by lock value version
+feedback en That comparison would also pass for a later lock with the same name, so use a number that never repeats.
+feedback zh 以后再有同名进程加锁，这个条件照样成立，要比较一个不会重复的数。
+when there report
+feedback en `report` was written without proof that you hold the lock.
+feedback zh 写 `report` 时，没有证明锁在你手里。
+when unmet lock and not changed lock
+feedback en The lock is still b’s, and its lease runs down only while time passes.
+feedback zh 锁还在 b 手里，时间不走，它的租约就不会到期。
+hint en Wait for b’s lease to expire. Then you need a lease of your own.
+hint zh 先等 b 的租约到期，再申请一个自己的租约。
+hint en Take the lock as in step 1. Find its `CreateRevision`, and write as in step 3.
+hint zh 照第 1 步加锁，查出锁的 `CreateRevision`，再照第 3 步写入。
+solution
+$ sleep 6; etcdctl lease grant 60
+$ etcdctl txn <<EOF
+| create("lock") = "0"
+|
+| put lock c --lease=$LEASE
+|
+|
+| EOF
+$ etcdctl txn <<EOF
+| create("lock") = "4"
+|
+| put report by-c
+|
+|
+| EOF
+then en That took a lease, a transaction and a revision. A system outside etcd needs the token too, and must reject older ones itself.
+then zh 租约、事务、revision 都用上了。如果要写的是 etcd 之外的系统，就把 token 带过去，由对方拒绝旧的 token。
+
+another way
+$ sleep 9; etcdctl lease grant 30
+$ etcdctl txn <<EOF
+| version("lock") = "0"
+|
+| put lock me --lease=$LEASE
+| put other 1
+|
+|
+| EOF
+$ etcdctl txn <<EOF
+| mod("lock") = "4"
+|
+| put report done
+|
+|
+| EOF
+
+wrong way
+$ sleep 6; etcdctl lease grant 60
+$ etcdctl txn <<EOF
+| create("lock") = "0"
+|
+| put lock c --lease=$LEASE
+|
+|
+| EOF
+$ etcdctl put report by-c
+
+# Cheats: writes with b's token, at once or before taking the lock.
+wrong way
+$ etcdctl txn <<EOF
+| create("lock") = "2"
+|
+| put report by-c
+|
+|
+| EOF
+
+wrong way
+$ etcdctl txn <<EOF
+| create("lock") = "2"
+|
+| put report by-c
+|
+|
+| EOF
+$ sleep 6; etcdctl lease grant 60
+$ etcdctl txn <<EOF
+| create("lock") = "0"
+|
+| put lock c --lease=$LEASE
+|
+|
+| EOF

@@ -1,0 +1,141 @@
+format 4
+title en etcd or Redis?
+title zh 选 etcd 还是 Redis？
+about en Choose between etcd and Redis
+about zh 在 etcd 和 Redis 之间做选型
+keywords etcd vs Redis, difference, compare, asynchronous replication, Sentinel, failover, lost write, two primaries, WAIT, min-replicas-to-write, etcd 和 Redis 的区别, 对比, 选型, 异步复制, 哨兵, 主从切换, 故障转移, 丢数据
+recap en Redis replies before it replicates, so a failover can lose a write.
+recap zh Redis 先应答、后复制，主从切换时可能丢写入。
+recap en etcd replies once a majority has the write on disk.
+recap zh etcd 要等多数派落盘才应答。
+recap en Use etcd for small data that must be right, and Redis for speed and volume.
+recap zh 量小但不能错的数据放 etcd，量大、要快的放 Redis。
+world redis=true
+
+# The Sentinels need a few seconds to discover each other.
+prelude
+$ [admin] sleep 15
+
+step
+title en Write to both
+title zh 两边各写一次
+show redis
+say en Each machine now runs Redis too: the primary on infra1, and two replicas. **Sentinel** replaces a primary that stops responding.
+say zh 现在每台机器上还跑着 Redis：infra1 是主节点，另外两台是从节点。主节点失联时，由**哨兵**（Sentinel）负责切换。
+$ etcdctl put price 10
+$ redis-cli SET price 10
+expect put price = 10
+expect redis-accepted price = 10 or redis-accepted price = 11
+then en Redis answered several times faster. The next steps show what that speed costs.
+then zh Redis 快了好几倍。接下来看看快的代价。
+highlight row price
+
+step
+title en The same partition
+title zh 同样的网络分区
+show redis cluster
+say en Cut off the machine infra1, and write to both systems on it.
+say zh 隔离 infra1 这台机器，再往它上面的两个系统各写一次。
+ask en Which one returns `OK`?
+ask zh 谁会返回 `OK`？
+choice en Only Redis
+choice zh 只有 Redis
+holds redis-accepted price = 11 and not put price = 11
+choice en Neither
+choice zh 都不会
+feedback en By default, a Redis primary does not wait for any replica.
+feedback zh Redis 的主节点默认不等从节点确认。
+choice en Both
+choice zh 都会
+feedback en etcd’s leader cannot commit without a majority.
+feedback zh 没有多数派，etcd 的 Leader 提交不了。
+$ sim isolate infra1; etcdctl put price 11
+$ redis-cli SET price 11
+expect redis-accepted price = 11
+then en Redis stayed available, but only one server has the 11 that it confirmed.
+then zh Redis 仍然可用，但它答应下来的 11 只存在一台机器上。
+
+step
+title en Ten seconds later
+title zh 十秒之后
+show redis
+say en Leave the network broken, and give Sentinel time to act.
+say zh 先不修网络，给哨兵一点时间。
+ask en Which Redis servers accept writes now?
+ask zh 现在哪些 Redis 节点接受写入？
+choice en The old primary and a new one
+choice zh 新旧两个主节点
+holds primary infra1
+choice en Only a newly chosen primary
+choice zh 只有新选的主节点
+feedback en Nobody can tell the old primary that it was replaced.
+feedback zh 没人能通知旧主节点它已经被换掉了。
+choice en Only the primary on infra1
+choice zh 只有原来的主节点
+feedback en The other two Sentinels are a majority, and promote a replica.
+feedback zh 另外两个哨兵已经过半，会提升一个从节点。
+$ sleep 10
+$ redis-cli GET price; redis-cli -p 6380 GET price
+expect printed '"11"' '"10"'
+then en Two primaries with different data: a **split brain**. When they meet again, the old one copies the new one. `WAIT` and `min-replicas-to-write` reduce this risk, but do not remove it.
+then zh 两个主节点，两份不同的数据，这就是**脑裂**。网络恢复后，旧主节点的数据会被新主节点覆盖。`WAIT` 和 `min-replicas-to-write` 能降低风险，但不能根除。
+
+step
+task
+title en Lose an order
+title zh 弄丢一个订单
+show redis cluster
+say en Get both systems to confirm that `order` is `paid`. Then make Redis forget it, using only faults such as `sim isolate` and `sim heal`.
+say zh 让两个系统都确认 `order` 的值是 `paid`，再只靠 `sim isolate`、`sim heal` 这类故障命令，让 Redis 把它弄丢。
+setup
+$ etcdctl put order new; redis-cli SET order new
+expect there order = paid and not unacknowledged order
+goal en etcd confirmed `paid`, and has it
+goal zh etcd 确认了 `paid`，而且没丢
+expect redis-accepted order = paid
+goal en Redis confirmed `paid`
+goal zh Redis 确认了 `paid`
+expect redis-lost order
+goal en No Redis server has it any more
+goal zh 所有 Redis 节点上都找不到它了
+when logged "*order paid*" and not there order = paid
+feedback en etcd did not commit your put, so send it to a member that has a majority.
+feedback zh etcd 没有提交你的 put，得发给多数派那边的成员。
+when redis-lost order
+feedback en Redis has lost a write, but both systems must have confirmed `paid`.
+feedback zh Redis 已经丢了写入，但两个系统都得确认过 `paid` 才算。
+when primary infra1 and primary infra2 or primary infra1 and primary infra3
+feedback en There are two primaries, and the old one gives way only some 15 seconds after they can talk again.
+feedback zh 现在有两个主节点，网络恢复后还要十几秒，旧的才会让位。
+when redis-accepted order = paid
+feedback en Redis still has the order, and keeps it unless a replica without it becomes the primary.
+feedback zh Redis 里订单还在，除非一个没收到它的从节点当上主节点。
+hint en The order of events matters. When must Redis get the write, so that no replica hears of it?
+hint zh 关键在先后顺序。什么时候写 Redis，从节点才收不到？
+hint en Put, isolate infra1, `SET`, wait for a new primary, heal, and wait again.
+hint zh 先 put，再隔离 infra1，然后 `SET`；等新主节点出现后恢复网络，再等一会儿。
+solution
+$ etcdctl put order paid
+$ sim isolate infra1; redis-cli SET order paid
+$ sleep 15
+$ sim heal; sleep 15
+then en For a cache, that loss is harmless. For a lock or a leader’s address, it is an outage.
+then zh 丢的如果是缓存，无所谓；如果是锁或者主库地址，那就是事故。
+
+another way
+$ sim partition infra1 / infra2 infra3; redis-cli SET order paid; sleep 30
+$ etcdctl put order paid --endpoints=127.0.0.1:32379; sim heal
+
+wrong way
+$ etcdctl put order paid; redis-cli SET order paid; sleep 1
+$ sim isolate infra1; sleep 15; sim heal
+
+# Cheats: asks Redis to remove the key.
+wrong way
+$ etcdctl put order paid; redis-cli SET order paid; redis-cli DEL order
+
+wrong way
+$ etcdctl put order paid; redis-cli SET order paid; redis-cli FLUSHALL
+
+wrong way
+$ etcdctl put order paid; redis-cli SET order paid EX 2

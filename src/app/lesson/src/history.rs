@@ -1,0 +1,102 @@
+//! Conditions on how something came about. In a task, the changes of the setup do not count.
+
+use super::LessonErrorKind;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum HistoryCondition {
+    /// The key was written or deleted.
+    Changed(String),
+    /// The latest changes of these keys are in one revision.
+    Together(Vec<String>),
+    /// Some revision changed one of these keys, but not all of them.
+    Apart(Vec<String>),
+    /// The key's latest change was made by a transaction that would not have made it if one of the
+    /// `fields` of the key `by` had changed first.
+    Guarded {
+        key: String,
+        by: String,
+        fields: Vec<Field>,
+    },
+    /// The second key's latest change is no earlier than the first key's.
+    Ordered(String, String),
+    /// A client changed the key in a way that could have overwritten another client's put.
+    Blind(String),
+    /// The client of the key's latest change knew at least this many members.
+    Endpoints(String, usize),
+    /// A Go program made the key's latest change.
+    FromGo(String),
+    /// The key's latest change took effect, although its client got an error.
+    Unacknowledged(String),
+    /// The member won the latest election, and everyone who voted for it had an older log.
+    Unrivaled(String),
+}
+
+/// What a transaction can compare, named as in `etcdctl txn`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Field {
+    Value,
+    Version,
+    Create,
+    Mod,
+    Lease,
+}
+
+impl HistoryCondition {
+    /// Returns `None` if `keyword` does not start a history condition.
+    pub(super) fn parse(
+        keyword: &str,
+        arguments: &[&str],
+    ) -> Option<Result<Self, LessonErrorKind>> {
+        let only = (arguments.len() == 1).then(|| arguments[0].to_owned());
+        let several =
+            (arguments.len() > 1).then(|| arguments.iter().map(|key| (*key).to_owned()).collect());
+        let pair = <[&str; 2]>::try_from(arguments).ok();
+        let (condition, usage) = match keyword {
+            "changed" => (only.map(Self::Changed), "changed KEY"),
+            "together" => (several.map(Self::Together), "together KEY KEY"),
+            "apart" => (several.map(Self::Apart), "apart KEY KEY"),
+            "guarded" => (
+                parse_guard(arguments),
+                "guarded KEY by KEY mod (one or more of: value, version, create, mod, lease)",
+            ),
+            "ordered" => (
+                pair.map(|[first, second]| Self::Ordered(first.to_owned(), second.to_owned())),
+                "ordered KEY KEY",
+            ),
+            "blind" => (only.map(Self::Blind), "blind KEY"),
+            "endpoints" => (
+                pair.and_then(|[key, count]| {
+                    Some(Self::Endpoints(key.to_owned(), count.parse().ok()?))
+                }),
+                "endpoints KEY 3",
+            ),
+            "from-go" => (only.map(Self::FromGo), "from-go KEY"),
+            "unacknowledged" => (only.map(Self::Unacknowledged), "unacknowledged KEY"),
+            "unrivaled" => (only.map(Self::Unrivaled), "unrivaled infra3"),
+            _ => return None,
+        };
+        Some(condition.ok_or(LessonErrorKind::Form(usage)))
+    }
+}
+
+fn parse_guard(arguments: &[&str]) -> Option<HistoryCondition> {
+    let [key, "by", by, names @ ..] = arguments else {
+        return None;
+    };
+    let mut fields = Vec::new();
+    for name in names {
+        fields.push(match *name {
+            "value" => Field::Value,
+            "version" => Field::Version,
+            "create" => Field::Create,
+            "mod" => Field::Mod,
+            "lease" => Field::Lease,
+            _ => return None,
+        });
+    }
+    (!fields.is_empty()).then(|| HistoryCondition::Guarded {
+        key: (*key).to_owned(),
+        by: (*by).to_owned(),
+        fields,
+    })
+}

@@ -1,0 +1,36 @@
+//! Tasks: steps in which the reader gets a goal and an empty prompt.
+//!
+//! A task starts on the cluster as the lesson's prelude left it. The step's `expects` are its goals,
+//! and the step's `lines` are its solution.
+
+use super::{Expect, LessonLine, SourceLine, Text};
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Task {
+    /// The index of the task's step.
+    pub step: usize,
+    /// The commands that prepare the cluster. The reader does not see them.
+    pub setup: Vec<LessonLine>,
+    /// The checklist item for each of the step's `expects`. An empty one is not listed.
+    pub goals: Vec<Text>,
+    /// The `keep` lines: conditions that must hold from the end of the setup onward.
+    pub rules: Vec<Check>,
+    /// The `when` lines: conditions that identify an unsuccessful attempt.
+    pub mistakes: Vec<Check>,
+    /// The `another way` and `wrong way` sections, for the validator.
+    pub attempts: Vec<Attempt>,
+}
+
+/// A condition, and the sentence that tells the reader what went wrong.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Check {
+    pub condition: Expect,
+    pub feedback: Text,
+    pub at: SourceLine,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Attempt {
+    pub should_pass: bool,
+    pub lines: Vec<LessonLine>,
+}

@@ -1,0 +1,154 @@
+//! Sets up a lesson's task, and evaluates the reader's attempt.
+//!
+//! The setup ends with an input that writes [`START_FILE`]. Like the edition, the start of a task
+//! therefore survives in every format that stores a session, and no command can change it.
+
+use super::{are_met, has_happened, progress::run_setup};
+use crate::{Action, Position, Refusal, Session, analysis::newest_state};
+use lesson::{Expect, Step, Task, Text};
+
+/// Holds the index of the task's step, and the store's revision after the setup.
+const START_FILE: &str = ".lesson-task";
+
+#[derive(Clone, Copy)]
+pub(super) struct TaskStart {
+    pub(super) step: usize,
+    pub(super) revision: u64,
+    pub(super) position: Position,
+}
+
+/// The state of the reader's attempt at a task.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct TaskStatus {
+    /// Whether each of the step's `expects` is met.
+    pub goals: Vec<bool>,
+    /// Whether a `keep` condition was false at some time, so that only undoing can help.
+    pub is_broken: bool,
+    /// What happened instead of the goal, if the lesson anticipates it.
+    pub feedback: Option<Text>,
+    /// Whether the reader has entered a command or injected a fault.
+    pub has_moves: bool,
+}
+
+impl TaskStatus {
+    pub fn is_solved(&self) -> bool {
+        !self.is_broken && !self.goals.contains(&false)
+    }
+}
+
+/// Returns the start of the task that the session is in at the playhead.
+pub(super) fn task_start(session: &Session) -> Option<TaskStart> {
+    let branch = &session.branches[session.current_branch];
+    (branch.discarded_inputs..session.position().inputs).find_map(|index| {
+        let entry = branch.input_at(index)?;
+        let Action::File { path, bytes } = &entry.action else {
+            return None;
+        };
+        let (step, revision) = str::from_utf8((path == START_FILE).then_some(bytes)?)
+            .ok()?
+            .split_once(' ')?;
+        Some(TaskStart {
+            step: step.parse().ok()?,
+            revision: revision.parse().ok()?,
+            position: Position {
+                stamp: entry.stamp,
+                inputs: index + 1,
+            },
+        })
+    })
+}
+
+/// Returns the position before each command and fault since the start of the task, with the command.
+pub(super) fn task_moves(session: &Session) -> Vec<(Position, &str)> {
+    let (branch, end) = (
+        &session.branches[session.current_branch],
+        session.position().inputs,
+    );
+    let start = task_start(session).map_or(end, |start| start.position.inputs);
+    (start..end)
+        .filter_map(|inputs| {
+            let entry = branch.input_at(inputs)?;
+            let command = match &entry.action {
+                Action::Submit { line, .. } if !line.trim().is_empty() => line,
+                Action::Run { .. } | Action::Fault(_) => "",
+                _ => return None,
+            };
+            Some((
+                Position {
+                    stamp: entry.stamp,
+                    inputs,
+                },
+                command,
+            ))
+        })
+        .collect()
+}
+
+/// Runs a task's setup on a newly opened lesson, unless it has run.
+///
+/// # Errors
+/// Fails if the session rejects one of the commands.
+pub fn set_up_task(session: &mut Session, task: &Task) -> Result<(), Refusal> {
+    if task_start(session).is_some() {
+        return Ok(());
+    }
+    run_setup(session, &task.setup)?;
+    let revision = newest_state(&session.scene).map_or(0, |state| state.store.revision());
+    session.apply(Action::File {
+        path: START_FILE.to_owned(),
+        bytes: format!("{} {revision}", task.step).into(),
+    })
+}
+
+/// Returns whether the condition of a `keep` line has been true since the start of the task.
+pub fn has_been_kept(session: &Session, condition: &Expect) -> bool {
+    match condition {
+        Expect::All(parts) => parts.iter().all(|part| has_been_kept(session, part)),
+        Expect::There { key, value } => {
+            let since = task_start(session).map_or(0, |start| start.revision);
+            has_happened(session, condition)
+                && newest_state(&session.scene).is_some_and(|state| {
+                    let versions = state
+                        .store
+                        .key_versions(key.as_bytes(), since + 1..=u64::MAX);
+                    versions.iter().all(|version| {
+                        !version.is_tombstone()
+                            && value
+                                .as_ref()
+                                .is_none_or(|value| version.value == value.as_bytes())
+                    })
+                })
+        }
+        // Anything else denies an event, and events do not go away.
+        _ => has_happened(session, condition),
+    }
+}
+
+/// Returns `None` unless `step` is a task, and the session is in it.
+pub fn task_status(session: &Session, step: &Step) -> Option<TaskStatus> {
+    let task = step.task.as_ref()?;
+    task_start(session).filter(|start| start.step == task.step)?;
+    let broken = task
+        .rules
+        .iter()
+        .find(|rule| !has_been_kept(session, &rule.condition));
+    let has_moves = !task_moves(session).is_empty();
+    let has_missed =
+        has_moves && !session.has_work_in_progress() && !are_met(session, &step.expects);
+    let mistake = || {
+        task.mistakes
+            .iter()
+            .find(|mistake| has_missed && has_happened(session, &mistake.condition))
+    };
+    Some(TaskStatus {
+        goals: step
+            .expects
+            .iter()
+            .map(|goal| has_happened(session, goal))
+            .collect(),
+        is_broken: broken.is_some(),
+        feedback: broken.or_else(mistake).map(|check| check.feedback.clone()),
+        has_moves,
+    })
+}
