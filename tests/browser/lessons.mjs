@@ -149,7 +149,6 @@ export class Student extends Learner {
     await back.or(this.byTestId("catalog")).first().waitFor();
     if (!(await this.byTestId("catalog").count())) await back.click();
     const row = this.byTestId(`lesson-${lesson}`);
-    await row.evaluate((link) => link.closest("details")?.setAttribute("open", ""));
     await row.click();
     await this.page.locator(".player").waitFor();
   }

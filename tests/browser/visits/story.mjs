@@ -97,7 +97,7 @@ const walk = (lang) => async (browser, base) => {
   assert.deepEqual(shells.map((it) => it.name), ["shell 1", "shell 2"]);
 
   await press(visitor, words.leave);
-  await visitor.until(async () => /^(What do you want to know|你想了解什么)/.test(await focused(visitor)),
+  await visitor.until(async () => /^(Learn etcd in one hour|一小时学会 etcd)/.test(await focused(visitor)),
     "the focus stays here");
   await visitor.health("revision", /2$/);
   await visitor.types("etcdctl get mine", "mine", "1");

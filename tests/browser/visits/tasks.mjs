@@ -1,128 +1,132 @@
-// Tasks without help: drawn behind a door, judged when they are handed in, tried again from their
-// beginning, and shared as a task or as a result.
+// The core course: its tasks, its questions, its ending, and tasks that a teacher writes.
 
 import assert from "node:assert/strict";
 
-import { Visitor } from "../visitor.mjs";
+import { violations } from "../axe.mjs";
+import { LESSONS, PHONE, Student } from "../lessons.mjs";
 
-/** Buttons outside the lessons panel share some of its names. */
-const panelButton = (visitor, name) => visitor.byTestId("story").getByRole("button", { name, exact: true });
+const CORE = LESSONS.filter((name) => name.startsWith("core-"));
 
-/** Runs lines, hands the task in, and reads whether it then counts as solved in the list. */
-async function solve(visitor, words, lines) {
-  for (const line of lines) await visitor.exec(line, { shell: "exam" });
-  await panelButton(visitor, words.handIn).click();
-  const verdict = visitor.byTestId("verdict");
-  await visitor.until(async () => (await verdict.getAttribute("data-solved")) === "true", "not solved");
+async function type(student, line) {
+  await student.page.locator("#command").fill(line);
+  await student.page.keyboard.press("Enter");
 }
 
-async function counts(visitor, words) {
-  await panelButton(visitor, words.list).click();
-  const state = await visitor.byTestId("task-replace").getAttribute("data-state");
-  await panelButton(visitor, words.list).click();
-  return state === "done";
-}
-
-/** The link to a result, copied later, shows the verdict and the time of handing in. */
-async function handsOut(visitor, browser, base, words) {
-  const said = async (it) => {
-    const verdict = it.byTestId("verdict");
-    await verdict.waitFor();
-    return [await verdict.getAttribute("data-solved"), await verdict.locator("h3 + p").innerText()];
-  };
-  const handed = await said(visitor);
-  await visitor.exec("sleep 7", { shell: "exam" });
-  await visitor.button(words.result).click();
-  const copied = () => visitor.page.evaluate(() => navigator.clipboard.readText());
-  await visitor.until(async () => (await copied()).includes("#v1,"), "no link to the result");
-  const other = await Visitor.open(browser, base, { link: await copied() });
-  assert.deepEqual(await said(other), handed);
-  await other.leave();
-}
-
-const solved = (lang, words, size) => async (browser, base) => {
-  const permissions = ["clipboard-read", "clipboard-write"];
-  const visitor = await Visitor.open(browser, base, { lang, query: "&door=broken", viewport: size, permissions });
-  await visitor.types("etcdctl put mine 1", "OK");
-  await visitor.byTestId("task-replace").click();
-  const task = visitor.byTestId("task");
-  assert.match(await task.innerText(), words.wanted);
-  const clock = visitor.page.getByRole("timer");
-  const begun = await clock.innerText();
-  await visitor.until(async () => (await clock.innerText()) !== begun, "the clock stands");
-
-  await panelButton(visitor, words.handIn).click();
-  const verdict = visitor.byTestId("verdict");
-  assert.equal(await verdict.getAttribute("data-solved"), "false");
-  assert.match(await verdict.innerText(), words.missing);
-  const spoken = visitor.page.locator("body");
-  await visitor.until(async () => words.open.test(await spoken.innerText()), "nothing is said");
-
-  // Who asks for the way has it, and solves nothing by it.
-  assert.equal(await verdict.locator("pre").count(), 0);
-  await visitor.button(words.giveUp).click();
-  const lines = (await verdict.locator("pre").textContent()).split("\n");
-  await solve(visitor, words, lines);
-  assert.match(await verdict.innerText(), words.shown);
-  await handsOut(visitor, browser, base, words);
-  assert.equal(await counts(visitor, words), false);
-
-  await visitor.button(words.share).click();
-  const copied = () => visitor.page.evaluate(() => navigator.clipboard.readText());
-  await visitor.until(async () => /\?task=replace-\d+$/.test(await copied()), "no link to the task");
-  // Somebody else knows it by heart.
-  const other = await Visitor.open(browser, base, {
-    link: `${await copied()}&lang=${lang}&door=broken`, viewport: size,
-  });
-  await solve(other, words, lines);
-  assert.equal(await counts(other, words), true);
-  await other.leave();
-  await visitor.button(words.again).click();
-  await visitor.until(async () => (await visitor.state()).time < 40_000_000, "it begins elsewhere");
-  await panelButton(visitor, words.handIn).click();
-  assert.equal(await verdict.getAttribute("data-solved"), "false", "a new beginning is not solved");
-
-  await visitor.button(words.leave).click();
-  await visitor.types("etcdctl get mine", "mine", "1");
-  await visitor.leave();
-};
-
-/** An address opens the same task for everybody. */
-async function named(browser, base) {
-  const texts = [];
-  for (const lang of ["en", "en"]) {
-    const visitor = await Visitor.open(browser, base, { lang, query: "&task=slow-17" });
-    texts.push(await visitor.byTestId("task").locator(".wanted").innerText());
-    await visitor.leave();
+async function firstLesson(browser, base) {
+  const student = await Student.open(browser, base, { query: "&mode=lessons" });
+  await student.byTestId("continue").getByText("Start the course").click();
+  for (const step of [1, 2, 3]) {
+    await student.atStep(step);
+    if (step === 2) await student.page.getByRole("radio", { name: /key not found/ }).check();
+    await student.finishStep();
+    if (step === 2) await student.byTestId("choice-feedback").getByText("still succeeds").first().waitFor();
+    await student.mainButton().click();
   }
-  assert.equal(texts[0], texts[1]);
-  assert.match(texts[0], /Write latency is \d+ ms higher/);
+  await student.byTestId("task-goals").waitFor();
+  await type(student, "");
+  await type(student, "etcdctl del user/1 --prefix");
+  await student.byTestId("task-feedback").getByText("User 10").first().waitFor();
+  assert.equal(await student.page.locator(".player-commands, .task-hints li").count(), 0);
+  assert.deepEqual(await violations(student.page), []);
+  await student.page.reload();
+  await student.byTestId("task-feedback").waitFor();
+  for (const step of [3, 4]) {
+    await student.byTestId(`step-${step}`).getByRole("button").click();
+    await student.atStep(step);
+  }
+  await student.byTestId("task-feedback").waitFor();
+  await student.button("Undo").click();
+  await type(student, "etcdctl del user/1/a user/1/z");
+  await student.byTestId("task-solved").getByText("Solved!").waitFor();
+  assert.equal(await student.byTestId("recap").locator("li").count(), 3);
+  await student.button("All lessons").click();
+  assert.match(await student.byTestId("continue").innerText(), /What is a revision/);
+  await student.leave();
 }
 
-async function earlyCommand(browser, base) {
-  const runAtOnce = () => Object.defineProperty(window, "etcdscope", {
-    configurable: true,
-    set(value) {
-      Object.defineProperty(window, "etcdscope", { value });
-      window.early = Promise.resolve().then(() => value.exec("sleep 6; echo early > note"));
-    },
-  });
-  const visitor = await Visitor.open(browser, base, { query: "&task=slow-17", prepare: (page) => page.addInitScript(runAtOnce) });
-  await visitor.byTestId("task").waitFor();
-  await visitor.page.evaluate(() => window.early);
-  assert.equal((await visitor.exec("cat note")).stdout, "early\n");
-  await visitor.leave();
+async function editsTransaction(browser, base) {
+  const student = await Student.open(browser, base, { viewport: PHONE, query: "&lesson=core-transactions&goto=4" });
+  const prompt = student.page.locator("#command");
+  await student.page.locator(".task-examples summary").click();
+  await student.page.locator(".task-examples button", { hasText: "value(" }).click();
+  assert.match(await prompt.inputValue(), /^etcdctl txn <<EOF\nvalue[^]*EOF$/);
+  // `fill` would count as a paste, which runs the command.
+  await prompt.evaluate((field, text) => (field.value = text), 'etcdctl txn <<EOF\nvalue("ann") = "100"\n\nput ann 70\nput bob 50\n\n\nEOF');
+  await prompt.evaluate((field) => field.setSelectionRange(...Array(2).fill(field.value.indexOf("\n\n"))));
+  await student.page.keyboard.type('\nvalue("bob") = "20"');
+  await prompt.press("Control+End");
+  await prompt.press("Enter");
+  await student.byTestId("task-solved").waitFor();
+  await student.leave();
+}
+
+async function ending(browser, base) {
+  const saved = `etcdscope-lessons ${CORE.map((name) => `${name}=${name === "core-redis" ? 3 : 4}`).join(" ")}`;
+  const prepare = (page) => page.addInitScript((text) => localStorage.setItem("etcdscope.lessons", text), saved);
+  const student = await Student.open(browser, base, { query: "&mode=lessons", prepare });
+  await student.byTestId("continue").waitFor();
+  assert.equal(await student.byTestId("course-ending").count(), 0);
+  await student.byTestId("continue").click();
+  await student.finishStep();
+  await student.button("Try it yourself").waitFor();
+  await student.button("Finish").click();
+  await student.byTestId("course-ending").getByRole("button", { name: /Test yourself/ }).click();
+  assert.equal(await student.inView("#challenges"), 1);
+  assert.deepEqual(await violations(student.page), []);
+  await student.leave();
+}
+
+async function majorities(browser, base) {
+  const student = await Student.open(browser, base, { query: "&lesson=core-elections&goto=3" });
+  const picture = student.byTestId("majorities");
+  await student.button("5 members").click();
+  await picture.getByText("3 + 3 is more than 5").waitFor();
+  assert.deepEqual(await picture.locator("[data-shared=true] span").allInnerTexts(), ["infra3"]);
+  await student.button("infra3: Voted").click();
+  await picture.getByText("Too few votes").waitFor();
+  assert.deepEqual(await violations(student.page), []);
+  await student.leave();
+}
+
+async function ownTasksAsHomework(browser, base) {
+  const task = (key) => `step\ntask\ntitle Delete ${key}\nsetup\n$ put ${key} 1\nexpect not there ${key}\ngoal No more ${key}\nsolution\n$ del ${key}\n`;
+  const user = await Student.open(browser, base, { query: "&mode=lessons", permissions: ["clipboard-read", "clipboard-write"] });
+  await user.button("Write your own lesson").click();
+  await user.page.getByRole("textbox", { name: "Lesson text" }).fill(`format 4\ntitle Mine\n${task("tea")}${task("milk")}`);
+  await user.byTestId("lesson-preview").getByText("No more milk").waitFor();
+  await user.button("Assign as homework").click();
+  await user.button("Copy link").click();
+  await user.page.goto(await user.page.evaluate(() => navigator.clipboard.readText()));
+  await user.byTestId("homework").getByLabel("Your name").fill("Ann");
+  await user.button("Start the task").click();
+  for (const key of ["tea", "milk"]) {
+    await user.byTestId("task-goals").getByText(key).waitFor();
+    assert.equal(await user.button("Solution").count(), 0);
+    await type(user, `del ${key[0]} --prefix`);
+    await user.byTestId("task-solved").waitFor();
+    await user.mainButton().click();
+  }
+  await user.page.getByText("Steps done: 2 of 2.").waitFor();
+  await user.leave();
+}
+
+async function article(browser, base) {
+  const page = await browser.newPage();
+  await page.goto(new URL("lessons/core-keys.en.html", base).href);
+  const solution = page.getByText("is what protects user 10");
+  assert.ok(await page.locator(".task").getByText("User 1’s keys are gone").isVisible());
+  assert.ok(!(await solution.isVisible()));
+  await page.getByText("Show a solution").click();
+  assert.ok(await solution.isVisible());
+  assert.equal(await page.locator("#recap li").count(), 3);
+  await page.close();
 }
 
 export const visits = [
-  ["tasks: a command sent while the challenge opens runs in the challenge", earlyCommand],
-  ["tasks: drawn, judged, solved and shared, in English", solved("en", {
-    wanted: /permanently lost/, handIn: "Submit", missing: /Remaining problems/, giveUp: "Give up and show a solution", shown: /viewed the solution/, open: /Not solved yet/,
-    result: "Copy a link to your result", share: "Copy a link to the challenge", again: "Try again", leave: "Leave the challenge", list: "Lessons",
-  })],
-  ["tasks: drawn, judged, solved and shared, in Chinese on a telephone", solved("zh", {
-    wanted: /不丢失任何 key/, handIn: "提交", missing: /尚未解决的问题/, giveUp: "放弃并查看解法", shown: /查看过参考解法/, open: /尚未解决(?!的问题)/,
-    result: "复制结果链接", share: "复制挑战链接", again: "再试一次", leave: "退出挑战", list: "课程",
-  }, { width: 390, height: 844 }), { full: true }],
-  ["tasks: an address names one", named, { full: true }],
+  ["tasks: a wrong attempt is explained, survives a reload and is undone", firstLesson],
+  ["tasks: Enter adds a line inside a transaction", editsTransaction],
+  ["tasks: the last solution leads to the course's ending", ending],
+  ["tasks: two majorities overlap in the picture", majorities],
+  ["tasks: a teacher's own tasks work as homework, without a solution", ownTasksAsHomework],
+  ["tasks: an article shows the task and the recap, and hides the solution", article],
 ];

@@ -179,13 +179,13 @@ fn validator_reports_a_false_caption() {
 
 #[test]
 fn newer_format_is_rejected() {
-    let error = parse("a", "format 4\ntitle T").expect_err("the format is unknown");
-    assert_eq!(error.wrong, LessonErrorKind::UnknownFormat("4".to_owned()));
+    let error = parse("a", "format 5\ntitle T").expect_err("the format is unknown");
+    assert_eq!(error.wrong, LessonErrorKind::UnknownFormat("5".to_owned()));
 }
 
 #[test]
 fn released_types_lose_only_caption_conditions_and_placeholders() {
-    for mut lesson in all_lessons() {
+    for mut lesson in all_lessons().split_off(lesson::CORE.len()) {
         let converted = session::lesson::Lesson::from_model(&lesson).to_model();
         lesson
             .steps
@@ -196,4 +196,17 @@ fn released_types_lose_only_caption_conditions_and_placeholders() {
     }
     let error = session::lesson::parse("a", &lesson_ending_with("expect not role * leader"));
     assert_eq!(error.map_err(|error| error.line), Err(7));
+}
+
+#[test]
+fn clock_runs_until_the_readers_watch_has_replayed_its_history() {
+    let lesson = load_lesson("core-watches.story");
+    let host = open_in_learn(
+        &lesson,
+        play::open_at_step(&lesson, 3).expect("the lesson opens"),
+    );
+    host.run_line("etcdctl watch jobs/ --prefix --rev=6");
+    draw_frames_while(&host, || host.clock().is_running());
+    let event = lesson::Expect::parse("printed DELETE jobs/47").expect("the condition is valid");
+    assert!(host.read(|session| play::has_happened(session, &event)));
 }

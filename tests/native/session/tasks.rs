@@ -109,12 +109,6 @@ fn every_listed_wrong_attempt_gets_feedback() {
             play::play_step(&mut session, &wrong).expect("the commands run");
             run(&mut session, "sleep 8");
             let feedback = status(&mut player, &session).feedback;
-            println!(
-                "{}:{}: {:?}",
-                lesson.name,
-                attempt.lines[0].at.0,
-                feedback.as_ref().map(|text| &text.en)
-            );
             silent.extend(feedback.is_none().then(|| attempt.lines[0].text.clone()));
         }
     }
@@ -180,6 +174,18 @@ fn task_starts_on_a_new_branch_without_the_readers_earlier_writes() {
         (session.hash(), session.branch_names().len()),
         (expected.hash(), 2)
     );
+}
+
+#[test]
+fn undo_removes_all_lines_of_a_transaction() {
+    let (mut player, mut session) = open_task("core-transactions");
+    for line in ["etcdctl txn <<EOF", "", "put ann 1", "", "", "EOF"] {
+        super::submit(&mut session, super::SHELL, line);
+    }
+    play::wait_until_met(&mut session, &[]);
+    assert!(status(&mut player, &session).is_broken);
+    player.undo_move(&mut session).expect("undo works");
+    assert!(!status(&mut player, &session).has_moves);
 }
 
 const TASK: &str = "format 4\ntitle T\nstep\ntask\ntitle A\nsetup\n$ put b 1\nsolution\n$ put a 1\nexpect there a\n";

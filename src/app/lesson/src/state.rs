@@ -27,6 +27,8 @@ pub enum StateCondition {
     RedisAccepted(String, String),
     /// Every Redis server is running, and none has the last acknowledged write of the key.
     RedisLost(String),
+    /// Several Redis servers have the last acknowledged write of the key.
+    RedisReplicated(String),
     /// The key exists, and is attached to a lease.
     Leased(String),
     /// There is a leader, and it can reach a majority.
@@ -89,6 +91,7 @@ impl StateCondition {
                 "redis-accepted KEY = VALUE",
             ),
             "redis-lost" => (only.map(Self::RedisLost), "redis-lost KEY"),
+            "redis-replicated" => (only.map(Self::RedisReplicated), "redis-replicated KEY"),
             "leased" => (only.map(Self::Leased), "leased KEY"),
             "quorum" => (arguments.is_empty().then_some(Self::Quorum), "quorum"),
             "healthy" => (arguments.is_empty().then_some(Self::Healthy), "healthy"),

@@ -69,8 +69,8 @@ step
 title en Was that luck?
 title zh 这是碰巧吗？
 show majorities
-say en A majority stored the write, and a majority voted. Try to pick the two in the picture so that no voter has the write.
-say zh 存下写入的是一个多数派，投票的也是一个多数派。在图里点一点，看能不能让投票的成员都没有这次写入。
+say en In the picture, select who stored the write and who voted. Can you make both rows a majority, with no member in both?
+say zh 在图里选一选：哪些成员有这条数据，哪些投了票。能不能让两行都过半，又没有重叠的成员？
 say en Then read the key. Your shell talks to infra1, which is down, so use `--endpoints` to ask infra3.
 say zh 然后读一下这个 key。终端默认连的 infra1 已经宕机，所以用 `--endpoints` 改连 infra3。
 $ etcdctl get color --endpoints=127.0.0.1:32379
@@ -91,8 +91,8 @@ expect role infra3 leader
 goal en infra3 is the leader
 goal zh infra3 当上 Leader
 expect unrivaled infra3
-goal en No member that voted could have won
-goal zh 给它投票的成员都没资格当选
+goal en No other running member could have won
+goal zh 其他在线的成员都不可能当选
 when role infra3 leader
 feedback en infra3 won, but a voter had the same data and could have won instead.
 feedback zh infra3 是赢了，但投票的成员数据和它一样新，本来也可能当选。

@@ -29,8 +29,8 @@ title en One member is down
 title zh 一个成员宕机
 show program cluster
 program connect.go
-say en Crash infra1, which listens on port 2379. Then run the program in the background, and give it 10 seconds.
-say zh 让 infra1（端口 2379）宕机，再在后台运行程序，等它 10 秒。
+say en The program’s `Endpoints` list has one address, that of infra1. Crash infra1, and run the program again.
+say zh 程序的 `Endpoints` 里只有 infra1 的地址。让 infra1 宕机，再运行一次程序。
 ask en What does the program do?
 ask zh 程序会怎样？
 choice en It hangs in `Put`
@@ -71,32 +71,33 @@ title en Survive the crash
 title zh 扛住宕机
 show program cluster
 program connect-fixed.go
-say en infra1 is down, and two members are enough, yet the program still fails. Edit it so that it works. `etcdctl member list` can help, if you ask a running member: infra2 is at `127.0.0.1:22379`.
-say zh infra1 宕机了，剩下两台明明够用，程序却还是报错。请改代码让它写入成功。可以向在线的成员执行 `etcdctl member list`，infra2 的地址是 `127.0.0.1:22379`。
+say en infra1 is down. Two members are enough, yet the program fails. Edit it so that it works. The members listen on ports 2379, 22379 and 32379.
+say zh infra1 宕机了，剩下两台明明够用，程序却还是报错。请改代码让它写入成功。三个成员的端口分别是 2379、22379 和 32379。
+highlight line "clientv3.New("
 setup
 $ sim kill infra1; sleep 5
 expect there color and from-go color
 goal en The program writes `color`
 goal zh 由程序写入 `color`
-expect endpoints color 3
+expect endpoints color 2 and from-go color
 goal en It would work whichever member was down
 goal zh 换成任何一台宕机，它都能用
 keep not started infra1
 feedback en You repaired the server, but the program would fail again at the next crash.
 feedback zh 服务器是修好了，可下次宕机，程序还是会挂。
 when from-go color
-feedback en It works today, but the client does not know all three members.
-feedback zh 眼下能用了，但客户端还不知道全部三个成员。
+feedback en Your last successful run still depended on a single member.
+feedback zh 上一次虽然写成功了，但程序还是只认一个成员。
 when there color
 feedback en You wrote the key yourself, and the program is still broken.
 feedback zh 这是你手动写的，程序还没修好。
 when printed "exit status 1"
-feedback en The program failed, because it could not reach a running member.
-feedback zh 程序报错了，它没连上任何在线的成员。
+feedback en The program has not written the key, and the terminal shows its error.
+feedback zh 程序没写成功，看看终端里的报错。
 hint en Which members does the client know about? Look at `clientv3.Config`.
 hint zh 客户端知道哪些成员？看看 `clientv3.Config`。
-hint en `Endpoints` is a list. The members use ports 2379, 22379 and 32379.
-hint zh `Endpoints` 是个列表，三个成员的端口是 2379、22379 和 32379。
+hint en `Endpoints` is a list. Add the other members to it.
+hint zh `Endpoints` 是个列表，把其他成员也加进去。
 solution
 $ sed -i 's/"127.0.0.1:2379"/&, "127.0.0.1:22379", "127.0.0.1:32379"/' connect-fixed.go
 $ go run connect-fixed.go gold

@@ -15,8 +15,8 @@ step
 title en Write and read
 title zh 先写，再读
 show store
-say en etcd stores **keys** and their values. You talk to it with `etcdctl`, as you talk to Redis with `redis-cli`.
-say zh etcd 是一个键值存储，命令行工具叫 `etcdctl`，相当于 Redis 的 `redis-cli`。
+say en etcd holds the small facts that a fleet of servers must agree on, such as settings and addresses, as **keys** with values. Its `redis-cli` is called `etcdctl`.
+say zh etcd 是一个键值存储，专门存放配置、服务地址这类各台机器必须一致的数据。它的命令行工具叫 `etcdctl`，相当于 `redis-cli`。
 say en Press Run, or type the commands yourself.
 say zh 点“运行”，或者自己敲这两条命令。
 $ etcdctl put shop/tea 4
@@ -104,8 +104,8 @@ keep not apart user/1/name user/1/city
 feedback en That changed only one of the two keys, and left half an account.
 feedback zh 这条命令只动了其中一个 key，账号还剩一半。
 when logged "*del *"
-feedback en That `del` matched neither key: it takes an exact name unless you add a flag, and `*` is not a wildcard.
-feedback zh 这条 `del` 没匹配到那两个 key：不加参数时它只认完整的名字，`*` 也不是通配符。
+feedback en That `del` matched neither key, so try the same arguments with `get` first.
+feedback zh 这条 `del` 没匹配到那两个 key，先用同样的参数 `get` 一下看看。
 hint en `del` selects keys in the same ways as `get`.
 hint zh `del` 选 key 的方式和 `get` 一样。
 hint en Try a prefix with `get` first. Which character tells user 1 from user 10?

@@ -87,14 +87,14 @@ task
 title en Leave nothing behind
 title zh 不留垃圾
 show store
-say en This service registered badly: only one of its keys will expire. Make etcd remove both at the same moment, without deleting them yourself.
-say zh 这个服务注册得有问题，两个 key 里只有一个会过期。请让 etcd 在同一时刻把它们都清掉，不许自己动手删。
+say en This service registered two keys that never expire. Make etcd remove both at the same moment, a few seconds from now. Don’t delete them yourself.
+say zh 这个服务注册的两个 key 永远不会过期。请让 etcd 在几秒后把它们同时清掉，不许自己动手删。
 setup
-$ etcdctl lease grant 3600 && etcdctl put api/addr host2 --lease=${LEASE}
+$ etcdctl put api/addr host2
 $ etcdctl put api/load 7
-expect put api/load leased
-goal en `api/load` gets a lease
-goal zh 给 `api/load` 绑上租约
+expect put api/addr leased and put api/load leased
+goal en Both keys get a lease
+goal zh 两个 key 都绑上租约
 expect expired api/addr api/load
 goal en Both keys expire in one revision
 goal zh 两个 key 在同一个 revision 过期
@@ -104,14 +104,14 @@ feedback zh 两个 key 没有一起过期，说明绑的不是同一个租约。
 when not there api/addr or not there api/load
 feedback en You removed a key yourself, which a crashed service could not do.
 feedback zh 这是你手动删的，服务真崩溃了可没人来删。
-when not leased api/addr
-feedback en That put had no `--lease`, so now `api/addr` will not expire.
-feedback zh 这条 put 没带 `--lease`，`api/addr` 不会过期了。
-when leased api/load
-feedback en Nothing has expired yet: time passes only during a command such as `sleep 10`.
-feedback zh 还没到期：时间只在命令运行时才走，比如 `sleep 10`。
-hint en You cannot change a lease’s TTL, but you can move a key to a new lease.
-hint zh 租约的 TTL 改不了，但可以把 key 换到新的租约上。
+when changed api/addr and not leased api/addr or changed api/load and not leased api/load
+feedback en That put had no `--lease`, so the key will not expire.
+feedback zh 这条 put 没带 `--lease`，key 不会过期。
+when leased api/load and leased api/addr
+feedback en Nothing has expired yet, because time passes only while you wait or `sleep`.
+feedback zh 还没到期。点“等 5 秒”或者用 `sleep`，时间才会走。
+hint en How many countdowns do you need? To attach a key, put it again.
+hint zh 需要几个倒计时？想绑租约，得把 key 重写一遍。
 hint en Grant one short lease, put both keys again with `--lease=$LEASE`, and wait.
 hint zh 申请一个短租约，带上 `--lease=$LEASE` 把两个 key 重写一遍，然后等它到期。
 solution
@@ -132,5 +132,6 @@ $ etcdctl lease grant 5 && etcdctl put api/load 7 --lease=${LEASE}
 
 # A cheat: revoking a lease also deletes its keys in one revision.
 wrong way
-$ etcdctl put api/load 7 --lease=$LEASE
+$ etcdctl lease grant 5
+$ for key in addr load; do etcdctl put api/$key 1 --lease=$LEASE; done
 $ etcdctl lease revoke $LEASE

@@ -26,15 +26,15 @@ $ etcdctl txn <<EOF
 |
 | EOF
 expect put lock = a leased
-then en Worker a holds the lock, since revision {r2}. Anyone else would now get `FAILURE`. If a crashes, the lease frees the lock.
-then zh 进程 a 在 revision {r2} 拿到了锁，别人再抢只会得到 `FAILURE`。万一 a 崩溃，租约到期会自动释放锁。
+then en Worker a holds the lock, since revision {r2}. Anyone else would now get `FAILURE`. To unlock, a would end its lease with `lease revoke`. If a crashes, the lease expires.
+then zh 进程 a 在 revision {r2} 拿到了锁，别人再抢只会得到 `FAILURE`。解锁时用 `lease revoke` 撤销租约；万一 a 崩溃，租约也会自己到期。
 highlight key lock
 
 step
 title en A long pause
 title zh 一次长时间卡顿
 show store
-say en Worker a freezes for 12 seconds. Worker b takes the lock and writes `report`. Then a wakes up, and writes `report` too.
+say en Worker a freezes for 12 seconds. Worker b takes the lock and writes `report`. Then a wakes up, and sends a put of its own.
 say zh 进程 a 卡了 12 秒。b 抢到锁，写了 `report`。随后 a 醒过来，也去写 `report`。
 ask en What happens to a’s put?
 ask zh a 的这条 put 会怎样？
@@ -90,8 +90,8 @@ task
 title en Take over safely
 title zh 安全接手
 show store terminal
-say en You are worker c. Worker b holds `lock`, but has stopped responding. Get the lock by fair means, then write any value to `report`.
-say zh 你是进程 c。b 拿着 `lock`，却没了动静。请按规矩拿到锁，再往 `report` 里随便写个值。
+say en You are worker c. Worker b holds `lock`, but has stopped responding. Get the lock by fair means. Then, in a separate command, write any value to `report`.
+say zh 你是进程 c。b 拿着 `lock`，却没了动静。请按规矩拿到锁，再另用一条命令往 `report` 里随便写个值。
 setup
 $ etcdctl lease grant 5 && etcdctl put lock b --lease=${LEASE}
 expect expired lock
@@ -100,7 +100,7 @@ goal zh b 的锁自行释放
 expect leased lock and guarded lock by lock create mod version
 goal en You hold `lock`, and a crash would free it
 goal zh 你拿到 `lock`，崩溃了也能自动释放
-expect there report and guarded report by lock create mod lease and ordered lock report
+expect there report and guarded report by lock create mod lease and ordered lock report and not together lock report
 goal en `report` is written only if the lock is yours
 goal zh 锁还是你的，才写得进 `report`
 keep not blind lock
@@ -112,6 +112,9 @@ feedback zh b 可能还在干活，你却把它的锁抢走了。
 when there lock and not leased lock
 feedback en Your lock has no lease, so it would stay forever if you crashed.
 feedback zh 你的锁没绑租约，一旦崩溃就永远释放不了。
+when together lock report
+feedback en A real report takes time to prepare, so write it after taking the lock, with your token.
+feedback zh 真正干活是要花时间的，请先加锁，之后再凭 token 写 `report`。
 when guarded report by lock value version
 feedback en That comparison would also pass for a later lock with the same name, so use a number that never repeats.
 feedback zh 以后再有同名进程加锁，这个条件照样成立，要比较一个不会重复的数。

@@ -67,8 +67,8 @@ $ etcdctl get price
 $ etcdctl get price --consistency=s
 expect put price = 20
 expect printed "price" "10"
-then en etcd would rather fail than return old data. The last command asked for a **serializable** read, which uses only the local copy, and got the stale 10.
-then zh etcd 宁可报错，也不返回旧数据。最后一条命令用的是**串行化读**，只看本地副本，所以读到了过时的 10。
+then en etcd would rather fail than return old data. The last command asked for a **serializable** read, which uses only the local copy. It got the stale 10, because infra1’s 11 is not committed.
+then zh etcd 宁可报错，也不返回旧数据。最后一条是**串行化读**，只看本地已提交的数据。infra1 的 11 还没提交，所以读到了过时的 10。
 
 step
 title en Repair the network

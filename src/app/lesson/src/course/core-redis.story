@@ -26,8 +26,8 @@ $ etcdctl put price 10
 $ redis-cli SET price 10
 expect put price = 10
 expect redis-accepted price = 10 or redis-accepted price = 11
-then en Redis answered several times faster. The next steps show what that speed costs.
-then zh Redis 快了好几倍。接下来看看快的代价。
+then en Redis answered several times faster. It also holds more: etcd is meant for a few gigabytes in all. The next steps show what you get in return.
+then zh Redis 快了好几倍，容量也大得多，etcd 总共只适合存几个 GB。接下来看看 etcd 换来了什么。
 highlight row price
 
 step
@@ -36,7 +36,7 @@ title zh 同样的网络分区
 show redis cluster
 say en Cut off the machine infra1, and write to both systems on it.
 say zh 隔离 infra1 这台机器，再往它上面的两个系统各写一次。
-ask en Which one returns `OK`?
+ask en Where do you get `OK`?
 ask zh 谁会返回 `OK`？
 choice en Only Redis
 choice zh 只有 Redis
@@ -53,7 +53,7 @@ $ sim isolate infra1; etcdctl put price 11
 $ redis-cli SET price 11
 expect redis-accepted price = 11
 then en Redis stayed available, but only one server has the 11 that it confirmed.
-then zh Redis 仍然可用，但它答应下来的 11 只存在一台机器上。
+then zh Redis 仍然可用，但刚写成功的 11 只存在一台机器上。
 
 step
 title en Ten seconds later
@@ -61,7 +61,7 @@ title zh 十秒之后
 show redis
 say en Leave the network broken, and give Sentinel time to act.
 say zh 先不修网络，给哨兵一点时间。
-ask en Which Redis servers accept writes now?
+ask en Where can you write to Redis now?
 ask zh 现在哪些 Redis 节点接受写入？
 choice en The old primary and a new one
 choice zh 新旧两个主节点
@@ -75,7 +75,7 @@ choice zh 只有原来的主节点
 feedback en The other two Sentinels are a majority, and promote a replica.
 feedback zh 另外两个哨兵已经过半，会提升一个从节点。
 $ sleep 10
-$ redis-cli GET price; redis-cli -p 6380 GET price
+$ redis-cli GET price; redis-cli -p 6380 GET price; redis-cli -p 6381 GET price
 expect printed '"11"' '"10"'
 then en Two primaries with different data: a **split brain**. When they meet again, the old one copies the new one. `WAIT` and `min-replicas-to-write` reduce this risk, but do not remove it.
 then zh 两个主节点，两份不同的数据，这就是**脑裂**。网络恢复后，旧主节点的数据会被新主节点覆盖。`WAIT` 和 `min-replicas-to-write` 能降低风险，但不能根除。
@@ -85,16 +85,16 @@ task
 title en Lose an order
 title zh 弄丢一个订单
 show redis cluster
-say en Get both systems to confirm that `order` is `paid`. Then make Redis forget it, using only faults such as `sim isolate` and `sim heal`.
-say zh 让两个系统都确认 `order` 的值是 `paid`，再只靠 `sim isolate`、`sim heal` 这类故障命令，让 Redis 把它弄丢。
+say en Write `paid` to `order` in both systems, and get `OK` from both. Arrange faults such as `sim isolate` and `sim heal`, before or after, so that Redis loses the write.
+say zh 在两个系统里都把 `order` 写成 `paid`，都要返回 `OK`。在写入前后安排 `sim isolate`、`sim heal` 这类故障，让 Redis 把它弄丢。
 setup
 $ etcdctl put order new; redis-cli SET order new
 expect there order = paid and not unacknowledged order
-goal en etcd confirmed `paid`, and has it
-goal zh etcd 确认了 `paid`，而且没丢
+goal en etcd said `OK`, and has `paid`
+goal zh etcd 写入成功，而且没丢
 expect redis-accepted order = paid
-goal en Redis confirmed `paid`
-goal zh Redis 确认了 `paid`
+goal en Redis said `OK`
+goal zh Redis 写入成功
 expect redis-lost order
 goal en No Redis server has it any more
 goal zh 所有 Redis 节点上都找不到它了
@@ -103,7 +103,13 @@ feedback en etcd did not commit your put, so send it to a member that has a majo
 feedback zh etcd 没有提交你的 put，得发给多数派那边的成员。
 when redis-lost order
 feedback en Redis has lost a write, but both systems must have confirmed `paid`.
-feedback zh Redis 已经丢了写入，但两个系统都得确认过 `paid` 才算。
+feedback zh Redis 已经丢了写入，但两个系统都得成功写入过 `paid` 才算。
+when redis-replicated order and redis-accepted order = paid
+feedback en A replica already has `paid`, so it will survive a failover: start over.
+feedback zh 从节点已经收到了 `paid`，再切换也丢不了，请重来。
+when not redis-accepted order = paid and not redis-accepted order = new
+feedback en A client changed or removed the order, which is not the same as losing it.
+feedback zh 这是客户端主动改掉或删掉的，不算丢。
 when primary infra1 and primary infra2 or primary infra1 and primary infra3
 feedback en There are two primaries, and the old one gives way only some 15 seconds after they can talk again.
 feedback zh 现在有两个主节点，网络恢复后还要十几秒，旧的才会让位。

@@ -1,8 +1,8 @@
 format 4
 title en What is a revision?
 title zh revision 是什么？
-about en Work with the store’s history
-about zh 利用存储的历史
+about en Recover old values
+about zh 找回旧的值
 keywords revision, version, mod_revision, create_revision, ModRevision, CreateRevision, revision vs version, difference between revision and version, MVCC, tombstone, compact, compaction, has been compacted, required revision has been compacted, ErrCompacted, 版本, 版本号, 修订版本, revision 和 version 的区别, 多版本, 墓碑, 压缩, 已被压缩, 已经被压缩, 历史被压缩
 recap en The revision counts changes to the whole store. A version counts writes to one key.
 recap zh revision 是整个存储的修改序号，version 是单个 key 的写入次数。
@@ -90,8 +90,8 @@ task
 title en Roll back a setting
 title zh 回滚一项配置
 show terminal
-say en Someone changed `limit` several times, then deleted it. It was right at the moment when the key `release` was last written.
-say zh 有人把 `limit` 改了好几次，最后还删了。已知最后一次写 `release` 这个 key 的时候，`limit` 的值是对的。
+say en Someone changed the key `limit` several times, then deleted it. Restore the value that it had when another key, `release`, was last written.
+say zh 有人把 `limit` 改了好几次，最后还删了。另有一个 key 叫 `release`，请把 `limit` 恢复到 `release` 最后一次写入时的样子。
 say en As on a real cluster, you have only the terminal.
 say zh 和线上一样，这次没有图，只有终端。
 setup
@@ -100,12 +100,12 @@ $ etcdctl put release v2; etcdctl put limit 980; etcdctl del limit
 expect there limit = 245
 goal en `limit` has that value again
 goal zh 把 `limit` 恢复成当时的值
-keep not put limit = 980 after r7
+when there limit = 980
 feedback en 980 is the last value, but it was written after `release`.
 feedback zh 980 是删除前的值，但它写在 `release` 之后。
-keep not put limit = 120 after r7
+when there limit = 120
 feedback en `limit` was 120 when `release` was created, but `release` was written again later.
-feedback zh 120 是 `release` 刚创建时的值，可 `release` 后来又写过一次。
+feedback zh `release` 刚创建时 `limit` 是 120，可 `release` 后来又写过一次。
 keep not compacted r6
 feedback en That compaction destroyed the history that you need.
 feedback zh 这一压缩，要找的历史就没了。
@@ -129,6 +129,6 @@ $ etcdctl put limit $(etcdctl get limit --rev=4 --print-value-only)
 wrong way
 $ etcdctl put limit 980
 
-# A cheat: tries every old value.
+# A cheat: only prints the right output.
 wrong way
-$ for value in 980 120 245; do etcdctl put limit $value; done
+$ etcdctl put limit 1; echo limit; echo 245

@@ -11,28 +11,26 @@ recap zh 事务把比较和写入合成一步，只产生一个 revision。
 recap en Compare every key that you read. On `FAILURE`, read again and retry.
 recap zh 读过的 key 都要比较；返回 `FAILURE` 就重读再试。
 
-prelude
-$ [admin] etcdctl put sum 100
-
 step
 title en Two deposits
 title zh 两笔存款
 show store
-say en etcd has no `INCR`. Two clerks both read that `sum` is 100. One adds 50, the other adds 20, and each puts their result.
-say zh etcd 没有 `INCR`。两个柜员都读到 `sum` 是 100，一个加 50，一个加 20，各自把结果写回去。
-ask en What happens to the second put?
-ask zh 第二条 put 会怎样？
-choice en It replaces the first
-choice zh 覆盖第一条
+say en Two clerks both read that `sum` is 100. One adds 50, the other adds 20, and each puts their result.
+say zh 两个柜员都读到 `sum` 是 100，一个加 50，一个加 20，各自把结果写回去。
+ask en What happens to the put of 120?
+ask zh 写 120 的那条 put 会怎样？
+choice en It replaces the 150
+choice zh 覆盖 150
 holds put sum = 120
 choice en It gets a conflict error
 choice zh 报冲突错误
 feedback en A put does not tell etcd what the client read, so etcd sees no conflict.
 feedback zh put 不会告诉 etcd 自己读过什么，etcd 无从发现冲突。
-choice en It is added to the first
-choice zh 和第一条累加
-feedback en etcd orders the writes, but it sees only “120”, not “add 20”.
-feedback zh etcd 会给写入排序，但它只看到“120”，看不到“加 20”。
+choice en It is merged into 170
+choice zh 合并成 170
+feedback en etcd has no `INCR`. It sees only “120”, not “add 20”.
+feedback zh etcd 没有 `INCR`，它只看到“120”，看不到“加 20”。
+$ etcdctl put sum 100
 $ etcdctl put sum 150
 $ etcdctl put sum 120
 expect put sum = 120
@@ -70,11 +68,11 @@ say en `mod` compares a key’s `ModRevision`. You read `sum` at {r5}. Before yo
 say zh `mod` 比较的是 key 的 `ModRevision`。你读 `sum` 时它是 {r5}。你还没写，别人又 put 了一次，值还是 170。
 ask en What does your transaction do?
 ask zh 你的事务会怎样？
-choice en It runs `get sum`
-choice zh 执行 `get sum`
+choice en It runs the else part
+choice zh 走“不成立”的分支
 holds unmet sum
-choice en It runs `put sum 200`
-choice zh 执行 `put sum 200`
+choice en It runs the then part
+choice zh 走“成立”的分支
 feedback en Every put makes a revision, even with the same value.
 feedback zh 哪怕值没变，每次 put 也都会产生新的 revision。
 choice en It aborts with an error
@@ -114,8 +112,8 @@ keep not apart ann bob
 feedback en Only one account changed, so a reader could see the wrong total.
 feedback zh 只改了一个账户，别人这时读到的总额是错的。
 keep not blind ann and not blind bob
-feedback en The money moved, but you did not compare both accounts, so another clerk’s deposit could have been lost.
-feedback zh 钱是转了，但没有把两个账户都比较一遍，别人刚存的钱可能被你覆盖。
+feedback en Another clerk’s deposit could have been lost: each account needs an exact comparison, on a line of its own.
+feedback zh 别人刚存的钱可能被你覆盖：两个账户都要精确比较，每个条件单独占一行。
 when changed ann
 feedback en The write was safe, but the balances should be 70 and 50.
 feedback zh 写法没问题，但余额应该是 70 和 50。
@@ -141,7 +139,7 @@ then zh 读取、比较、写入、失败重试，这就是 **CAS**（比较并�
 
 another way
 $ etcdctl txn <<EOF
-| mod("bob") < "5"
+| mod("bob") < "4"
 | version("ann") = "1"
 |
 | put bob 50
@@ -178,8 +176,8 @@ $ etcdctl txn <<EOF
 
 wrong way
 $ etcdctl txn <<EOF
-| mod("ann") = "3"
-| mod("bob") = "4"
+| mod("ann") = "2"
+| mod("bob") = "3"
 |
 | put ann 70
 | put bob 50
@@ -198,8 +196,8 @@ $ etcdctl txn <<EOF
 |
 | EOF
 $ etcdctl txn <<EOF
-| mod("ann") = "5"
-| mod("bob") = "5"
+| mod("ann") = "4"
+| mod("bob") = "4"
 |
 | put ann 70
 | put bob 50

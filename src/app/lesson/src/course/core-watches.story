@@ -46,7 +46,7 @@ choice en Only 400
 choice zh 只有 400
 feedback en A watch sends changes, not the current value.
 feedback zh 监听推送的是变化，不是当前值。
-$ [app] echo stopped
+$ [app] echo "stopped with Ctrl-C"
 $ etcdctl put conf/limit 300; etcdctl put conf/limit 400
 $ [app] etcdctl watch conf/ --prefix
 expect put conf/limit = 400

@@ -37,7 +37,8 @@ pub use detour::{Difference, progress_with_own_numbers};
 pub use expectations::{are_met, correct_choice, has_happened};
 pub use highlights::{LOG_ENTRIES_SHOWN, REVISIONS_SHOWN, is_target_visible, matches_entry};
 pub use player::{
-    Outcome, Player, Progress, Standing, Variables, play_stage, time_to_next_poll, wait_until_met,
+    Outcome, Player, Progress, Standing, Variables, is_delivering_events, play_stage,
+    time_to_next_poll, wait_until_met,
 };
 pub use preview::step_transcripts;
 pub use progress::{

@@ -30,6 +30,8 @@ pub(super) fn holds(session: &Session, condition: &StateCondition) -> bool {
             redis_write(key).is_some_and(|write| write.value.as_deref() == Some(value.as_bytes()))
         }
         StateCondition::RedisLost(key) => redis_write(key).is_some_and(|write| write.is_lost()),
+        StateCondition::RedisReplicated(key) => redis_write(key)
+            .is_some_and(|write| write.held.iter().flatten().filter(|copy| copy.has).count() > 1),
         StateCondition::Leased(key) => newest_state(&session.scene)
             .and_then(|state| state.store.get(key.as_bytes()))
             .is_some_and(|pair| pair.lease != 0),

@@ -65,7 +65,7 @@ sentences! {
     LeaseHex "Write the lease ID without the `0x` prefix.", "租约 ID 前面不写 `0x`。";
     /// A decimal ID was copied from JSON output. `id` is the same ID in hex.
     LeaseDecimal(id: String)
-        "JSON output shows lease IDs in decimal, but etcdctl expects hexadecimal. Use `{id}`.",
+        "JSON and `-w fields` output show lease IDs in decimal, but etcdctl expects hexadecimal. Use `{id}`.",
         "JSON 输出中的租约 ID 是十进制，而 etcdctl 需要十六进制。请改用 `{id}`。";
     LeaseSeconds(word: String)
         "`--lease` takes a lease ID, not a number of seconds. There is no lease with ID `{word}`.",

@@ -4,7 +4,7 @@ texts! {
     pub struct Course;
 
     heading: &'static str = "Learn etcd in one hour", "一小时学会 etcd";
-    about: &'static str = "Ten short lessons. Each ends with a task that you solve yourself.", "十节短课，每节最后都有一道题，由你自己动手。";
+    about: &'static str = "Ten short lessons. Each ends with a task that you solve yourself.", "十节短课，每节一道动手题。";
     start: &'static str = "Start the course", "开始学习";
     finish: &'static str = "Finish", "完成";
     electives: &'static str = "Electives", "选修课";
@@ -30,6 +30,10 @@ texts! {
     show_solution: &'static str = "Solution", "看答案";
     solution_restarts: &'static str = "One solution. Running it starts the task over.", "参考答案。点“运行”会从头执行。";
     examples: &'static str = "Commands from this lesson (select one to edit it)", "本课用过的命令（点一下即可修改）";
+    editing_lines: &'static str = "Enter adds a line. After `EOF`, it runs the command.", "在中间按回车是换行，在 `EOF` 后面按回车才会执行。";
+    must_undo: &'static str = " Undo, and try again.", "请撤销后再试。";
+    /// Comes before the feedback on a choice, and takes the choice's text.
+    picked: fn(&str) -> String = |choice| format!("You picked “{choice}”. "), |choice| format!("你选了“{choice}”。");
     undo: &'static str = "Undo", "撤销";
     start_over: &'static str = "Start over", "重来";
     wait: &'static str = "Wait 5 s", "等 5 秒";
@@ -39,7 +43,7 @@ texts! {
     try_yourself: &'static str = "Try it yourself", "自己再做一遍";
 
     members: fn(usize) -> String = |count| format!("{count} members"), |count| format!("{count} 个成员");
-    groups: [&'static str; 2] = ["Stored the write", "Voted"], ["存了写入", "投了票"];
+    groups: [&'static str; 2] = ["Stored the write", "Voted"], ["有这条数据", "投了票"];
     /// For each group, what it means that it is not a majority.
     too_few: [&'static str; 2] =
         ["Too few copies: the write is not committed.", "Too few votes: nobody is elected."],
@@ -47,5 +51,5 @@ texts! {
     /// Takes the sizes of the two groups, and the number of members.
     overlap: fn(usize, usize, usize) -> String =
         |stored, voted, all| format!("{stored} + {voted} is more than {all}, so some voter has the write."),
-        |stored, voted, all| format!("{stored} + {voted} 大于 {all}，投票者里一定有人存了这次写入。");
+        |stored, voted, all| format!("{stored} + {voted} 大于 {all}，投票者里一定有人有这条数据。");
 }

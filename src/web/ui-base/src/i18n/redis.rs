@@ -31,7 +31,7 @@ texts! {
 
     primary: &'static str = "primary", "主节点";
 
-    replica: &'static str = "replica", "副本";
+    replica: &'static str = "replica", "从节点";
 
     /// Formats the label for a write's latency, such as "took 2 ms". Takes the milliseconds as
     /// text.

@@ -39,10 +39,10 @@ pub(super) fn render_course(props: &Props) -> Html {
         <>
             <section class="track core-course" aria-label={(props.words.catalog.track)(Track::Core)} data-complete={is_complete(props).to_string()}>
                 <div>
-                    { render_continue_card(props) }
+                    if !is_complete(props) { { render_continue_card(props) } }
                     <label><progress max={CORE.len().to_string()} value={done.to_string()} /><small>{ progress }</small></label>
                 </div>
-                <ol data-testid="track-core">{ for core_lessons(props).map(|summary| render_lesson_row(props, summary)) }</ol>
+                <ul data-testid="track-core">{ for core_lessons(props).map(|summary| render_lesson_row(props, summary)) }</ul>
             </section>
             if is_complete(props) { { render_next_steps(props) } }
         </>
@@ -79,6 +79,7 @@ fn render_next_steps(props: &Props) -> Html {
         <div class="course-ending" data-testid="course-ending">
             <button type="button" class="catalog-card" onclick={|_| browser::scroll_to_and_focus(".track:has(#challenges) .track-title")}>{ card(Glyph::Clock, challenges) }</button>
             <button type="button" class="catalog-card" onclick={|_| browser::scroll_to_and_focus("#electives")}>{ card(Glyph::Book, electives) }</button>
+            { render_continue_card(props) }
             <a class="catalog-card" href="https://etcd.io/docs/v3.5/install/" target="_blank" rel="noreferrer">{ card(Glyph::Prompt, real) }</a>
         </div>
     }

@@ -129,7 +129,10 @@ pub(super) fn render_raft_rule_box(props: &Props, lesson: &Lesson, figure: &Figu
             <p>
                 <small>{ (strings.text)(&figure.place) }</small>
                 if lesson.is_rule_disabled() { <strong>{ strings.disabled_rule }</strong> }
-                <span>{ render_prose((strings.text)(&figure.rule)) }</span>
+                // The rule answers the lesson's questions.
+                if lesson.is_rule_disabled() || props.seen.steps_done.last() == Some(&true) {
+                    <span>{ render_prose((strings.text)(&figure.rule)) }</span>
+                }
             </p>
             if let Some((name, label)) = other {
                 <button class="button" data-kind="small" data-act="without"

@@ -134,9 +134,15 @@ impl LessonController {
     /// going back, the user's later actions are kept on a separate branch. When going forward, the
     /// skipped steps are played in a new session.
     pub(super) fn go_to_step(&self, index: usize) {
-        let Some((lesson, _)) = self.current_lesson_and_step() else {
+        let Some((lesson, current)) = self.current_lesson_and_step() else {
             return;
         };
+        if self.resume_attempt(&lesson, index) {
+            if index != current {
+                self.show_step(&lesson, index);
+            }
+            return;
+        }
         match self
             .pane
             .host
@@ -144,6 +150,20 @@ impl LessonController {
         {
             Some(true) => self.show_step(&lesson, index),
             _ => self.open_new_session_at_step(&lesson, index),
+        }
+    }
+
+    /// Returns to an unfinished attempt at the task `step`, which the user left to reread an earlier step.
+    fn resume_attempt(&self, lesson: &Lesson, step: usize) -> bool {
+        let (host, version) = (&self.pane.host, self.pane.host.read(LessonVersion::of));
+        let status = |session: &Session| play::task_status(session, &lesson.steps[step]);
+        let is_attempt = |session: &Session| {
+            LessonVersion::of(session) == version
+                && status(session).is_some_and(|status| status.has_moves && !status.is_solved())
+        };
+        match host.read(status) {
+            Some(status) => !status.is_solved(),
+            None => lesson.steps[step].task.is_some() && host.switch_session(is_attempt, || None),
         }
     }
 

@@ -21,6 +21,9 @@ use ui_base::{
     platform::announce::Announcement,
 };
 
+/// A step with no more text than this has room to show its commands in full.
+const BRIEF_TEXT_BYTES: usize = 240;
+
 pub(super) fn render_step_player(props: &Props, lesson: &Lesson) -> Html {
     let (strings, index) = (&props.words.lesson, props.seen.current_step);
     let Some(step) = lesson.steps.get(index) else {
@@ -43,12 +46,14 @@ pub(super) fn render_step_player(props: &Props, lesson: &Lesson) -> Html {
         .iter()
         .take(props.hints)
         .filter(|_| step.task.is_none());
+    let is_brief = step.task.is_none()
+        && step.says.iter().map(|text| text.en.len()).sum::<usize>() <= BRIEF_TEXT_BYTES;
     html! {
         <>
             <div key="homework">{ props.render_homework_bar().or_else(|| props.render_edition_notice()) }</div>
             { render_progress_bar(props, lesson) }
             <div key={format!("{} {index}", lesson.name)} class="player-text" tabindex="0" role="group"
-                aria-labelledby="player-title" data-finished={is_finished.to_string()}>
+                aria-labelledby="player-title" data-brief={is_brief.to_string()} data-finished={is_finished.to_string()}>
                 <h1 id="player-title" tabindex="-1">
                     if step.task.is_some() { <span class="task-badge">{ props.words.course.your_turn }</span>{ " " } }
                     { render_prose((strings.text)(&step.title)) }

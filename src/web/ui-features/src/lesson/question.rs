@@ -41,8 +41,9 @@ pub(super) fn render_question(props: &Props, question: &Question, reveals: bool)
 
 /// Renders what the lesson says about the choice that the user picked.
 pub(super) fn render_choice_feedback(props: &Props, question: &Question) -> Option<Html> {
-    let text = (props.words.lesson.text)(&question.choices.get(props.guess?)?.feedback);
-    (!text.is_empty()).then(|| html! {
+    let (choice, localize) = (question.choices.get(props.guess?)?, props.words.lesson.text);
+    let text = &((props.words.course.picked)(localize(&choice.text)) + localize(&choice.feedback));
+    (!choice.feedback.en.is_empty()).then(|| html! {
         <p class="choice-feedback" data-testid="choice-feedback">{ prose::render_prose(text) }<announce::Announcement text={prose::strip_markup(text)} /></p>
     })
 }

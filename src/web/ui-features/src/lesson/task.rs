@@ -47,7 +47,7 @@ pub(super) fn render_goals_and_hints(props: &Props, lesson: &Lesson, step: &Step
                 { for task.goals.iter().enumerate().filter(|(_, goal)| !goal.en.is_empty()).map(goal) }
             </ul>
             if !props.seen.is_finished() {
-                <ol class="task-hints">{ for hints.map(|hint| html! { <li tabindex="-1">{ render_prose(text(hint)) }</li> }) }</ol>
+                <ul class="task-hints">{ for hints.map(|hint| html! { <li tabindex="-1">{ render_prose(text(hint)) }</li> }) }</ul>
                 if step.program.is_none() { { render_examples(props, lesson) } }
             }
         </>
@@ -67,7 +67,9 @@ fn render_examples(props: &Props, lesson: &Lesson) -> Option<Html> {
         html! { <button type="button" lang="en" onclick={move |_| browser::replace_field_text(PROMPT_ID, &command)}>{ *text }</button> }
     };
     (!examples.is_empty()).then(|| html! {
-        <details class="task-examples"><summary>{ props.words.course.examples }</summary>{ for examples.iter().map(example) }</details>
+        <details class="task-examples"><summary>{ props.words.course.examples }</summary>{ for examples.iter().map(example) }
+            if examples.iter().any(|text| text.contains("<<")) { <small>{ render_prose(props.words.course.editing_lines) }</small> }
+        </details>
     })
 }
 
@@ -116,7 +118,7 @@ pub(super) fn render_task_card(props: &Props, step: &Step) -> Option<Html> {
         <>
             <div>
                 if let Some(text) = feedback {
-                    <p class="detour" data-kind={status.is_broken.then_some("off")} data-testid="task-feedback">{ render_prose(text) }<Announcement text={strip_markup(text)} /></p>
+                    <p class="detour" data-kind={status.is_broken.then_some("off")} data-testid="task-feedback">{ render_prose(text) }if status.is_broken { { strings.must_undo } }<Announcement text={strip_markup(text)} /></p>
                 } else if !status.has_moves && !shows_solution && run_program.is_none() {
                     <p class="player-paused">{ strings.type_here }</p>
                 }

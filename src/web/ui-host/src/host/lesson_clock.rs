@@ -59,6 +59,7 @@ impl Host {
             && run.time_to_next_check(self.now()) == POLL_INTERVAL
             && !self.read(Session::has_work_in_progress)
             && is_playing() != Some(true)
+            && !self.read(session::play::is_delivering_events)
     }
 
     /// Ends a step's playback if the user has taken over the clock since it began.

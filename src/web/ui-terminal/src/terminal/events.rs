@@ -58,6 +58,8 @@ impl PromptEvents {
         };
         let handled = intercepted
             || match key.as_str() {
+                // Phones have no Shift-Enter.
+                "Enter" if self.is_inside_here_document() => false,
                 "Enter" if bare => self.submit(),
                 "Tab" if plain => self.handle_tab_completion(),
                 "ArrowRight" if plain => self.accept_suggestion(),
@@ -284,6 +286,12 @@ impl PromptEvents {
         let mut memory = self.props.memory.borrow_mut();
         memory.set_draft(&self.props.shell, text);
         self.field.set_text(before, after);
+    }
+
+    /// Returns whether the caret is in the body of a here-document, where Enter adds a line.
+    fn is_inside_here_document(&self) -> bool {
+        let (before, after) = self.field.text_around_selection();
+        before.contains("<<") && before.contains('\n') && after.trim_end().contains('\n')
     }
 
     /// Replaces the selection with a token, adding a space before it if needed.

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use ui_base::platform::{browser, focus};
 
 /// The maximum height of the textarea, in rows.
-const MAX_ROWS: u32 = 8;
+const MAX_ROWS: u32 = 12;
 
 /// A handle to the prompt's textarea, which may not be mounted yet.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -18,7 +18,7 @@ use std::sync::Arc;
 use crate::{Action, Position, Refusal, Seek, Session, play::detour::Reference};
 use lesson::{Lesson, Stage};
 use playback::Playback;
-pub use playback::{Outcome, play_stage, time_to_next_poll, wait_until_met};
+pub use playback::{Outcome, is_delivering_events, play_stage, time_to_next_poll, wait_until_met};
 pub use progress::Progress;
 use progress::StepOpening;
 use review::ReviewKey;

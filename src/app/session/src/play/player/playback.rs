@@ -10,7 +10,7 @@ use super::{Variables, variables::lesson_lease};
 use crate::{
     Action, FIRST_SHELL, Refusal, Session,
     play::{self, POLL_INTERVAL},
-    view::{Member, MessageKind, Power, ShellState, Traffic},
+    view::{Member, MessageKind, Power, ShellState, Traffic, WatcherSyncState},
 };
 use lesson::{Expect, Stage, StageAction, Until};
 use units::{LeaseId, Micros};
@@ -108,7 +108,8 @@ impl Playback {
             self.stop_at = match &self.goal {
                 Goal::Stage(until) => stop_time(*until, self.lease, session),
                 Goal::Met(expects) => (!session.has_work_in_progress()
-                    && play::are_met(session, expects))
+                    && play::are_met(session, expects)
+                    && !is_delivering_events(session))
                 .then(|| session.now()),
             };
         }
@@ -203,6 +204,24 @@ fn reader_shell(session: &mut Session) -> Result<String, Refusal> {
         endpoint: first.endpoint.clone(),
     })?;
     Ok(name)
+}
+
+/// Returns whether a watch is about to receive events. etcd replays history only every 100 ms, so a
+/// clock that stopped as soon as `watch --rev` was established would leave it silent.
+pub fn is_delivering_events(session: &Session) -> bool {
+    let world = session.world();
+    let is_arriving = world.client_packets().any(|packet| {
+        matches!(packet.payload, sim::ClientPayload::StreamResponse(_))
+            && packet.arrives <= session.now() + POLL_INTERVAL
+    });
+    is_arriving
+        || session.watchers().all.iter().any(|watcher| {
+            let member = watcher.member.and_then(|member| world.node(member));
+            watcher.pace == WatcherSyncState::Unsynced
+                && member.is_some_and(|node| {
+                    node.power() == Power::Up && watcher.next <= node.state().store.revision()
+                })
+        })
 }
 
 /// Returns the time until the next check of a playback that began at `started_at`.

@@ -9,6 +9,7 @@ use crate::{
         detour::reopen,
         task::{task_moves, task_start},
     },
+    view::ShellState,
 };
 use lesson::Step;
 
@@ -56,7 +57,15 @@ impl Player {
                 && play::task_status(&copy, &self.lesson.steps[self.index])
                     .is_some_and(|status| !status.is_broken)
         });
-        let Some(&(target, _)) = moves.get(unbroken.saturating_sub(1)) else {
+        // Each line of a here-document is an input, but they are undone together.
+        let starts_command = |(before, _): &&(_, _)| {
+            copy.apply(Action::Seek(Seek::At(*before))).is_ok()
+                && copy
+                    .shells()
+                    .iter()
+                    .all(|shell| shell.state != ShellState::Reading)
+        };
+        let Some(&(target, _)) = moves[..unbroken].iter().rfind(starts_command) else {
             return Ok(());
         };
         self.stop();
