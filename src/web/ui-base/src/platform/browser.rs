@@ -200,6 +200,16 @@ pub fn scroll_into_view(selector: &str) {
     }
 }
 
+/// Like [`scroll_into_view`], for an element that is being rendered. Call it while rendering.
+///
+/// An effect can be a frame late, because Yew yields to the browser between a slow render and its
+/// effects. A microtask runs once Yew has updated the DOM, and before the browser paints.
+pub fn scroll_into_view_before_paint(selector: &'static str) {
+    if IS_BROWSER {
+        wasm_bindgen_futures::spawn_local(async move { scroll_into_view(selector) });
+    }
+}
+
 /// Whether any element matches the selector.
 pub fn element_exists(selector: &str) -> bool {
     query_selector(selector).is_some()

@@ -17,11 +17,11 @@ use ui_base::{
         icon::{Glyph, icon},
         prose::{self, strip_markup},
     },
-    platform::announce,
+    platform::{announce, browser},
 };
 
 /// The CSS selector for the command that is running or comes next.
-pub(super) const CURRENT_COMMAND_SELECTOR: &str = ".player-commands [data-current]";
+const CURRENT_COMMAND_SELECTOR: &str = ".player-commands [data-current]";
 
 pub(super) fn render_command_card(props: &Props, lesson: &Lesson, step: &Step) -> Html {
     let (strings, progress) = (&props.words.player, &props.seen);
@@ -72,6 +72,7 @@ pub(super) fn render_command_card(props: &Props, lesson: &Lesson, step: &Step) -
         None if needs_answer => props.words.teaching.answer_first,
         None => "",
     };
+    browser::scroll_into_view_before_paint(CURRENT_COMMAND_SELECTOR);
     html! {
         <>
             if !is_finished && !is_hidden && !step.lines.is_empty() {

@@ -400,9 +400,6 @@ fn update_focus_after_render(controller: &LessonController) {
         Some((shell, beside)) => select_shell_tab(&shell, beside),
         None => {}
     }
-    if is_in_learn {
-        browser::scroll_into_view(commands::CURRENT_COMMAND_SELECTOR);
-    }
     match focus_target {
         // The main button keeps the focus from step to step, and the new title is announced.
         Some(selector)
