@@ -8,7 +8,7 @@ use yew::{Callback, functional::UseForceUpdateHandle};
 
 use super::{
     HEADING_SELECTOR, LessonState, LessonVersion,
-    cache::fetch_lesson,
+    cache::{fetch_lesson, precompile_in_background},
     challenge::ChallengeAction,
     files::{is_ascii_armored, is_session_script, looks_like_lesson},
     homework,
@@ -302,7 +302,9 @@ impl LessonController {
         let other_error = state.error.take().filter(|error| error != missing);
         state.error = lesson.is_none().then(|| missing.to_owned()).or(other_error);
         state.lesson_cache.insert(lesson?);
-        state.lesson_cache.get(version)
+        let lesson = state.lesson_cache.get(version)?;
+        spawn_local(precompile_in_background(lesson.clone()));
+        Some(lesson)
     }
 
     /// Switches to a session that satisfies `is_target`, calling `new` to create one if none is

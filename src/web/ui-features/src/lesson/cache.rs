@@ -4,8 +4,11 @@ use std::rc::Rc;
 
 use super::LessonVersion;
 use lesson::{Lesson, base_lesson_name, parse};
-use session::play::LessonSource;
-use ui_base::{assets, go, name_map::NameMap};
+use session::play::{self, LessonSource};
+use ui_base::{assets, go, name_map::NameMap, platform::browser};
+
+/// The pause before each background compilation, which leaves time for input and animations.
+const BACKGROUND_COMPILE_PAUSE_MS: i32 = 150;
 
 /// The lessons that have been loaded and parsed.
 #[derive(Debug, Default)]
@@ -78,4 +81,27 @@ pub(super) async fn fetch_lesson_resources(lesson: &mut Lesson) -> bool {
     let bytes = assets::fetch_lesson_database(&database.file).await;
     database.bytes = bytes.unwrap_or_default();
     !database.bytes.is_empty()
+}
+
+/// Compiles a lesson's Go programs while the user reads. After the user's first own command, the
+/// player tries the whole lesson at once, and compiling them then would freeze the page.
+pub(super) async fn precompile_in_background(lesson: Rc<Lesson>) {
+    precompile_programs(&lesson, lesson.steps.len(), BACKGROUND_COMPILE_PAUSE_MS).await;
+}
+
+/// Fills the Go runner's compile cache with the programs of the first `step_count` steps. Yields to
+/// the browser for `pause_ms` before each program.
+pub(super) async fn precompile_programs(lesson: &Lesson, step_count: usize, pause_ms: i32) {
+    let Ok(config) = play::config(lesson) else {
+        return;
+    };
+    for (name, text) in &lesson.programs {
+        let steps = lesson.steps.iter().take(step_count);
+        let mut lines = steps.flat_map(|step| &step.lines);
+        if lines.any(|line| line.runs_program(name)) {
+            browser::sleep_ms(pause_ms).await;
+            // Errors are reported when the program runs.
+            go::compile_errors(config.flags.release, name, text);
+        }
+    }
 }

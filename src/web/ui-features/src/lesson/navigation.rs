@@ -5,6 +5,7 @@ use wasm_bindgen_futures::spawn_local;
 use super::{
     HEADING_SELECTOR, LessonVersion,
     actions::{AutoplayPhase, LessonAction, LessonController, reveal_lesson_panel},
+    cache::precompile_programs,
     homework,
 };
 use lesson::{DISABLED_RULE_SUFFIX, Lesson, current_edition};
@@ -49,7 +50,9 @@ impl LessonController {
                             .completed_steps(&head)
                             % head.steps
                     });
-                let open = || play::open_at_step(&lesson, step.or(saved).unwrap_or(0)).ok();
+                let first_step = step.or(saved).unwrap_or(0);
+                precompile_programs(&lesson, first_step, 0).await;
+                let open = || play::open_at_step(&lesson, first_step).ok();
                 controller.switch_session(is_at_step, open);
                 if let Some(step) = step {
                     controller.show_step(&lesson, step);
