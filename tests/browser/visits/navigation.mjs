@@ -124,6 +124,33 @@ async function runOverRestoredSession(browser, base) {
   await user.leave();
 }
 
+async function runLinkOnSlowDevice(browser, base) {
+  const user = await Student.open(browser, base, { query: "&run=etcdctl+put+my/link+1" });
+  await user.health("revision", /r2$/);
+  await user.exec("etcdctl put my/more 1");
+  const reloadsUnchanged = async () => {
+    await user.page.reload();
+    await user.loaded();
+    // `run` waits for the restore, and simulated time passes for any command that is running.
+    await user.page.evaluate(() => window.etcdscope.run("sleep 1"));
+    assert.equal((await user.state()).revision, 3);
+  };
+  // The app has not marked the history entry yet.
+  await user.page.evaluate(() => history.replaceState(null, ""));
+  await reloadsUnchanged();
+  // During startup, each reading of the clock uses up the time that a restore may take.
+  await user.page.addInitScript(() => {
+    const now = performance.now.bind(performance);
+    let skipped = 0;
+    performance.now = () => {
+      if (document.documentElement?.dataset.boot !== "stands") skipped += 1000;
+      return now() + skipped;
+    };
+  });
+  await reloadsUnchanged();
+  await user.leave();
+}
+
 async function twoClosedTabs(browser, base) {
   const user = await Student.open(browser, base);
   const openTab = async () => {
@@ -181,6 +208,7 @@ async function workbenchLessonLandmarks(browser, base) {
 export const visits = [
   ["navigation: a command typed on the first screen stays in the tour", typingOnFirstScreen],
   ["navigation: a newly opened run link wins over the restored session, once", runOverRestoredSession],
+  ["navigation: a run link does not run again after a reload on a slow device", runLinkOnSlowDevice],
   ["navigation: two closed tabs both come back", twoClosedTabs],
   ["navigation: full storage is reported, and a reload stays in Learn", fullStorage, { full: true }],
   ["navigation: a merged lesson still plays, and leads to its successor", mergedLesson],

@@ -14,7 +14,7 @@ use wasm_bindgen::{JsValue, closure::Closure};
 
 use session::Action;
 use ui_base::platform::browser;
-use ui_host::host::Host;
+use ui_host::host::{Host, RestoreStatus};
 use units::normalize_text;
 
 /// The shell that commands run in if the caller names none.
@@ -66,6 +66,10 @@ pub(crate) fn install_api(host: &Host) {
     travel::define_time_travel_methods(&api, host);
     call::define_link_methods(&api, host);
     set_property(&window, "etcdscope", &api);
+    // Only `boot.js` calls this, so it is not part of the API object.
+    define_method(&window, "etcdscopeIsRestoring", host, |host, _, _| {
+        matches!(host.restore_status(), RestoreStatus::Restoring { .. }).into()
+    });
 }
 
 /// Sets a property of a JavaScript object. This can't fail on the plain objects that this module
