@@ -183,6 +183,8 @@ export class Ear {
       ? wanted.every((line) => heard.some((text) => fits(text, line)))
       : heard.length === wanted.length && heard.every((text, at) => fits(text, wanted[at])));
     while (others && !holds() && Date.now() < end) heard = [...heard, ...(await this.words(1))];
+    // `words` also counts focus changes that it then drops, so it can return too few lines.
+    while (heard.length < wanted.length && Date.now() < end) heard = byKind([...heard, ...(await this.words(1))]);
     const list = (lines) => lines.map((it) => `\n    ${it}`).join("") || "\n    nothing";
     assert.ok(holds(),
       `after "${after}" one hears${list(heard)}\n  not${list(wanted)}`);
