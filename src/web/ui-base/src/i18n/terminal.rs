@@ -174,7 +174,7 @@ texts! {
     done_typing: &'static str = "Done", "完成";
 
     /// The placeholder of a prompt in the Learn view while a watch or lock occupies the shell.
-    second_shell: &'static str = "Commands run in a second shell", "新命令会在另一个终端运行";
+    second_shell: &'static str = "Runs in a second shell", "新命令会在另一个终端运行";
 
     /// Shown while a command reads standard input.
     reading: &'static str = "The command is waiting for input.", "命令正在等待输入。";
