@@ -76,7 +76,14 @@ const SCENARIOS = [
       await typeCommand(page, "etcdctl put greeting 1", "OK");
     },
   },
-  { query: "?lang=en&theme=dark&mode=playground", play: (page) => typeCommand(page, "etcdctl put k v", "OK") },
+  {
+    query: "?lang=en&theme=dark&mode=playground",
+    async play(page) {
+      await typeCommand(page, "etcdctl put color green", "OK");
+      await typeCommand(page, "etcdctl get color", "green");
+      await typeCommand(page, "etcdctl put k v", "OK");
+    },
+  },
 ];
 
 /** Does what can happen at any time without a command or a button press. @param {Page} page */
