@@ -383,6 +383,13 @@ const REVISION_CASES: &[HintCase] = &[
     hint_case(DELETED_KEY_SETUP, "get a", "get a --rev=4", "3", "get c"),
     hint_case(
         DELETED_KEY_SETUP,
+        "get a --rev 5",
+        "get a --rev 4",
+        "3",
+        "get c",
+    ),
+    hint_case(
+        DELETED_KEY_SETUP,
         "get b --rev=3",
         "get b --rev=6",
         "1",

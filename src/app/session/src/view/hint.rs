@@ -32,8 +32,8 @@ sentences! {
 
     TxnEnd
         "The input ended too early. Each of a transaction's three sections must end with an empty \
-         line, including the last one.",
-        "输入提前结束了。事务的三个部分都必须以空行结束，最后一部分也不例外。";
+         line. With no else commands, that makes two empty lines at the end.",
+        "输入提前结束了。事务的三个部分都必须以空行结束，第三部分没有命令时，末尾要空两行。";
     TxnHeading(line: String)
         "`{line}` is a prompt that etcdctl prints. Don't include it in the input.",
         "`{line}` 是 etcdctl 自己打印的提示，不要输入。";
@@ -44,7 +44,7 @@ sentences! {
     TxnCompare(line: String)
         "`{line}` is not a valid comparison. Use the form `value(\"key\") = \"text\"`: quote both \
          the key and the value, and put spaces around the operator.",
-        "`{line}` 不是合法的比较。请写成 `value(\"key\") = \"text\"`：key 和值都要加引号，\
+        "`{line}` 不是合法的比较。请写成 `value(\"key\") = \"text\"`：key 和值都要加英文引号，\
          运算符两侧留空格。";
     TxnRequest(line: String)
         "`{line}` is not a valid request. A transaction accepts only `put`, `get` and `del`, with \

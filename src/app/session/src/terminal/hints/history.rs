@@ -27,7 +27,7 @@ pub(super) fn hint(invocation: &Invocation<'_>) -> Option<Hint> {
 
 /// Returns the command line with the value of `--rev` replaced by `revision`, or `None` if it has
 /// no such flag.
-fn command_at_revision(invocation: &Invocation<'_>, revision: i64) -> Option<String> {
+pub(super) fn command_at_revision(invocation: &Invocation<'_>, revision: i64) -> Option<String> {
     let argv = invocation.argv;
     if let Some(index) = argv.iter().position(|arg| arg.starts_with(b"--rev=")) {
         return invocation.line_with_replaced_arg(index, format!("--rev={revision}"));

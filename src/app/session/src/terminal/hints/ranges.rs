@@ -182,13 +182,13 @@ fn hint_for_key_at_other_revision(
         let revision = i64::try_from(revision).ok()?;
         (invocation.count_keys(result.key, b"", revision)? > 0).then_some(revision)
     };
-    let argv = invocation
-        .argv
-        .iter()
-        .filter(|token| !token.starts_with(b"--rev"));
-    let argv: Vec<Vec<u8>> = argv.cloned().collect();
     let line = |revision: i64| {
-        invocation.format_line(&insert_flag(argv.clone(), &format!("--rev={revision}")))
+        super::history::command_at_revision(invocation, revision).or_else(|| {
+            invocation.format_line(&insert_flag(
+                invocation.argv.to_vec(),
+                &format!("--rev={revision}"),
+            ))
+        })
     };
     if let Some(last) = store.changes_newest_first(result.key, at).next() {
         let deleted = last.revision().main;
@@ -208,7 +208,7 @@ fn hint_for_key_at_other_revision(
     let has_rev_flag = invocation
         .argv
         .iter()
-        .any(|token| token.starts_with(b"--rev="));
+        .any(|token| token.starts_with(b"--rev"));
     make_hint(HintKind::Later(first), line(readable_at(first)?)).filter(|_| has_rev_flag)
 }
 
