@@ -22,7 +22,17 @@ pub(super) fn page(language: Language, content: &Content, index: usize) -> Page 
     let mut body = render_heading(
         &label,
         &language.html(&lesson.title),
-        &summary.skill().map_or_else(|| language.pick("Predict each result, or skip to <a href=\"#recap\">the short answer</a>.", "建议边读边猜结果，也可以直接看<a href=\"#recap\">结论</a>。").to_owned(), |skill| language.html(skill)),
+        &summary.skill().map_or_else(
+            || {
+                language
+                    .pick(
+                        "Predict each result, or skip to <a href=\"#recap\">the short answer</a>.",
+                        "建议边读边猜结果，也可以直接看<a href=\"#recap\">结论</a>。",
+                    )
+                    .to_owned()
+            },
+            |skill| language.html(skill),
+        ),
     );
     if let Some(merged) = merged_into(&lesson.name).and_then(|name| content.lesson(name).ok()) {
         let label = language.pick("This lesson is now part of: ", "本课已并入：");
@@ -34,7 +44,11 @@ pub(super) fn page(language: Language, content: &Content, index: usize) -> Page 
     for (number, step) in (1..).zip(&lesson.steps) {
         body += &render_step(language, lesson, step, number);
     }
-    body += &format!("<div id=\"recap\">\n<h2>{}</h2>\n{}</div>\n", language.pick("In short", "本课回顾"), render_list(language, lesson.closing_points()));
+    body += &format!(
+        "<div id=\"recap\">\n<h2>{}</h2>\n{}</div>\n",
+        language.pick("In short", "本课回顾"),
+        render_list(language, lesson.closing_points())
+    );
     for part in content
         .lessons
         .iter()
@@ -81,7 +95,10 @@ fn render_step(language: Language, lesson: &Lesson, step: &Step, number: usize) 
     let query = format!("mode=learn&lesson={}&goto={number}", lesson.name);
     if let Some(task) = &step.task {
         html += &render_task(language, step, task, &app_url(&query, language));
-        html += &format!("<details class=\"solution\"><summary>{}</summary>\n", language.pick("Show a solution", "查看参考答案"));
+        html += &format!(
+            "<details class=\"solution\"><summary>{}</summary>\n",
+            language.pick("Show a solution", "查看参考答案")
+        );
     }
     html += &render_figure(
         &format!("data-step=\"{number}\""),
@@ -90,7 +107,9 @@ fn render_step(language: Language, lesson: &Lesson, step: &Step, number: usize) 
         language,
     );
     html += &language.paragraphs(&step.then);
-    if step.task.is_some() { html += "</details>\n"; }
+    if step.task.is_some() {
+        html += "</details>\n";
+    }
     if !step.go.is_empty() {
         html += &format!(
             "<details class=\"code\"><summary>{}</summary><pre lang=\"en\">{}</pre></details>\n",
@@ -102,13 +121,22 @@ fn render_step(language: Language, lesson: &Lesson, step: &Step, number: usize) 
 }
 
 fn render_list(language: Language, items: &[Text]) -> String {
-    let items: String = items.iter().map(|item| format!("<li>{}</li>\n", language.html(item))).collect();
+    let items: String = items
+        .iter()
+        .map(|item| format!("<li>{}</li>\n", language.html(item)))
+        .collect();
     format!("<ul>\n{items}</ul>\n")
 }
 
 /// Renders a task's goals, its hidden hints, and a link to `url`, where the reader can solve it.
 fn render_task(language: Language, step: &Step, task: &Task, url: &str) -> String {
-    let hint = |(number, hint): (usize, &Text)| format!("<details><summary>{} {number}</summary>{}</details>\n", language.pick("Hint", "提示"), language.html(hint));
+    let hint = |(number, hint): (usize, &Text)| {
+        format!(
+            "<details><summary>{} {number}</summary>{}</details>\n",
+            language.pick("Hint", "提示"),
+            language.html(hint)
+        )
+    };
     format!(
         "<div class=\"task\">\n<p><b>{}</b> <a href=\"{url}\">{}</a></p>\n{}{}</div>\n",
         language.pick("Your turn.", "轮到你了。"),
@@ -138,8 +166,19 @@ fn render_question(language: Language, question: &Question) -> String {
         .map(|(_, choice)| format!("<li>{}</li>\n", language.html(&choice.text)))
         .collect();
     let answer = question.choices.first();
-    let explained = question.choices.iter().filter(|choice| !choice.feedback.en.is_empty());
-    let feedback: String = explained.map(|choice| format!("<div><s>{}</s> {}</div>", language.html(&choice.text), language.html(&choice.feedback))).collect();
+    let explained = question
+        .choices
+        .iter()
+        .filter(|choice| !choice.feedback.en.is_empty());
+    let feedback: String = explained
+        .map(|choice| {
+            format!(
+                "<div><s>{}</s> {}</div>",
+                language.html(&choice.text),
+                language.html(&choice.feedback)
+            )
+        })
+        .collect();
     format!(
         "<div class=\"quiz\">\n<p><b>{}</b></p>\n<ul>\n{choices}</ul>\n\
          <details><summary>{}</summary><p>{}</p>{feedback}</details>\n</div>\n",

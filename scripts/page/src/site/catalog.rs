@@ -72,7 +72,10 @@ fn render_track(language: Language, content: &Content, track: Track) -> String {
         html += &format!(
             "<dt>{}</dt><dd>{}</dd>\n",
             lesson_link(lesson, language),
-            summary.skill().map_or_else(|| language.minutes(summary.estimated_minutes()), |skill| language.html(skill))
+            summary.skill().map_or_else(
+                || language.minutes(summary.estimated_minutes()),
+                |skill| language.html(skill)
+            )
         );
     }
     let first = lessons.first().map_or("", |(lesson, _)| &lesson.name);

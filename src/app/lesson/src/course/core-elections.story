@@ -61,8 +61,8 @@ $ sim kill infra1
 $ sim restart infra3
 $ sleep 5
 expect led infra2
-then en A leader needs a majority’s votes, including its own. Nobody votes for a member with older data, and infra3 had missed `blue`. These rules are called **Raft**.
-then zh 当选需要多数派的票，自己那票也算。谁也不会投给数据比自己旧的成员，而 infra3 漏掉了 `blue`。这套规则就是 **Raft**。
+then en A leader needs a majority’s votes, including its own. Nobody votes for a member with older data, and infra3 had missed `blue`. It has now caught up. These rules are called **Raft**.
+then zh 当选需要多数派的票，自己那票也算。谁也不会投给数据比自己旧的成员，而 infra3 当时缺了 `blue`（现在已经补上）。这套规则就是 **Raft**。
 highlight member infra2
 
 step
@@ -112,8 +112,8 @@ $ etcdctl put color red
 $ sim kill infra1
 $ sim restart infra2
 $ sleep 5
-then en infra3 was the one member in both majorities: it stored the write, and took part in the election.
-then zh infra3 正是两个多数派的交集：既存了那次写入，又参加了选举。
+then en infra3 had a write that its voter lacked. No time passes between your commands here; on a real cluster, a member catches up as soon as it reaches a leader.
+then zh infra3 有这次写入，给它投票的成员却没有。模拟器里两条命令之间不走时间；真实集群中，成员一连上 Leader 就会补齐数据。
 
 another way
 $ sim isolate infra2; etcdctl lease grant 60; sim kill infra1; sim heal

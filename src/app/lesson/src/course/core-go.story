@@ -22,7 +22,7 @@ highlight line "cli.Put("
 $ go run connect.go red
 expect put color = red
 then en Everything that you have learned is a method: `Get`, `Delete`, `Grant`, `Watch` and `Txn`. Flags become options, such as `clientv3.WithPrefix()`.
-then zh 前面学的操作都有对应的方法：`Get`、`Delete`、`Grant`、`Watch`、`Txn`。命令行参数则对应选项，比如 `clientv3.WithPrefix()`。
+then zh 前面学的操作都有对应的方法：`Get`、`Delete`、`Grant`、`Watch`、`Txn`。`--prefix` 之类则写成选项，比如 `clientv3.WithPrefix()`。
 
 step
 title en One member is down
@@ -38,8 +38,8 @@ choice zh 卡在 `Put`
 holds not put color = blue
 choice en It fails in `New`
 choice zh 在 `New` 报错
-feedback en `New` connects in the background, so `DialTimeout` does not stop it here.
-feedback zh `New` 是在后台建连的，`DialTimeout` 在这里不起作用。
+feedback en Many clients do, but this one does not wait for a connection.
+feedback zh 很多客户端是这样，但 clientv3 不会等连接建好。
 choice en It writes through infra2
 choice zh 改连 infra2 写入
 feedback en The cluster works, but the client cannot guess its other addresses.
@@ -48,8 +48,8 @@ $ sim kill infra1
 $ go run connect.go blue & sleep 10
 expect stopped infra1
 expect printed "Put: OK, red" "New: OK"
-then en `New` succeeded without a connection. `Put` waits for one as long as its context allows, and `context.Background()` never ends.
-then zh 没连上，`New` 也照样成功。`Put` 会一直等连接，直到 context 结束，而 `context.Background()` 永远不会结束。
+then en `New` connects in the background, so it succeeded despite `DialTimeout`. `Put` waits as long as its context allows, and `context.Background()` never ends.
+then zh `New` 在后台建连，设了 `DialTimeout` 也照样成功。`Put` 会一直等到 context 结束，而 `context.Background()` 永远不会结束。
 highlight line "context.Background()"
 
 step
@@ -86,8 +86,8 @@ keep not started infra1
 feedback en You repaired the server, but the program would fail again at the next crash.
 feedback zh 服务器是修好了，可下次宕机，程序还是会挂。
 when from-go color
-feedback en Your last successful run still depended on a single member.
-feedback zh 上一次虽然写成功了，但程序还是只认一个成员。
+feedback en So far, the program has only succeeded with a single member’s address.
+feedback zh 到目前为止，写入成功的那个版本只配了一个成员的地址。
 when there color
 feedback en You wrote the key yourself, and the program is still broken.
 feedback zh 这是你手动写的，程序还没修好。
@@ -96,8 +96,8 @@ feedback en The program has not written the key, and the terminal shows its erro
 feedback zh 程序没写成功，看看终端里的报错。
 hint en Which members does the client know about? Look at `clientv3.Config`.
 hint zh 客户端知道哪些成员？看看 `clientv3.Config`。
-hint en `Endpoints` is a list. Add the other members to it.
-hint zh `Endpoints` 是个列表，把其他成员也加进去。
+hint en `Endpoints` is a list. Add the other members, each in its own quotes.
+hint zh `Endpoints` 是个列表。把其他成员加进去，每个地址单独加引号，用英文逗号隔开。
 solution
 $ sed -i 's/"127.0.0.1:2379"/&, "127.0.0.1:22379", "127.0.0.1:32379"/' connect-fixed.go
 $ go run connect-fixed.go gold

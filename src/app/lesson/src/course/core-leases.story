@@ -108,10 +108,10 @@ when changed api/addr and not leased api/addr or changed api/load and not leased
 feedback en That put had no `--lease`, so the key will not expire.
 feedback zh 这条 put 没带 `--lease`，key 不会过期。
 when leased api/load and leased api/addr
-feedback en Nothing has expired yet, because time passes only while you wait or `sleep`.
-feedback zh 还没到期。点“等 5 秒”或者用 `sleep`，时间才会走。
-hint en How many countdowns do you need? To attach a key, put it again.
-hint zh 需要几个倒计时？想绑租约，得把 key 重写一遍。
+feedback en Wait a little longer: time passes only during a command, and etcd takes up to a second to notice an expiry.
+feedback zh 再等一会儿：时间只在命令运行时才走，到期后 etcd 也要片刻才会清理。
+hint en How many countdowns do you need? To attach a key, put it again, with its value.
+hint zh 需要几个倒计时？想绑租约，得把 key 连同值重写一遍。
 hint en Grant one short lease, put both keys again with `--lease=$LEASE`, and wait.
 hint zh 申请一个短租约，带上 `--lease=$LEASE` 把两个 key 重写一遍，然后等它到期。
 solution
@@ -120,7 +120,7 @@ $ etcdctl put api/addr host2 --lease=$LEASE
 $ etcdctl put api/load 7 --lease=$LEASE
 $ sleep 6
 then en One lease, one revision: no client ever saw half a service.
-then zh 同一个租约，同一个 revision，客户端不会看到只剩一半的服务。
+then zh 同一个租约，同一个 revision，客户端不会看到不完整的注册信息。
 
 another way
 $ etcdctl lease grant 9

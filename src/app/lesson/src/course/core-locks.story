@@ -81,8 +81,8 @@ $ etcdctl txn <<EOF
 expect unmet lock
 then en The late write is rejected. Revisions never repeat, so every holder has a different token.
 then zh 迟到的写入被挡住了。revision 不会重复，每次加锁得到的 token 都不一样。
-then en `etcdctl lock` and Go’s `concurrency.Mutex` take locks for you, but this check is still your job.
-then zh `etcdctl lock` 和 Go 的 `concurrency.Mutex` 能帮你加锁，但这步检查还得自己做。
+then en Go’s `concurrency.Mutex` is a ready-made lock with keys of its own, but this check is still your job.
+then zh Go 的 `concurrency.Mutex` 是现成的锁（用的是它自己的 key），但这步检查还得自己做。
 highlight output "FAILURE"
 
 step
@@ -102,7 +102,7 @@ goal en You hold `lock`, and a crash would free it
 goal zh 你拿到 `lock`，崩溃了也能自动释放
 expect there report and guarded report by lock create mod lease and ordered lock report and not together lock report
 goal en `report` is written only if the lock is yours
-goal zh 锁还是你的，才写得进 `report`
+goal zh 仅在仍持有锁时写入 `report`
 keep not blind lock
 feedback en You changed `lock` without checking that it was free, so two workers could both hold it.
 feedback zh 没确认锁是否空闲就改了 `lock`，可能出现两个持锁者。
@@ -121,6 +121,9 @@ feedback zh 以后再有同名进程加锁，这个条件照样成立，要比�
 when there report
 feedback en `report` was written without proof that you hold the lock.
 feedback zh 写 `report` 时，没有证明锁在你手里。
+when logged "*put lock/*" and not changed lock
+feedback en `etcdctl lock` uses other keys, under `lock/`, so it does not exclude worker b.
+feedback zh `etcdctl lock` 用的是 `lock/` 下面的 key，和 b 的锁互不相干。
 when unmet lock and not changed lock
 feedback en The lock is still b’s, and its lease runs down only while time passes.
 feedback zh 锁还在 b 手里，时间不走，它的租约就不会到期。

@@ -49,8 +49,8 @@ title zh 两边都问问
 show cluster terminal
 say en The price was 10 at the start. Set it to 20 through infra2, on port 22379. Then read it from infra1.
 say zh 价格最初是 10。通过 infra2（端口 22379）把它改成 20，再从 infra1 读。
-ask en What does `get price` return?
-ask zh `get price` 会返回什么？
+ask en What does the first read, without flags, return?
+ask zh 第一条不带参数的 `get` 会返回什么？
 choice en An error
 choice zh 报错
 holds printed "*context deadline exceeded*" "price" "10"
@@ -101,23 +101,26 @@ task
 title en The write that failed
 title zh “失败”的写入
 show cluster store
-say en A colleague says: “If a put times out, it didn’t happen.” Prove them wrong with the key `paid`. You can also use `sim kill` and `sim restart`.
-say zh 同事说：“put 超时了，就是没写进去。”请用 `paid` 这个 key 证明他错了。上一课的 `sim kill` 和 `sim restart` 也能用。
+say en A colleague says: “If a put times out, it didn’t happen.” Prove them wrong with the key `paid`. Use `sim kill` and `sim restart`, and what you know about who can win an election.
+say zh 同事说：“put 超时了，就是没写进去。”请用 `paid` 这个 key 证明他错了。用得上的有 `sim kill`、`sim restart`，还有上一课的选举规则。
 expect there paid and unacknowledged paid
 goal en A put of `paid` returns an error, yet takes effect
 goal zh 写 `paid` 的 put 报了错，最后却生效了
 when there paid
 feedback en That put returned `OK`, because the leader could reach a majority.
 feedback zh 这条 put 返回了 `OK`，因为 Leader 连得上多数派。
+when led infra2 or led infra3
+feedback en Start over: infra2 and infra3 could reach each other, so they formed a majority that did not need infra1 or its write.
+feedback zh 请重来：infra2 和 infra3 互相连得上，它俩自己就是多数派，用不着 infra1 和它存下的写入。
 when logged "*paid*" and uncommitted * and not quorum
 feedback en The put timed out but is stored, and its fate depends on who leads next.
 feedback zh put 超时了，但已经存下，能不能生效要看下一任 Leader 是谁。
 when logged "*paid*"
-feedback en The others elected a leader that never had your write, so it can no longer commit.
-feedback zh 其他成员选出的 Leader 没有你的写入，它再也提交不了了。
+feedback en The write is not committed yet, so give the cluster a few seconds.
+feedback zh 这次写入还没提交，再等几秒看看。
 when not role * leader
-feedback en There is no leader now, and only a leader stores a new write.
-feedback zh 现在没有 Leader，而新的写入只有 Leader 才会存。
+feedback en Start over: a leader without a majority steps down within seconds, and then stores no new write.
+feedback zh 请重来：Leader 失去多数派后，几秒内就会退位，之后不再接收写入。
 hint en In step 3, the write was discarded because the next leader lacked it. Who must lead next?
 hint zh 第 3 步的写入被丢弃，是因为新 Leader 没有它。那该让谁当选？
 hint en Kill both followers and put. Then bring back only one, and wait.

@@ -33,7 +33,7 @@ highlight row price
 step
 title en The same partition
 title zh 同样的网络分区
-show redis cluster
+show redis
 say en Cut off the machine infra1, and write to both systems on it.
 say zh 隔离 infra1 这台机器，再往它上面的两个系统各写一次。
 ask en Where do you get `OK`?
@@ -85,8 +85,8 @@ task
 title en Lose an order
 title zh 弄丢一个订单
 show redis cluster
-say en Write `paid` to `order` in both systems, and get `OK` from both. Arrange faults such as `sim isolate` and `sim heal`, before or after, so that Redis loses the write.
-say zh 在两个系统里都把 `order` 写成 `paid`，都要返回 `OK`。在写入前后安排 `sim isolate`、`sim heal` 这类故障，让 Redis 把它弄丢。
+say en Make Redis say `OK` to setting `order` to `paid`, and then lose that write, using `sim isolate` and `sim heal`. Get an `OK` for the same write from etcd, any way you like.
+say zh 用 `sim isolate` 和 `sim heal`，让 Redis 先把 `order` 成功写成 `paid`，再把这次写入弄丢。同样的值也要成功写进 etcd，时机随你。
 setup
 $ etcdctl put order new; redis-cli SET order new
 expect there order = paid and not unacknowledged order
@@ -96,11 +96,11 @@ expect redis-accepted order = paid
 goal en Redis said `OK`
 goal zh Redis 写入成功
 expect redis-lost order
-goal en No Redis server has it any more
-goal zh 所有 Redis 节点上都找不到它了
+goal en No Redis server has `paid` any more
+goal zh 所有 Redis 节点都丢了 `paid`
 when logged "*order paid*" and not there order = paid
-feedback en etcd did not commit your put, so send it to a member that has a majority.
-feedback zh etcd 没有提交你的 put，得发给多数派那边的成员。
+feedback en etcd did not commit your put, so try the majority’s side: `--endpoints=127.0.0.1:22379`.
+feedback zh etcd 没有提交你的 put，改发给多数派那边试试：`--endpoints=127.0.0.1:22379`。
 when redis-lost order
 feedback en Redis has lost a write, but both systems must have confirmed `paid`.
 feedback zh Redis 已经丢了写入，但两个系统都得成功写入过 `paid` 才算。
@@ -125,8 +125,8 @@ $ etcdctl put order paid
 $ sim isolate infra1; redis-cli SET order paid
 $ sleep 15
 $ sim heal; sleep 15
-then en For a cache, that loss is harmless. For a lock or a leader’s address, it is an outage.
-then zh 丢的如果是缓存，无所谓；如果是锁或者主库地址，那就是事故。
+then en No timing makes etcd lose a write after `OK`: it refuses instead. A cache can afford the loss, but a lock or a leader’s address cannot.
+then zh 不管怎么安排时机，etcd 返回 `OK` 的写入都丢不了，它宁可报错。缓存丢了无所谓，锁或者主库地址丢了就是事故。
 
 another way
 $ sim partition infra1 / infra2 infra3; redis-cli SET order paid; sleep 30

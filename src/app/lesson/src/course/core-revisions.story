@@ -90,8 +90,8 @@ task
 title en Roll back a setting
 title zh 回滚一项配置
 show terminal
-say en Someone changed the key `limit` several times, then deleted it. Restore the value that it had when another key, `release`, was last written.
-say zh 有人把 `limit` 改了好几次，最后还删了。另有一个 key 叫 `release`，请把 `limit` 恢复到 `release` 最后一次写入时的样子。
+say en Someone changed the key `limit` several times, then deleted it. Each deployment writes the key `release`. Restore the value that `limit` had at the last deployment.
+say zh 有人把 `limit` 改了好几次，最后还删了。每次发版都会写 `release` 这个 key。请查出最近一次发版时 `limit` 的值，把它恢复。
 say en As on a real cluster, you have only the terminal.
 say zh 和线上一样，这次没有图，只有终端。
 setup

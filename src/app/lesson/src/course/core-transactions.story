@@ -44,19 +44,19 @@ title zh 先比较，再写入
 show store terminal
 say en A **transaction** has three parts: if these comparisons hold, then these commands, else those. Each part has one item per line, and ends with an empty line.
 say zh **事务**分三段：比较条件、条件成立时的命令、不成立时的命令。每段可以写多行，以一个空行结束。
-say en Add the 50 again, but only if `sum` is still 120.
-say zh 把那 50 补上，前提是 `sum` 仍然是 120。
+say en Add the 50 again, but only if `sum` is still 120 and has been written three times. The else part is empty.
+say zh 把那 50 补上，条件有两个：`sum` 仍是 120，而且只写过三次。第三段留空。
 $ etcdctl txn <<EOF
 | value("sum") = "120"
+| version("sum") = "3"
 |
 | put sum 170
 | put note fixed
 |
-| get sum
 |
 | EOF
 expect put sum = 170
-then en `SUCCESS` means that the comparison held. Both puts share revision {r5}, so no reader saw one without the other.
+then en `SUCCESS` means that all comparisons held. Both puts share revision {r5}, so no reader saw one without the other.
 then zh `SUCCESS` 表示条件成立。两条 put 同属 revision {r5}，别人不可能只看到其中一条。
 highlight output "SUCCESS"
 

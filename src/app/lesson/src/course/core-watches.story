@@ -23,16 +23,17 @@ say zh **监听**（watch）是一个不会结束的请求，有点像 Redis 的
 $ [app] etcdctl watch conf/ --prefix
 $ etcdctl put conf/limit 200
 expect put conf/limit = 200 watched
-then en The app received an **event** for revision {r3}: `PUT`, the key and its new value.
-then zh 应用收到了 revision {r3} 的**事件**：`PUT`、key 和新的值。
+then en The app received an **event**: `PUT`, the key and its new value. The event also carries its revision, {r3}, which `-w json` would show.
+then zh 应用收到了一个**事件**：`PUT`、key 和新的值。事件里还带着它的 revision（{r3}），加上 `-w json` 就能看到。
+highlight output "200"
 highlight watch
 
 step
 title en The app restarts
 title zh 应用重启
 show store terminal
-say en The app stops. You set the limit to 300, then 400. The app starts again, and runs the same `watch` command.
-say zh 应用停掉了。这期间你把配置改成 300，又改成 400。应用重新启动，执行同一条 `watch` 命令。
+say en The app is stopped with Ctrl-C. You set the limit to 300, then 400. The app starts again, and runs the same `watch` command.
+say zh 应用被 Ctrl-C 停掉了。这期间你把配置改成 300，又改成 400。应用重新启动，执行同一条 `watch` 命令。
 ask en What does it receive?
 ask zh 它会收到什么？
 choice en Neither value
@@ -46,7 +47,7 @@ choice en Only 400
 choice zh 只有 400
 feedback en A watch sends changes, not the current value.
 feedback zh 监听推送的是变化，不是当前值。
-$ [app] echo "stopped with Ctrl-C"
+$ [app] sleep 1
 $ etcdctl put conf/limit 300; etcdctl put conf/limit 400
 $ [app] etcdctl watch conf/ --prefix
 expect put conf/limit = 400
@@ -57,8 +58,8 @@ step
 title en Try again with a revision
 title zh 带上 revision 再试
 show store terminal
-say en The last event that the app saw was 200, at revision {r3}. It passes that number to `--rev`.
-say zh 应用收到的最后一个事件是 revision {r3} 的 200。它把这个数传给了 `--rev`。
+say en The last value that the app saw was 200, at revision {r3}. It watches again, with `--rev={r3}`.
+say zh 应用最后收到的值是 200，对应 revision {r3}。这次它加上 `--rev={r3}` 重新监听。
 ask en Which value arrives first?
 ask zh 最先收到哪个值？
 choice en 200
@@ -74,8 +75,9 @@ feedback en etcd replays every change. It never merges them.
 feedback zh etcd 会逐个重放，不会合并。
 $ [app] etcdctl watch conf/ --prefix --rev={r3}
 expect printed "300" "PUT" "conf/limit" "400"
-then en etcd replayed the history, which Pub/Sub cannot do. The app got 200 twice, so it should have added one. If the revision has been compacted, the watch fails instead.
-then zh etcd 重放了历史，这是 Pub/Sub 做不到的。不过 200 收重了，所以应该加一再传。如果这个 revision 已被压缩，监听会直接报错。
+then en etcd replayed the history, which Pub/Sub cannot do. To avoid getting 200 again, resume one revision later, with `--rev={r3+1}`. If that revision has been compacted, the watch fails.
+then zh etcd 重放了历史，这是 Pub/Sub 做不到的。要想不重复收到 200，就得加一，写成 `--rev={r3+1}`。如果这个 revision 已被压缩，监听会直接报错。
+highlight output "200"
 
 step
 task

@@ -27,6 +27,8 @@ pub enum UiCommand {
     SplitTerminal,
     /// Reveals the terminal if it is hidden, and focuses its prompt.
     FocusPrompt,
+    /// Replaces the text at the active shell's prompt, without running it.
+    FillPrompt(String),
     /// Opens this source code in the Learn view's Go editor.
     OpenGoProgram(String),
     /// Marks the compile errors in the Go editor. It counts as handled only if there are any.

@@ -12,11 +12,11 @@ texts! {
     abilities: &'static str = "Here is what you can now do.", "现在，下面这些你都会了。";
     /// The title and text of each way to go on: a challenge, the electives and a real etcd.
     next_steps: [[&'static str; 2]; 3] = [
-        ["Test yourself", "Repair a broken cluster against the clock."],
+        ["Test yourself", "Repair a broken cluster against the clock. “Run a cluster” prepares you."],
         ["Go deeper", "Pick an elective by what you want to do."],
         ["Run a real etcd", "Unpack a release, start `./etcd`, and run `./etcdctl put hello world` in a second terminal. Only `sim` and the automatic `$LEASE` belong to this simulator."],
     ], [
-        ["检验一下", "限时修好一个出故障的集群。"],
+        ["检验一下", "限时修好一个故障集群，建议先学“运维集群”。"],
         ["继续深入", "按你想做的事挑一门选修课。"],
         ["跑一个真的 etcd", "下载解压后启动 `./etcd`，另开终端执行 `./etcdctl put hello world`。只有 `sim` 和自动赋值的 `$LEASE` 是模拟器特有的。"],
     ];
@@ -51,5 +51,5 @@ texts! {
     /// Takes the sizes of the two groups, and the number of members.
     overlap: fn(usize, usize, usize) -> String =
         |stored, voted, all| format!("{stored} + {voted} is more than {all}, so some voter has the write."),
-        |stored, voted, all| format!("{stored} + {voted} 大于 {all}，投票者里一定有人有这条数据。");
+        |stored, voted, all| format!("{stored} + {voted} 大于 {all}，两组必然重叠，这条数据丢不了。");
 }

@@ -79,7 +79,7 @@ fn render_next_steps(props: &Props) -> Html {
         <div class="course-ending" data-testid="course-ending">
             <button type="button" class="catalog-card" onclick={|_| browser::scroll_to_and_focus(".track:has(#challenges) .track-title")}>{ card(Glyph::Clock, challenges) }</button>
             <button type="button" class="catalog-card" onclick={|_| browser::scroll_to_and_focus("#electives")}>{ card(Glyph::Book, electives) }</button>
-            { render_continue_card(props) }
+            if props.done.last_opened().is_some_and(|name| !CORE.contains(&name.as_str())) { { render_continue_card(props) } }
             <a class="catalog-card" href="https://etcd.io/docs/v3.5/install/" target="_blank" rel="noreferrer">{ card(Glyph::Prompt, real) }</a>
         </div>
     }

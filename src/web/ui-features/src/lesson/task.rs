@@ -16,13 +16,10 @@ use ui_base::{
         icon::{Glyph, icon},
         prose::{render_prose, strip_markup},
     },
-    platform::{announce::Announcement, browser},
+    platform::announce::Announcement,
 };
 
 pub(super) const NEWEST_HINT_SELECTOR: &str = ".task-hints li:last-child";
-
-/// The element ID of the active shell's prompt.
-const PROMPT_ID: &str = "command";
 
 /// Renders the checklist of goals and, until the task is solved, the help that the user can get.
 pub(super) fn render_goals_and_hints(props: &Props, lesson: &Lesson, step: &Step) -> Option<Html> {
@@ -59,12 +56,18 @@ fn render_examples(props: &Props, lesson: &Lesson) -> Option<Html> {
     let mut examples: Vec<&str> = Vec::new();
     for LessonLine { text, .. } in lesson.guided_steps().iter().flat_map(|step| &step.lines) {
         if !examples.contains(&text.as_str()) {
-            examples.push(text);
+            // A transaction is the hardest to type from memory, so it comes first.
+            let place = if text.contains('\n') {
+                examples.partition_point(|other| other.contains('\n'))
+            } else {
+                examples.len()
+            };
+            examples.insert(place, text);
         }
     }
     let example = |text: &&str| {
-        let command = (*text).to_owned();
-        html! { <button type="button" lang="en" onclick={move |_| browser::replace_field_text(PROMPT_ID, &command)}>{ *text }</button> }
+        let fill = UiCommand::FillPrompt((*text).to_owned());
+        html! { <button type="button" lang="en" onclick={fill.on_click()}>{ *text }</button> }
     };
     (!examples.is_empty()).then(|| html! {
         <details class="task-examples"><summary>{ props.words.course.examples }</summary>{ for examples.iter().map(example) }

@@ -25,6 +25,7 @@ use session::{
     view::{ShellKind, ShellState},
 };
 use ui_base::{
+    command::{UiCommand, use_command_handler},
     drawing::icon::{Glyph, icon},
     i18n::{Language, Strings},
     platform::{announce::Announcement, browser},
@@ -78,6 +79,19 @@ impl PartialEq for Props {
     }
 }
 
+#[hook]
+fn use_fill_command(events: &PromptEvents) {
+    let events = events.clone();
+    use_command_handler(Callback::from(move |command| match command {
+        UiCommand::FillPrompt(text) if events.props.id == "command" => {
+            events.set_text(&text, "");
+            events.field.focus();
+            true
+        }
+        _ => false,
+    }));
+}
+
 /// The prompt of a visible shell.
 #[component]
 pub(super) fn Prompt(props: &Props) -> Html {
@@ -117,6 +131,7 @@ pub(super) fn Prompt(props: &Props) -> Html {
     }
     let needs_notes = props.words.language == Language::Zh && events.aid.borrow().popup.is_some();
     use_chinese_notes(needs_notes, &events.redraw);
+    use_fill_command(&events);
     use_native_listeners(&events);
     use_popup_position(&events, &list);
     let prompt_symbol = match props.state {
