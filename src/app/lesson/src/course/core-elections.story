@@ -16,8 +16,8 @@ step
 title en Three servers
 title zh 三台服务器
 show cluster
-say en Your store runs on three servers, called **members**. One, the **leader**, copies each write to the others. `sim` commands control this simulator: use one to crash infra3.
-say zh 你用的存储其实跑在三台服务器上，每台叫一个**成员**。其中的 **Leader** 负责把写入复制给其他成员。`sim` 是模拟器的命令，用它让 infra3 宕机。
+say en Your store runs on three servers, called **members**. One, the **leader**, copies each write to the other two, its followers. `sim` commands control this simulator: use one to crash infra3.
+say zh 你用的存储其实跑在三台服务器上，每台叫一个**成员**。其中的 **Leader** 负责把写入复制给另外两个 Follower。`sim` 是模拟器的命令，用它让 infra3 宕机。
 ask en When does the put return `OK`?
 ask zh put 什么时候返回 `OK`？
 choice en Once infra2 has it too
@@ -113,7 +113,7 @@ $ sim kill infra1
 $ sim restart infra2
 $ sleep 5
 then en infra3 had a write that its voter lacked. No time passes between your commands here; on a real cluster, a member catches up as soon as it reaches a leader.
-then zh infra3 有这次写入，给它投票的成员却没有。模拟器里两条命令之间不走时间；真实集群中，成员一连上 Leader 就会补齐数据。
+then zh infra3 有这次写入，给它投票的成员当时却没有。模拟器里两条命令之间不走时间；真实集群中，成员一连上 Leader 就会补齐数据。
 
 another way
 $ sim isolate infra2; etcdctl lease grant 60; sim kill infra1; sim heal

@@ -78,8 +78,8 @@ $ etcdctl lease keep-alive --once $LEASE; etcdctl put web/load 9
 $ sleep 22
 expect put web/load = 9
 expect expired web/addr
-then en The lease expired, and took `web/addr` with it. The last put had no `--lease`, which detached `web/load`: it now stays forever.
-then zh 租约到期，`web/addr` 被删掉了。最后那条 put 没带 `--lease`，`web/load` 就此脱离租约，再也不会过期。
+then en The lease expired, and took `web/addr` with it. The last put had no `--lease`, which detached `web/load`: it stays until a put with a value and a lease attaches it again.
+then zh 租约到期，`web/addr` 被删掉了。最后那条 put 没带 `--lease`，`web/load` 就此脱离租约，不会再过期，除非带上值和租约重新 put。
 highlight deletion web/addr
 
 step

@@ -50,7 +50,7 @@ show cluster terminal
 say en The price was 10 at the start. Set it to 20 through infra2, on port 22379. Then read it from infra1.
 say zh 价格最初是 10。通过 infra2（端口 22379）把它改成 20，再从 infra1 读。
 ask en What does the first read, without flags, return?
-ask zh 第一条不带参数的 `get` 会返回什么？
+ask zh 第一条 `get` 会返回什么？
 choice en An error
 choice zh 报错
 holds printed "*context deadline exceeded*" "price" "10"
@@ -68,7 +68,7 @@ $ etcdctl get price --consistency=s
 expect put price = 20
 expect printed "price" "10"
 then en etcd would rather fail than return old data. The last command asked for a **serializable** read, which uses only the local copy. It got the stale 10, because infra1’s 11 is not committed.
-then zh etcd 宁可报错，也不返回旧数据。最后一条是**串行化读**，只看本地已提交的数据。infra1 的 11 还没提交，所以读到了过时的 10。
+then zh etcd 宁可报错，也不返回旧数据。最后一条是**串行化读**，只看本地已提交的数据，比默认的读更弱。infra1 的 11 还没提交，所以读到了过时的 10。
 
 step
 title en Repair the network

@@ -32,8 +32,8 @@ step
 title en The app restarts
 title zh 应用重启
 show store terminal
-say en The app is stopped with Ctrl-C. You set the limit to 300, then 400. The app starts again, and runs the same `watch` command.
-say zh 应用被 Ctrl-C 停掉了。这期间你把配置改成 300，又改成 400。应用重新启动，执行同一条 `watch` 命令。
+say en The app stops watching while it restarts. You set the limit to 300, then 400. The app starts again, and runs the same `watch` command.
+say zh 让应用中断监听（用 `sleep` 模拟）。这期间你把配置改成 300，又改成 400。应用重新启动，执行同一条 `watch` 命令。
 ask en What does it receive?
 ask zh 它会收到什么？
 choice en Neither value
@@ -84,8 +84,8 @@ task
 title en Find the lost job
 title zh 找回丢失的任务
 show terminal
-say en Your worker handled everything under `jobs/` up to revision 5, then went offline. Since then, someone has deleted a waiting job by mistake.
-say zh 你的 worker 处理完 `jobs/` 下 revision 5 及之前的事件就掉线了。这之后，有人误删了一个还没处理的任务。
+say en Your worker handled everything under `jobs/` up to revision 5, then went offline. Since then, someone has deleted a waiting job by mistake. Find it, using only the terminal.
+say zh 你的 worker 处理完 `jobs/` 下 revision 5 及之前的事件就掉线了。这之后，有人误删了一个还没处理的任务。请只用终端把它找回来。
 setup
 $ etcdctl put jobs/12 backup; etcdctl del jobs/12; etcdctl put jobs/20 index
 $ etcdctl put jobs/47 draft; etcdctl put jobs/31 resize; etcdctl put jobs/47 mail

@@ -43,7 +43,7 @@ impl LessonParser {
             }
             ("setup", "") => self.commands = self.current_task().map(|_| CommandList::Setup)?,
             ("solution", "") => {
-                self.commands = self.current_task().map(|_| CommandList::Solution)?
+                self.commands = self.current_task().map(|_| CommandList::Solution)?;
             }
             ("another" | "wrong", "way") if is_in_task => {
                 self.commands = CommandList::Attempt;

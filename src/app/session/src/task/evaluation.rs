@@ -96,7 +96,7 @@ impl Evaluator<'_> {
                 unmet.extend(self.plan.backup.unmet_goals(files, state, self.kubelet()));
             }
             TaskKind::Full if self.holds(StateCondition::DatabaseAbove(self.plan.quota.0 / 2)) => {
-                unmet.extend(self.unmet_database_size_goals())
+                unmet.extend(self.unmet_database_size_goals());
             }
             TaskKind::Slow => unmet.extend(self.unmet_latency_goals(leader)),
             TaskKind::Full | TaskKind::Replace | TaskKind::Alone | TaskKind::Damaged => {}

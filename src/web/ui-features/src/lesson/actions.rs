@@ -190,7 +190,7 @@ impl LessonController {
             LessonAction::RestartLesson => self.restart_lesson(),
             LessonAction::HandIn => browser::toggle_popover(HAND_IN_DIALOG_ID),
             LessonAction::SelectStep(step) if self.enters_or_leaves_task(step) => {
-                self.go_to_step(step)
+                self.go_to_step(step);
             }
             LessonAction::SelectStep(step) if self.should_play_earlier_steps(step) => {
                 self.restart_at_step(step);
