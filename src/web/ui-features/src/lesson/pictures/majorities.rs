@@ -2,7 +2,10 @@
 
 use yew::prelude::*;
 
-use ui_base::drawing::icon::{Glyph, icon};
+use ui_base::{
+    drawing::icon::{Glyph, icon},
+    platform::announce,
+};
 use ui_host::PanelProps;
 
 /// The number of members, and the two groups as bit sets.
@@ -69,7 +72,7 @@ pub(super) fn Majorities(pane: &PanelProps) -> Html {
                 <div><span />{ for strings.groups.map(|name| html! { <b>{ name }</b> }) }</div>
                 { for (0..selection.members).map(column) }
             </div>
-            <p role="status" data-overlap={minority.is_none().to_string()}>{ result }</p>
+            <p role="status" aria-live="off" data-overlap={minority.is_none().to_string()}>{ announce::render_text_and_read_aloud(result) }</p>
         </div>
     }
 }
