@@ -125,7 +125,10 @@ pub fn split(wasm: &[u8], coverage: &[u8], link_map: &str) -> BuildResult<SplitM
 /// paths, such as the slow way to print a float, depend on values that no recording can cover.
 fn is_runtime_function(program: &WasmProgram<'_>, function: usize) -> bool {
     program.names.get(&(function as u32)).is_some_and(|name| {
-        name.contains("dlmalloc") || (name.starts_with("core[") && !name.contains('<'))
+        // The float formatter is generic, but only over `f32` and `f64`.
+        name.contains("dlmalloc")
+            || name.contains("::fmt::float::")
+            || (name.starts_with("core[") && !name.contains('<'))
     })
 }
 
