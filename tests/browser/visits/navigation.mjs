@@ -194,7 +194,8 @@ async function mergedLesson(browser, base) {
   await user.page.waitForURL(/lesson=partition/);
   await user.tab("Lessons").click();
   await user.byTestId("lesson-partition").waitFor();
-  assert.equal(await user.byTestId("lesson-reads").isVisible(), false);
+  assert.equal(await user.page.locator(".track").getByTestId("lesson-reads").count(), 0);
+  assert.ok(await user.page.locator(".merged-lessons").getByTestId("lesson-reads").isVisible());
   await user.leave();
 }
 

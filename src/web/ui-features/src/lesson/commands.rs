@@ -72,7 +72,6 @@ pub(super) fn render_command_card(props: &Props, lesson: &Lesson, step: &Step) -
         None if needs_answer => props.words.teaching.answer_first,
         None => "",
     };
-    browser::scroll_into_view_before_paint(CURRENT_COMMAND_SELECTOR);
     html! {
         <>
             if !is_finished && !is_hidden && !step.lines.is_empty() {
@@ -189,6 +188,7 @@ fn render_up_next(props: &Props, lesson: &Lesson) -> Html {
 }
 
 pub(super) fn render_command_list(props: &Props, step: &Step) -> Html {
+    browser::scroll_into_view_before_paint(CURRENT_COMMAND_SELECTOR);
     html! {
         <ol key={props.seen.current_step} class="player-commands tour-commands" lang="en" tabindex="0" aria-label={props.words.player.commands}>
             { for (0..step.lines.len()).map(|index| render_command_row(props, &step.lines, index)) }
