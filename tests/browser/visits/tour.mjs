@@ -188,6 +188,8 @@ async function accessible(browser, base, lang, theme) {
     assert.deepEqual(await violations(learner.page), [], `stage ${stage}`);
   }
   await learner.byTestId("tour-button").click();
+  await learner.byTestId("track-core").waitFor();
+  await learner.tab(lang === "zh" ? "自由练习" : "Playground").click();
   await learner.page.getByRole("switch").click();
   await learner.byTestId("node-infra1").click();
   await learner.page.getByRole("menu").waitFor();
