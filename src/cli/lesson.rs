@@ -36,10 +36,23 @@ pub(super) struct Args {
     /// lines are not met
     #[arg(long)]
     show: bool,
+    /// Search a client or cluster puzzle for a win below par, and for a win against its fix. Each
+    /// search tries up to this many moves
+    #[arg(long, value_name = "MOVES", conflicts_with = "show")]
+    search: Option<u64>,
 }
 
 pub(super) fn run(args: &Args) -> ExitCode {
-    let process = if args.show { transcript } else { validate };
+    let process = |lesson: &Lesson| match args.search {
+        Some(budget) => {
+            split_result(validator::search_puzzle(lesson, budget).map(|depths| depths.to_string()))
+        }
+        None if args.show && lesson.puzzle().is_some() => {
+            split_result(validator::narrate_solution(lesson).map(|text| format!("\n{text}")))
+        }
+        None if args.show => transcript(lesson),
+        None => validate(lesson),
+    };
     let mut code = ExitCode::SUCCESS;
     for file in &args.files {
         match load(file).map(|lesson| process(&lesson)) {
@@ -53,6 +66,10 @@ pub(super) fn run(args: &Args) -> ExitCode {
         code = ExitCode::FAILURE;
     }
     code
+}
+
+fn split_result(result: Result<String, LessonError>) -> (String, Option<LessonError>) {
+    result.map_or_else(|error| (String::new(), Some(error)), |text| (text, None))
 }
 
 /// Loads a lesson, together with its Go programs and the snapshot that its members start from.

@@ -139,6 +139,24 @@ pub enum LessonErrorKind {
     NoFeedback,
     /// A task's setup or solution breaks a `keep` line.
     RuleBroken,
+    /// A file with a puzzle has another step, a database or a running clock.
+    MixedPuzzle,
+    /// A puzzle, patch or job lacks this line.
+    PuzzleNeeds(&'static str),
+    /// Not exactly one patch lacks an attack.
+    RightPatches,
+    /// A `$` line is not one of the puzzle's moves.
+    NotAMove,
+    /// The puzzle is won before this move.
+    WonEarlier,
+    /// A wrong patch survives its attack.
+    AttackFails,
+    /// These moves win, although they are fewer than the solution's, or face the right patch.
+    UnexpectedWin(String),
+    /// The program fails the `job` on this line.
+    JobFails(usize),
+    /// The puzzle's moves are typed commands, which a search cannot list.
+    Unsearchable,
     /// The error occurs only with this random seed.
     OnSeed(u64, Box<Self>),
 }

@@ -1,6 +1,6 @@
 //! The syntax of expectations: the conditions that complete a lesson step.
 
-use super::{HistoryCondition, LessonErrorKind, StateCondition};
+use super::{ClientCondition, HistoryCondition, LessonErrorKind, StateCondition};
 
 /// A condition on a session's history or current state. The first word selects the kind:
 ///
@@ -23,6 +23,7 @@ use super::{HistoryCondition, LessonErrorKind, StateCondition};
 /// reached HOP KEY = VALUE                           the latest such put has reached this `Hop`
 /// role, term, behind and others                     see `StateCondition`
 /// together, guarded and others                      see `HistoryCondition`
+/// reported, finished, listening                     see `ClientCondition`
 /// not A                                             the expectation does not hold
 /// A and B                                           both hold; binds more tightly than `or`
 /// A or B                                            either expectation holds
@@ -101,6 +102,7 @@ pub enum Expect {
     Reached(Hop, String, String),
     State(StateCondition),
     History(HistoryCondition),
+    Client(ClientCondition),
     Not(Box<Self>),
     All(Vec<Self>),
 }
@@ -199,6 +201,9 @@ impl Expect {
         }
         if let Some(condition) = HistoryCondition::parse(first, rest) {
             return condition.map(Self::History);
+        }
+        if let Some(condition) = ClientCondition::parse(first, rest) {
+            return condition.map(Self::Client);
         }
         if !EXPECTATION_KEYWORDS.contains(first) {
             return Err(LessonErrorKind::Expectation((*first).to_owned()));

@@ -29,6 +29,16 @@ pub enum HistoryCondition {
     Unacknowledged(String),
     /// The member won the latest election, and everyone who voted for it had an older log.
     Unrivaled(String),
+    /// A put of a key that matches this pattern was committed.
+    Committed(String),
+    /// The client of such a put was told OK.
+    Acknowledged(String),
+    /// Such a put was committed, but the newest leader was elected without it.
+    Forgotten(String),
+    /// The first key was given a value while the second key, a lock, had another one.
+    Trespassed(String, String),
+    /// There has been no command, fault or repair for this many seconds.
+    Calm(u64),
 }
 
 /// What a transaction can compare, named as in `etcdctl txn`.
@@ -69,6 +79,18 @@ impl HistoryCondition {
                     Some(Self::Endpoints(key.to_owned(), count.parse().ok()?))
                 }),
                 "endpoints KEY 3",
+            ),
+            "committed" => (only.map(Self::Committed), "committed KEY"),
+            "acknowledged" => (only.map(Self::Acknowledged), "acknowledged KEY"),
+            "forgotten" => (only.map(Self::Forgotten), "forgotten KEY"),
+            "trespassed" => (
+                pair.map(|[key, lock]| Self::Trespassed(key.to_owned(), lock.to_owned())),
+                "trespassed KEY LOCK",
+            ),
+            "calm" => (
+                only.and_then(|seconds| seconds.parse::<u32>().ok())
+                    .map(|seconds| Self::Calm(seconds.into())),
+                "calm 10",
             ),
             "from-go" => (only.map(Self::FromGo), "from-go KEY"),
             "unacknowledged" => (only.map(Self::Unacknowledged), "unacknowledged KEY"),

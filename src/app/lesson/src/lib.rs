@@ -5,6 +5,7 @@
 //! The released types in `session::lesson` are conversions of them.
 
 mod answers;
+mod client;
 mod course;
 mod disabled_rule;
 mod door;
@@ -19,6 +20,7 @@ mod model;
 mod numbers;
 mod parse;
 mod picture;
+pub mod puzzle;
 mod search;
 mod stage;
 mod state;
@@ -26,6 +28,7 @@ mod task;
 mod track;
 
 pub use answers::{ANSWERS, Answer, parse_answers};
+pub use client::{ClientCondition, Report};
 pub use course::{
     CORE, FIGURES, FILES, LessonSummary, Part, TOUR, lesson_for_rule, lesson_summaries, merged_into,
 };

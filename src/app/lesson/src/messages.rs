@@ -22,6 +22,21 @@ sentences! { LessonErrorKind:
     Self::NeedsFormat(number) => [number]
         "this keyword needs the line \"format {number}\" at the top of the file",
         "使用这个关键字需要在文件开头加上 format {number}";
+    Self::MixedPuzzle =>
+        "a puzzle must be the file's only step, without a \"database\" or \"time\" line",
+        "谜题必须是文件中唯一的步骤，且不能有 database 或 time 行";
+    Self::PuzzleNeeds(line) => [line] "a \"{line}\" line is missing here", "这里缺少 {line} 行";
+    Self::RightPatches =>
+        "exactly one patch must be right: give each of the others an \"attack\" section",
+        "正确的补丁必须恰好有一个：请给其余每个补丁添加 attack 部分";
+    Self::NotAMove =>
+        "this is not a move that the \"moves\" line allows: write moves such as \"step A\" or \"cut 1 2\"",
+        "这不是 moves 行允许的操作：请写成 step A、cut 1 2 这样的形式";
+    Self::WonEarlier => "the puzzle is already won before this move", "在这一步之前就已经过关";
+    Self::AttackFails => "this attack does not break its patch", "这个攻击没有攻破对应的补丁";
+    Self::UnexpectedWin(moves) => [moves] "these moves win, but should not: {moves}", "这些操作不应过关，却过关了：{moves}";
+    Self::JobFails(line) => [line] "this code fails the job on line {line}", "这段代码没有完成第 {line} 行的 job";
+    Self::Unsearchable => "a puzzle whose moves are typed commands cannot be searched", "操作是输入命令的谜题无法搜索";
     Self::NoTask =>
         "this line must be inside a task: add a \"task\" line below \"step\"",
         "这一行必须位于任务内：请在 step 下面添加 task 行";

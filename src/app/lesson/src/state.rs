@@ -43,6 +43,12 @@ pub enum StateCondition {
     DatabaseAbove(u64),
     /// The leader's disk has been slowed down.
     SlowLeader,
+    /// Two running members consider themselves the leader. If set, they are also in the same term.
+    TwoLeaders(bool),
+    /// The member can exchange messages with a majority, counting itself.
+    Connected(String),
+    /// At least this many keys have the prefix.
+    Keys(String, usize),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -78,6 +84,17 @@ impl StateCondition {
             "sending" => (
                 pair.map(|[from, to]| Self::Sending(from.to_owned(), to.to_owned())),
                 "sending infra1 infra3",
+            ),
+            "two-leaders" => (
+                matches!(arguments, [] | ["same-term"]).then_some(Self::TwoLeaders(only.is_some())),
+                "two-leaders, two-leaders same-term",
+            ),
+            "connected" => (only.map(Self::Connected), "connected infra3"),
+            "keys" => (
+                pair.and_then(|[prefix, count]| {
+                    Some(Self::Keys(prefix.to_owned(), count.parse().ok()?))
+                }),
+                "keys PREFIX 2",
             ),
             "revoking" => (arguments.is_empty().then_some(Self::Revoking), "revoking"),
             "primary" => (only.map(Self::Primary), "primary infra1"),

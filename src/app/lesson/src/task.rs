@@ -3,7 +3,7 @@
 //! A task starts on the cluster as the lesson's prelude left it. The step's `expects` are its goals,
 //! and the step's `lines` are its solution.
 
-use super::{Expect, LessonLine, SourceLine, Text};
+use super::{Expect, LessonLine, SourceLine, Text, puzzle::Puzzle};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Task {
@@ -19,6 +19,7 @@ pub struct Task {
     pub mistakes: Vec<Check>,
     /// The `another way` and `wrong way` sections, for the validator.
     pub attempts: Vec<Attempt>,
+    pub puzzle: Option<Box<Puzzle>>,
 }
 
 /// A condition, and the sentence that tells the reader what went wrong.

@@ -1,5 +1,6 @@
 //! Parses lesson files, and reports each error with its line number.
 
+mod puzzle;
 mod task;
 
 use super::{
@@ -11,7 +12,7 @@ use super::{
 use task::{CommandList, FeedbackOwner, find_task_error};
 
 /// The newest version of the lesson format. Each version extends the previous one.
-const FORMAT: u32 = 4;
+const FORMAT: u32 = 5;
 const FIRST_FORMAT_WITH_TASKS: u32 = 4;
 const FIRST_FORMAT_WITH_PLACEHOLDERS: u32 = 3;
 
@@ -32,6 +33,7 @@ struct LessonParser {
     section: Section,
     commands: CommandList,
     feedback_owner: FeedbackOwner,
+    code_block: Option<puzzle::CodeBlock>,
     /// The keyword of the previous line, if that line was English text. The next line may then give
     /// the Chinese translation.
     pending_translation: Option<String>,
@@ -88,6 +90,7 @@ impl LessonParser {
             section: Section::Head,
             commands: CommandList::default(),
             feedback_owner: FeedbackOwner::default(),
+            code_block: None,
             pending_translation: None,
             at: SourceLine::default(),
             section_start: SourceLine::default(),
@@ -97,7 +100,7 @@ impl LessonParser {
     fn parse_lines(&mut self, text: &str, renumber: Renumber<'_>) -> Result<(), LessonError> {
         for (number, line) in (1..).zip(text.lines()) {
             let line = line.trim();
-            if line.is_empty() || line.starts_with('#') {
+            if line.is_empty() || line.starts_with('#') || self.parse_code_line(line).is_some() {
                 continue;
             }
             let mut citations = Vec::new();
@@ -143,7 +146,9 @@ impl LessonParser {
         {
             return Err(LessonErrorKind::NeedsFormat(FIRST_FORMAT_WITH_TASKS));
         }
-        if self.parse_task_line(keyword, rest)?
+        if (self.format > FIRST_FORMAT_WITH_TASKS || keyword == "puzzle")
+            && self.parse_puzzle_line(keyword, rest)?
+            || self.parse_task_line(keyword, rest)?
             || self.parse_catalog_line(keyword, rest)?
             || self.parse_diagram_line(keyword, rest)?
         {
@@ -174,7 +179,7 @@ impl LessonParser {
                 return Err(LessonErrorKind::NoStage);
             }
             "title" | "about" | "say" | "ask" | "choice" | "hint" | "then" | "lost" | "client"
-            | "button" | "label" | "recap" | "goal" | "feedback" => {
+            | "button" | "label" | "recap" | "goal" | "feedback" | "patch" | "patch-hint" => {
                 return self.parse_text(
                     keyword,
                     rest,
@@ -365,6 +370,12 @@ impl LessonParser {
         if self.lesson.steps.is_empty() {
             return Err(LessonErrorKind::NoSteps);
         }
+        if self.format > FIRST_FORMAT_WITH_TASKS
+            && let Some((at, problem)) = puzzle::find_puzzle_error(&self.lesson)
+        {
+            self.at = at;
+            return Err(problem);
+        }
         Ok(())
     }
 
@@ -450,6 +461,8 @@ impl LessonParser {
                 self.lesson.recap.extend(append.then(Text::default));
                 return self.lesson.recap.last_mut().ok_or(LessonErrorKind::Text);
             }
+            ("patch", _) => return self.patch_title(append),
+            ("patch-hint", _) => return Ok(&mut self.current_puzzle()?.patch_hint),
             ("goal", _) => return self.current_goal(),
             ("feedback", _) => return self.current_feedback(),
             ("about" | "client" | "recap", _) => {
@@ -606,7 +619,10 @@ fn find_step_error(step: &Step, format: u32) -> Option<LessonErrorKind> {
             step.lines.is_empty() && !follows_put && !step.stages.iter().any(Stage::has_playback),
             LessonErrorKind::RunsNothing,
         ),
-        (step.expects.is_empty(), LessonErrorKind::ExpectsNothing),
+        (
+            step.expects.is_empty() && step.task.as_ref().is_none_or(|task| task.puzzle.is_none()),
+            LessonErrorKind::ExpectsNothing,
+        ),
     ];
     let mut first = checks.into_iter().filter(|(checks, _)| *checks);
     first.next().map(|(_, problem)| problem)

@@ -12,6 +12,9 @@ pub(super) enum CommandList {
     #[default]
     Solution,
     Attempt,
+    Opening,
+    Attack,
+    Job,
 }
 
 /// The kind of line that the next `feedback` line belongs to.
@@ -21,6 +24,8 @@ pub(super) enum FeedbackOwner {
     Choice,
     Rule,
     Mistake,
+    Patch,
+    Job,
 }
 
 impl LessonParser {
@@ -76,7 +81,7 @@ impl LessonParser {
         Ok(true)
     }
 
-    fn current_task(&mut self) -> Result<&mut Task, LessonErrorKind> {
+    pub(super) fn current_task(&mut self) -> Result<&mut Task, LessonErrorKind> {
         self.current_step()?
             .0
             .task
@@ -88,6 +93,9 @@ impl LessonParser {
         Ok(match self.commands {
             CommandList::Solution => &mut self.current_step()?.0.lines,
             CommandList::Setup => &mut self.current_task()?.setup,
+            CommandList::Opening => &mut self.current_puzzle()?.opening,
+            CommandList::Attack => &mut self.current_patch()?.attack,
+            CommandList::Job => &mut self.current_job()?.lines,
             CommandList::Attempt => {
                 &mut self
                     .current_task()?
@@ -115,6 +123,8 @@ impl LessonParser {
                 .current_choice()
                 .ok()
                 .map(|choice| &mut choice.feedback),
+            FeedbackOwner::Patch => Some(&mut self.current_patch()?.feedback),
+            FeedbackOwner::Job => Some(&mut self.current_job()?.check.feedback),
             FeedbackOwner::Rule => self
                 .current_task()?
                 .rules
@@ -144,6 +154,7 @@ fn can_be_kept(condition: &Expect) -> bool {
             ),
             Expect::There { .. }
             | Expect::State(_)
+            | Expect::Client(_)
             | Expect::Members(_)
             | Expect::Joined(_)
             | Expect::Reached(..)

@@ -5,8 +5,12 @@
 //! Errors carry the line number in the lesson file, as parse errors do.
 
 mod diagrams;
+mod puzzle_search;
+mod puzzles;
 mod tasks;
 
+pub use puzzle_search::{SearchDepths, search_puzzle};
+pub use puzzles::{check_puzzle, narrate_solution};
 pub use tasks::check_tasks;
 
 use lesson::{
@@ -51,13 +55,17 @@ sentences! { ValidationSummary:
 /// # Errors
 /// Returns the first error, with its line in the lesson file.
 pub fn validate(lesson: &Lesson) -> Result<ValidationSummary, LessonError> {
-    check_main_solution(lesson)?;
-    if lesson.flows || lesson.stages().any(|(_, stage)| stage.flows) {
-        // A long pause between steps must not change the outcome.
-        play_steps(&mut open_and_check_setup(lesson)?, lesson, LONG_PAUSE)?;
+    if lesson.puzzle().is_some() {
+        check_puzzle(lesson, tasks::OTHER_SEEDS as u64)?;
+    } else {
+        check_main_solution(lesson)?;
+        if lesson.flows || lesson.stages().any(|(_, stage)| stage.flows) {
+            // A long pause between steps must not change the outcome.
+            play_steps(&mut open_and_check_setup(lesson)?, lesson, LONG_PAUSE)?;
+        }
+        check_idling_completes_nothing(lesson)?;
+        check_tasks(lesson)?;
     }
-    check_idling_completes_nothing(lesson)?;
-    check_tasks(lesson)?;
     let has_attempt = |should_pass| {
         let mut attempts = lesson
             .steps

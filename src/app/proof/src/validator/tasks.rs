@@ -12,7 +12,7 @@ use super::{
 
 /// The number of seeds to try besides the lesson's own. A reader's extra commands change the timing in the
 /// same way.
-const OTHER_SEEDS: usize = 3;
+pub(super) const OTHER_SEEDS: usize = 3;
 
 /// Checks every task of the lesson.
 ///
@@ -44,22 +44,21 @@ fn with_other_seeds(lesson: &Lesson) -> impl Iterator<Item = (u64, Lesson)> {
             .cluster()
             .leader
     };
+    let leader = first_leader(lesson);
+    (1..100)
+        .map(|seed| (seed, with_seed(lesson, seed)))
+        .filter(move |(_, copy)| first_leader(copy) == leader)
+}
+
+pub(super) fn with_seed(lesson: &Lesson, seed: u64) -> Lesson {
     let settings = lesson
         .world
         .split_whitespace()
         .filter(|setting| !setting.starts_with("seed=") && *setting != "article");
-    let (settings, leader) = (settings.collect::<Vec<_>>().join(" "), first_leader(lesson));
-    (1..100)
-        .map(move |seed| {
-            (
-                seed,
-                Lesson {
-                    world: format!("seed={seed} {settings}"),
-                    ..lesson.clone()
-                },
-            )
-        })
-        .filter(move |(_, copy)| first_leader(copy) == leader)
+    Lesson {
+        world: format!("seed={seed} {}", settings.collect::<Vec<_>>().join(" ")),
+        ..lesson.clone()
+    }
 }
 
 fn check_task(lesson: &Lesson, step: &Step, task: &Task) -> Result<(), LessonError> {

@@ -107,6 +107,7 @@ fn watch_lane(record: &WatchRecord, store: &Store, view: &StoreView) -> Option<W
                 revision,
                 is_delete,
                 delivery,
+                count: None,
             });
         }
     }

@@ -24,5 +24,5 @@ mod store;
 mod systems;
 mod timeline;
 mod traffic;
-mod tree;
+pub(crate) mod tree;
 mod watchers;

@@ -134,6 +134,7 @@ pub fn has_happened(session: &Session, expect: &Expect) -> bool {
             .any(|alternative| has_happened(session, alternative)),
         Expect::State(condition) => super::state::holds(session, condition),
         Expect::History(condition) => super::history::holds(session, condition),
+        Expect::Client(condition) => super::puzzle::client_condition_holds(session, condition),
         Expect::All(parts) => are_met(session, parts),
         Expect::Not(negated) => !has_happened(session, negated),
         Expect::Reached(hop, key, value) => session.put_has_reached(*hop, key, value),

@@ -1,7 +1,11 @@
 //! Evaluates conditions on how a change or an election came about.
 
-use super::task::task_start;
-use crate::{Session, analysis::newest_state, requests::exchange::Exchange};
+use super::{expectations::matches_wildcard, task::task_start};
+use crate::{
+    Action, Session,
+    analysis::{MemberLog, leader_index, newest_state},
+    requests::exchange::Exchange,
+};
 use etcd::{
     State,
     api::{
@@ -13,6 +17,7 @@ use etcd::{
 use forms::{ClientRequest, ClientResponse};
 use lesson::{Field, HistoryCondition};
 use raft::Decision;
+use sim::{Fault, Owner, ProcessFault, Trail};
 
 pub(super) fn holds(session: &Session, condition: &HistoryCondition) -> bool {
     let Some(state) = newest_state(&session.scene) else {
@@ -49,6 +54,24 @@ pub(super) fn holds(session: &Session, condition: &HistoryCondition) -> bool {
         HistoryCondition::Unacknowledged(key) => {
             last_write(key).is_some_and(|write| matches!(write.response, Some(Err(_))))
         }
+        HistoryCondition::Committed(key) => committed_puts(session, key).next().is_some(),
+        HistoryCondition::Acknowledged(key) => {
+            committed_puts(session, key).any(|put| put.answered.is_some())
+        }
+        HistoryCondition::Forgotten(key) => committed_puts(session, key)
+            .any(|put| is_missing_on_later_leader(session, put) == Some(true)),
+        HistoryCondition::Trespassed(key, lock) => history.revisions(key).any(|revision| {
+            let value = |key: &str| {
+                let version = state
+                    .store
+                    .changes_newest_first(key.as_bytes(), revision)
+                    .next()?
+                    .to_key_version();
+                (!version.is_tombstone()).then_some(version.value)
+            };
+            value(lock).is_some() && value(lock) != value(key)
+        }),
+        HistoryCondition::Calm(seconds) => is_calm(session, *seconds),
         HistoryCondition::Unrivaled(member) => won_with_newest_log(session, member),
     }
 }
@@ -128,6 +151,54 @@ impl<'a> History<'a> {
         };
         changes_branch && !writes(other_branch, key.as_bytes())
     }
+}
+
+fn committed_puts<'a>(session: &'a Session, pattern: &'a str) -> impl Iterator<Item = &'a Trail> {
+    session
+        .scene
+        .exchanges
+        .iter()
+        .filter_map(move |((run, call), exchange)| {
+            let ClientRequest::Call(Request::Put(put)) = &exchange.request else {
+                return None;
+            };
+            let trail = session.world().request_trail_of_call(Owner(*run), *call)?;
+            (trail.entry.is_some() && matches_wildcard(&String::from_utf8_lossy(&put.key), pattern))
+                .then_some(trail)
+        })
+}
+
+fn is_missing_on_later_leader(session: &Session, put: &Trail) -> Option<bool> {
+    let (term, index) = put.entry?;
+    let log = MemberLog::new(session.world().node(leader_index(&session.scene)?)?);
+    // A deposed leader that has not noticed yet may well lack the entry.
+    let elections = &session.branches[session.current_branch].chronicle.elections;
+    let election = elections.iter().find(|election| {
+        election
+            .leader_term_and_index
+            .is_some_and(|(term, _)| term == log.term())
+    })?;
+    Some(
+        election.at.stamp.time > put.applied?
+            && index >= log.first_index()
+            && log.term_at(index) != Some(term),
+    )
+}
+
+/// A command counts as a disturbance too, since it may be a fault. An election timeout does not.
+fn is_calm(session: &Session, seconds: u64) -> bool {
+    let branch = &session.branches[session.current_branch];
+    let mut inputs = (0..session.position().inputs)
+        .rev()
+        .filter_map(|index| branch.input_at(index));
+    inputs
+        .find(|entry| {
+            !matches!(
+                entry.action,
+                Action::Fault(Fault::Process(_, ProcessFault::TimeoutNow))
+            )
+        })
+        .is_none_or(|entry| session.now().since(entry.stamp.time).as_secs() >= seconds)
 }
 
 fn count_known_members(session: &Session, request: &Exchange) -> usize {

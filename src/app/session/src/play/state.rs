@@ -2,7 +2,7 @@
 
 use crate::{
     Session,
-    analysis::newest_state,
+    analysis::{newest_state, reachability::Connectivity},
     view::{Cluster, Power, ServerRole, ShellState},
 };
 use lesson::{MemberRole, StateCondition};
@@ -35,6 +35,28 @@ pub(super) fn holds(session: &Session, condition: &StateCondition) -> bool {
         StateCondition::Leased(key) => newest_state(&session.scene)
             .and_then(|state| state.store.get(key.as_bytes()))
             .is_some_and(|pair| pair.lease != 0),
+        StateCondition::TwoLeaders(in_same_term) => {
+            let leaders = || {
+                members
+                    .iter()
+                    .filter(|member| member.power == Power::Up && member.role == Role::Leader)
+            };
+            leaders().any(|one| {
+                leaders()
+                    .any(|other| one.id != other.id && (!in_same_term || one.term == other.term))
+            })
+        }
+        StateCondition::Connected(name) => {
+            let (network, all) = (Connectivity::new(world), || 0..members.len());
+            all().any(|one| {
+                is_named(&members[one].name, name)
+                    && all()
+                        .filter(|other| network.can_communicate(one, *other))
+                        .count()
+                        > members.len() / 2
+            })
+        }
+        StateCondition::Keys(prefix, count) => count_keys(session, prefix) >= *count,
         StateCondition::Quorum => leader().is_some() && session.health().quorum,
         StateCondition::Healthy => session.health().troubles.is_empty(),
         StateCondition::Voters(count) => {
@@ -91,4 +113,12 @@ pub(super) fn holds(session: &Session, condition: &StateCondition) -> bool {
             expiries.any(|expiry| expiry.since(session.now()).as_secs() == *seconds)
         }
     }
+}
+
+fn count_keys(session: &Session, prefix: &str) -> usize {
+    newest_state(&session.scene).map_or(0, |state| {
+        let keys = crate::build_view::tree::matching_keys(&state.store, prefix);
+        keys.filter(|key| key.starts_with(prefix.as_bytes()) && state.store.get(key).is_some())
+            .count()
+    })
 }

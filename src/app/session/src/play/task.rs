@@ -134,8 +134,8 @@ pub fn task_status(session: &Session, step: &Step) -> Option<TaskStatus> {
         .iter()
         .find(|rule| !has_been_kept(session, &rule.condition));
     let has_moves = !task_moves(session).is_empty();
-    let has_missed =
-        has_moves && !session.has_work_in_progress() && !are_met(session, &step.expects);
+    let has_missed = (task.puzzle.is_some() || has_moves && !session.has_work_in_progress())
+        && !are_met(session, &step.expects);
     let mistake = || {
         task.mistakes
             .iter()

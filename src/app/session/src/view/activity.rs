@@ -82,6 +82,8 @@ pub struct LaneEvent {
     /// Whether the revision's first change to a watched key is a deletion.
     pub is_delete: bool,
     pub delivery: EventDelivery,
+    /// The number of events in the revision, if the tag is to show it.
+    pub count: Option<usize>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,0 +1,54 @@
+format 5
+title en Figure 8
+title zh 图 8
+about en A leader may commit by counting copies only in its own term.
+about zh Leader 只能靠数副本来提交自己任期的条目。
+world raft=paper members=5 commit-own-term-only=false
+
+step
+puzzle
+moves cut isolate crash write elect
+say en **One rule is off:** a leader commits any entry that a majority has, even from an older term. That sounds safe. Voters compare the **term** of the last entry first, and only then the length.
+say zh **关掉了一条规则：**只要多数派都有，Leader 就提交，哪怕条目来自旧任期。听起来很安全。投票时先比最后一个条目的**任期**，再比日志长度。
+opening
+$ crash 3
+$ crash 4
+$ crash 5
+$ write 1
+$ crash 1
+$ restart 3
+$ restart 4
+$ restart 5
+expect committed w1
+goal en `w1` is committed
+goal zh `w1` 已提交
+expect forgotten w1
+goal en After that, a leader is elected without it
+goal zh 之后选出的 Leader 却没有它
+hint en Once `w1` is on a majority, only a log that ends in a newer term can win without it. Prepare that log first.
+hint zh `w1` 到了多数派之后，只有以更新任期结尾的日志才能不带它当选。先准备好这样一份日志。
+hint en Elect infra5, and give it a write that nobody else gets. Then let infra2 spread `w1`.
+hint zh 先选 infra5，给它一次别人都收不到的写入；再让 infra2 把 `w1` 传开。
+hint en Remove infra2 before infra5 returns, or infra5’s entry is overwritten.
+hint zh 在 infra5 回来之前先除掉 infra2，否则 infra5 的条目会被覆盖。
+then en You have rebuilt Figure 8 of the Raft paper: an entry on a majority can still be lost. That is why a new etcd leader first commits an empty entry of its own term.
+then zh 你重现了 Raft 论文的图 8：多数派都有的条目仍然可能丢失。所以 etcd 的新 Leader 会先提交一个自己任期的空条目。
+solution
+$ elect 5
+$ isolate 5
+$ write 5
+$ elect 2
+$ crash 2
+$ rejoin 5
+$ elect 5
+wrong way
+$ isolate 5
+$ elect 2
+$ crash 2
+$ rejoin 5
+$ elect 5
+$ elect 5
+wrong way
+$ elect 5
+$ write 5
+$ elect 2

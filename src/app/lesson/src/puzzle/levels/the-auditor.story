@@ -1,0 +1,138 @@
+format 5
+title en The auditor
+title zh 审计员
+about en Equal values do not prove that nothing changed. Read at one revision.
+about zh 值相同不代表没变过。要在同一个 revision 上读。
+
+step
+puzzle
+moves step pause cut crash wait
+say en B passes 100 coins around, atomically. The audit once miscounted, so it was patched to count twice. Break the patch: make it certify 200.
+say zh B 用事务把 100 枚金币传来传去。审计曾经数错过，于是打了补丁：数两遍。攻破这个补丁，让它确认总数是 200。
+process A audit infra1
+process B pass infra1
+code
+| func audit() {
+| 	first := count("ann") + count("bob") + count("cat")
+| 	second := count("cat") + count("bob") + count("ann")
+| 	if first == second { report("total", first) }
+| }
+other code
+| func pass() {
+| 	for {
+| 		moveAll("ann", "bob")
+| 		moveAll("bob", "cat")
+| 		moveAll("cat", "ann")
+| 	}
+| }
+hidden code
+| // get retries until the read succeeds.
+| func get(key string, opts ...clientv3.OpOption) *clientv3.GetResponse {
+| 	for {
+| 		if r, err := cli.Get(ctx, key, opts...); err == nil {
+| 			return r
+| 		}
+| 	}
+| }
+|
+| func count(key string, opts ...clientv3.OpOption) int { return number(get(key, opts...)) }
+|
+| func moveAll(from, to string) {
+| 	has := clientv3.Compare(clientv3.Value(from), "=", "100")
+| 	cli.Txn(ctx).If(has).Then(clientv3.OpPut(from, "0"), clientv3.OpPut(to, "100")).Commit()
+| }
+setup
+$ txn <<EOF
+|
+| put ann 100
+| put bob 0
+| put cat 0
+|
+|
+| EOF
+expect reported A total = 200
+goal en A reports a total of 200
+goal zh A 报告总数为 200
+when finished A
+feedback en The two counts were not both 200. Compare A’s reads in the log, and change a move.
+feedback zh 两遍并非都是 200。看看日志里 A 读到的值，改掉其中一步。
+hint en Each `count` is one read. The same coins must be counted twice in each pass.
+hint zh 每个 `count` 是一次读。每一遍都得让同一笔钱被数到两次。
+hint en The second pass runs against the coins. Meet them at `cat`, and again at `ann`.
+hint zh 第二遍和金币的方向相反。先在 `cat` 遇到它，再在 `ann` 遇到它。
+then en Every read was correct at its own revision. But no revision ever had 200 coins, and counting twice did not notice.
+then zh 每次读在它自己的 revision 上都没错，可没有哪个 revision 真有 200 枚金币，数两遍也发现不了。
+solution
+$ step A
+$ step B
+$ step A
+$ step A
+$ step B
+$ step A
+$ step B
+$ step A
+$ step A
+wrong way
+$ step A
+$ step B
+$ step A
+$ step A
+$ step A
+$ step A
+$ step A
+
+job reported A total = 100
+$ step A
+feedback en Undisturbed, the audit must report 100.
+feedback zh 没有干扰时，审计必须报告 100。
+patch-hint en Which patch sees all three keys at the same moment?
+patch-hint zh 哪个补丁看到的是三个 key 在同一时刻的值？
+
+patch en Count once, in the past
+patch zh 只数一遍，但数的是过去
+code
+| func audit() {
+| 	r := get("ann")
+| 	then := clientv3.WithRev(r.Header.Revision)
+| 	report("total", number(r)+count("bob", then)+count("cat", then))
+| }
+feedback en All three reads see the same revision, whatever B does meanwhile. That is what the history is for.
+feedback zh 不管 B 做什么，三次读看到的都是同一个 revision。保留历史就是为了这个。
+
+patch en Compare each account, not the sum
+patch zh 逐个账户比较，而不是比总数
+code
+| func audit() {
+| 	a, b, c := count("ann"), count("bob"), count("cat")
+| 	if c == count("cat") && b == count("bob") && a == count("ann") { report("total", a+b+c) }
+| }
+feedback en The coins can leave and come back between two reads. This is the **ABA problem**.
+feedback zh 金币可以在两次读之间离开再回来，这就是 **ABA 问题**。
+attack
+$ step A
+$ step B
+$ step A
+$ step A
+$ step A
+$ step A
+$ step B
+$ step B
+$ step A
+
+patch en Check that the first account is unmodified
+patch zh 确认第一个账户没被改过
+code
+| func audit() {
+| 	r := get("ann")
+| 	total := number(r) + count("bob") + count("cat")
+| 	if get("ann").Kvs[0].ModRevision == r.Kvs[0].ModRevision { report("total", total) }
+| }
+feedback en A move from `bob` to `cat` never touches `ann`.
+feedback zh 从 `bob` 转给 `cat` 根本不会碰到 `ann`。
+attack
+$ step B
+$ step A
+$ step A
+$ step B
+$ step A
+$ step A

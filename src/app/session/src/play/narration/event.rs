@@ -1,0 +1,104 @@
+//! The sentences of the narrated log. Text in backticks is code.
+
+use units::sentences;
+
+sentences! {
+    #[derive(Clone, Debug, PartialEq, Eq)]
+    pub enum Event;
+
+    Elected(member: String, term: u64, voters: String)
+        "{member} is the leader of term {term}, with the votes of {voters}.",
+        "{member} 当选任期 {term} 的 Leader，票来自 {voters}。";
+    NotElected(member: String, votes: usize, needed: usize)
+        "{member} asked for votes, and got {votes} of the {needed} that it needs.",
+        "{member} 发起选举，需要 {needed} 票，只得到 {votes} 票。";
+    Unanswered(member: String, votes: usize, needed: usize, silent: String)
+        "{member} got {votes} of the {needed} votes that it needs: no answer from {silent}.",
+        "{member} 需要 {needed} 票，只得到 {votes} 票：{silent} 没有回应。";
+    LogBehind(voters: String, member: String)
+        "{voters} refused {member}’s vote request: {member}’s log is behind.",
+        "{voters} 拒绝给 {member} 投票：{member} 的日志落后。";
+    LogOlder(voters: String, member: String, term: u64)
+        "{voters} refused {member}’s vote request: {member}’s log is behind, and ends in the older term {term}.",
+        "{voters} 拒绝给 {member} 投票：{member} 的日志落后，最后一条还是旧任期 {term} 的。";
+    LeaderAlive(voters: String, member: String, leader: String)
+        "{voters} ignored {member}’s vote request: the leader {leader} is still in touch.",
+        "{voters} 不理会 {member} 的拉票：Leader {leader} 还联系得上。";
+    AlreadyVoted(voters: String, member: String, term: u64, other: String)
+        "{voters} refused {member}’s vote request: the vote for term {term} already went to {other}.",
+        "{voters} 拒绝给 {member} 投票：任期 {term} 的票已经投给了 {other}。";
+    HasLeader(voters: String, member: String, term: u64, leader: String)
+        "{voters} refused {member}’s vote request, having heard that {leader} leads term {term}.",
+        "{voters} 拒绝给 {member} 投票：已经知道任期 {term} 的 Leader 是 {leader}。";
+    OldTerm(voters: String, member: String, term: u64)
+        "{voters} refused {member}’s vote request: term {term} is over.",
+        "{voters} 拒绝给 {member} 投票：任期 {term} 已经过去了。";
+    QuorumLost(member: String, active: u32, voters: u32)
+        "{member} stepped down: it reaches only {active} of {voters} members, counting itself.",
+        "{member} 主动退位：算上自己，{voters} 个成员里只联系得上 {active} 个。";
+    Deposed(member: String, from: String, term: u64)
+        "{member} stepped down: {from} told it of the newer term {term}.",
+        "{member} 退位：它从 {from} 那里得知已有更新的任期 {term}。";
+    StillLeads(member: String) "{member} still reaches a majority, and stays the leader.", "{member} 仍能联系到多数派，继续当 Leader。";
+    NoticedNothing(member: String) "{member} has heard of no newer term, and still leads.", "{member} 没听说有新任期，仍以 Leader 自居。";
+    NoLeader "Nothing is copied, because there is no leader.", "现在没有 Leader，所以不会复制任何日志。";
+
+    Committed(write: String) "`{write}` is committed, and its client is told OK.", "`{write}` 已提交，客户端收到 OK。";
+    CommittedLate(write: String) "`{write}` is committed, although its client was never told.", "`{write}` 提交了，但客户端并不知情。";
+    Pending(write: String, holders: String)
+        "`{write}` is pending in the log of {holders}: no majority has confirmed it.",
+        "`{write}` 悬在 {holders} 的日志里：还没有得到多数派确认。";
+    ReachedNoLog(write: String, member: String) "`{write}` reached no log: {member} cannot reach a leader.", "`{write}` 没有进入任何日志：{member} 联系不上 Leader。";
+    NotReached(write: String, members: String) "`{write}` did not reach {members}.", "{members} 没有收到 `{write}`。";
+    OnlyInMemory(members: String) "On {members}, it is not on disk yet.", "在 {members} 上，它还没有落盘。";
+    Copied(write: String, members: String) "The leader copied `{write}` to {members}.", "Leader 把 `{write}` 复制给了 {members}。";
+    OldEntryWaits(member: String, term: u64)
+        "{member} does not commit the entry from term {term}: it counts copies only for entries of its own term.",
+        "{member} 不提交任期 {term} 的条目：只有自己任期的条目才能靠数副本来提交。";
+    Discarded(member: String, write: String, leader: String)
+        "{member} discarded `{write}`: the leader {leader} has another entry in its place.",
+        "{member} 丢弃了 `{write}`：Leader {leader} 在这个位置上是另一个条目。";
+    LostInCrash(member: String, write: String) "{member} lost `{write}`: it was not on disk.", "{member} 丢了 `{write}`：它没有落盘。";
+    LeaseExpired(keys: String) "A lease was not renewed in time, so the leader deleted `{keys}`.", "租约没有按时续约，Leader 删除了 `{keys}`。";
+
+    Read(client: String, pairs: String) "{client} read `{pairs}`", "{client} 读到 `{pairs}`";
+    Missing(client: String, key: String) "{client} did not find `{key}`", "{client} 没有读到 `{key}`";
+    Wrote(client: String, pair: String) "{client} wrote `{pair}`", "{client} 写入 `{pair}`";
+    Deleted(client: String, key: String) "{client} deleted `{key}`", "{client} 删除 `{key}`";
+    Compacted(client: String, revision: String) "{client} compacted the history before revision {revision}", "{client} 压缩了 revision {revision} 之前的历史";
+    TxnSucceeded(client: String, pairs: String) "{client}’s transaction succeeded: `{pairs}`", "{client} 的事务成功：`{pairs}`";
+    TxnRefused(client: String, pairs: String) "{client}’s comparison failed, so etcd refused `{pairs}`", "{client} 的比较不成立，etcd 拒绝了 `{pairs}`";
+    WatchesFromNow(client: String, key: String) "{client} watches `{key}` from now on", "{client} 从现在起监听 `{key}`";
+    Watches(client: String, key: String, revision: String) "{client} watches `{key}` from revision {revision}", "{client} 从 revision {revision} 起监听 `{key}`";
+    Received(client: String, event: String) "{client} received `{event}`", "{client} 收到事件 `{event}`";
+    TimedOut(client: String, request: String) "{client} timed out on `{request}`", "{client} 的请求超时：`{request}`";
+    Failed(client: String, error: String) "{client} got an error: `{error}`", "{client} 收到错误：`{error}`";
+    Reported(client: String, text: String) "{client} reports `{text}`", "{client} 报告 `{text}`";
+}
+
+impl Event {
+    /// Returns `"good"` for a result, `"bad"` for a refusal or a loss, and otherwise `None`.
+    pub const fn tone(&self) -> Option<&'static str> {
+        match self {
+            Self::Elected(..)
+            | Self::Committed(_)
+            | Self::CommittedLate(_)
+            | Self::Reported(..) => Some("good"),
+            Self::LogBehind(..)
+            | Self::LogOlder(..)
+            | Self::LeaderAlive(..)
+            | Self::AlreadyVoted(..)
+            | Self::HasLeader(..)
+            | Self::OldTerm(..)
+            | Self::QuorumLost(..)
+            | Self::Deposed(..)
+            | Self::Discarded(..)
+            | Self::LostInCrash(..)
+            | Self::LeaseExpired(_)
+            | Self::TxnRefused(..)
+            | Self::TimedOut(..)
+            | Self::Failed(..) => Some("bad"),
+            _ => None,
+        }
+    }
+}

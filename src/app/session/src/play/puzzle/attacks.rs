@@ -1,0 +1,104 @@
+//! Replays attacks against a changed program, and checks that the program still does its job.
+
+use super::Game;
+use crate::play::{has_happened, narration::Event};
+use lesson::puzzle::{Job, Move};
+
+/// The steps that a process gets to finish. A changed program may need more than the attack has.
+const FINISHING_STEPS: usize = 12;
+
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct AttackRun {
+    /// The attack has succeeded if this game is won.
+    pub game: Game,
+    /// The index of the turn that stopped the attack.
+    pub stopped_at: Option<usize>,
+}
+
+impl Game {
+    /// Returns the solution, and the different attacks on the wrong patches.
+    pub fn stored_attacks(&self) -> Vec<Vec<Move>> {
+        let mut attacks = vec![self.solution()];
+        for patch in self
+            .puzzle()
+            .patches
+            .iter()
+            .filter(|patch| !patch.is_right())
+        {
+            let attack = self.puzzle().moves_of(&patch.attack);
+            if !attacks.contains(&attack) {
+                attacks.push(attack);
+            }
+        }
+        attacks
+    }
+
+    /// Plays an attack from the start. If it fails, but succeeds once the processes take turns to
+    /// finish, those steps are included.
+    pub fn run_attack(&self, attack: &[Move]) -> AttackRun {
+        let game = self.rewound(0).with_moves(attack);
+        let mut finished = game.clone();
+        for client in (0..FINISHING_STEPS).flat_map(|_| 0..self.puzzle().clients.len()) {
+            if !finished.is_won() {
+                drop(finished.play(&Move::Step(client)));
+            }
+        }
+        if finished.is_won() {
+            return AttackRun {
+                game: finished,
+                stopped_at: None,
+            };
+        }
+        AttackRun {
+            stopped_at: game.stopping_turn(),
+            game,
+        }
+    }
+
+    /// Returns the last transaction that etcd refused, or else the last request of the process that the
+    /// attack ends with. Without processes, it is the last write that was not committed.
+    fn stopping_turn(&self) -> Option<usize> {
+        let played = || (0..self.turns.len()).filter(|index| !self.turns[*index].is_skipped());
+        let last_with = |is_wanted: fn(&Event) -> bool| {
+            played().rfind(|index| self.events(*index).iter().any(is_wanted))
+        };
+        let Some(last_step) = self
+            .turns
+            .iter()
+            .rfind(|turn| matches!(turn.played, Move::Step(_)))
+        else {
+            return last_with(|event| {
+                matches!(
+                    event,
+                    Event::Pending(..) | Event::OldEntryWaits(..) | Event::AlreadyVoted(..)
+                )
+            });
+        };
+        last_with(|event| matches!(event, Event::TxnRefused(..)))
+            .or_else(|| played().rfind(|index| self.turns[*index].played == last_step.played))
+    }
+
+    /// Plays a job from the start. There, a step lets its process run as far as it can.
+    #[must_use]
+    pub fn run_job(&self, job: &Job) -> Self {
+        let mut game = self.rewound(0);
+        for played in self.puzzle().moves_of(&job.lines) {
+            for _ in 0..if matches!(played, Move::Step(_)) {
+                FINISHING_STEPS
+            } else {
+                1
+            } {
+                drop(game.play(&played));
+            }
+        }
+        game
+    }
+
+    pub fn failed_job(&self) -> Option<&Job> {
+        self.puzzle()
+            .jobs
+            .iter()
+            .find(|job| !has_happened(self.run_job(job).session(), &job.check.condition))
+    }
+}

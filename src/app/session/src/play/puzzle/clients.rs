@@ -1,0 +1,254 @@
+//! Runs a puzzle's Go processes, each in a shell of its name, and reads what `scheduler.go` prints.
+
+use super::{
+    Game,
+    moves::{SETTLE, endpoint},
+};
+use crate::{
+    Action, FIRST_SHELL, Session,
+    play::expectations::matches_wildcard,
+    view::{GoroutineSnapshot, Line, LineKind},
+};
+use goprogram::GoProgram;
+use lesson::{
+    ClientCondition, Report,
+    puzzle::{Puzzle, client_name},
+};
+use units::Micros;
+
+const SCHEDULER: &str = include_str!("scheduler.go");
+const FILE: &str = "puzzle.go";
+/// A step includes a `time.Sleep` up to this long. A longer one needs a wait.
+const MAX_STEP: Micros = Micros::from_secs(10);
+/// A process that computes for this many time slices in one step is killed as an endless loop.
+const MAX_CPU_SLICES: u64 = 2_000;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ClientState {
+    /// The process is about to send a request.
+    Ready,
+    /// The process waits for something else, such as watch events.
+    Listening,
+    Paused,
+    Finished,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ClientView {
+    pub state: ClientState,
+    /// The main goroutine's line in [`Game::shown_code`].
+    pub line: Option<u32>,
+    /// The latest report of each name, as `name = value`.
+    pub reports: Vec<String>,
+}
+
+fn shown_code(puzzle: &Puzzle, code: &str) -> String {
+    format!("{}\n\n{}", code.trim_end(), puzzle.other_code.text)
+        .trim_end()
+        .to_owned()
+}
+
+/// Returns the whole program. Its imports are on the first line of `code`, so that line numbers in
+/// errors are those of `code`.
+pub fn program_source(puzzle: &Puzzle, code: &str) -> String {
+    let (imports, body) = SCHEDULER
+        .split_once("import (")
+        .and_then(|(_, rest)| rest.split_once(')'))
+        .unwrap_or_default();
+    let imports: Vec<_> = imports
+        .lines()
+        .map(str::trim)
+        .filter(|line| !line.is_empty())
+        .collect();
+    let functions: Vec<_> = puzzle
+        .clients
+        .iter()
+        .map(|client| client.function.as_str())
+        .collect();
+    format!(
+        "package main; import ({}); {}\n{}\nfunc init() {{ processes = []func(){{{}}} }}{body}",
+        imports.join("; "),
+        shown_code(puzzle, code),
+        puzzle.hidden_code.text,
+        functions.join(", "),
+    )
+}
+
+/// Runs each process up to its first request. The error is the compiler's output.
+pub(super) fn start(session: &mut Session, puzzle: &Puzzle, source: String) -> Result<(), String> {
+    let apply =
+        |session: &mut Session, action| session.apply(action).map_err(|error| error.to_string());
+    apply(
+        session,
+        Action::File {
+            path: FILE.to_owned(),
+            bytes: source.into(),
+        },
+    )?;
+    for (index, client) in puzzle.clients.iter().enumerate() {
+        let (name, endpoint) = (client_name(index), endpoint(session, client.member));
+        session
+            .exec(
+                name,
+                &format!("go run {FILE} {name} {endpoint}"),
+                Some(&endpoint),
+            )
+            .map_err(|error| error.to_string())?;
+        if state(session, name) == ClientState::Finished {
+            return Err(client_output(session, name)
+                .map(|line| line.text.as_str())
+                .collect::<Vec<_>>()
+                .join("\n"));
+        }
+        finish_step(session, name);
+    }
+    // The cluster picture draws every shell as a client.
+    apply(
+        session,
+        Action::CloseShell {
+            name: FIRST_SHELL.to_owned(),
+        },
+    )
+}
+
+pub(super) fn fault_inputs(verb: &str, client: usize) -> Vec<Action> {
+    let name = || "scheduler".to_owned();
+    vec![
+        Action::OpenShell { name: name() },
+        Action::Submit {
+            shell: name(),
+            line: format!("sim {verb} {FILE} {}", client_name(client)),
+        },
+        Action::CloseShell { name: name() },
+    ]
+}
+
+pub(super) fn finish_step(session: &mut Session, name: &str) {
+    let (deadline, slices) = (session.now() + MAX_STEP, session.scene.cpu_slices);
+    loop {
+        let end = session.now() + SETTLE;
+        while session.next_event_time().is_some_and(|at| at <= end) {
+            session.step_and_record();
+            if session.scene.cpu_slices > slices + MAX_CPU_SLICES {
+                return drop(session.apply(Action::Interrupt {
+                    shell: name.to_owned(),
+                }));
+            }
+        }
+        session.advance(end.since(session.now()));
+        let is_busy = || {
+            main_goroutine(session, name)
+                .is_some_and(|main| ["sleep", ""].contains(&main.waits.as_str()))
+        };
+        if state(session, name) != ClientState::Listening || end >= deadline || !is_busy() {
+            return;
+        }
+    }
+}
+
+fn program<'a>(session: &'a Session, name: &str) -> Option<(u64, &'a GoProgram)> {
+    let running = session.scene.shell(name)?.running.as_ref()?;
+    Some((running.run, running.program.go_program()?))
+}
+
+fn main_goroutine(session: &Session, name: &str) -> Option<GoroutineSnapshot> {
+    program(session, name)?
+        .1
+        .inspect(session.world().config().unix + session.now())
+        .routines
+        .into_iter()
+        .next()
+}
+
+pub(super) fn state(session: &Session, name: &str) -> ClientState {
+    match program(session, name) {
+        None => ClientState::Finished,
+        Some((run, _)) if session.scene.frozen.contains_key(&run) => ClientState::Paused,
+        Some((_, program)) if program.is_waiting_for_stdin() => ClientState::Ready,
+        Some(_) => ClientState::Listening,
+    }
+}
+
+/// Returns the lines that a process has printed.
+pub fn client_output<'a>(
+    session: &'a Session,
+    name: &str,
+) -> impl Iterator<Item = &'a Line> + use<'a> {
+    let lines = session
+        .scene
+        .shell(name)
+        .into_iter()
+        .flat_map(|shell| shell.transcript.lines_from(0));
+    lines.filter(|line| matches!(line.kind, LineKind::Out | LineKind::Err))
+}
+
+/// Returns the name, value and time of the latest report of each name.
+fn latest_reports<'a>(session: &'a Session, client: &str) -> Vec<(&'a str, &'a str, Micros)> {
+    let mut reports: Vec<(&str, &str, Micros)> = Vec::new();
+    for line in client_output(session, client) {
+        if let Some((name, value)) = line
+            .text
+            .strip_prefix("report ")
+            .and_then(|rest| rest.split_once(" = "))
+        {
+            reports.retain(|(other, ..)| *other != name);
+            reports.push((name, value, line.time));
+        }
+    }
+    reports
+}
+
+pub(in crate::play) fn client_condition_holds(
+    session: &Session,
+    condition: &ClientCondition,
+) -> bool {
+    let time_of = |report: &Report| {
+        let mut reports = latest_reports(session, &report.client).into_iter();
+        Some(
+            reports
+                .find(|(name, value, _)| {
+                    *name == report.name && matches_wildcard(value, &report.value)
+                })?
+                .2,
+        )
+    };
+    match condition {
+        ClientCondition::Reported(report) => time_of(report).is_some(),
+        ClientCondition::ReportedAfter(later, earlier) => {
+            time_of(earlier).is_some() && time_of(later) > time_of(earlier)
+        }
+        ClientCondition::Finished(name) => {
+            session.scene.shell(name).is_some() && state(session, name) == ClientState::Finished
+        }
+        ClientCondition::Listening(name) => state(session, name) == ClientState::Listening,
+    }
+}
+
+impl Game {
+    /// Returns the code under attack, followed by the other code that the learner sees.
+    pub fn shown_code(&self) -> String {
+        shown_code(self.puzzle(), self.code())
+    }
+
+    pub fn clients(&self) -> Vec<ClientView> {
+        let (session, line_count) = (self.session(), self.shown_code().lines().count());
+        let view = |name| ClientView {
+            state: state(session, name),
+            line: main_goroutine(session, name).and_then(|main| {
+                main.places
+                    .iter()
+                    .map(|(_, line)| *line)
+                    .find(|line| *line as usize <= line_count)
+            }),
+            reports: latest_reports(session, name)
+                .iter()
+                .map(|(name, value, _)| format!("{name} = {value}"))
+                .collect(),
+        };
+        (0..self.puzzle().clients.len())
+            .map(client_name)
+            .map(view)
+            .collect()
+    }
+}
