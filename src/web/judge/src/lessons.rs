@@ -44,7 +44,10 @@ pub(super) fn preview_lesson(text: &str, database: Vec<u8>) -> WorkerMessage {
     let lesson = load_lesson(text, database);
     let transcripts = lesson
         .as_ref()
-        .map(session::play::step_transcripts)
+        .map(|lesson| match lesson.puzzle() {
+            Some(_) => Vec::from_iter(validator::narrate_solution(lesson)),
+            None => session::play::step_transcripts(lesson),
+        })
         .unwrap_or_default();
     let (line, messages) = validation_report(lesson);
     WorkerMessage::LessonPreview(line, messages, transcripts)

@@ -19,6 +19,7 @@ pub enum Tab {
     Tour,
     Playground,
     Lessons,
+    Puzzles,
 }
 
 impl Tab {
@@ -27,6 +28,7 @@ impl Tab {
             Self::Tour => "tour",
             Self::Playground => "playground",
             Self::Lessons => "lessons",
+            Self::Puzzles => "puzzles",
         }
     }
 
@@ -43,6 +45,7 @@ impl Tab {
         let is_in_url = |tab: Self| Self::of(&Route::current().screen()) == Some(tab);
         match host.panel_state(TAB_STATE_KEY).as_str() {
             "lessons" => Self::Lessons,
+            "puzzles" => Self::Puzzles,
             _ if !is_staged && host.read(is_lesson_session) => Self::Lessons,
             "playground" => Self::Playground,
             FIRST_SCREEN => Self::Tour,
@@ -61,6 +64,7 @@ impl Tab {
             Screen::Start => None,
             Screen::Tour { .. } => Some(Self::Tour),
             Screen::Playground => Some(Self::Playground),
+            Screen::Puzzle(_) => Some(Self::Puzzles),
             _ => Some(Self::Lessons),
         }
     }
@@ -71,6 +75,7 @@ impl Tab {
             Self::Tour => Screen::Tour { stage: 0 },
             Self::Playground => Screen::Playground,
             Self::Lessons => Screen::Catalog,
+            Self::Puzzles => Screen::Puzzle(String::new()),
         }
     }
 

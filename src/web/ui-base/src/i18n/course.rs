@@ -10,13 +10,13 @@ texts! {
     electives: &'static str = "Electives", "选修课";
     completed: &'static str = "You finished the course", "核心课程学完了";
     abilities: &'static str = "Here is what you can now do.", "现在，下面这些你都会了。";
-    /// The title and text of each way to go on: a challenge, the electives and a real etcd.
+    /// The title and text of each way to go on: the puzzles, the electives and a real etcd.
     next_steps: [[&'static str; 2]; 3] = [
-        ["Test yourself", "Repair a broken cluster against the clock. “Run a cluster” prepares you."],
+        ["Test yourself", "Solve the puzzles: break real Go clients, and then Raft itself."],
         ["Go deeper", "Pick an elective by what you want to do."],
         ["Run a real etcd", "Unpack a release, start `./etcd`, and run `./etcdctl put hello world` in a second terminal. Only `sim` and the automatic `$LEASE` belong to this simulator."],
     ], [
-        ["检验一下", "限时修好一个故障集群，建议先学“运维集群”。"],
+        ["检验一下", "去闯关：先攻破真实的 Go 客户端，再挑战 Raft。"],
         ["继续深入", "按你想做的事挑一门选修课。"],
         ["跑一个真的 etcd", "下载解压后启动 `./etcd`，另开终端执行 `./etcdctl put hello world`。只有 `sim` 和自动赋值的 `$LEASE` 是模拟器特有的。"],
     ];

@@ -10,6 +10,8 @@ texts! {
     placeholder: &'static str = "Type any etcdctl command", "输入任意 etcdctl 命令";
     tour: &'static str = "Tour", "导览";
     lessons: &'static str = "Lessons", "课程";
+    puzzles: &'static str = "Puzzles", "闯关";
+    narration: &'static str = "What happened", "发生了什么";
     /// The button that switches from the Workbench to the Learn view.
     learn: &'static str = "Learn", "学习";
     workbench_help: &'static str =

@@ -50,6 +50,7 @@ pub mod paste;
 pub mod pictures;
 pub mod player;
 pub mod program;
+pub mod puzzle;
 pub mod redis;
 pub mod requests;
 pub mod revisions;
@@ -113,6 +114,7 @@ pub struct Strings {
     pub lesson: lesson::Lesson,
     pub catalog: catalog::Catalog,
     pub course: course::Course,
+    pub puzzle: puzzle::Puzzle,
     pub player: player::Player,
     pub editor: editor::Editor,
     pub teaching: teaching::Teaching,
@@ -189,6 +191,7 @@ static EN: Strings = Strings {
     lesson: lesson::EN,
     catalog: catalog::EN,
     course: course::EN,
+    puzzle: puzzle::EN,
     player: player::EN,
     editor: editor::EN,
     teaching: teaching::EN,
@@ -238,6 +241,7 @@ static ZH: Strings = Strings {
     lesson: lesson::ZH,
     catalog: catalog::ZH,
     course: course::ZH,
+    puzzle: puzzle::ZH,
     player: player::ZH,
     editor: editor::ZH,
     teaching: teaching::ZH,

@@ -13,7 +13,7 @@ use crate::diagram::{
     member::render_member_body,
     overlay::{Overlay, StageAction},
 };
-use lesson::Target;
+use lesson::{Target, puzzle::Move};
 use session::view::{EntryAction, LogEntry, Member, Power, RequestOutcome};
 use sim::Delay;
 use ui_base::{
@@ -33,6 +33,10 @@ const ENTRY_PITCH: f64 = 17.0;
 const MAX_ENTRIES_SHOWN: usize = 4;
 
 impl ClusterRenderer<'_> {
+    pub(super) fn moves(&self) -> Option<&[Move]> {
+        self.staging?.moves.as_deref()
+    }
+
     /// Wraps the SVG of a member or link in a button that opens its fault menu.
     fn render_menu_button(
         &self,
@@ -48,11 +52,23 @@ impl ClusterRenderer<'_> {
         };
         let is_leader = member.is_some() && member == self.cluster.leader;
         let continues = is_leader && self.staging.is_some_and(|staging| staging.leader_continues);
+        let offered = self.moves().map(|moves| {
+            moves.iter().find(|offered| match open {
+                Overlay::Link(from, to) => offered.members() == [from, to],
+                _ => offered.members() == member.as_slice(),
+            })
+        });
+        // A puzzle has only one move for a link, so that needs no menu.
+        let action = match offered.flatten().filter(|_| link.is_some()) {
+            Some(only) => StageAction::RunCommands(vec![only.to_string()]),
+            None => StageAction::Open(open),
+        };
+        let has_menu = !continues && matches!(action, StageAction::Open(_));
         let on_press = {
             let on_act = self.on_act.clone();
             Callback::from(move |()| match continues {
                 true => _ = UiCommand::Continue.send(),
-                false => on_act.emit(StageAction::Open(open)),
+                false => on_act.emit(action.clone()),
             })
         };
         let onclick = on_press.reform(|_| ());
@@ -85,10 +101,11 @@ impl ClusterRenderer<'_> {
                 ),
             );
         }
-        let is_button = self.staging.is_none_or(|staging| staging.is_interactive);
+        let is_button = !matches!(offered, Some(None))
+            && self.staging.is_none_or(|staging| staging.is_interactive);
         html! {
             <g {class} role={is_button.then_some("button")} tabindex={is_button.then_some("0")}
-                aria-haspopup={(is_button && !continues).then_some("menu")}
+                aria-haspopup={(is_button && has_menu).then_some("menu")}
                 aria-label={label.filter(|_| is_button)}
                 data-member={member.map(|index| index.to_string())} data-link={link} data-spot={highlight}
                 data-testid={member.map(|index| format!("node-{}", self.cluster.member_name(index)))}
@@ -164,6 +181,8 @@ impl ClusterRenderer<'_> {
             _ if member.learner => ("follower", strings.learner),
             _ => ("follower", strings.follower),
         };
+        // A puzzle's timers fire only during a wait.
+        let is_puzzle = self.moves().is_some();
         let transform = format!("translate({})", at.to_svg_coords());
         let mut parts = Vec::from_iter(
             is_isolated.then(|| svg::circle("learn-wall", at, (radius + 13.0).min(at.y - 1.0))),
@@ -171,6 +190,7 @@ impl ClusterRenderer<'_> {
         parts.extend(render_member_body(layout, at, class, &member.name, role));
         // A follower that hears heartbeats resets its timer every tick or two.
         if class == "follower"
+            && !is_puzzle
             && !is_isolated
             && member.election_elapsed > 1
             && member.election_timeout > 0

@@ -14,10 +14,11 @@ use crate::{
         controls::{render_open_menu, use_overlay},
         flight::animate_messages,
         link::linked_pairs,
-        overlay::{Overlay, StageAction},
+        overlay::{MenuContext, Overlay, StageAction},
+        short_menu::render_move_menu,
     },
 };
-use lesson::Text;
+use lesson::{Text, puzzle::Move};
 use messages::AnimatedMessage;
 use session::{
     FIRST_SHELL, PaneData,
@@ -57,6 +58,8 @@ pub struct LessonOptions {
     pub leader_continues: bool,
     /// Pairs of a shell name and its translated display name.
     pub client_names: Vec<(String, String)>,
+    /// In a puzzle, the possible moves. They replace the usual faults.
+    pub moves: Option<Vec<Move>>,
 }
 
 impl LessonOptions {
@@ -68,6 +71,7 @@ impl LessonOptions {
         Self {
             is_interactive: true,
             leader_continues: false,
+            moves: None,
             client_names: clients.iter().map(name).chain([own]).collect(),
         }
     }
@@ -204,7 +208,9 @@ pub fn ClusterPicture(props: &Props) -> Html {
             <p data-kind={kind} data-testid="cluster-summary">{ for (0..cluster.voters).map(dot) }{ summary }</p>
             if props.staging.is_none() { <small>{ picture.words.legend }</small> }
             { landing }
-            if open != Overlay::Nothing { { render_open_menu(pane, &cluster, layout.detail, &section, open, &on_act) } }
+            if let (Some(moves), Overlay::Member(member)) = (picture.moves(), open) {
+                { render_move_menu(&MenuContext { open, strings: pane.words, stage: &section, on_action: &on_act, in_challenge: false }, &cluster, member, moves) }
+            } else if open != Overlay::Nothing { { render_open_menu(pane, &cluster, layout.detail, &section, open, &on_act) } }
         </section>
     }
 }

@@ -9,7 +9,37 @@ use super::{
     node_menu::{MemberAction, MemberState},
     overlay::{MenuContext, Overlay, StageAction},
 };
+use lesson::puzzle::Move;
 use session::view::Cluster;
+
+/// Renders a puzzle's moves for one member.
+pub fn render_move_menu(
+    context: &MenuContext<'_>,
+    cluster: &Cluster,
+    member: usize,
+    moves: &[Move],
+) -> Html {
+    let item = |offered: &Move| {
+        let item = MenuItem {
+            label: context.strings.puzzle.describe_move(offered),
+            ..MenuItem::default()
+        };
+        render_menu_item(
+            context,
+            item,
+            StageAction::RunCommands(vec![offered.to_string()]),
+        )
+    };
+    let items = moves
+        .iter()
+        .filter(|offered| offered.members() == [member])
+        .map(item);
+    render_menu(
+        context,
+        (context.strings.stage.actions)(cluster.member_name(member)),
+        items.collect(),
+    )
+}
 
 pub fn render_fault_menu(context: &MenuContext<'_>, cluster: &Cluster) -> Html {
     let strings = &context.strings.learn;

@@ -12,7 +12,7 @@ use ui_base::{
         icon::{Glyph, icon},
         prose::{render_prose, strip_markup},
     },
-    platform::browser,
+    platform::{browser, route::Screen},
 };
 
 fn is_unfinished(props: &Props, summary: &LessonSummary) -> bool {
@@ -73,11 +73,11 @@ fn render_continue_card(props: &Props) -> Option<Html> {
 }
 
 fn render_next_steps(props: &Props) -> Html {
-    let [challenges, electives, real] = props.words.course.next_steps;
+    let [puzzles, electives, real] = props.words.course.next_steps;
     let card = |glyph, [title, text]: [&'static str; 2]| html! { <>{ icon(glyph) }<b>{ title }</b><small>{ render_prose(text) }</small></> };
     html! {
         <div class="course-ending" data-testid="course-ending">
-            <button type="button" class="catalog-card" onclick={|_| browser::scroll_to_and_focus(".track:has(#challenges) .track-title")}>{ card(Glyph::Clock, challenges) }</button>
+            { crate::puzzle::render_link(&props.host.0, Screen::Puzzle(String::new()), "catalog-card", card(Glyph::Diamond, puzzles)) }
             <button type="button" class="catalog-card" onclick={|_| browser::scroll_to_and_focus("#electives")}>{ card(Glyph::Book, electives) }</button>
             if props.done.last_opened().is_some_and(|name| !CORE.contains(&name.as_str())) { { render_continue_card(props) } }
             <a class="catalog-card" href="https://etcd.io/docs/v3.5/install/" target="_blank" rel="noreferrer">{ card(Glyph::Prompt, real) }</a>

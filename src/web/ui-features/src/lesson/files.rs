@@ -52,7 +52,10 @@ pub(super) fn render_import_export_controls(props: &Props) -> Html {
     let save = {
         let done = props.done.clone();
         Callback::from(move |event: MouseEvent| {
-            browser::download_text_on_click(&event, &done.to_string());
+            browser::download_text_on_click(
+                &event,
+                &format!("{done}{}", crate::puzzle::export_progress()),
+            );
         })
     };
     let choose = {
@@ -134,5 +137,6 @@ pub(super) fn is_session_script(text: &str) -> bool {
 /// Whether the file name or the first keyword marks the text as a lesson, even if it doesn't parse.
 pub(super) fn looks_like_lesson(name: &str, text: &str) -> bool {
     let first = first_content_line(text).and_then(|text| text.split_whitespace().next());
-    name.ends_with(".story") || matches!(first, Some("title" | "about" | "world" | "step"))
+    name.ends_with(".story")
+        || matches!(first, Some("format" | "title" | "about" | "world" | "step"))
 }

@@ -7,7 +7,7 @@
 mod actions;
 mod cache;
 mod catalog;
-mod challenge;
+pub(crate) mod challenge;
 mod chip;
 mod commands;
 mod course;
@@ -22,7 +22,7 @@ mod lesson_links;
 mod links;
 mod navigation;
 mod panel;
-mod pictures;
+pub(crate) mod pictures;
 mod player;
 mod progress;
 mod question;
@@ -30,7 +30,7 @@ mod saved_progress;
 mod screens;
 mod search;
 mod step;
-mod task;
+pub(crate) mod task;
 
 use std::rc::Rc;
 

@@ -124,6 +124,7 @@ impl LessonController {
         };
         match phase {
             RequestPhase::Waiting => return,
+            _ if matches!(screen, Screen::Puzzle(_)) => return,
             RequestPhase::Open | RequestPhase::Resume => {
                 host.request_screen(screen.clone(), RequestPhase::Loading);
                 self.open_screen(mode, screen, phase == RequestPhase::Resume);
@@ -179,6 +180,7 @@ impl LessonController {
             | Screen::Tour { .. }
             | Screen::Playground
             | Screen::Catalog
+            | Screen::Puzzle(_)
             | Screen::Custom => {}
         }
     }

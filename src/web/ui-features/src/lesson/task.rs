@@ -21,6 +21,15 @@ use ui_base::{
 
 pub(super) const NEWEST_HINT_SELECTOR: &str = ".task-hints li:last-child";
 
+pub(crate) fn render_goal(text: &str, is_met: bool, strings: &ui_base::i18n::Strings) -> Html {
+    html! {
+        <li data-met={is_met.to_string()}>
+            <i role={is_met.then_some("img")} aria-label={is_met.then_some(strings.lesson.done)}>{ icon(Glyph::Check) }</i>
+            <span>{ render_prose(text) }</span>
+        </li>
+    }
+}
+
 /// Renders the checklist of goals and, until the task is solved, the help that the user can get.
 pub(super) fn render_goals_and_hints(props: &Props, lesson: &Lesson, step: &Step) -> Option<Html> {
     let (task, text) = (step.task.as_ref()?, props.words.lesson.text);
@@ -30,12 +39,7 @@ pub(super) fn render_goals_and_hints(props: &Props, lesson: &Lesson, step: &Step
             .task
             .as_ref()
             .is_some_and(|status| status.goals[index] && !status.is_broken);
-        html! {
-            <li data-met={is_met.to_string()}>
-                <i role={is_met.then_some("img")} aria-label={is_met.then_some(props.words.lesson.done)}>{ icon(Glyph::Check) }</i>
-                <span>{ render_prose(text(goal)) }</span>
-            </li>
-        }
+        render_goal(text(goal), is_met, props.words)
     };
     let hints = step.hints.iter().take(props.hints);
     Some(html! {

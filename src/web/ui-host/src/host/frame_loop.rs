@@ -106,6 +106,9 @@ impl Host {
     pub fn advance_for_elapsed_wall_time(&self, wall: Micros, deadline: f64) {
         let clock = self.clock();
         if clock.stage_speed.is_some() {
+            if self.is_display_only() {
+                return self.advance_display(wall, deadline);
+            }
             return self.advance_stage(wall, deadline);
         }
         let awaits_votes = clock.is_learn_view

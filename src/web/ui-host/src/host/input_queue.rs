@@ -83,6 +83,9 @@ impl Host {
     /// commands, such as `sim pause`, cause no fork.
     pub fn type_lines(&self, shell: &str, lines: impl IntoIterator<Item = String>) {
         let lines: Vec<String> = lines.into_iter().collect();
+        if self.forward_commands(&lines) {
+            return;
+        }
         if self.read(Session::is_in_past)
             && !lines.iter().all(|line| parse_clock_command(line).is_some())
         {
@@ -180,6 +183,9 @@ impl Host {
     /// applied directly and the rest use a second shell. While rewound, the commands wait for the
     /// user to agree to a fork, unless all are clock commands.
     pub fn run_lines(&self, lines: Vec<String>) {
+        if self.forward_commands(&lines) {
+            return;
+        }
         let shells = self.read(Session::shells);
         let idle = shells.iter().find(|shell| shell.state == ShellState::Idle);
         let only_clock_commands = lines.iter().all(|line| parse_clock_command(line).is_some());

@@ -6,6 +6,7 @@
 mod article_runs;
 mod bench;
 mod clock;
+mod display;
 mod editing;
 mod external_clients;
 mod external_files;
@@ -70,6 +71,7 @@ struct HostState {
     navigation: navigation::Navigation,
     driver: frame_loop::FrameLoop,
     player: player::PlayerState,
+    display: display::Display,
     animations: Animations,
     external_clients: external_clients::ExternalClients,
     render_schedule: notifications::Notifier,
@@ -131,6 +133,7 @@ impl Host {
             navigation: navigation::Navigation::default(),
             driver: frame_loop::FrameLoop::default(),
             player: player::PlayerState::default(),
+            display: display::Display::default(),
             animations: Animations::default(),
             external_clients: external_clients::ExternalClients::default(),
             render_schedule: notifications::Notifier::default(),

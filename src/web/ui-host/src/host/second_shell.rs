@@ -38,7 +38,9 @@ impl Host {
         let occupied = shells.find(|shell| {
             shell.name == name && shell.kind == ShellKind::Etcdctl && self.is_occupied(shell)
         });
-        let Some(occupied) = occupied.filter(|_| self.clock().is_learn_view) else {
+        let Some(occupied) =
+            occupied.filter(|_| self.clock().is_learn_view && !self.is_display_only())
+        else {
             return name.to_owned();
         };
         if self.read(Session::is_in_past) {

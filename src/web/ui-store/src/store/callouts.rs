@@ -34,6 +34,7 @@ pub struct LessonPresentation {
     /// Only keys with this prefix are shown.
     pub filter: String,
     pub shows_heap: bool,
+    pub compared: Option<super::ComparedStore>,
 }
 
 impl LessonPresentation {

@@ -173,11 +173,16 @@ impl StoreControls {
     }
 
     /// Renders the diagram's title and paging buttons, which overlay the top of the axis.
-    pub(super) fn render_heading(&self, strings: &'static Words, layout: &StoreLayout) -> Html {
+    pub(super) fn render_heading(
+        &self,
+        title: &'static str,
+        strings: &'static Words,
+        layout: &StoreLayout,
+    ) -> Html {
         let shows_all_revisions = self.view.window == (self.view.oldest, self.view.revision);
         html! {
             <div class="store-heading">
-                <b>{ strings.title }</b>
+                <b>{ title }</b>
                 if layout.has_names_above && shows_all_revisions { <span>{ strings.revision }</span> }
                 { self.render_pager(strings) }
             </div>

@@ -99,6 +99,7 @@ impl StoreDiagram<'_> {
             |read| svg::vertical_line("store-read-line", layout.revision_x(read), 0.0, height);
         let layers = [
             self.presentation.map(|_| self.render_highlights()),
+            self.render_difference(),
             Some(self.render_backdrop()),
             layout
                 .scale

@@ -12,6 +12,7 @@ mod backdrop;
 pub mod callouts;
 mod captions;
 mod columns;
+mod comparison;
 mod controls;
 mod diagram;
 mod heap;
@@ -31,6 +32,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use callouts::LessonPresentation;
+pub use comparison::ComparedStore;
 use controls::StoreControls;
 pub use diagram::StoreDiagram;
 pub use internals::StoreInternals;
@@ -131,6 +133,11 @@ fn use_store_view(
         span,
         toggled: state.toggled_prefixes.clone(),
     };
+    let compared = props
+        .store
+        .presentation
+        .as_ref()
+        .and_then(|step| step.compared.as_ref());
     let (state, language) = (state.clone(), pane.words.store.title);
     use_memo(
         (query, props.store_stamp, size, has_heap, language),
@@ -146,6 +153,9 @@ fn use_store_view(
                 activity.read.take_if(|_| is_workbench);
                 for lane in &mut activity.watches {
                     lane.shell = pane.words.shell_name(&lane.shell);
+                }
+                if let Some(compared) = compared {
+                    compared.simplify(&mut activity, &view);
                 }
                 let layout = StoreLayout::new(&view, &activity, &pane.words.store, size, has_heap);
                 let shown = (view.window.1 + 1).saturating_sub(view.window.0);
@@ -272,15 +282,18 @@ fn StoreContent(props: &StoreContentProps) -> Html {
     workbench::use_workbench_sync(workbench, &controls, diagram.read, size.w);
     use_scroll_to_most_relevant_row(&diagram, &body, zoom, size);
 
+    let title = presentation
+        .and_then(|step| step.compared.as_ref())
+        .map_or(strings.title, |compared| compared.title);
     let on_internals = move |_| wants_internals.set(!*wants_internals);
     let on_drag = controls.axis_drag_handler(&header, layout);
     let view_box = |height: f64| format!("0 0 {} {}", svg_number(size.w), svg_number(height));
     html! {
-        <section class="store" ref={section} aria-label={strings.title} data-testid="store"
+        <section class="store" ref={section} aria-label={title} data-testid="store"
             data-narrow={layout.is_narrow.to_string()}>
             { controls.render_toolbar(strings, workbench) }
             <div class="store-header">
-                if workbench.is_none() { { controls.render_heading(strings, layout) } }
+                if workbench.is_none() { { controls.render_heading(title, strings, layout) } }
                 <svg class="store-axis" ref={header} viewBox={view_box(diagram.axis_height())}
                     role="group" aria-label={strings.revision} onpointerdown={on_drag.clone()}
                     onpointermove={on_drag.clone()} onpointerup={on_drag.clone()}

@@ -26,13 +26,19 @@ const FONT: f64 = 12.0;
 const MIN_GAP: f64 = 14.0;
 
 /// Returns the `data-delivery` and the label of an event's tag.
-fn describe_event(event: LaneEvent, strings: &Words) -> (&'static str, &'static str) {
-    match event.delivery {
+fn describe_event(event: LaneEvent, strings: &Words) -> (&'static str, String) {
+    let (delivery, label) = match event.delivery {
         EventDelivery::Live => ("live", if event.is_delete { "DELETE" } else { "PUT" }),
         EventDelivery::Replayed => ("replayed", strings.replayed),
         EventDelivery::Missed => ("missed", strings.missed),
         _ => ("pending", strings.pending),
-    }
+    };
+    (
+        delivery,
+        event
+            .count
+            .map_or_else(|| label.to_owned(), |count| format!("×{count}")),
+    )
 }
 
 /// Returns the `data-status` and the label of a lane's status.
@@ -64,7 +70,7 @@ fn tag_width(event: LaneEvent, strings: &Words) -> f64 {
     } else {
         12.0
     };
-    sans_width(describe_event(event, strings).1, FONT) + padding
+    sans_width(&describe_event(event, strings).1, FONT) + padding
 }
 
 /// Returns the width that an event needs, including the gap if a connection ends after it.

@@ -240,7 +240,7 @@ fn next_line_indent(field: &HtmlTextAreaElement) -> String {
 }
 
 /// Splits Go source into lines, each a list of text pieces with their syntax color index.
-fn highlight_lines(text: &str) -> Vec<Vec<(String, usize)>> {
+pub(super) fn highlight_lines(text: &str) -> Vec<Vec<(String, usize)>> {
     let pieces = if text.len() > MAX_HIGHLIGHTED_BYTES {
         Vec::new()
     } else {
@@ -319,10 +319,6 @@ fn render_line(
         .compile_errors
         .iter()
         .filter(|(line, _)| *line == line_number);
-    let piece = |(text, color): &(String, usize)| match color {
-        0 => html! { text },
-        color => html! { <span data-colour={Highlight::NAMES[*color % 5]}>{ text }</span> },
-    };
     html! {
         <div class="code-line" data-at={at} id={(current_line == line_number).then_some("program-now")}
             data-spot={marked.contains(&line_number).then_some("true")}
@@ -330,7 +326,7 @@ fn render_line(
             data-who={Some(labels.join(" ")).filter(|who| at.is_some() && !who.trim().is_empty())}>
             if marked.last() == Some(&line_number) { <i id="program-spot" /> }
             if wraps { <span class="code-number">{ line_number }</span> }
-            { for pieces.iter().map(piece) }
+            { for pieces.iter().map(render_piece) }
             if let Some(effect) = inline_effects.iter().find(|effect| effect.line == line_number) {
                 { render_effect(effect, &effect.text) }
             }
@@ -340,6 +336,13 @@ fn render_line(
             }) }
             { "\n" }
         </div>
+    }
+}
+
+pub(super) fn render_piece((text, color): &(String, usize)) -> Html {
+    match color {
+        0 => html! { text },
+        color => html! { <span data-colour={Highlight::NAMES[*color % 5]}>{ text }</span> },
     }
 }
 

@@ -107,15 +107,10 @@ impl Draft {
         let text = with_main.map_or_else(|| self.text.clone(), AttrValue::from);
         let release = host.read(|session| session.world().config().flags.release);
         let output = go::compile_errors(release, &self.name, &text);
-        let errors = output.lines().filter_map(|line| {
-            let (location, message) = line.split_once(": ")?;
-            let mut location = location.trim_start_matches("./").split(':').skip(1);
-            Some((location.next()?.parse().ok()?, message.to_owned()))
-        });
         Self {
             name: self.name.clone(),
             text,
-            compile_errors: errors.collect(),
+            compile_errors: super::snippet::parse_compile_errors(&output),
         }
     }
 

@@ -12,6 +12,7 @@ mod draft;
 mod effects;
 mod files;
 mod output;
+pub mod snippet;
 mod steps;
 
 use std::rc::Rc;

@@ -421,7 +421,9 @@ impl PromptEvents {
             _ => return None,
         };
         let state = self.props.host.read(|session| session.shell_state(shell));
-        let idle = state == Some(ShellState::Idle) && self.props.kind != ShellKind::Go;
+        let idle = state == Some(ShellState::Idle)
+            && !self.props.host.is_display_only()
+            && self.props.kind != ShellKind::Go;
         let text = (self.props.words.terminal.help)(&topic).filter(|_| idle)?;
         Some((line, text))
     }

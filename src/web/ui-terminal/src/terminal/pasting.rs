@@ -61,7 +61,8 @@ impl PromptEvents {
     fn parse_pasted_line_if_it_needs_changes(&self, text: &str) -> Option<PendingPaste> {
         let is_empty_prompt =
             self.props.state != ShellState::Reading && self.field.text().trim().is_empty();
-        if !is_empty_prompt || self.props.kind == ShellKind::Go {
+        if !is_empty_prompt || self.props.host.is_display_only() || self.props.kind == ShellKind::Go
+        {
             return None;
         }
         Some(self.parse_paste(text.to_owned())).filter(PendingPaste::differs_from_copied_text)
@@ -90,6 +91,10 @@ impl PromptEvents {
     fn insert_pasted_text(&self, text: &str) {
         let text = normalize_text(text);
         let (before, after) = self.field.text_around_selection();
+        if self.props.host.is_display_only() {
+            self.set_text(&format!("{before}{}", text.trim_matches('\n')), &after);
+            return self.on_text_changed();
+        }
         if let Some(program) = self.go_source(&text) {
             return self.open_pasted_go_program(&program);
         }

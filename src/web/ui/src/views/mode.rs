@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use ui_base::platform::{
     browser, file_upload,
-    route::{Mode, Param, Route, history},
+    route::{Mode, Param, Route, Screen, history},
 };
 use ui_features::{presentation, tab};
 use ui_host::host::Host;
@@ -43,6 +43,16 @@ pub(crate) fn use_mode(host: &Host) -> UseStateHandle<Mode> {
     let is_mode_requested = use_memo((), |()| {
         Route::current().has(Param::Mode) && history::current_entry().is_none()
     });
+    let (setter, request) = (mode.setter(), host.screen_request());
+    // Only the Learn view has puzzles.
+    use_effect_with(
+        request.is_some_and(|request| matches!(request.screen, Screen::Puzzle(_))),
+        move |is_puzzle| {
+            if *is_puzzle {
+                setter.set(Mode::Learn);
+            }
+        },
+    );
     let (setter, host) = (mode.setter(), host.clone());
     use_effect_with(host.session_id(), move |_| {
         if host.read(tab::custom_tour_style_lesson).is_some() {

@@ -38,6 +38,8 @@ params! {
     Error "error" Page "lessons",
     Task "task" Page "lessons",
     Sheet "sheet" Page "lessons",
+    Puzzle "puzzle" Page "learn",
+    Moves "moves" Page "",
     Present "present" Site "learn",
     Homework "homework" Page "lessons",
     Submissions "submissions" Page "lessons",

@@ -43,6 +43,8 @@ pub enum Screen {
     /// A custom lesson or an article. Its text is in the session, so another tab cannot open it.
     Custom,
     Homework(String),
+    /// A puzzle, or the level map if the name is empty.
+    Puzzle(String),
     Challenge(String),
     Sheet(String),
     Error(String),
@@ -85,6 +87,7 @@ impl Route {
         (self.get(Param::Homework).map(Screen::Homework))
             .or_else(|| self.get(Param::Editor).map(editor))
             .or_else(|| self.get(Param::Lesson).map(lesson))
+            .or_else(|| self.get(Param::Puzzle).map(Screen::Puzzle))
             .or_else(|| self.get(Param::Error).map(Screen::Error))
             .or_else(|| self.get(Param::Task).map(Screen::Challenge))
             .or_else(|| self.get(Param::Sheet).map(Screen::Sheet))
@@ -117,6 +120,7 @@ impl Route {
             Screen::Custom => route.with(Param::Lesson, CUSTOM),
             Screen::Homework(name) => route.with(Param::Homework, name),
             Screen::Challenge(name) => route.with(Param::Task, name),
+            Screen::Puzzle(name) => route.with(Param::Puzzle, name),
             Screen::Sheet(name) => route.with(Param::Sheet, name),
             Screen::Error(name) => route.with(Param::Error, name),
             Screen::Editor { from_session } => route.with(

@@ -31,6 +31,12 @@ pub(super) fn solved_progress_key(kind: TaskKind) -> String {
     format!("task-{}", kind.name())
 }
 
+pub(super) fn with_random_seed(kind: TaskKind) -> Task {
+    // The product is below `SEED_COUNT`, so the cast only drops the fraction.
+    let seed = (js_sys::Math::random() * SEED_COUNT as f64) as u64;
+    Task { kind, seed }
+}
+
 /// An action that the user can take on a challenge.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in super::super) enum ChallengeAction {
@@ -55,9 +61,7 @@ impl LessonController {
         let host = &self.pane.host;
         match action {
             ChallengeAction::OpenRandom(kind) => {
-                // The product is below `SEED_COUNT`, so the cast only drops the fraction.
-                let seed = (js_sys::Math::random() * SEED_COUNT as f64) as u64;
-                self.open_challenge(Task { kind, seed }, PanelView::Session);
+                self.open_challenge(with_random_seed(kind), PanelView::Session);
             }
             ChallengeAction::Open(task) => self.open_challenge(task, PanelView::Session),
             ChallengeAction::OpenInSheet(sheet, task) => {

@@ -238,3 +238,14 @@ fn render_copy_status(props: &Props) -> Html {
     });
     ui_base::platform::announce::render_text_and_read_aloud(text.unwrap_or_default())
 }
+
+/// Returns each kind of challenge with a random seed, and whether that kind has been solved.
+pub(crate) fn random_challenges() -> impl Iterator<Item = (Task, bool)> {
+    let progress = super::saved_progress::SavedProgress::load();
+    TaskKind::ALL.into_iter().map(move |kind| {
+        (
+            actions::with_random_seed(kind),
+            progress.stored_step_count(&actions::solved_progress_key(kind)) > 0,
+        )
+    })
+}

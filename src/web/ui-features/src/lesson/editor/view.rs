@@ -107,7 +107,7 @@ fn render_actions(props: &Props) -> Html {
             if can_open_anyway {
                 <button type="button" class="button" onclick={on_click(LessonAction::OpenWithoutValidation)}>{ strings.open_unvalidated }</button>
             }
-            if view.validation == Validation::Passed {
+            if view.validation == Validation::Passed && view.lesson.as_ref().is_some_and(|lesson| lesson.puzzle().is_none()) {
                 <AssignButton words={props.words} source={LessonSource::Own(view.text.to_string())} />
             }
             <a class="button" href="#" download="lesson.story" onclick={move |event| browser::download_text_on_click(&event, &text)}>

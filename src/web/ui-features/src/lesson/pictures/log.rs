@@ -144,7 +144,16 @@ pub(super) fn LogPicture(pane: &PanelProps) -> Html {
             _ => widest + 22.0,
         }
     };
-    let available = size.w - NAMES_WIDTH - FRAME_WIDTH;
+    // A puzzle's elections turn on each member's current term.
+    let shows_terms = pane.host.is_display_only();
+    let available = size.w
+        - NAMES_WIDTH
+        - FRAME_WIDTH
+        - if is_low && shows_terms {
+            TERM_WIDTH
+        } else {
+            0.0
+        };
     let page_end =
         |start: u64| start + count_fitting(&mut (start..=last).map(column_width), available) - 1;
     // The user's choice of page lasts until the log or the highlight changes.
@@ -207,6 +216,8 @@ pub(super) fn LogPicture(pane: &PanelProps) -> Html {
             Role::Leader => strings.learn.leader,
             _ => "",
         };
+        let term = shows_terms.then(|| (strings.store.term)(member.term.0));
+        let role = term.as_deref().unwrap_or(role);
         html! {
             <tr>
                 <th scope="row">{ cluster.member_name(log.member) }<small data-down={is_down.to_string()}>{ role }</small></th>

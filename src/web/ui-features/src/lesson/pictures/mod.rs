@@ -245,15 +245,15 @@ fn use_scroll_to_highlights(props: &Props, current: Option<Picture>) {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct LivePictureProps {
-    pane: PanelProps,
-    picture: Picture,
+pub(crate) struct LivePictureProps {
+    pub(crate) pane: PanelProps,
+    pub(crate) picture: Picture,
 }
 
 /// Wraps a diagram that doesn't subscribe to changes itself, and rerenders it on every simulation
 /// event.
 #[component]
-fn LivePicture(props: &LivePictureProps) -> Html {
+pub(crate) fn LivePicture(props: &LivePictureProps) -> Html {
     let pane = use_panel_updates(&props.pane, PaneData::Whole);
     match props.picture {
         Picture::Log => html! { <log::LogPicture ..pane /> },

@@ -49,6 +49,7 @@ impl Header<'_> {
                     { tab_link(strings.tour, Tab::Tour) }
                     { tab_link(strings.playground, Tab::Playground) }
                     { tab_link(strings.lessons, Tab::Lessons) }
+                    { tab_link(strings.puzzles, Tab::Puzzles) }
                 </nav>
                 <button type="button" class="learn-workbench" title={strings.workbench_help} onclick={props.on_workbench.clone()}>
                     { icon(Glyph::Split) }<span>{ strings.workbench }</span>

@@ -1,6 +1,6 @@
 //! The Learn view: the store diagram, the cluster diagram and the terminal, with few controls. Next
-//! to them is either the tour's panel or the playground's buttons. The third tab, Lessons, is
-//! implemented in `ui_features::lesson`.
+//! to them is either the tour's panel or the playground's buttons. The Lessons and Puzzles tabs are
+//! implemented in `ui_features`.
 
 mod go_editor;
 mod header;
@@ -30,6 +30,7 @@ use ui_cluster::cluster::{ClusterPicture, LessonOptions};
 use ui_features::{
     glossary_popover::GlossaryPopover,
     lesson::LessonPanel,
+    puzzle::Puzzles,
     tab::{self, Tab, custom_tour_style_lesson},
 };
 use ui_host::{
@@ -86,7 +87,8 @@ fn use_screen_report(pane: &PanelProps, tab: Tab, tour: Option<&Tour<'_>>) {
             pane.words.page_title(pane.words.learn.playground),
         )
     };
-    let page = (tab != Tab::Lessons).then(|| tour.map_or_else(playground, Tour::screen_and_title));
+    let page = matches!(tab, Tab::Tour | Tab::Playground)
+        .then(|| tour.map_or_else(playground, Tour::screen_and_title));
     let host = pane.host.clone();
     use_effect(move || {
         if let Some((screen, title)) = page {
@@ -108,8 +110,8 @@ pub(crate) fn Learn(props: &Props) -> Html {
     let on_tab = {
         let host = host.clone();
         Callback::from(move |chosen: Tab| match (tab, chosen) {
-            (Tab::Lessons, Tab::Lessons) => {
-                host.request_screen(Screen::Catalog, RequestPhase::Open);
+            (Tab::Lessons, Tab::Lessons) | (_, Tab::Puzzles) => {
+                host.request_screen(chosen.screen(), RequestPhase::Open);
             }
             _ => {
                 host.finish_screen_request();
@@ -143,6 +145,8 @@ pub(crate) fn Learn(props: &Props) -> Html {
             { tour.and_then(Tour::render_homework_bar) }
             if tab == Tab::Lessons {
                 <LessonPanel pane={pane.clone()} learn={(stable(), props.on_workbench_once.clone())} />
+            } else if tab == Tab::Puzzles {
+                <Puzzles ..pane.clone() />
             } else {
                 <main>
                     { tour.map_or_else(|| html! { <playground::PlaygroundPanel ..pane.clone() /> }, Tour::render_panel) }

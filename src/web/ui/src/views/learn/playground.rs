@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::suggestions::render_suggestions;
 use session::{Action, view::Power};
 use ui_base::platform::{announce::Announcement, route::Screen};
-use ui_features::tab::Tab;
+use ui_features::{narration::render_recent_events, tab::Tab};
 use ui_host::{
     PanelProps,
     host::{Host, RequestPhase, Session, initial_session},
@@ -46,6 +46,11 @@ pub(super) fn PlaygroundPanel(pane: &PanelProps) -> Html {
             _ => (None, strings.introduction.to_owned()),
         },
     };
+    let is_narrated = use_state(|| false);
+    let toggle_narration = {
+        let is_narrated = is_narrated.clone();
+        Callback::from(move |_| is_narrated.set(!*is_narrated))
+    };
     let draft_lesson = move |_| {
         host.request_screen(Screen::Editor { from_session: true }, RequestPhase::Open);
     };
@@ -59,6 +64,8 @@ pub(super) fn PlaygroundPanel(pane: &PanelProps) -> Html {
             <button type="button" class="learn-to-lesson" disabled={pane.host.input_count() == 0} onclick={draft_lesson}>
                 { pane.words.editor.from_session }
             </button>
+            <button type="button" class="narration-toggle" aria-expanded={is_narrated.to_string()} onclick={toggle_narration.clone()}>{ strings.narration }</button>
+            if *is_narrated { { render_recent_events(pane, toggle_narration) } }
             { render_earlier_clusters(pane) }
         </section>
     }

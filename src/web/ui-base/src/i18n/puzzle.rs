@@ -1,0 +1,143 @@
+//! Strings for the Puzzles tab. The levels' own texts are in their files.
+
+use lesson::puzzle::{Move, client_name};
+
+texts! {
+    pub struct Puzzle;
+
+    heading: &'static str = "Can you break it?", "你能攻破它吗？";
+    about: &'static str = "Real etcd commands, real Go and real Raft. Nothing is locked, and undo is free.", "真实的 etcd 命令、Go 代码和 Raft。关卡任选，撤销不限次数。";
+    loading: &'static str = "Loading…", "加载中…";
+    load_failed: &'static str = "Couldn’t load the puzzle. Check your connection.", "关卡加载失败，请检查网络。";
+    retry: &'static str = "Try again", "重试";
+    unknown: &'static str = "This link names no puzzle that this version has. Pick one below.", "这个版本里没有链接指向的关卡，请在下面选一个。";
+    play: &'static str = "Play", "开始";
+    hard: &'static str = "hard", "难";
+    begun: &'static str = "in progress", "进行中";
+    hinted: &'static str = "with hints", "用了提示";
+    recap: &'static str = "What you have proved", "你已经亲手证明";
+    copy_result: &'static str = "Copy your result", "复制战绩";
+    copy_level: &'static str = "Copy a link to this puzzle", "复制本关链接";
+    copied: &'static str = "Copied.", "已复制。";
+    copy_failed: &'static str = "Copy this text:", "请手动复制：";
+    all_puzzles: &'static str = "All puzzles", "全部关卡";
+    lesson: &'static str = "Related lesson", "相关课程";
+    try_puzzle: &'static str = "Try a puzzle on this", "去闯一关试试";
+    close: &'static str = "Close", "关闭";
+    goal: &'static str = "Goal", "目标";
+    your_store: &'static str = "Yours", "你的";
+    revision: &'static str = "Revision", "revision";
+    compaction: &'static str = "The compaction", "压缩一致";
+    watch: &'static str = "The watch", "监听一致";
+    commands: &'static str = "Commands", "可用命令";
+    help: &'static str = "Pick a command from the list, or type one. Tab completes it, and reads are free.", "从列表里选一条命令，或者自己输入。Tab 可以补全，读不计步数。";
+    your_moves: &'static str = "Your moves", "你的操作";
+    no_moves: &'static str = "Your moves appear here, with what each one caused.", "你的每一步和它引起的结果都会记在这里。";
+    skipped: &'static str = "not possible, skipped", "无法执行，已跳过";
+    stopped_here: &'static str = "The attack fails here", "攻击在这一步失效";
+    editing: &'static str = "Make the new move. The later moves are then replayed.", "请做出新的一步，后面的操作会自动重放。";
+    cancel: &'static str = "Cancel", "取消";
+    reset: &'static str = "Reset", "重来";
+    skip: &'static str = "Skip", "跳过";
+    playing: &'static str = "Playing…", "回放中…";
+    solved: &'static str = "Solved", "过关";
+    solved_at_par: &'static str = "Solved at par", "最少步数过关";
+    beat_par: &'static str = "You beat par", "比标准步数还少";
+    next: &'static str = "Next puzzle", "下一关";
+    share: &'static str = "Share replay", "分享回放";
+    demo_over: &'static str = "Watching earns no stars. Now try it yourself.", "看回放不得星，自己试试吧。";
+    watch_replay: &'static str = "Watch the replay", "看回放";
+    try_first: &'static str = "Let me try", "我先试试";
+    bad_replay: &'static str = "The replay in this link is incomplete, or is for another version of the puzzle.", "链接里的回放不完整，或者属于这一关的其他版本。";
+    back_to_board: &'static str = "Back to my board", "回到我的操作";
+    choose_fix: &'static str = "Choose the fix", "选择修复方案";
+    choose_about: &'static str = "Only one patch holds. For the third star, pick it first, or break a wrong one by hand.", "只有一个补丁靠得住。一次选对，或者亲手攻破一个错误补丁，都能得第三颗星。";
+    apply: &'static str = "Apply", "用这个";
+    choose_another: &'static str = "Other patches", "其他补丁";
+    own_fix: &'static str = "Write your own fix", "自己写修复";
+    own_about: &'static str = "Edit the function. It must still do its job. Each request is one step, and times out after 0.2 s.", "修改这个函数，它必须仍能完成本职工作。每个请求算一步，0.2 秒超时。";
+    edit_again: &'static str = "Edit the code", "继续修改";
+    restore_code: &'static str = "Original code", "还原代码";
+    does_not_compile: &'static str = "It does not compile", "编译失败";
+    job_failed: &'static str = "It no longer does its job", "程序完不成本职工作了";
+    run_attacks: &'static str = "Run the attacks", "运行攻击";
+    run_ours: &'static str = "Run our attacks", "运行我们的攻击";
+    by_hand: &'static str = "Break it by hand", "亲手攻破它";
+    by_hand_about: &'static str = "The goal is the same, and moves are not counted.", "目标不变，不计步数。";
+    survived: &'static str = "It stopped your attack", "它挡住了你的攻击";
+    survived_about: &'static str = "But is it safe, or does it only take other moves?", "是真的安全了，还是换个走法就能攻破？";
+    holds: &'static str = "The fix holds", "修复有效";
+    own_holds: &'static str = "Your fix survived these attacks", "你的修复挡住了这些攻击";
+    not_a_proof: &'static str = "That does not prove it correct.", "这并不能证明程序是正确的。";
+    your_attack: &'static str = "Your attack", "你的攻击";
+    our_attack: &'static str = "Our attack", "我们的攻击";
+    restore_rule: &'static str = "Turn the rule back on", "恢复规则再试";
+    rule_holds: &'static str = "With the rule on, the same moves do no harm.", "规则恢复之后，同样的操作不再造成破坏。";
+    code: &'static str = "Go code", "Go 代码";
+    helpers: &'static str = "Helper functions", "辅助函数";
+    common_helpers: &'static str = "`value` and `number` return a response’s first value. `report` stands for an effect outside etcd. `me` is the process’s name.", "`value` 和 `number` 取响应里的第一个值；`report` 代表 etcd 之外的动作；`me` 是进程名。";
+    wait: &'static str = "Wait 16 s", "等待 16 秒";
+    needs_quotes: &'static str = "A comparison needs both pairs of quotes, as in `value(\"ann\") = \"100\"`.", "比较条件的两处引号都不能少，例如 `value(\"ann\") = \"100\"`。";
+
+    /// The title and description of each chapter, and of the challenges.
+    chapters: [[&'static str; 2]; 4] = [
+        ["Make this history", "Type commands until your store matches the picture."],
+        ["Break the client", "Be the scheduler and the network. Then fix the bug."],
+        ["Break the cluster", "Cut, crash and wait until Raft surprises you."],
+        ["On call", "Now repair a cluster, against the clock."],
+    ], [
+        ["还原历史", "输入命令，让你的存储和图一模一样。"],
+        ["攻破客户端", "你来当调度器和网络，找出 bug 再修好它。"],
+        ["攻破集群", "剪线、断电、等待，看 Raft 如何出人意料。"],
+        ["值班救火", "反过来：限时修好一个集群。"],
+    ];
+    /// Takes the stars earned and the stars that there are.
+    stars: fn(usize, usize) -> String = |earned, all| format!("{earned} of {all} stars"), |earned, all| format!("{earned} / {all} 颗星");
+    move_count: fn(usize, usize) -> String = |moves, par| format!("Moves {moves} · par {par}"), |moves, par| format!("已走 {moves} 步 · 标准 {par} 步");
+    try_par: fn(usize) -> String = |par| format!("Try it in {par}"), |par| format!("挑战 {par} 步");
+    shared: fn(usize) -> String = |moves| format!("Someone solved this. Moves: {moves}. Can you?"), |moves| format!("有人用 {moves} 步过了这一关，你呢？");
+    /// Takes the order of the members.
+    wait_rule: fn(&str) -> String =
+        |order| format!("Timers run out only in a wait. Members ask for votes in the order {order}."),
+        |order| format!("只有等待才会触发超时。拉票顺序：{order}。");
+    /// Who broke a patch: the learner's first attack, a stored one, or the learner by hand.
+    broken: [&'static str; 3] = ["Your attack still works", "Our attack broke it", "You broke the patch!"], ["你的攻击依然有效", "我们的攻击攻破了它", "你攻破了这个补丁！"];
+    edits: [&'static str; 3] = ["Change", "Insert a move before", "Remove"], ["修改", "在前面插入一步", "删除"];
+    /// In the order of `ClientState`.
+    client_states: [&'static str; 4] = ["ready", "waiting", "paused", "finished"], ["就绪", "等待中", "已暂停", "已结束"];
+    /// The fault and the repair of each `MoveKind` from `Step` to `Elect`.
+    verbs: [[&'static str; 2]; 8] =
+        [["Step", ""], ["Pause", "Resume"], ["Cut", "Heal"], ["Isolate", "Rejoin"], ["Crash", "Restart"], ["Freeze", "Thaw"], ["Write to", ""], ["Nominate", ""]],
+        [["单步", ""], ["暂停", "继续"], ["剪断", "接通"], ["隔离", "解除隔离"], ["断电", "重启"], ["冻结", "解冻"], ["写入", ""], ["发起选举", ""]];
+    repair_rule: &'static str = "Press a fault again to repair it.", "再按一次即可恢复。";
+    /// The parts of a transaction.
+    txn_parts: [&'static str; 3] = ["If all of these hold (optional)", "Then, one command per line", "Else (optional)"], ["If：条件全部成立（可留空）", "Then：每行一条命令", "Else（可留空）"];
+}
+
+impl Puzzle {
+    /// Returns the names of a move's fault and repair.
+    pub fn verbs_of(&self, played: &Move) -> [&'static str; 2] {
+        self.verbs
+            .get((played.kind() as usize).wrapping_sub(1))
+            .copied()
+            .unwrap_or([self.wait; 2])
+    }
+
+    pub fn describe_move(&self, played: &Move) -> String {
+        let members: Vec<_> = played
+            .members()
+            .iter()
+            .map(|member| format!("infra{}", member + 1))
+            .collect();
+        let verb = self.verbs_of(played)[usize::from(played.is_repair())];
+        match played {
+            Move::Command(text) => text.clone(),
+            Move::Wait => verb.to_owned(),
+            _ => format!(
+                "{verb} {}{}",
+                played.client().map_or("", client_name),
+                members.join("–")
+            ),
+        }
+    }
+}

@@ -1,0 +1,35 @@
+//! The narrated log, as the puzzles and the playground show it.
+
+use yew::prelude::*;
+
+use session::play::narration::{Event, narrate};
+use ui_base::{
+    drawing::{
+        icon::{Glyph, icon},
+        prose::render_prose,
+    },
+    i18n::Strings,
+};
+use ui_host::PanelProps;
+use units::{Micros, Say as _};
+
+const MAX_EVENTS_SHOWN: usize = 40;
+
+pub(crate) fn render_event(event: &Event, strings: &Strings) -> Html {
+    html! { <p class="narrated" data-tone={event.tone()}>{ render_prose(&event.say(strings.language.speech())) }</p> }
+}
+
+/// Renders the playground's log, up to the playhead.
+pub fn render_recent_events(pane: &PanelProps, on_close: Callback<MouseEvent>) -> Html {
+    let (events, title) = (
+        pane.host.read(|session| narrate(session, Micros::ZERO)),
+        pane.words.learn.narration,
+    );
+    let recent = &events[events.len().saturating_sub(MAX_EVENTS_SHOWN)..];
+    html! {
+        <div class="narration" data-testid="narration">
+            <h2>{ title }<button type="button" class="button" data-kind="quiet" data-shape="square" aria-label={pane.words.puzzle.close} onclick={on_close}>{ icon(Glyph::Cross) }</button></h2>
+            <div role="group" aria-label={title} tabindex="0"><div>{ for recent.iter().map(|(_, event)| render_event(event, pane.words)) }</div></div>
+        </div>
+    }
+}

@@ -1,0 +1,86 @@
+//! The board of "Make this history": the goal, the learner's store and the terminal.
+
+use yew::prelude::*;
+
+use super::{level::LevelScreen, state::PuzzleAction, txn_form::TxnForm};
+use ui_base::command::UiCommand;
+use ui_cluster::cluster::LessonOptions;
+use ui_host::{PanelProps, visible_shells::TerminalLabels};
+use ui_store::store::{ComparedStore, Store, callouts::LessonPresentation};
+use ui_terminal::terminal::Terminal;
+
+/// Each command and its arguments. A level lists those that it, or an earlier level, needs.
+const COMMANDS: [(&str, &str); 7] = [
+    ("put", "KEY VALUE"),
+    ("del", "KEY [END | --prefix]"),
+    ("txn", ""),
+    ("lease grant", "SECONDS"),
+    ("sleep", "SECONDS"),
+    ("compact", "REVISION"),
+    ("watch", "KEY [END] [--rev=N]"),
+];
+
+impl LevelScreen<'_> {
+    pub(super) fn render_history_board(&self) -> Html {
+        let strings = &self.words.puzzle;
+        let difference = self
+            .game
+            .comparison()
+            .and_then(|comparison| comparison.first)
+            .map(|(revision, difference)| (revision, difference.is_mistake()));
+        let store = |pane: &PanelProps, title, is_goal| {
+            let presentation = LessonPresentation {
+                compared: Some(ComparedStore {
+                    title,
+                    is_goal,
+                    difference,
+                }),
+                ..LessonPresentation::default()
+            };
+            html! { <div class={classes!("picture", if is_goal { "puzzle-goal" } else { "puzzle-store" })}><Store pane={pane.clone()} {presentation} /></div> }
+        };
+        html! {
+            <>
+                { store(&self.goal_pane, strings.goal, true) }
+                { store(&self.pane, strings.your_store, false) }
+                <div class="puzzle-input">
+                    <ContextProvider<TerminalLabels> context={LessonOptions::terminal_labels(None, self.words)}>
+                        <Terminal ..self.pane.clone() />
+                    </ContextProvider<TerminalLabels>>
+                    if let Some(initial) = &self.state.txn_form {
+                        <TxnForm key={initial.as_str()} words={self.words} initial={initial.clone()} act={self.act.clone()} />
+                    } else {
+                        { self.render_command_list() }
+                    }
+                </div>
+                { self.render_move_list() }
+            </>
+        }
+    }
+
+    fn render_command_list(&self) -> Html {
+        let lesson = self.game.lesson();
+        let is_known = |command: &str| {
+            let levels = self
+                .levels
+                .iter()
+                .take_while(|level| level.name != lesson.name)
+                .chain([lesson]);
+            levels
+                .flat_map(|level| &level.steps[0].lines)
+                .any(|line| line.text.starts_with(command))
+        };
+        let chip = |(command, arguments): (&'static str, &'static str)| {
+            let onclick = match command {
+                "txn" => self.on_click(PuzzleAction::Play(command.to_owned())),
+                _ => UiCommand::FillPrompt(format!("{command} ")).on_click(),
+            };
+            html! { <button type="button" {onclick}><b>{ command }</b>{ " " }{ arguments }if command == "put" && is_known("lease") { { " [--lease=$A]" } }</button> }
+        };
+        html! {
+            <div class="puzzle-commands" role="group" aria-label={self.words.puzzle.commands}>
+                { for COMMANDS.into_iter().filter(|(command, _)| is_known(command)).map(chip) }
+            </div>
+        }
+    }
+}

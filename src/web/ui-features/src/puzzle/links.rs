@@ -1,0 +1,124 @@
+//! Links to puzzles, to replays and to teachers' own puzzles.
+
+use yew::prelude::*;
+
+use crate::share_url::public_url;
+use lesson::puzzle::{LEVELS, Move, Puzzle};
+use ui_base::{
+    i18n::Strings,
+    platform::{
+        clipboard,
+        route::{Mode, Param, Route, Screen, history},
+        stored,
+    },
+};
+use ui_host::host::{Host, RequestPhase};
+use units::StateHash;
+
+/// The storage key for the text of the custom puzzle that was opened last.
+const CUSTOM_KEY: &str = "etcdscope.custom-puzzle";
+const CUSTOM_FRAGMENT: &str = "#puzzle=";
+/// No move contains a tab.
+const MOVE_SEPARATOR: &str = "\t";
+
+/// Renders a link that opens a screen without loading the page again.
+pub(crate) fn render_link(app: &Host, screen: Screen, class: &'static str, content: Html) -> Html {
+    let (app, href) = (
+        app.clone(),
+        Route::current()
+            .with_screen(Mode::Learn, &screen)
+            .to_string(),
+    );
+    let onclick = history::link_handler(Callback::from(move |_| {
+        app.request_screen(screen.clone(), RequestPhase::Open)
+    }));
+    html! { <a {class} {href} data-route="" {onclick}>{ content }</a> }
+}
+
+pub(crate) fn render_link_from_lesson(app: &Host, strings: &Strings, lesson: &str) -> Option<Html> {
+    let level = LEVELS.iter().find(|level| level.lesson == lesson)?;
+    Some(render_link(
+        app,
+        Screen::Puzzle(level.name.to_owned()),
+        "puzzle-link",
+        html! { { format!("{} →", strings.puzzle.try_puzzle) } },
+    ))
+}
+
+/// The name depends on the text, so that an edited puzzle does not inherit a board.
+fn custom_name(text: &str) -> String {
+    format!(
+        "custom-{:08x}",
+        StateHash::new().bytes(text.as_bytes()).finish() >> 32
+    )
+}
+
+pub(crate) fn open_custom(app: &Host, text: &str) {
+    stored::store(CUSTOM_KEY, text);
+    app.request_screen(Screen::Puzzle(custom_name(text)), RequestPhase::Open);
+}
+
+/// Returns the text of a custom puzzle, from the link or from storage.
+pub(super) fn custom_text(name: &str) -> Option<String> {
+    let linked = Route::current().fragment().and_then(|fragment| {
+        js_sys::decode_uri_component(fragment.strip_prefix(CUSTOM_FRAGMENT)?)
+            .ok()?
+            .as_string()
+    });
+    linked
+        .into_iter()
+        .chain([stored::load(CUSTOM_KEY)])
+        .find(|text| custom_name(text) == name)
+}
+
+pub(super) fn encode_moves(moves: &[Move]) -> String {
+    moves
+        .iter()
+        .map(Move::to_string)
+        .collect::<Vec<_>>()
+        .join(MOVE_SEPARATOR)
+}
+
+pub(super) fn decode_moves(puzzle: &Puzzle, text: &str) -> Vec<Move> {
+    text.split_terminator(MOVE_SEPARATOR)
+        .filter_map(|text| puzzle.parse_move(text))
+        .collect()
+}
+
+/// Returns the URL of a puzzle, with a replay unless `moves` is empty.
+pub(super) fn share_url(name: &str, moves: &[Move]) -> String {
+    let mut route = Route::default().with(Param::Puzzle, name);
+    if !moves.is_empty() {
+        route = route.with(Param::Moves, &encode_moves(moves));
+    }
+    let fragment = custom_text(name)
+        .map(|text| format!("{CUSTOM_FRAGMENT}{}", js_sys::encode_uri_component(&text)));
+    public_url(&route).unwrap_or_else(|| route.url()) + &fragment.unwrap_or_default()
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct CopyProps {
+    pub(super) words: &'static Strings,
+    pub(super) label: &'static str,
+    pub(super) text: String,
+}
+
+/// A button that copies a text. It shows the text if the browser denies that.
+#[component]
+pub(super) fn CopyButton(props: &CopyProps) -> Html {
+    let (result, strings) = (use_state(|| None), &props.words.puzzle);
+    let (setter, text) = (result.setter(), props.text.clone());
+    let onclick = clipboard::copy_handler(text.clone(), move |is_copied| {
+        setter.set(Some((text.clone(), is_copied)))
+    });
+    let is_copied = result
+        .as_ref()
+        .filter(|(text, _)| *text == props.text)
+        .map(|(_, is_copied)| *is_copied);
+    html! {
+        <>
+            <button type="button" class="button" {onclick}>{ if is_copied == Some(true) { strings.copied } else { props.label } }</button>
+            if is_copied == Some(false) { <label class="puzzle-copy">{ strings.copy_failed }<textarea readonly=true value={props.text.clone()} /></label> }
+        </>
+    }
+}

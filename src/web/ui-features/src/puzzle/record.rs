@@ -1,0 +1,117 @@
+//! What is saved for each puzzle, in browser storage and in the progress file. `docs/puzzles.md`
+//! describes the format.
+
+use serde_json::{Value, json};
+
+use lesson::puzzle::LEVELS;
+use ui_base::platform::stored;
+
+const FORMAT: u64 = 1;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Record {
+    /// The most stars that a win has earned.
+    pub(super) win_stars: usize,
+    pub(super) has_patch_star: bool,
+    /// The index of the patch that was applied first.
+    pub(super) first_pick: Option<usize>,
+    /// The number of hints revealed.
+    pub(super) hints: usize,
+    /// The encoded moves on the board.
+    pub(super) board: String,
+    /// The encoded moves of the latest win.
+    pub(super) attack: String,
+    /// The learner's own fix.
+    pub(super) code: Option<String>,
+}
+
+fn storage_key(name: &str) -> String {
+    format!("etcdscope.puzzle.{name}")
+}
+
+impl Record {
+    pub(super) fn load(name: &str) -> Self {
+        Self::parse(&stored::load(&storage_key(name)))
+    }
+
+    fn parse(text: &str) -> Self {
+        let value: Value = serde_json::from_str(text).unwrap_or_default();
+        let number = |name: &str| {
+            value[name]
+                .as_u64()
+                .and_then(|number| u8::try_from(number).ok())
+                .map(usize::from)
+        };
+        let text = |name: &str| value[name].as_str().map(str::to_owned);
+        Self {
+            win_stars: number("stars").unwrap_or(0),
+            has_patch_star: value["patchStar"] == true,
+            first_pick: number("firstPick"),
+            hints: number("hints").unwrap_or(0),
+            board: text("board").unwrap_or_default(),
+            attack: text("attack").unwrap_or_default(),
+            code: text("code"),
+        }
+    }
+
+    /// Saves the board. Stars that another browser tab has saved meanwhile are kept.
+    pub(super) fn save(&self, name: &str) {
+        let saved = Self::load(name);
+        let value = json!({
+            "format": FORMAT,
+            "stars": self.win_stars.max(saved.win_stars),
+            "patchStar": self.has_patch_star || saved.has_patch_star,
+            "firstPick": saved.first_pick.or(self.first_pick),
+            "hints": self.hints.max(saved.hints),
+            "board": self.board,
+            "attack": if self.attack.is_empty() { &saved.attack } else { &self.attack },
+            "code": self.code.as_ref().or(saved.code.as_ref()),
+        });
+        stored::store(&storage_key(name), &value.to_string());
+    }
+
+    pub(super) fn stars(&self) -> usize {
+        (self.win_stars + usize::from(self.has_patch_star)).min(3)
+    }
+}
+
+/// Returns a line of the progress file for each puzzle that was begun. The lines have no `=`, so earlier
+/// versions skip them.
+pub(crate) fn export_progress() -> String {
+    let records = LEVELS
+        .iter()
+        .map(|level| (level.name, stored::load(&storage_key(level.name))));
+    let lines: Vec<_> = records
+        .filter(|(_, text)| !text.is_empty())
+        .map(|(name, text)| format!("puzzle:{name}:{}\n", js_sys::encode_uri_component(&text)))
+        .collect();
+    lines.concat()
+}
+
+/// Merges a progress file. A board or a fix that this browser already has is kept.
+pub(crate) fn import_progress(file: &str) {
+    for (name, text) in file
+        .split_whitespace()
+        .filter_map(|token| token.strip_prefix("puzzle:")?.split_once(':'))
+    {
+        let (own, other) = (
+            Record::load(name),
+            Record::parse(
+                &js_sys::decode_uri_component(text)
+                    .map(String::from)
+                    .unwrap_or_default(),
+            ),
+        );
+        let board = if own.board.is_empty() {
+            other.board
+        } else {
+            own.board
+        };
+        Record {
+            board,
+            code: own.code.or(other.code),
+            ..other
+        }
+        .save(name);
+    }
+}

@@ -1,0 +1,98 @@
+//! The trial of a fix: first the learner's attack, then further attacks by hand or the stored ones.
+
+use lesson::{Text, puzzle::Move};
+use session::play::puzzle::{AttackRun, Game};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Fix {
+    Patch(usize),
+    Own,
+    Rule,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Attacker {
+    Learner,
+    Stored,
+    ByHand,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Phase {
+    /// The fix fails the job that has this feedback.
+    FailsJob(Text),
+    /// The fix has stopped the learner's attack, and has faced no other.
+    Survived,
+    ByHand,
+    Broken(Attacker),
+    Holds,
+}
+
+pub(super) struct Trial {
+    pub(super) fix: Fix,
+    pub(super) phase: Phase,
+    /// The game that is shown.
+    pub(super) game: Game,
+    /// The attacks that have been run, the learner's first.
+    pub(super) runs: Vec<AttackRun>,
+    /// The index in `runs` of the game that is shown.
+    pub(super) shown_run: Option<usize>,
+}
+
+impl Trial {
+    pub(super) fn new(fix: Fix, fixed: &Game, attack: &[Move]) -> Self {
+        if fix == Fix::Own
+            && let Some(job) = fixed.failed_job()
+        {
+            return Self {
+                fix,
+                phase: Phase::FailsJob(job.check.feedback.clone()),
+                game: fixed.run_job(job),
+                runs: Vec::new(),
+                shown_run: None,
+            };
+        }
+        let run = fixed.run_attack(attack);
+        let phase = if run.game.is_won() {
+            Phase::Broken(Attacker::Learner)
+        } else {
+            Phase::Survived
+        };
+        let mut trial = Self {
+            fix,
+            phase,
+            game: run.game.clone(),
+            runs: vec![run],
+            shown_run: Some(0),
+        };
+        if trial.phase == Phase::Survived && !matches!(fix, Fix::Patch(_)) {
+            trial.run_stored_attacks();
+        }
+        trial
+    }
+
+    /// Shows the first stored attack that succeeds, or else the learner's own again.
+    pub(super) fn run_stored_attacks(&mut self) {
+        self.runs.truncate(1);
+        for attack in self.game.stored_attacks() {
+            self.runs.push(self.game.run_attack(&attack));
+        }
+        let winner = self.runs.iter().position(|run| run.game.is_won());
+        self.phase = winner.map_or(Phase::Holds, |_| Phase::Broken(Attacker::Stored));
+        self.show_run(winner.unwrap_or(0));
+    }
+
+    pub(super) fn show_run(&mut self, index: usize) {
+        if let Some(run) = self.runs.get(index) {
+            (self.game, self.shown_run) = (run.game.clone(), Some(index));
+        }
+    }
+
+    pub(super) fn begin_by_hand(&mut self) {
+        (self.phase, self.game, self.shown_run) = (Phase::ByHand, self.game.rewound(0), None);
+    }
+
+    pub(super) fn stopped_at(&self) -> Option<usize> {
+        self.runs[self.shown_run?].stopped_at
+    }
+}
