@@ -11,12 +11,11 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 
-const RELEASE = "3.7.4";
+import { IN_PRIVATE_NETWORK, RELEASE } from "./testbed.mjs";
+
 const SOURCES = fileURLToPath(new URL("../../src/go/goprogram/src/samples/lessons", import.meta.url));
 const SCENARIOS = fileURLToPath(new URL("scenarios.mjs", import.meta.url));
 const FIXED_SUFFIX = "-fixed.go";
-/** The programs use etcd's default ports. In their own network, they cannot reach another etcd. */
-const IN_PRIVATE_NETWORK = ["--net", "sh", "-c", 'ip link set lo up && exec "$@"', "sh"];
 
 const [binArgument, ...requested] = process.argv.slice(2);
 if (!binArgument) {

@@ -10,6 +10,9 @@ import { Cluster, waitFor } from "../../scripts/procedures/cluster.mjs";
 
 /** @typedef {import("../../scripts/procedures/cluster.mjs").Member} Member */
 
+export const RELEASE = "3.7.4";
+/** The programs use etcd's default ports. In their own network, they cannot reach another etcd. */
+export const IN_PRIVATE_NETWORK = ["--net", "sh", "-c", 'ip link set lo up && exec "$@"', "sh"];
 const CLIENT_PORTS = [2379, 22379, 32379];
 /** A member that is behind a proxy listens this far above its advertised port. */
 const PROXY_OFFSET = 100;
@@ -23,13 +26,14 @@ export class Testbed extends Cluster {
   /**
    * @param {string} bin The directory that holds etcd, etcdctl and etcdutl.
    * @param {string} programs The directory that holds the compiled programs.
-   * @param {{size?: number, proxyClients?: boolean}} options Without `proxyClients`, a dead member
+   * @param {{size?: number, proxyClients?: boolean, electionMs?: number}} options Without `proxyClients`, a dead member
    *   refuses connections, as it would in production.
    */
-  constructor(bin, programs, { size = 3, proxyClients = false }) {
+  constructor(bin, programs, { size = 3, proxyClients = false, electionMs = 1000 }) {
     const urls = CLIENT_PORTS.slice(0, size).flatMap((port) => [urlOf(port), urlOf(port + 1)]);
     super(bin, urls, "");
     this.programs = programs;
+    this.electionMs = electionMs;
     this.proxyClients = proxyClients;
     /** @type {import("node:child_process").ChildProcess[]} */
     this.children = [];
@@ -48,7 +52,7 @@ export class Testbed extends Cluster {
     const command =
       `etcd --name=${name} --data-dir=${dataDir} --initial-cluster=${this.initialCluster} ` +
       `--initial-advertise-peer-urls=${peerUrl} --listen-peer-urls=${urlOf(portOf(peerUrl) + PROXY_OFFSET)} ` +
-      `--advertise-client-urls=${clientUrl} --listen-client-urls=${urlOf(clientPort)}`;
+      `--advertise-client-urls=${clientUrl} --listen-client-urls=${urlOf(clientPort)} --election-timeout=${this.electionMs}`;
     return super.start(member, command);
   }
 

@@ -27,7 +27,8 @@ fn load_programs() -> Vec<(String, String)> {
     let samples = SAMPLES
         .iter()
         .map(|(name, text)| ((*name).to_owned(), (*text).to_owned()));
-    paths.map(read).chain(samples).collect()
+    let scheduler = programs_dir().join("../../src/app/session/src/play/puzzle/scheduler.go");
+    paths.chain([scheduler]).map(read).chain(samples).collect()
 }
 
 /// Returns a sloppy replacement for the whitespace between two tokens: none where it is optional,

@@ -34,6 +34,8 @@ mod missing_programs;
 mod pipes;
 mod player;
 mod program_faults;
+mod puzzle_programs;
+mod puzzles;
 mod raft_rules;
 mod random_input;
 mod redis;

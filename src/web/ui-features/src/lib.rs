@@ -11,7 +11,6 @@ pub mod narration;
 pub mod outside;
 pub mod persistence;
 pub mod presentation;
-pub mod puzzle;
 pub mod save_picture;
 pub mod share;
 pub(crate) mod share_url;

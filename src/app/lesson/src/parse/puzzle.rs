@@ -56,6 +56,7 @@ impl LessonParser {
                 self.commands = self.current_puzzle().map(|_| CommandList::Opening)?
             }
             ("attack", "") => self.commands = self.current_patch().map(|_| CommandList::Attack)?,
+            ("given", _) => self.current_job()?.given.push(rest.to_owned()),
             ("job", _) => {
                 let check = Check {
                     condition: Expect::parse(rest)?,
@@ -64,6 +65,7 @@ impl LessonParser {
                 };
                 self.current_puzzle()?.jobs.push(Job {
                     check,
+                    given: Vec::new(),
                     lines: Vec::new(),
                 });
                 (self.commands, self.feedback_owner) = (CommandList::Job, FeedbackOwner::Job);

@@ -40,6 +40,7 @@ pub const LEVELS: &[Level] = &[
     level("dethrone", "core-elections"),
     level("kingmaker", "core-elections"),
     level("never-was", "core-partitions"),
+    level("only-scissors", "core-elections"),
     level("two-crowns", "core-partitions"),
     level("broken-promise", "core-redis"),
     level("last-in-line", "core-elections"),

@@ -61,6 +61,8 @@ pub struct Patch {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Job {
     pub check: Check,
+    /// Commands that change the data first, so that a hard-coded answer fails.
+    pub given: Vec<String>,
     pub lines: Vec<LessonLine>,
 }
 

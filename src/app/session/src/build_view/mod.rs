@@ -24,5 +24,5 @@ mod store;
 mod systems;
 mod timeline;
 mod traffic;
-pub(crate) mod tree;
+mod tree;
 mod watchers;

@@ -130,7 +130,7 @@ pub(super) fn lay_out_lanes(
 }
 
 /// Returns the keys that match `filter` in order, including deleted keys.
-pub(crate) fn matching_keys<'a>(
+pub(super) fn matching_keys<'a>(
     store: &'a Store,
     filter: &str,
 ) -> impl Iterator<Item = &'a Bytes> + use<'a> {

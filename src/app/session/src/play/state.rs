@@ -117,7 +117,7 @@ pub(super) fn holds(session: &Session, condition: &StateCondition) -> bool {
 
 fn count_keys(session: &Session, prefix: &str) -> usize {
     newest_state(&session.scene).map_or(0, |state| {
-        let keys = crate::build_view::tree::matching_keys(&state.store, prefix);
+        let keys = state.store.keys(b"");
         keys.filter(|key| key.starts_with(prefix.as_bytes()) && state.store.get(key).is_some())
             .count()
     })

@@ -27,8 +27,8 @@ texts! {
     goal: &'static str = "Goal", "目标";
     your_store: &'static str = "Yours", "你的";
     revision: &'static str = "Revision", "revision";
-    compaction: &'static str = "The compaction", "压缩一致";
-    watch: &'static str = "The watch", "监听一致";
+    compaction: &'static str = "The compaction", "压缩位置相同";
+    watch: &'static str = "The watch", "监听事件相同";
     commands: &'static str = "Commands", "可用命令";
     help: &'static str = "Pick a command from the list, or type one. Tab completes it, and reads are free.", "从列表里选一条命令，或者自己输入。Tab 可以补全，读不计步数。";
     your_moves: &'static str = "Your moves", "你的操作";
@@ -42,16 +42,24 @@ texts! {
     playing: &'static str = "Playing…", "回放中…";
     solved: &'static str = "Solved", "过关";
     solved_at_par: &'static str = "Solved at par", "最少步数过关";
-    beat_par: &'static str = "You beat par", "比标准步数还少";
+    beat_par: &'static str = "You beat par", "刷新了最少步数";
     next: &'static str = "Next puzzle", "下一关";
-    share: &'static str = "Share replay", "分享回放";
+    share: &'static str = "Challenge a friend", "发给朋友挑战";
     demo_over: &'static str = "Watching earns no stars. Now try it yourself.", "看回放不得星，自己试试吧。";
     watch_replay: &'static str = "Watch the replay", "看回放";
     try_first: &'static str = "Let me try", "我先试试";
     bad_replay: &'static str = "The replay in this link is incomplete, or is for another version of the puzzle.", "链接里的回放不完整，或者属于这一关的其他版本。";
     back_to_board: &'static str = "Back to my board", "回到我的操作";
+    keep_playing: &'static str = "Keep playing", "接着玩";
+    free_play: &'static str = "Try anything. Your win is saved.", "随便试，过关记录已经保存。";
+    rule_is_on: &'static str = "All of Raft’s rules are on", "Raft 的规则已全部恢复";
+    your_fix: &'static str = "Your own fix", "你自己的修复";
+    attack_needs: &'static str = "An attack succeeds only if all of this happens:", "以下几条全部发生，攻击才算成功：";
+    missing_star: &'static str = " It was not your first pick. You can still earn the star with your own fix.", "这不是你的第一选择；自己写一个修复，仍然可以拿到这颗星。";
+    /// Takes the number of moves.
+    boast: fn(usize) -> String = |moves| format!("I did it in {moves}. Can you?"), |moves| format!("我用了 {moves} 步，你呢？");
     choose_fix: &'static str = "Choose the fix", "选择修复方案";
-    choose_about: &'static str = "Only one patch holds. For the third star, pick it first, or break a wrong one by hand.", "只有一个补丁靠得住。一次选对，或者亲手攻破一个错误补丁，都能得第三颗星。";
+    choose_about: &'static str = "Only one patch holds. Pick it first to earn a star.", "只有一个补丁靠得住。一次选对可得一颗星。";
     apply: &'static str = "Apply", "用这个";
     choose_another: &'static str = "Other patches", "其他补丁";
     own_fix: &'static str = "Write your own fix", "自己写修复";
@@ -64,7 +72,7 @@ texts! {
     run_ours: &'static str = "Run our attacks", "运行我们的攻击";
     by_hand: &'static str = "Break it by hand", "亲手攻破它";
     by_hand_about: &'static str = "The goal is the same, and moves are not counted.", "目标不变，不计步数。";
-    survived: &'static str = "It stopped your attack", "它挡住了你的攻击";
+    survived: &'static str = "The same moves no longer win", "同样的走法不灵了";
     survived_about: &'static str = "But is it safe, or does it only take other moves?", "是真的安全了，还是换个走法就能攻破？";
     holds: &'static str = "The fix holds", "修复有效";
     own_holds: &'static str = "Your fix survived these attacks", "你的修复挡住了这些攻击";
@@ -72,7 +80,7 @@ texts! {
     your_attack: &'static str = "Your attack", "你的攻击";
     our_attack: &'static str = "Our attack", "我们的攻击";
     restore_rule: &'static str = "Turn the rule back on", "恢复规则再试";
-    rule_holds: &'static str = "With the rule on, the same moves do no harm.", "规则恢复之后，同样的操作不再造成破坏。";
+    rule_holds: &'static str = "With the rule on, the same moves break no promise. The marked move shows the difference.", "规则恢复之后，同样的操作不再让集群失信。区别就在高亮的那一步。";
     code: &'static str = "Go code", "Go 代码";
     helpers: &'static str = "Helper functions", "辅助函数";
     common_helpers: &'static str = "`value` and `number` return a response’s first value. `report` stands for an effect outside etcd. `me` is the process’s name.", "`value` 和 `number` 取响应里的第一个值；`report` 代表 etcd 之外的动作；`me` 是进程名。";
@@ -93,13 +101,13 @@ texts! {
     ];
     /// Takes the stars earned and the stars that there are.
     stars: fn(usize, usize) -> String = |earned, all| format!("{earned} of {all} stars"), |earned, all| format!("{earned} / {all} 颗星");
-    move_count: fn(usize, usize) -> String = |moves, par| format!("Moves {moves} · par {par}"), |moves, par| format!("已走 {moves} 步 · 标准 {par} 步");
+    move_count: fn(usize, usize) -> String = |moves, par| format!("Moves {moves} · par {par}"), |moves, par| format!("已走 {moves} 步 · 最少 {par} 步");
     try_par: fn(usize) -> String = |par| format!("Try it in {par}"), |par| format!("挑战 {par} 步");
     shared: fn(usize) -> String = |moves| format!("Someone solved this. Moves: {moves}. Can you?"), |moves| format!("有人用 {moves} 步过了这一关，你呢？");
     /// Takes the order of the members.
     wait_rule: fn(&str) -> String =
-        |order| format!("Timers run out only in a wait. Members ask for votes in the order {order}."),
-        |order| format!("只有等待才会触发超时。拉票顺序：{order}。");
+        |order| format!("Elections happen only in a wait, in the order {order}."),
+        |order| format!("只有等待才会触发选举。拉票顺序：{order}。");
     /// Who broke a patch: the learner's first attack, a stored one, or the learner by hand.
     broken: [&'static str; 3] = ["Your attack still works", "Our attack broke it", "You broke the patch!"], ["你的攻击依然有效", "我们的攻击攻破了它", "你攻破了这个补丁！"];
     edits: [&'static str; 3] = ["Change", "Insert a move before", "Remove"], ["修改", "在前面插入一步", "删除"];
@@ -109,9 +117,9 @@ texts! {
     verbs: [[&'static str; 2]; 8] =
         [["Step", ""], ["Pause", "Resume"], ["Cut", "Heal"], ["Isolate", "Rejoin"], ["Crash", "Restart"], ["Freeze", "Thaw"], ["Write to", ""], ["Nominate", ""]],
         [["单步", ""], ["暂停", "继续"], ["剪断", "接通"], ["隔离", "解除隔离"], ["断电", "重启"], ["冻结", "解冻"], ["写入", ""], ["发起选举", ""]];
-    repair_rule: &'static str = "Press a fault again to repair it.", "再按一次即可恢复。";
+    repair_rule: &'static str = "Press an orange button to repair its fault.", "点橙色按钮可修复故障。";
     /// The parts of a transaction.
-    txn_parts: [&'static str; 3] = ["If all of these hold (optional)", "Then, one command per line", "Else (optional)"], ["If：条件全部成立（可留空）", "Then：每行一条命令", "Else（可留空）"];
+    txn_parts: [&'static str; 3] = ["If all of these hold (optional)", "Then, one command per line", "Else (optional; etcdctl then prints FAILURE)"], ["If：条件全部成立（可留空）", "Then：每行一条命令", "Else（可留空；走到这里会显示 FAILURE）"];
 }
 
 impl Puzzle {

@@ -523,7 +523,7 @@ impl LessonController {
         }
         if let Some(done) = SavedProgress::parse(text) {
             Rc::make_mut(&mut self.state.borrow_mut().saved_progress).merge(&done);
-            crate::puzzle::import_progress(text);
+            super::puzzle::import_progress(text);
             return Ok(());
         }
         if !looks_like_lesson(name, text) && parse(name, text).is_err() {

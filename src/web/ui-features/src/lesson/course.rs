@@ -77,7 +77,7 @@ fn render_next_steps(props: &Props) -> Html {
     let card = |glyph, [title, text]: [&'static str; 2]| html! { <>{ icon(glyph) }<b>{ title }</b><small>{ render_prose(text) }</small></> };
     html! {
         <div class="course-ending" data-testid="course-ending">
-            { crate::puzzle::render_link(&props.host.0, Screen::Puzzle(String::new()), "catalog-card", card(Glyph::Diamond, puzzles)) }
+            { super::puzzle::render_link(&props.host.0, Screen::Puzzle(String::new()), "catalog-card", card(Glyph::Diamond, puzzles)) }
             <button type="button" class="catalog-card" onclick={|_| browser::scroll_to_and_focus("#electives")}>{ card(Glyph::Book, electives) }</button>
             if props.done.last_opened().is_some_and(|name| !CORE.contains(&name.as_str())) { { render_continue_card(props) } }
             <a class="catalog-card" href="https://etcd.io/docs/v3.5/install/" target="_blank" rel="noreferrer">{ card(Glyph::Prompt, real) }</a>

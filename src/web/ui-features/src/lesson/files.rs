@@ -54,7 +54,7 @@ pub(super) fn render_import_export_controls(props: &Props) -> Html {
         Callback::from(move |event: MouseEvent| {
             browser::download_text_on_click(
                 &event,
-                &format!("{done}{}", crate::puzzle::export_progress()),
+                &format!("{done}{}", super::puzzle::export_progress()),
             );
         })
     };

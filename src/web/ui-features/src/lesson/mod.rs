@@ -7,7 +7,7 @@
 mod actions;
 mod cache;
 mod catalog;
-pub(crate) mod challenge;
+mod challenge;
 mod chip;
 mod commands;
 mod course;
@@ -22,15 +22,16 @@ mod lesson_links;
 mod links;
 mod navigation;
 mod panel;
-pub(crate) mod pictures;
+mod pictures;
 mod player;
 mod progress;
+pub mod puzzle;
 mod question;
 mod saved_progress;
 mod screens;
 mod search;
 mod step;
-pub(crate) mod task;
+mod task;
 
 use std::rc::Rc;
 

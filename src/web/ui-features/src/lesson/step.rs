@@ -151,7 +151,7 @@ pub(super) fn render_recap(props: &Props, lesson: &Lesson) -> Option<Html> {
         <div class="recap" data-testid="recap">
             <h2>{ props.words.player.recap }</h2>
             <ul>{ for points.iter().map(|point| html! { <li>{ prose::render_prose((props.words.lesson.text)(point)) }</li> }) }</ul>
-            { crate::puzzle::render_link_from_lesson(&props.host.0, props.words, &lesson.name) }
+            { super::puzzle::render_link_from_lesson(&props.host.0, props.words, &lesson.name) }
         </div>
     })
 }

@@ -4,7 +4,7 @@ use bytes::Bytes;
 use yew::prelude::*;
 
 use super::StoreDiagram;
-use session::view::{EventDelivery, StoreActivity, StoreView};
+use session::view::{EventDelivery, StoreActivity, StoreRow, StoreView};
 use ui_base::drawing::svg;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -12,13 +12,26 @@ pub struct ComparedStore {
     pub title: &'static str,
     /// Whether to hide which keys the watches cover.
     pub is_goal: bool,
+    /// The goal's keys. Each gets a row, so that the two diagrams line up.
+    pub keys: Vec<Bytes>,
     /// The revision of the first difference, and whether it is a mistake rather than still to do.
     pub difference: Option<(u64, bool)>,
 }
 
 impl ComparedStore {
     /// Leaves only what the puzzle compares: how many events each watch got, but not when.
-    pub(super) fn simplify(&self, activity: &mut StoreActivity, view: &StoreView) {
+    pub(super) fn simplify(&self, activity: &mut StoreActivity, view: &mut StoreView) {
+        for key in &self.keys {
+            if let Err(place) = view.rows.binary_search_by(|row| row.key.cmp(key)) {
+                view.rows.insert(
+                    place,
+                    StoreRow {
+                        key: key.clone(),
+                        ..StoreRow::default()
+                    },
+                );
+            }
+        }
         activity.has_recent_expiry = false;
         for lane in &mut activity.watches {
             for event in &mut lane.events {
@@ -29,10 +42,15 @@ impl ComparedStore {
                 (event.count, event.delivery) = (Some(rows.count()), EventDelivery::Live);
             }
             lane.connections = vec![(lane.watch.start.saturating_sub(1), None)];
-            if self.is_goal {
-                // This also sorts below the keys, so the lane's place gives nothing away.
-                (lane.watch.key, lane.watch.range_end) = ("？".into(), Bytes::new());
-            }
+            // A lane that covers no key is drawn below all keys, so its place gives nothing away.
+            let [key, end] =
+                [&lane.watch.key, &lane.watch.range_end].map(|key| String::from_utf8_lossy(key));
+            let label = match end.is_empty() {
+                _ if self.is_goal => "?".to_owned(),
+                true => format!("[{key}]"),
+                false => format!("[{key},{end})"),
+            };
+            (lane.watch.key, lane.watch.range_end) = (label.into(), Bytes::new());
         }
     }
 }

@@ -145,7 +145,7 @@ fn use_store_view(
             let mut query = query.clone();
             loop {
                 query.until = state.window_end(query.span, newest);
-                let view = pane.host.read(|session| session.store_view(&query));
+                let mut view = pane.host.read(|session| session.store_view(&query));
                 let mut activity = pane
                     .host
                     .read(|session| session.store_activity(query.member, &view));
@@ -155,7 +155,7 @@ fn use_store_view(
                     lane.shell = pane.words.shell_name(&lane.shell);
                 }
                 if let Some(compared) = compared {
-                    compared.simplify(&mut activity, &view);
+                    compared.simplify(&mut activity, &mut view);
                 }
                 let layout = StoreLayout::new(&view, &activity, &pane.words.store, size, has_heap);
                 let shown = (view.window.1 + 1).saturating_sub(view.window.0);

@@ -9,10 +9,10 @@ step
 puzzle
 moves cut crash write wait
 timers 3 2 1
-say en **One rule is off:** members confirm a write before it is on disk. infra2’s disk is so slow that it saves only during a wait. A crash wipes memory.
-say zh **关掉了一条规则：**成员不等落盘就确认写入。infra2 的磁盘很慢，只有等待时才写得完。断电会清空内存。
+say en **One rule is off:** members confirm a write before it is on disk. infra2’s disk needs 2 seconds, which is at least six moves. A crash wipes memory.
+say zh **关掉了一条规则：**成员不等落盘就确认写入。infra2 的磁盘很慢，落盘要 2 秒（至少六步）。断电会清空内存。
 setup
-$ sim disk infra2 slow 4s
+$ sim disk infra2 slow 2s
 expect acknowledged *
 goal en A client is told OK
 goal zh 客户端收到 OK
@@ -23,6 +23,8 @@ hint en Make infra2’s confirmation the one that counts.
 hint zh 让 infra2 的确认成为关键的那一票。
 hint en Crash infra2 to make it forget. It must not get the write back when it restarts.
 hint zh 让 infra2 断电失忆，而且重启后不能再拿回这次写入。
+lost en It said OK, and lost the data
+lost zh 说了 OK，数据却丢了
 then en A majority had confirmed the write, but only one copy was real. This is why etcd waits for fsync, and why it needs fast disks.
 then zh 多数派都确认了，真正存下的却只有一份。这就是 etcd 要等 fsync、也离不开快磁盘的原因。
 solution

@@ -16,6 +16,8 @@ hint en Cut one link, wait, and read why the vote fails.
 hint zh 先剪一条线，等待，看看选举为什么失败。
 hint en Both followers must lose the leader, but not each other.
 hint zh 两个 Follower 都要联系不上 Leader，但彼此还能通信。
+lost en Deposed, and still running
+lost zh 没宕机，却下了台
 then en A member that still hears the leader ignores candidates, so one bad link topples nothing. Each election starts a new, numbered **term**.
 then zh 还能听到 Leader 的成员不理会拉票，所以坏一条线推翻不了谁。每次选举都会开启一个新的**任期**，编号递增。
 solution

@@ -8,7 +8,7 @@ step
 puzzle
 moves commands
 repeat writes
-say en Every write is delivered **twice** again. Four moves are easy. Can you make four different revisions in two?
+say en As in “Pay only once”, every write is delivered **twice**. Four moves are easy. Can you make four different revisions in two?
 say zh 每次写入仍会送达**两遍**。四步过关不难，你能只用两步做出四个不同的 revision 吗？
 setup
 $ put lamp off

@@ -1,6 +1,6 @@
 format 5
 title en Figure 8
-title zh 图 8
+title zh 论文里的陷阱
 about en A leader may commit by counting copies only in its own term.
 about zh Leader 只能靠数副本来提交自己任期的条目。
 world raft=paper members=5 commit-own-term-only=false
@@ -26,13 +26,15 @@ expect forgotten w1
 goal en After that, a leader is elected without it
 goal zh 之后选出的 Leader 却没有它
 hint en Once `w1` is on a majority, only a log that ends in a newer term can win without it. Prepare that log first.
-hint zh `w1` 到了多数派之后，只有以更新任期结尾的日志才能不带它当选。先准备好这样一份日志。
+hint zh 没有 `w1` 的成员想当选，它最后一条日志的任期必须比 `w1` 的大。先造出这样一个成员。
 hint en Elect infra5, and give it a write that nobody else gets. Then let infra2 spread `w1`.
 hint zh 先选 infra5，给它一次别人都收不到的写入；再让 infra2 把 `w1` 传开。
 hint en Remove infra2 before infra5 returns, or infra5’s entry is overwritten.
 hint zh 在 infra5 回来之前先除掉 infra2，否则 infra5 的条目会被覆盖。
-then en You have rebuilt Figure 8 of the Raft paper: an entry on a majority can still be lost. That is why a new etcd leader first commits an empty entry of its own term.
-then zh 你重现了 Raft 论文的图 8：多数派都有的条目仍然可能丢失。所以 etcd 的新 Leader 会先提交一个自己任期的空条目。
+lost en 1 index, 2 histories
+lost zh 同一个索引，两段历史
+then en Look at index 1: the followers committed `w1`, and their leader has another entry. They can never agree again. This is Figure 8 of the Raft paper: a majority of copies does not make an old entry safe.
+then zh 看索引 1：Follower 提交的是 `w1`，Leader 却是另一个条目，它们再也不会一致了。这就是 Raft 论文的图 8：旧任期的条目即使多数派都有，也不安全。
 solution
 $ elect 5
 $ isolate 5

@@ -74,6 +74,8 @@ hint en A must list eve first. Then the deletion must vanish from the history.
 hint zh 先让 A 读到 eve，再让这次删除从历史里消失。
 hint en Step B until it has compacted once. Only then let A watch.
 hint zh 让 B 走到第一次压缩完成，再让 A 监听。
+lost en Deleted, but still logged in
+lost zh 账号删了，人还在线
 then en The deletion was in the part that A skipped. No event will ever mention eve again.
 then zh 删除恰好在 A 跳过的那段里，以后再也不会有事件提到 eve。
 solution

@@ -20,6 +20,8 @@ hint en Combine “Kingmaker” and “Last in line”.
 hint zh 把“扶上王位”和“排在最后的人”结合起来。
 hint en Build a star whose center has missed a write.
 hint zh 搭一个星形，让中心漏掉一次写入。
+lost en A majority, and no leader
+lost zh 有多数派，却没有 Leader
 then en The only member that reaches a majority is behind, and only a leader could bring it up to date. Raft keeps your data safe here, but stays down until the network is repaired.
 then zh 唯一连得上多数派的成员日志落后，而能帮它补上的只有 Leader。这时 Raft 保得住数据，却要等网络修好才能恢复。
 solution

@@ -17,6 +17,8 @@ hint en infra3 needs a voter that cannot win itself.
 hint zh infra3 需要一个自己赢不了的投票者。
 hint en Let infra2 miss a write before the leader goes.
 hint zh 在 Leader 倒下之前，让 infra2 漏掉一次写入。
+lost en Last to ask, and elected
+lost zh 最后一个拉票，却当选了
 then en infra2 asked first, and was refused. This rule is why a new leader always has every committed write.
 then zh infra2 先拉票，却被拒绝了。正是这条规则保证了新 Leader 一定拥有全部已提交的写入。
 solution

@@ -17,6 +17,8 @@ hint en infra5 needs two voters. Neither of them may reach three members.
 hint zh infra5 需要两个投票者，而它们自己都不能凑够三票。
 hint en Take two members out. Which link between the other three does infra5 not need?
 hint zh 先去掉两个成员。剩下三个之间，哪条线是 infra5 用不着的？
+lost en Fifth in line, and elected
+lost zh 排第五，却当选了
 then en Raft’s messages go only between a leader or candidate and the others. The center of a star can lead.
 then zh Raft 的消息只在 Leader（或 Candidate）和其他成员之间往来，所以星形的中心就能当 Leader。
 solution

@@ -34,6 +34,8 @@ hint en What a seller has read stays in its variable, whatever happens next.
 hint zh 读到的值存进了变量，之后发生什么它都不知道。
 hint en Let both read before either writes.
 hint zh 让两边都先读，再写。
+lost en 1 seat, 2 tickets sold
+lost zh 1 个座位，卖了 2 张票
 then en Both read 1, and both wrote 0: a **lost update**. To fix it, know that a key has a **create revision**, which is set once, and a **mod revision**, which every write changes.
 then zh 两边都读到 1，都写了 0，这就是**更新丢失**。修复前先记住：key 的 **create revision** 只在创建时确定，**mod revision** 则每写一次就变。
 solution
@@ -61,6 +63,13 @@ $ step B
 $ step A
 feedback en If B runs first, B must sell the ticket, and A must not.
 feedback zh B 先运行时，必须由 B 卖出票，A 不能再卖。
+
+job reported A ticket = sold and reported B ticket = sold and there tickets = 3
+$ step A
+$ step B
+given put tickets 5
+feedback en With five tickets, both must sell one.
+feedback zh 有五张票时，两边都必须卖出一张。
 patch-hint en Which check can the other seller not slip past, and which number does its write change?
 patch-hint zh 哪种检查不会被对方插队？对方的写入会改变哪个数字？
 

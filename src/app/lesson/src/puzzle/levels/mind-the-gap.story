@@ -47,6 +47,8 @@ hint en A watch without a revision starts now.
 hint zh 不指定 revision 的监听从“现在”开始。
 hint en B’s last write must fall between A’s two requests.
 hint zh B 的最后一次写入要落在 A 的两个请求之间。
+lost en The wrong price, forever
+lost zh 价格永远是错的
 then en The last write came after the read and before the watch. Nothing will ever tell A. Every response has the store’s current revision in its `Header`.
 then zh 最后一次写入发生在读之后、监听之前，A 永远不会知道。提示：每个响应的 `Header` 里都有存储当前的 revision。
 solution
@@ -65,8 +67,9 @@ $ step B
 $ step A
 $ step A
 
-job reported A price = 10
+job reported A price = 7
 $ step A
+given put price 7
 feedback en A must show the current price.
 feedback zh A 必须显示当前价格。
 

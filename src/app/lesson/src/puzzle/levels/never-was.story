@@ -16,6 +16,8 @@ hint en A leader without a majority still accepts a write, for a while.
 hint zh 失去多数派的 Leader 在一段时间内仍会收下写入。
 hint en Let the others elect a new leader. Then connect the old leader to the new one.
 hint zh 让另外两个选出新 Leader，再把旧 Leader 连到新 Leader 上。
+lost en Written, then unwritten
+lost zh 写进去，又抹掉了
 then en The new leader’s log wins. No promise was broken: that client was never told OK.
 then zh 一切以新 Leader 的日志为准。这不算失信：那个客户端从没收到过 OK。
 solution

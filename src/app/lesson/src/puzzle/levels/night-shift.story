@@ -7,8 +7,8 @@ about zh 每次 put 都会重新决定 key 的租约。
 step
 puzzle
 moves commands
-say en Work backward from the picture. It does not show which key is on which lease, or what the watch covers.
-say zh 从结果倒推。图上看不出哪个 key 用哪个租约，也看不出监听的范围。
+say en Work backward from the picture. It does not show which key is on which lease, or what the watch covers. ×2 means two events. Your next lease is `$B`.
+say zh 从结果倒推。图上看不出哪个 key 用哪个租约，也看不出监听的范围。×2 表示两个事件；你新建的租约叫 `$B`。
 setup
 $ lease grant 30
 $ txn <<EOF

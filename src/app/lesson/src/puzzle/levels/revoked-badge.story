@@ -39,6 +39,8 @@ hint en A write needs only two of the three members.
 hint zh 三个成员里有两个确认，写入就算成功。
 hint en Members get writes from the leader, not from the member that the client talks to.
 hint zh 成员的数据来自 Leader，而不是客户端连接的那个成员。
+lost en Fired, and inside the building
+lost zh 人已离职，门照样开
 then en infra3 never heard of the write, and answered from its own copy: a **stale read**.
 then zh infra3 根本不知道这次写入，照着自己的副本回答了，这就是**读到旧值**。
 solution

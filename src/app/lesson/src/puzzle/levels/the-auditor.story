@@ -7,17 +7,21 @@ about zh 值相同不代表没变过。要在同一个 revision 上读。
 step
 puzzle
 moves step pause cut crash wait
-say en B passes 100 coins around, atomically. The audit once miscounted, so it was patched to count twice. Break the patch: make it certify 200.
-say zh B 用事务把 100 枚金币传来传去。审计曾经数错过，于是打了补丁：数两遍。攻破这个补丁，让它确认总数是 200。
+say en Each step of B passes 100 coins on: ann → bob → cat → ann. The audit once miscounted, so it was patched to count twice. Break the patch: make it certify 200.
+say zh B 每走一步就把 100 枚金币往下传：ann → bob → cat → ann。审计曾经数错过，于是打了补丁：数两遍。攻破这个补丁，让它确认总数是 200。
 process A audit infra1
 process B pass infra1
 code
 | func audit() {
-| 	first := count("ann") + count("bob") + count("cat")
-| 	second := count("cat") + count("bob") + count("ann")
+| 	first := count("ann")
+| 	first += count("bob")
+| 	first += count("cat")
+| 	second := count("cat")
+| 	second += count("bob")
+| 	second += count("ann")
 | 	if first == second { report("total", first) }
 | }
-other code
+hidden code
 | func pass() {
 | 	for {
 | 		moveAll("ann", "bob")
@@ -25,7 +29,7 @@ other code
 | 		moveAll("cat", "ann")
 | 	}
 | }
-hidden code
+|
 | // get retries until the read succeeds.
 | func get(key string, opts ...clientv3.OpOption) *clientv3.GetResponse {
 | 	for {
@@ -60,6 +64,8 @@ hint en Each `count` is one read. The same coins must be counted twice in each p
 hint zh 每个 `count` 是一次读。每一遍都得让同一笔钱被数到两次。
 hint en The second pass runs against the coins. Meet them at `cat`, and again at `ann`.
 hint zh 第二遍和金币的方向相反。先在 `cat` 遇到它，再在 `ann` 遇到它。
+lost en 100 coins out of thin air
+lost zh 凭空多出 100 枚金币
 then en Every read was correct at its own revision. But no revision ever had 200 coins, and counting twice did not notice.
 then zh 每次读在它自己的 revision 上都没错，可没有哪个 revision 真有 200 枚金币，数两遍也发现不了。
 solution
@@ -85,6 +91,13 @@ job reported A total = 100
 $ step A
 feedback en Undisturbed, the audit must report 100.
 feedback zh 没有干扰时，审计必须报告 100。
+
+job reported A total = 123
+$ step A
+given put bob 20
+given put cat 3
+feedback en With other balances, the audit must still report their sum.
+feedback zh 换一组余额，审计也必须报告正确的总数。
 patch-hint en Which patch sees all three keys at the same moment?
 patch-hint zh 哪个补丁看到的是三个 key 在同一时刻的值？
 

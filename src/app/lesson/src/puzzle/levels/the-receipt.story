@@ -54,6 +54,8 @@ hint en Start as in “Two pizzas”: a payment that times out, but happens.
 hint zh 先照“两份披萨”来：一笔超时了、却生效了的付款。
 hint en A then finds its name in `last`, and stops. Unless it is no longer there.
 hint zh 之后 A 会在 `last` 里看到自己的名字，于是停下。除非名字已经不在了。
+lost en Charged twice
+lost zh 重复扣款
 then en It took a timeout and a race together. B’s payment overwrote the only proof of A’s.
 then zh 超时加上竞争，缺一不可：B 的付款盖掉了 A 付过款的唯一证据。
 solution
@@ -81,9 +83,10 @@ $ step A
 $ step B
 $ step B
 
-job there cash = 30 and finished A and finished B
+job there cash = 70 and finished A and finished B
 $ step A
 $ step B
+given put cash 90
 feedback en One after the other, each must pay 10.
 feedback zh 依次运行时，每个进程都必须付 10 元。
 patch-hint en What can A look at later that B cannot change?

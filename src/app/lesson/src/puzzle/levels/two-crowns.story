@@ -16,6 +16,8 @@ hint en A leader steps down when it notices that it is alone, or hears of a newe
 hint zh Leader 发现自己落单，或者听说有新任期，都会退位。两样都要防住。
 hint en Freeze it during the election. Cut its links first, or the news will be waiting for it.
 hint zh 选举期间冻结它。要先剪断它的线，否则一醒来就会收到消息。
+lost en 2 leaders at once
+lost zh 同时有 2 个 Leader
 then en Their terms differ, and the old leader has no majority, so it cannot commit anything. Two leaders are harmless in Raft. In your own code, they may not be.
 then zh 两者任期不同，旧 Leader 没有多数派，什么也提交不了。两个 Leader 在 Raft 里无害，在你自己的代码里就未必了。
 solution

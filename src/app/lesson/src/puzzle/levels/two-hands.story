@@ -53,6 +53,8 @@ hint en Waiting alone does nothing: the lease is renewed. What would stop the re
 hint zh 光等没用，租约会自动续。怎样才能让续约停下？
 hint en Let A pass its check, then pause it, as a long garbage collection would.
 hint zh 让 A 通过检查，再暂停它，就像一次很长的 GC。
+lost en 1 lock, 2 owners
+lost zh 1 把锁，2 个主人
 then en The check was true when it was made. Then the lease expired, and the worker went on as if no time had passed.
 then zh 检查的那一刻锁确实还在。可随后租约过期，进程却浑然不觉地继续往下写。
 solution

@@ -36,6 +36,8 @@ hint en A timeout means only that no answer came.
 hint zh 超时只说明没收到回答。
 hint en Let the leader accept the write while it has no majority. Then give the majority back.
 hint zh 让 Leader 在联系不到多数派时收下写入，然后把多数派还给它。
+lost en 1 order, 2 pizzas
+lost zh 下 1 单，来 2 份
 then en The first order waited in the leader’s log, and was committed after A had given up on it. A timeout means “unknown”, not “failed”.
 then zh 第一个订单悬在 Leader 的日志里，A 放弃之后它才提交。超时的意思是“不知道”，不是“失败了”。
 solution

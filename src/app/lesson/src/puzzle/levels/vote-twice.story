@@ -17,6 +17,8 @@ hint en Two candidates must ask for the same term, so the second must not hear o
 hint zh 两个候选人要竞选同一个任期，所以后一个不能知道前一个的事。
 hint en infra1 votes for both. In between, it must forget, and must not hear from the winner again.
 hint zh 让 infra1 给两边都投票。中间它得失忆，而且不能再听到胜者的消息。
+lost en 1 term, 2 leaders: split brain
+lost zh 1 个任期，2 个 Leader：脑裂
 then en Two majorities always share a member. That prevents two winners only if the member remembers its vote.
 then zh 两个多数派必有一个共同成员。只有它记得自己投过票，才不会出现两个胜者。
 solution

@@ -1,7 +1,12 @@
 //! Replays attacks against a changed program, and checks that the program still does its job.
 
-use super::Game;
-use crate::play::{has_happened, narration::Event};
+use std::sync::Arc;
+
+use super::{Game, moves::SETTLE};
+use crate::{
+    Action,
+    play::{has_happened, narration::Event},
+};
 use lesson::puzzle::{Job, Move};
 
 /// The steps that a process gets to finish. A changed program may need more than the attack has.
@@ -34,30 +39,37 @@ impl Game {
         attacks
     }
 
-    /// Plays an attack from the start. If it fails, but succeeds once the processes take turns to
-    /// finish, those steps are included.
-    pub fn run_attack(&self, attack: &[Move]) -> AttackRun {
+    /// Plays an attack from the start.
+    pub fn replay_attack(&self, attack: &[Move]) -> AttackRun {
         let game = self.rewound(0).with_moves(attack);
-        let mut finished = game.clone();
-        for client in (0..FINISHING_STEPS).flat_map(|_| 0..self.puzzle().clients.len()) {
-            if !finished.is_won() {
-                drop(finished.play(&Move::Step(client)));
-            }
-        }
-        if finished.is_won() {
-            return AttackRun {
-                game: finished,
-                stopped_at: None,
-            };
-        }
         AttackRun {
-            stopped_at: game.stopping_turn(),
+            stopped_at: game.stopping_turn().filter(|_| !game.is_won()),
             game,
         }
     }
 
+    /// Like [`Self::replay_attack`], but if the attack succeeds once the processes take turns to finish,
+    /// those steps are included.
+    pub fn run_attack(&self, attack: &[Move]) -> AttackRun {
+        let run = self.replay_attack(attack);
+        let mut game = run.game.clone();
+        for client in (0..FINISHING_STEPS).flat_map(|_| 0..self.puzzle().clients.len()) {
+            if !game.is_won() {
+                drop(game.play(&Move::Step(client)));
+            }
+        }
+        if game.is_won() {
+            AttackRun {
+                game,
+                stopped_at: None,
+            }
+        } else {
+            run
+        }
+    }
+
     /// Returns the last transaction that etcd refused, or else the last request of the process that the
-    /// attack ends with. Without processes, it is the last write that was not committed.
+    /// attack ends with. Without processes, it is where a Raft rule held something back.
     fn stopping_turn(&self) -> Option<usize> {
         let played = || (0..self.turns.len()).filter(|index| !self.turns[*index].is_skipped());
         let last_with = |is_wanted: fn(&Event) -> bool| {
@@ -68,12 +80,11 @@ impl Game {
             .iter()
             .rfind(|turn| matches!(turn.played, Move::Step(_)))
         else {
-            return last_with(|event| {
-                matches!(
-                    event,
-                    Event::Pending(..) | Event::OldEntryWaits(..) | Event::AlreadyVoted(..)
-                )
-            });
+            let is_rule =
+                |event: &Event| matches!(event, Event::OldEntryWaits(..) | Event::AlreadyVoted(..));
+            return played()
+                .find(|index| self.events(*index).iter().any(is_rule))
+                .or_else(|| last_with(|event| matches!(event, Event::Pending(..))));
         };
         last_with(|event| matches!(event, Event::TxnRefused(..)))
             .or_else(|| played().rfind(|index| self.turns[*index].played == last_step.played))
@@ -83,6 +94,13 @@ impl Game {
     #[must_use]
     pub fn run_job(&self, job: &Job) -> Self {
         let mut game = self.rewound(0);
+        for command in &job.given {
+            // If the command fails, so does the job, which the validator reports.
+            let (session, name) = (Arc::make_mut(&mut game.start), "author".to_owned());
+            drop(session.exec(&name, command, None));
+            session.advance(SETTLE);
+            drop(session.apply(Action::CloseShell { name }));
+        }
         for played in self.puzzle().moves_of(&job.lines) {
             for _ in 0..if matches!(played, Move::Step(_)) {
                 FINISHING_STEPS

@@ -124,27 +124,33 @@ pub(super) fn fault_inputs(verb: &str, client: usize) -> Vec<Action> {
     ]
 }
 
+/// Lets the process run until it blocks. One that is caught in an endless loop is interrupted.
 pub(super) fn finish_step(session: &mut Session, name: &str) {
     let (deadline, slices) = (session.now() + MAX_STEP, session.scene.cpu_slices);
+    let is_flooding = |session: &Session| session.scene.cpu_slices > slices + MAX_CPU_SLICES;
+    let mut was_computing = false;
     loop {
         let end = session.now() + SETTLE;
-        while session.next_event_time().is_some_and(|at| at <= end) {
+        while session.next_event_time().is_some_and(|at| at <= end) && !is_flooding(session) {
             session.step_and_record();
-            if session.scene.cpu_slices > slices + MAX_CPU_SLICES {
-                return drop(session.apply(Action::Interrupt {
-                    shell: name.to_owned(),
-                }));
-            }
+        }
+        if is_flooding(session) {
+            break;
         }
         session.advance(end.since(session.now()));
-        let is_busy = || {
-            main_goroutine(session, name)
-                .is_some_and(|main| ["sleep", ""].contains(&main.waits.as_str()))
-        };
-        if state(session, name) != ClientState::Listening || end >= deadline || !is_busy() {
-            return;
+        let is_listening = state(session, name) == ClientState::Listening;
+        let main = is_listening
+            .then(|| main_goroutine(session, name))
+            .flatten();
+        match main.as_ref().map(|main| main.waits.as_str()) {
+            Some("") if was_computing => break,
+            Some(reason @ ("" | "sleep")) if end < deadline => was_computing = reason.is_empty(),
+            _ => return,
         }
     }
+    drop(session.apply(Action::Interrupt {
+        shell: name.to_owned(),
+    }));
 }
 
 fn program<'a>(session: &'a Session, name: &str) -> Option<(u64, &'a GoProgram)> {

@@ -12,6 +12,8 @@ use units::sentences;
 pub struct Comparison {
     /// Each of the goal's revisions that can still be read, and whether it matches.
     pub revisions: Vec<(u64, bool)>,
+    /// The goal's keys.
+    pub keys: Vec<bytes::Bytes>,
     /// Whether the compaction matches, if the goal has one.
     pub compaction: Option<bool>,
     /// Whether the watches match, if the goal has any.
@@ -27,7 +29,7 @@ sentences! {
 
     Put(value: String) "is set to `{value}`", "被写成 `{value}`";
     /// The value was written before the oldest revision that the goal shows.
-    Kept(value: String) "is still `{value}`", "仍是 `{value}`";
+    Kept(value: String) "has the earlier value `{value}`", "是之前写的 `{value}`";
     Deleted "is deleted", "被删除";
     Expired "expires with its lease", "随租约过期";
     Absent "does not exist", "不存在";
@@ -41,7 +43,7 @@ sentences! {
     MissingRevision(revision: u64) "Next: make revision {revision}.", "下一步：做出 revision {revision}。";
     Key(revision: u64, key: String, wanted: Change, made: Change)
         "In the goal’s revision {revision}, `{key}` {wanted}. In yours, it {made}.",
-        "目标的 revision {revision} 里，`{key}` {wanted}；你的则是{made}。";
+        "目标的 revision {revision} 里，`{key}` {wanted}；而在你的存储里，它{made}。";
     ExtraRevision(revision: u64) "The goal has no revision {revision}.", "目标里没有 revision {revision}。";
     TooLittleCompacted(revision: u64)
         "Your revision {revision} can still be read. In the goal, it is compacted away.",
@@ -176,6 +178,7 @@ pub(super) fn compare(own: &Session, goal: &Session) -> Comparison {
     }));
     Comparison {
         revisions,
+        keys: goal.rows.iter().map(|row| row.key.clone()).collect(),
         compaction: (goal.oldest > 1).then_some(own.oldest == goal.oldest),
         watches: (!goal.watches.is_empty()).then_some(do_watches_match),
         first: differences

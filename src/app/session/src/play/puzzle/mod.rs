@@ -39,6 +39,7 @@ pub struct Game {
     goal: Option<Arc<Session>>,
     start: Arc<Session>,
     turns: Vec<Arc<Turn>>,
+    can_be_won: bool,
 }
 
 #[derive(Debug)]
@@ -118,10 +119,20 @@ impl Game {
     }
 
     pub fn is_won(&self) -> bool {
-        self.status().is_solved()
+        self.can_be_won
+            && self.status().is_solved()
             && self
                 .comparison()
                 .is_none_or(|comparison| comparison.first.is_none())
+    }
+
+    /// Returns a copy that is never won, so that it can be played on.
+    #[must_use]
+    pub fn without_end(self) -> Self {
+        Self {
+            can_be_won: false,
+            ..self
+        }
     }
 
     /// Makes a move.

@@ -196,7 +196,14 @@ impl Game {
                         ProcessFault::TimeoutNow,
                     )))?;
                     frames.push(session.clone());
+                    // A slow disk delays the votes.
+                    let deadline = session.now() + WAIT;
                     session.advance(SETTLE);
+                    while session.now() < deadline
+                        && session.traffic() == crate::view::Traffic::Members
+                    {
+                        session.advance(SETTLE);
+                    }
                 }
             }
             if analysis::leader_index(&session.scene).is_some() {

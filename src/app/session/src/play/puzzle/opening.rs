@@ -44,6 +44,7 @@ impl Game {
             variant: Arc::new(variant),
             goal: None,
             turns: Vec::new(),
+            can_be_won: true,
         };
         if puzzle.chapter() == Chapter::Client {
             let source = clients::program_source(puzzle, game.code());

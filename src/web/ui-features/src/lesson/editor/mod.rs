@@ -220,7 +220,7 @@ impl LessonController {
     /// Opens a user-written lesson in a new session, or shows why that failed.
     fn open_custom_lesson(&self, lesson: &Lesson, text: &str) {
         if lesson.puzzle().is_some() {
-            return crate::puzzle::open_custom(&self.pane.host, text);
+            return super::puzzle::open_custom(&self.pane.host, text);
         }
         match play::open_custom(lesson, text) {
             Ok(session) => self.switch_session(|_| false, || Some(session)),

@@ -189,7 +189,7 @@ pub(super) fn LogPicture(pane: &PanelProps) -> Html {
     }
     let cell = |log: &LogTail, index: u64| {
         let Some(entry) = log.entries.iter().find(|entry| entry.index.0 == index) else {
-            let is_in_snapshot = index <= cluster.members[log.member].commit.0;
+            let is_in_snapshot = (1..=cluster.members[log.member].commit.0).contains(&index);
             return html! { <td>if is_in_snapshot { <div class="log-snapshot">{ strings.pictures.in_snapshot }</div> }</td> };
         };
         let (label, tint) = entry_label_and_tint(entry, pane);

@@ -29,8 +29,7 @@ use ui_base::{
 use ui_cluster::cluster::{ClusterPicture, LessonOptions};
 use ui_features::{
     glossary_popover::GlossaryPopover,
-    lesson::LessonPanel,
-    puzzle::Puzzles,
+    lesson::{LessonPanel, puzzle::Puzzles},
     tab::{self, Tab, custom_tour_style_lesson},
 };
 use ui_host::{

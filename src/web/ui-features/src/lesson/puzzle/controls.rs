@@ -21,7 +21,12 @@ impl LevelScreen<'_> {
             self.can_move && self.game.is_possible(offered),
         );
         let short = Some(numbers(&offered.members(), "–")).filter(|short| !short.is_empty());
-        let name = short.as_ref().map(|_| label.clone());
+        let name = short.as_ref().map(|short| {
+            format!(
+                "{} {short}",
+                self.words.puzzle.verbs_of(offered)[usize::from(offered.is_repair())]
+            )
+        });
         html! {
             <button type="button" class="button puzzle-move" data-move={offered.to_string()} data-repair={offered.is_repair().to_string()}
                 aria-label={name.clone()} title={name} aria-disabled={(!is_enabled).to_string()}

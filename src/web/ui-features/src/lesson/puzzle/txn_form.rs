@@ -24,18 +24,41 @@ fn split(command: &str) -> [String; 3] {
     [(); 3].map(|()| parts.next().unwrap_or_default().join("\n"))
 }
 
+/// Puts the spaces around the operator that etcdctl requires.
+fn tidy_comparison(line: &str) -> String {
+    let tidied = line.split_once("\")").and_then(|(target, rest)| {
+        let (operator, value) = rest.split_once('"')?;
+        Some(format!(
+            "{target}\") {} \"{value}",
+            operator.trim().replace("==", "=")
+        ))
+    });
+    tidied.unwrap_or_else(|| line.to_owned())
+}
+
 fn join(parts: &[String; 3]) -> String {
-    let mut lines = vec!["txn <<EOF"];
-    for part in parts {
-        lines.extend(
-            part.lines()
-                .map(|line| line.trim().trim_start_matches("etcdctl "))
-                .filter(|line| !line.is_empty())
-                .chain([""]),
-        );
+    let mut text = "txn <<EOF\n".to_owned();
+    for (index, part) in parts.iter().enumerate() {
+        // A phone's keyboard types curly quotes, and a Chinese one wide parentheses.
+        let part = part
+            .replace(['“', '”'], "\"")
+            .replace('（', "(")
+            .replace('）', ")");
+        for line in part
+            .lines()
+            .map(|line| line.trim().trim_start_matches("etcdctl "))
+            .filter(|line| !line.is_empty())
+        {
+            text += &if index == 0 {
+                tidy_comparison(line)
+            } else {
+                line.to_owned()
+            };
+            text.push('\n');
+        }
+        text.push('\n');
     }
-    // A phone's keyboard types curly quotes.
-    (lines.join("\n") + "\nEOF").replace(['“', '”'], "\"")
+    text + "EOF"
 }
 
 /// Abbreviates a transaction for the list of moves. Other text is returned as it is.
@@ -56,6 +79,8 @@ pub(super) fn on_one_line(command: &str) -> String {
 pub(super) struct Props {
     pub(super) words: &'static Strings,
     pub(super) initial: String,
+    /// Comparisons that hold now, which a tap adds.
+    pub(super) comparisons: Vec<String>,
     pub(super) act: Callback<PuzzleAction>,
 }
 
@@ -94,19 +119,42 @@ pub(super) fn TxnForm(props: &Props) -> Html {
         };
         html! {
             <label>{ strings.txn_parts[index] }
-                <textarea id={format!("txn-{index}")} rows={["2", "3", "1"][index]} placeholder={PLACEHOLDERS[index]} {value} {oninput}
+                <textarea id={format!("txn-{index}")} rows={["2", "3", "2"][index]} placeholder={PLACEHOLDERS[index]} {value} {oninput}
                     autocapitalize="off" autocomplete="off" spellcheck="false" />
             </label>
         }
     };
+    let chip = |comparison: &String| {
+        let (setter, mut changed) = (parts.setter(), (*parts).clone());
+        changed[0] = format!("{}\n{comparison}", changed[0].trim())
+            .trim()
+            .to_owned();
+        html! { <button type="button" onclick={move |_| setter.set(changed.clone())}>{ comparison }</button> }
+    };
     html! {
         <div class="puzzle-card puzzle-txn" role="group" aria-label="txn" {onkeydown}>
-            { for (0..3).map(field) }
+            { field(0) }
+            <div class="puzzle-commands">{ for props.comparisons.iter().map(chip) }</div>
+            { for (1..3).map(field) }
             if *lacks_quotes { <p class="narrated" data-tone="bad">{ render_prose(strings.needs_quotes) }<Announcement text={strings.needs_quotes.to_owned()} /></p> }
             <div class="puzzle-actions">
                 <button type="button" class="button" title="Ctrl+Enter" {onclick}>{ props.words.learn.run }</button>
                 <button type="button" class="button" onclick={props.act.reform(|_| PuzzleAction::Cancel)}>{ strings.cancel }</button>
             </div>
         </div>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{join, on_one_line};
+
+    #[test]
+    fn comparison_from_a_phone_keyboard_is_tidied() {
+        let command = join(&["value（“a”）=“1”", "put a 2\n\ndel b", ""].map(str::to_owned));
+        assert_eq!(
+            on_one_line(&command),
+            "txn if value(\"a\") = \"1\" then put a 2, del b"
+        );
     }
 }

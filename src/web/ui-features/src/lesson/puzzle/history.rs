@@ -28,11 +28,17 @@ impl LevelScreen<'_> {
             .comparison()
             .and_then(|comparison| comparison.first)
             .map(|(revision, difference)| (revision, difference.is_mistake()));
+        let keys = self
+            .game
+            .comparison()
+            .map(|comparison| comparison.keys)
+            .unwrap_or_default();
         let store = |pane: &PanelProps, title, is_goal| {
             let presentation = LessonPresentation {
                 compared: Some(ComparedStore {
                     title,
                     is_goal,
+                    keys: keys.clone(),
                     difference,
                 }),
                 ..LessonPresentation::default()
@@ -48,7 +54,7 @@ impl LevelScreen<'_> {
                         <Terminal ..self.pane.clone() />
                     </ContextProvider<TerminalLabels>>
                     if let Some(initial) = &self.state.txn_form {
-                        <TxnForm key={initial.as_str()} words={self.words} initial={initial.clone()} act={self.act.clone()} />
+                        <TxnForm key={initial.as_str()} words={self.words} initial={initial.clone()} comparisons={self.true_comparisons(&keys)} act={self.act.clone()} />
                     } else {
                         { self.render_command_list() }
                     }
@@ -56,6 +62,29 @@ impl LevelScreen<'_> {
                 { self.render_move_list() }
             </>
         }
+    }
+
+    /// Only repeated writes need a comparison.
+    fn true_comparisons(&self, keys: &[bytes::Bytes]) -> Vec<String> {
+        let session = self.game.session();
+        let of_key = |key: &bytes::Bytes| {
+            let pair = session
+                .world()
+                .node(session.best_informed_member())?
+                .state()
+                .store
+                .get(key)?;
+            let [key, value] = [key, &pair.value].map(|bytes| String::from_utf8_lossy(bytes));
+            Some([
+                format!("value(\"{key}\") = \"{value}\""),
+                format!("mod(\"{key}\") = \"{}\"", pair.mod_revision),
+            ])
+        };
+        keys.iter()
+            .filter(|_| self.game.puzzle().repeats_writes)
+            .filter_map(of_key)
+            .flatten()
+            .collect()
     }
 
     fn render_command_list(&self) -> Html {

@@ -8,6 +8,7 @@ use super::{
     links::{CopyButton, render_link, share_url},
     map::render_stars,
     state::{PuzzleAction, View},
+    trial::Fix,
 };
 use crate::{lesson::task::render_goal, narration::render_event};
 use lesson::puzzle::LEVELS;
@@ -32,6 +33,11 @@ impl LevelScreen<'_> {
         // The explanation of the bug defines the terms that the patches use.
         let is_fixing = matches!(self.state.view, View::Patches { .. } | View::Editor(_));
         let paragraphs = if is_fixing { &step.then } else { &step.says };
+        let fix_title = self.state.trial().map(|trial| match trial.fix {
+            Fix::Patch(index) => (self.words.lesson.text)(&self.game.puzzle().patches[index].title),
+            Fix::Own => strings.your_fix,
+            Fix::Rule => strings.rule_is_on,
+        });
         let related = LEVELS
             .iter()
             .find(|level| level.name == lesson.name)
@@ -51,7 +57,11 @@ impl LevelScreen<'_> {
                     { render_stars(self.state.record.stars(), self.words) }
                 </div>
                 <h1><small>{ level_label(self.levels, lesson) }</small>{ " " }{ self.prose(&lesson.title) }</h1>
-                { for paragraphs.iter().map(|text| html! { <p>{ self.prose(text) }</p> }) }
+                if let Some(title) = fix_title {
+                    <p><strong>{ title }</strong></p><p>{ strings.attack_needs }</p>
+                } else {
+                    { for paragraphs.iter().map(|text| html! { <p>{ self.prose(text) }</p> }) }
+                }
                 if !is_fixing { <ul class="task-goals" aria-label={self.words.course.goals}>{ for self.render_goals() }</ul> }
                 <ul class="task-hints">{ for hints.iter().map(|hint| html! { <li>{ self.prose(hint) }</li> }) }</ul>
                 <Announcement text={hints.last().map(self.words.lesson.text).map(strip_markup).unwrap_or_default()} />

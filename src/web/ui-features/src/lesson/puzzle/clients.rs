@@ -21,6 +21,13 @@ impl LevelScreen<'_> {
             .offered_moves()
             .iter()
             .any(|offered| offered.client().is_none());
+        let has_several_keys = self
+            .game
+            .rewound(0)
+            .session()
+            .world()
+            .nodes()
+            .any(|node| node.state().store.keys(b"").count() > 1);
         let changes = changed_lines(&puzzle.code.text, self.game.code());
         let line = |(index, code): (usize, Html)| {
             let here =
@@ -36,8 +43,8 @@ impl LevelScreen<'_> {
                     </div>
                     <div class="puzzle-clients">{ for clients.iter().enumerate().map(|(index, client)| self.render_client(index, client)) }</div>
                 </div>
+                <div class="picture puzzle-store" data-keys={has_several_keys.then_some("several")}><Store pane={self.pane.clone()} presentation={LessonPresentation::default()} /></div>
                 if has_faults { { self.render_controls() }{ self.render_cluster() } }
-                <div class="picture puzzle-store"><Store pane={self.pane.clone()} presentation={LessonPresentation::default()} /></div>
                 { self.render_move_list() }
             </>
         }

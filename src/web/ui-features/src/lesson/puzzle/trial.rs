@@ -52,7 +52,12 @@ impl Trial {
                 shown_run: None,
             };
         }
-        let run = fixed.run_attack(attack);
+        // Adapting the attack to a patch is left to the learner.
+        let run = if fix == Fix::Own {
+            fixed.run_attack(attack)
+        } else {
+            fixed.replay_attack(attack)
+        };
         let phase = if run.game.is_won() {
             Phase::Broken(Attacker::Learner)
         } else {
@@ -93,6 +98,8 @@ impl Trial {
     }
 
     pub(super) fn stopped_at(&self) -> Option<usize> {
-        self.runs[self.shown_run?].stopped_at
+        self.runs[self.shown_run?]
+            .stopped_at
+            .filter(|_| self.phase == Phase::Holds)
     }
 }

@@ -13,15 +13,7 @@ use super::{
 use crate::lesson::pictures::LivePicture;
 use lesson::{Picture, Text, puzzle::Chapter};
 use session::play::puzzle::{Game, MoveError};
-use ui_base::{
-    command::UiCommand,
-    drawing::prose::render_prose,
-    i18n::Strings,
-    platform::{
-        browser,
-        route::{Param, Route, Screen},
-    },
-};
+use ui_base::{command::UiCommand, drawing::prose::render_prose, i18n::Strings, platform::browser};
 use ui_cluster::cluster::{ClusterPicture, LessonOptions};
 use ui_host::{
     PanelProps,
@@ -71,10 +63,8 @@ pub(super) struct LevelScreen<'a> {
 
 impl Controller {
     fn new(start: &Game, redraw: UseForceUpdateHandle) -> Self {
-        let (route, name) = (Route::current(), &start.lesson().name);
-        let replay = route
-            .get(Param::Moves)
-            .filter(|_| route.screen() == Screen::Puzzle(name.clone()));
+        let name = &start.lesson().name;
+        let replay = super::links::linked_replay(name);
         let state = LevelState::new(start, Record::load(name), replay.as_deref());
         let hosts = [
             state.game().session(),
@@ -93,9 +83,6 @@ impl Controller {
         let mut state = self.state.borrow_mut();
         let before = state.shown_game();
         state.update(action.clone());
-        if browser::matches_media("(prefers-reduced-motion: reduce)") && state.playback.is_some() {
-            state.update(PuzzleAction::SkipPlayback);
-        }
         let (game, host) = (state.shown_game(), &self.hosts[0]);
         state.record.save(&game.lesson().name);
         let is_look = matches!(
@@ -161,6 +148,11 @@ fn use_focus(screen: &LevelScreen<'_>) {
             }
         },
     );
+    use_effect_with(screen.state.edit, |edit| {
+        if edit.is_some() {
+            browser::scroll_into_view(".puzzle-board > :first-child");
+        }
+    });
     use_effect_with(screen.state.record.hints, |_| {
         browser::scroll_into_view(".puzzle .task-hints li:last-child")
     });
@@ -219,9 +211,12 @@ pub(super) fn Level(props: &Props) -> Html {
         (_, Chapter::Cluster) => ("cluster", screen.render_cluster_board()),
     };
     html! {
-        <main class="puzzle" data-testid="puzzle" data-board={kind} data-won={screen.game.is_won().to_string()}>
+        <main class="puzzle" data-testid="puzzle" data-board={kind} data-can-move={can_move.to_string()} data-won={screen.game.is_won().to_string()}>
             { screen.render_guide() }
             <div key={kind} class="puzzle-board">{ board }</div>
+            if let Some(damage) = screen.game.step().lost.first().filter(|_| screen.game.is_won() && !matches!(kind, "patches" | "editor")) {
+                <p class="puzzle-damage">{ screen.prose(damage) }</p>
+            }
             { screen.render_footer() }
         </main>
     }

@@ -9,6 +9,7 @@ use super::{
     state::{Notice, PuzzleAction, View},
     trial::{Attacker, Fix, Phase, Trial},
 };
+use lesson::puzzle::Chapter;
 use session::play::puzzle::MoveError;
 use ui_base::{
     drawing::prose::{render_prose, strip_markup},
@@ -120,6 +121,7 @@ impl LevelScreen<'_> {
             _ if state.edit.is_some() => Message::new("", strings.editing, cancel),
             (_, View::Board) if self.can_move => self.progress_message(),
             (_, View::Board) => self.win_message(),
+            (_, View::Free(_)) => Message::new("", strings.free_play, vec![self.next_link()]),
             (_, View::Demo(_)) => Message::new("", strings.demo_over, vec![try_it()]),
             (_, View::Patches { .. }) => Message::new(
                 strings.choose_fix,
@@ -170,6 +172,8 @@ impl LevelScreen<'_> {
             (game.move_count() > game.par())
                 .then(|| self.button(&(strings.try_par)(game.par()), PuzzleAction::Reset)),
             Some(self.share_button()),
+            (game.puzzle().chapter() == Chapter::Cluster)
+                .then(|| self.button(strings.keep_playing, PuzzleAction::KeepPlaying)),
         ];
         let text: Vec<_> = game
             .step()
@@ -186,9 +190,19 @@ impl LevelScreen<'_> {
     }
 
     fn share_button(&self) -> Html {
-        let text = share_url(
-            &self.game.lesson().name,
-            &decode_moves(self.game.puzzle(), &self.state.record.attack),
+        let (lesson, record, text) = (
+            self.game.lesson(),
+            &self.state.record,
+            self.words.lesson.text,
+        );
+        let moves = decode_moves(self.game.puzzle(), &record.attack);
+        let headline = self.game.step().lost.first().unwrap_or(&lesson.title);
+        let text = format!(
+            "{} etcdscope · {}\n{}\n{}",
+            "⭐".repeat(record.stars()),
+            text(headline),
+            (self.words.puzzle.boast)(moves.len()),
+            share_url(&lesson.name, &moves)
         );
         html! { <CopyButton words={self.words} label={self.words.puzzle.share} {text} /> }
     }
@@ -282,9 +296,22 @@ impl LevelScreen<'_> {
                     Fix::Own => Message::new(
                         strings.own_holds,
                         strings.not_a_proof,
-                        vec![self.next_link(), by_hand, other],
+                        vec![self.next_link(), self.share_button(), by_hand, other],
                     ),
-                    _ => Message::new(strings.holds, why, vec![self.next_link(), other]),
+                    _ if self.state.record.has_patch_star => Message::new(
+                        strings.holds,
+                        why,
+                        vec![self.next_link(), self.share_button(), other],
+                    ),
+                    _ => Message::new(
+                        strings.holds,
+                        &[why, strings.missing_star].concat(),
+                        vec![
+                            self.next_link(),
+                            self.button(strings.own_fix, PuzzleAction::WriteFix),
+                            other,
+                        ],
+                    ),
                 };
                 Message {
                     details: self.render_runs(trial),

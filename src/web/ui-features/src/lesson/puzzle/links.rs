@@ -1,5 +1,6 @@
 //! Links to puzzles, to replays and to teachers' own puzzles.
 
+use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
 use yew::prelude::*;
 
 use crate::share_url::public_url;
@@ -85,11 +86,25 @@ pub(super) fn decode_moves(puzzle: &Puzzle, text: &str) -> Vec<Move> {
         .collect()
 }
 
-/// Returns the URL of a puzzle, with a replay unless `moves` is empty.
+/// Returns the encoded moves of the URL's replay, which are empty if it is damaged.
+pub(super) fn linked_replay(name: &str) -> Option<String> {
+    let route =
+        Some(Route::current()).filter(|route| route.screen() == Screen::Puzzle(name.to_owned()))?;
+    Some(
+        String::from_utf8_lossy(
+            &URL_SAFE_NO_PAD
+                .decode(route.get(Param::Moves)?)
+                .unwrap_or_default(),
+        )
+        .into_owned(),
+    )
+}
+
+/// Returns the URL of a puzzle, with a replay unless `moves` is empty. Base64 keeps it from spoiling.
 pub(super) fn share_url(name: &str, moves: &[Move]) -> String {
     let mut route = Route::default().with(Param::Puzzle, name);
     if !moves.is_empty() {
-        route = route.with(Param::Moves, &encode_moves(moves));
+        route = route.with(Param::Moves, &URL_SAFE_NO_PAD.encode(encode_moves(moves)));
     }
     let fragment = custom_text(name)
         .map(|text| format!("{CUSTOM_FRAGMENT}{}", js_sys::encode_uri_component(&text)));

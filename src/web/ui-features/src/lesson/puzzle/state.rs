@@ -21,6 +21,7 @@ pub(super) enum PuzzleAction {
     /// Closes the transaction form, and cancels an edit.
     Cancel,
     ShowBoard,
+    KeepPlaying,
     ChooseFix,
     WriteFix,
     SetCode(String),
@@ -46,6 +47,8 @@ pub(super) enum View {
     Board,
     /// The solution or a shared replay, which earns nothing.
     Demo(Game),
+    /// A won game that goes on without a goal.
+    Free(Game),
     Patches {
         shows_hint: bool,
     },
@@ -98,7 +101,7 @@ impl LevelState {
     /// Returns the view's game with all its moves.
     pub(super) fn game(&self) -> &Game {
         match &self.view {
-            View::Demo(game) => game,
+            View::Demo(game) | View::Free(game) => game,
             View::Trial(trial) => &trial.game,
             _ => &self.board,
         }
@@ -122,7 +125,7 @@ impl LevelState {
 
     /// Returns whether the moves are the learner's to change.
     pub(super) fn is_editable(&self) -> bool {
-        matches!(self.view, View::Board)
+        matches!(self.view, View::Board | View::Free(_))
             || self
                 .trial()
                 .is_some_and(|trial| trial.phase == Phase::ByHand)
@@ -169,6 +172,7 @@ impl LevelState {
                 }
             }
             PuzzleAction::ShowBoard => self.show(View::Board),
+            PuzzleAction::KeepPlaying => self.show(View::Free(self.board.clone().without_end())),
             PuzzleAction::ChooseFix => self.show(View::Patches { shows_hint: false }),
             PuzzleAction::WriteFix => self.show(View::Editor(String::new())),
             PuzzleAction::SetCode(code) => self.record.code = Some(code),
@@ -240,8 +244,10 @@ impl LevelState {
 
     fn set_game(&mut self, game: Game) {
         (self.edit, self.txn_form) = (None, None);
-        let View::Trial(trial) = &mut self.view else {
-            return self.board = game;
+        let trial = match &mut self.view {
+            View::Trial(trial) => trial,
+            View::Free(free) => return *free = game,
+            _ => return self.board = game,
         };
         if game.is_won() {
             trial.phase = Phase::Broken(Attacker::ByHand);

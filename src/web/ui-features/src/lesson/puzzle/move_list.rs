@@ -15,6 +15,8 @@ impl LevelScreen<'_> {
     pub(super) fn render_move_list(&self) -> Html {
         let (strings, state) = (&self.words.puzzle, self.state);
         let count = state.playback.unwrap_or(state.game().turns().len());
+        let is_listed =
+            |index: &usize| state.is_editable() || !state.game().turns()[*index].is_skipped();
         let title = if self.game.goal().is_some() {
             strings.your_moves
         } else {
@@ -24,7 +26,7 @@ impl LevelScreen<'_> {
             <div class="puzzle-card narration puzzle-moves" data-testid="puzzle-moves">
                 <h2>{ title }</h2>
                 <div role="group" aria-label={title} tabindex="0">
-                    if count == 0 { <small>{ strings.no_moves }</small> } else { <ol>{ for (0..count).map(|index| self.render_turn(index)) }</ol> }
+                    if count == 0 { <small>{ strings.no_moves }</small> } else { <ol>{ for (0..count).filter(is_listed).map(|index| self.render_turn(index)) }</ol> }
                 </div>
             </div>
         }

@@ -1,0 +1,75 @@
+// Plays puzzles by keyboard or by touch.
+
+import assert from "node:assert/strict";
+import { readFileSync, readdirSync } from "node:fs";
+
+import { Learner } from "./learn.mjs";
+
+const DIRECTORY = new URL("../../src/app/lesson/src/puzzle/levels/", import.meta.url);
+/** More than a level has controls. */
+const MAX_TAB_STOPS = 150;
+
+export const LEVELS = readdirSync(DIRECTORY).map((file) => file.replace(".story", ""));
+
+export const levelText = (name) => readFileSync(new URL(`${name}.story`, DIRECTORY), "utf8");
+
+export function solutionOf(name) {
+  const [, section] = /^solution\n((?:[$|].*\n)+)/m.exec(levelText(name));
+  return section.replace(/^\| ?/gm, "").split(/^\$ /m).slice(1).map((move) => move.trim());
+}
+
+export class Puzzler extends Learner {
+  static async open(browser, base, name, options = {}) {
+    const learner = await Learner.open(browser, base, { reducedMotion: "reduce", query: `&puzzle=${name}`, ...options });
+    await learner.page.locator(".puzzle, .puzzle-map").waitFor();
+    return Object.assign(Object.setPrototypeOf(learner, Puzzler.prototype), { hasTouch: options.hasTouch });
+  }
+
+  /** Taps an element, or moves the focus to it with Tab. */
+  async reach(target) {
+    if (this.hasTouch) return target.tap();
+    const element = await target.elementHandle();
+    for (let stops = 0; stops < MAX_TAB_STOPS; stops++) {
+      const position = await element.evaluate((it) => document.activeElement.compareDocumentPosition(it));
+      if (position === 0) return;
+      const isBefore = position & 2;
+      await this.page.keyboard.press(isBefore ? "Shift+Tab" : "Tab");
+    }
+    assert.fail(`Tab does not reach ${target}`);
+  }
+
+  async activate(target) {
+    await this.reach(target);
+    if (!this.hasTouch) await this.page.keyboard.press("Enter");
+  }
+
+  async command(text) {
+    const [first, ...lines] = text.split("\n");
+    await this.reach(this.prompt());
+    await this.page.keyboard.insertText(lines.length ? "txn" : first);
+    await this.page.keyboard.press("Enter");
+    if (!lines.length) return;
+    for (const part of [0, 1, 2]) {
+      await this.reach(this.page.locator(`#txn-${part}`));
+      await this.page.keyboard.insertText(lines.splice(0, lines.indexOf("") + 1).join("\n"));
+    }
+    await this.activate(this.page.locator(".puzzle-txn .button").first());
+  }
+
+  async play(...moves) {
+    const isTyped = (await this.byTestId("puzzle").getAttribute("data-board")) === "history";
+    for (const move of moves) await (isTyped ? this.command(move) : this.activate(this.page.locator(`[data-move="${move}"]`)));
+  }
+
+  message(text) {
+    return this.page.locator("#puzzle-message").getByText(text).first().waitFor();
+  }
+
+  stars(count) {
+    return this.page.locator(`.puzzle-links .puzzle-stars[aria-label^="${count} "]`).waitFor();
+  }
+
+  listedMoves() {
+    return this.byTestId("puzzle-moves").locator("b").allInnerTexts();
+  }
+}
