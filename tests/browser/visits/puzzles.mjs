@@ -47,7 +47,7 @@ async function changesEarlierMove(browser, base) {
 }
 
 async function triesFixes(browser, base) {
-  const user = await Puzzler.open(browser, base, "last-ticket");
+  const user = await Puzzler.open(browser, base, "last-ticket", CLIPBOARD);
   const apply = (name) => user.page.getByRole("group", { name }).getByRole("button").click();
   const steps = (clients) => user.play(...[...clients].map((client) => `step ${client}`));
   await steps("BABA");
@@ -75,7 +75,11 @@ async function triesFixes(browser, base) {
     await user.button("Run the attacks").click();
     await user.message(result);
   }
-  await user.leave();
+  await user.button("Challenge a friend").click();
+  const friend = await Puzzler.open(browser, base, await copiedLink(user, "Copy with the link"));
+  await friend.play(...solutionOf("last-ticket"));
+  await friend.byTestId("puzzle-moves").getByText("comparison failed").waitFor();
+  for (const person of [user, friend]) await person.leave();
 }
 
 async function copiedLink(user, label) {
@@ -87,7 +91,9 @@ async function copiedLink(user, label) {
 async function sharesReplayAndProgress(browser, base) {
   const user = await Puzzler.open(browser, base, "dethrone", CLIPBOARD);
   await user.play("cut 1 3", "cut 1 2", "wait");
-  const friend = await Puzzler.open(browser, base, await copiedLink(user, "Challenge a friend"), { reducedMotion: "no-preference" });
+  await user.button("Challenge a friend").click();
+  await user.page.locator(".puzzle-share .qr").waitFor();
+  const friend = await Puzzler.open(browser, base, await copiedLink(user, "Copy with the link"), { reducedMotion: "no-preference" });
   await friend.button("Watch the replay").click();
   await friend.message("earns no stars");
   assert.deepEqual(await friend.listedMoves(), await user.listedMoves());

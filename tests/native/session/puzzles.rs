@@ -126,6 +126,10 @@ fn commands_that_are_not_one_move_leave_the_game_unchanged() {
             MoveError::SeveralCommands,
         ),
         ("while true; do :; done", MoveError::TooLong(600)),
+        (
+            "(sleep 2; etcdctl put a 1) & sleep 1",
+            MoveError::SeveralCommands,
+        ),
         ("sleep 99999", MoveError::TooLong(600)),
         ("sim kill infra2", MoveError::NotAllowed),
         ("etcdctl role add r", MoveError::NotAllowed),
@@ -184,6 +188,10 @@ fn typed_lease_id_is_stored_as_its_label() {
 
 #[test]
 fn narration_gives_the_reasons_of_the_engine() {
+    assert_eq!(
+        sentences(&play("vote-twice", "elect 2, crash 1, restart 1"), 2),
+        ["infra1 has forgotten that it voted for infra2."]
+    );
     assert_eq!(
         sentences(&play("kingmaker", "cut 1 2, write 1, crash 1, wait"), 3),
         [
@@ -275,4 +283,22 @@ fn malformed_level_is_reported_at_its_line() {
             "{error}"
         );
     }
+}
+
+#[test]
+fn rescheduling_finds_a_gap_that_the_stored_attacks_miss() {
+    let code = play("mind-the-gap", "")
+        .code()
+        .replacen('{', "{ for range 4 { preempt() }", 1);
+    let game = open("mind-the-gap", Variant::Code(code));
+    assert!(
+        game.stored_attacks()
+            .iter()
+            .all(|attack| !game.run_attack(attack).game.is_won())
+    );
+    assert_eq!(
+        game.reschedule(&game.solution(), 300)
+            .map(|won| won.move_count()),
+        Some(8)
+    );
 }

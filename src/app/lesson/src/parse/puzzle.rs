@@ -53,7 +53,7 @@ impl LessonParser {
             ("other", "code") => self.begin_code(CodeBlock::Other)?,
             ("hidden", "code") => self.begin_code(CodeBlock::Hidden)?,
             ("opening", "") => {
-                self.commands = self.current_puzzle().map(|_| CommandList::Opening)?
+                self.commands = self.current_puzzle().map(|_| CommandList::Opening)?;
             }
             ("attack", "") => self.commands = self.current_patch().map(|_| CommandList::Attack)?,
             ("given", _) => self.current_job()?.given.push(rest.to_owned()),

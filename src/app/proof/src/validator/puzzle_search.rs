@@ -5,12 +5,9 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use lesson::{
-    Lesson, LessonError,
-    puzzle::{Move, client_name},
-};
-use session::play::puzzle::{Game, Variant, client_output};
-use units::{Index, StateHash, sentences};
+use lesson::{Lesson, LessonError, puzzle::Move};
+use session::play::puzzle::{Game, Variant};
+use units::{Index, sentences};
 
 use super::{
     first_line_location,
@@ -19,6 +16,8 @@ use super::{
 
 /// How many moves beyond par an attack on the fix may have.
 const EXTRA_MOVES: usize = 4;
+/// That search keeps its positions in memory.
+const MAX_RESCHEDULED_MOVES: u64 = 5_000;
 
 /// The lengths up to which all move sequences were tried.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -52,10 +51,18 @@ pub fn search_puzzle(lesson: &Lesson, budget: u64) -> Result<SearchDepths, Lesso
     let search = |at, game: &Game, limit| {
         deepen(game, limit, budget).map_err(|moves| unexpected_win(at, &moves))
     };
+    let fixed = fixed_game(&game)?;
+    // This reaches further than the search of all moves.
+    if let Some((at, fixed)) = &fixed
+        && let Some(won) =
+            fixed.reschedule(&game.solution(), budget.min(MAX_RESCHEDULED_MOVES) as usize)
+    {
+        return Err(unexpected_win(*at, &won.moves()));
+    }
     Ok(SearchDepths {
         par,
         original: search(first_line_location(&game.step().lines), &game, par - 1)?,
-        fixed: fixed_game(&game)?
+        fixed: fixed
             .map(|(at, fixed)| search(at, &fixed, par + EXTRA_MOVES))
             .transpose()?,
     })
@@ -111,7 +118,7 @@ impl Search {
 }
 
 fn fingerprint(game: &Game, goals: &[bool]) -> u64 {
-    let (mut hash, session) = (StateHash::new(), game.session());
+    let (mut hash, session) = (game.client_fingerprint(), game.session());
     for node in session.world().nodes() {
         let (disk, state) = (node.disk(), node.disk().hard_state());
         hash.u64(state.term.0)
@@ -129,13 +136,6 @@ fn fingerprint(game: &Game, goals: &[bool]) -> u64 {
                 .u64(raft.leader().0)
                 .u64(raft.log().last_index().0)
                 .flag(node.epoch() > 1);
-        }
-    }
-    for name in (0..game.puzzle().clients.len()).map(client_name) {
-        // A process that is preempted prints nothing, but its transcript has the input.
-        hash.len(session.shell_lines_from(name, 0).len());
-        for line in client_output(session, name) {
-            hash.bytes(line.text.as_bytes());
         }
     }
     // The offered repairs tell which faults are in effect.

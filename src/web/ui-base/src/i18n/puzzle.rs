@@ -58,16 +58,24 @@ texts! {
     missing_star: &'static str = " It was not your first pick. You can still earn the star with your own fix.", "这不是你的第一选择；自己写一个修复，仍然可以拿到这颗星。";
     /// Takes the number of moves.
     boast: fn(usize) -> String = |moves| format!("I did it in {moves}. Can you?"), |moves| format!("我用了 {moves} 步，你呢？");
+    copy_challenge: &'static str = "Copy with the link", "复制文字和链接";
+    share_about: &'static str = "Send the link or a screenshot. It opens this puzzle, unsolved.", "发链接或截图都行。朋友打开就能玩这一关。";
+    shared_fix: &'static str = "A friend’s fix", "朋友写的修复";
+    attack_shared_fix: &'static str = "A friend has fixed this program. Can you still break it?", "朋友修复了这个程序，你还能攻破它吗？";
+    break_my_fix: &'static str = "I fixed it. Can you break my fix?", "我修好了，你能攻破我的修复吗？";
+    break_others: &'static str = "Break the other two", "去攻破另外两个";
+    star_for_fix: &'static str = " The fix earns another star.", "修好它还能再得一颗星。";
+    voted_for: &'static str = "voted for", "投给了";
     choose_fix: &'static str = "Choose the fix", "选择修复方案";
-    choose_about: &'static str = "Only one patch holds. Pick it first to earn a star.", "只有一个补丁靠得住。一次选对可得一颗星。";
+    choose_about: &'static str = "Only one patch holds. Pick it first for a star. If a wrong one stops your attack, breaking it by hand counts too.", "只有一个补丁靠得住。一次选对可得一颗星；选错的补丁如果挡住了你，亲手攻破它也算。";
     apply: &'static str = "Apply", "用这个";
     choose_another: &'static str = "Other patches", "其他补丁";
     own_fix: &'static str = "Write your own fix", "自己写修复";
-    own_about: &'static str = "Edit the function. It must still do its job. Each request is one step, and times out after 0.2 s.", "修改这个函数，它必须仍能完成本职工作。每个请求算一步，0.2 秒超时。";
+    own_about: &'static str = "Edit the function. It must still do its job. Each request is one step, and times out after 0.2 s.", "修改这个函数，原有功能不能坏。每个请求算一步，0.2 秒超时。";
     edit_again: &'static str = "Edit the code", "继续修改";
     restore_code: &'static str = "Original code", "还原代码";
     does_not_compile: &'static str = "It does not compile", "编译失败";
-    job_failed: &'static str = "It no longer does its job", "程序完不成本职工作了";
+    job_failed: &'static str = "It no longer does its job", "原有功能坏了";
     run_attacks: &'static str = "Run the attacks", "运行攻击";
     run_ours: &'static str = "Run our attacks", "运行我们的攻击";
     by_hand: &'static str = "Break it by hand", "亲手攻破它";
@@ -76,14 +84,14 @@ texts! {
     survived_about: &'static str = "But is it safe, or does it only take other moves?", "是真的安全了，还是换个走法就能攻破？";
     holds: &'static str = "The fix holds", "修复有效";
     own_holds: &'static str = "Your fix survived these attacks", "你的修复挡住了这些攻击";
-    not_a_proof: &'static str = "That does not prove it correct.", "这并不能证明程序是正确的。";
+    not_a_proof: &'static str = "A short search of other schedules found nothing either. That does not prove it correct.", "简单搜索了其他调度顺序，也没能攻破。但这并不能证明程序是正确的。";
     your_attack: &'static str = "Your attack", "你的攻击";
     our_attack: &'static str = "Our attack", "我们的攻击";
-    restore_rule: &'static str = "Turn the rule back on", "恢复规则再试";
-    rule_holds: &'static str = "With the rule on, the same moves break no promise. The marked move shows the difference.", "规则恢复之后，同样的操作不再让集群失信。区别就在高亮的那一步。";
+    restore_rule: &'static str = "Replay without the bug", "修掉 bug 再试";
+    rule_holds: &'static str = "In correct Raft, the same moves break no promise. The marked move shows the difference.", "在正确的 Raft 里，同样的操作不再让集群失信。区别就在高亮的那一步。";
     code: &'static str = "Go code", "Go 代码";
     helpers: &'static str = "Helper functions", "辅助函数";
-    common_helpers: &'static str = "`value` and `number` return a response’s first value. `report` stands for an effect outside etcd. `me` is the process’s name.", "`value` 和 `number` 取响应里的第一个值；`report` 代表 etcd 之外的动作；`me` 是进程名。";
+    common_helpers: &'static str = "`value` and `number` return a response’s first value. `report` stands for an effect outside etcd. `me` is the process’s name. `preempt()` waits for a step. `cli` is a real client: `Txn(ctx).If(…).Then(…).Commit()`, with clientv3’s `Compare`, `ModRevision`, `OpPut`, `WithRev` and the rest.", "`value` 和 `number` 取响应里的第一个值；`report` 代表 etcd 之外的动作；`me` 是进程名；`preempt()` 等待一次单步。`cli` 是真实的客户端：可用 `Txn(ctx).If(…).Then(…).Commit()`，以及 clientv3 的 `Compare`、`ModRevision`、`OpPut`、`WithRev` 等。";
     wait: &'static str = "Wait 16 s", "等待 16 秒";
     needs_quotes: &'static str = "A comparison needs both pairs of quotes, as in `value(\"ann\") = \"100\"`.", "比较条件的两处引号都不能少，例如 `value(\"ann\") = \"100\"`。";
 
@@ -116,7 +124,7 @@ texts! {
     /// The fault and the repair of each `MoveKind` from `Step` to `Elect`.
     verbs: [[&'static str; 2]; 8] =
         [["Step", ""], ["Pause", "Resume"], ["Cut", "Heal"], ["Isolate", "Rejoin"], ["Crash", "Restart"], ["Freeze", "Thaw"], ["Write to", ""], ["Nominate", ""]],
-        [["单步", ""], ["暂停", "继续"], ["剪断", "接通"], ["隔离", "解除隔离"], ["断电", "重启"], ["冻结", "解冻"], ["写入", ""], ["发起选举", ""]];
+        [["单步", ""], ["暂停", "继续"], ["剪断", "接通"], ["隔离", "解除隔离"], ["断电", "重启"], ["冻结", "解冻"], ["写入", ""], ["提名", ""]];
     repair_rule: &'static str = "Press an orange button to repair its fault.", "点橙色按钮可修复故障。";
     /// The parts of a transaction.
     txn_parts: [&'static str; 3] = ["If all of these hold (optional)", "Then, one command per line", "Else (optional; etcdctl then prints FAILURE)"], ["If：条件全部成立（可留空）", "Then：每行一条命令", "Else（可留空；走到这里会显示 FAILURE）"];

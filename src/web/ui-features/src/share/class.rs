@@ -71,13 +71,16 @@ pub(super) fn ClassroomOptions(props: &Props) -> Html {
 pub(crate) struct QrCodeProps {
     pub words: &'static Strings,
     pub link: String,
+    /// Shows the code without the button.
+    #[prop_or_default]
+    pub is_open: bool,
 }
 
 /// A button that is replaced by the link's QR code when it is pressed.
 #[component]
 pub(crate) fn QrCodeButton(props: &QrCodeProps) -> Html {
     let strings = &props.words.share;
-    let is_requested = use_state_eq(|| false);
+    let is_requested = use_state_eq(|| props.is_open);
     match use_qr_code(&props.link, *is_requested) {
         None => html! {
             <button type="button" class="button" onclick={move |_| is_requested.set(true)}>{ strings.qr_code }</button>

@@ -11,7 +11,7 @@ use ui_base::i18n::Strings;
 /// Returns each line of the code, with syntax colors.
 pub fn render_lines(text: &str) -> Vec<Html> {
     let breakable = |(text, color): &(String, usize)| -> Html {
-        text.split_inclusive(['(', '.']).map(|part| html! { <>{ render_piece(&(part.to_owned(), *color)) }if part.ends_with(['(', '.']) { <wbr /> }</> }).collect()
+        text.split_inclusive(['(', '.']).map(|part| html! { <>{ render_piece(&(part.to_owned(), *color)) }if part.ends_with('(') || part.ends_with(").") { <wbr /> }</> }).collect()
     };
     highlight_lines(text)
         .iter()

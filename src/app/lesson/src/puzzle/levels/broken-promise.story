@@ -9,8 +9,8 @@ step
 puzzle
 moves cut crash write wait
 timers 3 2 1
-say en **One rule is off:** members confirm a write before it is on disk. infra2’s disk needs 2 seconds, which is at least six moves. A crash wipes memory.
-say zh **关掉了一条规则：**成员不等落盘就确认写入。infra2 的磁盘很慢，落盘要 2 秒（至少六步）。断电会清空内存。
+say en **This Raft has a bug:** members confirm a write before it is on disk. infra2’s disk is slow, so a write stays in its memory for several moves. A crash wipes memory.
+say zh **这个 Raft 有个 bug：**成员不等落盘就确认写入。infra2 的磁盘很慢，写入要过好几步才落盘。断电会清空内存。
 setup
 $ sim disk infra2 slow 2s
 expect acknowledged *

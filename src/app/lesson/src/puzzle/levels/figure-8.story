@@ -8,8 +8,8 @@ world raft=paper members=5 commit-own-term-only=false
 step
 puzzle
 moves cut isolate crash write elect
-say en **One rule is off:** a leader commits any entry that a majority has, even from an older term. That sounds safe. Voters compare the **term** of the last entry first, and only then the length.
-say zh **关掉了一条规则：**只要多数派都有，Leader 就提交，哪怕条目来自旧任期。听起来很安全。投票时先比最后一个条目的**任期**，再比日志长度。
+say en **This Raft has a bug:** a leader commits any entry that a majority has, even from an older term. That sounds safe. Voters compare the **term** of the last entry first, and only then the length.
+say zh **这个 Raft 有个 bug：**只要多数派都有，Leader 就提交，哪怕条目来自旧任期。听起来很安全。投票时先比最后一个条目的**任期**，再比日志长度。
 opening
 $ crash 3
 $ crash 4

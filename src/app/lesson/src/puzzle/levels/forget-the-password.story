@@ -7,8 +7,8 @@ about zh 压缩会丢掉旧历史，但保留每个 key 在该 revision 的值�
 step
 puzzle
 moves commands
-say en `get pass --rev=2` still shows a leaked password. **Compaction** erases all history before a revision. The goal shows only what is left, so work out what came before.
-say zh `get pass --rev=2` 还能读到泄露的密码。**压缩**会抹掉某个 revision 之前的全部历史。目标里只有压缩后剩下的部分，之前发生了什么要你来推。
+say en `get pass --rev=2` still shows a leaked password. **Compaction** erases all history before a revision. The goal shows only what is left, and a bar without a dot was written earlier.
+say zh `get pass --rev=2` 还能读到泄露的密码。**压缩**会抹掉某个 revision 之前的全部历史。目标里只有压缩后剩下的部分，没有圆点的色条是更早写入的。
 setup
 $ txn <<EOF
 |

@@ -8,7 +8,7 @@ step
 puzzle
 moves step
 say en A mirrors the users, and has no gap. If its revision has been **compacted**, it skips to the oldest one that is left. Make it keep a deleted user.
-say zh A 在本地同步用户列表，而且没有空隙。如果要的 revision 已被**压缩**，它就跳到现存最早的那个。让它留下一个已删除的用户。
+say zh A 在本地同步用户列表，读和监听之间没有空窗期。如果要的 revision 已被**压缩**，它就跳到现存最早的那个。让它留下一个已删除的用户。
 process A mirror infra1
 process B tidy infra1
 code
@@ -16,7 +16,7 @@ code
 | 	users := map[string]bool{}
 | 	next := listInto(users) + 1
 | 	for {
-| 		for w := range cli.Watch(ctx, "u/", clientv3.WithPrefix(), clientv3.WithRev(next)) {
+| 		for w := range watchFrom(next) {
 | 			apply(users, w.Events)
 | 			if w.CompactRevision != 0 { next = w.CompactRevision }
 | 		}
@@ -24,10 +24,10 @@ code
 | }
 other code
 | func tidy() {
-| 	cli.Delete(ctx, "u/eve")
-| 	for _, name := range []string{"u/sam", "u/tom"} {
-| 		if r, err := cli.Put(ctx, name, "1"); err == nil { cli.Compact(ctx, r.Header.Revision) }
-| 	}
+| 	r, _ := cli.Delete(ctx, "u/eve")
+| 	cli.Compact(ctx, r.Header.Revision)
+| 	p, _ := cli.Put(ctx, "u/sam", "1")
+| 	cli.Compact(ctx, p.Header.Revision)
 | }
 hidden code
 | // listInto adds all users to the map, and returns the revision of the read.
@@ -43,6 +43,10 @@ hidden code
 | 	}
 | }
 |
+| func watchFrom(revision int64) clientv3.WatchChan {
+| 	return cli.Watch(ctx, "u/", clientv3.WithPrefix(), clientv3.WithRev(revision))
+| }
+|
 | func apply(users map[string]bool, events []*clientv3.Event) {
 | 	for _, event := range events {
 | 		users[string(event.Kv.Key)] = event.Type == clientv3.EventTypePut
@@ -52,7 +56,7 @@ hidden code
 |
 | func reportUsers(users map[string]bool) {
 | 	var names []string
-| 	for _, name := range []string{"eve", "sam", "tom"} {
+| 	for _, name := range []string{"eve", "sam"} {
 | 		if users["u/"+name] {
 | 			names = append(names, name)
 | 		}
@@ -72,8 +76,8 @@ feedback en A has heard of the deletion, or will. Undo, and erase the evidence b
 feedback zh A 已经知道或马上会知道这次删除。撤销，在它监听之前销毁证据。
 hint en A must list eve first. Then the deletion must vanish from the history.
 hint zh 先让 A 读到 eve，再让这次删除从历史里消失。
-hint en Step B until it has compacted once. Only then let A watch.
-hint zh 让 B 走到第一次压缩完成，再让 A 监听。
+hint en Compacting at a revision keeps that revision itself.
+hint zh 在某个 revision 压缩，这个 revision 本身会保留。
 lost en Deleted, but still logged in
 lost zh 账号删了，人还在线
 then en The deletion was in the part that A skipped. No event will ever mention eve again.
@@ -83,6 +87,7 @@ $ step A
 $ step B
 $ step B
 $ step B
+$ step B
 $ step A
 $ step A
 wrong way
@@ -90,13 +95,12 @@ $ step A
 $ step B
 $ step B
 $ step A
-$ step B
 wrong way
 $ step B
 $ step A
 $ step A
 
-job reported A users = "[sam tom]" and listening A
+job reported A users = [sam] and listening A
 $ step A
 $ step B
 feedback en A must follow B’s changes.
@@ -116,7 +120,7 @@ code
 | 	users := map[string]bool{}
 | 	next := listInto(users) + 1
 | 	for {
-| 		for w := range cli.Watch(ctx, "u/", clientv3.WithPrefix(), clientv3.WithRev(next)) {
+| 		for w := range watchFrom(next) {
 | 			apply(users, w.Events)
 | 			if w.CompactRevision != 0 { next = listInto(users) + 1 }
 | 		}
@@ -126,6 +130,7 @@ feedback en The list adds the new users, but nothing removes eve from the old ma
 feedback zh 重新读取补上了新用户，但没有谁把 eve 从旧 map 里删掉。
 attack
 $ step A
+$ step B
 $ step B
 $ step B
 $ step B
@@ -140,7 +145,7 @@ code
 | 	users := map[string]bool{}
 | 	next := listInto(users) + 1
 | 	for {
-| 		for w := range cli.Watch(ctx, "u/", clientv3.WithPrefix(), clientv3.WithRev(next)) {
+| 		for w := range watchFrom(next) {
 | 			apply(users, w.Events)
 | 			if w.CompactRevision != 0 { next = 0 }
 | 		}
@@ -150,6 +155,7 @@ feedback en Revision 0 means “from now”, so this skips even more.
 feedback zh revision 0 表示“从现在起”，漏掉的反而更多。
 attack
 $ step A
+$ step B
 $ step B
 $ step B
 $ step B
@@ -163,7 +169,7 @@ code
 | 	users := map[string]bool{}
 | 	next := listInto(users) + 1
 | 	for {
-| 		for w := range cli.Watch(ctx, "u/", clientv3.WithPrefix(), clientv3.WithRev(next)) {
+| 		for w := range watchFrom(next) {
 | 			apply(users, w.Events)
 | 			if w.CompactRevision != 0 { clear(users); next = listInto(users) + 1 }
 | 		}

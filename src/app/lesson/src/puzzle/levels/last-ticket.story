@@ -36,8 +36,8 @@ hint en Let both read before either writes.
 hint zh 让两边都先读，再写。
 lost en 1 seat, 2 tickets sold
 lost zh 1 个座位，卖了 2 张票
-then en Both read 1, and both wrote 0: a **lost update**. To fix it, know that a key has a **create revision**, which is set once, and a **mod revision**, which every write changes.
-then zh 两边都读到 1，都写了 0，这就是**更新丢失**。修复前先记住：key 的 **create revision** 只在创建时确定，**mod revision** 则每写一次就变。
+then en Both read 1, and both wrote 0: a **lost update**. To fix it, know that etcd records when a key was first and last written: its **create revision** and **mod revision**.
+then zh 两边都读到 1，都写了 0，这就是**丢失更新**。修复前先记住：etcd 记录了 key 第一次和最后一次写入的时刻，即 **create revision** 和 **mod revision**。
 solution
 $ step A
 $ step B

@@ -7,8 +7,8 @@ about zh 监听 = 一段 key + 一个起始 revision。
 step
 puzzle
 moves commands
-say en A **watch** gets one event for each changed key in its range, and can start in the past. The goal hides the range, but counts the events. Which watch is it?
-say zh **监听**范围内每个 key 变一次就收到一个事件，还可以从过去开始。目标藏起了范围，只标出事件个数。这是哪个监听？
+say en A **watch** gets one event for each changed key in its range (END is excluded), and can start in the past. The goal hides the range, but counts the events. Which watch is it?
+say zh **监听**范围内（不含终点）每个 key 变一次就收到一个事件，还可以从过去开始。目标藏起了范围，只标出事件个数。这是哪个监听？
 setup
 $ txn <<EOF
 |

@@ -1,6 +1,6 @@
 format 5
 title en Mind the gap
-title zh 小心空隙
+title zh 空窗期
 about en Watch from the revision after your read.
 about zh 从读取时的下一个 revision 开始监听。
 

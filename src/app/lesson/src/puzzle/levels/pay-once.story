@@ -8,8 +8,8 @@ step
 puzzle
 moves commands
 repeat writes
-say en This network delivers every write **twice**. A transaction’s “If” can compare a key’s `value`, or its `mod`: the revision that last changed it.
-say zh 这个网络会把每次写入送达**两遍**。事务的“If”可以比较 key 的 `value`，也可以比较 `mod`（最后一次修改它的 revision）。
+say en Ann pays Bob, once. But this network delivers every write **twice**. A transaction’s “If” can compare a key’s `value`, or its `mod`: the revision that last changed it.
+say zh Ann 付一次钱给 Bob。可这个网络会把每次写入送达**两遍**。事务的“If”可以比较 key 的 `value`，也可以比较 `mod`（最后一次修改它的 revision）。
 setup
 $ txn <<EOF
 |
@@ -20,10 +20,8 @@ $ txn <<EOF
 | EOF
 hint en Find a condition that is true before your write, and false after it.
 hint zh 找一个写入前成立、写入后不成立的条件。
-hint en Revision 4 does not change the value. What does it change?
-hint zh revision 4 没有改变值，那它改变了什么？
-hint en Use `value("ann") = "100"` first, then `mod("bob") = "3"`.
-hint zh 先用 `value("ann") = "100"`，再用 `mod("bob") = "3"`。
+hint en Type `txn`, and use `mod("ann") = "2"`.
+hint zh 输入 `txn`，条件用 `mod("ann") = "2"`。
 then en The second delivery finds its condition false. Comparing `mod` always works, because a value can repeat and a revision cannot.
 then zh 第二遍送达时条件已经不成立。比较 `mod` 总是可靠的：值可能重复，revision 不会。
 solution
@@ -35,13 +33,6 @@ $ txn <<EOF
 |
 |
 | EOF
-$ txn <<EOF
-| mod("bob") = "3"
-|
-| put bob 30
-|
-|
-| EOF
 wrong way
 $ txn <<EOF
 |
@@ -52,16 +43,9 @@ $ txn <<EOF
 | EOF
 wrong way
 $ txn <<EOF
-| value("ann") = "100"
+| mod("ann") > "0"
 |
 | put ann 70
-| put bob 30
-|
-|
-| EOF
-$ txn <<EOF
-| value("bob") = "30"
-|
 | put bob 30
 |
 |

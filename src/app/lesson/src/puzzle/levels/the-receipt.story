@@ -8,7 +8,7 @@ step
 puzzle
 moves step pause cut isolate crash wait
 say en A and B each pay 10, once. This code is already patched against lost updates, and against retries. It passed review. Break it.
-say zh A 和 B 各付一次 10 元。这段代码已经修过更新丢失，也防了重试，还通过了评审。攻破它。
+say zh A 和 B 各付一次 10 元。这段代码已修复丢失更新，也做了幂等，还通过了评审。攻破它。
 process A pay infra1
 process B pay infra2
 code

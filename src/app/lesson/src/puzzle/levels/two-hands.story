@@ -1,6 +1,6 @@
 format 5
 title en Two hands on the lock
-title zh 一把锁，两只手
+title zh 一锁二主
 about en A lock can expire at any moment, so the write itself must check it.
 about zh 锁随时可能过期，必须由写入本身来校验。
 

@@ -8,8 +8,8 @@ world raft=paper vote-is-durable=false
 step
 puzzle
 moves cut crash write elect
-say en **One rule is off:** a member forgets its vote when it crashes. This is the Raft of the paper, and you start the elections. Each adds 1 to the candidate’s term.
-say zh **关掉了一条规则：**成员断电后会忘记投过谁。这里用的是论文里的 Raft，选举由你发起；每发起一次，候选人的任期加 1。
+say en **This Raft has a bug:** a member forgets its vote when it crashes. Here you nominate the candidates, even while there is a leader. That adds 1 to the candidate’s term.
+say zh **这个 Raft 有个 bug：**成员断电后会忘记投过谁。这一关由你提名候选人，有 Leader 时也可以；每提名一次，候选人的任期加 1。
 expect two-leaders same-term
 goal en Two leaders in the **same** term
 goal zh **同一个**任期里有两个 Leader

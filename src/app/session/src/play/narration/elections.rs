@@ -106,10 +106,10 @@ fn summarize(
             Decision::VoteGranted { to, pre, .. }
                 if is_candidate(to) && !granted.contains(&member) && !(pre && has_won) =>
             {
-                granted.push(member)
+                granted.push(member);
             }
             Decision::VoteRefused { to, why, .. } if is_candidate(to) => {
-                refused.push((member, why))
+                refused.push((member, why));
             }
             _ => {}
         }

@@ -41,6 +41,9 @@ sentences! {
         "{member} 退位：它从 {from} 那里得知已有更新的任期 {term}。";
     StillLeads(member: String) "{member} still reaches a majority, and stays the leader.", "{member} 仍能联系到多数派，继续当 Leader。";
     NoticedNothing(member: String) "{member} has heard of no newer term, and still leads.", "{member} 没听说有新任期，仍以 Leader 自居。";
+    ForgotVote(member: String, candidate: String) "{member} has forgotten that it voted for {candidate}.", "{member} 忘了自己投过 {candidate}。";
+    EchoIgnored "Its second delivery made no revision.", "第二遍送达没有产生 revision。";
+    EchoWrote(revision: u64) "Its second delivery made revision {revision}.", "第二遍送达产生了 revision {revision}。";
     NoLeader "Nothing is copied, because there is no leader.", "现在没有 Leader，所以不会复制任何日志。";
 
     Committed(write: String) "`{write}` is committed, and its client is told OK.", "`{write}` 已提交，客户端收到 OK。";

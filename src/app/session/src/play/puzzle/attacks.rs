@@ -1,6 +1,6 @@
 //! Replays attacks against a changed program, and checks that the program still does its job.
 
-use std::sync::Arc;
+use std::{collections::VecDeque, sync::Arc};
 
 use super::{Game, moves::SETTLE};
 use crate::{
@@ -8,6 +8,7 @@ use crate::{
     play::{has_happened, narration::Event},
 };
 use lesson::puzzle::{Job, Move};
+use units::Set;
 
 /// The steps that a process gets to finish. A changed program may need more than the attack has.
 const FINISHING_STEPS: usize = 12;
@@ -65,6 +66,44 @@ impl Game {
             }
         } else {
             run
+        }
+    }
+
+    /// Keeps an attack's faults in their order, and tries other ways to schedule the processes around
+    /// them, shortest first. Returns a won game, unless `budget` moves find none.
+    pub fn reschedule(&self, attack: &[Move], mut budget: usize) -> Option<Self> {
+        let faults: Vec<_> = attack
+            .iter()
+            .filter(|played| !matches!(played, Move::Step(_)))
+            .collect();
+        let (mut queue, mut seen) = (VecDeque::from([(self.rewound(0), 0)]), Set::new());
+        loop {
+            let (game, injected) = queue.pop_front()?;
+            let steps =
+                (0..self.puzzle().clients.len()).map(|client| (Move::Step(client), injected));
+            for (played, injected) in steps.chain(
+                faults
+                    .get(injected)
+                    .map(|fault| ((*fault).clone(), injected + 1)),
+            ) {
+                let mut next = game.clone();
+                if next.play(&played).is_err() {
+                    continue;
+                }
+                if next.is_won() {
+                    return Some(next);
+                }
+                budget = budget.checked_sub(1)?;
+                let position = next
+                    .client_fingerprint()
+                    .len(injected)
+                    .u64(next.session().commit_index().0)
+                    .finish();
+                if !seen.contains(&position) {
+                    seen.insert(position);
+                    queue.push_back((next, injected));
+                }
+            }
         }
     }
 

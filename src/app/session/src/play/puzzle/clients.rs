@@ -14,7 +14,7 @@ use lesson::{
     ClientCondition, Report,
     puzzle::{Puzzle, client_name},
 };
-use units::Micros;
+use units::{Micros, StateHash};
 
 const SCHEDULER: &str = include_str!("scheduler.go");
 const FILE: &str = "puzzle.go";
@@ -235,6 +235,24 @@ impl Game {
     /// Returns the code under attack, followed by the other code that the learner sees.
     pub fn shown_code(&self) -> String {
         shown_code(self.puzzle(), self.code())
+    }
+
+    /// Hashes the steps that each process was given, and what it printed.
+    pub fn client_fingerprint(&self) -> StateHash {
+        let mut hash = StateHash::new();
+        for shell in (0..self.puzzle().clients.len())
+            .filter_map(|client| self.session().scene.shell(client_name(client)))
+        {
+            for line in shell.transcript.lines_from(0).filter(|line| {
+                matches!(
+                    line.kind,
+                    LineKind::Command | LineKind::Input | LineKind::Out
+                )
+            }) {
+                hash.bytes(line.text.as_bytes());
+            }
+        }
+        hash
     }
 
     pub fn clients(&self) -> Vec<ClientView> {

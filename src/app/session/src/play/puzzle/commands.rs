@@ -32,12 +32,15 @@ impl Game {
         let mut line = with_lease_ids(before, text)?;
         let mut trial = submit(before, &line)?;
         run_to_end(&mut trial)?;
-        let mut programs = trial.scene.started_programs.iter();
-        let has_slept = trial.now() > before.now()
-            && programs.any(|program| {
-                program.run > before.scene.runs
-                    && program.argv.first().is_some_and(|name| name == b"sleep")
-            });
+        let programs = trial
+            .scene
+            .started_programs
+            .iter()
+            .filter(|program| program.run > before.scene.runs);
+        let sleeps = programs
+            .filter(|program| program.argv.first().is_some_and(|name| name == b"sleep"))
+            .count();
+        let has_slept = sleeps > 0 && trial.now() > before.now();
         let state = trial.shell_state(FIRST_SHELL);
         trial.advance(DELIVERY_TIME);
         let requests = requests_after(&trial, before.scene.runs);
@@ -56,11 +59,12 @@ impl Game {
             return Err(MoveError::NotAllowed);
         } else if !has_slept && has_same_effect_as_idling(before, &trial) {
             return Err(MoveError::ChangesNothing);
-        } else if requests.len() + usize::from(has_slept) > 1 {
+        } else if requests.len() + sleeps > 1 {
             return Err(MoveError::SeveralCommands);
         }
         if state == Some(ShellState::Holding) {
-            line += " &";
+            // The picture shows a watch's events, which would push the prompt out of view.
+            line += " >/dev/null &";
         }
         let mut frames = vec![submit(before, &line)?];
         let mut session = frames[0].clone();

@@ -40,7 +40,7 @@ sentences! {
     #[derive(Clone, Debug, PartialEq, Eq)]
     pub enum Difference;
 
-    MissingRevision(revision: u64) "Next: make revision {revision}.", "下一步：做出 revision {revision}。";
+    MissingRevision(revision: u64) "Next: make revision {revision}.", "下一步：生成 revision {revision}。";
     Key(revision: u64, key: String, wanted: Change, made: Change)
         "In the goal’s revision {revision}, `{key}` {wanted}. In yours, it {made}.",
         "目标的 revision {revision} 里，`{key}` {wanted}；而在你的存储里，它{made}。";

@@ -21,6 +21,15 @@ impl Game {
             self.session_after(turn + 1),
             self.puzzle().chapter(),
         );
+        if let (Chapter::History, [_, second, _]) = (chapter, &self.turns[turn].frames[..]) {
+            let [first, last] =
+                [second, after].map(|session| session.scene.highest_applied_revision());
+            return vec![if last > first {
+                Event::EchoWrote(last)
+            } else {
+                Event::EchoIgnored
+            }];
+        }
         if chapter == Chapter::History || after.now() == before.now() {
             return lost_in_crash(before, after);
         }
@@ -54,6 +63,9 @@ impl Game {
             .position(|event| matches!(event, Event::CommittedLate(_) | Event::OldEntryWaits(..)))
             .unwrap_or(events.len());
         events.splice(place..place, catch_ups(before, after));
+        if let Move::Restart(member) = self.turns[turn].played {
+            events.extend(self.forgotten_vote(turn, member));
+        }
         if events.is_empty() {
             events.extend(
                 match (&self.turns[turn].played, leader_index(&after.scene)) {
@@ -73,6 +85,24 @@ impl Game {
             );
         }
         events
+    }
+
+    /// Compares the vote of a member that has just restarted with the one that it had before.
+    fn forgotten_vote(&self, turn: usize, member: usize) -> Option<Event> {
+        let raft_after =
+            |turns| crate::analysis::raft(self.session_after(turns).world().node(member)?);
+        let (old, new, session) = (
+            (0..=turn).rev().find_map(raft_after)?,
+            raft_after(turn + 1)?,
+            self.session(),
+        );
+        let candidate = session.world().member_index(old.vote())?;
+        (old.term() == new.term() && old.vote() != new.vote()).then(|| {
+            Event::ForgotVote(
+                member_names(session, [member]),
+                member_names(session, [candidate]),
+            )
+        })
     }
 }
 
@@ -172,7 +202,7 @@ fn parse_client_line(client: String, line: &str) -> Event {
         ("watch", Some((revision, key))) => {
             Event::Watches(client, key.to_owned(), revision.to_owned())
         }
-        ("get", _) => Event::Read(client, text),
+        ("get", _) => Event::Read(client, text.replace("(mod ", "(mod revision ")),
         ("missing", _) => Event::Missing(client, text),
         ("put", _) => Event::Wrote(client, text),
         ("delete", _) => Event::Deleted(client, text),

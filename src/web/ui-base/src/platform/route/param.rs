@@ -40,6 +40,7 @@ params! {
     Sheet "sheet" Page "lessons",
     Puzzle "puzzle" Page "learn",
     Moves "moves" Page "",
+    Fix "fix" Page "",
     Present "present" Site "learn",
     Homework "homework" Page "lessons",
     Submissions "submissions" Page "lessons",

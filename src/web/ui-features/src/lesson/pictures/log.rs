@@ -217,6 +217,19 @@ pub(super) fn LogPicture(pane: &PanelProps) -> Html {
             _ => "",
         };
         let term = shows_terms.then(|| (strings.store.term)(member.term.0));
+        let vote = pane.host.read(|session| {
+            let world = Some(session.world())
+                .filter(|world| shows_terms && !world.rules().vote_is_durable)?;
+            world.member_index(world.node(log.member)?.server()?.raft().vote())
+        });
+        let term = term.map(|term| match vote {
+            Some(vote) => format!(
+                "{term} · {} {}",
+                strings.puzzle.voted_for,
+                cluster.member_name(vote)
+            ),
+            None => term,
+        });
         let role = term.as_deref().unwrap_or(role);
         html! {
             <tr>

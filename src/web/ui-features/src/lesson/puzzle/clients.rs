@@ -5,9 +5,11 @@ use yew::prelude::*;
 use super::{fixes::changed_lines, level::LevelScreen};
 use lesson::puzzle::client_name;
 use session::play::puzzle::ClientView;
-use ui_base::drawing::prose::render_prose;
+use ui_base::drawing::{formatting::escape_bytes, prose::render_prose};
 use ui_store::store::{Store, callouts::LessonPresentation};
 use ui_terminal::program::snippet::render_lines;
+
+const MAX_VALUES_SHOWN: usize = 4;
 
 fn render_badge(client: usize) -> Html {
     html! { <i class="puzzle-badge" data-client={client_name(client)}>{ client_name(client) }</i> }
@@ -48,6 +50,23 @@ impl LevelScreen<'_> {
                 { self.render_move_list() }
             </>
         }
+    }
+
+    pub(super) fn render_current_values(&self) -> Option<Html> {
+        let session =
+            Some(self.game.session()).filter(|_| !self.game.puzzle().clients.is_empty())?;
+        let store = &session
+            .world()
+            .node(session.best_informed_member())?
+            .state()
+            .store;
+        let pairs = store
+            .keys(b"")
+            .filter_map(|key| store.get(key))
+            .take(MAX_VALUES_SHOWN);
+        Some(
+            html! { <p class="puzzle-values">{ for pairs.map(|pair| html! { <code>{ escape_bytes(&pair.key) }{ " = " }{ escape_bytes(&pair.value) }</code> }) }</p> },
+        )
     }
 
     pub(super) fn render_helpers(&self) -> Html {

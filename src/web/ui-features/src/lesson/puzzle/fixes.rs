@@ -66,6 +66,7 @@ impl LevelScreen<'_> {
             .iter()
             .enumerate()
             .map(card)
+            .chain([self.render_helpers()])
             .collect()
     }
 

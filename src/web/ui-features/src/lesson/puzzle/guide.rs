@@ -36,6 +36,7 @@ impl LevelScreen<'_> {
         let fix_title = self.state.trial().map(|trial| match trial.fix {
             Fix::Patch(index) => (self.words.lesson.text)(&self.game.puzzle().patches[index].title),
             Fix::Own => strings.your_fix,
+            Fix::Shared => strings.shared_fix,
             Fix::Rule => strings.rule_is_on,
         });
         let related = LEVELS
@@ -52,7 +53,7 @@ impl LevelScreen<'_> {
                     if let Some(screen) = related {
                         { render_link(self.app, screen, "puzzle-link", html! { strings.lesson }) }
                     } else {
-                        <CopyButton words={self.words} label={strings.copy_level} text={share_url(&lesson.name, &[])} />
+                        <CopyButton words={self.words} label={strings.copy_level} text={share_url(&lesson.name, None)} />
                     }
                     { render_stars(self.state.record.stars(), self.words) }
                 </div>
@@ -148,8 +149,8 @@ impl LevelScreen<'_> {
             .collect();
         html! {
             <div class="puzzle-footer">
-                // A phone has the list of moves out of sight.
-                <div class="puzzle-latest" aria-hidden="true">{ for events[events.len().saturating_sub(3)..].iter().map(|event| render_event(event, self.words)) }</div>
+                // A phone has the store and the list of moves out of sight.
+                <div class="puzzle-latest" aria-hidden="true">{ self.render_current_values() }{ for events[events.len().saturating_sub(3)..].iter().map(|event| render_event(event, self.words)) }</div>
                 <Announcement text={spoken.join(" ")} />
                 { self.render_message() }
                 <div class="puzzle-buttons">

@@ -7,13 +7,19 @@ use yew::prelude::*;
 
 use super::{
     Levels,
+    links::linked_text,
     record::Record,
     state::{LevelState, Notice, PuzzleAction, View},
 };
 use crate::lesson::pictures::LivePicture;
 use lesson::{Picture, Text, puzzle::Chapter};
 use session::play::puzzle::{Game, MoveError};
-use ui_base::{command::UiCommand, drawing::prose::render_prose, i18n::Strings, platform::browser};
+use ui_base::{
+    command::UiCommand,
+    drawing::prose::render_prose,
+    i18n::Strings,
+    platform::{browser, route::Param},
+};
 use ui_cluster::cluster::{ClusterPicture, LessonOptions};
 use ui_host::{
     PanelProps,
@@ -64,8 +70,11 @@ pub(super) struct LevelScreen<'a> {
 impl Controller {
     fn new(start: &Game, redraw: UseForceUpdateHandle) -> Self {
         let name = &start.lesson().name;
-        let replay = super::links::linked_replay(name);
-        let state = LevelState::new(start, Record::load(name), replay.as_deref());
+        let replay = linked_text(name, Param::Moves);
+        let mut state = LevelState::new(start, Record::load(name), replay.as_deref());
+        if let Some(code) = linked_text(name, Param::Fix) {
+            state.open_shared_fix(code);
+        }
         let hosts = [
             state.game().session(),
             start.goal().unwrap_or(start.session()),
@@ -97,11 +106,11 @@ impl Controller {
         match (action, game.turns().last()) {
             // A look's output stays until the next move, but its time does not count.
             (PuzzleAction::Play(text), _) if is_look => {
-                host.display(Game::look(game.session(), text).as_slice())
+                host.display(Game::look(game.session(), text).as_slice());
             }
             _ if std::ptr::eq(before.session(), game.session()) => {}
             (PuzzleAction::Play(_) | PuzzleAction::Tick, Some(turn)) if !turn.is_skipped() => {
-                host.display(&turn.frames)
+                host.display(&turn.frames);
             }
             _ => host.display(std::slice::from_ref(game.session())),
         }
@@ -134,7 +143,7 @@ fn use_playback(act: &Callback<PuzzleAction>, playback: Option<usize>) {
 fn use_focus(screen: &LevelScreen<'_>) {
     let can_move = screen.can_move;
     use_effect_with(std::mem::discriminant(&screen.state.view), |_| {
-        browser::scroll_into_view(".learn-top")
+        browser::scroll_into_view(".learn-top");
     });
     use_effect_with(
         (
@@ -154,7 +163,7 @@ fn use_focus(screen: &LevelScreen<'_>) {
         }
     });
     use_effect_with(screen.state.record.hints, |_| {
-        browser::scroll_into_view(".puzzle .task-hints li:last-child")
+        browser::scroll_into_view(".puzzle .task-hints li:last-child");
     });
     use_effect(move || {
         if browser::nothing_has_focus() && browser::matches_media("(pointer: fine)") {
@@ -205,6 +214,7 @@ pub(super) fn Level(props: &Props) -> Html {
     use_focus(&screen);
     let (kind, board) = match (&state.view, chapter) {
         (View::Patches { .. }, _) => ("patches", screen.render_patches()),
+        (View::Share { is_fix }, _) => ("share", screen.render_share_card(*is_fix)),
         (View::Editor(output), _) => ("editor", screen.render_editor(output)),
         (_, Chapter::History) => ("history", screen.render_history_board()),
         (_, Chapter::Client) => ("client", screen.render_client_board()),
@@ -214,7 +224,7 @@ pub(super) fn Level(props: &Props) -> Html {
         <main class="puzzle" data-testid="puzzle" data-board={kind} data-can-move={can_move.to_string()} data-won={screen.game.is_won().to_string()}>
             { screen.render_guide() }
             <div key={kind} class="puzzle-board">{ board }</div>
-            if let Some(damage) = screen.game.step().lost.first().filter(|_| screen.game.is_won() && !matches!(kind, "patches" | "editor")) {
+            if let Some(damage) = screen.game.step().lost.first().filter(|_| screen.game.is_won() && matches!(kind, "history" | "client" | "cluster")) {
                 <p class="puzzle-damage">{ screen.prose(damage) }</p>
             }
             { screen.render_footer() }

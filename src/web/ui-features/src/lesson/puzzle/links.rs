@@ -31,7 +31,7 @@ pub(crate) fn render_link(app: &Host, screen: Screen, class: &'static str, conte
             .to_string(),
     );
     let onclick = history::link_handler(Callback::from(move |_| {
-        app.request_screen(screen.clone(), RequestPhase::Open)
+        app.request_screen(screen.clone(), RequestPhase::Open);
     }));
     html! { <a {class} {href} data-route="" {onclick}>{ content }</a> }
 }
@@ -86,25 +86,25 @@ pub(super) fn decode_moves(puzzle: &Puzzle, text: &str) -> Vec<Move> {
         .collect()
 }
 
-/// Returns the encoded moves of the URL's replay, which are empty if it is damaged.
-pub(super) fn linked_replay(name: &str) -> Option<String> {
+/// Returns the URL's moves or fix for this puzzle. The text is empty if it is damaged.
+pub(super) fn linked_text(name: &str, param: Param) -> Option<String> {
     let route =
         Some(Route::current()).filter(|route| route.screen() == Screen::Puzzle(name.to_owned()))?;
     Some(
         String::from_utf8_lossy(
             &URL_SAFE_NO_PAD
-                .decode(route.get(Param::Moves)?)
+                .decode(route.get(param)?)
                 .unwrap_or_default(),
         )
         .into_owned(),
     )
 }
 
-/// Returns the URL of a puzzle, with a replay unless `moves` is empty. Base64 keeps it from spoiling.
-pub(super) fn share_url(name: &str, moves: &[Move]) -> String {
+/// Returns the URL of a puzzle, optionally with moves or a fix. Base64 keeps those from spoiling it.
+pub(super) fn share_url(name: &str, attached: Option<(Param, &str)>) -> String {
     let mut route = Route::default().with(Param::Puzzle, name);
-    if !moves.is_empty() {
-        route = route.with(Param::Moves, &URL_SAFE_NO_PAD.encode(encode_moves(moves)));
+    if let Some((param, text)) = attached {
+        route = route.with(param, &URL_SAFE_NO_PAD.encode(text));
     }
     let fragment = custom_text(name)
         .map(|text| format!("{CUSTOM_FRAGMENT}{}", js_sys::encode_uri_component(&text)));
@@ -124,7 +124,7 @@ pub(super) fn CopyButton(props: &CopyProps) -> Html {
     let (result, strings) = (use_state(|| None), &props.words.puzzle);
     let (setter, text) = (result.setter(), props.text.clone());
     let onclick = clipboard::copy_handler(text.clone(), move |is_copied| {
-        setter.set(Some((text.clone(), is_copied)))
+        setter.set(Some((text.clone(), is_copied)));
     });
     let is_copied = result
         .as_ref()

@@ -51,10 +51,13 @@ pub(super) fn LevelMap(props: &Props) -> Html {
         .collect();
     let stars = entries.iter().map(|(_, record)| record.stars()).sum();
     let total = (strings.stars)(stars, 3 * entries.len());
-    let next = entries
-        .iter()
-        .filter(|(_, record)| record.stars() < 3)
-        .min_by_key(|(_, record)| (record.stars(), record.board.is_empty()));
+    // Each chapter can be played on its own, so each has a next level.
+    let next = chapters.iter().filter_map(|chapter| {
+        chapter
+            .iter()
+            .filter(|(_, record)| record.stars() < 3)
+            .min_by_key(|(_, record)| record.stars())
+    });
     let squares = |chapter: &&[Entry<'_>]| {
         chapter
             .iter()
@@ -66,7 +69,7 @@ pub(super) fn LevelMap(props: &Props) -> Html {
         "etcdscope · {} {total}\n{}{}",
         strings.heading,
         chapters.iter().map(squares).collect::<String>(),
-        share_url("", &[])
+        share_url("", None)
     );
     let solved = entries.iter().filter(|(_, record)| record.stars() > 0);
     let lists = chapters
@@ -82,7 +85,7 @@ pub(super) fn LevelMap(props: &Props) -> Html {
                 <div><h1>{ strings.heading }</h1><p>{ if props.is_link_unknown { strings.unknown } else { strings.about } }</p></div>
                 <b>{ total }</b>
                 <div class="puzzle-actions">
-                    { next.map(|(level, _)| render_link(&props.app.0, Screen::Puzzle(level.name.clone()), "button", html! { { format!("{} {}", strings.play, level_label(&props.levels, level)) } })) }
+                    { for next.map(|(level, _)| render_link(&props.app.0, Screen::Puzzle(level.name.clone()), "button", html! { { format!("{} {}", strings.play, level_label(&props.levels, level)) } })) }
                     if stars > 0 { <CopyButton words={props.words} label={strings.copy_result} text={result} /> }
                 </div>
             </div>

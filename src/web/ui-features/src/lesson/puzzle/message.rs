@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::{
     level::LevelScreen,
-    links::{CopyButton, decode_moves, render_link, share_url},
+    links::render_link,
     map::render_stars,
     state::{Notice, PuzzleAction, View},
     trial::{Attacker, Fix, Phase, Trial},
@@ -122,6 +122,9 @@ impl LevelScreen<'_> {
             (_, View::Board) if self.can_move => self.progress_message(),
             (_, View::Board) => self.win_message(),
             (_, View::Free(_)) => Message::new("", strings.free_play, vec![self.next_link()]),
+            (_, View::Share { .. }) => {
+                Message::new("", strings.share_about, vec![self.next_link()])
+            }
             (_, View::Demo(_)) => Message::new("", strings.demo_over, vec![try_it()]),
             (_, View::Patches { .. }) => Message::new(
                 strings.choose_fix,
@@ -183,28 +186,19 @@ impl LevelScreen<'_> {
             .collect();
         Message::new(
             title,
-            &text.join(" "),
+            &(text.join(" ")
+                + if has_patches && !self.state.record.has_patch_star {
+                    strings.star_for_fix
+                } else {
+                    ""
+                }),
             buttons.into_iter().flatten().collect(),
         )
         .good(self.state.win_stars() + usize::from(self.state.record.has_patch_star))
     }
 
     fn share_button(&self) -> Html {
-        let (lesson, record, text) = (
-            self.game.lesson(),
-            &self.state.record,
-            self.words.lesson.text,
-        );
-        let moves = decode_moves(self.game.puzzle(), &record.attack);
-        let headline = self.game.step().lost.first().unwrap_or(&lesson.title);
-        let text = format!(
-            "{} etcdscope · {}\n{}\n{}",
-            "⭐".repeat(record.stars()),
-            text(headline),
-            (self.words.puzzle.boast)(moves.len()),
-            share_url(&lesson.name, &moves)
-        );
-        html! { <CopyButton words={self.words} label={self.words.puzzle.share} {text} /> }
+        self.button(self.words.puzzle.share, PuzzleAction::Share)
     }
 
     fn next_link(&self) -> Html {
@@ -266,6 +260,7 @@ impl LevelScreen<'_> {
                 self.button(strings.choose_another, PuzzleAction::ChooseFix),
             ),
             Fix::Own => ("", self.button(strings.edit_again, PuzzleAction::WriteFix)),
+            Fix::Shared => ("", self.next_link()),
             Fix::Rule => ("", self.share_button()),
         };
         let stars = self.state.record.stars();
@@ -278,6 +273,7 @@ impl LevelScreen<'_> {
                 strings.survived_about,
                 vec![by_hand, run_ours],
             ),
+            (Phase::ByHand, Fix::Shared) => Message::new("", strings.attack_shared_fix, Vec::new()),
             (Phase::ByHand, _) => Message::new("", strings.by_hand_about, vec![run_ours, other]),
             (Phase::Broken(by @ Attacker::ByHand), _) => {
                 Message::new(strings.broken[*by as usize], why, vec![other]).good(stars)
@@ -301,7 +297,11 @@ impl LevelScreen<'_> {
                     _ if self.state.record.has_patch_star => Message::new(
                         strings.holds,
                         why,
-                        vec![self.next_link(), self.share_button(), other],
+                        vec![
+                            self.next_link(),
+                            self.button(strings.break_others, PuzzleAction::ChooseFix),
+                            self.share_button(),
+                        ],
                     ),
                     _ => Message::new(
                         strings.holds,

@@ -14,6 +14,7 @@ mod map;
 mod message;
 mod move_list;
 mod record;
+mod share_card;
 mod state;
 mod trial;
 mod txn_form;

@@ -6,7 +6,7 @@ use super::{
     trial::{Attacker, Fix, Phase, Trial},
 };
 use lesson::{LessonErrorKind, puzzle::Move};
-use session::play::puzzle::{Game, MoveError, Variant};
+use session::play::puzzle::{Difference, Game, MoveError, Variant};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum PuzzleAction {
@@ -22,6 +22,7 @@ pub(super) enum PuzzleAction {
     Cancel,
     ShowBoard,
     KeepPlaying,
+    Share,
     ChooseFix,
     WriteFix,
     SetCode(String),
@@ -49,6 +50,10 @@ pub(super) enum View {
     Demo(Game),
     /// A won game that goes on without a goal.
     Free(Game),
+    /// The card for a win, or for the learner's own fix.
+    Share {
+        is_fix: bool,
+    },
     Patches {
         shows_hint: bool,
     },
@@ -95,6 +100,15 @@ impl LevelState {
             edit: None,
             txn_form: None,
             playback: None,
+        }
+    }
+
+    /// Lets the learner attack the code from a link.
+    pub(super) fn open_shared_fix(&mut self, code: String) {
+        let game = Game::new(self.board.lesson().clone(), Variant::Code(code)).ok();
+        match game.filter(|game| !game.puzzle().clients.is_empty()) {
+            Some(game) => self.show(View::Trial(Box::new(Trial::shared(game)))),
+            None => self.notice = Some(Notice::Replay(self.board.rewound(0))),
         }
     }
 
@@ -152,7 +166,7 @@ impl LevelState {
             }
             PuzzleAction::Reset => self.change_game(self.game().rewound(0)),
             PuzzleAction::Remove(index) => {
-                self.change_game(self.with_later_moves(self.game().rewound(index), index + 1))
+                self.change_game(self.with_later_moves(self.game().rewound(index), index + 1));
             }
             PuzzleAction::Edit(edit) => {
                 self.edit = Some(edit);
@@ -173,6 +187,9 @@ impl LevelState {
             }
             PuzzleAction::ShowBoard => self.show(View::Board),
             PuzzleAction::KeepPlaying => self.show(View::Free(self.board.clone().without_end())),
+            PuzzleAction::Share => self.show(View::Share {
+                is_fix: self.trial().is_some_and(|trial| trial.fix == Fix::Own),
+            }),
             PuzzleAction::ChooseFix => self.show(View::Patches { shows_hint: false }),
             PuzzleAction::WriteFix => self.show(View::Editor(String::new())),
             PuzzleAction::SetCode(code) => self.record.code = Some(code),
@@ -184,7 +201,7 @@ impl LevelState {
                 self.playback = self
                     .playback
                     .map(|shown| shown + 1)
-                    .filter(|shown| *shown < self.game().turns().len())
+                    .filter(|shown| *shown < self.game().turns().len());
             }
             PuzzleAction::SkipPlayback => self.playback = None,
         }
@@ -227,7 +244,7 @@ impl LevelState {
                 let rest = self
                     .edit
                     .map_or(usize::MAX, |edit| edit.index + usize::from(edit.replaces));
-                self.change_game(self.with_later_moves(game, rest));
+                self.change_game(without_replaced_watch(self.with_later_moves(game, rest)));
             }
             Err(error) => self.notice = Some(Notice::Rejected(error)),
         }
@@ -275,7 +292,7 @@ impl LevelState {
                 self.record.first_pick.get_or_insert(index);
                 Variant::Code(self.board.puzzle().patches[index].code.text.clone())
             }
-            Fix::Own => Variant::Code(self.own_code().to_owned()),
+            Fix::Own | Fix::Shared => Variant::Code(self.own_code().to_owned()),
             Fix::Rule => Variant::RuleRestored,
         };
         let attack = decode_moves(self.board.puzzle(), &self.record.attack);
@@ -318,5 +335,28 @@ impl LevelState {
                     }
                     _ => false,
                 });
+    }
+}
+
+/// A watch cannot be closed, so one too many replaces the first.
+fn without_replaced_watch(game: Game) -> Game {
+    let is_extra = game
+        .comparison()
+        .and_then(|comparison| comparison.first)
+        .is_some_and(|(_, first)| first == Difference::ExtraWatch);
+    let has_watch = |turn: &usize| {
+        game.rewound(turn + 1)
+            .session()
+            .world()
+            .client_watchers()
+            .next()
+            .is_some()
+    };
+    match (0..game.turns().len().saturating_sub(1))
+        .filter(|_| is_extra)
+        .find(has_watch)
+    {
+        Some(first) => game.rewound(first).with_moves(&game.moves()[first + 1..]),
+        None => game,
     }
 }

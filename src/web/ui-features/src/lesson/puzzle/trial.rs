@@ -3,10 +3,15 @@
 use lesson::{Text, puzzle::Move};
 use session::play::puzzle::{AttackRun, Game};
 
+/// Keeps the search of schedules to about a second.
+const SEARCHED_MOVES: usize = 300;
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Fix {
     Patch(usize),
     Own,
+    /// The fix in a friend's link.
+    Shared,
     Rule,
 }
 
@@ -76,11 +81,27 @@ impl Trial {
         trial
     }
 
+    pub(super) const fn shared(game: Game) -> Self {
+        Self {
+            fix: Fix::Shared,
+            phase: Phase::ByHand,
+            game,
+            runs: Vec::new(),
+            shown_run: None,
+        }
+    }
+
     /// Shows the first stored attack that succeeds, or else the learner's own again.
     pub(super) fn run_stored_attacks(&mut self) {
         self.runs.truncate(1);
         for attack in self.game.stored_attacks() {
             self.runs.push(self.game.run_attack(&attack));
+        }
+        // A changed program has other steps, so the stored schedules may simply miss its gap.
+        if self.fix == Fix::Own && !self.runs.iter().any(|run| run.game.is_won()) {
+            let found = self.game.reschedule(&self.game.solution(), SEARCHED_MOVES);
+            self.runs
+                .extend(found.map(|won| won.replay_attack(&won.moves())));
         }
         let winner = self.runs.iter().position(|run| run.game.is_won());
         self.phase = winner.map_or(Phase::Holds, |_| Phase::Broken(Attacker::Stored));
