@@ -16,6 +16,8 @@ const winsLevels = (names, options) => async (browser, base) => {
     await user.activate(user.page.locator(`.puzzle-chapters a[href$="puzzle=${name}"]`));
     const moves = solutionOf(name);
     await user.play(...moves.slice(0, -1));
+    // axe counts a button that is scrolled halfway under the phone's sticky footer as too small.
+    await user.page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
     assert.deepEqual(await violations(user.page), [], name);
     await user.play(moves.at(-1));
     await user.stars(levelText(name).includes("\npatch") ? 2 : 3);
@@ -96,7 +98,7 @@ async function sharesReplayAndProgress(browser, base) {
   const friend = await Puzzler.open(browser, base, await copiedLink(user, "Copy with the link"), { reducedMotion: "no-preference" });
   await friend.button("Watch the replay").click();
   await friend.message("earns no stars");
-  assert.deepEqual(await friend.listedMoves(), await user.listedMoves());
+  assert.deepEqual(await friend.listedMoves(), ["Cut infra1–infra3", "Cut infra1–infra2", "Wait 16 s"]);
   await friend.stars(0);
   for (const person of [user, friend]) await person.tab("Lessons").click();
   const [download] = await Promise.all([user.page.waitForEvent("download"), user.page.locator("[download='etcdscope-lessons.txt']").click()]);
