@@ -59,7 +59,9 @@ async function triesFixes(browser, base) {
   await user.message("Your attack still works");
   await user.button("Other patches").click();
   await apply("mod revision");
-  await user.button("Run our attacks").click();
+  await user.button("It is safe: run the attacks").click();
+  await user.message("Our attack");
+  await user.button("Skip").click();
   assert.match(await user.page.locator("[data-mark=stopped]").innerText(), /A’s comparison failed/);
   assert.deepEqual(await violations(user.page), []);
   await user.stars(2);

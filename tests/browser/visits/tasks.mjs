@@ -70,9 +70,10 @@ async function ending(browser, base) {
   await student.finishStep();
   await student.button("Try it yourself").waitFor();
   await student.button("Finish").click();
-  await student.byTestId("course-ending").getByRole("button", { name: /Test yourself/ }).click();
-  assert.equal(await student.inView("#challenges"), 1);
+  await student.byTestId("course-ending").waitFor();
   assert.deepEqual(await violations(student.page), []);
+  await student.page.getByRole("link", { name: /Test yourself/ }).click();
+  await student.byTestId("puzzle-map").waitFor();
   await student.leave();
 }
 

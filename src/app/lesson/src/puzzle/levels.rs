@@ -32,7 +32,6 @@ pub const LEVELS: &[Level] = &[
     level("last-ticket", "core-go"),
     level("mind-the-gap", "core-watches"),
     level("revoked-badge", "core-partitions"),
-    level("ghost-user", "core-watches"),
     level("two-hands", "core-locks"),
     level("two-pizzas", "core-go"),
     level("the-auditor", "core-revisions"),

@@ -25,7 +25,7 @@ texts! {
     try_puzzle: &'static str = "Try a puzzle on this", "去闯一关试试";
     close: &'static str = "Close", "关闭";
     goal: &'static str = "Goal", "目标";
-    your_store: &'static str = "Yours", "你的";
+    your_store: &'static str = "Your store", "你的存储";
     revision: &'static str = "Revision", "revision";
     compaction: &'static str = "The compaction", "压缩位置相同";
     watch: &'static str = "The watch", "监听事件相同";
@@ -35,7 +35,9 @@ texts! {
     no_moves: &'static str = "Your moves appear here, with what each one caused.", "你的每一步和它引起的结果都会记在这里。";
     skipped: &'static str = "not possible, skipped", "无法执行，已跳过";
     stopped_here: &'static str = "The attack fails here", "攻击在这一步失效";
-    editing: &'static str = "Make the new move. The later moves are then replayed.", "请做出新的一步，后面的操作会自动重放。";
+    editing: fn(usize) -> String =
+        |number| format!("Make the new move {number}. The later moves are then replayed."),
+        |number| format!("请走新的第 {number} 步，后面的操作会自动重放。");
     cancel: &'static str = "Cancel", "取消";
     reset: &'static str = "Reset", "重来";
     skip: &'static str = "Skip", "跳过";
@@ -55,19 +57,20 @@ texts! {
     rule_is_on: &'static str = "All of Raft’s rules are on", "Raft 的规则已全部恢复";
     your_fix: &'static str = "Your own fix", "你自己的修复";
     attack_needs: &'static str = "An attack succeeds only if all of this happens:", "以下几条全部发生，攻击才算成功：";
-    missing_star: &'static str = " It was not your first pick. You can still earn the star with your own fix.", "这不是你的第一选择；自己写一个修复，仍然可以拿到这颗星。";
+    missing_star: &'static str = " It was not your first pick. You can still earn the star with your own fix.", "你没有一次选对；自己写一个修复，仍然可以拿到这颗星。";
     /// Takes the number of moves.
     boast: fn(usize) -> String = |moves| format!("I did it in {moves}. Can you?"), |moves| format!("我用了 {moves} 步，你呢？");
     copy_challenge: &'static str = "Copy with the link", "复制文字和链接";
-    share_about: &'static str = "Send the link or a screenshot. It opens this puzzle, unsolved.", "发链接或截图都行。朋友打开就能玩这一关。";
+    share_about: &'static str = "Send the link or a screenshot. Your friend gets an empty board.", "发链接或截图都行。朋友打开就能玩这一关。";
     shared_fix: &'static str = "A friend’s fix", "朋友写的修复";
     attack_shared_fix: &'static str = "A friend has fixed this program. Can you still break it?", "朋友修复了这个程序，你还能攻破它吗？";
     break_my_fix: &'static str = "I fixed it. Can you break my fix?", "我修好了，你能攻破我的修复吗？";
     break_others: &'static str = "Break the other two", "去攻破另外两个";
     star_for_fix: &'static str = " The fix earns another star.", "修好它还能再得一颗星。";
     voted_for: &'static str = "voted for", "投给了";
+    fix_mistake: &'static str = " Undo, or change that move.", "请撤销，或修改那一步。";
     choose_fix: &'static str = "Choose the fix", "选择修复方案";
-    choose_about: &'static str = "Only one patch holds. Pick it first for a star. If a wrong one stops your attack, breaking it by hand counts too.", "只有一个补丁靠得住。一次选对可得一颗星；选错的补丁如果挡住了你，亲手攻破它也算。";
+    choose_about: &'static str = "Only one patch holds. Your first pick can earn a star. After that, only your own work can.", "只有一个补丁靠得住。一次选对可得一颗星；选错了，就得靠自己攻破或修复来挣回。";
     apply: &'static str = "Apply", "用这个";
     choose_another: &'static str = "Other patches", "其他补丁";
     own_fix: &'static str = "Write your own fix", "自己写修复";
@@ -77,7 +80,7 @@ texts! {
     does_not_compile: &'static str = "It does not compile", "编译失败";
     job_failed: &'static str = "It no longer does its job", "原有功能坏了";
     run_attacks: &'static str = "Run the attacks", "运行攻击";
-    run_ours: &'static str = "Run our attacks", "运行我们的攻击";
+    run_ours: &'static str = "It is safe: run the attacks", "我觉得修好了，验证";
     by_hand: &'static str = "Break it by hand", "亲手攻破它";
     by_hand_about: &'static str = "The goal is the same, and moves are not counted.", "目标不变，不计步数。";
     survived: &'static str = "The same moves no longer win", "同样的走法不灵了";
@@ -86,7 +89,7 @@ texts! {
     own_holds: &'static str = "Your fix survived these attacks", "你的修复挡住了这些攻击";
     not_a_proof: &'static str = "A short search of other schedules found nothing either. That does not prove it correct.", "简单搜索了其他调度顺序，也没能攻破。但这并不能证明程序是正确的。";
     your_attack: &'static str = "Your attack", "你的攻击";
-    our_attack: &'static str = "Our attack", "我们的攻击";
+    our_attack: &'static str = "Our attack", "预设攻击";
     restore_rule: &'static str = "Replay without the bug", "修掉 bug 再试";
     rule_holds: &'static str = "In correct Raft, the same moves break no promise. The marked move shows the difference.", "在正确的 Raft 里，同样的操作不再让集群失信。区别就在高亮的那一步。";
     code: &'static str = "Go code", "Go 代码";
@@ -117,7 +120,7 @@ texts! {
         |order| format!("Elections happen only in a wait, in the order {order}."),
         |order| format!("只有等待才会触发选举。拉票顺序：{order}。");
     /// Who broke a patch: the learner's first attack, a stored one, or the learner by hand.
-    broken: [&'static str; 3] = ["Your attack still works", "Our attack broke it", "You broke the patch!"], ["你的攻击依然有效", "我们的攻击攻破了它", "你攻破了这个补丁！"];
+    broken: [&'static str; 3] = ["Your attack still works", "Our attack broke it", "You broke the patch!"], ["你的攻击依然有效", "预设攻击攻破了它", "你攻破了这个补丁！"];
     edits: [&'static str; 3] = ["Change", "Insert a move before", "Remove"], ["修改", "在前面插入一步", "删除"];
     /// In the order of `ClientState`.
     client_states: [&'static str; 4] = ["ready", "waiting", "paused", "finished"], ["就绪", "等待中", "已暂停", "已结束"];

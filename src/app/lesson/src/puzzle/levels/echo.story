@@ -9,7 +9,7 @@ puzzle
 moves commands
 repeat writes
 say en As in “Pay only once”, every write is delivered **twice**. Four moves are easy. Can you make four different revisions in two?
-say zh 每次写入仍会送达**两遍**。四步过关不难，你能只用两步做出四个不同的 revision 吗？
+say zh 每次写入都会送达**两遍**。四步过关不难，你能只用两步做出四个不同的 revision 吗？
 setup
 $ put lamp off
 hint en Do not suppress the echo. Give it something else to do.
@@ -17,7 +17,7 @@ hint zh 别挡掉回声，让它去做另一件事。
 hint en A transaction has an “Else”.
 hint zh 事务还有“Else”。
 then en The first delivery runs “Then”, and makes its own condition false. The echo runs “Else”. A retry is only harmless if “Else” writes nothing.
-then zh 第一遍执行“Then”，同时让条件不再成立；回声于是执行“Else”。只有“Else”不写东西，重试才是无害的。
+then zh 第一遍执行“Then”，同时让条件不再成立；第二遍就会执行“Else”。只有“Else”不写东西，重试才是无害的。
 solution
 $ txn <<EOF
 | value("lamp") = "off"

@@ -8,8 +8,8 @@ world raft=paper members=5 commit-own-term-only=false
 step
 puzzle
 moves cut isolate crash write elect
-say en **This Raft has a bug:** a leader commits any entry that a majority has, even from an older term. That sounds safe. Voters compare the **term** of the last entry first, and only then the length.
-say zh **这个 Raft 有个 bug：**只要多数派都有，Leader 就提交，哪怕条目来自旧任期。听起来很安全。投票时先比最后一个条目的**任期**，再比日志长度。
+say en **This Raft has a bug:** a leader commits any entry that a majority has, even from an older term. You nominate the candidates. Voters compare the **term** of the last entry first, and only then the length.
+say zh **这个 Raft 有个 bug：**只要多数派都有，Leader 就提交，哪怕条目来自旧任期。候选人由你提名。投票时先比最后一个条目的**任期**，再比日志长度。
 opening
 $ crash 3
 $ crash 4
@@ -25,6 +25,9 @@ goal zh `w1` 已提交
 expect forgotten w1
 goal en After that, a leader is elected without it
 goal zh 之后选出的 Leader 却没有它
+when committed w1 and not uncommitted infra3 and not uncommitted infra4 and not uncommitted infra5
+feedback en `w1` is committed, and no member has a rival entry. Every future leader will have it, so undo.
+feedback zh `w1` 已提交，而且没有成员留着与它冲突的条目，以后的 Leader 都会有它。请撤销。
 hint en Once `w1` is on a majority, only a log that ends in a newer term can win without it. Prepare that log first.
 hint zh 没有 `w1` 的成员想当选，它最后一条日志的任期必须比 `w1` 的大。先造出这样一个成员。
 hint en Elect infra5, and give it a write that nobody else gets. Then let infra2 spread `w1`.

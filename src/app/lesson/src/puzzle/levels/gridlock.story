@@ -8,14 +8,14 @@ world members=5
 step
 puzzle
 moves cut isolate crash freeze write wait
-say en “As long as one member reaches a majority, etcd elects a leader.” All rules are on. Find the counterexample.
-say zh “只要有成员连得上多数派，etcd 就能选出 Leader。”所有规则都开着，请举出反例。
+say en “As long as one member reaches a majority, etcd elects a leader.” This Raft has no bug. Find the counterexample.
+say zh “只要有成员连得上多数派，etcd 就能选出 Leader。”这次的 Raft 没有 bug，请举出反例。
 expect connected *
 goal en A member reaches three of the five, counting itself
 goal zh 有成员连得上三个成员（含自己）
 expect calm 10 and not role * leader
 goal en A wait ends with no leader, not even a frozen one
-goal zh 等待结束后没有 Leader（冻结的也不行）
+goal zh 等待结束后没有 Leader（被冻结的 Leader 也算 Leader）
 hint en Combine “Kingmaker” and “Last in line”.
 hint zh 把“扶上王位”和“排在最后的人”结合起来。
 hint en Build a star whose center has missed a write.

@@ -59,7 +59,7 @@ goal en A reports a total of 200
 goal zh A 报告总数为 200
 when finished A
 feedback en The two counts were not both 200. Compare A’s reads in the log, and change a move.
-feedback zh 两遍并非都是 200。看看日志里 A 读到的值，改掉其中一步。
+feedback zh 两遍都得数出 200 才行。看看日志里 A 读到的值，改掉其中一步。
 hint en Each `count` is one read. The same coins must be counted twice in each pass.
 hint zh 每个 `count` 是一次读。每一遍都得让同一笔钱被数到两次。
 hint en The second pass runs against the coins. Meet them at `cat`, and again at `ann`.

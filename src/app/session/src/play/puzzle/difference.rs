@@ -30,7 +30,7 @@ sentences! {
     Put(value: String) "is set to `{value}`", "被写成 `{value}`";
     /// The value was written before the oldest revision that the goal shows.
     Kept(value: String) "has the earlier value `{value}`", "是之前写的 `{value}`";
-    Deleted "is deleted", "被删除";
+    Deleted "is deleted", "被删除了";
     Expired "expires with its lease", "随租约过期";
     Absent "does not exist", "不存在";
     Untouched "is left alone", "没有变化";
@@ -52,7 +52,7 @@ sentences! {
         "You compacted revision {revision} away. In the goal, it can still be read.",
         "你把 revision {revision} 压缩掉了，而目标里它还能读到。";
     MissingWatch "The goal also has a watch.", "目标里还有一个监听。";
-    ExtraWatch "You have one watch too many. Change or remove the earlier one.", "监听多了一个，请修改或删除之前那个。";
+    ExtraWatch "You have one watch too many.", "监听多了一个。";
     Events(revision: u64, keys: String, wanted: usize) [revision, keys, wanted, one = *wanted == 1]
         "In revision {revision}, your watch received {keys}. The goal’s watch received {wanted} {one|events|event}.",
         "在 revision {revision}，你的监听收到了 {keys}，而目标里的监听收到 {wanted} 个事件。";

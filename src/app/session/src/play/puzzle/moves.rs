@@ -172,7 +172,10 @@ impl Game {
                         },
                         Action::Submit {
                             shell,
-                            line: format!("etcdctl put w{0} {0} --command-timeout=200ms", earlier + 1),
+                            line: format!(
+                                "etcdctl put w{0} {0} --command-timeout=200ms",
+                                earlier + 1
+                            ),
                         },
                     ])
                     .collect()

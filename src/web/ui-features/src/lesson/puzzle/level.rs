@@ -28,7 +28,7 @@ use ui_host::{
 };
 
 /// The time for which a playback shows each move.
-const PLAYBACK_INTERVAL_MS: i32 = 750;
+const PLAYBACK_INTERVAL_MS: i32 = 650;
 
 #[derive(Properties)]
 pub(super) struct Props {

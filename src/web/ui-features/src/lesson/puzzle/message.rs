@@ -118,7 +118,9 @@ impl LevelScreen<'_> {
                     vec![self.button(strings.skip, PuzzleAction::SkipPlayback)],
                 )
             }
-            _ if state.edit.is_some() => Message::new("", strings.editing, cancel),
+            _ if state.edit.is_some() => {
+                Message::new("", &(strings.editing)(self.game.turns().len() + 1), cancel)
+            }
             (_, View::Board) if self.can_move => self.progress_message(),
             (_, View::Board) => self.win_message(),
             (_, View::Free(_)) => Message::new("", strings.free_play, vec![self.next_link()]),
@@ -151,10 +153,17 @@ impl LevelScreen<'_> {
             (Some(feedback), _) => {
                 Message::new("", (self.words.lesson.text)(&feedback), buttons).bad_if(true)
             }
-            (_, Some((_, difference))) => {
-                Message::new("", &difference.say(self.words.language.speech()), buttons)
-                    .bad_if(difference.is_mistake())
-            }
+            (_, Some((_, difference))) => Message::new(
+                "",
+                &(difference.say(self.words.language.speech())
+                    + if difference.is_mistake() {
+                        self.words.puzzle.fix_mistake
+                    } else {
+                        ""
+                    }),
+                buttons,
+            )
+            .bad_if(difference.is_mistake()),
             _ => Message::new("", "", buttons),
         }
     }
@@ -169,6 +178,7 @@ impl LevelScreen<'_> {
         let has_patches = !game.puzzle().patches.is_empty();
         let buttons = [
             has_patches.then(|| self.button(strings.choose_fix, PuzzleAction::ChooseFix)),
+            has_patches.then(|| self.button(strings.own_fix, PuzzleAction::WriteFix)),
             (game.has_disabled_rule() && !has_patches)
                 .then(|| self.button(strings.restore_rule, PuzzleAction::Apply(Fix::Rule))),
             Some(self.next_link()),
@@ -271,7 +281,7 @@ impl LevelScreen<'_> {
             (Phase::Survived, _) => Message::new(
                 strings.survived,
                 strings.survived_about,
-                vec![by_hand, run_ours],
+                vec![run_ours, by_hand],
             ),
             (Phase::ByHand, Fix::Shared) => Message::new("", strings.attack_shared_fix, Vec::new()),
             (Phase::ByHand, _) => Message::new("", strings.by_hand_about, vec![run_ours, other]),

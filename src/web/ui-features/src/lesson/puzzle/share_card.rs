@@ -27,7 +27,8 @@ impl LevelScreen<'_> {
         };
         let link = share_url(&lesson.name, Some(attached));
         let subject = format!(
-            "etcdscope · {}",
+            "etcdscope {} · {}",
+            words.learn.puzzles,
             words.puzzle.chapters[self.game.puzzle().chapter() as usize][0]
         );
         let text = format!(

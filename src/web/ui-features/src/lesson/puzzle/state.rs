@@ -197,15 +197,23 @@ impl LevelState {
             PuzzleAction::AttackByHand => self.change_trial(Trial::begin_by_hand),
             PuzzleAction::RunStoredAttacks => self.change_trial(Trial::run_stored_attacks),
             PuzzleAction::ShowRun(index) => self.change_trial(|trial| trial.show_run(index)),
-            PuzzleAction::Tick => {
-                self.playback = self
-                    .playback
-                    .map(|shown| shown + 1)
-                    .filter(|shown| *shown < self.game().turns().len());
+            PuzzleAction::Tick => self.advance_playback(),
+            PuzzleAction::SkipPlayback => {
+                while self.playback.is_some() {
+                    self.advance_playback();
+                }
             }
-            PuzzleAction::SkipPlayback => self.playback = None,
         }
         self.update_record();
+    }
+
+    fn advance_playback(&mut self) {
+        let count = self.game().turns().len();
+        self.playback = match (self.playback, &mut self.view) {
+            (Some(shown), _) if shown < count => Some(shown + 1),
+            (Some(_), View::Trial(trial)) => trial.show_next_run().then_some(0),
+            _ => None,
+        };
     }
 
     /// Returns the typed command that is being changed.

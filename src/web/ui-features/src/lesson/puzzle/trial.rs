@@ -42,6 +42,8 @@ pub(super) struct Trial {
     pub(super) runs: Vec<AttackRun>,
     /// The index in `runs` of the game that is shown.
     pub(super) shown_run: Option<usize>,
+    /// The runs to play after that one, last first.
+    upcoming: Vec<usize>,
 }
 
 impl Trial {
@@ -55,6 +57,7 @@ impl Trial {
                 game: fixed.run_job(job),
                 runs: Vec::new(),
                 shown_run: None,
+                upcoming: Vec::new(),
             };
         }
         // Adapting the attack to a patch is left to the learner.
@@ -74,6 +77,7 @@ impl Trial {
             game: run.game.clone(),
             runs: vec![run],
             shown_run: Some(0),
+            upcoming: Vec::new(),
         };
         if trial.phase == Phase::Survived && !matches!(fix, Fix::Patch(_)) {
             trial.run_stored_attacks();
@@ -88,10 +92,11 @@ impl Trial {
             game,
             runs: Vec::new(),
             shown_run: None,
+            upcoming: Vec::new(),
         }
     }
 
-    /// Shows the first stored attack that succeeds, or else the learner's own again.
+    /// Shows the first stored attack that succeeds, or else all of them, and then the learner's own again.
     pub(super) fn run_stored_attacks(&mut self) {
         self.runs.truncate(1);
         for attack in self.game.stored_attacks() {
@@ -105,7 +110,21 @@ impl Trial {
         }
         let winner = self.runs.iter().position(|run| run.game.is_won());
         self.phase = winner.map_or(Phase::Holds, |_| Phase::Broken(Attacker::Stored));
-        self.show_run(winner.unwrap_or(0));
+        let is_new =
+            |run: &usize| *run == 0 || self.runs[*run].game.moves() != self.runs[0].game.moves();
+        self.upcoming = winner.map_or_else(
+            || (0..self.runs.len()).filter(is_new).collect(),
+            |winner| vec![winner],
+        );
+        self.show_next_run();
+    }
+
+    /// Returns `false` if no run is left to play.
+    pub(super) fn show_next_run(&mut self) -> bool {
+        self.upcoming
+            .pop()
+            .inspect(|run| self.show_run(*run))
+            .is_some()
     }
 
     pub(super) fn show_run(&mut self, index: usize) {
