@@ -4,6 +4,7 @@ use units::sentences;
 
 sentences! {
     #[derive(Clone, Debug, PartialEq, Eq)]
+    #[non_exhaustive]
     pub enum Event;
 
     Elected(member: String, term: u64, voters: String)

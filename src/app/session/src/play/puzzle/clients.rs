@@ -24,6 +24,7 @@ const MAX_STEP: Micros = Micros::from_secs(10);
 const MAX_CPU_SLICES: u64 = 2_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum ClientState {
     /// The process is about to send a request.
     Ready,

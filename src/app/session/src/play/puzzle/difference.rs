@@ -38,6 +38,7 @@ sentences! {
 
 sentences! {
     #[derive(Clone, Debug, PartialEq, Eq)]
+    #[non_exhaustive]
     pub enum Difference;
 
     MissingRevision(revision: u64) "Next: make revision {revision}.", "下一步：生成 revision {revision}。";
