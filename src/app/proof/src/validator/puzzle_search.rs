@@ -138,7 +138,7 @@ fn fingerprint(game: &Game, goals: &[bool]) -> u64 {
                 .flag(node.epoch() > 1);
         }
     }
-    // The offered repairs tell which faults are in effect.
+    // A repair is offered only while its fault is in effect, so these flags identify the active faults.
     for flag in game
         .offered_moves()
         .iter()

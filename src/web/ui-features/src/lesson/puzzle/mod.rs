@@ -1,6 +1,6 @@
 //! The Puzzles tab: the level map, and the screen of one level.
 //!
-//! `session::play::puzzle` has the rules. A level draws its game through hosts of its own, so the
+//! `session::play::puzzle` has the rules. Each level has its own display-only `Host`s, so the
 //! user's sessions and their commands never touch it.
 
 mod clients;
