@@ -219,8 +219,9 @@ texts! {
 
     class_about: &'static str =
         "Add homework and lab sheets as files or links. The app replays each one to check it. \
-         Nothing is uploaded, and the table stays in this browser.",
-        "添加作业和实验单的文件或链接，应用会逐份重放检查。不会上传任何内容，此表只保存在本浏览器中。";
+         Nothing is uploaded, and the table stays in this browser. Keep the files: Safari may delete \
+         the table after seven days without a visit.",
+        "添加作业和实验单的文件或链接，应用会逐份重放检查。不会上传任何内容，此表只保存在本浏览器中。请保留原文件：连续七天未访问，Safari 可能会删除此表。";
 
     files: &'static str = "Open files…", "打开文件…";
 

@@ -212,7 +212,7 @@ impl Rows {
                 .collect::<Value>()
         });
         let json: Value = [STORAGE_VERSION.into()].into_iter().chain(inputs).collect();
-        self.is_unsaved = !stored::store(STORAGE_KEY, &json.to_string());
+        self.is_unsaved = !stored::store_persistently(STORAGE_KEY, &json.to_string());
     }
 
     /// Adds what another browser tab has stored since this one loaded the table, so that saving

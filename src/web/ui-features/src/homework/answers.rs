@@ -102,7 +102,7 @@ impl Answers {
                 .unwrap_or_default();
             text += &format!(" {step}:{choice}:{}", u8::from(answer.is_locked));
         }
-        stored::store(&self.key, &text);
+        stored::store_persistently(&self.key, &text);
     }
 
     pub(crate) fn choice(&self, step: usize) -> Option<usize> {

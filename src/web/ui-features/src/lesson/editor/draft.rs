@@ -30,7 +30,7 @@ pub(super) fn load_previous() -> String {
 }
 
 pub(super) fn save(text: &str) {
-    stored::store(DRAFT_KEY, text);
+    stored::store_persistently(DRAFT_KEY, text);
 }
 
 /// Starts a new draft, and keeps the current one as the previous draft.
