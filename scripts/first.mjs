@@ -112,7 +112,7 @@ async function sheets(element, nth, resize) {
 }
 
 /** What turns the tags of one text into those of another, the last change first. */
-function changes(from, to) {
+export function changes(from, to) {
   const [before, after] = [from, to].map((it) => it.split(/(?=<)/));
   const found = [];
   let at = 0;
@@ -128,10 +128,8 @@ function changes(from, to) {
 
 /** Starts a new instance of the app. `name` keeps it apart from earlier ones. */
 async function startApp(dist, glue, name) {
-  const wasm = (part) => readFileSync(join(dist, glue.replace(/\.js$/, `_${part}.wasm`)));
-  globalThis.etcdscopeJoinRest = (first) => new WebAssembly.Instance(new WebAssembly.Module(wasm("rest")), { first });
   const { default: start } = await import(`${pathToFileURL(join(dist, glue))}?${name}`);
-  await start({ module_or_path: wasm("bg") });
+  await start({ module_or_path: readFileSync(join(dist, glue.replace(/\.js$/, "_bg.wasm"))) });
   await drawn();
 }
 

@@ -1,6 +1,6 @@
 // Puts into dist/ what lets the page work in more places: a single file that needs no server
 // (etcdscope.html), the worker that keeps the page for when there is no network (sw.js), what makes
-// the folder a package of npm's, and all of it as etcdscope.zip. Before that it puts the
+// the folder a package of npm's, and all of it as target/etcdscope.zip. Before that it puts the
 // first picture into index.html, and says there what is loaded first.
 //
 //   node scripts/publish.mjs dist [--test]
@@ -8,19 +8,22 @@
 // With --test a plain build gets all of that too, so that the default test tier can cover it.
 
 import { createHash } from "node:crypto";
-import { copyFileSync, readFileSync, readdirSync, renameSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { copyFileSync, readFileSync, readdirSync, renameSync, statSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 
-import { addCompressedCopies } from "./startup/compress.mjs";
+import { addManifest } from "./startup/manifest.mjs";
+import { BUDGETS } from "./startup/scenarios.mjs";
 import { zip } from "./zip.mjs";
 
 const HERE = fileURLToPath(new URL("..", import.meta.url));
 const AROUND = join(HERE, "src/web/ui/src/around");
 /** Bytes that a post is made to wait for. */
 const ELEMENT_MAX = 3000;
-const ZIP = "etcdscope.zip";
+const ZIP = resolve(HERE, process.env.CARGO_TARGET_DIR ?? "target", "etcdscope.zip");
+/** Cloudflare Pages rejects a site with a larger file. */
+const MAX_FILE_BYTES = 25 * 1024 * 1024;
 const dist = process.argv[2];
 const isForTests = process.argv[3] === "--test";
 
@@ -35,7 +38,7 @@ const quoted = (value) => JSON.stringify(value).replaceAll("</", "<\\/");
 function files(folder = "") {
   return readdirSync(join(dist, folder), { withFileTypes: true }).flatMap((it) =>
     it.isDirectory() ? files(`${folder}${it.name}/`) : [folder + it.name],
-  );
+  ).sort();
 }
 
 /** The first picture's style is asked for first, then the program, then what holds up the reading. */
@@ -60,7 +63,7 @@ function withLessons(page) {
     16-digit hashes, so the tests use a shorter one. */
 function withHashedNames(page) {
   const hash = createHash("sha256").update(readFileSync(join(dist, "etcdscope_bg.wasm"))).digest("hex").slice(0, 15);
-  return [".js", "_bg.wasm", "_rest.wasm"].reduce((text, end) => {
+  return [".js", "_bg.wasm"].reduce((text, end) => {
     renameSync(join(dist, `etcdscope${end}`), join(dist, `etcdscope-${hash}${end}`));
     return text.replaceAll(`./etcdscope${end}"`, `./etcdscope-${hash}${end}"`);
   }, page);
@@ -77,8 +80,11 @@ const named = (pattern) => {
 const glue = named(/<link[^>]*id="?glue[^>]*>/);
 const engine = named(/<link[^>]*id="?engine[^>]*>/);
 const style = named(/<link[^>]*rel="?stylesheet[^>]*>/);
-/** In the order in which they run. */
-const scripts = [named(/<script[^>]*first[^>]*>/), named(/<script[^>]*deferred[^>]*>/), named(/<script[^>]*boot[^>]*>/)];
+const boot = named(/<script[^>]*boot[^>]*>/);
+// The plain build needs no npm packages.
+const esbuild = isPublished() && (await import("esbuild"));
+const minify = (text) => (esbuild ? esbuild.transformSync(text, { minify: true }).code : text);
+for (const file of [boot, "choice.js", ...(isForTests ? [] : [glue])]) writeFileSync(join(dist, file), minify(read(file)));
 /** With the first pictures, which take the packages that the published page is built with. */
 async function withPictures() {
   const { pictures } = await import("./first.mjs");
@@ -91,7 +97,9 @@ async function withPictures() {
 }
 
 const page = isPublished() || process.env.PICTURES ? await withPictures() : before;
-writeFileSync(join(dist, "index.html"), isPublished() && !isForTests ? addCompressedCopies(dist, page, engine) : page);
+const screens = files().flatMap((it) => /^lessons\/(.*)\.en\.screen\.json$/.exec(it)?.[1] ?? []);
+const hosted = page.replace("<html", `<html data-screens="${screens.join(" ")}"`);
+writeFileSync(join(dist, "index.html"), isPublished() && !isForTests ? addManifest(dist, hosted, [style, "choice.js", boot, glue], BUDGETS) : hosted);
 
 function alone() {
   const [choice, around] = [read("choice.js"), readFileSync(join(AROUND, "alone.js"), "utf8")];
@@ -101,7 +109,7 @@ function alone() {
   const packed = Object.fromEntries(heavy.map((it) => [it, pack(it)]));
   const given = { TEXTS: texts, PACKED: packed, GLUE: glue, ENGINE: engine };
   const lines = Object.entries(given).map(([name, it]) => `const ${name} = ${quoted(it)};\n`);
-  const inline = [lines.join("") + around, ...scripts.map(read)];
+  const inline = [lines.join("") + around, read(boot)];
   const css = read(style);
   const policy =
     `default-src 'none'; script-src ${[choice, ...inline].map((it) => `'${digest(it)}'`).join(" ")} ` +
@@ -110,7 +118,7 @@ function alone() {
   const meta = `<meta http-equiv="Content-Security-Policy" content="${policy}">`;
   const one = page
     .replace(/<link[^>]*id="?(?:glue|engine)[^>]*>/g, "")
-    .replace(/<script[^>]*(?:first|deferred|boot)[^>]*><\/script>/g, "")
+    .replace(/<script[^>]*boot[^>]*><\/script>/g, "")
     .replace(/<meta[^>]*http-equiv[^>]*>/, () => meta)
     .replace(/<link[^>]*rel="?stylesheet[^>]*>/, () => `<style>${css}</style>`)
     .replace(/<script[^>]*choice\.js[^>]*>/, () => `<script>${choice}`)
@@ -123,7 +131,7 @@ function offline() {
   // These are asked for with the mark behind them (src/web/ui/src/boot.js).
   const asked = /^(confine|fetch|frame|gorun|judge|save-picture|to-svg|view|viewer|worker)(\.js|_bg\.wasm)$/;
   const address = (it) => (asked.test(it) ? `${it}?${glue.replace(/\.js$/, "")}` : it);
-  const wanted = files().filter((it) => !/^((errors|paper)\/.*\.html|lessons\/.*\.\w\w\.html|.*\/.*\.png|etcdscope\.html|sw\.js|.*\.mjs|.*\.zip|.*\.xz|package\.json|LICENSE|NOTICE)$/.test(it));
+  const wanted = files().filter((it) => !/^((errors|paper)\/.*\.html|lessons\/.*\.\w\w\.html|.*\/.*\.png|etcdscope\.html|sw\.js|.*\.mjs|.*\.screen\.json|.*\.xz|package\.json|LICENSE|NOTICE)$/.test(it));
   const kept = wanted.map((it) => [
     it === "index.html" ? "./" : address(it),
     digest(readFileSync(join(dist, it))),
@@ -134,13 +142,12 @@ function offline() {
   writeFileSync(join(dist, "sw.js"), given + worker);
 }
 
-/** What other sites put into their posts, without comments and indents. */
+/** What other sites put into their posts. */
 function blocks() {
   for (const file of ["etcd-scope.js", "blocks.js"]) {
-    const lines = readFileSync(join(AROUND, file), "utf8").split("\n").map((it) => it.trim());
-    const text = lines.filter((it) => it && !/^(\/\/|\/\*\*.*\*\/$)/.test(it)).join("\n");
+    const text = minify(readFileSync(join(AROUND, file), "utf8"));
     const size = Buffer.byteLength(text);
-    if (file === "etcd-scope.js" && size > ELEMENT_MAX) throw new Error(`${file} is too large: ${size} bytes`);
+    if (esbuild && file === "etcd-scope.js" && size > ELEMENT_MAX) throw new Error(`${file} is too large: ${size} bytes`);
     writeFileSync(join(dist, file), text);
   }
 }
@@ -156,7 +163,7 @@ function packaged() {
     type: "module",
     bin: { etcdscope: "serve.mjs" },
     engines: { node: ">=18" },
-    files: ["**", `!${ZIP}`],
+    files: ["**"],
   };
   writeFileSync(join(dist, "package.json"), `${JSON.stringify(about, null, 2)}\n`);
   copyFileSync(join(HERE, "scripts/server.mjs"), join(dist, "server.mjs"));
@@ -166,10 +173,11 @@ function packaged() {
 
 /** The whole site, for hosting or for a USB stick. */
 function packed() {
-  const wanted = files().filter((it) => it !== ZIP);
-  const all = wanted.map((it) => [`etcdscope/${it}`, readFileSync(join(dist, it))]);
+  const tooLarge = files().find((it) => statSync(join(dist, it)).size > MAX_FILE_BYTES);
+  if (tooLarge) throw new Error(`${tooLarge} is larger than 25 MiB`);
+  const all = files().map((it) => [`etcdscope/${it}`, readFileSync(join(dist, it))]);
   const readme = readFileSync(join(AROUND, "README.txt"));
-  writeFileSync(join(dist, ZIP), zip([["etcdscope/README.txt", readme], ...all]));
+  writeFileSync(ZIP, zip([["etcdscope/README.txt", readme], ...all]));
 }
 
 blocks();

@@ -77,7 +77,7 @@ jobs:
         uses: actions/upload-artifact@v6
         with:
           name: site
-          path: dist/etcdscope.zip
+          path: target/etcdscope.zip
           if-no-files-found: error
   publish:
     needs: test

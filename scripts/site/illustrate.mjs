@@ -8,31 +8,30 @@
 
 import { appendFileSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 
 import { parseHTML } from "linkedom";
-import { chromium } from "playwright-core";
 
+import { TIMEOUT_MS, launchBrowser, openApp } from "../deterministic/page.mjs";
 import { serve } from "../server.mjs";
 import { cardRenderer } from "./cards.mjs";
 import { chooseCover, escapeHtml, fillCovers, fillLesson, fillTour, renderPicture, serialize } from "./figures.mjs";
+import { writeFirstScreens } from "./first-screens.mjs";
 
 /** @typedef {import("playwright-core").Browser} Browser */
 /** @typedef {import("./play.browser.mjs").Figure} Figure */
 /** @typedef {{path: string, name: string, document: Document}} Page */
 /** @typedef {{lessons: Map<string, Figure[]>, tour?: import("./play.browser.mjs").Stage[]}} Captures */
 
-const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 const LANGUAGES = ["en", "zh"];
 const SECTIONS = ["lessons", "errors", "paper"];
-/** The build may run at a low priority beside the tests. */
-const TIMEOUT_MS = 600_000;
+const PLAYER = "scripts/site/play.browser.mjs";
+const DEVICE = /** @type {const} */ ({ viewport: { width: 1366, height: 900 }, reducedMotion: "reduce" });
 const [dist, ...selection] = process.argv.slice(2);
 
 /** @param {string} language @returns {Page[]} */
 function readPages(language) {
   return SECTIONS.flatMap((section) => {
-    const files = readdirSync(join(dist, section)).filter((file) => file.endsWith(`${language}.html`));
+    const files = readdirSync(join(dist, section)).filter((file) => file.endsWith(`${language}.html`)).sort();
     return files.map((file) => {
       const path = join(dist, section, file);
       return { path, name: file.split(".")[0], document: parseHTML(readFileSync(path, "utf8")).document };
@@ -42,40 +41,22 @@ function readPages(language) {
 
 /** @param {Browser} browser */
 async function newPage(browser) {
-  const page = await browser.newPage({ viewport: { width: 1366, height: 900 }, reducedMotion: "reduce", serviceWorkers: "block" });
+  const page = await browser.newPage(DEVICE);
   page.setDefaultTimeout(TIMEOUT_MS);
   return page;
-}
-
-/**
- * Opens the app, and returns a function that calls an export of play.browser.mjs in it.
- * @param {Browser} browser @param {string} url
- */
-async function openApp(browser, url) {
-  const page = await newPage(browser);
-  await page.route("**/source/**", (route) =>
-    route.fulfill({ path: join(ROOT, route.request().url().split("/source/")[1]), contentType: "text/javascript" }));
-  await page.goto(url);
-  await page.locator("[data-rest=here]").waitFor();
-  /** @param {string} name @param {unknown[]} args */
-  const call = (name, ...args) => page.evaluate(
-    async ({ module, name, args }) => (await import(module))[name](...args),
-    { module: "/source/scripts/site/play.browser.mjs", name, args },
-  ).catch((cause) => Promise.reject(new Error(`${name}(${args}) failed at ${url}`, { cause })));
-  return { call, close: () => page.close() };
 }
 
 /** @param {Browser} browser @param {string} appUrl @param {Page[]} pages @returns {Promise<Captures>} */
 async function capture(browser, appUrl, pages) {
   /** @type {Captures} */
   const captures = { lessons: new Map() };
-  const catalog = await openApp(browser, `${appUrl}&mode=lessons`);
+  const catalog = await openApp(browser, `${appUrl}&mode=lessons`, DEVICE);
   for (const { name, document } of pages.filter(({ name }) => !selection.length || selection.includes(name))) {
     const [steps, stages] = ["[data-step]", "[data-stage]"].map((selector) => document.querySelectorAll(selector).length);
-    if (steps) captures.lessons.set(name, await catalog.call("playLesson", name, steps));
+    if (steps) captures.lessons.set(name, await catalog.call(PLAYER, "playLesson", name, steps));
     if (stages) {
-      const tour = await openApp(browser, `${appUrl}&mode=learn`);
-      captures.tour = await tour.call("playTour", stages);
+      const tour = await openApp(browser, `${appUrl}&mode=learn`, DEVICE);
+      captures.tour = await tour.call(PLAYER, "playTour", stages);
       await tour.close();
     }
   }
@@ -122,15 +103,11 @@ async function writePages(browser, language, pages, captures) {
 }
 
 const server = await serve(dist);
-// The browser opens only the app that was just built. Its sandbox is unavailable to root and in most containers.
-const browser = await chromium.launch({
-  executablePath: process.env.CHROMIUM,
-  args: ["--no-sandbox", "--disable-gpu", "--font-render-hinting=none"],
-  timeout: TIMEOUT_MS,
-});
+const browser = await launchBrowser();
 try {
   const pages = LANGUAGES.map(readPages);
   const captures = await Promise.all(LANGUAGES.map((language, index) => capture(browser, `${server.url}?lang=${language}`, pages[index])));
+  await Promise.all(LANGUAGES.map((language) => writeFirstScreens(browser, server.url, dist, language, [...captures[0].lessons.keys()])));
   appendFileSync(join(dist, "site.css"), pictureStyles(captures));
   await Promise.all(LANGUAGES.map((language, index) => writePages(browser, language, pages[index], captures[index])));
 } finally {

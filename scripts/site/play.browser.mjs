@@ -76,6 +76,7 @@ async function playStep(id) {
  * @param {string} name @param {number} stepCount
  */
 export async function playLesson(name, stepCount) {
+  await rendered();
   (await find(`[data-testid="lesson-${name}"]`)).click();
   const figures = [];
   for (let step = 1; step <= stepCount; step += 1) {
@@ -85,6 +86,20 @@ export async function playLesson(name, stepCount) {
   }
   (await find("[data-act=catalog]")).click();
   return figures;
+}
+
+/** Opens a lesson from the catalog, and returns the HTML of the whole screen. @param {string} name */
+export async function captureFirstScreen(name) {
+  await rendered();
+  (await find(`[data-testid="lesson-${name}"]`)).click();
+  await find(".player");
+  if (document.querySelector("[data-picture=program]")) await find("[data-testid=program-code]");
+  await rendered();
+  await rendered();
+  const screen = /** @type {Element} */ ((await find(".learn")).cloneNode(true));
+  for (const region of screen.querySelectorAll(":scope > [aria-live]")) region.replaceChildren();
+  (await find("[data-act=catalog]")).click();
+  return screen.outerHTML.replace(/(<[^<>]* )style="/g, '$1data-style="');
 }
 
 /** Plays the tour from its first screen. @param {number} stageCount @returns {Promise<Stage[]>} */

@@ -1,12 +1,13 @@
-// Benchmarks the load times of the build in dist/, and prints the size of every download. Given a
-// baseline build, it alternates between the two and prints the ratios.
+// Benchmarks each way into the app on an emulated slow phone, from navigation until the user sees the
+// first screen, the first answer and the next one. Given a baseline build, it alternates between the two.
 //
-//   node tests/browser/load.mjs [--baseline DIR] [--dist DIR] [--runs N] [--only TEXT]
+//   node tests/browser/load.mjs [--baseline DIR] [--dist DIR] [--runs N] [--only REGEX]
 
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { cpus, loadavg } from "node:os";
 import { extname, join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { gzipSync } from "node:zlib";
 
@@ -16,147 +17,129 @@ const { values: options } = parseArgs({
   options: {
     baseline: { type: "string" },
     dist: { type: "string", default: join(ROOT, "dist") },
-    runs: { type: "string", default: "5" },
+    runs: { type: "string", default: "3" },
     only: { type: "string", default: "" },
   },
 });
 const TYPES = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css", ".wasm": "application/wasm" };
-const SLOW_NETWORK = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 93_750 };
-const CPU_SLOWDOWN = 4;
+const [BYTES_PER_MS, LATENCY_MS, CHUNK_BYTES, CPU_SLOWDOWN] = [200, 150, 4000, 4];
+const POST = `<!doctype html><script async src="etcd-scope.js"></script>${["put hello world", "get hello --print-value-only"]
+  .map((command) => `<etcd-scope view="store"><pre><code>etcdctl ${command}</code></pre></etcd-scope>`).join("")}`;
 const median = (numbers) => numbers.toSorted((a, b) => a - b)[numbers.length >> 1];
 
-/** Serves a directory gzipped, as static hosts do. `files` has the sizes of what was requested. */
-async function serveGzipped(directory) {
-  const files = new Map();
-  const server = createServer((request, response) => {
+/** Serves a directory gzipped. The server limits the speed, so that iframes and workers share one line. */
+async function serveSlowly(directory) {
+  const files = new Map([["post.html", gzipSync(POST)]]);
+  const site = { directory, isSlow: false };
+  let busyUntil = 0;
+  const server = createServer(async (request, response) => {
     const name = new URL(request.url, "http://localhost").pathname.slice(1) || "index.html";
-    try {
-      if (!files.has(name)) {
-        const bytes = readFileSync(join(directory, name));
-        files.set(name, { size: bytes.length, gzipped: gzipSync(bytes, { level: 9 }) });
-      }
-      response.writeHead(200, { "content-type": TYPES[extname(name)] ?? "text/plain", "content-encoding": "gzip" });
-      response.end(files.get(name).gzipped);
-    } catch {
-      response.writeHead(404).end();
+    if (!files.has(name) && existsSync(join(directory, name))) files.set(name, gzipSync(readFileSync(join(directory, name))));
+    const body = files.get(name);
+    if (!body) return response.writeHead(404).end();
+    if (site.isSlow) await sleep(LATENCY_MS);
+    response.writeHead(200, { "content-type": TYPES[extname(name)] ?? "text/plain", "content-encoding": "gzip", "cache-control": "max-age=600" });
+    for (let at = 0; at < body.length && !response.destroyed; at += CHUNK_BYTES) {
+      const chunk = body.subarray(at, at + CHUNK_BYTES);
+      if (site.isSlow) await sleep((busyUntil = Math.max(busyUntil, Date.now() - 10) + chunk.length / BYTES_PER_MS) - Date.now());
+      response.write(chunk);
     }
+    response.end();
   });
-  await new Promise((resolve) => server.listen(0, "127.0.0.1", resolve));
-  return { url: `http://127.0.0.1:${server.address().port}/`, files, close: () => server.close() };
+  await new Promise((resolve) => server.listen(0, "127.0.0.1", resolve).unref());
+  return Object.assign(site, { url: `http://127.0.0.1:${server.address().port}/` });
 }
 
-// These functions run in the page, and return milliseconds since navigation.
-
-async function putThroughApi() {
-  while (!window.etcdscope?.exec) await new Promise((resolve) => setTimeout(resolve, 2));
-  const { stdout } = await window.etcdscope.exec("etcdctl put hello world");
-  if (stdout !== "OK\n") throw new Error(`the put printed ${stdout}`);
-  return performance.now();
+/** Runs in the page. Presses `button` whenever it is idle, until `count` visible elements match. */
+async function waitInPage({ selector, count = 1, button }) {
+  const visible = (query) => [...document.querySelectorAll(query)].filter((element) => element.checkVisibility({ visibilityProperty: true }));
+  while (visible(selector).length < count) {
+    if (button && !document.querySelector("[aria-busy=true]")) visible(button)[0]?.click();
+    await new Promise((resolve) => setTimeout(resolve, 30));
+  }
+  await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
 }
 
-/** Presses Run as soon as it is shown. The time includes the animation of the write. */
-async function pressRun() {
-  const find = async (selector) => {
-    while (!document.querySelector(selector)) await new Promise(requestAnimationFrame);
-    return document.querySelector(selector);
-  };
-  (await find("#tour-button, .first-line")).click();
-  await find('[role=log] [data-kind="out"]');
-  return performance.now();
-}
+const OUTPUT = "[role=log] [data-kind=out]";
+const see = (selector) => (page) => page.evaluate(waitInPage, { selector });
+const press = (scope) => async (page) => page.evaluate(waitInPage, { selector: OUTPUT, count: 1 + await page.locator(OUTPUT).count(), button: `${scope} #tour-button[data-playing=false]` });
+const type = (line) => async (page) => {
+  const count = 1 + await page.locator(OUTPUT).count();
+  await see("[data-boot=stands] #command")(page);
+  await page.locator("#command").fill(line);
+  await page.keyboard.press("Enter");
+  await page.evaluate(waitInPage, { selector: OUTPUT, count });
+};
+const exec = (line) => (page) => page.evaluate(async (line) => {
+  while (!window.etcdscope) await new Promise((resolve) => setTimeout(resolve, 5));
+  await window.etcdscope.exec(line);
+}, line);
+const runBlock = (index) => async (page) => {
+  await page.getByRole("button", { name: "Run" }).nth(index).click();
+  await page.waitForFunction((index) => /^(OK|world)/.test(document.querySelectorAll("etcd-scope > pre")[index]?.textContent), index, { polling: 30 });
+};
 
-async function firstScreen() {
-  while (!document.querySelector(".app, .learn")) await new Promise(requestAnimationFrame);
-  // The second callback runs after the first frame has been painted.
-  for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame);
-  return performance.now();
-}
+const [PUT, GET] = ["etcdctl put hi etcd", "etcdctl get hi"];
+const STAGES = ["first screen", "first answer", "next answer"];
+const ENTRIES = {
+  "start page, API": { stages: [see(".tour h1"), exec(PUT), exec(GET)] },
+  tour: { stages: [see(".tour h1"), press(".tour"), press(".tour")] },
+  lesson: { query: "?lesson=leases", stages: [see(".player h1"), press(".player"), press(".player")] },
+  "lesson without a starter": { query: "?lesson=lock", stages: [see(".player h1"), press(".player")] },
+  "share link": { link: [PUT, "etcdctl lease grant 600", "etcdctl put b 1 --lease=$LEASE"], stages: [see(".app"), see("[data-testid=rev-3-0]"), type(GET)] },
+  "share link with jq": { link: [PUT, `${GET} -w json | jq .count`, PUT], stages: [see(".app"), see("[data-testid=rev-3-0]")] },
+  embed: { query: "post.html", stages: [see("button"), runBlock(0), runBlock(1)] },
+  Workbench: { query: "?mode=workbench", stages: [see(".app"), type(PUT), type("etcdctl lease grant 60")] },
+  "first puzzle": { query: "?puzzle=one-more-revision", needs: "lessons/puzzles.txt", stages: [see(".puzzle h1"), type(PUT), type(PUT)] },
+  "second visit, API": { isCached: true, stages: [see(".tour h1"), exec(PUT), exec(GET)] },
+};
 
-const MEASUREMENTS = [
-  { name: "First put, full speed", measure: putThroughApi },
-  { name: "First put, slow phone", measure: putThroughApi, slowNetwork: true, slowCpu: true },
-  { name: "Run pressed until OK, full speed", measure: pressRun },
-  { name: "Run pressed until OK, slow phone", measure: pressRun, slowNetwork: true, slowCpu: true },
-  { name: "First screen, slow phone", measure: firstScreen, slowNetwork: true, slowCpu: true },
-  { name: "First put in the Workbench, slow phone", measure: putThroughApi, slowNetwork: true, slowCpu: true, query: "?mode=workbench" },
-  { name: "First put in a lesson, slow phone", measure: putThroughApi, slowNetwork: true, slowCpu: true, query: "?lesson=election" },
-  { name: "First put on a second visit, offline, slow CPU", measure: putThroughApi, slowCpu: true, cached: true },
-];
-
-/** Visits the app once, and returns whether it has cached itself for offline use. */
-async function cacheApp(context, url) {
-  const page = await context.newPage();
-  await page.goto(url);
-  const isCached = await page.evaluate(async () => {
-    const registration = await navigator.serviceWorker.register("sw.js", { updateViaCache: "none" });
-    const worker = registration.installing ?? registration.waiting ?? registration.active;
-    while (!["activated", "redundant"].includes(worker.state)) await new Promise((resolve) => (worker.onstatechange = resolve));
-    return worker.state === "activated";
-  });
-  await page.close();
-  return isCached;
-}
-
-/** Runs one measurement in a new browser. Returns NaN for a second visit to a build that cannot be cached. */
-async function measureOnce(url, { measure, slowNetwork, slowCpu, cached, query = "" }) {
+/** Runs `task` with a page of a new browser. */
+async function withPage(task) {
   const browser = await launch();
-  const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, serviceWorkers: cached ? "allow" : "block" });
-  if (cached && !(await cacheApp(context, url))) return browser.close().then(() => NaN);
-  await context.setOffline(Boolean(cached));
-  const page = await context.newPage();
-  const devtools = await context.newCDPSession(page);
-  await devtools.send("Network.enable");
-  if (slowNetwork) await devtools.send("Network.emulateNetworkConditions", SLOW_NETWORK);
-  if (slowCpu) await devtools.send("Emulation.setCPUThrottlingRate", { rate: CPU_SLOWDOWN });
-  await page.goto(url + query, { waitUntil: "commit" });
-  const milliseconds = await page.evaluate(measure);
-  await browser.close();
-  return Math.round(milliseconds);
+  const context = await browser.newContext({ viewport: { width: 1366, height: 650 }, locale: "en-US" });
+  context.setDefaultTimeout(120_000);
+  return task(await context.newPage()).finally(() => browser.close());
 }
 
-/** Prints the downloads in three groups, by when the app needs them. */
-async function printDownloads({ url, files }) {
-  const browser = await launch();
-  const context = await browser.newContext({ serviceWorkers: "block" });
-  const page = await context.newPage();
-  await page.route("**/*_rest.wasm*", () => {});
-  await page.goto(url);
-  await page.evaluate(putThroughApi);
-  const beforeFirstPut = [...files.keys()];
-  await cacheApp(await browser.newContext(), url);
-  await browser.close();
-  const later = [...files.keys()].filter((name) => !beforeFirstPut.includes(name));
-  const isLarge = (name) => name.includes(".wasm");
-  const row = (label, names) => {
-    const kilobytes = (size) => Math.round(names.reduce((sum, name) => sum + size(files.get(name)), 0) / 1000);
-    return [label, { kB: kilobytes((file) => file.size), "kB gzipped": kilobytes((file) => file.gzipped.length) }];
-  };
-  const small = later.filter((name) => !isLarge(name));
-  console.table(Object.fromEntries([
-    ...beforeFirstPut.map((name) => row(name, [name])),
-    row("TOTAL BEFORE THE FIRST PUT", beforeFirstPut),
-    ...later.filter(isLarge).map((name) => row(name, [name])),
-    row(`${small.length} lessons and other small files`, small),
-    row("TOTAL FOR OFFLINE USE", [...files.keys()]),
-  ]));
-}
+const createLink = (site, lines) => withPage(async (page) => {
+  await page.goto(site.url);
+  for (const line of lines) await exec(line)(page);
+  return new URL(await page.evaluate(() => window.etcdscope.link())).hash;
+});
+
+/** Returns the milliseconds from navigation to the end of each stage. */
+const measure = (site, { query = "", stages, isCached }, isSlow) => withPage(async (page) => {
+  if (isCached) {
+    await page.goto(site.url);
+    await page.waitForFunction(() => navigator.serviceWorker.controller);
+    await page.close();
+    page = await page.context().newPage();
+  }
+  if (isSlow) await (await page.context().newCDPSession(page)).send("Emulation.setCPUThrottlingRate", { rate: CPU_SLOWDOWN });
+  site.isSlow = isSlow;
+  const [start, times] = [Date.now(), []];
+  await page.goto(site.url + query, { waitUntil: "commit" });
+  for (const stage of stages) times.push(await stage(page).then(() => Date.now() - start));
+  site.isSlow = false;
+  return times;
+});
 
 console.log(`machine: ${cpus().length} × ${cpus()[0].model}, load ${loadavg()[0].toFixed(1)}`);
-console.log(`slow phone: 1.6 Mbit/s, 150 ms of latency, and a CPU slowed by a factor of ${CPU_SLOWDOWN}`);
-const servers = await Promise.all([options.dist, options.baseline].filter(Boolean).map(serveGzipped));
-// This also compresses every file, so that no measurement includes that time.
-for (const [index, server] of servers.entries()) {
-  console.log(index ? "Downloads of the baseline:" : "Downloads:");
-  await printDownloads(server);
-}
-for (const measurement of MEASUREMENTS.filter(({ name }) => name.includes(options.only))) {
-  const times = servers.map(() => []);
+const allSites = await Promise.all([options.dist, options.baseline].filter(Boolean).map(serveSlowly));
+for (const [name, entry] of Object.entries(ENTRIES).filter(([name]) => name.match(options.only))) {
+  const sites = allSites.filter(({ directory }) => existsSync(join(directory, entry.needs ?? "")));
+  if (entry.link) entry.query = await createLink(sites.at(-1), entry.link);
+  // This compresses the files, so that no measurement includes that time.
+  for (const site of sites) await measure(site, { ...entry, stages: entry.stages.slice(0, 2) }, false);
+  const runs = sites.map(() => []);
   for (let run = 0; run < Number(options.runs); run++) {
-    const order = [...servers.keys()];
-    for (const index of run % 2 ? order.reverse() : order) times[index].push(await measureOnce(servers[index].url, measurement));
+    const order = [...sites.keys()];
+    for (const index of run % 2 ? order.reverse() : order) runs[index].push(await measure(sites[index], entry, true));
   }
-  const [own, baseline] = times.map((each) => `${median(each)} ms [${each.join(" ")}]`);
-  const comparison = baseline ? `, baseline ${baseline}, ratio ${(median(times[0]) / median(times[1])).toFixed(2)}` : "";
-  console.log(`${measurement.name}: ${own}${comparison}`);
+  const columns = entry.stages.map((_, stage) => {
+    const [own, baseline] = runs.map((all) => median(all.map((times) => times[stage])));
+    return `${STAGES[stage]} ${(own / 1000).toFixed(1)} s${baseline ? ` (ratio ${(own / baseline).toFixed(2)})` : ""}`;
+  });
+  console.log(`${name}: ${columns.join(", ")}`);
 }
-for (const server of servers) server.close();

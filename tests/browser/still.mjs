@@ -25,6 +25,7 @@ export async function heldDist() {
     response.writeHead(answer.status, { "content-type": type });
     // What is loaded early keeps a page from being loaded, for which drivers wait.
     const early = /rel="?(?:module)?preload"?/g;
+    if (request.url.endsWith("choice.js")) return response.end((await answer.text()).replace('"preload"', '"held"'));
     response.end(type.startsWith("text/html") ? (await answer.text()).replace(early, "rel=held") : Buffer.from(await answer.arrayBuffer()));
   });
   await new Promise((done) => server.listen(0, "127.0.0.1", done));
@@ -65,7 +66,7 @@ async function jumps(open, [width, height], query) {
     const before = await page.run(places);
     host.go();
     await page.until(() => document.documentElement.dataset.rest === "here");
-    // The Workbench has the second part before its first frame, and measures its panels after that.
+    // The Workbench measures its panels after its first frame.
     await page.run(async () => {
       for (let frame = 0; frame < 5; frame += 1) await new Promise(requestAnimationFrame);
     });

@@ -4,7 +4,7 @@
 //! minification or external tools. It follows the same `data-trunk` attributes, and expects one
 //! element per line. It must not depend on the contents of the files it copies.
 //!
-//! `parts` splits the app's wasm module in two, so that the app can start before all of it has
+//! `parts` derives partial wasm modules, so that the app can start before all of it has
 //! downloaded.
 
 pub mod parts;
@@ -12,9 +12,6 @@ pub mod parts;
 use std::{error::Error, fs, path::Path, thread};
 
 use wasm_bindgen_cli_support::Bindgen;
-
-/// A valid WebAssembly module with no sections.
-const EMPTY_WASM_MODULE: &[u8] = b"\0asm\x01\0\0\0";
 
 /// The result of a build step.
 pub type BuildResult<T = ()> = Result<T, Box<dyn Error>>;
@@ -130,8 +127,6 @@ fn generate_wasm_bindings(
     if kind != "main" {
         return Ok(String::new());
     }
-    // Write an empty deferred part: splitting takes longer than loading the whole module locally.
-    fs::write(out_dir.join(format!("{name}_rest.wasm")), EMPTY_WASM_MODULE)?;
     let trunk_config = fs::read_to_string("Trunk.toml")?;
     let links = trunk_config
         .split("\"\"\"")

@@ -2,17 +2,18 @@
 //!
 //! ```text
 //! split instrument MODULE OUTPUT
-//! split apply MODULE COVERAGE LINK_MAP FIRST REST
+//! split apply MODULE LINK_MAP COMPLETE COMMON STARTER...
 //! ```
 //!
-//! `apply` prints the size and name of each function in the first part, largest first.
+//! `apply` writes the complete module to `COMPLETE`. For `COMMON` and each `STARTER`, it reads
+//! `NAME.coverage` and writes `NAME.wasm`, `NAME.patch` and the list of functions, `NAME.txt`. It
+//! prints the address at which the mutable memory starts.
 
 use std::{env, fs, process::ExitCode};
 
 use page::{BuildResult, parts};
 
-const USAGE: &str =
-    "usage: split instrument MODULE OUTPUT | split apply MODULE COVERAGE LINK_MAP FIRST REST";
+const USAGE: &str = "usage: split instrument MODULE OUTPUT | split apply MODULE LINK_MAP COMPLETE COMMON STARTER...";
 
 fn run(arguments: &[String]) -> BuildResult {
     let read = |path: &str| fs::read(path).map_err(|error| format!("{path}: {error}"));
@@ -20,15 +21,21 @@ fn run(arguments: &[String]) -> BuildResult {
         [command, module, output] if command == "instrument" => {
             fs::write(output, parts::instrument(&read(module)?)?)?;
         }
-        [command, module, coverage, link_map, first, rest] if command == "apply" => {
-            let link_map = read(link_map)?;
-            let link_map = String::from_utf8_lossy(&link_map);
-            let split = parts::split(&read(module)?, &read(coverage)?, &link_map)?;
-            fs::write(first, split.first)?;
-            fs::write(rest, split.rest)?;
-            for (bytes, name) in split.first_functions {
-                println!("{bytes} {name}");
+        [command, module, link_map, complete, names @ ..] if command == "apply" => {
+            let recordings = names.iter().map(|name| read(&format!("{name}.coverage")));
+            let recordings: Vec<_> = recordings.collect::<Result<_, _>>()?;
+            let split = parts::split(
+                &read(module)?,
+                &recordings,
+                &String::from_utf8_lossy(&read(link_map)?),
+            )?;
+            fs::write(complete, split.complete)?;
+            for (name, part) in names.iter().zip(split.parts) {
+                fs::write(format!("{name}.wasm"), part.wasm)?;
+                fs::write(format!("{name}.patch"), part.patch)?;
+                fs::write(format!("{name}.txt"), part.report)?;
             }
+            println!("{}", split.mutable_start);
         }
         _ => return Err(USAGE.into()),
     }

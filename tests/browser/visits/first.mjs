@@ -43,7 +43,7 @@ async function pressed(browser) {
   await waits.waitFor();
   go();
   await visitor.until(async () => (await visitor.lastAnswer()).out.join() === "OK", "it did not run");
-  assert.equal(await waits.count(), 0);
+  await waits.waitFor({ state: "hidden" });
   await leave();
 }
 

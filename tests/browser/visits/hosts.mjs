@@ -2,7 +2,7 @@
 // is; each with the network and, once the page is kept, without.
 
 import assert from "node:assert/strict";
-import { existsSync } from "node:fs";
+import { appendFileSync, cpSync, existsSync, rmSync } from "node:fs";
 import { join } from "node:path";
 
 import { ROOT, watchedPage } from "../browser.mjs";
@@ -131,23 +131,31 @@ async function plain(browser) {
 }
 
 async function compressedCopy(browser, base) {
-  for (const [status, expected] of [[200, ["wasm.xz"]], [404, ["wasm.xz", "wasm"]]]) {
-    const context = await browser.newContext({ serviceWorkers: "block" });
-    const requested = [];
-    await context.route("**/*_rest.*", (route) => {
-      requested.push(route.request().url().split("_rest.")[1]);
-      return status === 404 && requested.length === 1 ? route.fulfill({ status }) : route.continue();
-    });
-    const page = await context.newPage();
+  for (const [refused, usesPlainFile] of [["**/nothing", false], ["**/*.xz", true], ["**/*-patch.xz", true]]) {
+    const { page, context, requests } = await watchedPage(browser, base);
+    await context.route(refused, (route) => route.fulfill({ status: 404 }));
     await page.goto(base);
     await page.locator("[data-rest=here]").waitFor();
-    assert.deepEqual(requested, expected);
+    assert.equal(requests.some((url) => url.endsWith(".wasm")), usesPlainFile, refused);
     await context.close();
   }
 }
 
+async function changedPages(browser) {
+  const site = folder({ "extra.js": "" });
+  cpSync(DIST, site, { recursive: true });
+  for (const page of ["index.html", "faithful.html", "lessons/en.html"]) appendFileSync(join(site, page), '<script src="/extra.js"></script>');
+  const server = await host({ "/": site });
+  await walk(browser, server, async (page) => {
+    await page.goto(server.url);
+    await stands(page);
+    assert.equal((await put(page)).stdout, "OK\n");
+  }).finally(() => rmSync(site, { recursive: true }));
+}
+
 export const visits = [
-  ["hosts: the second wasm file is downloaded as xz, or plain if the host refuses that", compressedCopy, { full: true }],
+  ["hosts: the app is downloaded as xz, or plain if the host refuses that", compressedCopy, { full: true }],
+  ["hosts: one that adds a script to every page", changedPages, { full: true }],
   ["hosts: one that leads from x.html to x", leads, { full: true }],
   ["hosts: one that doesn't know what wasm is", wasm],
   ["hosts: a block of a post, from such a host", block, { full: true }],

@@ -1,4 +1,4 @@
-// Tests the tool that splits the app's wasm module (scripts/page/src/parts) on a small module. The
+// Tests the tool that derives partial wasm modules (scripts/page/src/parts) on random programs. The
 // instrumented module needs multiple memories, which Chromium has and older Node.js versions don't.
 
 import assert from "node:assert/strict";
@@ -7,120 +7,100 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 
+import { applyPatch } from "../../../src/web/ui/src/loading/patch.js";
 import { ROOT } from "../browser.mjs";
+import { dice } from "../random.mjs";
 
 const SPLIT = resolve(ROOT, process.env.CARGO_TARGET_DIR ?? "target", "page/debug/examples/split");
-const CASES = 7;
+const [DATA_START, OBJECT_BYTES, OBJECTS, FUNCTIONS] = [4096, 256, 16, 6];
+const LOADS = ["i32.load", "i64.load", "f32.load", "f64.load", ...["i32.load8", "i32.load16", "i64.load8", "i64.load16", "i64.load32"].flatMap((name) => [`${name}_s`, `${name}_u`])];
+const TO_I32 = { i32: "$", i64: "(call $fold $)", f32: "(i32.reinterpret_f32 $)", f64: "(call $fold (i64.reinterpret_f64 $))" };
+const list = (length, make) => Array.from({ length }, (_, index) => make(index));
+const LINK_MAP = list(OBJECTS, (index) => `${(DATA_START + index * OBJECT_BYTES).toString(16)} 0 100 test.o:(.rodata.object)\n`).join("");
+/** The inputs that each recording covers. */
+const RECORDED = { common: list(6, (index) => index), starter: [0] };
 
-/** Enough arithmetic on a local to make its block worth outlining. */
-const churn = (local) => Array.from({ length: 20 }, (_, index) =>
-  `(local.set ${local} (i32.add (i32.mul (local.get ${local}) (i32.const 31)) (i32.const ${index})))`).join(" ");
-
-// `run(0, n)` is the startup path. Each other case leaves its unused region in a different way.
-const MODULE = `(module
-  (import "host" "load" (func $load))
-  (memory 1)
-  (table 1 funcref)
-  (elem (i32.const 0) $indirect)
-  (data (i32.const 4096) "\\00\\20\\00\\00")
-  (data (i32.const 8192) "startup text")
-  (data (i32.const 12288) "deferred text")
-  (data (i32.const 16384) "\\07\\08\\09")
-  (func $ui::platform::rest::need (export "need") (call $load))
-  (func $indirect (param $a i32) (result i32) ${churn("$a")} (local.get $a))
-  (func (export "run") (param $case i32) (param $n i32) (result i32)
-    (local $a i32) (local $b i32) (local $wide i64)
-    (local.set $b (i32.const 5))
-    (local.set $wide (i64.const 0x700000001))
-    (local.set $a (i32.add (block $value (result i32)
-      (block $done
-        (loop $again
-          (block $c6 (block $c5 (block $c4 (block $c3 (block $c2 (block $c1 (block $c0
-            (br_table $c0 $c1 $c2 $c3 $c4 $c5 $c6 (local.get $case)))
-            ;; Data behind a pointer, and a table whose base address is outside of it.
-            (local.set $a (i32.load8_u (i32.add (i32.load (i32.const 4096)) (local.get $n))))
-            (if (i32.gt_u (local.get $n) (i32.const 1))
-              (then (local.set $b (i32.load8_u offset=16382 (local.get $n)))))
-            (br $done))
-            ;; Repeats the loop, or leaves it.
-            ${churn("$a")}
-            (br_if $done (i32.eqz (local.get $n)))
-            (local.set $n (i32.sub (local.get $n) (i32.const 1)))
-            (br $again))
-            ;; Exits with a value, without one, and by returning.
-            ${churn("$a")}
-            (drop (br_if $value (local.get $a) (i32.eq (local.get $n) (i32.const 1))))
-            (br_if $done (i32.eq (local.get $n) (i32.const 2)))
-            (return (i32.load8_u offset=12288 (local.get $n))))
-            ;; Changes $b on only one path, and falls through to the next case.
-            ${churn("$a")}
-            (drop (br_if $value (local.get $a) (i32.eq (local.get $n) (i32.const 3))))
-            (if (local.get $n) (then (local.set $b (local.get $a)))))
-            (local.set $wide (i64.mul (local.get $wide) (i64.extend_i32_u (local.get $n))))
-            ${churn("$a")}
-            (block $inner (br_table $inner $done $inner (local.get $n)))
-            (local.set $case (i32.const 0))
-            (br $again))
-            (br $value (call_indirect (param i32) (result i32) (local.get $n) (i32.const 0))))
-          ${churn("$a")}
-          (unreachable)))
-      (i32.const 1)) (local.get $a)))
-    (i32.xor (i32.add (local.get $a) (local.get $b)) (i32.wrap_i64 (i64.shr_u (local.get $wide) (i64.const 32))))))`;
-
-const LINK_MAP = [[4096, 4], [8192, 12], [12288, 13], [16384, 3]]
-  .map(([address, size]) => `${address.toString(16)} 0 ${size.toString(16)} test.o:(.rodata.object)\n`).join("");
-
-/** Runs in the page. Returns the coverage of the startup path. */
-async function record(bytes) {
-  const { instance } = await WebAssembly.instantiate(Uint8Array.from(bytes), { host: { load() {} } });
-  instance.exports.run(0, 0);
-  return [...new Uint8Array(instance.exports.coverage.buffer)];
+/** Returns a program with computed addresses, which no scan for pointers could find. */
+function randomProgram(random) {
+  const address = () => `(i32.add (i32.const ${DATA_START - 12}) (i32.rem_u (i32.mul (local.get $n) (i32.const ${random.below(40)})) (i32.const 4000)))`;
+  const mix = (value) => `(local.set $sum (i32.add (i32.mul (local.get $sum) (i32.const 31)) ${value}))`;
+  const condition = () => `(i32.and (local.get $n) (i32.const ${1 << random.below(8)}))`;
+  const load = (name, from) => mix(TO_I32[name.slice(0, 3)].replace(/\$(?!f)/, () => `(${name} offset=${random.below(8)} ${from})`));
+  const statements = (caller, depth) => list(1 + random.below(3), () => {
+    const [callee, inner] = [caller + 1 + random.below(2), () => (depth < 3 ? statements(caller, depth + 1) : "(nop)")];
+    return random.one([
+      () => load(random.one(LOADS), address()),
+      () => `(memory.copy (local.get $frame) ${address()} (i32.const 16)) ${load(random.one(LOADS), "(local.get $frame)")}`,
+      () => list(20, () => mix(`(i32.const ${random.below(99)})`)).join(" "),
+      () => `(if ${condition()} (then ${inner()}) (else ${inner()}))`,
+      () => mix(`(block $value${depth} (result i32) (drop (br_if $value${depth} (i32.const 7) ${condition()})) ${inner()} (local.get $n))`),
+      () => `(block $b${depth} (block $a${depth} (br_table $a${depth} $b${depth} ${condition()})) ${inner()})`,
+      () => `(loop $again${depth} ${inner()} (br_if $again${depth} (i32.lt_u (local.tee $turns (i32.add (local.get $turns) (i32.const 1))) (i32.const 3))))`,
+      () => (callee < FUNCTIONS ? mix(`(call $f${callee} (local.get $n))`) : ""),
+      () => (callee < FUNCTIONS ? mix(`(call_indirect (param i32) (result i32) (local.get $n) (i32.const ${callee}))`) : ""),
+    ])();
+  }).join(" ");
+  // With this many imports, the guards have two-byte indexes, as they do in the app.
+  return `(module ${list(128, (index) => `(import "host" "unused" (func $import${index}))`).join(" ")}
+    (memory 1) (global $stack (mut i32) (i32.const 2048))
+    (table ${FUNCTIONS} funcref) (elem (i32.const 0) ${list(FUNCTIONS, (index) => `$f${index}`).join(" ")})
+    (data (i32.const ${DATA_START}) "${list(OBJECTS * OBJECT_BYTES, (index) => `\\${((index * 7 + (index >> 8)) & 255).toString(16).padStart(2, "0")}`).join("")}")
+    (export "run" (func $f0))
+    (func $fold (param i64) (result i32) (i32.wrap_i64 (i64.rem_u (local.get 0) (i64.const 4294967291))))
+    ${list(FUNCTIONS, (index) => `(func $f${index} (param $n i32) (result i32) (local $sum i32) (local $frame i32) (local $turns i32)
+      (global.set $stack (local.tee $frame (i32.sub (global.get $stack) (i32.const 16))))
+      ${statements(index, 0)}
+      (global.set $stack (i32.add (local.get $frame) (i32.const 16)))
+      (local.get $sum))`).join("\n")})`;
 }
 
-/** Runs in the page. Calls a new instance for each input, and counts how often it loads `rest`. */
-function runAll({ first, rest, inputs }) {
-  return inputs.map((input) => {
-    let loads = 0;
-    const load = () => {
-      loads += 1;
-      new WebAssembly.Instance(new WebAssembly.Module(Uint8Array.from(rest)), { first: exports });
-    };
-    const { exports } = new WebAssembly.Instance(new WebAssembly.Module(Uint8Array.from(first)), { host: { load } });
+/** Runs in the page. Returns each input's result, or null if it traps, and the coverage if there is one. */
+function runAll({ bytes, inputs }) {
+  const module = new WebAssembly.Module(Uint8Array.from(atob(bytes), (letter) => letter.charCodeAt(0)));
+  const { exports } = new WebAssembly.Instance(module, { host: { unused() {} } });
+  const results = inputs.map((input) => {
     try {
-      return { result: exports.run(...input), loads };
-    } catch (error) {
-      return { result: error.message, loads };
+      return exports.run(input);
+    } catch {
+      exports.mutable_global_0.value = 2048;
+      return null;
     }
   });
+  return { results, coverage: new Uint8Array(exports.coverage?.buffer).join("") };
 }
 
-async function splitModule(browser) {
+async function randomPrograms(browser) {
+  const { default: binaryen } = await import("../../../scripts/node_modules/binaryen/index.js");
   const directory = mkdtempSync(join(tmpdir(), "etcdscope-split-"));
-  const run = (command, ...args) => execFileSync(command, args, { cwd: directory });
+  const split = (...args) => execFileSync(SPLIT, args, { cwd: directory });
   const write = (name, contents) => writeFileSync(join(directory, name), contents);
   const read = (name) => readFileSync(join(directory, name));
   const page = await browser.newPage();
+  const run = (name, inputs = list(256, (index) => index)) => page.evaluate(runAll, { bytes: read(`${name}.wasm`).toString("base64"), inputs });
+  const outcomes = { trapped: 0, returned: 0 };
   try {
-    write("whole.wat", MODULE);
     write("link.map", LINK_MAP);
-    run(join(ROOT, "scripts/node_modules/.bin/wasm-as"), "--debuginfo", "whole.wat", "-o", "whole.wasm");
-    run(SPLIT, "instrument", "whole.wasm", "instrumented.wasm");
-    write("coverage.bin", Uint8Array.from(await page.evaluate(record, [...read("instrumented.wasm")])));
-    run(SPLIT, "apply", "whole.wasm", "coverage.bin", "link.map", "first.wasm", "rest.wasm");
+    for (let seed = 1; seed <= 40; seed += 1) {
+      write("original.wasm", binaryen.parseText(randomProgram(dice(seed))).emitBinary());
+      split("instrument", "original.wasm", "instrumented.wasm");
+      for (const [name, inputs] of Object.entries(RECORDED)) write(`${name}.coverage`, Uint8Array.from((await run("instrumented", inputs)).coverage));
+      split("apply", "original.wasm", "link.map", "complete.wasm", "common", "starter");
 
-    const inputs = Array.from({ length: CASES * 4 }, (_, index) => [index >> 2, index & 3]);
-    const whole = await page.evaluate(runAll, { first: [...read("whole.wasm")], inputs });
-    const split = await page.evaluate(runAll, { first: [...read("first.wasm")], rest: [...read("rest.wasm")], inputs });
-    assert.deepEqual(split.map(({ result }) => result), whole.map(({ result }) => result));
-    assert.deepEqual(split.map(({ loads }) => loads), inputs.map(([number]) => (number === 0 ? 0 : 1)));
-    assert.ok(read("first.wasm").includes("startup text") && !read("first.wasm").includes("deferred text"));
-    assert.ok(read("first.wasm").length < read("whole.wasm").length / 2, "the unused regions were not outlined");
+      const expected = (await run("original")).results;
+      assert.deepEqual((await run("complete")).results, expected, `seed ${seed}`);
+      for (const [name, larger] of [["starter", "common"], ["common", "complete"]]) {
+        assert.ok(read(`${larger}.wasm`).equals(applyPatch(read(`${name}.wasm`), read(`${name}.patch`))), `seed ${seed}: the patch of ${name}`);
+        for (const [input, result] of (await run(name)).results.entries()) {
+          if (result !== null || RECORDED[name].includes(input)) assert.equal(result, expected[input], `seed ${seed}: ${name}(${input})`);
+          outcomes[result === null ? "trapped" : "returned"] += 1;
+        }
+      }
+    }
+    assert.ok(outcomes.trapped > 2000 && outcomes.returned > 2000, JSON.stringify(outcomes));
   } finally {
     await page.close();
     rmSync(directory, { recursive: true });
   }
 }
 
-export const visits = [
-  ["splitter: a split module computes the same results, and loads its second part only for unrecorded code", splitModule],
-];
+export const visits = [["splitter: a partial module of a random program returns the same result, or traps", randomPrograms]];

@@ -9,7 +9,7 @@ import { Visitor } from "../visitor.mjs";
 async function told(browser, base, hinder, { scripts = true } = {}) {
   const { page, context } = await watchedPage(browser, base);
   await hinder(page);
-  await page.goto(base, { waitUntil: "commit" });
+  await page.goto(base, { waitUntil: scripts ? "commit" : "load" });
   const box = page.locator(scripts ? ".boot[role=alert]" : ".boot-stuck");
   await box.getByText(/./).first().waitFor();
   const text = await box.innerText();
@@ -46,13 +46,9 @@ async function dropped(browser, base) {
   const watched = await watchedPage(browser, base);
   const { page } = watched;
   const visitor = new Visitor(watched, "en", base);
-  const first = new Set();
-  page.on("requestfinished", (it) => {
-    if (/etcdscope[^/]*(\.js|\.wasm)/.test(it.url())) first.add(it.url());
-  });
-  await page.route("**/*", (route) =>
-    first.size < 3 ? route.continue() : route.abort("connectionreset"));
   await page.goto(`${base}?lang=en`);
+  await page.locator("[data-rest=here]").waitFor();
+  await page.route("**/*", (route) => route.abort("connectionreset"));
   await visitor.settled();
   const { out } = await visitor.type("etcdctl lease grant 30");
   assert.match(out.join(), /granted with TTL\(30s\)/);

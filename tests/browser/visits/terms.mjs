@@ -181,7 +181,7 @@ const request = (lang) => async (browser, base) => {
   await visitor.leave();
 };
 
-/** Who presses a term before the program's second part is here has its sentence once it is. */
+/** Who presses a term before the program's second part is here gets its sentence. */
 const early = (press, options) => async (browser, base) => {
   const context = await browser.newContext(options);
   const page = await context.newPage();
@@ -194,7 +194,7 @@ const early = (press, options) => async (browser, base) => {
   await page.goto(`${base}?mode=playground&lang=en`);
   const quorum = page.locator('[data-explains="quorum"]:visible').first();
   await quorum[press]();
-  assert.equal(await page.locator("html[data-terms]").count(), 0, "it was not early");
+  assert.equal(await page.locator("html[data-rest]").count(), 0, "it was not early");
   comes();
   await page.getByRole("note").getByText(WORDS.en.quorum).waitFor();
   await context.close();

@@ -2,7 +2,7 @@
 //!
 //! `instrument` inserts a probe at the start of every straight-line run of instructions. A probe
 //! sets one byte in an extra memory, at the address that equals its offset in the original module.
-//! Each load from the initial memory also sets a byte, at the module's length plus the address. The
+//! Each byte read from the initial memory also sets one, at the module's length plus the address. The
 //! contents of the extra memory after a run are the `Coverage`.
 
 use std::convert::Infallible;
@@ -17,7 +17,7 @@ use wasmparser::{
     MemorySectionReader, Operator, Parser, TypeSectionReader,
 };
 
-use super::program::{WASM_PAGE_BYTES, WasmProgram, load_offset};
+use super::program::{Load, WASM_PAGE_BYTES, WasmProgram};
 use crate::BuildResult;
 
 /// The name under which the instrumented module exports the memory that its probes write to.
@@ -46,9 +46,8 @@ impl<'a> Coverage<'a> {
         self.probes[offset] != 0
     }
 
-    pub(super) fn read_addresses(self) -> impl Iterator<Item = u32> {
-        let bytes = (0..).zip(self.reads);
-        bytes.filter_map(|(address, byte)| (*byte != 0).then_some(address))
+    pub(super) fn was_read(self, address: usize) -> bool {
+        self.reads[address] != 0
     }
 }
 
@@ -67,6 +66,10 @@ pub fn instrument(wasm: &[u8]) -> BuildResult<Vec<u8>> {
     let mut instrumenter = Instrumenter {
         program: &program,
         module_bytes: wasm.len() as u64,
+        data_start: program
+            .data
+            .first()
+            .map_or(0, |segment| segment.address as i32),
         memory_bytes: program.initial_memory_bytes() as u64,
     };
     let mut module = Module::new();
@@ -77,28 +80,55 @@ pub fn instrument(wasm: &[u8]) -> BuildResult<Vec<u8>> {
 struct Instrumenter<'a> {
     program: &'a WasmProgram<'a>,
     module_bytes: u64,
+    data_start: i32,
     memory_bytes: u64,
 }
 
 impl Instrumenter<'_> {
-    fn coverage_memory(&self, offset: u64) -> MemArg {
+    fn coverage_memory(&self) -> MemArg {
         MemArg {
-            offset,
+            offset: 0,
             align: 0,
             memory_index: self.program.memories.len() as u32,
         }
     }
 
-    /// Builds the function that is called before each load. It takes the load's address operand and
-    /// offset, records their sum, and returns the operand.
+    /// Builds the function that is called before each load. It takes the load's address operand,
+    /// offset and length, records those bytes, and returns the operand.
     fn build_read_recorder(&self) -> Function {
         let mut function = Function::new([]);
         let mut code = function.instructions();
-        code.local_get(0).local_get(1).i32_add().local_tee(1);
-        code.i32_const(self.memory_bytes as i32).i32_lt_u();
-        code.if_(BlockType::Empty).local_get(1).i32_const(1);
-        code.i32_store8(self.coverage_memory(self.module_bytes));
+        code.local_get(0)
+            .local_get(1)
+            .i32_add()
+            .local_tee(1)
+            .local_get(2)
+            .i32_add()
+            .i32_const(self.data_start)
+            .i32_gt_u();
+        code.local_get(1)
+            .local_get(2)
+            .i32_add()
+            .i32_const(self.memory_bytes as i32)
+            .i32_le_u();
+        code.i32_and().if_(BlockType::Empty);
+        code.local_get(1)
+            .i32_const(self.module_bytes as i32)
+            .i32_add();
+        code.i32_const(1)
+            .local_get(2)
+            .memory_fill(self.coverage_memory().memory_index);
         code.end().local_get(0).end();
+        function
+    }
+
+    /// Builds the function that replaces `memory.copy`.
+    fn build_recorded_copy(&self) -> Function {
+        let mut function = Function::new([]);
+        let mut code = function.instructions();
+        code.local_get(0).local_get(1).i32_const(0).local_get(2);
+        code.call(self.program.function_types.len() as u32);
+        code.local_get(2).memory_copy(0, 0).end();
         function
     }
 }
@@ -112,7 +142,8 @@ impl Reencode for Instrumenter<'_> {
         types: TypeSectionReader<'_>,
     ) -> Result<(), Error> {
         utils::parse_type_section(self, out, types)?;
-        out.ty().function([ValType::I32; 2], [ValType::I32]);
+        out.ty().function([ValType::I32; 3], [ValType::I32]);
+        out.ty().function([ValType::I32; 3], []);
         Ok(())
     }
 
@@ -122,7 +153,8 @@ impl Reencode for Instrumenter<'_> {
         functions: FunctionSectionReader<'_>,
     ) -> Result<(), Error> {
         utils::parse_function_section(self, out, functions)?;
-        out.function(self.program.signatures.len() as u32);
+        out.function(self.program.type_count)
+            .function(self.program.type_count + 1);
         Ok(())
     }
 
@@ -133,6 +165,7 @@ impl Reencode for Instrumenter<'_> {
     ) -> Result<(), Error> {
         utils::parse_code_section(self, out, bodies)?;
         out.function(&self.build_read_recorder());
+        out.function(&self.build_recorded_copy());
         Ok(())
     }
 
@@ -161,7 +194,7 @@ impl Reencode for Instrumenter<'_> {
         out.export(
             EXPORT_NAME,
             ExportKind::Memory,
-            self.coverage_memory(0).memory_index,
+            self.coverage_memory().memory_index,
         );
         Ok(())
     }
@@ -179,13 +212,18 @@ impl Reencode for Instrumenter<'_> {
             let mut code = function.instructions();
             if needs_probe {
                 code.i32_const(offset as i32).i32_const(1);
-                code.i32_store8(self.coverage_memory(0));
+                code.i32_store8(self.coverage_memory());
             }
-            if let Some(offset) = load_offset(&operator) {
-                code.i32_const(offset as i32).call(read_recorder);
+            if let Some(load) = Load::of(&operator) {
+                code.i32_const(load.offset as i32)
+                    .i32_const(load.bytes as i32)
+                    .call(read_recorder);
             }
             needs_probe = is_followed_by_probe(&operator);
-            function.instruction(&self.instruction(operator)?);
+            match operator {
+                Operator::MemoryCopy { .. } => _ = code.call(read_recorder + 1),
+                _ => _ = function.instruction(&self.instruction(operator)?),
+            }
         }
         out.function(&function);
         Ok(())

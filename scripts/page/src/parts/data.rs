@@ -1,179 +1,133 @@
-//! Divides a wasm module's static data between the first part and the deferred part.
+//! Chooses the read-only data of a partial module.
 //!
-//! Reading missing data does not trap, so coverage alone cannot decide what to defer. Instead, the
-//! data is traced as a conservative garbage collector would trace it. Every constant in the first
-//! part's code counts as a pointer, and so does every aligned word of an object that is kept.
-//!
-//! Compilers also produce pointers outside of their object, such as `table - 4` for an index that
-//! starts at 1. Three rules cover those: a constant also keeps the object just before it if that
-//! has no pointers, objects that nothing appears to point to are kept, and so is everything that the
-//! recorded runs read.
+//! The data is traced as a conservative garbage collector would trace it, starting from the recorded
+//! reads and from the constants in the kept code. This is only a guess: `guard` detects a wrong one.
 
 use std::ops::Range;
 
-use wasmparser::{FunctionBody, Operator};
-
 use super::{
-    coverage::Coverage,
     link_map,
-    program::{WasmProgram, load_offset},
+    program::WasmProgram,
+    select::{Margin, Selection},
 };
 use crate::BuildResult;
 
-/// Gaps shorter than this are included in a data segment, because starting a new one costs more.
-const MIN_SEGMENT_GAP: usize = 24;
+/// With a narrow margin, the pointers in a larger object count only if the recording read them.
+/// This leaves out most of the UI's strings.
+const SMALL_TABLE_BYTES: usize = 96;
 
-/// The size from which a text is worth protecting against numbers that only look like pointers.
-const LARGE_TEXT_BYTES: usize = 4096;
+/// Numbers often fall within a larger object by chance, so only a pointer to its start keeps it.
+const LARGE_OBJECT_BYTES: usize = 2048;
 
-pub(super) struct Segment {
-    pub(super) address: usize,
-    pub(super) bytes: Vec<u8>,
+pub(super) struct StaticData {
+    /// The module's memory after instantiation.
+    memory: Vec<u8>,
+    /// The read-only objects, in order. There is at least one.
+    objects: Vec<Range<usize>>,
 }
 
-pub(super) struct DataPlan {
-    pub(super) first: Vec<Segment>,
-    pub(super) deferred: Vec<Segment>,
+/// The initial memory of a partial module.
+pub(super) struct PartialData {
+    pub(super) memory: Vec<u8>,
+    /// The value of every omitted byte.
+    pub(super) poison: u8,
+    /// The addresses of the kept read-only bytes that have that value too.
+    pub(super) lookalikes: Vec<usize>,
 }
 
-/// Returns the data segments of both parts, given which functions are in the first part.
-pub(super) fn plan(
-    program: &WasmProgram<'_>,
-    in_first_part: &[bool],
-    coverage: Coverage<'_>,
-    link_map: &str,
-) -> BuildResult<DataPlan> {
-    let memory = initial_memory(program);
-    let objects = link_map::read_only_objects(link_map, &memory)?;
-    let read_only_end = objects.last().map_or(0, |object| object.end);
-    let data = StaticData {
-        memory: &memory,
-        objects: &objects,
-    };
-    let mut roots: Vec<u32> = coverage.read_addresses().collect();
-    roots.extend(data.pointers_in(read_only_end..memory.len()));
-    let mut deferred_roots = Vec::new();
-    for (body, is_first) in program
-        .bodies
-        .iter()
-        .zip(&in_first_part[program.import_count..])
-    {
-        let constants = constants(body)?;
-        if *is_first {
-            let before = constants.iter().map(|constant| constant.wrapping_sub(1));
-            roots.extend(before.filter(|address| data.is_in_leaf_object(*address)));
-            roots.extend(constants);
-        } else {
-            deferred_roots.extend(constants);
+impl StaticData {
+    pub(super) fn new(program: &WasmProgram<'_>, link_map: &str) -> BuildResult<Self> {
+        let mut memory = vec![0; program.initial_memory_bytes()];
+        for segment in &program.data {
+            memory[segment.address..][..segment.bytes.len()].copy_from_slice(segment.bytes);
+        }
+        let objects = link_map::read_only_objects(link_map, &memory)?;
+        if program
+            .data
+            .iter()
+            .any(|segment| segment.address < objects[0].start)
+        {
+            return Err("mutable data precedes the read-only data".into());
+        }
+        Ok(Self { memory, objects })
+    }
+
+    pub(super) fn read_only_range(&self) -> Range<usize> {
+        self.objects[0].start..self.objects[self.objects.len() - 1].end
+    }
+
+    pub(super) fn select(&self, selection: &Selection<'_>) -> PartialData {
+        let objects = self.objects.iter().zip(self.trace(selection));
+        let kept: Vec<usize> = objects
+            .filter(|(_, is_kept)| *is_kept)
+            .flat_map(|(object, _)| object.clone())
+            .collect();
+        let mut counts = [0; 256];
+        for address in &kept {
+            counts[usize::from(self.memory[*address])] += 1;
+        }
+        let poison = (1..=u8::MAX)
+            .min_by_key(|value| counts[usize::from(*value)])
+            .unwrap_or(u8::MAX);
+        let mut memory = self.memory.clone();
+        memory[self.read_only_range()].fill(poison);
+        for address in &kept {
+            memory[*address] = self.memory[*address];
+        }
+        let lookalikes = kept
+            .into_iter()
+            .filter(|address| memory[*address] == poison)
+            .collect();
+        PartialData {
+            memory,
+            poison,
+            lookalikes,
         }
     }
-    let reachable_later = objects.iter().zip(data.trace(deferred_roots));
-    let others = reachable_later.filter(|(_, is_reachable)| !is_reachable);
-    roots.extend(others.map(|(object, _)| object.start as u32));
 
-    let mut first_memory = memory.clone();
-    for (object, is_kept) in objects.iter().zip(data.trace(roots)) {
-        if !is_kept {
-            first_memory[object.clone()].fill(0);
-        }
-    }
-    Ok(DataPlan {
-        first: segments(&first_memory, |address| first_memory[address] != 0),
-        // A gap inside one of these segments is read-only too, so writing it again is harmless.
-        deferred: segments(&memory, |address| first_memory[address] != memory[address]),
-    })
-}
-
-/// Returns the module's memory as it is after instantiation.
-fn initial_memory(program: &WasmProgram<'_>) -> Vec<u8> {
-    let mut memory = vec![0; program.initial_memory_bytes()];
-    for (address, bytes) in &program.data {
-        memory[*address as usize..][..bytes.len()].copy_from_slice(bytes);
-    }
-    memory
-}
-
-struct StaticData<'a> {
-    memory: &'a [u8],
-    objects: &'a [Range<usize>],
-}
-
-impl StaticData<'_> {
-    fn object_index(&self, address: u32) -> Option<usize> {
-        let address = address as usize;
-        let index = self.objects.partition_point(|object| object.end <= address);
-        self.objects.get(index)?.contains(&address).then_some(index)
-    }
-
-    /// Returns whether `address` is in an object that has no pointers.
-    fn is_in_leaf_object(&self, address: u32) -> bool {
-        let index = self.object_index(address);
-        index.is_some_and(|index| self.pointers_in(self.objects[index].clone()).is_empty())
-    }
-
-    /// Returns, for each object, whether it is reachable from the given addresses.
-    fn trace(&self, mut addresses: Vec<u32>) -> Vec<bool> {
-        let mut reachable = vec![false; self.objects.len()];
-        while let Some(address) = addresses.pop() {
-            if let Some(index) = self.object_index(address)
-                && !std::mem::replace(&mut reachable[index], true)
+    /// Returns whether each object is kept.
+    fn trace(&self, selection: &Selection<'_>) -> Vec<bool> {
+        let was_read = |address| selection.coverage.was_read(address);
+        let read = self
+            .objects
+            .iter()
+            .filter(|object| (*object).clone().any(was_read));
+        let mut pointers: Vec<usize> = read.map(|object| object.start).collect();
+        pointers.extend(
+            selection
+                .constants
+                .iter()
+                .map(|constant| *constant as usize),
+        );
+        pointers.extend(
+            self.words(&(self.read_only_range().end..self.memory.len()))
+                .map(|(_, word)| word),
+        );
+        let mut is_kept = vec![false; self.objects.len()];
+        while let Some(pointer) = pointers.pop() {
+            let index = self.objects.partition_point(|object| object.end <= pointer);
+            if let Some(object) = self.objects.get(index)
+                && (pointer == object.start
+                    || (pointer > object.start && object.len() < LARGE_OBJECT_BYTES))
+                && !std::mem::replace(&mut is_kept[index], true)
             {
-                addresses.extend(self.pointers_in(self.objects[index].clone()));
+                let follows_all =
+                    selection.margin == Margin::Wide || object.len() <= SMALL_TABLE_BYTES;
+                let words = self
+                    .words(object)
+                    .filter(|(address, _)| follows_all || was_read(*address));
+                pointers.extend(words.map(|(_, word)| word));
             }
         }
-        reachable
+        is_kept
     }
 
-    /// Returns the aligned 32-bit words in a range of memory that could point into an object.
-    fn pointers_in(&self, range: Range<usize>) -> Vec<u32> {
-        let aligned = range.start.next_multiple_of(4).min(range.end)..range.end;
-        let (words, _) = self.memory[aligned].as_chunks();
-        let words: Vec<u32> = words.iter().copied().map(u32::from_le_bytes).collect();
-        let next_words = words.iter().skip(1).chain([&0]);
-        let pairs = words.iter().zip(next_words);
-        let pointers = pairs.filter(|(word, next)| self.could_be_pointer(**word, **next));
-        pointers.map(|(word, _)| *word).collect()
+    /// Returns the address and value of each aligned 32-bit word in a range of memory.
+    fn words(&self, range: &Range<usize>) -> impl Iterator<Item = (usize, usize)> + use<'_> {
+        let start = range.start.next_multiple_of(4).min(range.end);
+        let (words, _) = self.memory[start..range.end].as_chunks();
+        (start..)
+            .step_by(4)
+            .zip(words.iter().map(|word| u32::from_le_bytes(*word) as usize))
     }
-
-    /// Numbers in tables often fall within a large text by chance. A real pointer into the middle
-    /// of a text is a slice, so the next word is a length that fits.
-    fn could_be_pointer(&self, word: u32, next_word: u32) -> bool {
-        self.object_index(word).is_some_and(|index| {
-            let (object, address) = (&self.objects[index], word as usize);
-            address == object.start
-                || object.len() < LARGE_TEXT_BYTES
-                || (1..=object.end - address).contains(&(next_word as usize))
-                || self.memory[object.clone()].contains(&0)
-        })
-    }
-}
-
-/// Returns the constants in a function that could be addresses.
-fn constants(body: &FunctionBody<'_>) -> BuildResult<Vec<u32>> {
-    let mut constants = Vec::new();
-    for operator in body.get_operators_reader()? {
-        match operator? {
-            Operator::I32Const { value } => constants.push(value as u32),
-            // The optimizer can pack a pointer and its neighbor into one 64-bit store.
-            Operator::I64Const { value } => constants.extend([value as u32, (value >> 32) as u32]),
-            other => constants.extend(load_offset(&other)),
-        }
-    }
-    Ok(constants)
-}
-
-/// Returns segments of `memory` that cover every address for which `is_needed` returns true.
-fn segments(memory: &[u8], is_needed: impl Fn(usize) -> bool) -> Vec<Segment> {
-    let mut ranges: Vec<Range<usize>> = Vec::new();
-    for address in (0..memory.len()).filter(|address| is_needed(*address)) {
-        match ranges.last_mut() {
-            Some(last) if address - last.end < MIN_SEGMENT_GAP => last.end = address + 1,
-            _ => ranges.push(address..address + 1),
-        }
-    }
-    let segment = |range: Range<usize>| Segment {
-        address: range.start,
-        bytes: memory[range].to_vec(),
-    };
-    ranges.into_iter().map(segment).collect()
 }

@@ -1,184 +1,123 @@
-//! Splits a wasm module into a first part, which is needed at startup, and a deferred part ("the
-//! rest"), which is downloaded afterward.
+//! Derives small partial modules from the app's complete wasm module (`docs/loading.md`).
 //!
-//! The split follows a recording of what startup executes (`coverage`). Functions that did not run
-//! are deferred, and so are the large unused branches of those that did (`outline`), and the static
-//! data that only deferred code refers to (`data`).
+//! A partial module has the code that a recording executed (`coverage`, `select`), and the static
+//! data that this code is likely to read (`data`). It has the memory layout and the table indexes of
+//! the complete module, so the app can continue in a larger module at any time.
 //!
-//! Both parts share the same memory, tables and globals, so the split is invisible to the program.
-//! In the first part, each deferred function that is referenced is replaced by a stub that calls it
-//! through a table. The deferred part fills that table when it is instantiated. A stub that runs
-//! before then calls the program's own `LOADER_FUNCTION`, which blocks until the deferred part has
-//! loaded. So an incomplete recording makes the program wait, but never changes what it does.
+//! The invariant is that **a partial module does what the complete module does, or traps**. Omitted
+//! code is replaced by `unreachable` (`partial`), and reads of omitted data trap too (`guard`). So
+//! the heuristics in `select` and `data` affect only how soon the app has to wait.
 
+mod complete;
 mod coverage;
 mod data;
+mod guard;
 mod link_map;
 mod order;
-mod outline;
+mod partial;
+mod patch;
 mod program;
-mod write;
+mod select;
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
+
+use wasmparser::{Validator, WasmFeatures};
 
 use crate::BuildResult;
 use coverage::Coverage;
 pub use coverage::instrument;
-use data::DataPlan;
+use data::StaticData;
+use guard::Guards;
+use partial::TracedModule;
 use program::WasmProgram;
+use select::{Margin, Selection};
 
-/// The end of the name of the function that blocks until the deferred part has loaded
-/// (`src/web/ui-base/src/platform/rest.rs`).
-const LOADER_FUNCTION: &str = "::platform::rest::need";
-
-/// The minimum size of unused code that is deferred. Deferring costs about 30 bytes. Smaller pieces
-/// also tend to be rare cases of common work, such as growing a buffer, which should not have to
-/// wait for a download.
-const MIN_DEFERRED_BYTES: usize = 160;
-
-/// The two wasm modules that result from a split.
-pub struct SplitModule {
-    /// The encoded module that is loaded at startup.
-    pub first: Vec<u8>,
-    /// The encoded deferred module. It imports the first part's exports under the module name
-    /// `first`.
-    pub rest: Vec<u8>,
-    /// The size in bytes and the name of each function in the first part, largest first.
-    pub first_functions: Vec<(usize, String)>,
+/// A partial module, and the patch that turns it into the next larger module.
+pub struct Part {
+    pub wasm: Vec<u8>,
+    pub patch: Vec<u8>,
+    /// The size, the index and the name of each function, one per line and largest first.
+    pub report: String,
 }
 
-/// The assignment of a wasm module's functions and data to the first part and the deferred part.
-struct SplitPlan {
-    /// The functions that each part defines, in order, without stubs.
-    first: Vec<u32>,
-    deferred: Vec<u32>,
-    /// The deferred functions that need a stub in the first part, sorted by type. This is also
-    /// their order in the stub table.
-    stubs: Vec<u32>,
-    /// The functions of the first part that the deferred part calls.
-    shared: Vec<u32>,
-    /// The index of the function that blocks until the deferred part has loaded.
-    loader: u32,
-    data: DataPlan,
+pub struct Split {
+    /// The original module, with its functions reordered and without their names.
+    pub complete: Vec<u8>,
+    /// The common module, whose patch gives `complete`, and then the starters, whose patches give
+    /// the common module.
+    pub parts: Vec<Part>,
+    /// The address at which the read-only data ends. Only the stack precedes that data.
+    pub mutable_start: usize,
 }
 
-/// Splits a wasm module in two. `coverage` is the memory that `instrument(wasm)` exported after
-/// startup, and `link_map` is the linker's map of the module.
+/// Derives one partial module from each recording, which is the memory that `instrument(wasm)`
+/// exported. The first recording is for the common module. `link_map` is the linker's map of `wasm`.
 ///
 /// # Errors
 ///
-/// Fails if the module cannot be parsed or re-encoded, has imports other than functions, has no
-/// function named `LOADER_FUNCTION` in its name section, or does not match the other arguments.
-pub fn split(wasm: &[u8], coverage: &[u8], link_map: &str) -> BuildResult<SplitModule> {
-    let coverage = Coverage::new(wasm, coverage)?;
+/// Fails if the module uses a feature that the guards don't cover, or does not match the other
+/// arguments.
+pub fn split(wasm: &[u8], recordings: &[Vec<u8>], link_map: &str) -> BuildResult<Split> {
+    // SIMD and later proposals have more instructions that read memory or transfer control.
+    let features = WasmFeatures::WASM2.difference(WasmFeatures::SIMD);
+    Validator::new_with_features(features).validate_all(wasm)?;
     let original = WasmProgram::parse(wasm)?;
-    let mut names = original.names.iter();
-    let (&loader, _) = (names.find(|(_, name)| name.ends_with(LOADER_FUNCTION))).ok_or(
-        "cannot split the wasm module: the function that loads the second part is missing",
-    )?;
-
-    // Imports always belong to the first part, even if only the deferred part calls them.
-    let mut in_first_part = vec![true; original.import_count];
-    for body in &original.bodies {
-        in_first_part.push(coverage.was_called(body)?);
+    let data = StaticData::new(&original, link_map)?;
+    let mut selections = Vec::new();
+    for (index, recording) in recordings.iter().enumerate() {
+        let margin = if index == 0 {
+            Margin::Wide
+        } else {
+            Margin::Narrow
+        };
+        selections.push(Selection::new(
+            &original,
+            Coverage::new(wasm, recording)?,
+            margin,
+        )?);
     }
-    // The loader cannot wait for the part that it loads.
-    let loader_functions = original.reachable_from(loader);
-    for function in &loader_functions {
-        in_first_part[*function as usize] = true;
-    }
-    let outlined = outline::outline_unused_code(wasm, &original, coverage, |function| {
-        in_first_part[function]
-            && !loader_functions.contains(&(function as u32))
-            && !is_runtime_function(&original, function)
-    })?;
-    let program = WasmProgram::parse(&outlined)?;
-    keep_likely_callees(&original, &program, &mut in_first_part);
 
-    let mut called: BTreeSet<u32> = program.callees_of(|function| in_first_part[function]);
-    called.extend(program.roots());
-    let called_later = program.callees_of(|function| !in_first_part[function]);
-    let is_first = |function: &u32| in_first_part[*function as usize];
-    let defined = program.import_count as u32..program.function_types.len() as u32;
-    let (first, deferred): (Vec<u32>, Vec<u32>) = defined.partition(is_first);
-    let first = order::by_similarity(&program, &first);
-    let mut shared: Vec<u32> = called_later.into_iter().filter(is_first).collect();
-    order::sort_imports(&program, &mut shared, &first);
-    let mut stubs: Vec<u32> = called.into_iter().filter(|each| !is_first(each)).collect();
-    stubs.sort_by_key(|function| program.function_types[*function as usize]);
-    let plan = SplitPlan {
-        stubs,
-        shared,
-        data: data::plan(&program, &in_first_part, coverage, link_map)?,
-        first,
-        deferred: order::by_similarity(&program, &deferred),
-        loader,
-    };
-    Ok(SplitModule {
-        first: write::encode_first_part(&program, &plan, &outlined)?,
-        rest: write::encode_deferred_part(&program, &plan)?,
-        first_functions: first_function_sizes(&original, &program, &in_first_part),
-    })
-}
-
-/// Returns whether a function is part of the allocator or of `core`, and not generic. Its rare
-/// paths, such as the slow way to print a float, depend on values that no recording can cover.
-fn is_runtime_function(program: &WasmProgram<'_>, function: usize) -> bool {
-    program.names.get(&(function as u32)).is_some_and(|name| {
-        // The float formatter is generic, but only over `f32` and `f64`.
-        name.contains("dlmalloc")
-            || name.contains("::fmt::float::")
-            || (name.starts_with("core[") && !name.contains('<'))
-    })
-}
-
-/// Adds the small functions and runtime functions that the first part calls to it, and extends
-/// `in_first_part` to the outlined functions, which are always deferred.
-fn keep_likely_callees(
-    original: &WasmProgram<'_>,
-    outlined: &WasmProgram<'_>,
-    in_first_part: &mut Vec<bool>,
-) {
-    in_first_part.resize(outlined.function_types.len(), false);
-    let is_likely = |function: usize| {
-        let body = original.bodies.get(function - original.import_count);
-        body.is_some_and(|body| body.range().len() < MIN_DEFERRED_BYTES)
-            || is_runtime_function(original, function)
-    };
-    // A hash table calls its key comparison through a pointer, and only when two hashes collide,
-    // which a recording may never see.
-    for (&function, name) in &original.names {
-        if name.contains("hashbrown") && is_likely(function as usize) {
-            in_first_part[function as usize] = true;
-        }
-    }
-    loop {
-        let callees = outlined.callees_of(|function| in_first_part[function]);
-        let added: Vec<usize> = (callees.into_iter().map(|function| function as usize))
-            .filter(|&function| !in_first_part[function] && is_likely(function))
+    let (order, used_count) = order::by_use(&original, &selections);
+    let complete = complete::encode(wasm, &original, &order)?;
+    let program = WasmProgram::parse(&complete)?;
+    let used = &order[..used_count];
+    let guards = Guards::new(&program, used_count, data.read_only_range())?;
+    let mut modules = vec![TracedModule::of_complete(&complete)?];
+    let mut parts = Vec::new();
+    for (index, selection) in selections.iter().enumerate() {
+        let kept: Vec<_> = used
+            .iter()
+            .map(|function| selection.operators(*function))
             .collect();
-        if added.is_empty() {
-            return;
-        }
-        for function in added {
-            in_first_part[function] = true;
-        }
+        let module = partial::encode(&complete, &program, &kept, &guards, &data.select(selection))?;
+        Validator::new_with_features(features).validate_all(&module.wasm)?;
+        parts.push(Part {
+            wasm: module.wasm.clone(),
+            patch: match index {
+                0 => patch::diff(&module, &modules[0], &guards.replaced_instructions()),
+                _ => patch::diff(&module, &modules[1], &BTreeMap::new()),
+            },
+            report: report(&original, used, &module.wasm)?,
+        });
+        modules.push(module);
     }
+    let mutable_start = data.read_only_range().end;
+    Ok(Split {
+        complete,
+        parts,
+        mutable_start,
+    })
 }
 
-fn first_function_sizes(
-    original: &WasmProgram<'_>,
-    outlined: &WasmProgram<'_>,
-    in_first_part: &[bool],
-) -> Vec<(usize, String)> {
-    let mut sizes: Vec<_> = (outlined.import_count..)
-        .zip(&outlined.bodies)
-        .filter(|(index, _)| in_first_part[*index])
-        .map(|(index, body)| {
-            let name = original.names.get(&(index as u32)).unwrap_or(&"(unnamed)");
-            (body.range().len(), (*name).to_owned())
-        })
+fn report(original: &WasmProgram<'_>, functions: &[u32], partial: &[u8]) -> BuildResult<String> {
+    let bodies = WasmProgram::parse(partial)?.bodies;
+    let sizes = bodies.iter().map(|body| body.range().len());
+    let mut rows: Vec<_> = sizes
+        .zip((original.import_count..).zip(functions))
         .collect();
-    sizes.sort_by(|left, right| right.cmp(left));
-    sizes
+    rows.sort_by(|left, right| right.cmp(left));
+    let lines = rows
+        .into_iter()
+        .map(|(size, (index, function))| format!("{size} {index} {}\n", original.name(*function)));
+    Ok(lines.collect())
 }

@@ -5,14 +5,12 @@
 
 use std::collections::VecDeque;
 
-use super::program::WasmProgram;
+use super::{program::WasmProgram, select::Selection};
 
 const SEQUENCE_BYTES: usize = 6;
 /// A sequence that more functions contain says little about which ones belong together.
 const MAX_SHARERS: usize = 600;
 const WINDOW_BYTES: usize = 28_000;
-/// The number of function indexes that are encoded in one byte.
-const SHORT_INDEXES: usize = 128;
 
 /// Returns, for each rare byte sequence, the indexes of the bodies that contain it.
 fn find_sharers(bodies: &[&[u8]]) -> Vec<Vec<usize>> {
@@ -33,9 +31,8 @@ fn find_sharers(bodies: &[&[u8]]) -> Vec<Vec<usize>> {
 }
 
 /// Returns `functions`, which must not be imports, with similar ones close together.
-pub(super) fn by_similarity(program: &WasmProgram<'_>, functions: &[u32]) -> Vec<u32> {
-    let body =
-        |function: &u32| program.bodies[*function as usize - program.import_count].as_bytes();
+fn by_similarity(program: &WasmProgram<'_>, functions: &[u32]) -> Vec<u32> {
+    let body = |function: &u32| program.body(*function).as_bytes();
     let bodies: Vec<&[u8]> = functions.iter().map(body).collect();
     let sharers = find_sharers(&bodies);
     let mut sequences_of = vec![Vec::new(); bodies.len()];
@@ -76,12 +73,18 @@ pub(super) fn by_similarity(program: &WasmProgram<'_>, functions: &[u32]) -> Vec
     order
 }
 
-/// Orders the functions that the deferred part imports: first the most used ones, which get short
-/// indexes, and then the others as they appear in `first_part`.
-pub(super) fn sort_imports(program: &WasmProgram<'_>, imports: &mut [u32], first_part: &[u32]) {
-    let callers = program.caller_counts();
-    imports.sort_by_key(|function| std::cmp::Reverse(callers[*function as usize]));
-    if let Some(others) = imports.get_mut(SHORT_INDEXES..) {
-        others.sort_by_cached_key(|function| first_part.iter().position(|other| other == function));
-    }
+/// Returns all defined functions, starting with those of the partial modules, and the number of
+/// those.
+pub(super) fn by_use(program: &WasmProgram<'_>, selections: &[Selection<'_>]) -> (Vec<u32>, usize) {
+    let (used, others): (Vec<u32>, Vec<u32>) = program.defined_functions().partition(|function| {
+        selections
+            .iter()
+            .any(|selection| selection.operators(*function).is_some())
+    });
+    (
+        [&used, &others]
+            .map(|group| by_similarity(program, group))
+            .concat(),
+        used.len(),
+    )
 }

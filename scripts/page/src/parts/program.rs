@@ -1,37 +1,42 @@
-//! Parses a wasm module's function names, call graph and other sections needed to split it.
+//! Parses a wasm module's functions, names and data.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    ops::Range,
+};
 
+use wasm_encoder::ValType;
 use wasmparser::{
-    DataKind, ElementItems, ExternalKind, FuncType, FunctionBody, GlobalType, KnownCustom,
-    MemoryType, Name, Operator, Parser, Payload, TableType, TypeRef, TypeSectionReader,
+    DataKind, ExternalKind, FunctionBody, KnownCustom, MemoryType, Name, Operator, Parser, Payload,
+    TypeRef,
 };
 
 use crate::BuildResult;
 
 pub(super) const WASM_PAGE_BYTES: u64 = 65_536;
 
-/// A parsed wasm module with its call graph. Imported functions have the lowest function indexes.
+pub(super) struct Segment<'a> {
+    pub(super) address: usize,
+    /// The offset of `bytes` in the module.
+    pub(super) offset: usize,
+    pub(super) bytes: &'a [u8],
+}
+
+/// A parsed wasm module. Imported functions have the lowest function indexes.
 #[derive(Default)]
 pub(super) struct WasmProgram<'a> {
-    pub(super) types: Option<TypeSectionReader<'a>>,
-    /// The function types, by type index.
-    pub(super) signatures: Vec<FuncType>,
+    pub(super) type_count: u32,
     /// The type index of each function, by function index.
     pub(super) function_types: Vec<u32>,
     /// The number of imported functions.
     pub(super) import_count: usize,
-    pub(super) names: BTreeMap<u32, &'a str>,
+    names: BTreeMap<u32, &'a str>,
     pub(super) bodies: Vec<FunctionBody<'a>>,
     pub(super) memories: Vec<MemoryType>,
-    pub(super) tables: Vec<TableType>,
-    pub(super) globals: Vec<GlobalType>,
-    /// The address and contents of each data segment.
-    pub(super) data: Vec<(u32, &'a [u8])>,
-    /// The functions that each function calls or references directly, by function index.
-    callees: Vec<BTreeSet<u32>>,
-    /// The entry points: exported functions, the start function and functions in tables.
-    roots: BTreeSet<u32>,
+    pub(super) mutable_globals: Vec<u32>,
+    pub(super) data: Vec<Segment<'a>>,
+    /// The exported functions, by name.
+    pub(super) exports: BTreeMap<&'a str, u32>,
 }
 
 impl<'a> WasmProgram<'a> {
@@ -43,32 +48,35 @@ impl<'a> WasmProgram<'a> {
         Ok(program)
     }
 
-    /// Returns how many functions refer to each function.
-    pub(super) fn caller_counts(&self) -> Vec<usize> {
-        let mut counts = vec![0; self.function_types.len()];
-        self.callees
-            .iter()
-            .flatten()
-            .for_each(|callee| counts[*callee as usize] += 1);
-        counts
+    pub(super) fn defined_functions(&self) -> Range<u32> {
+        self.import_count as u32..self.function_types.len() as u32
+    }
+
+    pub(super) fn name(&self, function: u32) -> &'a str {
+        self.names.get(&function).unwrap_or(&"(unnamed)")
+    }
+
+    pub(super) fn body(&self, function: u32) -> &FunctionBody<'a> {
+        &self.bodies[function as usize - self.import_count]
+    }
+
+    /// Returns each instruction of a function with its offset in the module.
+    pub(super) fn operators(&self, function: u32) -> BuildResult<Vec<(Operator<'a>, usize)>> {
+        let operators = self.body(function).get_operators_reader()?;
+        Ok(operators
+            .into_iter_with_offsets()
+            .collect::<Result<_, _>>()?)
     }
 
     fn add_payload(&mut self, payload: Payload<'a>) -> BuildResult {
         match payload {
-            Payload::TypeSection(types) => {
-                for group in types.clone() {
-                    let signatures = group?.into_types().map(|each| each.unwrap_func().clone());
-                    self.signatures.extend(signatures);
-                }
-                self.types = Some(types);
-            }
+            Payload::TypeSection(types) => self.type_count = types.count(),
             Payload::ImportSection(imports) => {
                 for import in imports.into_imports() {
                     let TypeRef::Func(type_index) = import?.ty else {
                         return Err("cannot split a wasm module with non-function imports".into());
                     };
                     self.function_types.push(type_index);
-                    self.callees.push(BTreeSet::new());
                 }
                 self.import_count = self.function_types.len();
             }
@@ -79,45 +87,33 @@ impl<'a> WasmProgram<'a> {
             Payload::MemorySection(section) => {
                 self.memories = section.into_iter().collect::<Result<_, _>>()?
             }
-            Payload::TableSection(section) => {
-                for table in section {
-                    self.tables.push(table?.ty);
-                }
-            }
             Payload::GlobalSection(section) => {
-                for global in section {
-                    self.globals.push(global?.ty);
+                for (index, global) in (0..).zip(section) {
+                    self.mutable_globals
+                        .extend(global?.ty.mutable.then_some(index));
                 }
             }
             Payload::ExportSection(exports) => {
                 for export in exports {
                     let export = export?;
                     if export.kind == ExternalKind::Func {
-                        self.roots.insert(export.index);
+                        self.exports.insert(export.name, export.index);
                     }
                 }
             }
-            Payload::StartSection { func, .. } => {
-                self.roots.insert(func);
+            // It would run again in each larger module.
+            Payload::StartSection { .. } => {
+                return Err("cannot split a wasm module with a start function".into());
             }
-            Payload::ElementSection(elements) => {
-                for element in elements {
-                    if let ElementItems::Functions(functions) = element?.items {
-                        for function in functions {
-                            self.roots.insert(function?);
-                        }
-                    }
-                }
-            }
-            Payload::CodeSectionEntry(body) => {
-                self.callees.push(find_callees(&body)?);
-                self.bodies.push(body);
-            }
+            Payload::CodeSectionEntry(body) => self.bodies.push(body),
             Payload::DataSection(segments) => {
                 for segment in segments {
                     let segment = segment?;
-                    self.data
-                        .push((segment_address(&segment.kind)?, segment.data));
+                    self.data.push(Segment {
+                        address: segment_address(&segment.kind)? as usize,
+                        offset: segment.range.end - segment.data.len(),
+                        bytes: segment.data,
+                    });
                 }
             }
             Payload::CustomSection(section) => {
@@ -151,50 +147,19 @@ impl<'a> WasmProgram<'a> {
     }
 
     /// Returns `function` and every function that it can reach through direct calls.
-    pub(super) fn reachable_from(&self, function: u32) -> BTreeSet<u32> {
+    pub(super) fn reachable_from(&self, function: u32) -> BuildResult<BTreeSet<u32>> {
         let (mut reachable, mut worklist) = (BTreeSet::new(), vec![function]);
         while let Some(function) = worklist.pop() {
-            if reachable.insert(function) {
-                worklist.extend(&self.callees[function as usize]);
+            if reachable.insert(function) && self.defined_functions().contains(&function) {
+                for (operator, _) in self.operators(function)? {
+                    if let Operator::Call { function_index } = operator {
+                        worklist.push(function_index);
+                    }
+                }
             }
         }
-        reachable
+        Ok(reachable)
     }
-
-    /// Returns the functions that are called or referenced directly by any function whose index
-    /// satisfies `is_caller`.
-    pub(super) fn callees_of(&self, is_caller: impl Fn(usize) -> bool) -> BTreeSet<u32> {
-        let callers = self.callees.iter().enumerate();
-        callers
-            .filter(|(index, _)| is_caller(*index))
-            .flat_map(|(_, calls)| calls)
-            .copied()
-            .collect()
-    }
-
-    /// Returns the entry points: exported functions, the start function and functions in tables.
-    pub(super) fn roots(&self) -> &BTreeSet<u32> {
-        &self.roots
-    }
-}
-
-fn find_callees(body: &FunctionBody<'_>) -> BuildResult<BTreeSet<u32>> {
-    let mut calls = BTreeSet::new();
-    for operator in body.get_operators_reader()? {
-        if let Operator::Call {
-            function_index: callee,
-        }
-        | Operator::ReturnCall {
-            function_index: callee,
-        }
-        | Operator::RefFunc {
-            function_index: callee,
-        } = operator?
-        {
-            calls.insert(callee);
-        }
-    }
-    Ok(calls)
 }
 
 fn segment_address(kind: &DataKind<'_>) -> BuildResult<u32> {
@@ -206,23 +171,41 @@ fn segment_address(kind: &DataKind<'_>) -> BuildResult<u32> {
     Err("cannot split a wasm module whose data has no fixed address".into())
 }
 
-/// Returns the constant offset of a load instruction, or `None` for other instructions.
-pub(super) fn load_offset(operator: &Operator<'_>) -> Option<u32> {
-    match operator {
-        Operator::I32Load { memarg }
-        | Operator::I64Load { memarg }
-        | Operator::F32Load { memarg }
-        | Operator::F64Load { memarg }
-        | Operator::I32Load8S { memarg }
-        | Operator::I32Load8U { memarg }
-        | Operator::I32Load16S { memarg }
-        | Operator::I32Load16U { memarg }
-        | Operator::I64Load8S { memarg }
-        | Operator::I64Load8U { memarg }
-        | Operator::I64Load16S { memarg }
-        | Operator::I64Load16U { memarg }
-        | Operator::I64Load32S { memarg }
-        | Operator::I64Load32U { memarg } => Some(memarg.offset as u32),
-        _ => None,
+/// A load instruction.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Load {
+    pub(super) opcode: u8,
+    pub(super) align: u8,
+    pub(super) offset: u32,
+    pub(super) bytes: u32,
+    pub(super) result: ValType,
+}
+
+impl Load {
+    pub(super) fn of(operator: &Operator<'_>) -> Option<Self> {
+        let (opcode, memarg, bytes, result) = match operator {
+            Operator::I32Load { memarg } => (0x28, memarg, 4, ValType::I32),
+            Operator::I64Load { memarg } => (0x29, memarg, 8, ValType::I64),
+            Operator::F32Load { memarg } => (0x2a, memarg, 4, ValType::F32),
+            Operator::F64Load { memarg } => (0x2b, memarg, 8, ValType::F64),
+            Operator::I32Load8S { memarg } => (0x2c, memarg, 1, ValType::I32),
+            Operator::I32Load8U { memarg } => (0x2d, memarg, 1, ValType::I32),
+            Operator::I32Load16S { memarg } => (0x2e, memarg, 2, ValType::I32),
+            Operator::I32Load16U { memarg } => (0x2f, memarg, 2, ValType::I32),
+            Operator::I64Load8S { memarg } => (0x30, memarg, 1, ValType::I64),
+            Operator::I64Load8U { memarg } => (0x31, memarg, 1, ValType::I64),
+            Operator::I64Load16S { memarg } => (0x32, memarg, 2, ValType::I64),
+            Operator::I64Load16U { memarg } => (0x33, memarg, 2, ValType::I64),
+            Operator::I64Load32S { memarg } => (0x34, memarg, 4, ValType::I64),
+            Operator::I64Load32U { memarg } => (0x35, memarg, 4, ValType::I64),
+            _ => return None,
+        };
+        Some(Self {
+            opcode,
+            align: memarg.align,
+            offset: memarg.offset as u32,
+            bytes,
+            result,
+        })
     }
 }

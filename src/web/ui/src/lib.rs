@@ -19,7 +19,6 @@ use ui_host::host::{self, Host};
 /// Starts the web app and mounts it on the document's body.
 pub fn mount() {
     platform::browser::install_panic_hook();
-    platform::rest::prevent_dead_code_removal();
     ui_base::go::register_runner();
     let host = Host::new(host::initial_session::new_session());
     let prefs = prefs::Prefs::load();

@@ -86,6 +86,12 @@ pub fn root_attribute(name: &str) -> Option<String> {
     document()?.document_element()?.get_attribute(name)
 }
 
+/// Whether the app still runs on a part of its code (`docs/loading.md`). Until the rest has arrived,
+/// optional work can make the user wait for the download.
+pub fn is_partly_loaded() -> bool {
+    root_attribute("data-partial").is_some()
+}
+
 /// Appends a paragraph to `list`, and removes the oldest one if there are more than `max_lines`.
 pub fn append_line(list: &web_sys::Element, text: &str, max_lines: u32) -> Option<()> {
     let line = document()?.create_element("p").ok()?;

@@ -6,7 +6,6 @@ pub mod clipboard;
 pub mod compression;
 pub mod file_upload;
 pub mod focus;
-pub mod rest;
 pub mod route;
 pub mod stored;
 pub mod work;

@@ -57,7 +57,6 @@ use ui_base::{
     name_map::NameMap,
     platform::{
         browser,
-        rest::use_is_fully_loaded,
         route::{Param, Route, Screen},
     },
     prefs,
@@ -161,7 +160,6 @@ pub fn LessonPanel(Props { pane, learn }: &Props) -> Html {
             controller.advance_autoplay();
         });
     }
-    let is_fully_loaded = use_is_fully_loaded();
     let version = pane.host.read(LessonVersion::of);
     let lesson = version
         .as_ref()
@@ -233,7 +231,7 @@ pub fn LessonPanel(Props { pane, learn }: &Props) -> Html {
     let whole = pane.host.is_startup_complete();
     // Always render exactly one child here. If the number of children changed, Yew would recreate
     // the others.
-    let deferred = if is_fully_loaded {
+    let deferred = if whole {
         render_deferred_parts(&controller, &state.lesson_summaries)
     } else {
         Html::default()

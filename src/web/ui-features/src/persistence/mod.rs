@@ -84,11 +84,11 @@ fn start_autosave(host: &Host) {
     .forget();
     let saver = autosaver.clone();
     EventListener::new(&window, "pagehide", move |_| saver.save(true, true)).forget();
-    let saver = autosaver.clone();
-    EventListener::new(&document, "visibilitychange", move |_| {
-        saver.save(true, false);
-    })
-    .forget();
+    // The loader asks for a save before the app may have to pause, because a paused app cannot save.
+    for event in ["visibilitychange", "etcdscope-save"] {
+        let saver = autosaver.clone();
+        EventListener::new(&document, event, move |_| saver.save(true, false)).forget();
+    }
     spawn_local(async move {
         loop {
             browser::sleep_ms(AUTOSAVE_POLL_MS).await;

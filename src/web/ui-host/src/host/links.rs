@@ -78,6 +78,7 @@ async fn replay_link(
         let Some(packed) = packed(source)? else {
             return Ok(None);
         };
+        host.set_open_status(OpenStatus::Opening(0));
         validate_script(
             compression::inflate(&packed)
                 .await

@@ -201,10 +201,11 @@ impl PromptEvents {
             std::mem::take(&mut aid.accepted_suggestion) || aid.popup.is_some() || had_notice;
         aid.popup = None;
         let (before, after) = self.field.text_around_selection();
-        let is_mid_token = text.len() < LONG_LINE_BYTES && !before.ends_with(char::is_whitespace);
-        if is_mid_token && !text.is_empty() {
+        let may_complete =
+            (1..LONG_LINE_BYTES).contains(&text.len()) && !browser::is_partly_loaded();
+        if may_complete && !before.ends_with(char::is_whitespace) {
             aid.popup = self.completion_popup(&before, &after);
-        } else if text.len() < LONG_LINE_BYTES && !text.is_empty() {
+        } else if may_complete {
             aid.popup = self.next_word_popup_for_touch(&before, &after);
         }
         let redraw = shown || aid.popup.is_some();

@@ -4,11 +4,13 @@
 {
   const Block = customElements.get("etcd-scope");
   /** So long a reader is told nothing while the cluster is on its way. */
-  const SLOW_MS = 15_000;
+  const SLOW_MS = 1500;
   const HEIGHT = 400;
   const heard = new Map();
   const LESSON_HEIGHT = "clamp(610px, 100svh, 720px)";
   let frame, ready, stands, shown, last = 0;
+  /** Tells the reader of a waiting block how the download is going. */
+  let downloadState, showDownloadState;
   let turn = Promise.resolve();
   const codeBlocks = () => [...document.querySelectorAll("etcd-scope")].filter((it) => it.code);
 
@@ -61,11 +63,18 @@
     return page;
   }
 
+  /** A block without a picture needs no panels, unless one of them opens what the block names. */
+  const defaultView = (block) => (["lesson", "article", "error", "task", "mode"].some((it) => block.hasAttribute(it)) ? {} : { view: "none" });
+
   function open(block) {
     ready = new Promise((done) => (stands = done));
+    downloadState = undefined;
     frame = document.createElement("iframe");
     // Loaded again, a post has printed nothing yet: no visit comes back to an address of its own.
-    Object.assign(frame, { src: appUrl(block, { at: Date.now() }), title: "etcdscope", allow: "clipboard-write" });
+    Object.assign(frame, { src: appUrl(block, { at: Date.now(), ...defaultView(block) }), title: "etcdscope", allow: "clipboard-write" });
+    // An iframe also loads if it shows an error page. The app would have sent a message by then.
+    const [opened, settle] = [frame, stands];
+    frame.onload = () => setTimeout(() => opened === frame && !downloadState && settle(false), SLOW_MS);
     frame.style.position = "absolute";
     place();
     document.documentElement.append(frame);
@@ -73,7 +82,11 @@
 
   addEventListener("message", ({ data, source }) => {
     if (!frame || source !== frame.contentWindow || data?.etcdscope !== 1) return;
-    if (data.type === "ready") stands();
+    if (data.type === "ready" || data.type === "failed") stands(data.type === "ready");
+    if (data.type === "download") {
+      downloadState = data.state;
+      showDownloadState?.();
+    }
     heard.get(data.id)?.(data);
   });
   new ResizeObserver(place).observe(document.body);
@@ -130,14 +143,31 @@
   }
 
   async function run(block) {
+    block.alert?.remove();
     furnish(block);
     if (!frame) open(block);
     const { out } = block;
-    const slow = setTimeout(() => {
-      out.textContent = block.zh ? "集群还在加载……" : "The cluster is still loading…";
-    }, SLOW_MS);
-    await ready;
-    clearTimeout(slow);
+    const showState = () => {
+      const isOutdated = downloadState === "outdated";
+      if (isOutdated) out.textContent = block.zh ? "etcdscope 有新版本，请重新加载页面。" : "A new version of etcdscope is available. Reload the page.";
+      else if (downloadState && downloadState !== "loading") out.textContent = block.failure;
+      else out.textContent = block.zh ? "请稍候……" : "Please wait…";
+    };
+    const slow = setTimeout(() => (showDownloadState = showState)(), SLOW_MS);
+    const stopWaiting = () => {
+      clearTimeout(slow);
+      showDownloadState = undefined;
+      block.button.ariaBusy = "false";
+    };
+    if (!(await ready)) {
+      frame.remove();
+      block.view?.remove();
+      block.startOver.remove();
+      out.parentElement.remove();
+      frame = block.ran = block.out = block.view = undefined;
+      stopWaiting();
+      return block.fail();
+    }
     if (block.view) show(block);
     const id = ++last;
     await new Promise((done) => {
@@ -150,12 +180,12 @@
       });
       say({ type: "run", id, text: block.code.textContent });
     });
-    block.button.ariaBusy = "false";
+    stopWaiting();
   }
 
-  /** Fills an element with a whole lesson, which has its own cluster. It loads when it scrolls into view. */
+  /** Fills an element with a whole lesson, which has its own cluster. The app loads when the reader starts. */
   Block.embedLesson = (block) => {
-    const src = appUrl(block, { mode: "learn" });
+    const src = appUrl(block, { mode: "learn", lazy: "" });
     const title = block.zh ? "etcdscope 课程" : "etcdscope lesson";
     const lesson = Object.assign(document.createElement("iframe"), { loading: "lazy", src, title, allow: "clipboard-write" });
     lesson.style.height = block.hasAttribute("height") ? `${block.getAttribute("height")}px` : LESSON_HEIGHT;

@@ -1,6 +1,6 @@
 // <etcd-scope>: a code block of any page that runs. This is all that a page waits for: a button
 // beside the text. What the first click needs comes with it (blocks.js). docs/embedding.md lists
-// the attributes. scripts/publish.mjs leaves out comments and indents: it must stay below 3 kB.
+// the attributes. scripts/publish.mjs minifies it: it must stay below 3 kB.
 {
   const { src } = document.currentScript;
   let rest;
@@ -56,8 +56,17 @@
         this.button.ariaBusy = "true";
         await fetchRest().catch(() => (rest = null));
         if (rest) Block.run(this);
-        else this.button.ariaBusy = "false";
+        else this.fail();
       });
+    }
+
+    get failure() {
+      return this.zh ? "无法加载 etcdscope，请检查网络连接后重试。" : "Couldn't load etcdscope. Check your connection and try again.";
+    }
+
+    fail() {
+      this.button.ariaBusy = "false";
+      this.append((this.alert ??= Object.assign(document.createElement("p"), { role: "alert", textContent: this.failure })));
     }
 
     press(parent, title, onclick) {

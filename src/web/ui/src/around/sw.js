@@ -13,8 +13,11 @@ const PATIENCE_MS = 3000;
 async function keep() {
   const cache = await caches.open(OURS + BUILD);
   // A file of another build, from a host that is being written to, fails all of it.
-  const request = ([file, integrity]) => new Request(file, { integrity, cache: "no-cache" });
+  // Some hosts add a script to every HTML page, so pages have no digest.
+  const request = ([file, digest]) => new Request(file, { integrity: /(\/|\.html)$/.test(file) ? "" : digest, cache: "no-cache" });
   await cache.addAll(FILES.map(request));
+  const [engine] = FILES.find(([file]) => /^etcdscope-.*\.wasm$/.test(file));
+  if (!(await (await cache.match("./")).text()).includes(engine)) throw new Error("index.html belongs to another build");
   await Promise.all((await cache.keys()).map((it) => straighten(cache, it)));
   await skipWaiting();
 }
@@ -63,7 +66,5 @@ addEventListener("fetch", (event) => {
   const { request } = event;
   if (request.method !== "GET" || !request.url.startsWith(registration.scope)) return;
   const marked = /-[0-9a-f]{8,16}/.test(new URL(request.url).href.slice(registration.scope.length));
-  // A wasm file is kept plain, so that later visits need not decode its xz copy.
-  const wanted = request.url.endsWith(".xz") ? request.url.slice(0, -3) : request;
-  event.respondWith(marked ? kept(wanted).then((it) => it ?? fetch(request)) : newest(request));
+  event.respondWith(marked ? kept(request).then((it) => it ?? fetch(request)) : newest(request));
 });

@@ -14,7 +14,7 @@ use wasm_bindgen::{JsValue, closure::Closure};
 
 use session::Action;
 use ui_base::platform::browser;
-use ui_host::host::{Host, RestoreStatus};
+use ui_host::host::{Host, OpenStatus, RestoreStatus};
 use units::normalize_text;
 
 /// The shell that commands run in if the caller names none.
@@ -68,7 +68,8 @@ pub(crate) fn install_api(host: &Host) {
     set_property(&window, "etcdscope", &api);
     // Only `boot.js` calls this, so it is not part of the API object.
     define_method(&window, "etcdscopeIsRestoring", host, |host, _, _| {
-        matches!(host.restore_status(), RestoreStatus::Restoring { .. }).into()
+        let is_opening_link = matches!(host.open_status(), OpenStatus::Opening(_));
+        (is_opening_link || matches!(host.restore_status(), RestoreStatus::Restoring { .. })).into()
     });
 }
 

@@ -11,7 +11,10 @@ use crate::views::{
 use session::PaneData;
 use ui_base::{
     i18n::Strings,
-    platform::{announce, browser, route::Mode},
+    platform::{
+        announce, browser,
+        route::{Mode, Param, Route},
+    },
     prefs::Prefs,
 };
 use ui_features::{link_notice::render_link_notice, outside, persistence, presentation};
@@ -48,6 +51,10 @@ pub fn App(props: &Props) -> Html {
     let follow = use_shared_selection(&host);
     use_shortcuts(&host, &follow, !prefs.shortcuts_disabled);
     use_focus_fork_and_run_button(&host);
+    // An embedded block without a picture uses only the API.
+    if browser::is_in_iframe() && Route::current().get(Param::View).as_deref() == Some("none") {
+        return Html::default();
+    }
     let strings = prefs.language.strings();
     let switch = |to: Mode| {
         let mode = mode.setter();

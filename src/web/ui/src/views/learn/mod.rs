@@ -20,10 +20,7 @@ use session::play::Player;
 use tour::Tour;
 use ui_base::{
     drawing::memo::AlwaysEqual,
-    platform::{
-        rest::use_is_fully_loaded,
-        route::{Mode, Screen},
-    },
+    platform::route::{Mode, Screen},
     prefs::Prefs,
 };
 use ui_cluster::cluster::{ClusterPicture, LessonOptions};
@@ -130,7 +127,6 @@ pub(crate) fn Learn(props: &Props) -> Html {
     });
     tour::use_tour_terminal(host, tour.as_ref());
     use_screen_report(pane, tab, tour.as_ref());
-    let is_fully_loaded = use_is_fully_loaded();
     let header = Header { props, tab, on_tab };
     let stable = || props.stable_pane.clone();
     let tour = tour.as_ref();
@@ -159,7 +155,7 @@ pub(crate) fn Learn(props: &Props) -> Html {
                     if tour.is_none() { <scrubber::Scrubber ..pane.clone() /> }
                 </main>
                 // The lesson panel has its own popover, which also links to lessons.
-                if is_fully_loaded {
+                if host.is_startup_complete() {
                     <GlossaryPopover words={pane.words} heads={Rc::<Vec<_>>::default()} learn={AlwaysEqual(Callback::noop())} />
                 }
             }

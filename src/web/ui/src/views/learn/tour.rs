@@ -392,13 +392,7 @@ pub(super) fn use_tour_terminal(host: &Host, tour: Option<&Tour<'_>>) {
                 }
             })
         });
-        // `deferred.js` sends this before the lines that were typed while the app was loading.
-        let early_input = browser::window().map(|window| {
-            EventListener::new(&window, "etcdscope-typed", |_| {
-                _ = UiCommand::StayInTour.send();
-            })
-        });
-        move || drop((listener, early_input))
+        move || drop(listener)
     });
 }
 

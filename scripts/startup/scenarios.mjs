@@ -1,0 +1,86 @@
+// What each partial wasm module must be able to do, and how large its download may be. play.browser.mjs
+// defines the steps, and src/web/ui/src/choice.js chooses the starter for a URL.
+
+/**
+ * @typedef {object} Scenario
+ * @property {string[]} steps
+ * @property {string} [query]
+ * @property {string[]} [link] Steps whose session is opened as a share link first.
+ * @property {boolean} [inIframe]
+ * @property {number} [devices] On how many of the devices it is played. The default is two.
+ */
+
+/** The limit for each starter in kB, together with the page, its styles and its scripts. @type {Record<string, number>} */
+export const BUDGETS = { start: 600, lesson: 730, puzzle: 600, workbench: 690, link: 770, embed: 700 };
+
+const CORE_LESSONS = ["keys", "revisions", "leases", "watches", "transactions", "locks", "elections", "partitions"].map((name) => `core-${name}`);
+const LINKED_LESSONS = ["basics", "revisions", "txn", "leases", "watch", "quorum", "election", "partition"];
+/** These start on the lesson starter, and then wait for the common module. */
+const COMMON_LESSONS = ["core-go", "core-redis"];
+export const LESSONS = [...CORE_LESSONS, ...LINKED_LESSONS, ...COMMON_LESSONS];
+/** The empty name is the map of the levels. */
+export const PUZZLES = ["", "one-more-revision"];
+
+/** @param {string[]} commands */
+const etcdctl = (...commands) => commands.map((command) => `etcdctl ${command}`);
+const SIMPLE = etcdctl("put greeting hello", "get greeting", "get missing", "put /config/app/name a-longer-value-than-fits-in-a-label", "put greeting 1");
+const ORDINARY = etcdctl(
+  "put a 1", "put a 2", "lease grant 600", "put b 1 --lease=$LEASE", "get a --rev=2", "put /app/name 'my app'", 'get "" --prefix --keys-only',
+  "get /app --prefix -w json", "del a", "lease timetolive $LEASE --keys", "lease revoke $LEASE", "lease grant 2", "put c 1 --lease=$LEASE",
+);
+const FAULTS = ["sim kill infra1", "sleep 3", "sim restart infra1", "sim partition infra3", "etcdctl put d 1", "sim heal", ...etcdctl("member list", "endpoint status --cluster -w table")];
+const FURTHER = [...etcdctl("compact 3", "get a --rev=2", "lease list", "endpoint health", "put", "pot a 1", "get a --prefx", "del /app --prefix"), "echo $LEASE", "put a 1", "ls"];
+const WATCH = ["$ etcdctl watch --prefix a", "exec etcdctl put a 3"];
+/** @param {string} step @param {string[]} lines */
+const each = (step, lines) => lines.map((line) => `${step} ${line}`);
+const API_PUT = ["probe etcdctl put hello world", "wait 3000", "exec etcdctl get hello", "look"];
+const WORKBENCH = "?mode=workbench";
+
+/** The common module also has everything that the starters have. @type {Record<string, Scenario[]>} */
+export const SCENARIOS = {
+  common: [
+    { steps: ["finish"] },
+    { query: "?stage=12", steps: ["press", "click .learn-top a:nth-child(2)", "click .learn-top a:nth-child(3)", "click .learn-top a:nth-child(4)", "click .learn-workbench"] },
+    { steps: ["click .learn-top [lang]", "click .learn-top > :last-child", "click .learn-top a:nth-child(3)", "click [data-testid=lesson-core-keys]", "press", ...each("$", SIMPLE)] },
+    ...[...CORE_LESSONS, ...LINKED_LESSONS].map((name) => ({ query: `?lesson=${name}`, steps: ["skip", "finish"], devices: 1 })),
+    ...COMMON_LESSONS.map((name) => ({ query: `?lesson=${name}`, steps: ["wait 1000", "press", "look"] })),
+    { query: "?mode=learn&lesson=partition&goto=3", inIframe: true, steps: ["press"] },
+    ...["?mode=playground", WORKBENCH].map((query) => ({ query, steps: [...each("$", [...ORDINARY, ...FAULTS, ...FURTHER]), ...WATCH, "key ^c", "key ArrowUp", "link"] })),
+    { query: "?view=none", inIframe: true, steps: [...each("block", [...FAULTS, "etcdctl watch a", ...ORDINARY]), ...["cluster", "log", "leases", "terminal"].flatMap((view) => [`view ${view}`, "wait 500"])] },
+  ],
+  start: [
+    { steps: ["press", "look", "press"], devices: 4 },
+    { steps: ["wait 6000", "look", "skip", "wait 6000"] },
+    { steps: API_PUT, devices: 4 },
+    { steps: ["wait 200", ...API_PUT] },
+    { steps: [...each("$", SIMPLE), "look"] },
+    { query: "?lang=en&theme=dark&mode=playground", steps: [...each("$", SIMPLE), "look"] },
+  ],
+  lesson: [
+    ...[...CORE_LESSONS, ...LINKED_LESSONS].map((name) => ({ query: `?lesson=${name}`, steps: ["press", "press", "press", "wait 2000"] })),
+    { query: "?lesson=core-keys&lang=zh&theme=light", steps: ["wait 5000", "look", "skip", "look"] },
+    { query: "?mode=learn&lesson=core-leases&lang=en&theme=dark", inIframe: true, steps: ["press", "look"] },
+    { query: "?mode=lessons", steps: ["wait 500", "look", "click [data-testid=lesson-core-keys]", "press"] },
+  ],
+  puzzle: [
+    { query: "?puzzle=one-more-revision", steps: ["$ etcdctl put hi etcd", "look", "$ put hi etcd", "$ get hi", "$ del hi"], devices: 4 },
+    { query: "?puzzle=one-more-revision", steps: ["wait 3000", "$ put a 1"] },
+    { query: "?puzzle", steps: ["wait 500", "look"] },
+  ],
+  workbench: [
+    { query: WORKBENCH, steps: API_PUT, devices: 4 },
+    { query: WORKBENCH, steps: ["wait 200", ...API_PUT] },
+    { query: `${WORKBENCH}&lang=en&theme=dark`, steps: ["wait 3000", "look", "click .first-line", "wait 6000", ...each("$", SIMPLE), "look"], devices: 4 },
+  ],
+  link: [
+    { link: each("exec", ORDINARY.slice(0, 4)), steps: ["state", "wait 500", "state", "look", ...each("$", SIMPLE.slice(0, 2))], devices: 4 },
+    { link: [...each("$", ORDINARY), ...WATCH], steps: ["wait 4000", "state", "look"] },
+    { link: ["click .learn-top a:nth-child(2)", ...each("$", [...SIMPLE, ...FAULTS])], steps: ["wait 2000", "look"] },
+    { query: "?run=etcdctl+put+a+1%0Aetcdctl+get+a", steps: ["wait 2000"] },
+  ],
+  embed: [
+    { query: "?view=store&lang=en&theme=light&at=1", inIframe: true, steps: ["view store", ...each("block", SIMPLE), "look"], devices: 4 },
+    { query: "?view=store&lang=zh&theme=dark&at=1", inIframe: true, steps: ["wait 300", "view store", ...each("block", ORDINARY), "wait 3000"] },
+    { query: "?view=none&lang=en&at=1", inIframe: true, steps: [`block ${SIMPLE.join("\n")}`, "block $ etcdctl put a 1\nOK\n# A comment\n$ etcdctl get a\na\n1\n", "view store", "wait 4000"] },
+  ],
+};

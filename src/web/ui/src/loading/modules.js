@@ -1,0 +1,195 @@
+// Starts the app on the smallest wasm module that suits the URL, and moves it to the common module and
+// then to the complete one as they arrive (docs/loading.md).
+
+import { MissingFileError, download, downloadBlocking, fetchFile, isOutdated, retryDelay } from "./download.js";
+import { notice } from "./notice.js";
+import { applyPatch } from "./patch.js";
+import { ResumableApp } from "./resumable.js";
+
+/**
+ * @typedef {Record<string, (...args: any[]) => any>} Api
+ * @typedef {object} Manifest Written by scripts/startup/split.mjs.
+ * @property {string} decoder
+ * @property {number} mutableStart
+ * @property {Record<string, number>} sizes The size of each download, by the end of its name.
+ * @typedef {object} Hooks
+ * @property {() => void} onPause
+ * @property {(event: Event) => void} onLateEvent
+ * @property {(resume: () => void) => void} aroundResume
+ */
+
+/** For this long after startup, the first answers have the main thread to themselves. */
+const HEAD_START_MS = 300;
+/** After this many failures, the user gets an error page instead of an app that never starts. */
+const MAX_STARTUP_FAILURES = 5;
+const ASYNC_METHODS = ["exec", "run", "input", "advance", "link", "open", "reset", "play"];
+
+/** @param {Response} response */
+const readBytes = async (response) => new Uint8Array(await response.arrayBuffer());
+
+/**
+ * Returns the starter that choice.js has chosen, or nothing for the complete module. An iframe follows
+ * the earlier iframes of its tab, so that they share their downloads.
+ * @param {string} build
+ */
+function chooseStarter(build) {
+  const { starter } = document.documentElement.dataset;
+  try {
+    return starter === undefined || window === parent ? starter : (sessionStorage[`etcdscope.starter ${build}`] ??= starter);
+  } catch {
+    return starter; // Storage is blocked.
+  }
+}
+
+export class ModuleLoader {
+  #url;
+  #hooks;
+  /** @type {Manifest | null} */
+  #manifest = JSON.parse(document.documentElement.dataset.modules ?? "null");
+  /** @type {ResumableApp | undefined} */
+  #app;
+  /** Aborted once the app runs on the complete module. */
+  #loading = new AbortController();
+  /** The next larger module, if it has arrived and is not in use yet. @type {{bytes: BufferSource, isComplete: boolean} | undefined} */
+  #larger;
+  #first;
+  #endHeadStart = () => {};
+  #headStart = new Promise((resolve) => (this.#endHeadStart = () => resolve(undefined)));
+  /** Resolves when the app runs on the complete module. */
+  complete = new Promise((resolve) => this.#loading.signal.addEventListener("abort", resolve));
+
+  /** Starts the first download. @param {string} url The complete module. @param {Hooks} hooks */
+  constructor(url, hooks) {
+    this.#url = url;
+    this.#hooks = hooks;
+    this.#first = this.#downloadFirst();
+    this.#first.catch(() => {}); // `start` reports the error.
+  }
+
+  /** @param {string} suffix */
+  #compressed(suffix) {
+    const decoder = new URL(this.#manifest?.decoder ?? "", this.#url).href;
+    return { url: this.#url.replace("_bg.wasm", suffix), size: this.#manifest?.sizes[suffix], decoder };
+  }
+
+  async #isCached() {
+    try {
+      return Boolean(navigator.serviceWorker.controller && await caches.match(this.#url));
+    } catch {
+      return false; // Storage is blocked.
+    }
+  }
+
+  async #downloadFirst() {
+    // Browsers reuse their compiled code only for an unchanged response.
+    if (await this.#isCached()) return { module: await WebAssembly.compileStreaming(fetchFile(this.#url)) };
+    const starter = chooseStarter(this.#url);
+    const options = { read: WebAssembly.compileStreaming, maxFailures: MAX_STARTUP_FAILURES };
+    try {
+      if (starter) {
+        const bytes = await download({ ...options, ...this.#compressed(`_${starter}_bg.wasm.xz`), read: readBytes });
+        this.#downloadRest(starter, bytes);
+        return { module: await WebAssembly.compile(bytes), isPartial: true };
+      }
+      if (this.#manifest) return { module: await download({ ...options, ...this.#compressed("_bg.wasm.xz") }) };
+    } catch (error) {
+      // Some hosts refuse file types that they don't know.
+      if (!(error instanceof MissingFileError)) throw error;
+    }
+    return { module: await download({ ...options, url: this.#url }) };
+  }
+
+  /** @param {string} starter @param {Uint8Array<ArrayBuffer>} bytes */
+  async #downloadRest(starter, bytes) {
+    const options = { signal: this.#loading.signal, readAfter: this.#headStart };
+    const patches = [starter, "common"];
+    for (let attempt = 0; !options.signal.aborted; ) {
+      try {
+        const name = patches.shift();
+        const read = async (/** @type {Response} */ response) => applyPatch(bytes, await readBytes(response));
+        bytes = await download(name ? { ...options, ...this.#compressed(`_${name}_rest.wasm-patch.xz`), read } : { ...options, url: this.#url, read: readBytes });
+        this.#larger = { bytes, isComplete: !patches.length };
+        // Each move compiles the running code again, so the common module is used only if needed.
+        if (!patches.length) await this.#moveOn();
+        else if (this.#app?.isPaused) this.#moveOn();
+      } catch {
+        if (options.signal.aborted) return;
+        // From now on, try the plain file.
+        patches.length = 0;
+        if (await isOutdated(this.#url)) notice.setState("outdated");
+        else if (attempt) notice.setState("missing");
+        await retryDelay(attempt++);
+      }
+    }
+  }
+
+  async #moveOn() {
+    const larger = this.#larger;
+    if (!larger) return;
+    const { instance } = await WebAssembly.instantiate(larger.bytes, this.#app?.imports);
+    if (larger === this.#larger) this.#moveTo(instance, larger.isComplete);
+  }
+
+  /** @param {WebAssembly.Instance} instance @param {boolean} isComplete */
+  #moveTo(instance, isComplete) {
+    if (this.#loading.signal.aborted) return;
+    this.#larger = undefined;
+    document.documentElement.toggleAttribute("data-partial", !isComplete);
+    this.#hooks.aroundResume(() => this.#app?.moveTo(instance, isComplete));
+    if (isComplete) this.#loading.abort();
+  }
+
+  /** The last resort, for a synchronous API method that cannot wait. */
+  #resumeBlocking() {
+    try {
+      while (this.#app?.isPaused) {
+        const { bytes, isComplete } = this.#larger ?? { bytes: downloadBlocking(this.#url), isComplete: true };
+        this.#moveTo(new WebAssembly.Instance(new WebAssembly.Module(bytes), this.#app.imports), isComplete);
+      }
+    } catch (cause) {
+      throw new Error("etcdscope has not finished loading. The call will take effect once it has.", { cause });
+    }
+  }
+
+  /** Returns the API as documented, with methods that return their result at once. @param {Api} api */
+  #blockingApi(api) {
+    /** @param {Api[string]} method @returns {Api[string]} */
+    const blocking = (method) => (...args) => {
+      let result = method(...args);
+      this.#resumeBlocking();
+      while (result instanceof Promise) result = Reflect.get(result, "value");
+      return result;
+    };
+    return Object.fromEntries(Object.entries(api).map(([name, method]) => [name, ASYNC_METHODS.includes(name) ? method : blocking(method)]));
+  }
+
+  /**
+   * Starts the app, and returns an API that never blocks: each of its results must be awaited.
+   * @param {{default: Function, internals: import("./resumable.js").Glue}} glue
+   * @returns {Promise<Api>}
+   */
+  async start(glue) {
+    const { module, isPartial } = await this.#first;
+    if (!isPartial) {
+      await glue.default({ module_or_path: module });
+      this.#loading.abort();
+      return Reflect.get(window, "etcdscope");
+    }
+    /** @param {Error} trap */
+    const onPause = (trap) => {
+      performance.mark("etcdscope-pause", { detail: trap.stack });
+      this.#hooks.onPause();
+      this.#endHeadStart();
+      this.#moveOn();
+    };
+    this.#app = new ResumableApp(glue.internals, this.#manifest?.mutableStart ?? 0, { ...this.#hooks, onPause });
+    document.documentElement.toggleAttribute("data-partial", true);
+    /** @type {Api} */
+    let api = {};
+    Object.defineProperty(window, "etcdscope", { set: (value) => { api = value; }, configurable: true, enumerable: true });
+    await this.#app.start(await WebAssembly.instantiate(module, this.#app.imports));
+    Object.defineProperty(window, "etcdscope", { value: this.#blockingApi(api), writable: true });
+    setTimeout(this.#endHeadStart, HEAD_START_MS);
+    return api;
+  }
+}
