@@ -5,7 +5,7 @@
 //
 // WORK_DIR/NAME.txt then lists the functions of each partial module by size.
 
-import { execFileSync, spawnSync } from "node:child_process";
+import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { copyFileSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -22,7 +22,6 @@ const MAX_MODULE_BYTES = 8 * 1024 * 1024;
 const [dist, tool, linkMap, work] = process.argv.slice(2);
 const oldName = readdirSync(dist).map((file) => /^(etcdscope-\w+)_bg\.wasm$/.exec(file)?.[1]).find(Boolean);
 if (!oldName) throw new Error(`${dist} has no etcdscope-HASH_bg.wasm`);
-if (spawnSync("xz", ["--version"]).error) throw new Error("the published build needs xz. Install it, and build again.");
 
 /** @param {string[]} args */
 const runTool = (...args) => execFileSync(tool, args, { cwd: work, stdio: ["ignore", "pipe", "inherit"] });

@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { existsSync, readFileSync, readdirSync } from "node:fs";
 
 import { serveDist } from "../browser/browser.mjs";
+import { serveFaulty } from "../browser/faulty-host.mjs";
 
 const ROOT = new URL("../../", import.meta.url);
 const text = (path) => readFileSync(new URL(path, ROOT), "utf8");
@@ -228,7 +229,27 @@ async function tour(page, base) {
   await page.click("button", "Pause time");
 }
 
+async function missingCode(page) {
+  const host = await serveFaulty({ rest: "stall" });
+  try {
+    await page.go(`${host.url}?mode=playground&lang=en`);
+    await page.until(() => document.documentElement.dataset.boot === "stands");
+    await page.click("#command");
+    await types(page, "etcdctl put city paris", "OK");
+    await page.type("etcdctl get city | tr a-z A-Z\necho second\n");
+    await page.until(() => "waits" in document.documentElement.dataset);
+    host.repair("rest");
+    await printed(page, "PARIS");
+    await printed(page, "second");
+    await page.click("button", "Pause time");
+    assert.deepEqual(host.requests.filter((it) => it.includes("_bg")), ["_start_bg.wasm.xz"]);
+  } finally {
+    host.close();
+  }
+}
+
 export const visits = [
+  ["commands wait for missing code", missingCode],
   ["the tour", tour],
   ["a first put", firstPut],
   ["the course, in Chinese", course],
