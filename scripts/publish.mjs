@@ -41,13 +41,14 @@ function files(folder = "") {
   ).sort();
 }
 
-/** The first picture's style is asked for first, then the program, then what holds up the reading. */
+/** With a policy in a <meta> tag, Chromium requests nothing after choice.js until that script has run. So
+    the style sheet and the other scripts are requested before it. */
 function ordered(page) {
   const links = page.match(/<link[^>]*id="?(?:glue|engine)[^>]*>/g);
-  // Browsers request deferred scripts a round trip later, unless they have a high priority.
-  const prioritized = page.replace(/<script (?=[^>]*\bdefer\b)/g, '<script fetchpriority="high" ');
-  const others = links.reduce((text, it) => text.replace(it, ""), prioritized);
-  return others.replace(/<link[^>]*rel="?stylesheet[^>]*>/, (style) => style + links.join(""));
+  const preloads = [["style", /\.\/style[\w-]*\.css/], ["script", /\.\/boot[\w-]*\.js/]]
+    .map(([type, file]) => `<link rel="preload" as="${type}" href="${page.match(file)}">`);
+  const others = links.reduce((text, it) => text.replace(it, ""), page);
+  return others.replace(/(?=<script[^>]*choice\.js)/, [...preloads, ...links].join(""));
 }
 
 /** What readers without a program get: the list of lessons, in each language. */
@@ -117,7 +118,7 @@ function alone() {
     `connect-src data: blob:; worker-src blob:; base-uri 'none'; form-action 'none'`;
   const meta = `<meta http-equiv="Content-Security-Policy" content="${policy}">`;
   const one = page
-    .replace(/<link[^>]*id="?(?:glue|engine)[^>]*>/g, "")
+    .replace(/<link[^>]*preload[^>]*>/g, "")
     .replace(/<script[^>]*boot[^>]*><\/script>/g, "")
     .replace(/<meta[^>]*http-equiv[^>]*>/, () => meta)
     .replace(/<link[^>]*rel="?stylesheet[^>]*>/, () => `<style>${css}</style>`)

@@ -4,10 +4,10 @@
  * Runs in the page, before its scripts, so it cannot refer to anything outside itself. It replaces
  * timers, frames, randomness and asynchronous results with an event loop in virtual time. That loop runs
  * only during `window.withClock(task)`, and yields to the browser only at fixed points.
- * @param {{frameMs: number[], readingMs: number}} pace The durations that frames take in turn, and how far
- *   each call of `performance.now` advances the time.
+ * @param {{frameMs: number[], readingMs: number, latency?: number}} pace The durations that frames take in turn,
+ *   how far each call of `performance.now` advances the time, and every how many frames results arrive.
  */
-export function installClock({ frameMs, readingMs }) {
+export function installClock({ frameMs, readingMs, latency = 1 }) {
   /** More than the longest chain of promises in the app. */
   const MICROTASKS = 60;
   const [realFrame, realFetch] = [requestAnimationFrame.bind(window), fetch];
@@ -93,6 +93,7 @@ export function installClock({ frameMs, readingMs }) {
     now = Math.max(now, isTimerNext ? timer.at : nextFrameAt);
     if (isTimerNext) return timers.delete(id) && timer.run();
     await runFrame();
+    if (frameCount % latency) return;
     for (const { result, deliver } of pending.splice(0)) {
       await result;
       await letBrowserSettle();

@@ -40,13 +40,13 @@ function exposeCoverage() {
  * @param {import("./scenarios.mjs").Scenario} scenario @param {typeof DEVICES[number]} device
  * @returns {Promise<{size: number, addresses: string}>}
  */
-async function record(browser, url, { query = "", link, inIframe, steps }, device) {
+async function record(browser, url, { query = "", link, inIframe, latency, steps }, device) {
   if (link) {
     const author = await openApp(browser, url, device);
     query += new URL(await author.call(PLAYER, "play", [...link, "link"])).hash;
     await author.close();
   }
-  const app = await openApp(browser, url + query, device, { inIframe, prepare: exposeCoverage });
+  const app = await openApp(browser, url + query, { ...device, pace: device.pace && { ...device.pace, latency } }, { inIframe, prepare: exposeCoverage });
   await app.call(PLAYER, "play", steps);
   return app.call(PLAYER, "readCoverage").finally(app.close);
 }

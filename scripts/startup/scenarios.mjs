@@ -7,6 +7,7 @@
  * @property {string} [query]
  * @property {string[]} [link] Steps whose session is opened as a share link first.
  * @property {boolean} [inIframe]
+ * @property {number} [latency] Every how many frames downloads and other asynchronous results arrive.
  * @property {number} [devices] On how many of the devices it is played. The default is two.
  */
 
@@ -76,6 +77,8 @@ export const SCENARIOS = {
     { link: each("exec", ORDINARY.slice(0, 4)), steps: ["state", "wait 500", "state", "look", ...each("$", SIMPLE.slice(0, 2))], devices: 4 },
     { link: [...each("$", ORDINARY), ...WATCH], steps: ["wait 4000", "state", "look"] },
     { link: ["click .learn-top a:nth-child(2)", ...each("$", [...SIMPLE, ...FAULTS])], steps: ["wait 2000", "look"] },
+    // On a slow device, the Workbench shows a new cluster until the link has been decoded.
+    ...[2, 3, 8].map((latency) => ({ link: each("exec", ORDINARY.slice(0, 4)), latency, steps: ["state", "wait 3000", "state"] })),
     { query: "?run=etcdctl+put+a+1%0Aetcdctl+get+a", steps: ["wait 2000"] },
   ],
   embed: [

@@ -11,6 +11,9 @@ const packages = createRequire(new URL("scripts/package.json", ROOT));
 const SPARED = {
   "accent-color": "a checkbox has the browser's own colour",
   "animation-timeline": "behind @supports: the tabs' end does not fade",
+  "break-after: avoid": "a printed heading can end a page",
+  "content-visibility": "a printed article leaves its answers collapsed",
+  "content-visibility: visible": "the same",
   "field-sizing": "src/web/ui-terminal/src/terminal/field.rs counts the rows",
   "forced-color-adjust": "there are no forced colours where it is missing",
   "overflow-anchor": "nothing is anchored where it is missing",
@@ -25,6 +28,11 @@ const SPARED = {
 /** The same in scripts. */
 const SPARED_IN_SCRIPTS = {
   ".capture": "of listeners' options, which the table does not list by name",
+  ".bytes": "a property of our own objects",
+  ".dispose": "a method of the xz decoder",
+  ".effects": "a property of our own objects",
+  ".grow": "of a wasm memory or table, which every browser can grow",
+  ".touched": "a class name in a selector",
   ".memory": "what a program exports",
   ".contentEditable = plaintext-only": "src/web/ui/src/around/etcd-scope.js keeps the text plain by itself",
 };

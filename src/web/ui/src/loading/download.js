@@ -24,13 +24,37 @@ export async function fetchFile(url, options) {
 /** Imports a module. Browsers remember a failed import, so a retry needs another URL. @param {string} url */
 export const importModule = (url) => import(url).catch(() => import(`${url}#${Date.now()}`));
 
+/** Decodes xz in a worker, so that the running app stays smooth. @param {string} decoder @param {Blob} compressed */
+export async function decodeInBackground(decoder, compressed) {
+  const source = `import Decoder from ${JSON.stringify(decoder)};
+    onmessage = ({ data }) => new Response(new Decoder(data.stream())).arrayBuffer().then((bytes) => postMessage(bytes, [bytes]), reportError);`;
+  const url = URL.createObjectURL(new Blob([source], { type: "text/javascript" }));
+  /** @type {Worker | undefined} */
+  let worker;
+  try {
+    return new Uint8Array(await new Promise((resolve, reject) => {
+      worker = new Worker(url, { type: "module" });
+      worker.onmessage = ({ data }) => resolve(data);
+      worker.onerror = (event) => reject(event.preventDefault());
+      worker.postMessage(compressed);
+    }));
+  } catch {
+    // Some pages forbid workers.
+    const { default: Decoder } = await importModule(decoder);
+    return new Uint8Array(await new Response(new Decoder(compressed.stream())).arrayBuffer());
+  } finally {
+    worker?.terminate();
+    URL.revokeObjectURL(url);
+  }
+}
+
 /**
  * @template Result
  * @typedef {object} Download
  * @property {string} url
  * @property {(response: Response) => Promise<Result>} read
  * @property {number} [size] For the progress bar.
- * @property {string} [decoder] The URL of the xz decoder, if the file needs it.
+ * @property {string} [decoder] The URL of the xz decoder, to decode the file as it arrives.
  * @property {Promise<unknown>} [readAfter] Until then, the file downloads without using the main thread.
  * @property {number} [maxFailures] Stalls don't count.
  * @property {AbortSignal} [signal]
@@ -47,7 +71,7 @@ async function downloadOnce({ url, read, size, decoder, readAfter, signal }, att
   try {
     restartTimer();
     // A compressed file is named after its contents, so iframes can share it whatever its headers say.
-    const cache = attempt ? "reload" : decoder && window !== parent ? "force-cache" : "default";
+    const cache = attempt ? "reload" : url.endsWith(".xz") && window !== parent ? "force-cache" : "default";
     const response = await fetchFile(url, { signal: stall.signal, cache });
     clearTimeout(timer);
     const [module] = await Promise.all([decoder && importModule(decoder), readAfter]);

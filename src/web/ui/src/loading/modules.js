@@ -1,7 +1,7 @@
 // Starts the app on the smallest wasm module that suits the URL, and moves it to the common module and
 // then to the complete one as they arrive (docs/loading.md).
 
-import { MissingFileError, download, downloadBlocking, fetchFile, isOutdated, retryDelay } from "./download.js";
+import { MissingFileError, decodeInBackground, download, downloadBlocking, fetchFile, isOutdated, retryDelay } from "./download.js";
 import { notice } from "./notice.js";
 import { applyPatch } from "./patch.js";
 import { ResumableApp } from "./resumable.js";
@@ -9,6 +9,7 @@ import { ResumableApp } from "./resumable.js";
 /**
  * @typedef {Record<string, (...args: any[]) => any>} Api
  * @typedef {object} Manifest Written by scripts/startup/split.mjs.
+ * @property {string} name
  * @property {string} decoder
  * @property {number} mutableStart
  * @property {Record<string, number>} sizes The size of each download, by the end of its name.
@@ -19,7 +20,7 @@ import { ResumableApp } from "./resumable.js";
  */
 
 /** For this long after startup, the first answers have the main thread to themselves. */
-const HEAD_START_MS = 300;
+const HEAD_START_MS = 600;
 /** After this many failures, the user gets an error page instead of an app that never starts. */
 const MAX_STARTUP_FAILURES = 5;
 const ASYNC_METHODS = ["exec", "run", "input", "advance", "link", "open", "reset", "play"];
@@ -30,7 +31,7 @@ const readBytes = async (response) => new Uint8Array(await response.arrayBuffer(
 /**
  * Returns the starter that choice.js has chosen, or nothing for the complete module. An iframe follows
  * the earlier iframes of its tab, so that they share their downloads.
- * @param {string} build
+ * @param {string} [build]
  */
 function chooseStarter(build) {
   const { starter } = document.documentElement.dataset;
@@ -83,7 +84,7 @@ export class ModuleLoader {
   async #downloadFirst() {
     // Browsers reuse their compiled code only for an unchanged response.
     if (await this.#isCached()) return { module: await WebAssembly.compileStreaming(fetchFile(this.#url)) };
-    const starter = chooseStarter(this.#url);
+    const starter = chooseStarter(this.#manifest?.name);
     const options = { read: WebAssembly.compileStreaming, maxFailures: MAX_STARTUP_FAILURES };
     try {
       if (starter) {
@@ -103,11 +104,14 @@ export class ModuleLoader {
   async #downloadRest(starter, bytes) {
     const options = { signal: this.#loading.signal, readAfter: this.#headStart };
     const patches = [starter, "common"];
+    // Only a link is likely to need more code at once.
+    if (starter !== "link") await this.#headStart;
     for (let attempt = 0; !options.signal.aborted; ) {
       try {
         const name = patches.shift();
-        const read = async (/** @type {Response} */ response) => applyPatch(bytes, await readBytes(response));
-        bytes = await download(name ? { ...options, ...this.#compressed(`_${name}_rest.wasm-patch.xz`), read } : { ...options, url: this.#url, read: readBytes });
+        const { url, size, decoder } = this.#compressed(`_${name}_rest.wasm-patch.xz`);
+        const read = async (/** @type {Response} */ response) => applyPatch(bytes, await decodeInBackground(decoder, await response.blob()));
+        bytes = await download(name ? { ...options, url, size, read } : { ...options, url: this.#url, read: readBytes });
         this.#larger = { bytes, isComplete: !patches.length };
         // Each move compiles the running code again, so the common module is used only if needed.
         if (!patches.length) await this.#moveOn();

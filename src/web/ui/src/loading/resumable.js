@@ -140,7 +140,8 @@ export class ResumableApp {
   /** @param {Call} call */
   #run(call) {
     const outer = this.#call;
-    [this.#call, call.next] = [call, 0];
+    this.#call = call;
+    call.next = 0;
     try {
       call.value = this.#exports[call.name](...call.args);
     } catch (error) {
@@ -208,7 +209,7 @@ export class ResumableApp {
     /** @param {AnyFunction} read @returns {AnyFunction} */
     const checked = (read) => (address, length) => {
       try {
-        this.#exports.check_data?.(address, length);
+        if (address < this.#mutableStart) this.#exports.check_data?.(address, length);
       } catch {
         throw new OmittedDataError(`omitted data at ${address}`);
       }
