@@ -22,6 +22,8 @@ const DEVICES = [
   { viewport: { width: 800, height: 1000 }, locale: "zh-CN", reducedMotion: "reduce", pace: SLOW, ...TOUCH },
   { viewport: { width: 360, height: 640 }, locale: "en-US", pace: SLOW, ...TOUCH },
   { viewport: { width: 1100, height: 700 }, locale: "zh-CN", pace: FAST },
+  { viewport: { width: 1024, height: 1200 }, locale: "en-US", pace: SLOW },
+  { viewport: { width: 1700, height: 950 }, locale: "zh-CN", pace: SLOW },
 ];
 
 /** Runs in the page, before its scripts. */

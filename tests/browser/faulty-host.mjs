@@ -11,6 +11,7 @@ import { exposeInternals } from "../../scripts/startup/glue.mjs";
 import { ROOT } from "./browser.mjs";
 
 const TYPES = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css", ".wasm": "application/wasm" };
+const LATENCY_MS = 150;
 const read = (name) => readFileSync(join(ROOT, "dist", name));
 const leb128 = (number) => (number < 128 ? [number] : [(number & 127) | 128, ...leb128(number >> 7)]);
 
@@ -47,7 +48,8 @@ export async function serveFaulty(faults = {}, pages = {}) {
     if (typeof fault === "number") return response.writeHead(fault).end();
     const bytes = Buffer.from(host.isRedeployed && file === "index.html" ? contents.toString().replace(/etcdscope-(?=[0-9a-f]{8})/g, "etcdscope-new-") : contents);
     response.writeHead(200, { "content-type": TYPES[extname(file)] ?? "text/plain", "content-length": bytes.length, "cache-control": "no-cache" });
-    if (!fault) return response.end(bytes);
+    // On a very fast connection, the app would skip its starter.
+    if (!fault) return setTimeout(() => response.end(bytes), part === "first" ? LATENCY_MS : 0);
     const half = bytes.length >> 1;
     response.write(bytes.subarray(0, half), () => fault === "cut" && response.destroy());
     stalled.push({ part, response, remainder: bytes.subarray(half) });

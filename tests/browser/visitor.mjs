@@ -49,8 +49,8 @@ export class Visitor {
     watched.page.setDefaultTimeout(PATIENCE);
     await watched.page.goto(link ?? `${base}?lang=${lang}${query}`);
     await visitor.settled(leader);
-    // Until the second wasm file has loaded, the prompt is a plain text field. `prepare` may delay that file.
-    if (!prepare) await watched.page.waitForFunction(() => document.documentElement.dataset.rest === "here");
+    // Until the complete wasm module has loaded, the app can pause.
+    await watched.page.waitForFunction(() => document.documentElement.dataset.rest === "here");
     return visitor;
   }
 

@@ -6,6 +6,7 @@ import { appendFileSync, cpSync, existsSync, rmSync } from "node:fs";
 import { join } from "node:path";
 
 import { ROOT, watchedPage } from "../browser.mjs";
+import { serveFaulty } from "../faulty-host.mjs";
 import { folder, host } from "../post.mjs";
 
 const DIST = join(ROOT, "dist");
@@ -130,15 +131,17 @@ async function plain(browser) {
   await close();
 }
 
-async function compressedCopy(browser, base) {
+async function compressedCopy(browser) {
+  const { url: base, close } = await serveFaulty();
   for (const [refused, usesPlainFile] of [["**/nothing", false], ["**/*.xz", true], ["**/*-patch.xz", true]]) {
-    const { page, context, requests } = await watchedPage(browser, base);
+    const { page, context, requests } = await watchedPage(browser, base, { mode: null });
     await context.route(refused, (route) => route.fulfill({ status: 404 }));
     await page.goto(base);
     await page.locator("[data-rest=here]").waitFor();
     assert.equal(requests.some((url) => url.endsWith(".wasm")), usesPlainFile, refused);
     await context.close();
   }
+  close();
 }
 
 async function changedPages(browser) {

@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 
+import { serveFaulty } from "../faulty-host.mjs";
 import { Visitor } from "../visitor.mjs";
 
 const WORDS = {
@@ -182,22 +183,18 @@ const request = (lang) => async (browser, base) => {
 };
 
 /** Who presses a term before the program's second part is here gets its sentence. */
-const early = (press, options) => async (browser, base) => {
+const early = (press, options) => async (browser) => {
   const context = await browser.newContext(options);
   const page = await context.newPage();
-  let comes;
-  const held = new Promise((resolve) => { comes = resolve; });
-  await page.route("**/*_rest.wasm*", async (route) => {
-    await held;
-    await route.continue();
-  });
-  await page.goto(`${base}?mode=playground&lang=en`);
+  const host = await serveFaulty({ rest: "stall" });
+  await page.goto(`${host.url}?mode=playground&lang=en`);
   const quorum = page.locator('[data-explains="quorum"]:visible').first();
   await quorum[press]();
   assert.equal(await page.locator("html[data-rest]").count(), 0, "it was not early");
-  comes();
+  host.repair("rest");
   await page.getByRole("note").getByText(WORDS.en.quorum).waitFor();
   await context.close();
+  host.close();
 };
 
 export const visits = [

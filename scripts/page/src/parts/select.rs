@@ -187,7 +187,10 @@ fn size_limit(name: &str, margin: Margin) -> usize {
     if name.contains("::fmt::float::") || (crate_name == "core" && !name.contains('<')) {
         return usize::MAX;
     }
-    // Which properties Yew compares, clones and drops depends on the timing of frames.
+    // How far Yew compares a component's properties depends on the timing of frames.
+    if name.contains("Props as ") && name.ends_with("PartialEq>::eq") {
+        return usize::MAX;
+    }
     let is_derived = name.ends_with("PartialEq>::eq") || name.ends_with("Clone>::clone");
     match (margin, is_derived || LIBRARIES.contains(&crate_name)) {
         (Margin::Narrow, false) => 160,

@@ -70,8 +70,8 @@ async function downloadOnce({ url, read, size, decoder, readAfter, signal }, att
   signal?.addEventListener("abort", () => stall.abort());
   try {
     restartTimer();
-    // A compressed file is named after its contents, so iframes can share it whatever its headers say.
-    const cache = attempt ? "reload" : url.endsWith(".xz") && window !== parent ? "force-cache" : "default";
+    // Iframes can share a file that is named after its contents, whatever its headers say.
+    const cache = attempt ? "reload" : /-[0-9a-f]{8,16}_[^/]*$/.test(url) && window !== parent ? "force-cache" : "default";
     const response = await fetchFile(url, { signal: stall.signal, cache });
     clearTimeout(timer);
     const [module] = await Promise.all([decoder && importModule(decoder), readAfter]);

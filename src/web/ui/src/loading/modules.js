@@ -23,23 +23,29 @@ import { ResumableApp } from "./resumable.js";
 const HEAD_START_MS = 600;
 /** After this many failures, the user gets an error page instead of an app that never starts. */
 const MAX_STARTUP_FAILURES = 5;
+/** If a starter takes less than this, waiting for the complete module is better than pausing later. */
+const FAST_DOWNLOAD_MS = 120;
 const ASYNC_METHODS = ["exec", "run", "input", "advance", "link", "open", "reset", "play"];
 
 /** @param {Response} response */
 const readBytes = async (response) => new Uint8Array(await response.arrayBuffer());
 
 /**
- * Returns the starter that choice.js has chosen, or nothing for the complete module. An iframe follows
- * the earlier iframes of its tab, so that they share their downloads.
- * @param {string} [build]
+ * Returns the first choice that any iframe of this tab has made, so that they share their downloads.
+ * @param {string} key @param {string} choice
  */
-function chooseStarter(build) {
-  const { starter } = document.documentElement.dataset;
+function agreeWithIframes(key, choice) {
   try {
-    return starter === undefined || window === parent ? starter : (sessionStorage[`etcdscope.starter ${build}`] ??= starter);
+    return window === parent ? choice : (sessionStorage[`etcdscope.${key}`] ??= choice);
   } catch {
-    return starter; // Storage is blocked.
+    return choice; // Storage is blocked.
   }
+}
+
+/** Returns whether a preloaded file has already arrived, over a very fast connection. @param {{url: string, size?: number}} file */
+function arrivedAtOnce({ url, size = Infinity }) {
+  const [timing] = /** @type {PerformanceResourceTiming[]} */ (performance.getEntriesByName(url));
+  return timing?.transferSize > size / 2 && timing.responseEnd - timing.requestStart < FAST_DOWNLOAD_MS;
 }
 
 export class ModuleLoader {
@@ -84,15 +90,22 @@ export class ModuleLoader {
   async #downloadFirst() {
     // Browsers reuse their compiled code only for an unchanged response.
     if (await this.#isCached()) return { module: await WebAssembly.compileStreaming(fetchFile(this.#url)) };
-    const starter = chooseStarter(this.#manifest?.name);
     const options = { read: WebAssembly.compileStreaming, maxFailures: MAX_STARTUP_FAILURES };
+    if (!this.#manifest) return { module: await download({ ...options, url: this.#url }) };
+    // choice.js has chosen and preloaded a starter, or none for the complete module.
+    const starter = agreeWithIframes(`starter ${this.#manifest.name}`, document.documentElement.dataset.starter ?? "");
+    const file = { ...options, ...this.#compressed(`${starter && `_${starter}`}_bg.wasm.xz`) };
+    // The start page's first step takes long enough to hide the other downloads.
+    const isFast = starter !== "start" && arrivedAtOnce(file);
+    // Browsers warn about a preload that nothing uses.
+    if (isFast) fetch(file.url).catch(() => {});
     try {
-      if (starter) {
-        const bytes = await download({ ...options, ...this.#compressed(`_${starter}_bg.wasm.xz`), read: readBytes });
+      if (agreeWithIframes(`format ${this.#manifest.name}`, isFast ? "plain" : "xz") === "xz") {
+        if (!starter) return { module: await download(file) };
+        const bytes = await download({ ...file, read: readBytes });
         this.#downloadRest(starter, bytes);
         return { module: await WebAssembly.compile(bytes), isPartial: true };
       }
-      if (this.#manifest) return { module: await download({ ...options, ...this.#compressed("_bg.wasm.xz") }) };
     } catch (error) {
       // Some hosts refuse file types that they don't know.
       if (!(error instanceof MissingFileError)) throw error;
