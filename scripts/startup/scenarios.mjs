@@ -78,7 +78,7 @@ export const SCENARIOS = {
     { query: WORKBENCH, steps: ["$ ", "$ put a 1", "$ get a"], devices: 4 },
   ],
   link: [
-    { link: each("exec", ORDINARY.slice(0, 4)), steps: ["state", "wait 500", "state", "look", ...each("$", SIMPLE.slice(0, 2))], devices: 8 },
+    { link: each("exec", ORDINARY.slice(0, 4)), steps: ["state", "wait 500", "state", "look", ...each("$", [SIMPLE[0], "", SIMPLE[1], ""])], devices: 8 },
     { link: [...each("$", ORDINARY), ...WATCH], steps: ["wait 4000", "state", "look"] },
     { link: ["click .learn-top a:nth-child(2)", ...each("$", [...SIMPLE, ...FAULTS])], steps: ["wait 2000", "look"] },
     // On a slow device, the Workbench shows a new cluster until the link has been decoded.

@@ -131,6 +131,8 @@ export class Ear {
       this.heard.push({ isFocus, text: isFocus ? focused().catch(() => undefined) : what });
     });
     await page.addInitScript(listen);
+    // Without partial wasm modules, the app never announces that it waits for code.
+    await page.addInitScript(() => new MutationObserver(() => delete document.documentElement.dataset.modules).observe(document, { childList: true }));
   }
 
   /** Presses keys one after the other; who does so hears only where the last one leads. */

@@ -63,11 +63,12 @@ async function waitInPage({ selector, count = 1, button }) {
 const OUTPUT = "[role=log] [data-kind=out]";
 const see = (selector) => (page) => page.evaluate(waitInPage, { selector });
 const press = (scope) => async (page) => page.evaluate(waitInPage, { selector: OUTPUT, count: 1 + await page.locator(OUTPUT).count(), button: `${scope} #tour-button[data-playing=false]` });
-const type = (line) => async (page) => {
+const type = (line, isClockPaused) => async (page) => {
   const count = 1 + await page.locator(OUTPUT).count();
   await see("[data-boot=stands] #command")(page);
   await page.locator("#command").fill(line);
   await page.keyboard.press("Enter");
+  if (isClockPaused) await page.getByRole("button", { name: "Run until response" }).click();
   await page.evaluate(waitInPage, { selector: OUTPUT, count });
 };
 const exec = (line) => (page) => page.evaluate(async (line) => {
@@ -86,7 +87,7 @@ const ENTRIES = {
   tour: { stages: [see(".tour h1"), press(".tour"), press(".tour")] },
   lesson: { query: "?lesson=leases", stages: [see(".player h1"), press(".player"), press(".player")] },
   "lesson without a starter": { query: "?lesson=lock", stages: [see(".player h1"), press(".player")] },
-  "share link": { link: [PUT, "etcdctl lease grant 600", "etcdctl put b 1 --lease=$LEASE"], stages: [see(".app"), see("[data-testid=rev-3-0]"), type(GET)] },
+  "share link": { link: [PUT, "etcdctl lease grant 600", "etcdctl put b 1 --lease=$LEASE"], stages: [see(".app"), see("[data-testid=rev-3-0]"), type(GET, true)] },
   "share link with jq": { link: [PUT, `${GET} -w json | jq .count`, PUT], stages: [see(".app"), see("[data-testid=rev-3-0]")] },
   embed: { query: "post.html", stages: [see("button"), runBlock(0), runBlock(1)] },
   Workbench: { query: "?mode=workbench", stages: [see(".app"), type(PUT), type("etcdctl lease grant 60")] },

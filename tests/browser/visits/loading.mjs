@@ -99,8 +99,10 @@ async function typingWhileLinkLoads(browser, base) {
     await page.getByText("$ etcdctl get owner").waitFor();
     while (host.requests.length < 3) await page.waitForEvent("response");
     host.repair("first");
+    await page.waitForFunction(() => document.querySelector(".app:not([data-prerendered]) #command")?.value === "echo dra");
+    // A shared session opens with its clock paused.
+    await page.getByRole("button", { name: "Run until response" }).click();
     await output(page, "me");
-    await page.waitForFunction(() => document.getElementById("command").value === "echo dra");
   });
 }
 
@@ -119,7 +121,7 @@ const redeploy = (browser) => visit(browser, { rest: "stall" }, { query: PLAYGRO
 });
 
 const synchronousApi = (browser) => visit(browser, { rest: ["stall"] }, { blockingRequests: 1 }, async (page) => {
-  await started(page);
+  await page.waitForResponse(/patch/);
   await page.evaluate(() => window.etcdscope.exec("etcdctl put city paris"));
   assert.equal(await page.evaluate(() => window.etcdscope.fork("other").branch), "other");
   assert.equal(await page.evaluate(() => window.etcdscope.state().revision), 2);
