@@ -45,7 +45,7 @@ export const SCENARIOS = {
     { steps: ["click .learn-top [lang]", "click .learn-top > :last-child", "click .learn-top a:nth-child(3)", "click [data-testid=lesson-core-keys]", "press", ...each("$", SIMPLE)] },
     ...[...CORE_LESSONS, ...LINKED_LESSONS].map((name) => ({ query: `?lesson=${name}`, steps: ["skip", "finish"], devices: 1 })),
     ...COMMON_LESSONS.map((name) => ({ query: `?lesson=${name}`, steps: ["wait 1000", "press", "look"] })),
-    { query: "?lesson=leases", steps: ["click .go-toggle", "press", "click [data-explains]", "click [data-testid=step-3] button", "click [data-act=catalog]"] },
+    { query: "?lesson=leases", steps: ["click .go-toggle", "press", "click [data-testid=step-3] button", "click [data-act=catalog]"] },
     { query: "?mode=learn&lesson=partition&goto=3", inIframe: true, steps: ["press"] },
     ...["?mode=playground", WORKBENCH].map((query) => ({ query, steps: [...each("$", [...ORDINARY, ...FAULTS, ...FURTHER]), ...WATCH, "key ^c", "key ArrowUp", "link"] })),
     { query: "?view=none", inIframe: true, steps: [...each("block", [...FAULTS, "etcdctl watch a", ...ORDINARY]), ...["cluster", "log", "leases", "terminal"].flatMap((view) => [`view ${view}`, "wait 500"])] },
