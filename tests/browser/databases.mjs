@@ -6,7 +6,7 @@ import { gunzipSync } from "node:zlib";
 
 import { ROOT } from "./browser.mjs";
 
-export const packed = (name) => readFileSync(join(ROOT, "tests/snapshots", name));
+export const packed = (name) => readFileSync(join(ROOT, "tests/data/snapshots", name));
 export const snapshot = (name) => gunzipSync(packed(`${name}.gz`));
 
 /** Drops files onto the page, as a browser does. */

@@ -1,4 +1,4 @@
-// Builds the posts in tests/posts with real site generators, by the steps in docs/embedding.md.
+// Builds the posts in tests/data/posts with real site generators, by the steps in docs/embedding.md.
 
 import { execFileSync } from "node:child_process";
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -27,7 +27,7 @@ export const GENERATORS = {
       "hugo.toml": `baseURL = "${url}"`,
       // Hugo has no default theme.
       "layouts/_default/single.html": `<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">
-        <style>${read("tests/hugo-site/static/style.css")}</style>${snippet}{{ replace .Content "pictures.md" "../pictures/" | safeHTML }}`,
+        <style>${read("tests/data/hugo-site/static/style.css")}</style>${snippet}{{ replace .Content "pictures.md" "../pictures/" | safeHTML }}`,
     }),
     command: ["hugo", "--quiet"],
     path: "leases/",
@@ -54,7 +54,7 @@ export function buildSite(name, url) {
   const { posts, files, command: [program, ...args] } = GENERATORS[name];
   const [, assets, snippet] = /Unzip into `(\w+)`[^]*?```\w+\n([^]*?)```/.exec(read("docs/embedding.md").split(`### ${name}\n`)[1]);
   const project = folder({});
-  cpSync(join(ROOT, "tests/posts"), join(project, posts), { recursive: true });
+  cpSync(join(ROOT, "tests/data/posts"), join(project, posts), { recursive: true });
   cpSync(join(ROOT, "dist/"), join(project, assets, "etcdscope"), { recursive: true });
   for (const [path, text] of Object.entries(files(snippet, url))) {
     mkdirSync(dirname(join(project, path)), { recursive: true });

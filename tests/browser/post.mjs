@@ -1,4 +1,4 @@
-// The blog of tests/hugo-site, as Hugo builds it or as plain HTML, and hosts that write down what they
+// The blog of tests/data/hugo-site, as Hugo builds it or as plain HTML, and hosts that write down what they
 // were asked.
 
 import { execFileSync, spawnSync } from "node:child_process";
@@ -37,7 +37,7 @@ export const hasHugo = () => spawnSync("hugo", ["version"]).status === 0;
 export function build(etcdscope = "/etcdscope/") {
   const made = folder({});
   // Hugo leaves traces in its sources.
-  cpSync(join(ROOT, "tests/hugo-site"), join(made, "from"), { recursive: true });
+  cpSync(join(ROOT, "tests/data/hugo-site"), join(made, "from"), { recursive: true });
   const env = { ...process.env, HUGO_PARAMS_ETCDSCOPE: etcdscope };
   execFileSync("hugo", ["--quiet", "--source", join(made, "from"), "--destination", join(made, "to")], { env });
   return join(made, "to");

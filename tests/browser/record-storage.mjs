@@ -1,6 +1,6 @@
 // Records what a released build leaves in the browser, for visits/upgrade.mjs.
 //
-//   node tests/browser/record-storage.mjs RELEASED_DIST >tests/browser/storage/COMMIT.json
+//   node tests/browser/record-storage.mjs RELEASED_DIST >tests/data/browser-storage/COMMIT.json
 
 import { serve } from "../../scripts/server.mjs";
 import { launch } from "./browser.mjs";

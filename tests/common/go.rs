@@ -9,7 +9,7 @@ use etcdscope::{
 };
 
 pub(crate) fn programs_dir() -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/goprograms")
+    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/data/goprograms")
 }
 
 pub(crate) fn read_fixture(name: &str) -> String {

@@ -1,4 +1,4 @@
-// The post of tests/hugo-site with its six blocks, in each kind of place that a site or a school puts it,
+// The post of tests/data/hugo-site with its six blocks, in each kind of place that a site or a school puts it,
 // in each engine that is installed. Ends with `N passed, M failed`.
 //
 //   node tests/cross-browser/matrix.mjs [PART...]      of `firefox: from a disk`

@@ -135,7 +135,7 @@ async function killAndBack(page, base) {
 }
 
 async function goProgram(page, base) {
-  const [program, golden] = ["txn.go", "txn.golden"].map((it) => text(`tests/goprograms/${it}`));
+  const [program, golden] = ["txn.go", "txn.golden"].map((it) => text(`tests/data/goprograms/${it}`));
   await enter(page, `${base}?mode=workbench&lang=en`);
   await page.run((line) => window.etcdscope.exec(line), `cat > txn.go <<'EOF'\n${program}EOF`);
   await page.type("go run txn.go\n");

@@ -55,7 +55,7 @@ const ARTICLES: [&str; 3] = ["tour.md", "leases.md", "cluster.html"];
 #[test]
 fn correct_articles_have_no_findings() {
     for name in ARTICLES {
-        let text = read_repo_file(&format!("tests/articles/{name}"));
+        let text = read_repo_file(&format!("tests/data/articles/{name}"));
         for release in Release::ALL {
             assert_eq!(
                 mismatched_lines(&text, release),
@@ -176,7 +176,7 @@ const ARTICLE_MUTATIONS: [(usize, &str, &str, &str); 30] = [
 
 #[test]
 fn injected_error_is_reported_at_its_line() {
-    let texts = ARTICLES.map(|name| read_repo_file(&format!("tests/articles/{name}")));
+    let texts = ARTICLES.map(|name| read_repo_file(&format!("tests/data/articles/{name}")));
     let mut missed = Vec::new();
     for (index, original, replacement, marker) in ARTICLE_MUTATIONS {
         let text = &texts[index];
@@ -256,7 +256,7 @@ const POST_MUTATIONS: [(usize, &str, &str, &str); 23] = [
 /// Injects one error at a time into correct posts, and checks that exactly that line is reported.
 #[test]
 fn injected_error_in_a_post_is_the_only_finding() {
-    let texts = POSTS.map(|(name, ..)| read_repo_file(&format!("tests/articles/{name}")));
+    let texts = POSTS.map(|(name, ..)| read_repo_file(&format!("tests/data/articles/{name}")));
     for (text, (name, equal, needs)) in texts.iter().zip(POSTS) {
         for release in Release::ALL {
             assert_eq!(
@@ -371,7 +371,7 @@ fn commands_are_recognized_after_any_shell_prompt() {
 #[test]
 fn checker_lists_programs_and_paths_that_the_simulator_lacks() {
     let checker = check_article(
-        &read_repo_file("tests/articles/exam.md"),
+        &read_repo_file("tests/data/articles/exam.md"),
         Release::default(),
     );
     let needs =
@@ -412,7 +412,7 @@ fn unrecognized_etcdctl_commands_are_reported_as_overlooked() {
 /// Checks texts made of random lines from the posts, because the checker must finish on any input.
 #[test]
 fn checker_finishes_on_randomly_mixed_lines() {
-    let texts = POSTS.map(|(name, ..)| read_repo_file(&format!("tests/articles/{name}")));
+    let texts = POSTS.map(|(name, ..)| read_repo_file(&format!("tests/data/articles/{name}")));
     let lines: Vec<&str> = texts.iter().flat_map(|text| text.lines()).collect();
     let mut rng = Rng::new(5);
     for _ in 0..30 {

@@ -7,7 +7,7 @@ use etcdscope::{
     database::{Archive, ArchiveUnpacker, UnpackEvent},
 };
 
-const FIXTURE_DIR: &str = "tests/snapshots/";
+const FIXTURE_DIR: &str = "tests/data/snapshots/";
 
 fn read_fixture(name: &str) -> String {
     fs::read_to_string(Path::new(FIXTURE_DIR).join(name)).expect("the fixture exists")

@@ -1,5 +1,5 @@
 //! Tests that the Go formatter matches `gofmt`. The test programs are already formatted by `gofmt`,
-//! and must be restored from any spacing. `tests/goprograms/gofmt.txt` has unusually written source
+//! and must be restored from any spacing. `tests/data/goprograms/gofmt.txt` has unusually written source
 //! with the recorded `gofmt` output.
 
 use std::{
@@ -12,7 +12,7 @@ use std::{
 use etcdscope::goprogram::{Highlight, SAMPLES, format_source, highlight};
 
 fn programs_dir() -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/goprograms")
+    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/data/goprograms")
 }
 
 /// Returns the name and source of every Go test program and every built-in sample.
@@ -27,7 +27,7 @@ fn load_programs() -> Vec<(String, String)> {
     let samples = SAMPLES
         .iter()
         .map(|(name, text)| ((*name).to_owned(), (*text).to_owned()));
-    let scheduler = programs_dir().join("../../src/app/session/src/play/puzzle/scheduler.go");
+    let scheduler = programs_dir().join("../../../src/app/session/src/play/puzzle/scheduler.go");
     paths.chain([scheduler]).map(read).chain(samples).collect()
 }
 

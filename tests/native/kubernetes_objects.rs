@@ -1,6 +1,6 @@
 //! Tests that Kubernetes objects are decoded and printed as Kubernetes' own code does it. The
 //! objects come from a real cluster, or are randomly generated for every kind
-//! (`tests/snapshots/drawn`).
+//! (`tests/data/snapshots/drawn`).
 
 use std::fs;
 
@@ -196,12 +196,12 @@ fn yaml_of_real_objects_matches_kubectl_output() {
         metadata.remove("managedFields");
         Some(to_yaml(&object))
     };
-    let printed: Vec<String> = stored_puts("../../src/app/lesson/src/course/shop.db")
+    let printed: Vec<String> = stored_puts("../../../src/app/lesson/src/course/shop.db")
         .iter()
         .filter_map(printed)
         .collect();
     for name in ["web-1", "web-2", "settings"] {
-        let dir = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/snapshots/shop/said");
+        let dir = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/snapshots/shop/said");
         let recorded =
             fs::read_to_string(format!("{dir}/{name}.yaml")).expect("the recording exists");
         let version = recorded

@@ -1,4 +1,4 @@
-//! Loads the real etcd databases in `tests/snapshots`, and the statistics that etcd's own tools
+//! Loads the real etcd databases in `tests/data/snapshots`, and the statistics that etcd's own tools
 //! recorded for them.
 
 use std::{fs, path::PathBuf};
@@ -7,11 +7,11 @@ use bytes::Bytes;
 use serde_json::{Map, Value};
 
 fn read_fixture(name: &str) -> Vec<u8> {
-    let directory = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/snapshots");
+    let directory = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/data/snapshots");
     fs::read(directory.join(name)).expect("the fixture exists")
 }
 
-/// Reads and decompresses `tests/snapshots/NAME.gz`. The file must be compressed with `gzip -n`, so
+/// Reads and decompresses `tests/data/snapshots/NAME.gz`. The file must be compressed with `gzip -n`, so
 /// that its header has a fixed size.
 pub(crate) fn decompress_fixture(name: &str) -> Bytes {
     const GZIP_HEADER_LEN: usize = 10;

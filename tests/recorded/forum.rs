@@ -16,10 +16,10 @@ use crate::{
 
 /// Returns one test for each forum script and etcd release, and one for each `.pasted` file.
 pub(crate) fn trials() -> Vec<Trial> {
-    let differences = read(&repository_root().join("tests/forum-transcripts/differences.txt"));
+    let differences = read(&repository_root().join("tests/data/forum-transcripts/differences.txt"));
     let mut trials = Vec::new();
     for release in Release::ALL {
-        for path in find_test_files("forum-transcripts", "sh") {
+        for path in find_test_files("data/forum-transcripts", "sh") {
             let Some(recording) = Recording::load(&path, release) else {
                 continue;
             };
@@ -35,7 +35,7 @@ pub(crate) fn trials() -> Vec<Trial> {
             }));
         }
     }
-    for path in find_test_files("forum-transcripts", "pasted") {
+    for path in find_test_files("data/forum-transcripts", "pasted") {
         let name = format!("forum::pasted::{}", file_stem(&path));
         trials.push(trial_from_fn(name, move || check_pasted_text(&path)));
     }

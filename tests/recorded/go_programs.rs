@@ -15,7 +15,7 @@ use crate::{
 pub(crate) fn trials() -> Vec<Trial> {
     let mut trials = Vec::new();
     for release in Release::ALL {
-        for path in find_test_files("goprograms", "go") {
+        for path in find_test_files("data/goprograms", "go") {
             let name = file_stem(&path);
             trials.push(trial_from_fn(
                 format!("go::{}::{name}", release.name()),

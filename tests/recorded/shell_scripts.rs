@@ -10,7 +10,7 @@ use crate::{
     assert_same_output, common::bash::run_script, file_stem, find_test_files, read, trial_from_fn,
 };
 
-/// Returns one test for each script in `tests/shell`.
+/// Returns one test for each script in `tests/data/shell`.
 pub(crate) fn trials() -> Vec<Trial> {
     let test = |path: PathBuf| {
         trial_from_fn(format!("shell::{}", file_stem(&path)), move || {
@@ -21,7 +21,7 @@ pub(crate) fn trials() -> Vec<Trial> {
             assert_same_output(&output, &read(&path.with_extension("out")));
         })
     };
-    find_test_files("shell", "sh")
+    find_test_files("data/shell", "sh")
         .into_iter()
         .map(test)
         .collect()

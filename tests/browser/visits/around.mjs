@@ -91,7 +91,7 @@ async function blocks(browser) {
   const page = await host({ "/etcdscope/": dist });
   const home = `${page.other}etcdscope/`;
   const policy = { "content-security-policy": STRICT.replaceAll("HOME", page.other) };
-  const from = (name) => readFileSync(join(ROOT, "tests/hugo-site/static", name), "utf8");
+  const from = (name) => readFileSync(join(ROOT, "tests/data/hugo-site/static", name), "utf8");
   const text = from("plain.html").replace('src="etcdscope/', `src="${home}`);
   const blog = await host({ "/": folder({ "index.html": text, "style.css": from("style.css") }) }, () => policy);
   const watched = await watchedPage(browser, "http://", { colorScheme: "dark" });

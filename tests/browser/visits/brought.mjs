@@ -19,7 +19,7 @@ async function folder(browser, base) {
   const visitor = await Visitor.open(browser, base);
   const { page } = visitor;
   const place = mkdtempSync(join(tmpdir(), "etcdscope-"));
-  execFileSync("tar", ["-xzf", join(ROOT, "tests/snapshots/killed-member-3.6.tar.gz"), "-C", place]);
+  execFileSync("tar", ["-xzf", join(ROOT, "tests/data/snapshots/killed-member-3.6.tar.gz"), "-C", place]);
   const browsers = await visitor.context.newCDPSession(page);
   const data = { items: [], files: [join(place, "member")], dragOperationsMask: 1 };
   for (const type of ["dragEnter", "dragOver", "drop"]) {

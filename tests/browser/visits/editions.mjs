@@ -7,7 +7,7 @@ import { deflateRawSync } from "node:zlib";
 import { Student } from "../lessons.mjs";
 
 const read = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
-const releasedHomework = (lesson) => read(`homework/2926b7da/${lesson}.homework`);
+const releasedHomework = (lesson) => read(`data/homework/2926b7da/${lesson}.homework`);
 const scriptOf = (homework) => [...homework.matchAll(/^\| ?(.*\n)/gm)].map(([, line]) => line).join("");
 
 /** The queue lesson has three steps in its first edition. */

@@ -9,7 +9,7 @@ import { gunzipSync } from "node:zlib";
 import { ROOT } from "../browser.mjs";
 import { Visitor } from "../visitor.mjs";
 
-const unpacked = (name) => gunzipSync(readFileSync(join(ROOT, `tests/snapshots/${name}.gz`)));
+const unpacked = (name) => gunzipSync(readFileSync(join(ROOT, `tests/data/snapshots/${name}.gz`)));
 const NAME = "plain-3.7.db";
 const FILE = { name: NAME, mimeType: "application/octet-stream", buffer: unpacked(NAME) };
 const OTHER = { ...FILE, name: "plain-3.6.db", buffer: unpacked("plain-3.6.db") };

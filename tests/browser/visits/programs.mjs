@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { ROOT } from "../browser.mjs";
 import { Visitor } from "../visitor.mjs";
 
-const program = (name) => readFileSync(join(ROOT, "tests/goprograms", name), "utf8");
+const program = (name) => readFileSync(join(ROOT, "tests/data/goprograms", name), "utf8");
 
 async function runs(browser, base) {
   const visitor = await Visitor.open(browser, base);

@@ -5,7 +5,7 @@ import { readFileSync, readdirSync } from "node:fs";
 
 import { Visitor } from "../visitor.mjs";
 
-const RECORDINGS = new URL("../storage/", import.meta.url);
+const RECORDINGS = new URL("../../data/browser-storage/", import.meta.url);
 
 const opens = (file) => async (browser, base) => {
   const { hash, fragment, local, session } = JSON.parse(readFileSync(new URL(file, RECORDINGS), "utf8"));

@@ -4,7 +4,7 @@ use std::{env, fs, path::Path};
 
 use super::workspace::Workspace;
 
-const FORMS: &str = "tests/cli/released-forms.txt";
+const FORMS: &str = "tests/data/cli/released-forms.txt";
 
 #[test]
 fn released_command_lines_keep_their_exit_codes() {

@@ -30,10 +30,10 @@ pub(crate) struct Workspace(TempDir);
 impl Workspace {
     pub(crate) fn new() -> Self {
         let workspace = Self(TempDir::new().expect("a directory can be created"));
-        let copied = workspace.run(r#"cp -R "$REPO/tests/cli/files/." ."#);
+        let copied = workspace.run(r#"cp -R "$REPO/tests/data/cli/files/." ."#);
         assert_eq!(copied.code, 0, "{copied:?}");
         for (name, source) in SNAPSHOTS {
-            let packed = fs::File::open(format!("{REPOSITORY}/tests/snapshots/{source}"));
+            let packed = fs::File::open(format!("{REPOSITORY}/tests/data/snapshots/{source}"));
             let mut bytes = Vec::new();
             let read = GzDecoder::new(packed.expect(source)).read_to_end(&mut bytes);
             read.expect("the snapshot is gzipped");

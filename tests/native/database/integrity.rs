@@ -1,6 +1,6 @@
 //! `etcdscope db` reports damage whenever `etcdutl snapshot status` rejects a file.
 //!
-//! etcdutl's verdicts are recorded in `tests/snapshots/corruptions.txt`.
+//! etcdutl's verdicts are recorded in `tests/data/snapshots/corruptions.txt`.
 
 use std::{
     collections::BTreeMap,
@@ -16,7 +16,7 @@ use super::{
 };
 use crate::snapshot_fixtures::{decompress_fixture, intact_databases};
 
-const RECORDING: &str = "tests/snapshots/corruptions.txt";
+const RECORDING: &str = "tests/data/snapshots/corruptions.txt";
 const RECORDED_SEEDS: u64 = 1000;
 
 /// Returns whether real etcdutl accepts a file. A crash counts as a rejection.

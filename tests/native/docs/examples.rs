@@ -3,7 +3,7 @@
 //! | Info string | The block runs |
 //! |---|---|
 //! | `sh`, or `sh redis=true` with cluster settings | In the simulator's terminal |
-//! | `sh cli` | In bash, in a copy of `tests/cli/files` |
+//! | `sh cli` | In bash, in a copy of `tests/data/cli/files` |
 //! | `sh no-run` | Nowhere, because it builds the project, needs real etcd or never exits. Its `etcdscope` arguments are still parsed, and its scripts must exist. |
 //!
 //! The blocks of one page share their state. In a `console` block, the output must match too.

@@ -1,7 +1,7 @@
 //! Fuzz tests: no input may make a parser panic or hang.
 //!
 //! Each target has tokens, from which inputs are built, and examples, which are mutated. A failing
-//! input is saved in `tests/fuzz-corpus/TARGET` and replayed on every run. To fuzz for longer than
+//! input is saved in `tests/data/fuzz-corpus/TARGET` and replayed on every run. To fuzz for longer than
 //! CI does:
 //!
 //! ```sh
@@ -29,7 +29,7 @@ const INPUTS_PER_SEED: u32 = 60;
 
 fn corpus_dir(target: &FuzzTarget) -> PathBuf {
     let root = PathBuf::from(env!("CARGO_MANIFEST_DIR"));
-    root.join("tests/fuzz-corpus").join(target.name)
+    root.join("tests/data/fuzz-corpus").join(target.name)
 }
 
 /// Replays the inputs that once caused a failure. Every corpus also has one valid input, so that a

@@ -13,7 +13,7 @@ const EVENTS_MAX: u64 = 2_000;
 
 /// A parser to fuzz, with the tokens and examples that its inputs are built from.
 pub(super) struct FuzzTarget {
-    /// The target's name, which is also the name of its directory in `tests/fuzz-corpus`.
+    /// The target's name, which is also the name of its directory in `tests/data/fuzz-corpus`.
     pub(super) name: &'static str,
     pub(super) tokens: &'static [&'static str],
     pub(super) examples: &'static [&'static str],

@@ -1,5 +1,5 @@
 //! Runs each recorded case against the Redis model, whose output must match that of real
-//! `redis-cli`. `tests/redis/record` documents the case format.
+//! `redis-cli`. `tests/data/redis/record` documents the case format.
 
 use std::{collections::BTreeMap, fmt::Write as _, fs, path::PathBuf};
 
@@ -16,7 +16,7 @@ const TIME_PER_LINE: Micros = Micros::from_ms(70);
 const PORTS: [(char, u16); 3] = [('p', 17101), ('r', 17102), ('s', 17103)];
 
 fn cases_dir() -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/redis")
+    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/data/redis")
 }
 
 fn read_case_file(name: &str) -> String {

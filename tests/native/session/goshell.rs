@@ -1,5 +1,5 @@
 //! Tests that the Go shell's output matches that of real Go programs, as recorded by
-//! `tests/goshell/record`.
+//! `tests/data/goshell/record`.
 
 use super::*;
 use etcdscope::{session::view::ShellKind, units::Release};
@@ -139,7 +139,7 @@ fn normalize_output(text: &str) -> String {
 fn assert_case_matches_golden(name: &str) {
     let read = |extension: &str| {
         let path = format!(
-            "{}/tests/goshell/{name}.{extension}",
+            "{}/tests/data/goshell/{name}.{extension}",
             env!("CARGO_MANIFEST_DIR")
         );
         std::fs::read_to_string(&path).expect(&path)

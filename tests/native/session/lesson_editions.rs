@@ -1,4 +1,4 @@
-//! Tests that homework and sessions keep the edition of their lesson. `tests/homework` has a
+//! Tests that homework and sessions keep the edition of their lesson. `tests/data/homework` has a
 //! directory of submissions for each release, and its files must never change.
 
 use std::{
@@ -35,7 +35,7 @@ fn list(directory: &Path, is_wanted: impl Fn(&PathBuf) -> bool) -> Vec<PathBuf> 
 }
 
 fn releases() -> Vec<PathBuf> {
-    list(Path::new("tests/homework"), |path| path.is_dir())
+    list(Path::new("tests/data/homework"), |path| path.is_dir())
 }
 
 fn read(path: &Path) -> String {

@@ -1,5 +1,5 @@
 //! Tests that the programs in the Go lessons print the same output in the simulator as they did
-//! with real Go and real etcd under the same faults. `tests/lesson-programs` holds the recordings
+//! with real Go and real etcd under the same faults. `tests/data/lesson-programs` holds the recordings
 //! and the recorder.
 
 use std::{fs, path::PathBuf};
@@ -23,7 +23,7 @@ fn program_files_of(name: &str) -> [String; 2] {
 
 fn recording_path(program: &str) -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR"))
-        .join("tests/lesson-programs")
+        .join("tests/data/lesson-programs")
         .join(program)
         .with_extension("golden")
 }

@@ -1,5 +1,5 @@
 //! The puzzles' Go programs print what they print with real Go against real etcd, both undisturbed and
-//! under attack. `tests/puzzle-programs/README.md` says how to record that.
+//! under attack. `tests/data/puzzle-programs/README.md` says how to record that.
 
 use std::fmt::Write as _;
 
@@ -91,7 +91,7 @@ fn programs_print_what_they_print_against_real_etcd() {
     }
     let recorded = std::fs::read_to_string(concat!(
         env!("CARGO_MANIFEST_DIR"),
-        "/tests/puzzle-programs/output.golden"
+        "/tests/data/puzzle-programs/output.golden"
     ))
     .expect("there is a recording");
     let different: Vec<_> = text

@@ -168,7 +168,7 @@ fn damaged_links_are_detected() {
 #[test]
 fn each_edit_of_a_program_adds_little_to_the_link() {
     let mut session = ready_session();
-    let mut text = include_str!("../../goprograms/structures.go").to_owned();
+    let mut text = include_str!("../../data/goprograms/structures.go").to_owned();
     let mut lengths = Vec::new();
     for version in 0..10 {
         let (path, bytes) = ("main.go".to_owned(), text.clone().into_bytes().into());

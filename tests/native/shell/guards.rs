@@ -1,5 +1,5 @@
 //! Tests that generated scripts which mix missing programs with error guards, such as `||` and
-//! `set -e`, give the same stdout and exit code as bash. `tests/shell/guards.txt` holds bash's
+//! `set -e`, give the same stdout and exit code as bash. `tests/data/shell/guards.txt` holds bash's
 //! output for each seed.
 
 use std::{env, fs, ops::Range};

@@ -1,5 +1,5 @@
 //! Tests that randomly generated scripts print the same output as in Debian's bash. The scripts
-//! stored in `tests/shell` are run by `tests/recorded`.
+//! stored in `tests/data/shell` are run by `tests/recorded`.
 
 mod guards;
 mod repl;
@@ -19,7 +19,7 @@ use etcdscope::{session::Session, sim::Config};
 use crate::common::bash::run_script;
 
 fn fixture_dir() -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/shell")
+    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/data/shell")
 }
 
 /// The seeds of the generated scripts whose bash output is recorded in `drawn.txt`.

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use super::METHODS;
 use super::schema::{FieldKind, MESSAGES, Message, Names};
 
-/// The etcd 3.7.4 API description written by `tests/protobuf-messages/record.go`.
-const RECORDED: &str = include_str!("../../../../tests/protobuf-messages/etcd-3.7.4.txt");
+/// The etcd 3.7.4 API description written by `tests/data/protobuf-messages/record.go`.
+const RECORDED: &str = include_str!("../../../../tests/data/protobuf-messages/etcd-3.7.4.txt");
 
 /// Returns the ` since VERSION` suffix for a line of the API description, or an empty string for
 /// `None`. Only versions from 3.6 on are compared with the description recorded from etcd.

@@ -13,12 +13,12 @@ use units::{Index, NodeId, Rng, Term};
 /// and the hash and total key count that the real etcdutl reported for it.
 const REAL_SNAPSHOTS: [(&[u8], u32, u64); 2] = [
     (
-        include_bytes!("../../../../../tests/snapshots/etcd-3.4.23.db"),
+        include_bytes!("../../../../../tests/data/snapshots/etcd-3.4.23.db"),
         2_934_698_329,
         69,
     ),
     (
-        include_bytes!("../../../../../tests/snapshots/etcd-3.5.1.db"),
+        include_bytes!("../../../../../tests/data/snapshots/etcd-3.5.1.db"),
         3_968_146_258,
         71,
     ),

@@ -114,7 +114,7 @@ fn unpack_in_chunks(
 
 macro_rules! fixture {
     ($name:literal) => {
-        include_bytes!(concat!("../../../../../tests/snapshots/", $name))
+        include_bytes!(concat!("../../../../../tests/data/snapshots/", $name))
     };
 }
 

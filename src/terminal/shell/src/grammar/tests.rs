@@ -10,7 +10,7 @@ fn parse_error_of(text: &str) -> ParseError {
 /// recorded bash's results.
 #[test]
 fn parser_accepts_and_rejects_the_same_scripts_as_bash() {
-    let texts = include_str!("../../../../../tests/shell/texts.txt").split("\n== ");
+    let texts = include_str!("../../../../../tests/data/shell/texts.txt").split("\n== ");
     let (mut mismatches, mut count) = (String::new(), 0);
     for part in texts {
         let (expected, text) = part
@@ -178,12 +178,12 @@ fn last_command_of_a_partial_line_is_located() {
 #[test]
 fn parser_and_error_tolerant_scanner_agree_where_commands_end() {
     for script in [
-        include_str!("../../../../../tests/shell/whole-script.sh"),
-        include_str!("../../../../../tests/shell/case-classes.sh"),
-        include_str!("../../../../../tests/shell/read-part.sh"),
-        include_str!("../../../../../tests/shell/settings.sh"),
-        include_str!("../../../../../tests/shell/trace.sh"),
-        include_str!("../../../../../tests/shell/while-read-file.sh"),
+        include_str!("../../../../../tests/data/shell/whole-script.sh"),
+        include_str!("../../../../../tests/data/shell/case-classes.sh"),
+        include_str!("../../../../../tests/data/shell/read-part.sh"),
+        include_str!("../../../../../tests/data/shell/settings.sh"),
+        include_str!("../../../../../tests/data/shell/trace.sh"),
+        include_str!("../../../../../tests/data/shell/while-read-file.sh"),
     ] {
         let mut pending = String::new();
         for line in script.lines() {

@@ -1,15 +1,15 @@
 // Saves one homework submission per lesson from a published build, as a student would.
 //
-//   node tests/homework/record.mjs DIST OUTPUT_DIR
+//   node tests/data/homework/record.mjs DIST OUTPUT_DIR
 //
 // docs/contributing.md lists this among the steps of a release.
 
 import { mkdirSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 
-import { serve } from "../../scripts/server.mjs";
-import { launch } from "../browser/browser.mjs";
-import { Student } from "../browser/lessons.mjs";
+import { serve } from "../../../scripts/server.mjs";
+import { launch } from "../../browser/browser.mjs";
+import { Student } from "../../browser/lessons.mjs";
 
 const [dist, output] = process.argv.slice(2);
 if (!output) throw new Error("usage: record.mjs DIST OUTPUT_DIR");

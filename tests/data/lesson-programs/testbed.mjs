@@ -6,9 +6,9 @@ import { appendFileSync, openSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 
-import { Cluster, waitFor } from "../../scripts/procedures/cluster.mjs";
+import { Cluster, waitFor } from "../../../scripts/procedures/cluster.mjs";
 
-/** @typedef {import("../../scripts/procedures/cluster.mjs").Member} Member */
+/** @typedef {import("../../../scripts/procedures/cluster.mjs").Member} Member */
 
 export const RELEASE = "3.7.4";
 /** The programs use etcd's default ports. In their own network, they cannot reach another etcd. */

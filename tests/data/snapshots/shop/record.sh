@@ -64,4 +64,4 @@ sleep 5
 kubectl create -f - <<<'{"apiVersion": "shop.example/v1", "kind": "Order", "metadata": {"name": "stuck", "namespace": "shop"}}'
 node "$here/nodes.mjs" "$plain"
 etcdctl snapshot save "$own/shop.db" >/dev/null
-gzip -9nc "$own/shop.db" >"$here/../../../src/app/lesson/src/course/shop.db.gz"
+gzip -9nc "$own/shop.db" >"$here/../../../../src/app/lesson/src/course/shop.db.gz"

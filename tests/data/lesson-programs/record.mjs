@@ -1,6 +1,6 @@
 // Compiles the lessons' Go programs, runs them against real etcd, and rewrites the .golden files.
 //
-//   node tests/lesson-programs/record.mjs BIN [NAME...]
+//   node tests/data/lesson-programs/record.mjs BIN [NAME...]
 //
 // BIN holds etcd, etcdctl and etcdutl. NAME is a program, such as "retry". See README.md.
 
@@ -13,13 +13,13 @@ import { fileURLToPath } from "node:url";
 
 import { IN_PRIVATE_NETWORK, RELEASE } from "./testbed.mjs";
 
-const SOURCES = fileURLToPath(new URL("../../src/go/goprogram/src/samples/lessons", import.meta.url));
+const SOURCES = fileURLToPath(new URL("../../../src/go/goprogram/src/samples/lessons", import.meta.url));
 const SCENARIOS = fileURLToPath(new URL("scenarios.mjs", import.meta.url));
 const FIXED_SUFFIX = "-fixed.go";
 
 const [binArgument, ...requested] = process.argv.slice(2);
 if (!binArgument) {
-  console.error("usage: node tests/lesson-programs/record.mjs BIN [NAME...]");
+  console.error("usage: node tests/data/lesson-programs/record.mjs BIN [NAME...]");
   process.exit(2);
 }
 const bin = resolve(binArgument);

@@ -7,10 +7,10 @@ import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";
 
-import { waitFor } from "../../scripts/procedures/cluster.mjs";
+import { waitFor } from "../../../scripts/procedures/cluster.mjs";
 import { Testbed } from "./testbed.mjs";
 
-const PROCEDURES = new URL("../../src/commands/runbook/src/procedures.txt", import.meta.url);
+const PROCEDURES = new URL("../../../src/commands/runbook/src/procedures.txt", import.meta.url);
 
 /**
  * One step of a recommended procedure, with its placeholders filled in.
