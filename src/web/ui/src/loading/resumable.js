@@ -1,9 +1,10 @@
 // Runs the app on a partial wasm module, and moves it to a larger one without the app noticing.
 //
-// A partial module traps when it needs code or data that it lacks (scripts/page/src/parts). The trap
+// A partial module traps when it needs code or data that it lacks (scripts/splitter). The trap
 // destroys the wasm stack, so this file rebuilds it. It keeps a checkpoint of the memory, and a log of
 // the calls since then with the results of their imports. To resume, it restores the checkpoint in the
 // larger module and repeats the calls. Logged imports are not executed again, so nothing happens twice.
+// A repeated call must make the same import calls, with the same arguments. Otherwise the app stops.
 
 /**
  * @typedef {(...args: any[]) => any} AnyFunction
@@ -16,11 +17,12 @@
  *
  * @typedef {object} ImportRecord
  * @property {string} name
+ * @property {unknown[]} args
  * @property {(() => unknown)[]} effects What the import did to the instance, including nested calls.
  * @property {unknown} [value]
  * @property {boolean} [threw]
  *
- * @typedef {{name: string, args: unknown[], imports: ImportRecord[], next: number, value?: unknown, hasFailed?: boolean}} Call
+ * @typedef {{name: string, args: unknown[], imports: ImportRecord[], next: number, value?: unknown, hasEnded?: boolean, hasFailed?: boolean}} Call
  * @typedef {Promise<unknown> & {value?: unknown}} Deferred `value` is set as soon as the call has finished.
  */
 
@@ -144,11 +146,14 @@ export class ResumableApp {
     call.next = 0;
     try {
       call.value = this.#exports[call.name](...call.args);
+      assertAllImportsRepeated(call);
+      call.hasEnded = true;
     } catch (error) {
       // A real panic traps too. It happens again in the complete module, and is reported then.
       if (error instanceof WebAssembly.RuntimeError && !this.#isComplete) return this.#pause(error);
-      if (call.hasFailed) return;
-      call.hasFailed = true;
+      if (error instanceof DivergenceError) throw error;
+      if (call.hasFailed) return assertAllImportsRepeated(call);
+      call.hasFailed = call.hasEnded = true;
       throw error;
     } finally {
       this.#call = outer;
@@ -165,7 +170,8 @@ export class ResumableApp {
   /** @param {Call} call @param {string} name @param {AnyFunction} run @param {unknown[]} args */
   #import(call, name, run, args) {
     const logged = call.imports[call.next];
-    if (logged && logged.name !== name) throw new WebAssembly.RuntimeError(`the resumed app called ${name} instead of ${logged.name}`);
+    if (logged) assertSameImport(logged, name, args);
+    else if (call.hasEnded) throw new DivergenceError(`the resumed ${call.name} made an extra call of ${name}`);
     logged?.effects.forEach((effect) => this.#perform(effect));
     const record = (call.imports[call.next++] = logged ?? this.#record(name, run, args));
     // If a nested call has paused, its callers must unwind too.
@@ -177,7 +183,7 @@ export class ResumableApp {
   /** @param {string} name @param {AnyFunction} run @param {unknown[]} args */
   #record(name, run, args) {
     /** @type {ImportRecord} */
-    const record = { name, effects: [] };
+    const record = { name, args, effects: [] };
     const outerSlices = this.#slices.length;
     this.#effects = record.effects;
     try {
@@ -293,6 +299,22 @@ export class ResumableApp {
     return deferred;
   }
 }
+
+/** @param {ImportRecord} logged @param {string} name @param {unknown[]} args */
+function assertSameImport(logged, name, args) {
+  if (logged.name !== name) throw new DivergenceError(`the resumed app called ${name} instead of ${logged.name}`);
+  if (args.length !== logged.args.length || args.some((arg, index) => !Object.is(arg, logged.args[index]))) {
+    throw new DivergenceError(`the resumed app called ${name} with other arguments`);
+  }
+}
+
+/** @param {Call} call A call that has ended. */
+function assertAllImportsRepeated({ name, imports, next }) {
+  if (next < imports.length) throw new DivergenceError(`the resumed ${name} made ${next} of ${imports.length} import calls`);
+}
+
+/** Thrown when a repeated call does not match its log. Like a trap, it stops the complete module. */
+class DivergenceError extends (globalThis.WebAssembly?.RuntimeError ?? Error) {}
 
 /** Thrown when JavaScript is about to read omitted data. */
 class OmittedDataError extends (globalThis.WebAssembly?.RuntimeError ?? Error) {}
