@@ -1,6 +1,6 @@
 //! The lesson player, driven by the web app's frame loop with a fake wall clock.
 
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock};
 
 use etcdscope::cli::lesson::load;
 use lesson::{CaptionCondition, FILES, Lesson, LessonErrorKind, TOUR, parse};
@@ -15,6 +15,8 @@ use units::Micros;
 
 /// A frame at 60 Hz, which is not a multiple of the player's polling interval.
 const FRAME: Micros = Micros(16_667);
+/// Five of those, as on a slow device.
+const SLOW_FRAME: Micros = Micros(5 * FRAME.0);
 const FRAMES_PER_MINUTE: usize = 3_600;
 
 pub(super) fn load_lesson(file: &str) -> Lesson {
@@ -22,7 +24,9 @@ pub(super) fn load_lesson(file: &str) -> Lesson {
 }
 
 pub(super) fn all_lessons() -> Vec<Lesson> {
-    FILES.iter().map(|(file, _)| load_lesson(file)).collect()
+    static LESSONS: LazyLock<Vec<Lesson>> =
+        LazyLock::new(|| FILES.iter().map(|(file, _)| load_lesson(file)).collect());
+    LESSONS.clone()
 }
 
 fn open_in_learn(lesson: &Lesson, session: Session) -> Host {
@@ -55,8 +59,8 @@ fn read_caption(host: &Host, conditions: &[CaptionCondition], is_result: bool) -
         unmet.map(|condition| condition.at.0).collect::<Vec<_>>()
     };
     let at_first = false_lines();
-    for _ in 0..FRAMES_PER_MINUTE {
-        host.advance_for_elapsed_wall_time(FRAME, f64::MAX);
+    for _ in 0..FRAMES_PER_MINUTE / 5 {
+        host.advance_for_elapsed_wall_time(SLOW_FRAME, f64::MAX);
     }
     [at_first, false_lines()].concat()
 }
@@ -120,6 +124,23 @@ fn tour_captions_hold_when_they_appear_and_a_minute_later() {
         assert_eq!(read_caption(&host, &stage.conditions, false), [0_usize; 0]);
         host.with_player(Player::press);
         draw_frames_while(&host, || player().is_playing());
+    }
+}
+
+#[test]
+fn no_frame_of_the_tour_runs_faster_than_its_top_speed() {
+    let tour = parse("tour", TOUR).expect("the tour parses");
+    let host = open_in_learn(&tour, ui_host::host::initial_session::new_session());
+    for (index, _) in tour.stages().enumerate() {
+        host.with_player(Player::press);
+        while host
+            .staged_player()
+            .is_some_and(|player| player.is_playing())
+        {
+            let before = host.now();
+            host.advance_for_elapsed_wall_time(FRAME, f64::MAX);
+            assert!(host.now().since(before).0 <= 2 * FRAME.0, "stage {index}");
+        }
     }
 }
 

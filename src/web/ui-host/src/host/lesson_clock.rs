@@ -133,7 +133,9 @@ impl Host {
                     .map_or(limit, |at| at.since(before));
                 session.apply(Action::Advance(limit.min(to_event)))
             };
-            wall = wall.since(Micros(session.now().since(before).0 * 1_000 / speed.0));
+            // Rounding down would leave a microsecond that is never used up.
+            let spent = (session.now().since(before).0 * 1_000).div_ceil(speed.0);
+            wall = wall.since(Micros(spent));
             if session.commit_index() > commit {
                 self.inner.player.commit_pause.replace(pause);
             }
