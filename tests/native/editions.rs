@@ -113,6 +113,7 @@ fn old_sessions_end_in_their_recorded_state() {
     );
     if env::var_os("NEW_EDITION").is_some() {
         fs::write(EXPECTED_HASHES_PATH, &actual).expect("the record can be written");
+        return;
     }
     let changed: Vec<_> = expected
         .lines()

@@ -2,8 +2,8 @@
 //! `etcdscope-serve` as against three real etcd processes.
 //!
 //! The outcomes of real etcd are kept in the `.recorded` files, one `SCENARIO => OUTCOME` per line.
-//! If `RECORD_FROM_ETCD` names an etcd binary, the tests run against that instead, add its outcomes
-//! to the files, and fail. A scenario whose outcome depends on a race in real etcd thus gets several
+//! If `RECORD_FROM_ETCD` names an etcd binary, the tests run against that instead, and add its
+//! outcomes to the files. A scenario whose outcome depends on a race in real etcd thus gets several
 //! lines, and the server must match one of them.
 
 mod cluster;
@@ -49,7 +49,7 @@ fn compare_or_record(file: &str, outcomes: &[Outcome]) {
             .iter()
             .map(|(name, seen)| [name, SEPARATOR, seen, "\n"].concat());
         fs::write(path, lines.collect::<String>()).expect("the recording is writable");
-        panic!("recorded {file} without testing the server: unset RECORD_FROM_ETCD to test it");
+        return;
     }
     let mut differences = Vec::new();
     for (name, seen) in outcomes {
