@@ -10,6 +10,8 @@ use etcdscope::{
     units::Micros,
 };
 
+use crate::tier::by_tier;
+
 const SCRIPT_HEADER: &str = "etcdscope 1 shell=bash\n";
 
 /// The number of random sessions to export.
@@ -120,7 +122,7 @@ fn exported_lessons_reproduce_the_store() {
 
 #[test]
 fn exported_random_sessions_reproduce_the_store() {
-    for seed in 0..SEEDS {
+    for seed in 0..by_tier(SEEDS / 3, SEEDS) {
         let generated = check(seed, None).expect("the random session passes its checks");
         let session = Session::from_script(&generated.text).expect("the script replays");
         assert_exports_reproduce_store(&format!("seed {seed}"), &session);

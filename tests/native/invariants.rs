@@ -15,12 +15,15 @@ use etcdscope::{
     units::{Index, Micros},
 };
 
+use crate::tier::by_tier;
+
 /// Runs 200 simulations with random faults and clients, and checks the invariants after every
 /// event. Also requires enough terms and writes for the result to be meaningful.
 #[test]
-fn two_hundred_random_simulations_violate_no_invariant() {
+fn random_simulations_violate_no_invariant() {
+    let seeds = by_tier(60, 200);
     let mut search = Search::new(Options {
-        seeds: 200,
+        seeds,
         ..Options::default()
     });
     while !search.step(1_000_000) {}
@@ -28,9 +31,17 @@ fn two_hundred_random_simulations_violate_no_invariant() {
     if let Some(found) = &progress.found {
         panic!("seed {}:\n{}", found.seed, found.script);
     }
-    assert_eq!(progress.seeds, 200);
-    assert!(progress.terms > 600, "only {} terms led", progress.terms);
-    assert!(progress.writes > 8_000, "only {} writes", progress.writes);
+    assert_eq!(progress.seeds, seeds);
+    assert!(
+        progress.terms > 3 * seeds,
+        "only {} terms led",
+        progress.terms
+    );
+    assert!(
+        progress.writes > 40 * seeds,
+        "only {} writes",
+        progress.writes
+    );
 }
 
 /// Replays the scripts of past fuzzer failures, each of which led to a fix in the engine or in an
@@ -227,7 +238,7 @@ fn committing_an_old_term_entry_by_counting_replicas_is_detected() {
 /// members must end in the same state.
 #[test]
 fn script_of_a_random_run_replays_to_the_same_state() {
-    for seed in 0..20 {
+    for seed in 0..by_tier(4, 20) {
         let plan = plan(seed, &Options::default());
         let mut run = Run::new(plan.clone());
         run.run_to_end().expect("the run violates no invariant");

@@ -30,6 +30,7 @@ mod session;
 mod shell;
 mod snapshot_fixtures;
 mod tidy;
+mod tier;
 mod tutorials;
 mod ui_panels;
 mod web_app;

@@ -31,8 +31,10 @@ fn every_catalog_error_cites_a_recording_or_a_go_source_file() {
         match &error.source {
             Source::Recorded(case) => {
                 let text = recorded_output(case);
-                let mut lines = text.lines();
-                let is_recorded = lines.any(|line| {
+                // The search is slow, so it starts with the lines that are likely to match.
+                let mut lines: Vec<&str> = text.lines().collect();
+                lines.sort_by_key(|line| !line.to_lowercase().contains("error"));
+                let is_recorded = lines.iter().any(|line| {
                     let found = find(&table, line).into_iter();
                     found
                         .filter(|found| found.whole)

@@ -18,6 +18,7 @@ use etcdscope::{
 };
 
 use super::{SHELL, advance, run, stdout_of, submit};
+use crate::tier::by_tier;
 
 fn article_lesson() -> Lesson {
     let found = FILES.iter().find(|(file, _)| *file == "article.story");
@@ -281,7 +282,15 @@ fn every_lesson_passes_with_its_alternative_solution() {
 
 #[test]
 fn no_lesson_step_completes_without_input() {
-    assert_every_lesson_passes(lessons::check_idling_completes_nothing);
+    // Each check simulates an hour.
+    for lesson in super::player::all_lessons().iter().step_by(by_tier(6, 1)) {
+        assert_eq!(
+            lessons::check_idling_completes_nothing(lesson),
+            Ok(()),
+            "{}",
+            lesson.name
+        );
+    }
 }
 
 #[test]

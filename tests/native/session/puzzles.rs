@@ -9,6 +9,8 @@ use lesson::{
 };
 use session::play::puzzle::{ClientState, Game, MoveError, Variant};
 
+use crate::tier::by_tier;
+
 const DIRECTORY: &str = concat!(
     env!("CARGO_MANIFEST_DIR"),
     "/src/app/lesson/src/puzzle/levels"
@@ -41,12 +43,11 @@ fn sentences(game: &Game, turn: usize) -> Vec<String> {
 
 #[test]
 fn every_level_is_valid_on_several_seeds() {
-    let is_full = std::env::var("TEST_TIER").is_ok_and(|tier| tier == "full");
     let errors = LEVELS.iter().filter_map(|level| {
         Some(format!(
             "{}:{}",
             level.name,
-            validator::check_puzzle(&load(level.name), if is_full { 20 } else { 2 }).err()?
+            validator::check_puzzle(&load(level.name), by_tier(2, 20)).err()?
         ))
     });
     assert_eq!(errors.collect::<Vec<_>>(), [""; 0]);

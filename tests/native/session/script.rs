@@ -308,7 +308,7 @@ fn session_at_the_input_limit_round_trips() {
     let shell = SHELL.to_owned();
     let endpoint = "127.0.0.1:22379".to_owned();
     let input = Action::Endpoint { shell, endpoint };
-    while session.journal().entries.len() < INPUTS_MAX {
+    for _ in session.journal().entries.len()..INPUTS_MAX {
         session.apply(input.clone()).expect("the shell exists");
     }
     advance(&mut session, Micros::from_secs(100 * 365 * 86_400));

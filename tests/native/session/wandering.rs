@@ -11,6 +11,8 @@ use session::{
 };
 use units::{Micros, Rng};
 
+use crate::tier::by_tier;
+
 /// `KEY` stands for a key in the store, and `REVISION` for the store's revision.
 const UNRELATED: [&str; 8] = [
     "get KEY",
@@ -282,15 +284,15 @@ fn wander(
 
 #[test]
 fn wandering_reader_sees_true_captions_and_finishes_every_lesson() {
-    let seeds = if std::env::var("TEST_TIER").is_ok_and(|tier| tier == "full") {
-        10
-    } else {
-        2
-    };
     let (mut failures, mut detours) = (Vec::new(), Vec::new());
-    for lesson in all_lessons().into_iter().chain(parse("tour", TOUR)) {
+    for (lesson, index) in all_lessons()
+        .into_iter()
+        .chain(parse("tour", TOUR))
+        .zip(0..)
+    {
         let obedient = follow_script(&lesson);
-        for seed in 0..seeds {
+        // Even and odd seeds make different detours, so the lessons take turns.
+        for seed in by_tier(index % 2..index % 2 + 1, 0..10) {
             let mut log = Vec::new();
             if let Err(error) = wander(&lesson, &obedient, seed, &mut log) {
                 failures.push(format!(

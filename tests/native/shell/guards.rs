@@ -12,6 +12,7 @@ use etcdscope::{
 
 use super::{fixture_dir, repl, run_in_real_bash};
 use crate::common::bash::{run_script, run_script_in_shell};
+use crate::tier::by_tier;
 
 const RECORDED_SEEDS: Range<u64> = 0..1_000;
 
@@ -252,7 +253,12 @@ fn scripts_with_missing_programs_match_bash() {
 
     let ready = Session::with_ready_cluster(Config::default_node());
     let mut failures = Vec::new();
-    for (seed, expected) in seeds.zip(expected.lines()) {
+    let limit = if mode.is_empty() {
+        by_tier(300, usize::MAX)
+    } else {
+        usize::MAX
+    };
+    for (seed, expected) in seeds.zip(expected.lines()).take(limit) {
         let script = generate_script(seed);
         let outputs = run_in_every_mode(&ready, &script, range.is_some() || seed < REPL_SEEDS);
         failures.extend(outputs.into_iter().find_map(|(input_mode, output)| {

@@ -8,6 +8,8 @@ use etcdscope::{
     units::{Micros, Rng},
 };
 
+use crate::tier::by_tier;
+
 const POSTS: u64 = 60;
 const COMMANDS: u64 = 16;
 const PROMPTS: [&str; 4] = ["$ ", "root@node1:~# ", "➜  ~ ", ""];
@@ -128,7 +130,7 @@ impl Author {
 
 #[test]
 fn generated_posts_reproduce_their_session_and_a_wrong_output_is_found() {
-    for seed in 0..POSTS {
+    for seed in 0..by_tier(POSTS / 5, POSTS) {
         let mut author = Author::new(seed);
         author.show("dir=/d0/");
         author.show("etcdctl put ${dir}first v0");
