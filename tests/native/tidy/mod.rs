@@ -2,6 +2,7 @@
 
 mod layers;
 mod rules;
+mod test_targets;
 
 use std::{
     fs,
