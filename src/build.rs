@@ -1,5 +1,5 @@
 //! Makes the linker write `etcdscope.map` next to the optimized wasm module. The tool that splits
-//! the module (`scripts/page/src/parts`) reads the addresses of static data from it.
+//! the module (`scripts/splitter`) reads the addresses of static data from it.
 
 use std::{env, path::Path};
 

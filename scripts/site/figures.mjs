@@ -1,4 +1,4 @@
-// Puts captured pictures and terminal output into the site's pages. scripts/page/src/site/mod.rs lists
+// Puts captured pictures and terminal output into the site's pages. scripts/site/generator/src/site/mod.rs lists
 // the placeholders.
 
 /** @typedef {import("./play.browser.mjs").Figure} Figure */

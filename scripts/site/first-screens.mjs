@@ -4,7 +4,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 
 import { openApp } from "../deterministic/page.mjs";
-import { changes } from "../first.mjs";
+import { changes } from "../assembler/first.mjs";
 
 /** The first window whose media query matches is used. Its drawings are scaled to fit. */
 const WINDOWS = [

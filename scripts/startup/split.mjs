@@ -1,7 +1,7 @@
 // Adds the starters and the patches to a build (docs/architecture.md), and describes them in modules.json,
-// which scripts/publish.mjs moves into index.html.
+// which scripts/assembler/publish.mjs moves into index.html.
 //
-//   node scripts/startup/split.mjs DIST SPLIT_TOOL LINK_MAP WORK_DIR
+//   node scripts/startup/split.mjs DIST SPLITTER LINK_MAP WORK_DIR
 //
 // WORK_DIR/NAME.txt then lists the functions of each partial module by size.
 
@@ -15,7 +15,7 @@ import { exposeInternals } from "./glue.mjs";
 import { recordScenarios } from "./record.mjs";
 import { BUDGETS, LESSONS, PUZZLES } from "./scenarios.mjs";
 
-const DECODER = new URL("../node_modules/xz-decompress/dist/package/xz-decompress.min.js", import.meta.url);
+const DECODER = new URL("../../node_modules/xz-decompress/dist/package/xz-decompress.min.js", import.meta.url);
 /** Chrome compiles no larger module synchronously, as a synchronous API call during loading must. */
 const MAX_MODULE_BYTES = 8 * 1024 * 1024;
 
@@ -42,6 +42,7 @@ const parts = ["common", ...Object.keys(BUDGETS)];
 const mutableStart = Number(runTool("apply", "original.wasm", linkMap, "complete.wasm", ...parts));
 
 const complete = read("complete.wasm");
+console.log(`the app's wasm module has ${complete.length} bytes, which is ${Math.round((100 * complete.length) / MAX_MODULE_BYTES)}% of its limit`);
 if (complete.length > MAX_MODULE_BYTES) throw new Error(`the app's wasm module has ${complete.length} bytes, and the limit is ${MAX_MODULE_BYTES}`);
 /** The downloads, by the end of their names. */
 const downloads = new Map([["_bg.wasm.xz", compress(complete)]]);

@@ -5,7 +5,7 @@ import { join } from "node:path";
 
 import { ROOT } from "./browser.mjs";
 
-const AXE = readFileSync(join(ROOT, "scripts/node_modules/axe-core/axe.min.js"), "utf8");
+const AXE = readFileSync(join(ROOT, "node_modules/axe-core/axe.min.js"), "utf8");
 const TAGS = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"];
 
 /** Describes each violated rule, on the whole page or in the part that a selector names. */

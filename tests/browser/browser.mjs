@@ -1,23 +1,28 @@
 // Starts the browser and opens pages that are watched: an error in the console or a request to
 // anywhere but the server's folder is remembered and fails the visit. Knows nothing of etcdscope.
 
-import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
+import { chromium } from "playwright-core";
+
+import { currentBuildKind } from "../../scripts/assembler/stamp.mjs";
 import { serve } from "../../scripts/server.mjs";
 import { findChromium } from "./chromium.mjs";
 
 export const ROOT = join(dirname(fileURLToPath(import.meta.url)), "..", "..");
-// npm's packages are kept beside scripts/package.json, not here.
-const { chromium } = createRequire(join(ROOT, "scripts/package.json"))("playwright-core");
+
+export function assertFreshBuild() {
+  if (!currentBuildKind()) throw new Error("dist/ was not built from these sources. Run `scripts/test build` or `scripts/build`.");
+}
 
 /** Serves dist/ below a path nobody expects, so that every absolute address would be missed. */
 export function serveDist() {
+  assertFreshBuild();
   return serve(join(ROOT, "dist"), { base: "/some/sub/path/" });
 }
 
-const OPTIONS = {
+export const LAUNCH_OPTIONS = {
   executablePath: findChromium(),
   args: [
     "--no-sandbox",
@@ -31,12 +36,12 @@ const OPTIONS = {
 };
 
 export function launch() {
-  return chromium.launch(OPTIONS);
+  return chromium.launch(LAUNCH_OPTIONS);
 }
 
 /** A browser whose visitor has chosen another type size, in pixels. */
 export function launchWithFont(size) {
-  return chromium.launch({ ...OPTIONS, args: [...OPTIONS.args, `--blink-settings=defaultFontSize=${size}`] });
+  return chromium.launch({ ...LAUNCH_OPTIONS, args: [...LAUNCH_OPTIONS.args, `--blink-settings=defaultFontSize=${size}`] });
 }
 
 /** A page whose console and network are watched; `troubles` lists what must not have happened. */

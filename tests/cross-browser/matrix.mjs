@@ -7,11 +7,12 @@ import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 
-import { ROOT } from "../browser/browser.mjs";
+import { ROOT, assertFreshBuild } from "../browser/browser.mjs";
 import { PRINTED, STRICT, build, hasHugo, host } from "../browser/post.mjs";
 import { ENGINES, found, launch } from "./engines.mjs";
 
 const DIST = join(ROOT, "dist");
+assertFreshBuild();
 const policy = (text) => ({ "content-security-policy": text });
 
 /** Puts a script before all others of the page, as if the browser were made so. */

@@ -5,7 +5,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { createRequire } from "node:module";
 
 const ROOT = new URL("../../", import.meta.url);
-const packages = createRequire(new URL("scripts/package.json", ROOT));
+const packages = createRequire(new URL("package.json", ROOT));
 
 /** What does no harm where it is missing, or has a way round. */
 const SPARED = {

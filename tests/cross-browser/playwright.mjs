@@ -3,7 +3,7 @@
 
 import { createRequire } from "node:module";
 
-const packages = createRequire(new URL("../../scripts/package.json", import.meta.url));
+const packages = createRequire(new URL("../../package.json", import.meta.url));
 const playwright = packages("playwright-core");
 
 const OPTIONS = {

@@ -201,7 +201,10 @@ fn yaml_of_real_objects_matches_kubectl_output() {
         .filter_map(printed)
         .collect();
     for name in ["web-1", "web-2", "settings"] {
-        let dir = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/snapshots/shop/said");
+        let dir = concat!(
+            env!("CARGO_MANIFEST_DIR"),
+            "/tests/data/snapshots/shop/said"
+        );
         let recorded =
             fs::read_to_string(format!("{dir}/{name}.yaml")).expect("the recording exists");
         let version = recorded

@@ -74,7 +74,10 @@ pub(super) const SNAPSHOT_FILE_TARGET: FuzzTarget = FuzzTarget {
     ],
     examples: &["\0\u{10}\u{10}\u{2}\0\u{20}\u{4}\u{40}", "\0\0\u{18}\u{1}"],
     run: |input| {
-        let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/snapshots/etcd-3.5.1.db");
+        let path = concat!(
+            env!("CARGO_MANIFEST_DIR"),
+            "/tests/data/snapshots/etcd-3.5.1.db"
+        );
         let mut bytes = fs::read(path).expect("a real snapshot");
         for change in input.chunks_exact(4) {
             let place = usize::from(change[0]) << 16 | usize::from(change[1]) << 8;

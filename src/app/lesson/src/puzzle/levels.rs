@@ -48,7 +48,7 @@ pub const LEVELS: &[Level] = &[
     level("figure-8", "core-elections"),
 ];
 
-/// Finds a level in the file that `scripts/lessons` joins, so that the app needs one request.
+/// Finds a level in the file that the build joins, so that the app needs one request.
 pub fn level_text<'a>(all: &'a str, name: &str) -> Option<&'a str> {
     all.split("#level ")
         .find_map(|part| part.strip_prefix(name)?.strip_prefix('\n'))

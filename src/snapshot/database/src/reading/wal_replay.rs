@@ -218,7 +218,8 @@ mod tests {
 
     #[test]
     fn busiest_writer_is_updated_from_wal_changes() {
-        let packed = include_bytes!("../../../../../tests/data/snapshots/kubernetes-full-3.7.db.gz");
+        let packed =
+            include_bytes!("../../../../../tests/data/snapshots/kubernetes-full-3.7.db.gz");
         let mut bytes = Vec::new();
         let mut unpacking = flate2::read::GzDecoder::new(&packed[..]);
         unpacking

@@ -16,7 +16,7 @@ use ui_base::{
 /// The DOM ID of the dialog, which buttons use as their `popovertarget`.
 pub const ID: &str = "offline";
 
-/// The single-file build that `scripts/publish.mjs` publishes next to the app.
+/// The single-file build that `scripts/assembler/publish.mjs` publishes next to the app.
 const OFFLINE_FILE_URL: &str = "./etcdscope.html";
 
 /// The state of the offline file's download.

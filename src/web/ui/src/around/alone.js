@@ -1,5 +1,5 @@
 // The page as a single file, which needs no server: what index.html would fetch stands in it.
-// scripts/publish.mjs puts the files before this: TEXTS, scripts as they are, and PACKED, base64 of
+// scripts/assembler/publish.mjs puts the files before this: TEXTS, scripts as they are, and PACKED, base64 of
 // gzip; GLUE and ENGINE name those that the page begins with.
 {
   const TYPES = {

@@ -1,4 +1,4 @@
-// Searches the manual's sections in the browser. scripts/page/src/site/manual.rs writes the index.
+// Searches the manual's sections in the browser. scripts/site/generator/src/site/manual.rs writes the index.
 
 /** @typedef {[url: string, page: string, heading: string, text: string]} Section */
 

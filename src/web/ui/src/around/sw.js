@@ -1,4 +1,4 @@
-// Keeps a whole build of the page for when there is no network. scripts/publish.mjs puts the build's
+// Keeps a whole build of the page for when there is no network. scripts/assembler/publish.mjs puts the build's
 // name and its files, each with its digest, before this: BUILD and FILES.
 //
 // A build is kept whole or not at all. Pages are asked of the network first, so that a new build

@@ -37,7 +37,7 @@ export async function decodeInBackground(decoder, compressed) {
 }
 
 /**
- * Compiles a starter's functions before the app calls them (scripts/page/src/parts/precompile.rs).
+ * Compiles a starter's functions before the app calls them (scripts/splitter/src/precompile.rs).
  * This only saves time, so a failure is ignored.
  * @param {Promise<WebAssembly.Module>} starter
  */

@@ -1,4 +1,4 @@
-// Applies the patches that scripts/page/src/parts/patch.rs writes and describes.
+// Applies the patches that scripts/splitter/src/patch.rs writes and describes.
 
 /** @param {Uint8Array} source @param {Map<number, Uint8Array>} guards */
 function replaceGuards(source, guards) {

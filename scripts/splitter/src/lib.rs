@@ -20,11 +20,10 @@ mod precompile;
 mod program;
 mod select;
 
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, error::Error};
 
 use wasmparser::{Validator, WasmFeatures};
 
-use crate::BuildResult;
 use coverage::Coverage;
 pub use coverage::instrument;
 use data::StaticData;
@@ -32,6 +31,9 @@ use guard::Guards;
 use partial::TracedModule;
 use program::WasmProgram;
 use select::{Margin, Selection};
+
+/// The result of a step that reads or writes a module.
+pub type BuildResult<T = ()> = Result<T, Box<dyn Error>>;
 
 /// A partial module, and the patch that turns it into the next larger module.
 pub struct Part {

@@ -3,7 +3,7 @@
 //! the manual. Run it in the root of the repository.
 //!
 //! ```text
-//! lessons OUTPUT_DIR
+//! site-generator OUTPUT_DIR
 //! ```
 
 use std::{env, fs, path::Path, process::ExitCode};
@@ -16,13 +16,13 @@ use site::{Content, Section};
 fn main() -> ExitCode {
     let directories: Vec<String> = env::args().skip(1).collect();
     let [output] = directories.as_slice() else {
-        eprintln!("usage: lessons OUTPUT_DIR");
+        eprintln!("usage: site-generator OUTPUT_DIR");
         return ExitCode::from(2);
     };
     match write_all_files(Path::new(output)) {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
-            eprintln!("lessons: {error}");
+            eprintln!("site-generator: {error}");
             ExitCode::FAILURE
         }
     }

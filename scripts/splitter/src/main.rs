@@ -1,8 +1,8 @@
 //! Instruments and splits a wasm module. `scripts/startup/split.mjs` runs both steps.
 //!
 //! ```text
-//! split instrument MODULE OUTPUT
-//! split apply MODULE LINK_MAP COMPLETE COMMON STARTER...
+//! splitter instrument MODULE OUTPUT
+//! splitter apply MODULE LINK_MAP COMPLETE COMMON STARTER...
 //! ```
 //!
 //! `apply` writes the complete module to `COMPLETE`. For `COMMON` and each `STARTER`, it reads
@@ -11,20 +11,20 @@
 
 use std::{env, fs, process::ExitCode};
 
-use page::{BuildResult, parts};
+use splitter::BuildResult;
 
-const USAGE: &str = "usage: split instrument MODULE OUTPUT | split apply MODULE LINK_MAP COMPLETE COMMON STARTER...";
+const USAGE: &str = "usage: splitter instrument MODULE OUTPUT | splitter apply MODULE LINK_MAP COMPLETE COMMON STARTER...";
 
 fn run(arguments: &[String]) -> BuildResult {
     let read = |path: &str| fs::read(path).map_err(|error| format!("{path}: {error}"));
     match arguments {
         [command, module, output] if command == "instrument" => {
-            fs::write(output, parts::instrument(&read(module)?)?)?;
+            fs::write(output, splitter::instrument(&read(module)?)?)?;
         }
         [command, module, link_map, complete, names @ ..] if command == "apply" => {
             let recordings = names.iter().map(|name| read(&format!("{name}.coverage")));
             let recordings: Vec<_> = recordings.collect::<Result<_, _>>()?;
-            let split = parts::split(
+            let split = splitter::split(
                 &read(module)?,
                 &recordings,
                 &String::from_utf8_lossy(&read(link_map)?),
@@ -46,7 +46,7 @@ fn main() -> ExitCode {
     match run(&env::args().skip(1).collect::<Vec<_>>()) {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
-            eprintln!("split: {error}");
+            eprintln!("splitter: {error}");
             ExitCode::FAILURE
         }
     }

@@ -3,34 +3,33 @@
 // the folder a package of npm's, and all of it as target/etcdscope.zip. Before that it puts the
 // first picture into index.html, and says there what is loaded first.
 //
-//   node scripts/publish.mjs dist [--test]
+//   node scripts/assembler/publish.mjs dist KIND
 //
-// With --test a plain build gets all of that too, so that the default test tier can cover it.
+// KIND is a key of kinds.mjs.
 
 import { createHash } from "node:crypto";
-import { copyFileSync, readFileSync, readdirSync, renameSync, statSync, writeFileSync } from "node:fs";
+import { copyFileSync, readFileSync, readdirSync, statSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 
-import { addManifest } from "./startup/manifest.mjs";
-import { BUDGETS } from "./startup/scenarios.mjs";
+import { transformSync } from "esbuild";
+
+import { addManifest } from "../startup/manifest.mjs";
+import { BUDGETS } from "../startup/scenarios.mjs";
+import { KINDS } from "./kinds.mjs";
 import { zip } from "./zip.mjs";
 
-const HERE = fileURLToPath(new URL("..", import.meta.url));
+const HERE = fileURLToPath(new URL("../..", import.meta.url));
 const AROUND = join(HERE, "src/web/ui/src/around");
-/** Bytes that a post is made to wait for. */
-const ELEMENT_MAX = 6000;
 const ZIP = resolve(HERE, process.env.CARGO_TARGET_DIR ?? "target", "etcdscope.zip");
 /** Cloudflare Pages rejects a site with a larger file. */
 const MAX_FILE_BYTES = 25 * 1024 * 1024;
 const dist = process.argv[2];
-const isForTests = process.argv[3] === "--test";
+const kind = KINDS[process.argv[3]];
 
 const read = (file) => readFileSync(join(dist, file), "utf8");
 const digest = (data) => `sha256-${createHash("sha256").update(data).digest("base64")}`;
-/** Only the published page's files are named after what is in them. */
-const isPublished = () => /-[0-9a-f]{8,16}\.js$/.test(glue);
 /** Text between <script> tags must not end them. */
 const quoted = (value) => JSON.stringify(value).replaceAll("</", "<\\/");
 
@@ -60,18 +59,8 @@ function withLessons(page) {
   });
 }
 
-/** Names a plain build's files after their content, as Trunk does. Trunk drops leading zeros from its
-    16-digit hashes, so the tests use a shorter one. */
-function withHashedNames(page) {
-  const hash = createHash("sha256").update(readFileSync(join(dist, "etcdscope_bg.wasm"))).digest("hex").slice(0, 15);
-  return [".js", "_bg.wasm"].reduce((text, end) => {
-    renameSync(join(dist, `etcdscope${end}`), join(dist, `etcdscope-${hash}${end}`));
-    return text.replaceAll(`./etcdscope${end}"`, `./etcdscope-${hash}${end}"`);
-  }, page);
-}
-
-const before = ordered(withLessons(isForTests ? withHashedNames(read("index.html")) : read("index.html")));
-/** The address in the tag that a pattern finds; trunk leaves out quotes, the plain build doesn't. */
+const before = ordered(withLessons(read("index.html")));
+/** The address in the tag that a pattern finds. */
 const named = (pattern) => {
   const tag = before.match(pattern)?.[0];
   const file = tag?.match(/(?:src|href)="?\.?\/?([^"\s>]+)/)?.[1];
@@ -82,10 +71,8 @@ const glue = named(/<link[^>]*id="?glue[^>]*>/);
 const engine = named(/<link[^>]*id="?engine[^>]*>/);
 const style = named(/<link[^>]*rel="?stylesheet[^>]*>/);
 const boot = named(/<script[^>]*boot[^>]*>/);
-// The plain build needs no npm packages.
-const esbuild = isPublished() && (await import("esbuild"));
-const minify = (text) => (esbuild ? esbuild.transformSync(text, { minify: true }).code : text);
-for (const file of [boot, "choice.js", ...(isForTests ? [] : [glue])]) writeFileSync(join(dist, file), minify(read(file)));
+// The loader's tests patch the glue of a build that is not split, so they need its names.
+if (kind.isSplit) writeFileSync(join(dist, glue), transformSync(read(glue), { minify: true }).code);
 /** With the first pictures, which take the packages that the published page is built with. */
 async function withPictures() {
   const { pictures } = await import("./first.mjs");
@@ -97,16 +84,16 @@ async function withPictures() {
   return before.replace(/(?=<\/body>)/, () => `<script type="application/json" id="pictures">${drawn}</script>`);
 }
 
-const page = isPublished() || process.env.PICTURES ? await withPictures() : before;
+const page = kind.isHostable || process.env.PICTURES ? await withPictures() : before;
 const screens = files().flatMap((it) => /^lessons\/(.*)\.en\.screen\.json$/.exec(it)?.[1] ?? []);
 const hosted = page.replace("<html", `<html data-screens="${screens.join(" ")}"`);
-writeFileSync(join(dist, "index.html"), isPublished() && !isForTests ? addManifest(dist, hosted, [style, "choice.js", boot, glue], BUDGETS) : hosted);
+writeFileSync(join(dist, "index.html"), kind.isSplit ? addManifest(dist, hosted, [style, "choice.js", boot, glue], BUDGETS) : hosted);
 
 function alone() {
   const [choice, around] = [read("choice.js"), readFileSync(join(AROUND, "alone.js"), "utf8")];
   const texts = Object.fromEntries([glue, "confine.js", "fetch.js", "frame.js", "gorun.js", "judge.js", "pictures.js", "view.js", "viewer.js"].map((it) => [it, read(it)]));
   const heavy = files().filter((it) => /\.(wasm|story|script|gz|txt)$/.test(it));
-  const pack = (file) => gzipSync(readFileSync(join(dist, file)), { level: isPublished() && !isForTests ? 9 : 1 }).toString("base64");
+  const pack = (file) => gzipSync(readFileSync(join(dist, file)), { level: kind.profile === "plain" ? 1 : 9 }).toString("base64");
   const packed = Object.fromEntries(heavy.map((it) => [it, pack(it)]));
   const given = { TEXTS: texts, PACKED: packed, GLUE: glue, ENGINE: engine };
   const lines = Object.entries(given).map(([name, it]) => `const ${name} = ${quoted(it)};\n`);
@@ -143,16 +130,6 @@ function offline() {
   writeFileSync(join(dist, "sw.js"), given + worker);
 }
 
-/** What other sites put into their posts. */
-function blocks() {
-  for (const file of ["etcd-scope.js", "blocks.js"]) {
-    const text = minify(readFileSync(join(HERE, "target", file), "utf8"));
-    const size = Buffer.byteLength(text);
-    if (esbuild && file === "etcd-scope.js" && size > ELEMENT_MAX) throw new Error(`${file} is too large: ${size} bytes`);
-    writeFileSync(join(dist, file), text);
-  }
-}
-
 function packaged() {
   const cargo = readFileSync(join(HERE, "Cargo.toml"), "utf8");
   const [, version] = cargo.match(/^version = "([^"]+)"/m);
@@ -181,10 +158,7 @@ function packed() {
   writeFileSync(ZIP, zip([["etcdscope/README.txt", readme], ...all]));
 }
 
-blocks();
 alone();
 packaged();
-if (isPublished()) {
-  offline();
-  if (!isForTests) packed();
-}
+if (kind.isHostable) offline();
+if (kind.isSplit) packed();

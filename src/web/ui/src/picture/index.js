@@ -1,0 +1,4 @@
+// The entry point of pictures.js, which the app loads when a picture is first saved or captured.
+
+export * from "./capture.js";
+export { openDialog } from "./save-picture.js";
