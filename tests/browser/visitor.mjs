@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 
 import { watchedPage } from "./browser.mjs";
-import { assertReplayTest } from "./runner.mjs";
+import { assertReplayTest } from "./playwright/test-info.mjs";
 
 export const NAMES = {
   en: {

@@ -1,4 +1,4 @@
-// scripts/lint.mjs checks every new JavaScript and shell file, and no exempt one.
+// scripts/linters/run.mjs checks every new JavaScript and shell file, and no exempt one.
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
@@ -13,7 +13,7 @@ const UNQUOTED = "#!/usr/bin/env bash\nrm $1\n";
 
 function lint(context, files, exempt = []) {
   const root = sandbox(context, { ...files, "scripts/lint-exempt.txt": exempt.join("\n") });
-  const { status, stderr } = spawnSync(process.execPath, [join(ROOT, "scripts/lint.mjs"), root], { encoding: "utf8" });
+  const { status, stderr } = spawnSync(process.execPath, [join(ROOT, "scripts/linters/run.mjs"), root], { encoding: "utf8" });
   return { status, stderr };
 }
 
@@ -23,6 +23,7 @@ test("findings in new files are reported, in tests too", (context) => {
     "src/untyped.js": UNTYPED,
     "scripts/tool": UNQUOTED,
     "tests/case.sh": "rm $1\n",
+    "style/new.css": "a{color:red}\n",
     "scripts/node-tool": "#!/usr/bin/env node\n",
   });
   assert.equal(status, 1);
@@ -30,12 +31,13 @@ test("findings in new files are reported, in tests too", (context) => {
   assert.match(stderr, /src\/untyped\.js.*TS7006/);
   assert.match(stderr, /scripts\/tool:2.*SC2086/);
   assert.match(stderr, /tests\/case\.sh:1.*SC2086/);
+  assert.match(stderr, /style\/new\.css: not formatted/);
   assert.match(stderr, /scripts\/node-tool: add the extension/);
 });
 
 test("exempt files are not checked, even when a new file imports them, and tests need no types", (context) => {
   const files = {
-    "src/old.js": UNDEFINED_NAME,
+    "src/old.js": `   ${UNDEFINED_NAME}`,
     "scripts/old": UNQUOTED,
     "src/new.js": 'export { value } from "./old.js";\n',
     "tests/untyped.mjs": UNTYPED,

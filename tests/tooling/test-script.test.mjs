@@ -1,4 +1,4 @@
-// scripts/test cannot report success by accident. These tests run it with stand-in steps.
+// scripts/test and scripts/lint cannot report success by accident. These tests run them with stand-in steps.
 // Set TEST_BASH to run it with another bash, such as macOS's 3.2.
 
 import assert from "node:assert/strict";
@@ -20,15 +20,17 @@ step_build() { echo "built for the $TEST_TIER tier"; }
 step_browser() { echo "2 passed, 0 failed, 0 flaky, 0 skipped"; }
 `;
 
-/** Runs scripts/test. `steps` overrides stand-in steps, and `edit` changes the script itself. */
-function run(context, { steps = "", args = [], env = {}, edit = (script) => script } = {}) {
+/** Runs a script. `steps` overrides stand-in steps, and `edit` changes the code that runs them. */
+function run(context, { script = "test", steps = "", args = [], env = {}, edit = (text) => text } = {}) {
   const root = sandbox(context, {
     "Cargo.toml": 'rust-version = "1.95"\n',
     "scripts/setup": readProjectFile("scripts/setup"),
-    "scripts/test": edit(readProjectFile("scripts/test")),
+    [`scripts/${script}`]: readProjectFile(`scripts/${script}`),
+    "scripts/step-runner": edit(readProjectFile("scripts/step-runner")),
+    "scripts/lint-steps": "",
     "scripts/test-steps": STEPS + steps,
   });
-  const { status, stdout, stderr } = spawnSync(process.env.TEST_BASH ?? "bash", [join(root, "scripts/test"), ...args], {
+  const { status, stdout, stderr } = spawnSync(process.env.TEST_BASH ?? "bash", [join(root, "scripts", script), ...args], {
     encoding: "utf8",
     env: { PATH: process.env.PATH, HOME: root, RUST: "1.95.0", ...env },
   });
@@ -43,7 +45,7 @@ test("a green run adds up the tests of all steps", (context) => {
 test("in CI, a lint finding fails and stops the run on any Rust release", (context) => {
   for (const step of ["fmt", "clippy"]) {
     for (const RUST of ["1.95.0", "1.120.0"]) {
-      const { status, lastLine } = run(context, { steps: `step_${step}() { false; }`, env: { CI: "true", RUST } });
+      const { status, lastLine } = run(context, { script: "lint", steps: `step_${step}() { false; }`, env: { CI: "true", RUST } });
       assert.deepEqual([status, lastLine], [1, "0 passed, 1 failed"], `${step} on ${RUST}`);
     }
   }
@@ -51,10 +53,17 @@ test("in CI, a lint finding fails and stops the run on any Rust release", (conte
 
 test("outside CI, a lint finding is only a warning on a Rust release that CI does not use", (context) => {
   const steps = "step_clippy() { false; }";
-  assert.equal(run(context, { steps }).status, 1);
-  const { status, output } = run(context, { steps, env: { RUST: "1.120.0" } });
+  assert.equal(run(context, { script: "lint", steps }).status, 1);
+  const { status, output } = run(context, { script: "lint", steps, env: { RUST: "1.120.0" } });
   assert.equal(status, 0);
   assert.match(output, /^clippy +warned/m);
+});
+
+test("each script runs only its own steps, unless another is named", (context) => {
+  const stepsOf = (options) => run(context, options).output.match(/(?<=: --- )\w+/g);
+  assert.deepEqual(stepsOf({}), ["unit", "build", "browser"]);
+  assert.deepEqual(stepsOf({ script: "lint" }), ["fmt", "clippy"]);
+  assert.deepEqual(stepsOf({ args: ["clippy", "rooms"] }), ["clippy", "unit"]);
 });
 
 test("a step that runs no tests fails", (context) => {
@@ -70,7 +79,7 @@ test("a failed test fails the run even if its runner exits with 0", (context) =>
     steps: 'step_browser() { echo "failed: a test"; echo "1 passed, 1 failed"; }',
   });
   assert.deepEqual([status, lastLine], [1, "4 passed, 1 failed"]);
-  assert.match(output, /To repeat: node tests\/browser\/run.mjs "a test"/);
+  assert.match(output, /To repeat: npx playwright test -g a\\ test/);
 });
 
 test("a skipped test fails the run in CI, whichever runner reports it", (context) => {
@@ -92,11 +101,11 @@ test("flaky tests are named and counted in the summary", (context) => {
     steps: 'step_browser() { echo "flaky: a test"; echo "1 passed, 0 failed, 1 flaky, 0 skipped"; }',
   });
   assert.equal(status, 0);
-  assert.match(output, /^flaky: a test\ndefault tier: .*, 1 flaky\n4 passed, 0 failed\n$/m);
+  assert.match(output, /^flaky: a test\ntest, default tier: .*, 1 flaky\n4 passed, 0 failed\n$/m);
 });
 
 test("a syntax error in the script fails the run", (context) => {
-  const edit = (script) => script.replace("\nsetup_wasm\n", "\nesac\n");
+  const edit = (script) => script.replace("\n    setup_wasm\n", "\nesac\n");
   assert.notEqual(run(context, { edit }).status, 0);
 });
 
@@ -112,6 +121,14 @@ test("an unknown step is rejected before anything runs", (context) => {
   const { status, output } = run(context, { args: ["unit", "nativ"] });
   assert.equal(status, 1);
   assert.match(output, /^test: unknown step 'nativ'[^\n]*\n$/);
+});
+
+test("the GitHub workflow runs the lints and every step of both tiers", () => {
+  const commands = readProjectFile(".github/workflows/test.yml").match(/run: scripts\/.*/g).join("\n");
+  const lists = readProjectFile("scripts/test-steps").matchAll(/(?:TEST|FULL)_STEPS="(.*?)"/g);
+  const steps = [...lists].flatMap(([, list]) => list.split(" "));
+  assert.ok(steps.includes("browser"));
+  for (const step of ["lint", ...steps]) assert.match(commands, new RegExp(`\\b${step}\\b`));
 });
 
 test("the GitHub workflows pin the Rust release that Cargo.toml names", () => {

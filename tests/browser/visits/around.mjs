@@ -8,7 +8,7 @@ import { pathToFileURL } from "node:url";
 
 import { ROOT, serveDist, watchedPage } from "../browser.mjs";
 import { PRINTED, STRICT, build, folder, hasHugo, host } from "../post.mjs";
-import { skip } from "../runner.mjs";
+import { skip } from "../playwright/test-info.mjs";
 
 const stands = (page) => page.waitForFunction(() => window.etcdscope?.run);
 const put = (page) => page.evaluate(() => window.etcdscope.exec("etcdctl put hello world"));

@@ -246,7 +246,7 @@ export const visits = [
     question: /infra3 会返回什么/, wrong: /^新值 7/, now: "现在运行这一步，看看结果。",
     differs: "不对。", right: /^旧值 8/, then: /三个成员中有两个/,
   }), { full: true }],
-  ["course: a lesson of one's own travels with its link", own],
+  ["course: a lesson of one's own travels with its link", own, { full: true }],
   ["course: files as Windows saves them are dropped", dropped, { full: true }],
   ["course: what was done is kept, and goes to another browser", kept, { full: true }],
   ["course: a text that does not come", absent, { full: true }],

@@ -95,7 +95,7 @@ async function sameAsNative(browser, base) {
 
 export const visits = [
   ["exec, output, interrupt", promises],
-  ["exec resolves while paused without a leader", pausedWithoutLeader],
+  ["exec resolves while paused without a leader", pausedWithoutLeader, { full: true }],
   ["state, advance, hash", state, { full: true, replay: true }],
   ["a new cluster is of today's release", newest, { full: true }],
   ["the same script, the same hash, in the page and natively", sameAsNative, { replay: true }],

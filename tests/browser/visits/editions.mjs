@@ -69,6 +69,6 @@ async function ddMatchesNativeBuild(browser, base) {
 
 export const visits = [
   ["editions: a saved session keeps its edition, and offers the new one", savedSession],
-  ["editions: homework of two editions is graded separately", mixedClass],
+  ["editions: homework of two editions is graded separately", mixedClass, { full: true }],
   ["editions: a session that runs dd has the same hash as natively", ddMatchesNativeBuild, { replay: true }],
 ];

@@ -112,7 +112,7 @@ async function everyCoreLesson() {
 }
 
 export const visits = [
-  ["figures: an export ends as the live app does, and keeps markup as text", exported],
+  ["figures: an export ends as the live app does, and keeps markup as text", exported, { replay: true }],
   ["figures: an article's figure plays, pauses, scrubs and replays", inAnArticle],
   ["figures: each core lesson's article has one", everyCoreLesson, { full: true }],
 ];

@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { ROOT, watchedPage } from "../browser.mjs";
 import { heldDist, standsStill } from "../still.mjs";
 import { Visitor } from "../visitor.mjs";
-import { skip } from "../runner.mjs";
+import { skip } from "../playwright/test-info.mjs";
 
 /** A page as the engines' tests have it. */
 const opens = (browser, base) => async ({ width, height }) => {

@@ -102,6 +102,6 @@ export const visits = [
   ["lecture: an edited plan has its own link and notes", editedPlan],
   ...LECTURES.flatMap((name, row) => PROJECTORS.map((viewport, column) => {
     const lang = (row + column) % 3 === 2 ? "zh" : "en";
-    return [`lecture: ${name} plays both ways at ${viewport.width}×${viewport.height} (${lang})`, playsBothWays(name, viewport, lang), { full: row + column > 0 }];
+    return [`lecture: ${name} plays both ways at ${viewport.width}×${viewport.height} (${lang})`, playsBothWays(name, viewport, lang), { full: true }];
   })),
 ];

@@ -9,7 +9,7 @@ import { violations } from "../axe.mjs";
 import { ROOT, serveDist, watchedPage } from "../browser.mjs";
 import { Learner } from "../learn.mjs";
 import { PHONE } from "../lessons.mjs";
-import { skip } from "../runner.mjs";
+import { skip } from "../playwright/test-info.mjs";
 
 async function openFirstResult(page, question) {
   await page.getByRole("searchbox").fill(question);

@@ -96,5 +96,5 @@ export const visits = [
   ["another language, kept, and nothing lost", languages],
   ["the browser's language", browsersLanguage, { full: true }],
   ["a browser without scripts is told", withoutScripts, { full: true }],
-  ["no size makes the page wider than its window", sizes],
+  ["no size makes the page wider than its window", sizes, { full: true }],
 ];

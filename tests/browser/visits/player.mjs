@@ -137,13 +137,13 @@ const groups = Array.from({ length: Math.ceil(LESSONS.length / GROUP_SIZE) }, (_
 
 export const visits = [
   ["player: commands and highlights are in view on a laptop", walks(SAMPLE, LAPTOP, "en")],
-  ["player: commands and highlights are in view on a phone", walks(SAMPLE, PHONE, "zh")],
+  ["player: commands and highlights are in view on a phone", walks(SAMPLE, PHONE, "zh"), { full: true }],
   ...groups.flatMap((lessons) => ["en", "zh"].flatMap((lang) => [
     [`player: every step from ${lessons[0]} to ${lessons.at(-1)} on a laptop, ${lang}`, walks(lessons, LAPTOP, lang), { full: true }],
     [`player: every step from ${lessons[0]} to ${lessons.at(-1)} on a phone, ${lang}`, walks(lessons, PHONE, lang), { full: true }],
   ])),
   ["player: the quiz says whether the answer was right, and going back rewinds", quiz],
-  ["player: a waiting step says why and can be skipped", waits],
+  ["player: a waiting step says why and can be skipped", waits, { full: true }],
   ["player: the Go switch is remembered", goSwitch, { full: true }],
   ["player: Enter alone leads through the steps, which are announced", keyboard, { full: true }],
   ["player: the editor marks the current line and annotates calls", annotations, { full: true }],

@@ -8,6 +8,7 @@ import { BUDGETS } from "../../../scripts/startup/scenarios.mjs";
 import { installTraps, serveFaulty } from "../faulty-host.mjs";
 import { LESSONS } from "../lessons.mjs";
 import { line } from "../lines.mjs";
+import { assertReplayTest } from "../playwright/test-info.mjs";
 import { dice } from "../random.mjs";
 
 const DEVICE = { viewport: { width: 1280, height: 720 }, pace: { frameMs: [50], readingMs: 0.01 } };
@@ -29,6 +30,7 @@ function controlLoading(starter) {
 }
 
 async function compare(browser, cases) {
+  assertReplayTest();
   const host = await serveFaulty();
   try {
     let pauses = 0;
@@ -60,7 +62,7 @@ const sessions = (firstSeed, length) => (browser) => compare(browser, Array.from
 }));
 
 export const visits = [
-  ["split app: random sessions match the complete module", sessions(1, 2)],
-  ["split app: more random sessions match the complete module", sessions(3, 20), { full: true }],
-  ...Array.from({ length: GROUPS }, (_, group) => [`split app: lessons match the complete module, group ${group + 1}`, lessons(group), { full: true }]),
+  ["split app: random sessions match the complete module", sessions(1, 2), { replay: true }],
+  ["split app: more random sessions match the complete module", sessions(3, 20), { full: true, replay: true }],
+  ...Array.from({ length: GROUPS }, (_, group) => [`split app: lessons match the complete module, group ${group + 1}`, lessons(group), { full: true, replay: true }]),
 ];

@@ -1,4 +1,4 @@
-// Tests the tool that derives partial wasm modules (scripts/page/src/parts) on random programs. The
+// Tests the tool that derives partial wasm modules (scripts/splitter) on random programs. The
 // instrumented module needs multiple memories, which Chromium has and older Node.js versions don't.
 
 import assert from "node:assert/strict";
@@ -11,7 +11,7 @@ import { applyPatch } from "../../../src/web/ui/src/loading/patch.js";
 import { ROOT } from "../browser.mjs";
 import { dice } from "../random.mjs";
 
-const SPLIT = resolve(ROOT, process.env.CARGO_TARGET_DIR ?? "target", "page/debug/examples/split");
+const SPLIT = resolve(ROOT, process.env.CARGO_TARGET_DIR ?? "target", "tools/debug/splitter");
 const [DATA_START, OBJECT_BYTES, OBJECTS, FUNCTIONS] = [4096, 256, 16, 6];
 const LOADS = ["i32.load", "i64.load", "f32.load", "f64.load", ...["i32.load8", "i32.load16", "i64.load8", "i64.load16", "i64.load32"].flatMap((name) => [`${name}_s`, `${name}_u`])];
 const TO_I32 = { i32: "$", i64: "(call $fold $)", f32: "(i32.reinterpret_f32 $)", f64: "(call $fold (i64.reinterpret_f64 $))" };
@@ -78,7 +78,7 @@ function precompile(bytes) {
 }
 
 async function randomPrograms(browser) {
-  const { default: binaryen } = await import("../../../scripts/node_modules/binaryen/index.js");
+  const { default: binaryen } = await import("binaryen");
   const directory = mkdtempSync(join(tmpdir(), "etcdscope-split-"));
   const split = (...args) => execFileSync(SPLIT, args, { cwd: directory });
   const write = (name, contents) => writeFileSync(join(directory, name), contents);

@@ -200,7 +200,7 @@ async function tabStaysInNonEmptyPrompt(visitor) {
 export const visits = [
   ["terminal layout: commands wrap only between words", inBothViews(commandsWrapBetweenWords, PHONE)],
   ["terminal layout: a second shell is below the first", inBothViews(secondShellIsBelow), { full: true }],
-  ["terminal layout: long output is shown from its top", inBothViews(longOutputStartsAtItsTop)],
+  ["terminal layout: long output is shown from its top", inBothViews(longOutputStartsAtItsTop), { full: true }],
   ["terminal layout: a button enlarges the terminal", inBothViews(enlarges)],
   ["terminal layout: Tab completes paths and flags", inBothViews(tabCompletesPathsAndFlags), { full: true }],
   ["terminal layout: Tab stays in a non-empty prompt", inBothViews(tabStaysInNonEmptyPrompt)],

@@ -206,7 +206,7 @@ export const visits = [
   ["tour: the first write travels and is committed at two of three", firstWrite],
   ["tour: a click kills the leader, and the election is drawn", election, { full: true }],
   ["tour: back, replay and a reload keep the place", backAndReload],
-  ["tour: the reader's own commands do not break it", ownCommands],
+  ["tour: the reader's own commands do not break it", ownCommands, { full: true }],
   ["tour: by keyboard, with a screen reader and reduced motion", byKeyboard, { full: true }],
   ["tour: axe finds nothing, en, light", (browser, base) => accessible(browser, base, "en", "light")],
   ["tour: axe finds nothing, zh, dark", (browser, base) => accessible(browser, base, "zh", "dark"), { full: true }],

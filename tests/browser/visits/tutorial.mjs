@@ -52,7 +52,8 @@ const tutorial = (lang) => async (browser, base) => {
   const visitor = await Visitor.open(browser, base, { lang });
   const endpoints = await visitor.endpoints();
   assert.deepEqual(endpoints, ["127.0.0.1:2379", "127.0.0.1:22379", "127.0.0.1:32379"]);
-  for (const [at, endpoint] of endpoints.entries()) await through(visitor, endpoint, at);
+  const tried = process.env.TEST_TIER === "full" ? endpoints : endpoints.slice(-1);
+  for (const [at, endpoint] of tried.entries()) await through(visitor, endpoint, at);
   await visitor.leave();
 };
 

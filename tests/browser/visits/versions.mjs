@@ -9,7 +9,7 @@ import { join } from "node:path";
 
 import { ROOT } from "../browser.mjs";
 import { host } from "../post.mjs";
-import { skip } from "../runner.mjs";
+import { skip } from "../playwright/test-info.mjs";
 
 const DIST = join(ROOT, "dist");
 const digest = (data) => `sha256-${createHash("sha256").update(data).digest("base64")}`;

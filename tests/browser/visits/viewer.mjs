@@ -263,7 +263,7 @@ export const visits = [
   ["viewer: a full cluster is dropped, and nothing of it leaves", full],
   ["viewer: a secret stays covered until it is asked for", secret],
   ["viewer: writers and deleted objects are listed, and the latter copied as YAML", deletedAndWriters],
-  ["viewer: a button says Copied only when it copied something", nothingCopied],
+  ["viewer: a button says Copied only when it copied something", nothingCopied, { full: true }],
   ["viewer: leases are a part of the size bar", leaseLeak, { full: true }],
   ["viewer: two databases are compared", two],
   ["viewer: members play on a copy", play, { full: true }],

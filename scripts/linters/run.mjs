@@ -1,21 +1,25 @@
 // Lints the JavaScript and shell files that lint-exempt.txt does not list: ESLint and ShellCheck on
-// all of them, and the TypeScript checker on the JavaScript outside tests/.
+// all of them, and the TypeScript checker on the JavaScript outside tests/. Prettier checks that JavaScript
+// and the style sheets.
 //
-//   node scripts/lint.mjs [ROOT]      ROOT defaults to this repository
+//   node scripts/linters/run.mjs [--fix] [ROOT]      --fix formats the files; ROOT defaults to this repository
 
 import { spawnSync } from "node:child_process";
-import { existsSync, readFileSync, readdirSync } from "node:fs";
+import { existsSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { extname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
+import { parseArgs } from "node:util";
 
 import { ESLint } from "eslint";
+import * as prettier from "prettier";
 import ts from "typescript";
 
-const SCRIPTS = fileURLToPath(new URL(".", import.meta.url));
-const ROOT = resolve(process.argv[2] ?? join(SCRIPTS, ".."));
+const REPOSITORY = fileURLToPath(new URL("../..", import.meta.url));
+const { values, positionals } = parseArgs({ options: { fix: { type: "boolean" } }, allowPositionals: true });
+const ROOT = resolve(positionals[0] ?? REPOSITORY);
 const EXEMPT_LIST = "scripts/lint-exempt.txt";
 /** Build output and dependencies. */
-const GENERATED = /^(\.git|\.trunk|dist|dist\.part|(.*\/)?(target|node_modules))$/;
+const GENERATED = /^(\.git|dist|dist\.part|(.*\/)?(target|node_modules))$/;
 
 /**
  * Lists the files below a directory, relative to ROOT.
@@ -52,7 +56,7 @@ function languageOf(path) {
  */
 async function runEslint(files) {
   if (!files.length) return "";
-  const eslint = new ESLint({ cwd: ROOT, overrideConfigFile: join(SCRIPTS, "eslint.config.mjs") });
+  const eslint = new ESLint({ cwd: ROOT, overrideConfigFile: join(REPOSITORY, "scripts/linters/eslint.config.mjs") });
   const formatter = await eslint.loadFormatter("stylish");
   return formatter.format(await eslint.lintFiles(files));
 }
@@ -74,7 +78,7 @@ function runTypeChecker(files) {
     target: ts.ScriptTarget.ES2023,
     module: ts.ModuleKind.ESNext,
     moduleResolution: ts.ModuleResolutionKind.Bundler,
-    typeRoots: [join(SCRIPTS, "node_modules/@types")],
+    typeRoots: [join(REPOSITORY, "node_modules/@types")],
     types: ["node"],
   });
   const diagnostics = paths.flatMap((path) => ts.getPreEmitDiagnostics(program, program.getSourceFile(path)));
@@ -99,6 +103,23 @@ function runShellCheck(files) {
   return status === 0 ? "" : `ShellCheck failed:\n${error?.message ?? stdout + stderr}`;
 }
 
+/**
+ * @param {string[]} files
+ * @returns {Promise<string>} The findings, or an empty string.
+ */
+async function runPrettier(files) {
+  const options = await prettier.resolveConfig(join(REPOSITORY, "package.json"));
+  const unformatted = [];
+  for (const file of files) {
+    const text = readFileSync(join(ROOT, file), "utf8");
+    const formatted = await prettier.format(text, { ...options, filepath: file });
+    if (formatted === text) continue;
+    if (values.fix) writeFileSync(join(ROOT, file), formatted);
+    else unformatted.push(`${file}: not formatted. Run node scripts/linters/run.mjs --fix`);
+  }
+  return unformatted.join("\n");
+}
+
 const listed = readFileSync(join(ROOT, EXEMPT_LIST), "utf8").split("\n");
 const exempt = new Set(listed.filter((line) => line && !line.startsWith("#")));
 const files = listFiles("").filter((path) => !exempt.has(path));
@@ -112,6 +133,7 @@ const findings = [
     .filter((path) => !existsSync(join(ROOT, path)))
     .map((path) => `${EXEMPT_LIST}: ${path} does not exist. Remove the line, or update it if the file moved.`),
   ...filesIn("node-without-extension").map((path) => `${path}: add the extension .mjs, so that it can be checked.`),
+  await runPrettier([...javascript, ...files.filter((path) => path.endsWith(".css"))]),
   await runEslint(javascript),
   runTypeChecker(javascript.filter((path) => !path.startsWith("tests/"))),
   runShellCheck(shell),

@@ -1,4 +1,4 @@
-// ESLint's recommended rules. scripts/lint.mjs chooses the files; patterns are relative to the
+// ESLint's recommended rules. scripts/linters/run.mjs chooses the files; patterns are relative to the
 // repository's root.
 
 import js from "@eslint/js";

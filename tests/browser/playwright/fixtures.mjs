@@ -1,0 +1,29 @@
+// The `test` that every spec imports. Its `appUrl` and `baseURL` are the app in dist/.
+
+import { test as base } from "@playwright/test";
+
+import { LAUNCH_OPTIONS, serveDist } from "../browser.mjs";
+
+export { expect } from "@playwright/test";
+
+export const test = base.extend({
+  launchOptions: [LAUNCH_OPTIONS, { scope: "worker" }],
+  appUrl: [
+    // eslint-disable-next-line no-empty-pattern -- Playwright reads a fixture's dependencies from this pattern.
+    async ({}, use) => {
+      const server = await serveDist();
+      await use(server.url);
+      server.close();
+    },
+    { scope: "worker" },
+  ],
+  baseURL: ({ appUrl }, use) => use(appUrl),
+  // A page left open would keep simulating, and slow down the tests that follow.
+  closeContexts: [
+    async ({ browser }, use) => {
+      await use();
+      await Promise.all(browser.contexts().map((context) => context.close()));
+    },
+    { auto: true },
+  ],
+});

@@ -1,0 +1,19 @@
+// Ends a run with the lines that scripts/step-runner reads.
+
+/** @implements {import("@playwright/test/reporter").Reporter} */
+export default class SummaryReporter {
+  onBegin(_config, suite) {
+    this.suite = suite;
+  }
+
+  onEnd() {
+    const tests = this.suite?.allTests() ?? [];
+    const [passed, failed, flaky, skipped] = ["expected", "unexpected", "flaky", "skipped"].map((outcome) =>
+      tests.filter((test) => test.outcome() === outcome),
+    );
+    for (const [label, group] of Object.entries({ skipped, flaky, failed })) {
+      for (const { title } of group) console.log(`${label}: ${title}`);
+    }
+    console.log(`${passed.length} passed, ${failed.length} failed, ${flaky.length} flaky, ${skipped.length} skipped`);
+  }
+}

@@ -1,0 +1,54 @@
+// Which browser tests are retried, and how a run is summarized. These run Playwright Test with the project's
+// configuration on specs that need no browser.
+
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { symlinkSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+
+import { ROOT, sandbox } from "./sandbox.mjs";
+
+const SPEC = `
+import { test } from "@playwright/test";
+import { assertReplayTest, skip } from "${ROOT}tests/browser/playwright/test-info.mjs";
+const failsOnce = () => test.expect(test.info().retry).toBe(1);
+test("intermittent", failsOnce);
+test("intermittent replay", { tag: "@replay" }, failsOnce);
+test("tagged hash", { tag: "@replay" }, assertReplayTest);
+test("untagged hash", assertReplayTest);
+test("slow", { tag: "@full" }, () => {});
+test("unavailable", () => skip("no tool"));
+`;
+
+function summaryOf(context, tier) {
+  const root = sandbox(context, {
+    "a.spec.mjs": SPEC,
+    "playwright.config.mjs": `import config from "${ROOT}playwright.config.mjs";
+      export default { ...config, testDir: ".", outputDir: "out", globalSetup: undefined, workers: 1, use: {} };`,
+  });
+  symlinkSync(join(ROOT, "node_modules"), join(root, "node_modules"));
+  const { status, stdout } = spawnSync(join(ROOT, "node_modules/.bin/playwright"), ["test"], {
+    cwd: root,
+    encoding: "utf8",
+    env: { PATH: process.env.PATH, TEST_TIER: tier },
+  });
+  return { status, lines: stdout.match(/^((skipped|flaky|failed): .*|\d+ passed, .*)$/gm) };
+}
+
+test("the default tier retries a test once, unless it compares hashes", (context) => {
+  assert.deepEqual(summaryOf(context, "default"), {
+    status: 1,
+    lines: [
+      "skipped: unavailable",
+      "flaky: intermittent",
+      "failed: untagged hash",
+      "failed: intermittent replay",
+      "1 passed, 2 failed, 1 flaky, 1 skipped",
+    ],
+  });
+});
+
+test("the full tier retries nothing, and adds the slow tests", (context) => {
+  assert.equal(summaryOf(context, "full").lines.at(-1), "2 passed, 3 failed, 0 flaky, 1 skipped");
+});
