@@ -1,6 +1,7 @@
-# Runs the default test tier on pull requests and branches. On main it runs the full tier, and then
-# publishes the build that was tested to GitHub Pages. release.yml calls it for a tag, and ships
-# the build that passed the full tier. A manual run only builds and publishes, which gives a fork its site.
+# Runs the lints, the native tests and the browser tests as parallel jobs. Pull requests and branches
+# get the default tier. On main it runs the full tier, and then publishes the build that was tested to
+# GitHub Pages. release.yml calls it for a tag, and ships the build that passed the full tier. A manual
+# run only builds and publishes, which gives a fork its site.
 name: test
 on:
   push:
@@ -20,6 +21,12 @@ env:
   TEST_TIER: ${{ (github.ref == 'refs/heads/main' || github.ref_type == 'tag') && 'full' || 'default' }}
 jobs:
   test:
+    name: ${{ matrix.job }}
+    strategy:
+      fail-fast: false
+      matrix:
+        # The site job is the only one that builds dist/, so what is published is what it tested.
+        job: ${{ fromJSON(github.event_name == 'workflow_dispatch' && '["site"]' || '["lint", "native", "site"]') }}
     runs-on: ubuntu-24.04
     # Debian packages Firefox ESR and WebKit's WebDriver. Without them, the full tier skips tests and fails.
     container:
@@ -37,7 +44,7 @@ jobs:
       # The runner's user owns both directories, and git and Firefox refuse that when they run as root.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE" && chown root "$HOME"
       - uses: actions/setup-go@v6
-        if: env.TEST_TIER == 'full'
+        if: matrix.job == 'native' && env.TEST_TIER == 'full'
         with:
           go-version: stable
           cache: false
@@ -45,35 +52,47 @@ jobs:
         with:
           node-version: 22
           cache: npm
-          cache-dependency-path: scripts/package-lock.json
       - name: Install Rust
         run: >-
           rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
           --component clippy,rustfmt --target wasm32-unknown-unknown
       - uses: Swatinem/rust-cache@v2
         with:
-          # The build tools and the Raft oracle are packages outside the workspace.
+          key: ${{ matrix.job }}-${{ env.TEST_TIER }}
+          # The build tools and the Raft oracle are workspaces of their own.
           workspaces: |
             . -> target
-            scripts/page -> ../../target/page
+            scripts -> ../target/tools
             tests/oracle -> ../../target/oracle
           cache-directories: ~/.cache/etcdscope
           cache-on-failure: true
+      - if: matrix.job == 'lint'
+        run: scripts/lint
+      - if: matrix.job == 'native'
+        run: scripts/test tooling unit native oracle ${{ env.TEST_TIER == 'full' && 'api examples' || '' }}
       # Without Pages, the tests still run, and only the publish job fails.
       - id: pages
-        if: github.ref == 'refs/heads/main'
-        uses: actions/configure-pages@v5
+        if: matrix.job == 'site' && github.ref == 'refs/heads/main'
+        uses: actions/configure-pages@v6
         continue-on-error: true
-      - name: Test
-        run: if [ "$GITHUB_EVENT_NAME" = workflow_dispatch ]; then scripts/test build; else bash .ci/run; fi
+      - if: steps.pages.outcome == 'failure'
+        run: echo "::warning::The site's URL is unknown, so it gets no link previews or sitemap. Is Pages enabled?"
+      - if: matrix.job == 'site'
+        run: scripts/test build ${{ github.event_name != 'workflow_dispatch' && (env.TEST_TIER == 'full' && 'browser replay cross' || 'browser replay') || '' }}
         env:
           # The build step passes this to `scripts/build --base-url`.
           BASE_URL: ${{ steps.pages.outputs.base_url }}
-      - if: github.ref == 'refs/heads/main'
+      - if: matrix.job == 'site' && failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: playwright
+          path: target/playwright
+          if-no-files-found: ignore
+      - if: matrix.job == 'site' && github.ref == 'refs/heads/main'
         uses: actions/upload-pages-artifact@v5
         with:
           path: dist
-      - if: github.ref_type == 'tag' || github.event_name == 'workflow_dispatch'
+      - if: matrix.job == 'site' && (github.ref_type == 'tag' || github.event_name == 'workflow_dispatch')
         uses: actions/upload-artifact@v6
         with:
           name: site
