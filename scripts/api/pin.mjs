@@ -20,7 +20,9 @@ if (mode === "write") {
 } else {
   // A renamed or moved type has the same members, and its old name is checked by compiling the file.
   const pinned = readFileSync(generatedFile("types"), "utf8");
-  const added = surfaces.flatMap(({ types }) => types).filter((line) => !pinned.includes(line.slice(line.indexOf(": "))));
+  const added = surfaces
+    .flatMap(({ types }) => types)
+    .filter((line) => !pinned.includes(line.slice(line.indexOf(": "))));
   if (added.length) {
     console.error(`A new public type must be #[non_exhaustive] or have a private field:\n${added.join("\n")}`);
     process.exitCode = 1;

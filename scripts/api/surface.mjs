@@ -17,7 +17,8 @@ const isExhaustive = (item) => !item.attrs.includes("non_exhaustive");
 /** @param {Item} item */
 const isAlias = (item) => Boolean(item.deprecation || item.span?.filename.endsWith("/compat.rs"));
 /** @param {string} name */
-const escapeKeyword = (name) => (/^(type|match|ref|in|else|for|if|loop|move|use|as|fn|mod)$/.test(name) ? `r#${name}` : name);
+const escapeKeyword = (name) =>
+  /^(type|match|ref|in|else|for|if|loop|move|use|as|fn|mod)$/.test(name) ? `r#${name}` : name;
 /** Includes `impl Trait` arguments. @param {{ generics: { params: { kind: object }[] } }} inner */
 const typeParameters = ({ generics }) => generics.params.filter(({ kind }) => !("lifetime" in kind));
 
@@ -29,15 +30,18 @@ const typeParameters = ({ generics }) => generics.params.filter(({ kind }) => !(
 function listExports(index, module, parent) {
   /** @type {number[]} */
   const ids = module.inner.module?.items ?? [];
-  return ids.map((id) => index[id]).filter(isPublic).flatMap((declared) => {
-    const { use } = declared.inner;
-    // The index lacks the items of other crates.
-    const item = (use && index[use.id]) ?? declared;
-    if (use?.is_glob) return listExports(index, item, parent);
-    const path = [...parent, escapeKeyword(use?.name ?? item.name)];
-    const own = { path, item, isAlias: isAlias(declared) || isAlias(item) };
-    return own.isAlias ? [own] : [own, ...listExports(index, item, path)];
-  });
+  return ids
+    .map((id) => index[id])
+    .filter(isPublic)
+    .flatMap((declared) => {
+      const { use } = declared.inner;
+      // The index lacks the items of other crates.
+      const item = (use && index[use.id]) ?? declared;
+      if (use?.is_glob) return listExports(index, item, parent);
+      const path = [...parent, escapeKeyword(use?.name ?? item.name)];
+      const own = { path, item, isAlias: isAlias(declared) || isAlias(item) };
+      return own.isAlias ? [own] : [own, ...listExports(index, item, path)];
+    });
 }
 
 /** Returns the fields of a struct or variant. @param {Index} index @param {Item} item @returns {Item[]} */
@@ -54,7 +58,10 @@ function listFields(index, { inner }) {
  */
 function describeMembers(index, item) {
   /** @param {Item} owner */
-  const fields = (owner) => `{${listFields(index, owner).map(({ name }) => escapeKeyword(name)).join(" ")}}`;
+  const fields = (owner) =>
+    `{${listFields(index, owner)
+      .map(({ name }) => escapeKeyword(name))
+      .join(" ")}}`;
   if (!isExhaustive(item)) return undefined;
   if (item.inner.struct) return listFields(index, item).every(isPublic) ? fields(item) : undefined;
   /** @type {number[]} */
@@ -86,9 +93,16 @@ export function readSurface(file) {
     for (const id of inner.impls) {
       /** @type {{ trait: unknown, items: number[] }} */
       const { trait, items } = index[id].inner.impl;
-      for (const member of trait ? [] : items.map((id) => index[id]).filter(isPublic).filter(isAlias)) {
+      for (const member of trait
+        ? []
+        : items
+            .map((id) => index[id])
+            .filter(isPublic)
+            .filter(isAlias)) {
         const isGeneric = parameters.length || (member.inner.function && typeParameters(member.inner.function).length);
-        aliases.push(isGeneric ? `generic_member!(${item.name}, ${member.name});` : `member!(${name}, ${member.name});`);
+        aliases.push(
+          isGeneric ? `generic_member!(${item.name}, ${member.name});` : `member!(${name}, ${member.name});`,
+        );
       }
     }
   }

@@ -36,7 +36,11 @@ function addHash(page, files) {
 
 rmSync(output, { recursive: true, force: true });
 mkdirSync(output, { recursive: true });
-await Promise.all([writeBundles(output, kind), writeContent(output), writeScriptsAndStyles(output, Boolean(kind.isHostable))]);
+await Promise.all([
+  writeBundles(output, kind),
+  writeContent(output),
+  writeScriptsAndStyles(output, Boolean(kind.isHostable)),
+]);
 
 const page = readFileSync(join(ROOT, "index.html"), "utf8").replace(/^ *(<!--.*-->|<link data-trunk.*>)\n/gm, "");
 writeFileSync(join(output, "index.html"), kind.isHostable ? HASHED_GROUPS.reduce(addHash, page) : page);

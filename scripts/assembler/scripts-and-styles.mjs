@@ -25,7 +25,14 @@ const MODULES = { frame: "embed/frame.js", pictures: "picture/index.js" };
 export async function writeScriptsAndStyles(output, minify) {
   /** @param {string} directory @param {import("esbuild").BuildOptions} options */
   const bundle = (directory, options) =>
-    build({ absWorkingDir: join(ROOT, directory), outdir: output, bundle: true, minify, logLevel: "warning", ...options });
+    build({
+      absWorkingDir: join(ROOT, directory),
+      outdir: output,
+      bundle: true,
+      minify,
+      logLevel: "warning",
+      ...options,
+    });
   await Promise.all([
     bundle("src/web/ui/src", { entryPoints: CLASSIC_SCRIPTS, format: "iife", banner: { js: '"use strict";' } }),
     // An exported figure contains the source of `playFigure`, which should stay readable.

@@ -19,5 +19,8 @@ if (status !== 0) process.exit(1);
 if (reloadScript) {
   // Trunk puts its address into the script on each request, so the policy cannot list the script's hash.
   const html = readFileSync(page, "utf8").replace("script-src 'self'", "$& 'unsafe-inline'");
-  writeFileSync(page, html.replace(/(?=<\/body>)/, () => reloadScript));
+  writeFileSync(
+    page,
+    html.replace(/(?=<\/body>)/, () => reloadScript),
+  );
 }

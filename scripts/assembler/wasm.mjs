@@ -23,7 +23,11 @@ const modifiedAt = (path) => statSync(path, { throwIfNoEntry: false })?.mtimeMs 
  */
 async function prepareBundle(name, { profile, isSplit }) {
   const compiled = join(TARGET, "wasm32-unknown-unknown", profile);
-  const [module, cached, bindgen] = [join(compiled, `${name}.wasm`), join(compiled, "bindgen", name), join(TOOLS, "bindgen")];
+  const [module, cached, bindgen] = [
+    join(compiled, `${name}.wasm`),
+    join(compiled, "bindgen", name),
+    join(TOOLS, "bindgen"),
+  ];
   const inputs = [module, bindgen, fileURLToPath(import.meta.url)];
   if (inputs.every((input) => modifiedAt(input) < modifiedAt(cached))) return cached;
 

@@ -23,14 +23,19 @@ export function installClock({ frameMs, readingMs, latency = 1 }) {
   const scrollPositions = new WeakMap();
 
   /** Delays a result until the event loop delivers it. @template T @param {Promise<T>} result @returns {Promise<T>} */
-  const inTurn = (result) => new Promise((resolve) => pending.push({ result: result.catch(() => {}), deliver: () => resolve(result) }));
+  const inTurn = (result) =>
+    new Promise((resolve) => pending.push({ result: result.catch(() => {}), deliver: () => resolve(result) }));
   /** @param {object} owner @param {string} name */
   const deliverInTurn = (owner, name) => {
     const method = Reflect.get(owner, name);
-    Reflect.set(owner, name, /** @this {object} @param {unknown[]} args */ function (...args) {
-      const isWasm = this instanceof Response && this.headers.get("content-type") === "application/wasm";
-      return isWasm ? method.apply(this, args) : inTurn(method.apply(this, args));
-    });
+    Reflect.set(
+      owner,
+      name,
+      /** @this {object} @param {unknown[]} args */ function (...args) {
+        const isWasm = this instanceof Response && this.headers.get("content-type") === "application/wasm";
+        return isWasm ? method.apply(this, args) : inTurn(method.apply(this, args));
+      },
+    );
   };
 
   performance.now = () => (now += readingMs);
@@ -39,20 +44,30 @@ export function installClock({ frameMs, readingMs, latency = 1 }) {
   Date.now = () => (date += Math.min(Math.round(100 * readingMs), 9));
   Math.random = () => (seed = (seed * 48_271) % 2_147_483_647) / 2_147_483_647;
   Object.assign(window, {
-    setTimeout: (/** @type {Function} */ run, ms = 0) => timers.set(++lastId, { at: now + Math.max(ms, 1), run }) && lastId,
+    setTimeout: (/** @type {Function} */ run, ms = 0) =>
+      timers.set(++lastId, { at: now + Math.max(ms, 1), run }) && lastId,
     clearTimeout: (/** @type {number} */ id) => timers.delete(id),
     requestAnimationFrame: (/** @type {FrameRequestCallback} */ run) => frames.set(++lastId, run) && lastId,
     cancelAnimationFrame: (/** @type {number} */ id) => frames.delete(id),
     fetch: (/** @type {string} */ url) => (url.includes(".wasm") ? realFetch(url) : inTurn(realFetch(url))),
     ResizeObserver: function (/** @type {Function} */ notify) {
-      return { observe: (/** @type {Element} */ target) => observed.set(target, { size: "", notify }), unobserve: observed.delete.bind(observed) };
+      return {
+        observe: (/** @type {Element} */ target) => observed.set(target, { size: "", notify }),
+        unobserve: observed.delete.bind(observed),
+      };
     },
   });
   for (const name of ["text", "arrayBuffer"]) deliverInTurn(Response.prototype, name);
-  if (navigator.locks) Object.assign(navigator.locks, { request: async (/** @type {string} */ _, /** @type {Function} */ hold) => (await hold)() });
-  for (const type of ["scroll", "toggle", "resize", "pageshow"]) addEventListener(type, (event) => event.isTrusted && event.stopImmediatePropagation(), true);
+  if (navigator.locks)
+    Object.assign(navigator.locks, {
+      request: async (/** @type {string} */ _, /** @type {Function} */ hold) => (await hold)(),
+    });
+  for (const type of ["scroll", "toggle", "resize", "pageshow"])
+    addEventListener(type, (event) => event.isTrusted && event.stopImmediatePropagation(), true);
   const sheet = new CSSStyleSheet();
-  sheet.replaceSync("*, ::before, ::after { transition: none !important; animation-duration: 0s !important; animation-delay: 0s !important; scroll-behavior: auto !important }");
+  sheet.replaceSync(
+    "*, ::before, ::after { transition: none !important; animation-duration: 0s !important; animation-delay: 0s !important; scroll-behavior: auto !important }",
+  );
   document.adoptedStyleSheets.push(sheet);
 
   /** @returns {Promise<void>} */
@@ -68,7 +83,10 @@ export function installClock({ frameMs, readingMs, latency = 1 }) {
   /** @param {Element} element */
   function contentRect(element) {
     const style = getComputedStyle(element);
-    const [width, height] = [element.clientWidth - parseFloat(style.paddingLeft) - parseFloat(style.paddingRight), element.clientHeight - parseFloat(style.paddingTop) - parseFloat(style.paddingBottom)];
+    const [width, height] = [
+      element.clientWidth - parseFloat(style.paddingLeft) - parseFloat(style.paddingRight),
+      element.clientHeight - parseFloat(style.paddingTop) - parseFloat(style.paddingBottom),
+    ];
     return new DOMRect(0, 0, Math.max(width || 0, 0), Math.max(height || 0, 0));
   }
 

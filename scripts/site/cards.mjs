@@ -9,7 +9,11 @@ function fitTitle(column) {
   // Chinese has no spaces, so mark the places between words where a line may break.
   const title = column.querySelector("h1:lang(zh)");
   const words = [...new Intl.Segmenter("zh", { granularity: "word" }).segment(title?.textContent ?? "")];
-  title?.replaceChildren(words.map(({ segment, isWordLike }, index) => (isWordLike && words[index - 1]?.isWordLike ? "\u200b" : "") + segment).join(""));
+  title?.replaceChildren(
+    words
+      .map(({ segment, isWordLike }, index) => (isWordLike && words[index - 1]?.isWordLike ? "\u200b" : "") + segment)
+      .join(""),
+  );
   for (let size = 60; size >= 20; size -= 2) {
     column.style.setProperty("--title-size", `${size}px`);
     if (column.scrollHeight <= column.clientHeight && column.scrollWidth <= column.clientWidth) return;
@@ -31,7 +35,9 @@ function fitTitle(column) {
 export async function cardRenderer(page, language, siteCss) {
   await page.setViewportSize(CARD_SIZE);
   const css = siteCss + readFileSync(new URL("card.css", import.meta.url), "utf8");
-  await page.setContent(`<!doctype html><html lang="${language}" data-theme="light"><style>${css}</style><body></body></html>`);
+  await page.setContent(
+    `<!doctype html><html lang="${language}" data-theme="light"><style>${css}</style><body></body></html>`,
+  );
   /** @param {Card} card @param {string} path */
   return async ({ brand, heading, label, panel }, path) => {
     const html = `<div class="text"><div class="brand">${brand}</div>${heading}<p class="label">${label}</p></div><figure>${panel}</figure>`;

@@ -38,16 +38,26 @@ function runsOf(items, keyOf) {
 function shorten(rows, omittedLabel) {
   if (rows.length <= MAX_OUTPUT_LINES || rows[0].kind === "command") return rows;
   /** @param {Row} row */
-  const isKept = (row) => row.highlight !== undefined || rows.indexOf(row) < KEPT_LINES || rows.indexOf(row) >= rows.length - KEPT_LINES;
+  const isKept = (row) =>
+    row.highlight !== undefined || rows.indexOf(row) < KEPT_LINES || rows.indexOf(row) >= rows.length - KEPT_LINES;
   return runsOf(rows, isKept).flatMap((run) =>
-    isKept(run[0]) || run.length < 2 ? run : [{ kind: "omitted", text: `… ${run.length} ${omittedLabel}`, isTable: false }]);
+    isKept(run[0]) || run.length < 2
+      ? run
+      : [{ kind: "omitted", text: `… ${run.length} ${omittedLabel}`, isTable: false }],
+  );
 }
 
 /** @param {Row} row */
 function renderRow({ kind, text, highlight }) {
-  const marked = highlight ? text.split(highlight).map(escapeHtml).join(`<mark>${escapeHtml(highlight)}</mark>`) : escapeHtml(text);
+  const marked = highlight
+    ? text
+        .split(highlight)
+        .map(escapeHtml)
+        .join(`<mark>${escapeHtml(highlight)}</mark>`)
+    : escapeHtml(text);
   // The spans keep a line from breaking at a flag's hyphens.
-  if (kind === "command") return `<kbd>${highlight ? marked : marked.replace(/(?<= )-\S+/g, "<span>$&</span>")}</kbd>\n`;
+  if (kind === "command")
+    return `<kbd>${highlight ? marked : marked.replace(/(?<= )-\S+/g, "<span>$&</span>")}</kbd>\n`;
   return kind === "out" ? `<samp>${marked}</samp>\n` : `<samp class="${kind}">${marked}</samp>\n`;
 }
 
@@ -56,12 +66,17 @@ function renderRow({ kind, text, highlight }) {
  * @param {Figure["blocks"]} blocks @param {string} omittedLabel
  */
 export function renderTranscript(blocks, omittedLabel) {
-  return blocks.map(({ shell, rows }) => {
-    const shown = runsOf(rows, (row) => row.kind === "command").flatMap((run) => shorten(run, omittedLabel));
-    const parts = runsOf(shown, (row) => row.isTable).map((run) =>
-      run[0].isTable ? `<span class="table" tabindex="0">${run.map(renderRow).join("")}</span>` : run.map(renderRow).join(""));
-    return `<pre>${blocks.length > 1 ? `<small>${escapeHtml(shell)}</small>` : ""}${parts.join("")}</pre>\n`;
-  }).join("");
+  return blocks
+    .map(({ shell, rows }) => {
+      const shown = runsOf(rows, (row) => row.kind === "command").flatMap((run) => shorten(run, omittedLabel));
+      const parts = runsOf(shown, (row) => row.isTable).map((run) =>
+        run[0].isTable
+          ? `<span class="table" tabindex="0">${run.map(renderRow).join("")}</span>`
+          : run.map(renderRow).join(""),
+      );
+      return `<pre>${blocks.length > 1 ? `<small>${escapeHtml(shell)}</small>` : ""}${parts.join("")}</pre>\n`;
+    })
+    .join("");
 }
 
 /** @param {Picture} picture */
@@ -82,9 +97,16 @@ function fillFigure(element, { pictures, blocks, animation }) {
   element.querySelector("pre")?.remove();
   const transcript = renderTranscript(blocks, stringsOf(element.ownerDocument).omitted);
   // site.js replaces the data with a player, which hides the still picture after it.
-  const data = animation ? `<script type="application/json">${JSON.stringify(animation).replaceAll("<", "\\u003c")}</script>` : "";
+  const data = animation
+    ? `<script type="application/json">${JSON.stringify(animation).replaceAll("<", "\\u003c")}</script>`
+    : "";
   const animated = pictures.find(({ kind }) => kind !== "program") ?? pictures[0];
-  element.insertAdjacentHTML("afterbegin", verbatim(pictures.map((picture) => (picture === animated ? data : "") + renderPicture(picture)).join("") + transcript));
+  element.insertAdjacentHTML(
+    "afterbegin",
+    verbatim(
+      pictures.map((picture) => (picture === animated ? data : "") + renderPicture(picture)).join("") + transcript,
+    ),
+  );
 }
 
 /** @param {Document} document @param {Figure[]} figures */
@@ -129,8 +151,15 @@ export function chooseCover(figures, document, message) {
   });
   /** @param {string | undefined} kind */
   const uses = (kind) => (kind === "program" ? 0.5 : candidates.filter((other) => kind && other.kind === kind).length);
-  return [...candidates].sort((a, b) =>
-    Number(b.prints) - Number(a.prints) || uses(b.kind) - uses(a.kind) || Number(b.showsFault) - Number(a.showsFault) || b.detail - a.detail).at(0);
+  return [...candidates]
+    .sort(
+      (a, b) =>
+        Number(b.prints) - Number(a.prints) ||
+        uses(b.kind) - uses(a.kind) ||
+        Number(b.showsFault) - Number(a.showsFault) ||
+        b.detail - a.detail,
+    )
+    .at(0);
 }
 
 /**
@@ -144,7 +173,9 @@ export function fillCovers(document, lessons) {
     const cover = chooseCover(lessons.get(name) ?? [], document, message);
     if (!cover) return [];
     const url = escapeHtml(`../?mode=learn&lesson=${name}&goto=${cover.step}&lang=${document.documentElement.lang}`);
-    element.innerHTML = verbatim(`<figure>${cover.html}<a class="run" href="${url}">${stringsOf(document).run}</a></figure>`);
+    element.innerHTML = verbatim(
+      `<figure>${cover.html}<a class="run" href="${url}">${stringsOf(document).run}</a></figure>`,
+    );
     return [cover.html];
   });
   return pictures.at(0);

@@ -23,7 +23,9 @@ export async function writeFirstScreens(browser, appUrl, dist, language, lessons
   for (const { viewport } of WINDOWS) {
     const app = await openApp(browser, `${appUrl}?lang=${language}&mode=lessons`, { viewport });
     for (const [index, name] of lessons.entries()) {
-      screens[index].push((await app.call("scripts/site/play.browser.mjs", "captureFirstScreen", name)).replaceAll(appUrl, "./"));
+      screens[index].push(
+        (await app.call("scripts/site/play.browser.mjs", "captureFirstScreen", name)).replaceAll(appUrl, "./"),
+      );
     }
     await app.close();
   }

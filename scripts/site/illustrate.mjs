@@ -26,14 +26,27 @@ const LANGUAGES = ["en", "zh"];
 const SECTIONS = ["lessons", "errors", "paper"];
 const PLAYER = "scripts/site/play.browser.mjs";
 /** The step that each core lesson's article animates. */
-const KEY_STEPS = { keys: 3, revisions: 1, leases: 3, watches: 2, transactions: 2, locks: 2, elections: 2, partitions: 1, go: 2, redis: 2 };
+const KEY_STEPS = {
+  keys: 3,
+  revisions: 1,
+  leases: 3,
+  watches: 2,
+  transactions: 2,
+  locks: 2,
+  elections: 2,
+  partitions: 1,
+  go: 2,
+  redis: 2,
+};
 const DEVICE = /** @type {const} */ ({ viewport: { width: 1366, height: 900 }, reducedMotion: "reduce" });
 const [dist, ...selection] = process.argv.slice(2);
 
 /** @param {string} language @returns {Page[]} */
 function readPages(language) {
   return SECTIONS.flatMap((section) => {
-    const files = readdirSync(join(dist, section)).filter((file) => file.endsWith(`${language}.html`)).sort();
+    const files = readdirSync(join(dist, section))
+      .filter((file) => file.endsWith(`${language}.html`))
+      .sort();
     return files.map((file) => {
       const path = join(dist, section, file);
       return { path, name: file.split(".")[0], document: parseHTML(readFileSync(path, "utf8")).document };
@@ -54,7 +67,9 @@ async function capture(browser, appUrl, pages) {
   const captures = { lessons: new Map() };
   const catalog = await openApp(browser, `${appUrl}&mode=lessons`, DEVICE);
   for (const { name, document } of pages.filter(({ name }) => !selection.length || selection.includes(name))) {
-    const [steps, stages] = ["[data-step]", "[data-stage]"].map((selector) => document.querySelectorAll(selector).length);
+    const [steps, stages] = ["[data-step]", "[data-stage]"].map(
+      (selector) => document.querySelectorAll(selector).length,
+    );
     if (steps) captures.lessons.set(name, await catalog.call(PLAYER, "playLesson", name, steps));
     if (stages) {
       const tour = await openApp(browser, `${appUrl}&mode=learn`, DEVICE);
@@ -91,8 +106,13 @@ function fillPage({ name, document }, { lessons, tour }) {
 /** Returns the CSS rules that give the pictures their colors in both themes. @param {Captures[]} captures */
 function pictureStyles(captures) {
   const figures = captures.flatMap(({ lessons, tour }) => [...[...lessons.values()].flat(), ...tourFigures(tour)]);
-  const styles = new Map(figures.flatMap(({ pictures }) => pictures.flatMap((picture) => Object.entries(picture.styles))));
-  return [...styles].map(([name, declaration]) => `.${name}{${declaration}}\n`).sort().join("");
+  const styles = new Map(
+    figures.flatMap(({ pictures }) => pictures.flatMap((picture) => Object.entries(picture.styles))),
+  );
+  return [...styles]
+    .map(([name, declaration]) => `.${name}{${declaration}}\n`)
+    .sort()
+    .join("");
 }
 
 /** @param {Browser} browser @param {string} language @param {Page[]} pages @param {Captures} captures */
@@ -104,9 +124,15 @@ async function writePages(browser, language, pages, captures) {
     writeFileSync(page.path, serialize(page.document));
     const [brand, heading, label] = [".brand", "h1", ".label"].map((selector) => page.document.querySelector(selector));
     // An error's picture comes from a related lesson, and would mislead without the page's text around it.
-    const cause = heading?.matches(".message") && page.document.querySelector("meta[name=description]")?.getAttribute("content");
+    const cause =
+      heading?.matches(".message") && page.document.querySelector("meta[name=description]")?.getAttribute("content");
     const panel = cause ? `<p class="cause">${escapeHtml(cause)}</p>` : picture;
-    const card = { brand: brand?.innerHTML ?? "", heading: heading?.outerHTML ?? "", label: label?.innerHTML ?? "", panel };
+    const card = {
+      brand: brand?.innerHTML ?? "",
+      heading: heading?.outerHTML ?? "",
+      label: label?.innerHTML ?? "",
+      panel,
+    };
     await renderCard(card, page.path.replace(/\.html$/, ".png"));
   }
 }
@@ -115,8 +141,14 @@ const server = await serve(dist);
 const browser = await launchBrowser();
 try {
   const pages = LANGUAGES.map(readPages);
-  const captures = await Promise.all(LANGUAGES.map((language, index) => capture(browser, `${server.url}?lang=${language}`, pages[index])));
-  await Promise.all(LANGUAGES.map((language) => writeFirstScreens(browser, server.url, dist, language, [...captures[0].lessons.keys()])));
+  const captures = await Promise.all(
+    LANGUAGES.map((language, index) => capture(browser, `${server.url}?lang=${language}`, pages[index])),
+  );
+  await Promise.all(
+    LANGUAGES.map((language) =>
+      writeFirstScreens(browser, server.url, dist, language, [...captures[0].lessons.keys()]),
+    ),
+  );
   appendFileSync(join(dist, "site.css"), pictureStyles(captures));
   await Promise.all(LANGUAGES.map((language, index) => writePages(browser, language, pages[index], captures[index])));
 } finally {

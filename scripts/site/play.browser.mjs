@@ -24,7 +24,7 @@ const MAX_PRESSES_PER_STEP = 40;
 
 /** Waits for an element. @param {string} selector @returns {Promise<HTMLElement>} */
 async function find(selector) {
-  for (const start = performance.now(); performance.now() - start < TIMEOUT_MS; ) {
+  for (const start = performance.now(); performance.now() - start < TIMEOUT_MS;) {
     const element = document.querySelector(selector);
     if (element instanceof HTMLElement) return element;
     await new Promise(requestAnimationFrame);
@@ -34,7 +34,7 @@ async function find(selector) {
 
 /** Skips ahead until the main button waits for the reader, and returns the button. */
 async function skipPlayback() {
-  for (const start = performance.now(); performance.now() - start < TIMEOUT_MS; ) {
+  for (const start = performance.now(); performance.now() - start < TIMEOUT_MS;) {
     await rendered();
     const button = await find("#tour-button");
     if (button.dataset.playing !== "true") return button;
@@ -66,7 +66,8 @@ async function playStep(id) {
   await transcript.update();
   transcript.markHighlights(/** @type {HTMLElement[]} */ (highlighted));
   const pictures = [];
-  for (const [index, card] of cards.entries()) pictures.push(await capturePicture(card, card.dataset.picture ?? "", `${id}-${index}`));
+  for (const [index, card] of cards.entries())
+    pictures.push(await capturePicture(card, card.dataset.picture ?? "", `${id}-${index}`));
   const editor = document.querySelector("[data-picture=program] textarea");
   const name = document.querySelector("[data-picture=program] > h2")?.textContent ?? "";
   const program = editor instanceof HTMLTextAreaElement ? { name, source: editor.value } : undefined;
@@ -141,7 +142,11 @@ export async function playTour(stageCount) {
     await find(`.tour[data-stage="${index + 1}"]`);
     await transcript.update();
     const kind = (await find(".learn")).dataset.picture ?? "store";
-    const picture = await capturePicture(await find(kind === "store" ? ".store" : ".learn-cluster"), kind, `tour-${index}`);
+    const picture = await capturePicture(
+      await find(kind === "store" ? ".store" : ".learn-cluster"),
+      kind,
+      `tour-${index}`,
+    );
     stage.figure = { pictures: [picture], blocks: transcript.blocks };
   }
   return stages;

@@ -9,14 +9,20 @@
  */
 /** @typedef {{shell: string, rows: Row[]}} Block Consecutive rows of one shell. */
 
-const ROWS = ["command", "out", "err", "input", "interrupt", "world"].map((kind) => `[role=log] .row[data-kind=${kind}]:not([data-later])`).join();
+const ROWS = ["command", "out", "err", "input", "interrupt", "world"]
+  .map((kind) => `[role=log] .row[data-kind=${kind}]:not([data-later])`)
+  .join();
 
 /** @param {HTMLElement} row @returns {Row} */
 function readRow(row) {
   const text = /** @type {Element} */ (row.querySelector(".text")?.cloneNode(true));
   for (const part of text.querySelectorAll("time, button, .prompt-sign")) part.remove();
   const kind = row.dataset.kind ?? "";
-  return { kind, text: (kind === "world" ? text.textContent?.trim() : text.textContent) ?? "", isTable: "table" in row.dataset };
+  return {
+    kind,
+    text: (kind === "world" ? text.textContent?.trim() : text.textContent) ?? "",
+    isTable: "table" in row.dataset,
+  };
 }
 
 /** Selects a shell's tab, and returns its panel. The lesson may select another tab at the same time. @param {HTMLElement} tab */
@@ -71,7 +77,10 @@ export class Transcript {
   /** Adds what was printed since the last call. The shell that ran a command comes first. */
   async update() {
     const shells = await readShells();
-    const added = [...shells].map(([id, { shell, rows }]) => ({ shell, rows: addedRows(this.shells.get(id)?.rows ?? [], rows) }));
+    const added = [...shells].map(([id, { shell, rows }]) => ({
+      shell,
+      rows: addedRows(this.shells.get(id)?.rows ?? [], rows),
+    }));
     /** @param {Block} block */
     const ranCommand = (block) => block.rows.some((row) => row.kind === "command");
     const others = added.filter((block) => !ranCommand(block));

@@ -17,7 +17,10 @@ export function addManifest(dist, page, shared, budgets) {
   // choice.js preloads the module that suits the URL instead of the complete one.
   const result = page
     .replace("<html", `<html data-modules='${text}'`)
-    .replace(/<link[^>]*id="?engine[^>]*>/, (link) => `<link rel="modulepreload" href="./${decoder}">${link.replace(/rel="?preload"?/, "")}`);
+    .replace(
+      /<link[^>]*id="?engine[^>]*>/,
+      (link) => `<link rel="modulepreload" href="./${decoder}">${link.replace(/rel="?preload"?/, "")}`,
+    );
   const contents = [result, ...[...shared, decoder].map((file) => readFileSync(join(dist, file)))];
   const sharedBytes = contents.reduce((sum, content) => sum + gzipSync(content).length, 0);
   for (const [starter, budget] of Object.entries(budgets)) {

@@ -18,7 +18,16 @@ async function point(element, ...types) {
   const pointerType = navigator.maxTouchPoints ? "touch" : "mouse";
   const { x, y } = element.getBoundingClientRect();
   for (const type of types) {
-    element.dispatchEvent(new PointerEvent(type, { bubbles: !/enter|leave/.test(type), cancelable: true, pointerType, detail: 1, clientX: x + 2, clientY: y + 2 }));
+    element.dispatchEvent(
+      new PointerEvent(type, {
+        bubbles: !/enter|leave/.test(type),
+        cancelable: true,
+        pointerType,
+        detail: 1,
+        clientX: x + 2,
+        clientY: y + 2,
+      }),
+    );
     await wait();
   }
 }
@@ -64,10 +73,14 @@ async function pressMainButton(patienceMs) {
 async function lookAround() {
   for (let index = 0; index < 80; index += 1) {
     const element = document.elementFromPoint(Math.random() * innerWidth, Math.random() * innerHeight);
-    if (element) await point(element, "pointerover", "pointerenter", "pointermove", "pointerout", "pointerleave", "mouseleave");
+    if (element)
+      await point(element, "pointerover", "pointerenter", "pointermove", "pointerout", "pointerleave", "mouseleave");
   }
   const term = document.querySelector("[data-explains]");
-  if (term) await point(term, "pointerover").then(() => wait(800)).then(() => point(term, "pointerout"));
+  if (term)
+    await point(term, "pointerover")
+      .then(() => wait(800))
+      .then(() => point(term, "pointerout"));
   for (const element of document.querySelectorAll(".shell")) element.dispatchEvent(new Event("scroll"));
   await click(document.body);
   for (const element of document.querySelectorAll("#command, #tour-button")) {
@@ -82,20 +95,30 @@ async function lookAround() {
 }
 
 /** @param {object} data */
-const postMessage = (data) => dispatchEvent(new MessageEvent("message", { source: parent, data: { etcdscope: 1, ...data } }));
+const postMessage = (data) =>
+  dispatchEvent(new MessageEvent("message", { source: parent, data: { etcdscope: 1, ...data } }));
 
 /** @type {Record<string, (argument: string) => unknown>} */
 const STEPS = {
-  $: (line) => type(line).then(() => pressKey("Enter")).then(() => wait(1500)),
+  $: (line) =>
+    type(line)
+      .then(() => pressKey("Enter"))
+      .then(() => wait(1500)),
   key: pressKey,
-  click: (selector) => find(selector).then(click).then(() => wait(500)),
+  click: (selector) =>
+    find(selector)
+      .then(click)
+      .then(() => wait(500)),
   press: () => pressMainButton(15_000),
   skip: () => pressMainButton(400),
   async finish() {
-    const isAtEnd = () => document.querySelector(".tour-more, .player:has([aria-current]:last-child) [data-finished=true]") || !document.querySelector("#tour-button");
+    const isAtEnd = () =>
+      document.querySelector(".tour-more, .player:has([aria-current]:last-child) [data-finished=true]") ||
+      !document.querySelector("#tour-button");
     const { search } = location;
     const lesson = (/** @type {string} */ query) => new URLSearchParams(query).get("lesson");
-    for (let presses = 0; presses < 40 && !isAtEnd() && lesson(search) === lesson(location.search); presses += 1) await pressMainButton(1600);
+    for (let presses = 0; presses < 40 && !isAtEnd() && lesson(search) === lesson(location.search); presses += 1)
+      await pressMainButton(1600);
   },
   wait: (ms) => wait(Number(ms)),
   look: lookAround,
@@ -104,7 +127,10 @@ const STEPS = {
   state: () => [api().state(), api().position()],
   link: () => api().link(),
   view: (view) => wait().then(() => postMessage({ type: "look", view })),
-  block: (text) => wait().then(() => postMessage({ type: "run", id: text, text, shell: "shell 1" })).then(() => wait(2000)),
+  block: (text) =>
+    wait()
+      .then(() => postMessage({ type: "run", id: text, text, shell: "shell 1" }))
+      .then(() => wait(2000)),
 };
 
 /** Returns the result of the last step. @param {string[]} steps */

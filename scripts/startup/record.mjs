@@ -29,12 +29,16 @@ const DEVICES = [
 /** Runs in the page, before its scripts. */
 function exposeCoverage() {
   const instantiate = WebAssembly.instantiate;
-  Reflect.set(WebAssembly, "instantiate", async (/** @type {WebAssembly.Module} */ module, /** @type {WebAssembly.Imports} */ imports) => {
-    const instance = await instantiate(module, imports);
-    Reflect.set(window, "coverage", instance.exports.coverage);
-    document.documentElement.dataset.partial = "";
-    return instance;
-  });
+  Reflect.set(
+    WebAssembly,
+    "instantiate",
+    async (/** @type {WebAssembly.Module} */ module, /** @type {WebAssembly.Imports} */ imports) => {
+      const instance = await instantiate(module, imports);
+      Reflect.set(window, "coverage", instance.exports.coverage);
+      document.documentElement.dataset.partial = "";
+      return instance;
+    },
+  );
 }
 
 /**
@@ -48,21 +52,28 @@ async function record(browser, url, { query = "", link, inIframe, latency, steps
     query += new URL(await author.call(PLAYER, "play", [...link, "link"])).hash;
     await author.close();
   }
-  const app = await openApp(browser, url + query, { ...device, pace: device.pace && { ...device.pace, latency } }, { inIframe, prepare: exposeCoverage });
+  const app = await openApp(
+    browser,
+    url + query,
+    { ...device, pace: device.pace && { ...device.pace, latency } },
+    { inIframe, prepare: exposeCoverage },
+  );
   await app.call(PLAYER, "play", steps);
   return app.call(PLAYER, "readCoverage").finally(app.close);
 }
 
 /** Returns the coverage of each partial module. @param {string} directory The app, with the instrumented module. */
 export async function recordScenarios(directory) {
-  const runs = Object.entries(SCENARIOS).flatMap(([name, scenarios]) => scenarios
-    .flatMap((scenario) => Array.from({ length: scenario.devices ?? 2 }, () => scenario))
-    .map((scenario, index) => ({ name, scenario, device: DEVICES[index % DEVICES.length] })));
+  const runs = Object.entries(SCENARIOS).flatMap(([name, scenarios]) =>
+    scenarios
+      .flatMap((scenario) => Array.from({ length: scenario.devices ?? 2 }, () => scenario))
+      .map((scenario, index) => ({ name, scenario, device: DEVICES[index % DEVICES.length] })),
+  );
   const [server, browser] = await Promise.all([serve(directory), launchBrowser()]);
   /** @type {Record<string, Uint8Array>} */
   const recordings = {};
   const work = async () => {
-    for (let run; (run = runs.shift()); ) {
+    for (let run; (run = runs.shift());) {
       const { size, addresses } = await record(browser, server.url, run.scenario, run.device);
       for (const name of [run.name, "common"]) {
         const coverage = (recordings[name] ??= new Uint8Array(size));

@@ -14,7 +14,9 @@
 /** The limit for each starter in kB, together with the page, its styles and its scripts. @type {Record<string, number>} */
 export const BUDGETS = { start: 600, lesson: 730, puzzle: 600, workbench: 690, link: 770, embed: 520 };
 
-const CORE_LESSONS = ["keys", "revisions", "leases", "watches", "transactions", "locks", "elections", "partitions"].map((name) => `core-${name}`);
+const CORE_LESSONS = ["keys", "revisions", "leases", "watches", "transactions", "locks", "elections", "partitions"].map(
+  (name) => `core-${name}`,
+);
 const LINKED_LESSONS = ["basics", "revisions", "txn", "leases", "watch", "quorum", "election", "partition"];
 /** These start on the lesson starter, and then wait for the common module. */
 const COMMON_LESSONS = ["core-go", "core-redis"];
@@ -24,15 +26,61 @@ export const PUZZLES = ["", "one-more-revision"];
 
 /** @param {string[]} commands */
 const etcdctl = (...commands) => commands.map((command) => `etcdctl ${command}`);
-const SIMPLE = etcdctl("put greeting hello", "get greeting", "get missing", "put /config/app/name a-longer-value-than-fits-in-a-label", "put greeting 1");
-const ORDINARY = etcdctl(
-  "put a 1", "put a 2", "lease grant 600", "put b 1 --lease=$LEASE", "get a --rev=2", "put /app/name 'my app'", 'get "" --prefix --keys-only',
-  "get /app --prefix -w json", "del a", "lease timetolive $LEASE --keys", "lease revoke $LEASE", "lease grant 2", "put c 1 --lease=$LEASE",
+const SIMPLE = etcdctl(
+  "put greeting hello",
+  "get greeting",
+  "get missing",
+  "put /config/app/name a-longer-value-than-fits-in-a-label",
+  "put greeting 1",
 );
-const SHORT_SESSION = etcdctl("put color red", "get color", "lease grant 90", "put color blue", "put owner me --lease=$LEASE");
-const FAULTS = ["sim kill infra1", "sleep 3", "sim restart infra1", "sim partition infra3", "etcdctl put d 1", "sim heal", ...etcdctl("member list", "endpoint status --cluster -w table")];
-const FURTHER = [...etcdctl("compact 3", "get a --rev=2", "lease list", "endpoint health", "put", "pot a 1", "get a --prefx", "del /app --prefix"), "echo $LEASE", "put a 1", "ls"];
-const LEASE_TRANSCRIPT = "$ etcdctl lease grant 60\nlease 32695410dcc0ca06 granted with TTL(60s)\n$ etcdctl put a 1 --lease=32695410dcc0ca06\nOK";
+const ORDINARY = etcdctl(
+  "put a 1",
+  "put a 2",
+  "lease grant 600",
+  "put b 1 --lease=$LEASE",
+  "get a --rev=2",
+  "put /app/name 'my app'",
+  'get "" --prefix --keys-only',
+  "get /app --prefix -w json",
+  "del a",
+  "lease timetolive $LEASE --keys",
+  "lease revoke $LEASE",
+  "lease grant 2",
+  "put c 1 --lease=$LEASE",
+);
+const SHORT_SESSION = etcdctl(
+  "put color red",
+  "get color",
+  "lease grant 90",
+  "put color blue",
+  "put owner me --lease=$LEASE",
+);
+const FAULTS = [
+  "sim kill infra1",
+  "sleep 3",
+  "sim restart infra1",
+  "sim partition infra3",
+  "etcdctl put d 1",
+  "sim heal",
+  ...etcdctl("member list", "endpoint status --cluster -w table"),
+];
+const FURTHER = [
+  ...etcdctl(
+    "compact 3",
+    "get a --rev=2",
+    "lease list",
+    "endpoint health",
+    "put",
+    "pot a 1",
+    "get a --prefx",
+    "del /app --prefix",
+  ),
+  "echo $LEASE",
+  "put a 1",
+  "ls",
+];
+const LEASE_TRANSCRIPT =
+  "$ etcdctl lease grant 60\nlease 32695410dcc0ca06 granted with TTL(60s)\n$ etcdctl put a 1 --lease=32695410dcc0ca06\nOK";
 const WATCH = ["$ etcdctl watch --prefix a", "exec etcdctl put a 3"];
 /** @param {string} step @param {string[]} lines */
 const each = (step, lines) => lines.map((line) => `${step} ${line}`);
@@ -43,14 +91,49 @@ const WORKBENCH = "?mode=workbench";
 export const SCENARIOS = {
   common: [
     { steps: ["finish"] },
-    { query: "?stage=12", steps: ["press", "click .learn-top a:nth-child(2)", "click .learn-top a:nth-child(3)", "click .learn-top a:nth-child(4)", "click .learn-workbench"] },
-    { steps: ["click .learn-top [lang]", "click .learn-top > :last-child", "click .learn-top a:nth-child(3)", "click [data-testid=lesson-core-keys]", "press", ...each("$", SIMPLE)] },
-    ...[...CORE_LESSONS, ...LINKED_LESSONS].map((name) => ({ query: `?lesson=${name}`, steps: ["skip", "finish"], devices: 1 })),
+    {
+      query: "?stage=12",
+      steps: [
+        "press",
+        "click .learn-top a:nth-child(2)",
+        "click .learn-top a:nth-child(3)",
+        "click .learn-top a:nth-child(4)",
+        "click .learn-workbench",
+      ],
+    },
+    {
+      steps: [
+        "click .learn-top [lang]",
+        "click .learn-top > :last-child",
+        "click .learn-top a:nth-child(3)",
+        "click [data-testid=lesson-core-keys]",
+        "press",
+        ...each("$", SIMPLE),
+      ],
+    },
+    ...[...CORE_LESSONS, ...LINKED_LESSONS].map((name) => ({
+      query: `?lesson=${name}`,
+      steps: ["skip", "finish"],
+      devices: 1,
+    })),
     ...COMMON_LESSONS.map((name) => ({ query: `?lesson=${name}`, steps: ["wait 1000", "press", "look"] })),
-    { query: "?lesson=leases", steps: ["click .go-toggle", "press", "click [data-testid=step-3] button", "click [data-act=catalog]"] },
+    {
+      query: "?lesson=leases",
+      steps: ["click .go-toggle", "press", "click [data-testid=step-3] button", "click [data-act=catalog]"],
+    },
     { query: "?mode=learn&lesson=partition&goto=3", inIframe: true, steps: ["press"] },
-    ...["?mode=playground", WORKBENCH].map((query) => ({ query, steps: [...each("$", [...ORDINARY, ...FAULTS, ...FURTHER]), ...WATCH, "key ^c", "key ArrowUp", "link"] })),
-    { query: "?view=none", inIframe: true, steps: [...each("block", [...FAULTS, "etcdctl watch a", ...ORDINARY]), ...["both", "cluster", "log", "leases", "terminal"].flatMap((view) => [`view ${view}`, "wait 500"])] },
+    ...["?mode=playground", WORKBENCH].map((query) => ({
+      query,
+      steps: [...each("$", [...ORDINARY, ...FAULTS, ...FURTHER]), ...WATCH, "key ^c", "key ArrowUp", "link"],
+    })),
+    {
+      query: "?view=none",
+      inIframe: true,
+      steps: [
+        ...each("block", [...FAULTS, "etcdctl watch a", ...ORDINARY]),
+        ...["both", "cluster", "log", "leases", "terminal"].flatMap((view) => [`view ${view}`, "wait 500"]),
+      ],
+    },
   ],
   start: [
     { steps: ["press", "look", "press"], devices: 4 },
@@ -62,14 +145,24 @@ export const SCENARIOS = {
     { query: "?lang=en&theme=dark&mode=playground", steps: [...each("$", SIMPLE), "look"] },
   ],
   lesson: [
-    ...[...CORE_LESSONS, ...LINKED_LESSONS].map((name) => ({ query: `?lesson=${name}`, steps: ["press", "press", "press", "wait 2000"] })),
+    ...[...CORE_LESSONS, ...LINKED_LESSONS].map((name) => ({
+      query: `?lesson=${name}`,
+      steps: ["press", "press", "press", "wait 2000"],
+    })),
     { query: "?lesson=core-keys&lang=zh&theme=light", steps: ["wait 5000", "look", "skip", "look"] },
     { query: "?mode=learn&lesson=core-leases&lang=en&theme=dark", inIframe: true, steps: ["press", "look"] },
-    ...["core-keys", "leases"].map((name) => ({ query: `?lesson=${name}`, steps: ["click button.player-link", "wait 6000"] })),
+    ...["core-keys", "leases"].map((name) => ({
+      query: `?lesson=${name}`,
+      steps: ["click button.player-link", "wait 6000"],
+    })),
     { query: "?mode=lessons", steps: ["wait 500", "look", "click [data-testid=lesson-core-keys]", "press"] },
   ],
   puzzle: [
-    { query: "?puzzle=one-more-revision", steps: ["$ etcdctl put hi etcd", "look", "$ put hi etcd", "$ get hi", "$ del hi"], devices: 4 },
+    {
+      query: "?puzzle=one-more-revision",
+      steps: ["$ etcdctl put hi etcd", "look", "$ put hi etcd", "$ get hi", "$ del hi"],
+      devices: 4,
+    },
     { query: "?puzzle=one-more-revision", steps: ["wait 3000", "$ put a 1"], devices: 4 },
     { query: "?puzzle", steps: ["wait 500", "look"] },
   ],
@@ -77,23 +170,61 @@ export const SCENARIOS = {
     { query: WORKBENCH, steps: [...API_PUT, "state"], devices: 8 },
     { query: WORKBENCH, steps: ["wait 200", ...API_PUT] },
     { query: "?view=cluster", inIframe: true, steps: ["wait 1000"], devices: 1 },
-    { query: `${WORKBENCH}&lang=en&theme=dark`, steps: ["wait 3000", "look", "click .first-line", "wait 6000", ...each("$", SIMPLE), "look"] },
+    {
+      query: `${WORKBENCH}&lang=en&theme=dark`,
+      steps: ["wait 3000", "look", "click .first-line", "wait 6000", ...each("$", SIMPLE), "look"],
+    },
     { query: WORKBENCH, steps: ["$ ", "$ put a 1", "$ get a"], devices: 4 },
   ],
   link: [
-    { link: each("exec", SHORT_SESSION), steps: ["state", "wait 500", "state", "look", ...each("$", [SIMPLE[0], "", SIMPLE[1], ""])], devices: 8 },
+    {
+      link: each("exec", SHORT_SESSION),
+      steps: ["state", "wait 500", "state", "look", ...each("$", [SIMPLE[0], "", SIMPLE[1], ""])],
+      devices: 8,
+    },
     { link: [...each("$", ORDINARY), ...WATCH], steps: ["wait 4000", "state", "look"] },
     { link: ["click .learn-top a:nth-child(2)", ...each("$", [...SIMPLE, ...FAULTS])], steps: ["wait 2000", "look"] },
     // On a slow device, the Workbench shows a new cluster until the link has been decoded.
-    ...[2, 3, 8].map((latency) => ({ link: each("exec", SHORT_SESSION), latency, steps: ["state", "wait 3000", "state"] })),
+    ...[2, 3, 8].map((latency) => ({
+      link: each("exec", SHORT_SESSION),
+      latency,
+      steps: ["state", "wait 3000", "state"],
+    })),
     { query: "?run=etcdctl+put+a+1%0Aetcdctl+get+a", steps: ["wait 2000"] },
     // This takes several frames to replay, as even a short link does on a slow device.
     { link: each("exec", [...SHORT_SESSION, "sleep 60"]), steps: ["wait 3000", "state"], devices: 3 },
   ],
   embed: [
-    { query: "?view=store&lang=en&theme=light&at=1", inIframe: true, steps: ["view store", ...each("block", SIMPLE), "look"], devices: 4 },
-    { query: "?view=store&lang=zh&theme=dark&at=1", inIframe: true, steps: ["wait 300", "view store", ...each("block", ORDINARY), "wait 3000"] },
-    { query: "?view=members&clock=manual&at=1", inIframe: true, steps: ["view members", ...each("block", [`# Note: First, write a key.\n${SIMPLE[0]}`, LEASE_TRANSCRIPT]), "view store", "wait 500"] },
-    { query: "?view=none&lang=en&at=1", inIframe: true, steps: [`block ${SIMPLE.join("\n")}`, "block $ etcdctl put a 1\nOK\n# A comment\n$ etcdctl get a\na\n1\n", "view store", "wait 4000"] },
+    {
+      query: "?view=store&lang=en&theme=light&at=1",
+      inIframe: true,
+      steps: ["view store", ...each("block", SIMPLE), "look"],
+      devices: 4,
+    },
+    {
+      query: "?view=store&lang=zh&theme=dark&at=1",
+      inIframe: true,
+      steps: ["wait 300", "view store", ...each("block", ORDINARY), "wait 3000"],
+    },
+    {
+      query: "?view=members&clock=manual&at=1",
+      inIframe: true,
+      steps: [
+        "view members",
+        ...each("block", [`# Note: First, write a key.\n${SIMPLE[0]}`, LEASE_TRANSCRIPT]),
+        "view store",
+        "wait 500",
+      ],
+    },
+    {
+      query: "?view=none&lang=en&at=1",
+      inIframe: true,
+      steps: [
+        `block ${SIMPLE.join("\n")}`,
+        "block $ etcdctl put a 1\nOK\n# A comment\n$ etcdctl get a\na\n1\n",
+        "view store",
+        "wait 4000",
+      ],
+    },
   ],
 };

@@ -20,7 +20,9 @@ const DECODER = new URL("../../node_modules/xz-decompress/dist/package/xz-decomp
 const MAX_MODULE_BYTES = 8 * 1024 * 1024;
 
 const [dist, tool, linkMap, work] = process.argv.slice(2);
-const oldName = readdirSync(dist).map((file) => /^(etcdscope-\w+)_bg\.wasm$/.exec(file)?.[1]).find(Boolean);
+const oldName = readdirSync(dist)
+  .map((file) => /^(etcdscope-\w+)_bg\.wasm$/.exec(file)?.[1])
+  .find(Boolean);
 if (!oldName) throw new Error(`${dist} has no etcdscope-HASH_bg.wasm`);
 
 /** @param {string[]} args */
@@ -30,25 +32,33 @@ const read = (file) => readFileSync(join(work, file));
 /** @param {Buffer[]} contents */
 const hash = (...contents) => createHash("sha256").update(Buffer.concat(contents)).digest("hex").slice(0, 16);
 /** xz is a fifth smaller than gzip. pb=0 suits unaligned data, and one thread is reproducible. @param {Buffer} input */
-const compress = (input) => execFileSync("xz", ["--threads=1", "--check=crc32", "--lzma2=preset=6e,pb=0"], { input, maxBuffer: Infinity });
+const compress = (input) =>
+  execFileSync("xz", ["--threads=1", "--check=crc32", "--lzma2=preset=6e,pb=0"], { input, maxBuffer: Infinity });
 
 mkdirSync(work, { recursive: true });
-const [oldModule, oldGlue, page] = [`${oldName}_bg.wasm`, `${oldName}.js`, "index.html"].map((file) => join(dist, file));
+const [oldModule, oldGlue, page] = [`${oldName}_bg.wasm`, `${oldName}.js`, "index.html"].map((file) =>
+  join(dist, file),
+);
 const glue = Buffer.from(exposeInternals(readFileSync(oldGlue, "utf8")));
 copyFileSync(oldModule, join(work, "original.wasm"));
 runTool("instrument", "original.wasm", oldModule);
-for (const [part, coverage] of Object.entries(await recordScenarios(dist))) writeFileSync(join(work, `${part}.coverage`), coverage);
+for (const [part, coverage] of Object.entries(await recordScenarios(dist)))
+  writeFileSync(join(work, `${part}.coverage`), coverage);
 const parts = ["common", ...Object.keys(BUDGETS)];
 const mutableStart = Number(runTool("apply", "original.wasm", linkMap, "complete.wasm", ...parts));
 
 const complete = read("complete.wasm");
-console.log(`the app's wasm module has ${complete.length} bytes, which is ${Math.round((100 * complete.length) / MAX_MODULE_BYTES)}% of its limit`);
-if (complete.length > MAX_MODULE_BYTES) throw new Error(`the app's wasm module has ${complete.length} bytes, and the limit is ${MAX_MODULE_BYTES}`);
+console.log(
+  `the app's wasm module has ${complete.length} bytes, which is ${Math.round((100 * complete.length) / MAX_MODULE_BYTES)}% of its limit`,
+);
+if (complete.length > MAX_MODULE_BYTES)
+  throw new Error(`the app's wasm module has ${complete.length} bytes, and the limit is ${MAX_MODULE_BYTES}`);
 /** The downloads, by the end of their names. */
 const downloads = new Map([["_bg.wasm.xz", compress(complete)]]);
 for (const part of parts) {
   const [module, patch] = [read(`${part}.wasm`), read(`${part}.patch`)];
-  if (!(part === "common" ? complete : read("common.wasm")).equals(applyPatch(module, patch))) throw new Error(`the patch of ${part} is wrong`);
+  if (!(part === "common" ? complete : read("common.wasm")).equals(applyPatch(module, patch)))
+    throw new Error(`the patch of ${part} is wrong`);
   if (part !== "common") downloads.set(`_${part}_bg.wasm.xz`, compress(module));
   downloads.set(`_${part}_rest.wasm-patch.xz`, compress(patch));
 }
@@ -56,12 +66,19 @@ for (const part of parts) {
 // One hash for all files keeps a cache from combining those of different builds.
 const name = `etcdscope-${hash(glue, ...downloads.values())}`;
 for (const path of [oldModule, oldGlue]) rmSync(path);
-for (const [suffix, contents] of new Map([...downloads, [".js", glue], ["_bg.wasm", complete]])) writeFileSync(join(dist, name + suffix), contents);
+for (const [suffix, contents] of new Map([...downloads, [".js", glue], ["_bg.wasm", complete]]))
+  writeFileSync(join(dist, name + suffix), contents);
 writeFileSync(page, readFileSync(page, "utf8").replaceAll(oldName, name));
 
 const decoder = `xz-${hash(readFileSync(DECODER))}.js`;
 // The package is a CommonJS module.
 const prefix = "const exports = {}, module = {}, require = () => globalThis;";
-writeFileSync(join(dist, decoder), `${prefix}\n${readFileSync(DECODER, "utf8")}\nexport default module.exports.XzReadableStream;\n`);
+writeFileSync(
+  join(dist, decoder),
+  `${prefix}\n${readFileSync(DECODER, "utf8")}\nexport default module.exports.XzReadableStream;\n`,
+);
 const sizes = Object.fromEntries([...downloads].map(([suffix, contents]) => [suffix, contents.length]));
-writeFileSync(join(dist, "modules.json"), JSON.stringify({ name, decoder, mutableStart, sizes, lessons: LESSONS, puzzles: PUZZLES }));
+writeFileSync(
+  join(dist, "modules.json"),
+  JSON.stringify({ name, decoder, mutableStart, sizes, lessons: LESSONS, puzzles: PUZZLES }),
+);

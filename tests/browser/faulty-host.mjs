@@ -19,8 +19,18 @@ function readWithPartialModules(file) {
   const page = read("index.html").toString();
   const [name] = /etcdscope-[0-9a-f]+/.exec(page);
   if (!page.includes("data-modules")) {
-    const manifest = JSON.stringify({ name, decoder: "identity.js", mutableStart: 0, sizes: {}, lessons: ["partition"], puzzles: [] });
-    if (file === "index.html") return page.replace("<html", `<html data-modules='${manifest}'`).replace('rel="preload" id="engine"', 'id="engine"');
+    const manifest = JSON.stringify({
+      name,
+      decoder: "identity.js",
+      mutableStart: 0,
+      sizes: {},
+      lessons: ["partition"],
+      puzzles: [],
+    });
+    if (file === "index.html")
+      return page
+        .replace("<html", `<html data-modules='${manifest}'`)
+        .replace('rel="preload" id="engine"', 'id="engine"');
     if (file === "identity.js") return "export default function (body) { return body; }";
     if (file === `${name}.js`) return exposeInternals(read(file).toString());
     if (file.endsWith(".xz")) {
@@ -46,8 +56,16 @@ export async function serveFaulty(faults = {}, pages = {}) {
     const fault = isOld || !contents ? 404 : Array.isArray(faults[part]) ? faults[part].shift() : faults[part];
     if (part) requests.push(file.replace(/^etcdscope-[0-9a-f]+/, ""));
     if (typeof fault === "number") return response.writeHead(fault).end();
-    const bytes = Buffer.from(host.isRedeployed && file === "index.html" ? contents.toString().replace(/etcdscope-(?=[0-9a-f]{8})/g, "etcdscope-new-") : contents);
-    response.writeHead(200, { "content-type": TYPES[extname(file)] ?? "text/plain", "content-length": bytes.length, "cache-control": "no-cache" });
+    const bytes = Buffer.from(
+      host.isRedeployed && file === "index.html"
+        ? contents.toString().replace(/etcdscope-(?=[0-9a-f]{8})/g, "etcdscope-new-")
+        : contents,
+    );
+    response.writeHead(200, {
+      "content-type": TYPES[extname(file)] ?? "text/plain",
+      "content-length": bytes.length,
+      "cache-control": "no-cache",
+    });
     // On a very fast connection, the app would skip its starter.
     if (!fault) return setTimeout(() => response.end(bytes), part === "first" ? LATENCY_MS : 0);
     const half = bytes.length >> 1;
@@ -87,12 +105,18 @@ export function installTraps(importsUntilTrap = Infinity) {
   WebAssembly.instantiate = (module, imports = {}) => {
     const { dataset } = document.documentElement;
     if (!Object.keys(imports).some((name) => name.includes("etcdscope"))) return instantiate(module, imports);
-    const trapping = (run) => (...args) => {
-      if (--window.importsUntilTrap === 0 && "partial" in dataset) throw new WebAssembly.RuntimeError("injected");
-      return run(...args);
-    };
-    const mapValues = (object, change) => Object.fromEntries(Object.entries(object).map(([name, value]) => [name, change(value)]));
-    return instantiate(module, mapValues(imports, (functions) => mapValues(functions, trapping)));
+    const trapping =
+      (run) =>
+      (...args) => {
+        if (--window.importsUntilTrap === 0 && "partial" in dataset) throw new WebAssembly.RuntimeError("injected");
+        return run(...args);
+      };
+    const mapValues = (object, change) =>
+      Object.fromEntries(Object.entries(object).map(([name, value]) => [name, change(value)]));
+    return instantiate(
+      module,
+      mapValues(imports, (functions) => mapValues(functions, trapping)),
+    );
   };
   const { open } = XMLHttpRequest.prototype;
   XMLHttpRequest.prototype.open = function (...args) {
@@ -102,7 +126,8 @@ export function installTraps(importsUntilTrap = Infinity) {
 }
 
 /** Pauses the app, as missing code would. */
-export const trapNow = (page) => page.evaluate(() => {
-  window.importsUntilTrap = 1;
-  dispatchEvent(new Event("pageshow"));
-});
+export const trapNow = (page) =>
+  page.evaluate(() => {
+    window.importsUntilTrap = 1;
+    dispatchEvent(new Event("pageshow"));
+  });

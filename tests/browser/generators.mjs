@@ -42,17 +42,28 @@ export const GENERATORS = {
   },
   mdBook: {
     posts: "src",
-    files: (snippet) => ({ "book.toml": "", "src/SUMMARY.md": "- [Leases](leases.md)\n- [Pictures](pictures.md)\n", "theme/head.hbs": snippet }),
+    files: (snippet) => ({
+      "book.toml": "",
+      "src/SUMMARY.md": "- [Leases](leases.md)\n- [Pictures](pictures.md)\n",
+      "theme/head.hbs": snippet,
+    }),
     command: ["mdbook", "build", "--dest-dir", "public"],
     path: "leases.html",
-    switchTheme: (page, theme) => page.locator(`button.theme[id$=${theme === "dark" ? "navy" : "light"}]`).dispatchEvent("click"),
+    switchTheme: (page, theme) =>
+      page.locator(`button.theme[id$=${theme === "dark" ? "navy" : "light"}]`).dispatchEvent("click"),
   },
 };
 
 /** Returns the project's directory. The site is in its `public`. */
 export function buildSite(name, url) {
-  const { posts, files, command: [program, ...args] } = GENERATORS[name];
-  const [, assets, snippet] = /Unzip into `(\w+)`[^]*?```\w+\n([^]*?)```/.exec(read("docs/embedding.md").split(`### ${name}\n`)[1]);
+  const {
+    posts,
+    files,
+    command: [program, ...args],
+  } = GENERATORS[name];
+  const [, assets, snippet] = /Unzip into `(\w+)`[^]*?```\w+\n([^]*?)```/.exec(
+    read("docs/embedding.md").split(`### ${name}\n`)[1],
+  );
   const project = folder({});
   cpSync(join(ROOT, "tests/data/posts"), join(project, posts), { recursive: true });
   cpSync(join(ROOT, "dist/"), join(project, assets, "etcdscope"), { recursive: true });

@@ -6,7 +6,11 @@ import assert from "node:assert/strict";
 import { illegibleText } from "./legibility.mjs";
 
 export const LECTURES = ["intro", "developers", "raft"];
-export const PROJECTORS = [{ width: 1024, height: 768 }, { width: 1280, height: 720 }, { width: 1920, height: 1080 }];
+export const PROJECTORS = [
+  { width: 1024, height: 768 },
+  { width: 1280, height: 720 },
+  { width: 1920, height: 1080 },
+];
 
 /** None of these is in a lecture's script. */
 const WHAT_IFS = [
@@ -38,7 +42,10 @@ async function settledScreen() {
     return {
       part: Number(new URLSearchParams(location.search).get("part") ?? 1),
       // A task's explanation names who solved it, which is unknown when a step is entered from its end.
-      text: all(":is(.player-text, .slide-text, .puzzle-guide) :is(h1, li, p:not(.task-solved))", (it) => it.textContent).join("\n"),
+      text: all(
+        ":is(.player-text, .slide-text, .puzzle-guide) :is(h1, li, p:not(.task-solved))",
+        (it) => it.textContent,
+      ).join("\n"),
       commands: all(".player-commands li", (it) => it.dataset.ran),
       moves: all(".puzzle-moves li b", (it) => it.textContent),
       hash: find(".player") ? window.etcdscope.hash() : null,
@@ -46,7 +53,8 @@ async function settledScreen() {
   };
   let [screen, stillFrames] = [undefined, 0];
   while (stillFrames < 2) {
-    if (Date.now() > deadline) throw new Error(`the screen does not settle: ${location.search} ${find("main")?.innerText}`);
+    if (Date.now() > deadline)
+      throw new Error(`the screen does not settle: ${location.search} ${find("main")?.innerText}`);
     await new Promise(requestAnimationFrame);
     const next = describe();
     [screen, stillFrames] = [next, next && JSON.stringify(next) === JSON.stringify(screen) ? stillFrames + 1 : 0];
@@ -72,7 +80,14 @@ export class Lecturer {
 
   static forPlaywright(page, seed) {
     const { keyboard } = page;
-    return new Lecturer({ run: (work, arg) => page.evaluate(work, arg), press: (key) => keyboard.press(key), type: (text) => keyboard.type(text) }, seed);
+    return new Lecturer(
+      {
+        run: (work, arg) => page.evaluate(work, arg),
+        press: (key) => keyboard.press(key),
+        type: (text) => keyboard.type(text),
+      },
+      seed,
+    );
   }
 
   random(count) {
@@ -90,7 +105,10 @@ export class Lecturer {
   }
 
   async click(selector) {
-    await this.page.run((it) => document.querySelector(it).dispatchEvent(new MouseEvent("click", { bubbles: true, cancelable: true })), selector);
+    await this.page.run(
+      (it) => document.querySelector(it).dispatchEvent(new MouseEvent("click", { bubbles: true, cancelable: true })),
+      selector,
+    );
     return this.screen();
   }
 
@@ -135,13 +153,24 @@ export class Lecturer {
   /** Plays the open lecture to its end and back, and returns its screens. */
   async playBothWays({ checksLayout = true, onScreen = async () => {} } = {}) {
     const [screens, problems] = [[], []];
-    for (let screen = await this.screen(); JSON.stringify(screen) !== JSON.stringify(screens.at(-1)); screen = await this.press("PageDown")) {
+    for (
+      let screen = await this.screen();
+      JSON.stringify(screen) !== JSON.stringify(screens.at(-1));
+      screen = await this.press("PageDown")
+    ) {
       assert.ok(screens.push(screen) < 300, "the lecture does not end");
-      if (checksLayout) problems.push(...(await this.problems()).map((problem) => `screen ${screens.length}, part ${screen.part}: ${problem}`));
+      if (checksLayout)
+        problems.push(
+          ...(await this.problems()).map((problem) => `screen ${screens.length}, part ${screen.part}: ${problem}`),
+        );
       await onScreen(screens.length, screen);
       if (screen.hash && this.random(6) === 0) await this.improvise(screen);
     }
-    assert.equal(screens.at(-1).part, await this.page.run(() => document.querySelector(".lecture-parts").length), "the clicker is stuck");
+    assert.equal(
+      screens.at(-1).part,
+      await this.page.run(() => document.querySelector(".lecture-parts").length),
+      "the clicker is stuck",
+    );
     assert.deepEqual(problems, []);
     for (const expected of screens.slice(0, -1).reverse()) {
       const screen = await this.press("PageUp");

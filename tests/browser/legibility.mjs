@@ -77,7 +77,11 @@ function inspect(rootSelector) {
     range.setEnd(walker.currentNode, start + text.length);
     for (const { left, top, right, bottom, height } of range.getClientRects()) {
       // A line's box has blank space above and below its letters.
-      const box = visiblePart({ element, name, box: { left, right, top: top + height / 6, bottom: bottom - height / 6 } });
+      const box = visiblePart({
+        element,
+        name,
+        box: { left, right, top: top + height / 6, bottom: bottom - height / 6 },
+      });
       if (hasArea(box)) lines.push({ element, name, box });
     }
   }
@@ -94,7 +98,11 @@ function inspect(rootSelector) {
   for (const [index, { element, name, box }] of lines.entries()) {
     for (const other of lines.slice(0, index)) {
       // Text may scroll away under a header.
-      if (other.element !== element && hasArea(intersect(box, other.box)) && isStickyHeader(element) === isStickyHeader(other.element)) {
+      if (
+        other.element !== element &&
+        hasArea(intersect(box, other.box)) &&
+        isStickyHeader(element) === isStickyHeader(other.element)
+      ) {
         problems.add(`${name} overlaps ${other.name}`);
       }
     }
@@ -120,7 +128,9 @@ export async function illegibleText(page, rootSelector = "body") {
   const first = await page.evaluate(inspect, rootSelector);
   if (!first.length) return first;
   await page.evaluate(async () => {
-    const ending = document.getAnimations().filter(({ effect }) => Number.isFinite(effect?.getComputedTiming().endTime));
+    const ending = document
+      .getAnimations()
+      .filter(({ effect }) => Number.isFinite(effect?.getComputedTiming().endTime));
     for (const animation of ending) animation.finish();
     for (let frame = 0; frame < 6; frame += 1) await new Promise(requestAnimationFrame);
   });

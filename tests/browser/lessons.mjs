@@ -10,7 +10,9 @@ const COURSE = new URL("../../src/app/lesson/src/course/", import.meta.url);
 export const LAPTOP = { width: 1366, height: 650 };
 export const PHONE = { width: 390, height: 844 };
 
-export const LESSONS = readdirSync(COURSE).filter((file) => file.endsWith(".story")).map((file) => file.slice(0, -6));
+export const LESSONS = readdirSync(COURSE)
+  .filter((file) => file.endsWith(".story"))
+  .map((file) => file.slice(0, -6));
 
 /** The element that each kind of highlight marks. */
 const MARKS = {
@@ -38,7 +40,9 @@ function countHighlights(text) {
 
 /** For each step, the highlights of its introduction, and those that appear with its explanation. */
 function highlightsOf(lesson) {
-  const steps = readFileSync(new URL(`${lesson}.story`, COURSE), "utf8").split(/^step$/m).slice(1);
+  const steps = readFileSync(new URL(`${lesson}.story`, COURSE), "utf8")
+    .split(/^step$/m)
+    .slice(1);
   return steps.map((step) => {
     const [introduction, ...explanation] = step.split(/^then /m);
     return { wanted: countHighlights(introduction), results: countHighlights(explanation.join("")) };
@@ -79,15 +83,16 @@ export class Student extends Learner {
   /** Presses the main button until the step is finished. `beforeRun` is called before each command. */
   async finishStep(beforeRun = async () => {}) {
     await this.mainButton().waitFor();
-    const state = () => this.page.evaluate(async () => {
-      const button = () => document.getElementById("tour-button");
-      do {
-        if (button().dataset.playing === "true") button().click();
-        await new Promise(requestAnimationFrame);
-        await new Promise(requestAnimationFrame);
-      } while (button().dataset.playing === "true");
-      return button().dataset.finished;
-    });
+    const state = () =>
+      this.page.evaluate(async () => {
+        const button = () => document.getElementById("tour-button");
+        do {
+          if (button().dataset.playing === "true") button().click();
+          await new Promise(requestAnimationFrame);
+          await new Promise(requestAnimationFrame);
+        } while (button().dataset.playing === "true");
+        return button().dataset.finished;
+      });
     for (let presses = 0; (await state()) !== "true"; presses += 1) {
       if (presses > 20) throw new Error(`the step "${await this.title()}" does not finish`);
       await beforeRun();
@@ -101,7 +106,12 @@ export class Student extends Learner {
     for (const [selector, count] of Object.entries(wanted)) {
       for (let frames = 0; frames < 30 && !seen.includes(selector); frames += 1) {
         if ((await this.inView(selector)) >= count) seen.push(selector);
-        else if (frames > 3 && !(await this.page.locator(selector.replace(" mark", "")).count()) && !selector.includes("terminal")) break;
+        else if (
+          frames > 3 &&
+          !(await this.page.locator(selector.replace(" mark", "")).count()) &&
+          !selector.includes("terminal")
+        )
+          break;
         else await this.page.evaluate(() => new Promise(requestAnimationFrame));
       }
     }
@@ -115,7 +125,8 @@ export class Student extends Learner {
       const problem = (text) => problems.push(`${lesson} step ${index + 1}: ${text}`);
       if (index > 0) await this.mainButton().dispatchEvent("click");
       await this.atStep(index + 1);
-      if (await this.page.locator("[data-picture=program]").count()) await this.byTestId("program-code").waitFor({ state: "attached" });
+      if (await this.page.locator("[data-picture=program]").count())
+        await this.byTestId("program-code").waitFor({ state: "attached" });
       const before = await this.marksInView(wanted);
       (await illegibleText(this.page)).forEach(problem);
       await onScreen(index + 1, "before");
@@ -124,7 +135,8 @@ export class Student extends Learner {
       await this.finishStep(async () => {
         const current = ".player-commands [data-current]";
         // The list disappears when the step finishes, which can happen between the two counts.
-        if ((await this.inView(current)) < (await this.page.locator(current).count())) problem("the command is not in view");
+        if ((await this.inView(current)) < (await this.page.locator(current).count()))
+          problem("the command is not in view");
         if (!(await this.inView("#tour-button"))) problem("the button is not in view");
       });
       const after = await this.marksInView(wanted);
@@ -135,8 +147,10 @@ export class Student extends Learner {
       for (const selector of Object.keys(results)) {
         if (!shownResults.includes(selector)) problem(`the result ${selector} is not in view`);
       }
-      if ((await this.page.locator("#step-then").count()) > (await this.inView("#step-then"))) problem("the explanation is not in view");
-      if ((await choices.count()) && (await this.page.locator("label[data-right=true]").count()) !== 1) problem("no answer is right");
+      if ((await this.page.locator("#step-then").count()) > (await this.inView("#step-then")))
+        problem("the explanation is not in view");
+      if ((await choices.count()) && (await this.page.locator("label[data-right=true]").count()) !== 1)
+        problem("no answer is right");
       (await illegibleText(this.page)).forEach(problem);
       await onScreen(index + 1, "after");
     }

@@ -23,8 +23,12 @@ const { values: options } = parseArgs({
 });
 const TYPES = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css", ".wasm": "application/wasm" };
 const [BYTES_PER_MS, LATENCY_MS, CHUNK_BYTES, CPU_SLOWDOWN] = [200, 150, 4000, 4];
-const POST = `<!doctype html><script async src="etcd-scope.js"></script>${["put hello world", "get hello --print-value-only"]
-  .map((command) => `<etcd-scope view="store"><pre><code>etcdctl ${command}</code></pre></etcd-scope>`).join("")}`;
+const POST = `<!doctype html><script async src="etcd-scope.js"></script>${[
+  "put hello world",
+  "get hello --print-value-only",
+]
+  .map((command) => `<etcd-scope view="store"><pre><code>etcdctl ${command}</code></pre></etcd-scope>`)
+  .join("")}`;
 const median = (numbers) => numbers.toSorted((a, b) => a - b)[numbers.length >> 1];
 
 /** Serves a directory gzipped. The server limits the speed, so that iframes and workers share one line. */
@@ -34,14 +38,20 @@ async function serveSlowly(directory) {
   let busyUntil = 0;
   const server = createServer(async (request, response) => {
     const name = new URL(request.url, "http://localhost").pathname.slice(1) || "index.html";
-    if (!files.has(name) && existsSync(join(directory, name))) files.set(name, gzipSync(readFileSync(join(directory, name))));
+    if (!files.has(name) && existsSync(join(directory, name)))
+      files.set(name, gzipSync(readFileSync(join(directory, name))));
     const body = files.get(name);
     if (!body) return response.writeHead(404).end();
     if (site.isSlow) await sleep(LATENCY_MS);
-    response.writeHead(200, { "content-type": TYPES[extname(name)] ?? "text/plain", "content-encoding": "gzip", "cache-control": "max-age=600" });
+    response.writeHead(200, {
+      "content-type": TYPES[extname(name)] ?? "text/plain",
+      "content-encoding": "gzip",
+      "cache-control": "max-age=600",
+    });
     for (let at = 0; at < body.length && !response.destroyed; at += CHUNK_BYTES) {
       const chunk = body.subarray(at, at + CHUNK_BYTES);
-      if (site.isSlow) await sleep((busyUntil = Math.max(busyUntil, Date.now() - 10) + chunk.length / BYTES_PER_MS) - Date.now());
+      if (site.isSlow)
+        await sleep((busyUntil = Math.max(busyUntil, Date.now() - 10) + chunk.length / BYTES_PER_MS) - Date.now());
       response.write(chunk);
     }
     response.end();
@@ -52,7 +62,8 @@ async function serveSlowly(directory) {
 
 /** Runs in the page. Presses `button` whenever it is idle, until `count` visible elements match. */
 async function waitInPage({ selector, count = 1, button }) {
-  const visible = (query) => [...document.querySelectorAll(query)].filter((element) => element.checkVisibility({ visibilityProperty: true }));
+  const visible = (query) =>
+    [...document.querySelectorAll(query)].filter((element) => element.checkVisibility({ visibilityProperty: true }));
   let pressedOn;
   while (visible(selector).length < count) {
     const [idle] = button && !document.querySelector("[aria-busy=true]") ? visible(button) : [];
@@ -69,22 +80,32 @@ async function waitInPage({ selector, count = 1, button }) {
 
 const OUTPUT = "[role=log] [data-kind=out]";
 const see = (selector) => (page) => page.evaluate(waitInPage, { selector });
-const press = (scope) => async (page) => page.evaluate(waitInPage, { selector: OUTPUT, count: 1 + await page.locator(OUTPUT).count(), button: `${scope} #tour-button[data-playing=false]` });
+const press = (scope) => async (page) =>
+  page.evaluate(waitInPage, {
+    selector: OUTPUT,
+    count: 1 + (await page.locator(OUTPUT).count()),
+    button: `${scope} #tour-button[data-playing=false]`,
+  });
 const type = (line, isClockPaused) => async (page) => {
-  const count = 1 + await page.locator(OUTPUT).count();
+  const count = 1 + (await page.locator(OUTPUT).count());
   await see("[data-boot=stands] #command")(page);
   await page.locator("#command").fill(line);
   await page.keyboard.press("Enter");
   if (isClockPaused) await page.getByRole("button", { name: "Run until response" }).click();
   await page.evaluate(waitInPage, { selector: OUTPUT, count });
 };
-const exec = (line) => (page) => page.evaluate(async (line) => {
-  while (!window.etcdscope) await new Promise((resolve) => setTimeout(resolve, 5));
-  await window.etcdscope.exec(line);
-}, line);
+const exec = (line) => (page) =>
+  page.evaluate(async (line) => {
+    while (!window.etcdscope) await new Promise((resolve) => setTimeout(resolve, 5));
+    await window.etcdscope.exec(line);
+  }, line);
 const runBlock = (index) => async (page) => {
   await page.getByRole("button", { name: "Run" }).nth(index).click();
-  await page.waitForFunction((index) => /^(OK|world)/.test(document.querySelectorAll("etcd-scope > pre")[index]?.textContent), index, { polling: 30 });
+  await page.waitForFunction(
+    (index) => /^(OK|world)/.test(document.querySelectorAll("etcd-scope > pre")[index]?.textContent),
+    index,
+    { polling: 30 },
+  );
 };
 
 const [PUT, GET] = ["etcdctl put hi etcd", "etcdctl get hi"];
@@ -94,11 +115,21 @@ const ENTRIES = {
   tour: { stages: [see(".tour h1"), press(".tour"), press(".tour")] },
   lesson: { query: "?lesson=leases", stages: [see(".player h1"), press(".player"), press(".player")] },
   "lesson without a starter": { query: "?lesson=lock", stages: [see(".player h1"), press(".player")] },
-  "share link": { link: [PUT, "etcdctl lease grant 600", "etcdctl put b 1 --lease=$LEASE"], stages: [see(".app"), see("[data-testid=rev-3-0]"), type(GET, true)] },
-  "share link with jq": { link: [PUT, `${GET} -w json | jq .count`, PUT], stages: [see(".app"), see("[data-testid=rev-3-0]")] },
+  "share link": {
+    link: [PUT, "etcdctl lease grant 600", "etcdctl put b 1 --lease=$LEASE"],
+    stages: [see(".app"), see("[data-testid=rev-3-0]"), type(GET, true)],
+  },
+  "share link with jq": {
+    link: [PUT, `${GET} -w json | jq .count`, PUT],
+    stages: [see(".app"), see("[data-testid=rev-3-0]")],
+  },
   embed: { query: "post.html", stages: [see("button"), runBlock(0), runBlock(1)] },
   Workbench: { query: "?mode=workbench", stages: [see(".app"), type(PUT), type("etcdctl lease grant 60")] },
-  "first puzzle": { query: "?puzzle=one-more-revision", needs: "lessons/puzzles.txt", stages: [see(".puzzle h1"), type(PUT), type(PUT)] },
+  "first puzzle": {
+    query: "?puzzle=one-more-revision",
+    needs: "lessons/puzzles.txt",
+    stages: [see(".puzzle h1"), type(PUT), type(PUT)],
+  },
   "second visit, API": { isCached: true, stages: [see(".tour h1"), exec(PUT), exec(GET)] },
 };
 
@@ -110,28 +141,31 @@ async function withPage(task) {
   return task(await context.newPage()).finally(() => browser.close());
 }
 
-const createLink = (site, lines) => withPage(async (page) => {
-  await page.goto(site.url);
-  for (const line of lines) await exec(line)(page);
-  return new URL(await page.evaluate(() => window.etcdscope.link())).hash;
-});
+const createLink = (site, lines) =>
+  withPage(async (page) => {
+    await page.goto(site.url);
+    for (const line of lines) await exec(line)(page);
+    return new URL(await page.evaluate(() => window.etcdscope.link())).hash;
+  });
 
 /** Returns the milliseconds from navigation to the end of each stage. */
-const measure = (site, { query = "", stages, isCached }, isSlow) => withPage(async (page) => {
-  if (isCached) {
-    await page.goto(site.url);
-    await page.waitForFunction(() => navigator.serviceWorker.controller);
-    await page.close();
-    page = await page.context().newPage();
-  }
-  if (isSlow) await (await page.context().newCDPSession(page)).send("Emulation.setCPUThrottlingRate", { rate: CPU_SLOWDOWN });
-  site.isSlow = isSlow;
-  const [start, times] = [Date.now(), []];
-  await page.goto(site.url + query, { waitUntil: "commit" });
-  for (const stage of stages) times.push(await stage(page).then(() => Date.now() - start));
-  site.isSlow = false;
-  return times;
-});
+const measure = (site, { query = "", stages, isCached }, isSlow) =>
+  withPage(async (page) => {
+    if (isCached) {
+      await page.goto(site.url);
+      await page.waitForFunction(() => navigator.serviceWorker.controller);
+      await page.close();
+      page = await page.context().newPage();
+    }
+    if (isSlow)
+      await (await page.context().newCDPSession(page)).send("Emulation.setCPUThrottlingRate", { rate: CPU_SLOWDOWN });
+    site.isSlow = isSlow;
+    const [start, times] = [Date.now(), []];
+    await page.goto(site.url + query, { waitUntil: "commit" });
+    for (const stage of stages) times.push(await stage(page).then(() => Date.now() - start));
+    site.isSlow = false;
+    return times;
+  });
 
 console.log(`machine: ${cpus().length} × ${cpus()[0].model}, load ${loadavg()[0].toFixed(1)}`);
 const allSites = await Promise.all([options.dist, options.baseline].filter(Boolean).map(serveSlowly));

@@ -71,7 +71,11 @@ const SCREENS = {
   editor: ["editor", "[data-testid=lesson-preview]"],
 };
 for (const [name, [query, selector]] of Object.entries(SCREENS)) {
-  const learner = await Learner.open(browser, server.url, { query: `&${query}`, viewport: { width: 1200, height: 660 }, reducedMotion: "reduce" });
+  const learner = await Learner.open(browser, server.url, {
+    query: `&${query}`,
+    viewport: { width: 1200, height: 660 },
+    reducedMotion: "reduce",
+  });
   await learner.page.locator(selector).first().waitFor();
   await save(learner.page, name);
   await learner.leave();

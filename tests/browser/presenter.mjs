@@ -27,7 +27,10 @@ async function settledScreen() {
 
 export class Presenter extends Student {
   static async open(browser, base, { lesson, query = "", ...options } = {}) {
-    const student = await Student.open(browser, base, { query: `${lesson ? `&lesson=${lesson}` : ""}&present${query}`, ...options });
+    const student = await Student.open(browser, base, {
+      query: `${lesson ? `&lesson=${lesson}` : ""}&present${query}`,
+      ...options,
+    });
     return Object.setPrototypeOf(student, Presenter.prototype);
   }
 

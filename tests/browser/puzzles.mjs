@@ -15,12 +15,20 @@ export const levelText = (name) => readFileSync(new URL(`${name}.story`, DIRECTO
 
 export function solutionOf(name) {
   const [, section] = /^solution\n((?:[$|].*\n)+)/m.exec(levelText(name));
-  return section.replace(/^\| ?/gm, "").split(/^\$ /m).slice(1).map((move) => move.trim());
+  return section
+    .replace(/^\| ?/gm, "")
+    .split(/^\$ /m)
+    .slice(1)
+    .map((move) => move.trim());
 }
 
 export class Puzzler extends Learner {
   static async open(browser, base, name, options = {}) {
-    const learner = await Learner.open(browser, base, { reducedMotion: "reduce", query: `&puzzle=${name}`, ...options });
+    const learner = await Learner.open(browser, base, {
+      reducedMotion: "reduce",
+      query: `&puzzle=${name}`,
+      ...options,
+    });
     await learner.page.locator(".puzzle, .puzzle-map").waitFor();
     return Object.assign(Object.setPrototypeOf(learner, Puzzler.prototype), { hasTouch: options.hasTouch });
   }
@@ -58,7 +66,8 @@ export class Puzzler extends Learner {
 
   async play(...moves) {
     const isTyped = (await this.byTestId("puzzle").getAttribute("data-board")) === "history";
-    for (const move of moves) await (isTyped ? this.command(move) : this.activate(this.page.locator(`[data-move="${move}"]`)));
+    for (const move of moves)
+      await (isTyped ? this.command(move) : this.activate(this.page.locator(`[data-move="${move}"]`)));
   }
 
   message(text) {

@@ -10,10 +10,11 @@ const server = await serve(process.argv[2], { base: "/" });
 const browser = await launch();
 const user = await Visitor.open(browser, server.url, { prepare: async () => {} });
 const { page } = user;
-const describe = () => page.evaluate(async () => ({
-  hash: window.etcdscope.hash(),
-  fragment: new URL(await window.etcdscope.link()).hash,
-}));
+const describe = () =>
+  page.evaluate(async () => ({
+    hash: window.etcdscope.hash(),
+    fragment: new URL(await window.etcdscope.link()).hash,
+  }));
 
 await user.exec("etcdctl put my/own 1; etcdctl lease grant 600; sim kill infra3");
 await page.goto(`${server.url}?lang=en&lesson=quorum`);

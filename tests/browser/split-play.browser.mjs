@@ -9,7 +9,11 @@ async function observe(step, arrivesAt) {
   return [document.querySelector("main").textContent, (await window.etcdscope.link()).split("#")[1]];
 }
 
-const finish = (seen) => ({ seen, pauses: performance.getEntriesByName("etcdscope-pause").length, hash: window.etcdscope.hash() });
+const finish = (seen) => ({
+  seen,
+  pauses: performance.getEntriesByName("etcdscope-pause").length,
+  hash: window.etcdscope.hash(),
+});
 
 export async function playLesson(arrivesAt) {
   const seen = [];
@@ -27,8 +31,11 @@ export async function playCommands(arrivesAt, commands) {
   await wait(1000);
   for (const [step, command] of commands.entries()) {
     // A command can wait forever, for example for a lock.
-    const report = await Promise.race([window.etcdscope.exec(command, { shell: `shell ${1 + step}` }).catch(String), wait(500)]);
-    seen.push([report, ...await observe(step, arrivesAt)]);
+    const report = await Promise.race([
+      window.etcdscope.exec(command, { shell: `shell ${1 + step}` }).catch(String),
+      wait(500),
+    ]);
+    seen.push([report, ...(await observe(step, arrivesAt))]);
   }
   return finish(seen);
 }

@@ -13,7 +13,18 @@ export async function addFiles(teacher, files) {
   await teacher.page.getByLabel("Open files…").setInputFiles(Object.entries(files).map(toFile));
 }
 
-export const summaryIs = (teacher, text) => teacher.page.locator(".class-summary").getByText(text, { exact: true }).waitFor();
+export const summaryIs = (teacher, text) =>
+  teacher.page.locator(".class-summary").getByText(text, { exact: true }).waitFor();
 
-export const rowsOf = (teacher, table) => teacher.byTestId(table).locator("tbody tr").evaluateAll((rows) =>
-  rows.map((row) => [...row.cells].slice(0, -1).map((cell) => cell.textContent).join(" | ")));
+export const rowsOf = (teacher, table) =>
+  teacher
+    .byTestId(table)
+    .locator("tbody tr")
+    .evaluateAll((rows) =>
+      rows.map((row) =>
+        [...row.cells]
+          .slice(0, -1)
+          .map((cell) => cell.textContent)
+          .join(" | "),
+      ),
+    );

@@ -11,7 +11,7 @@ async function playStage() {
   const { stage } = button.closest(".tour").dataset;
   const intervals = [];
   button.click();
-  for (let last = await new Promise(requestAnimationFrame); button.closest(".tour").dataset.stage === stage; ) {
+  for (let last = await new Promise(requestAnimationFrame); button.closest(".tour").dataset.stage === stage;) {
     const now = await new Promise(requestAnimationFrame);
     intervals.push(now - last);
     last = now;
@@ -31,7 +31,9 @@ while (!(await learner.isAtEnd())) {
 }
 intervals.sort((a, b) => a - b);
 const percentile = (share) => intervals[Math.floor(intervals.length * share)].toFixed(1);
-console.log(`${seconds(intervals).toFixed(0)} s of animation at ${(intervals.length / seconds(intervals)).toFixed(1)} frames a second`);
+console.log(
+  `${seconds(intervals).toFixed(0)} s of animation at ${(intervals.length / seconds(intervals)).toFixed(1)} frames a second`,
+);
 console.log(`frame interval: median ${percentile(0.5)} ms, p95 ${percentile(0.95)} ms, p99 ${percentile(0.99)} ms`);
 await learner.leave();
 await browser.close();

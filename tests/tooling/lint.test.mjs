@@ -13,7 +13,9 @@ const UNQUOTED = "#!/usr/bin/env bash\nrm $1\n";
 
 function lint(context, files, exempt = []) {
   const root = sandbox(context, { ...files, "scripts/lint-exempt.txt": exempt.join("\n") });
-  const { status, stderr } = spawnSync(process.execPath, [join(ROOT, "scripts/linters/run.mjs"), root], { encoding: "utf8" });
+  const { status, stderr } = spawnSync(process.execPath, [join(ROOT, "scripts/linters/run.mjs"), root], {
+    encoding: "utf8",
+  });
   return { status, stderr };
 }
 

@@ -20,9 +20,12 @@ for (const [path, kind] of [
   test(`writing ${path} ${kind ? "leaves the build current" : "makes the build stale"}`, (context) => {
     const root = sandbox(context, {
       ...Object.fromEntries(SCRIPTS.map((script) => [script, readProjectFile(script)])),
-      ...Object.fromEntries(["src/lib.rs", "style/a.css", "dist/index.html", "tests/b", "target/c"].map((file) => [file, "old"])),
+      ...Object.fromEntries(
+        ["src/lib.rs", "style/a.css", "dist/index.html", "tests/b", "target/c"].map((file) => [file, "old"]),
+      ),
     });
-    const stamp = (...args) => execFileSync(process.execPath, [SCRIPTS[0], ...args], { cwd: root, encoding: "utf8", env: {} }).trim();
+    const stamp = (...args) =>
+      execFileSync(process.execPath, [SCRIPTS[0], ...args], { cwd: root, encoding: "utf8", env: {} }).trim();
     assert.equal(stamp("kind"), "");
     stamp("write", "test", stamp("sources"));
     assert.equal(stamp("kind"), "test");

@@ -13,8 +13,14 @@ test("an entry over its download budget fails the build", (context) => {
   const dist = mkdtempSync(join(tmpdir(), "etcdscope-budget-"));
   context.after(() => rmSync(dist, { recursive: true }));
   writeFileSync(join(dist, "xz.js"), "");
-  writeFileSync(join(dist, "modules.json"), JSON.stringify({ decoder: "xz.js", sizes: { "_lesson_bg.wasm.xz": 500_000 } }));
-  assert.throws(() => addManifest(dist, "<html>", [], { lesson: 500 }), /"lesson" downloads 501 kB, and its budget is 500 kB/);
+  writeFileSync(
+    join(dist, "modules.json"),
+    JSON.stringify({ decoder: "xz.js", sizes: { "_lesson_bg.wasm.xz": 500_000 } }),
+  );
+  assert.throws(
+    () => addManifest(dist, "<html>", [], { lesson: 500 }),
+    /"lesson" downloads 501 kB, and its budget is 500 kB/,
+  );
   assert.match(addManifest(dist, "<html>", [], { lesson: 501 }), /^<html data-modules='\{"decoder"/);
 });
 

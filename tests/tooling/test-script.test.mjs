@@ -30,10 +30,14 @@ function run(context, { script = "test", steps = "", args = [], env = {}, edit =
     "scripts/lint-steps": "",
     "scripts/test-steps": STEPS + steps,
   });
-  const { status, stdout, stderr } = spawnSync(process.env.TEST_BASH ?? "bash", [join(root, "scripts", script), ...args], {
-    encoding: "utf8",
-    env: { PATH: process.env.PATH, HOME: root, RUST: "1.95.0", ...env },
-  });
+  const { status, stdout, stderr } = spawnSync(
+    process.env.TEST_BASH ?? "bash",
+    [join(root, "scripts", script), ...args],
+    {
+      encoding: "utf8",
+      env: { PATH: process.env.PATH, HOME: root, RUST: "1.95.0", ...env },
+    },
+  );
   return { status, output: stderr + stdout, lastLine: stdout.trimEnd().split("\n").at(-1) };
 }
 
@@ -45,7 +49,11 @@ test("a green run adds up the tests of all steps", (context) => {
 test("in CI, a lint finding fails and stops the run on any Rust release", (context) => {
   for (const step of ["fmt", "clippy"]) {
     for (const RUST of ["1.95.0", "1.120.0"]) {
-      const { status, lastLine } = run(context, { script: "lint", steps: `step_${step}() { false; }`, env: { CI: "true", RUST } });
+      const { status, lastLine } = run(context, {
+        script: "lint",
+        steps: `step_${step}() { false; }`,
+        env: { CI: "true", RUST },
+      });
       assert.deepEqual([status, lastLine], [1, "0 passed, 1 failed"], `${step} on ${RUST}`);
     }
   }
@@ -83,7 +91,11 @@ test("a failed test fails the run even if its runner exits with 0", (context) =>
 });
 
 test("a skipped test fails the run in CI, whichever runner reports it", (context) => {
-  for (const report of ["1 passed, 0 failed, 0 flaky, 1 skipped", "test result: ok. 1 passed; 0 failed; 1 ignored", "# pass 1\n# skipped 1"]) {
+  for (const report of [
+    "1 passed, 0 failed, 0 flaky, 1 skipped",
+    "test result: ok. 1 passed; 0 failed; 1 ignored",
+    "# pass 1\n# skipped 1",
+  ]) {
     const steps = `step_browser() { echo "${report}"; }`;
     assert.equal(run(context, { steps }).status, 0);
     const { status, output } = run(context, { steps, env: { CI: "true" } });
@@ -124,7 +136,9 @@ test("an unknown step is rejected before anything runs", (context) => {
 });
 
 test("the GitHub workflow runs the lints and every step of both tiers", () => {
-  const commands = readProjectFile(".github/workflows/test.yml").match(/run: scripts\/.*/g).join("\n");
+  const commands = readProjectFile(".github/workflows/test.yml")
+    .match(/run: scripts\/.*/g)
+    .join("\n");
   const lists = readProjectFile("scripts/test-steps").matchAll(/(?:TEST|FULL)_STEPS="(.*?)"/g);
   const steps = [...lists].flatMap(([, list]) => list.split(" "));
   assert.ok(steps.includes("browser"));
@@ -134,7 +148,9 @@ test("the GitHub workflow runs the lints and every step of both tiers", () => {
 test("the GitHub workflows pin the Rust release that Cargo.toml names", () => {
   const [, required] = readProjectFile("Cargo.toml").match(/^rust-version = "(.*)"/m);
   for (const workflow of ["test", "release"]) {
-    const [, pinned] = readProjectFile(`.github/workflows/${workflow}.yml`).match(/RUSTUP_TOOLCHAIN: (\d+\.\d+)\.\d+$/m);
+    const [, pinned] = readProjectFile(`.github/workflows/${workflow}.yml`).match(
+      /RUSTUP_TOOLCHAIN: (\d+\.\d+)\.\d+$/m,
+    );
     assert.equal(pinned, required, workflow);
   }
 });

@@ -54,7 +54,10 @@ function assertDefragmentedInTurn(cluster, leaderUrl) {
 function assertReclaimed(cluster, maxBytes, env) {
   const sizes = cluster.status(env).map(({ bytes }) => bytes);
   console.log(`  sizes afterwards: ${sizes.join(", ")} bytes; allowed: ${maxBytes}`);
-  assert.ok(sizes.every((bytes) => bytes <= maxBytes), "a member's database is larger than predicted");
+  assert.ok(
+    sizes.every((bytes) => bytes <= maxBytes),
+    "a member's database is larger than predicted",
+  );
   assert.equal(cluster.must("etcdctl put a 1; etcdctl put a 2; etcdctl alarm list", env), "OK\nOK\n");
 }
 

@@ -13,7 +13,9 @@ async function search(browser, base) {
   const box = student.byTestId("seek");
   await box.fill("必须连接 Leader 吗");
   await student.page.locator(".answer[data-found=any-member]").waitFor();
-  await box.fill('{"level":"warn","ts":"2026-02-03T02:14:07.1Z","msg":"served a response","caller":"x.go:1","error":"etcdserver: mvcc: database space exceeded"}');
+  await box.fill(
+    '{"level":"warn","ts":"2026-02-03T02:14:07.1Z","msg":"served a response","caller":"x.go:1","error":"etcdserver: mvcc: database space exceeded"}',
+  );
   await student.page.locator("[data-found=no-space]").waitFor();
   assert.deepEqual(await found(student), ["no-space", "space"]);
   assert.deepEqual(await violations(student.page), []);
@@ -49,13 +51,16 @@ async function continues(browser, base) {
   await student.tab("Playground").click();
   await student.enter("etcdctl get mine --print-value-only; echo kept", "kept");
   assert.equal((await student.exec("etcdctl get mine")).stdout, "mine\n1\n");
-  const saved = await student.page.evaluate(() => ["lessons", "last-lesson"].map((key) => localStorage.getItem(`etcdscope.${key}`)));
+  const saved = await student.page.evaluate(() =>
+    ["lessons", "last-lesson"].map((key) => localStorage.getItem(`etcdscope.${key}`)),
+  );
   await student.leave();
 
-  const prepare = (page) => page.addInitScript(([done, last]) => {
-    localStorage.setItem("etcdscope.lessons", done);
-    localStorage.setItem("etcdscope.last-lesson", last);
-  }, saved);
+  const prepare = (page) =>
+    page.addInitScript(([done, last]) => {
+      localStorage.setItem("etcdscope.lessons", done);
+      localStorage.setItem("etcdscope.last-lesson", last);
+    }, saved);
   const later = await Student.open(browser, base, { query: "&mode=lessons", prepare });
   assert.match(await later.byTestId("continue").innerText(), /compare and swap.*\s+Continue at step 2 of 3/);
   await later.byTestId("continue").click();
@@ -73,7 +78,8 @@ async function releasedSteps(browser, base) {
   assert.equal(await linked.byTestId("step-2").getAttribute("data-state"), "done");
   await linked.leave();
 
-  const prepare = (page) => page.addInitScript(() => localStorage.setItem("etcdscope.lessons", "etcdscope-lessons\nelection=2\n"));
+  const prepare = (page) =>
+    page.addInitScript(() => localStorage.setItem("etcdscope.lessons", "etcdscope-lessons\nelection=2\n"));
   const returning = await Student.open(browser, base, { query: "&mode=lessons", prepare });
   await returning.start("election");
   await returning.atStep(7);
@@ -82,7 +88,13 @@ async function releasedSteps(browser, base) {
 
 async function doors(browser, base) {
   const student = await Student.open(browser, base, { viewport: PHONE, query: "&door=go" });
-  for (const [door, track] of Object.entries({ go: "go", see: "keys", broken: "operations", exam: "kubernetes", teach: "paper" })) {
+  for (const [door, track] of Object.entries({
+    go: "go",
+    see: "keys",
+    broken: "operations",
+    exam: "kubernetes",
+    teach: "paper",
+  })) {
     await student.page.goto(`${base}?lang=en&door=${door}`);
     await student.byTestId(`track-${track}`).waitFor();
     assert.equal(await student.inView(`[data-testid=track-${track}]`), 1, door);

@@ -13,9 +13,11 @@ function findLayoutProblems(svg) {
       box: element.getBoundingClientRect(),
     }));
   const center = (box) => [box.x + box.width / 2, box.y + box.height / 2];
-  const distance = ([x, y], box) => Math.hypot(Math.max(box.left - x, 0, x - box.right), Math.max(box.top - y, 0, y - box.bottom));
+  const distance = ([x, y], box) =>
+    Math.hypot(Math.max(box.left - x, 0, x - box.right), Math.max(box.top - y, 0, y - box.bottom));
   // A text's box is taller than its letters.
-  const intersect = (a, b) => a.left + 1 < b.right && b.left + 1 < a.right && a.top + 4 < b.bottom && b.top + 4 < a.bottom;
+  const intersect = (a, b) =>
+    a.left + 1 < b.right && b.left + 1 < a.right && a.top + 4 < b.bottom && b.top + 4 < a.bottom;
   const members = find(".learn-member .learn-shape");
   const outside = find(".member-label text, .learn-client rect, .learn-below > text, [data-testid^=entry-] rect");
   const labels = [...outside, ...find(".learn-member text, .learn-below > [class^=tint-] rect")];
@@ -24,16 +26,24 @@ function findLayoutProblems(svg) {
     const [x, y] = center(box);
     for (const other of members.slice(index + 1)) {
       const [otherX, otherY] = center(other.box);
-      if (Math.hypot(x - otherX, y - otherY) < (box.width + other.box.width) / 2) problems.push(`${name} overlaps ${other.name}`);
+      if (Math.hypot(x - otherX, y - otherY) < (box.width + other.box.width) / 2)
+        problems.push(`${name} overlaps ${other.name}`);
     }
-    for (const label of outside) if (distance([x, y], label.box) < box.width / 2 - 2) problems.push(`${label.name} overlaps ${name}`);
+    for (const label of outside)
+      if (distance([x, y], label.box) < box.width / 2 - 2) problems.push(`${label.name} overlaps ${name}`);
   }
   for (const [index, { name, box }] of labels.entries()) {
-    for (const other of labels.slice(index + 1)) if (intersect(box, other.box)) problems.push(`${name} overlaps ${other.name}`);
+    for (const other of labels.slice(index + 1))
+      if (intersect(box, other.box)) problems.push(`${name} overlaps ${other.name}`);
     if (box.height < 10) problems.push(`${name} is too small`);
   }
   for (const { name, box } of [...members, ...labels]) {
-    const overhang = Math.max(panel.left - box.left, box.right - panel.right, panel.top - box.top, box.bottom - panel.bottom);
+    const overhang = Math.max(
+      panel.left - box.left,
+      box.right - panel.right,
+      panel.top - box.top,
+      box.bottom - panel.bottom,
+    );
     if (overhang > 2) problems.push(`${name} is clipped`);
   }
   return { count: members.length, problems };
@@ -64,5 +74,9 @@ async function checkClusterSizes(browser, base, mode, sizes) {
 
 export const visits = ["playground", "workbench"].flatMap((mode) => [
   [`diagram: 7 members fit in the ${mode}`, (browser, base) => checkClusterSizes(browser, base, mode, [7])],
-  [`diagram: 1 to 6 members fit in the ${mode}`, (browser, base) => checkClusterSizes(browser, base, mode, [1, 2, 3, 4, 5, 6]), { full: true }],
+  [
+    `diagram: 1 to 6 members fit in the ${mode}`,
+    (browser, base) => checkClusterSizes(browser, base, mode, [1, 2, 3, 4, 5, 6]),
+    { full: true },
+  ],
 ]);

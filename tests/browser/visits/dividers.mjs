@@ -6,7 +6,12 @@ import { Visitor } from "../visitor.mjs";
 
 async function arrowKeys(browser, base) {
   const visitor = await Visitor.open(browser, base, { viewport: { width: 1920, height: 1080 } });
-  for (const [name, key, axis, sign] of [["story", "ArrowRight", "x", 1], ["side", "ArrowLeft", "x", -1], ["split", "ArrowUp", "y", -1], ["axis", "ArrowUp", "y", -1]]) {
+  for (const [name, key, axis, sign] of [
+    ["story", "ArrowRight", "x", 1],
+    ["side", "ArrowLeft", "x", -1],
+    ["split", "ArrowUp", "y", -1],
+    ["axis", "ArrowUp", "y", -1],
+  ]) {
     const divider = visitor.page.locator(`[data-seam=${name}]`);
     const before = await divider.boundingBox();
     await divider.press(key);

@@ -30,7 +30,9 @@ async function savedSession(browser, base) {
 }
 
 async function handIn(browser, base, { name, storedAnswers, steps }) {
-  const prepare = (page) => storedAnswers && page.addInitScript((answers) => (localStorage["etcdscope.homework.queue"] ??= answers), storedAnswers);
+  const prepare = (page) =>
+    storedAnswers &&
+    page.addInitScript((answers) => (localStorage["etcdscope.homework.queue"] ??= answers), storedAnswers);
   const student = await Student.open(browser, base, { query: "&mode=learn&homework=queue", prepare });
   await student.byTestId("homework").getByLabel("Your name").fill(name);
   await student.finishStep();
@@ -54,8 +56,13 @@ async function mixedClass(browser, base) {
   const toFile = (text, index) => ({ name: `${index}.homework`, mimeType: "text/plain", buffer: Buffer.from(text) });
   await teacher.page.getByLabel("Open files…").setInputFiles([releasedHomework("queue"), begun, fresh].map(toFile));
   await teacher.page.locator(".class-summary").getByText("3 of 3 checked, 0 with problems", { exact: true }).waitFor();
-  const tables = await teacher.byTestId("class-homework").evaluateAll((all) =>
-    all.map((table) => [...table.querySelectorAll("tbody tr")].map(({ cells }) => `${cells[0].textContent} ${cells[1].textContent}`)));
+  const tables = await teacher
+    .byTestId("class-homework")
+    .evaluateAll((all) =>
+      all.map((table) =>
+        [...table.querySelectorAll("tbody tr")].map(({ cells }) => `${cells[0].textContent} ${cells[1].textContent}`),
+      ),
+    );
   assert.deepEqual(tables, [["Ada 2/3", "Bo 1/3"], [`Cy 1/${CURRENT_STEPS}`]]);
   await teacher.leave();
 }

@@ -10,12 +10,17 @@ import { STRICT, folder, host, readFor, runBlock } from "../post.mjs";
 async function openPost(browser, body, { query = "", ...options } = {}) {
   const app = await host({ "/": join(ROOT, "dist") });
   const html = `<!doctype html><html lang="en"><meta name="viewport" content="width=device-width"><script async src="${app.other}etcd-scope.js${query}"></script>${body}`;
-  const blog = await host({ "/": folder({ "index.html": html }) }, () => ({ "content-security-policy": STRICT.replaceAll("HOME", app.other) }));
+  const blog = await host({ "/": folder({ "index.html": html }) }, () => ({
+    "content-security-policy": STRICT.replaceAll("HOME", app.other),
+  }));
   const { page, context, troubles } = await watchedPage(browser, "http://", options);
   page.setDefaultTimeout(60_000);
   await page.goto(blog.url);
   const close = async () => {
-    assert.deepEqual(troubles.filter((trouble) => !trouble.includes("ERR_ABORTED")), []);
+    assert.deepEqual(
+      troubles.filter((trouble) => !trouble.includes("ERR_ABORTED")),
+      [],
+    );
     await context.close();
     for (const server of [app, blog]) server.close();
   };
@@ -23,9 +28,12 @@ async function openPost(browser, body, { query = "", ...options } = {}) {
 }
 
 async function storeAndStartOver(browser) {
-  const { page, close } = await openPost(browser, `
+  const { page, close } = await openPost(
+    browser,
+    `
     <etcd-scope run="etcdctl put setup done"><pre><code>etcdctl put a 1</code></pre></etcd-scope>
-    <etcd-scope view="store" height="300"><pre><code>etcdctl put a 2</code></pre></etcd-scope>`);
+    <etcd-scope view="store" height="300"><pre><code>etcdctl put a 2</code></pre></etcd-scope>`,
+  );
   const [second, app] = [page.locator("etcd-scope").nth(1), page.frameLocator("iframe")];
   const [run, code] = [second.getByRole("button", { name: "Run" }), second.locator("div code")];
   await run.click();
@@ -47,9 +55,12 @@ async function storeAndStartOver(browser) {
 }
 
 async function wholeLesson(browser) {
-  const { page, close } = await openPost(browser, `
+  const { page, close } = await openPost(
+    browser,
+    `
     <etcd-scope lesson="partition" goto="2"><a href="#">Read about <code>sim partition</code></a></etcd-scope>
-    <etcd-scope><pre><code>etcdctl get price --count-only -w fields</code></pre></etcd-scope>`);
+    <etcd-scope><pre><code>etcdctl get price --count-only -w fields</code></pre></etcd-scope>`,
+  );
   const lesson = page.frameLocator("etcd-scope[lesson] iframe");
   await lesson.locator(".player [data-testid=step-2][aria-current]").waitFor();
   await lesson.getByText("price = 11").waitFor();
@@ -61,8 +72,11 @@ async function wholeLesson(browser) {
 }
 
 async function pageStaysPut(browser) {
-  const { page, close } = await openPost(browser, `<input autofocus aria-label="Search">${"<p>Text</p>".repeat(30)}
-    <etcd-scope lesson="partition" goto="3"></etcd-scope>`);
+  const { page, close } = await openPost(
+    browser,
+    `<input autofocus aria-label="Search">${"<p>Text</p>".repeat(30)}
+    <etcd-scope lesson="partition" goto="3"></etcd-scope>`,
+  );
   const lesson = page.frameLocator("iframe");
   await lesson.locator(".log-picture").getByText("put price 20").first().waitFor();
   // A real click would scroll the page itself.
@@ -75,7 +89,10 @@ async function pageStaysPut(browser) {
 const fences = (...texts) => texts.map((text) => `<pre><code class="language-sh">${text}</code></pre>`).join("");
 
 async function runningClock(browser) {
-  const body = fences("# etcdscope: view=store\netcdctl lease grant 5; etcdctl lease revoke $LEASE; etcdctl lease grant 15", "etcdctl put a 1 --lease=$LEASE");
+  const body = fences(
+    "# etcdscope: view=store\netcdctl lease grant 5; etcdctl lease revoke $LEASE; etcdctl lease grant 15",
+    "etcdctl put a 1 --lease=$LEASE",
+  );
   const { page, close } = await openPost(browser, body, { query: "?languages=sh" });
   await runBlock(page, 0);
   await readFor(page, 60);
@@ -114,12 +131,17 @@ async function stopKeepAlive(browser) {
 }
 
 async function faultInPicture(browser) {
-  const { page, close } = await openPost(browser, fences("etcdctl put a 1"), { query: "?auto&clock=manual&view=cluster" });
+  const { page, close } = await openPost(browser, fences("etcdctl put a 1"), {
+    query: "?auto&clock=manual&view=cluster",
+  });
   await runBlock(page, 0);
   const app = page.frameLocator("iframe");
   await app.getByTestId("node-infra1").click();
   await app.getByRole("menuitem", { name: "Kill" }).click();
-  await app.getByTestId(/node-infra[23]/).getByText("leader", { exact: true }).waitFor();
+  await app
+    .getByTestId(/node-infra[23]/)
+    .getByText("leader", { exact: true })
+    .waitFor();
   await close();
 }
 
@@ -142,8 +164,15 @@ async function transcript(browser) {
 
 async function hiddenBetweenPictures(browser) {
   const picture = (text) => `# etcdscope: view=store\n${text}`;
-  const body = fences(picture("etcdctl lease grant 30\netcdctl put a 1 --lease=$LEASE"), "sleep 31", picture("etcdctl put b 1"));
-  const { page, close } = await openPost(browser, body, { query: "?auto&clock=manual", viewport: { width: 390, height: 850 } });
+  const body = fences(
+    picture("etcdctl lease grant 30\netcdctl put a 1 --lease=$LEASE"),
+    "sleep 31",
+    picture("etcdctl put b 1"),
+  );
+  const { page, close } = await openPost(browser, body, {
+    query: "?auto&clock=manual",
+    viewport: { width: 390, height: 850 },
+  });
   const app = page.frameLocator("iframe");
   await runBlock(page, 1);
   // Animations that piled up in the hidden iframe have crashed Chromium.
@@ -154,7 +183,11 @@ async function hiddenBetweenPictures(browser) {
 }
 
 async function badOptions(browser) {
-  const body = fences("# etcdscope: onclick=alert(1)\nls", "# etcdscope: figure=javascript:alert(1)", "# etcdscope: off\netcdctl get a");
+  const body = fences(
+    "# etcdscope: onclick=alert(1)\nls",
+    "# etcdscope: figure=javascript:alert(1)",
+    "# etcdscope: off\netcdctl get a",
+  );
   const { page, close } = await openPost(browser, body, { query: "?auto" });
   await page.getByText("must be on this site").waitFor();
   await page.getByText('unknown option "onclick"').waitFor();
@@ -165,21 +198,40 @@ async function badOptions(browser) {
 
 async function swipes(browser) {
   const text = "<p>Text</p>".repeat(30);
-  const body = text + fences("# etcdscope: view=store\nfor key in a b c d e f g h; do etcdctl put $key 1; done", "# etcdscope: lesson=leases goto=3") + text;
-  const { page, close } = await openPost(browser, body, { viewport: { width: 390, height: 750 }, hasTouch: true, isMobile: true });
+  const body =
+    text +
+    fences(
+      "# etcdscope: view=store\nfor key in a b c d e f g h; do etcdctl put $key 1; done",
+      "# etcdscope: lesson=leases goto=3",
+    ) +
+    text;
+  const { page, close } = await openPost(browser, body, {
+    viewport: { width: 390, height: 750 },
+    hasTouch: true,
+    isMobile: true,
+  });
   await runBlock(page, 0);
   await page.locator("[lesson]").scrollIntoViewIfNeeded();
   await page.frameLocator("[lesson] iframe").locator("[data-testid=step-3][aria-current]").waitFor();
   const [session, stuck] = [await page.context().newCDPSession(page), []];
   for (const selector of [".view", "[lesson]"]) {
-    for (const [fraction, direction] of [0.12, 0.3, 0.5, 0.7, 0.88].flatMap((fraction) => [[fraction, 1], [fraction, -1]])) {
+    for (const [fraction, direction] of [0.12, 0.3, 0.5, 0.7, 0.88].flatMap((fraction) => [
+      [fraction, 1],
+      [fraction, -1],
+    ])) {
       const before = await page.locator(selector).evaluate(async (element, fraction) => {
         scrollBy(0, element.getBoundingClientRect().y + fraction * element.clientHeight - 375);
         for (let frames = 0; frames < 3; frames += 1) await new Promise(requestAnimationFrame);
         return scrollY;
       }, fraction);
-      for (const step of [0, 1, 2, 3, 4]) await session.send("Input.dispatchTouchEvent", { type: step ? "touchMove" : "touchStart", touchPoints: [{ x: 200, y: 375 + 25 * step * direction }] });
-      await page.waitForFunction((before) => scrollY !== before, before, { timeout: 5000 }).catch(() => stuck.push([selector, fraction, direction]));
+      for (const step of [0, 1, 2, 3, 4])
+        await session.send("Input.dispatchTouchEvent", {
+          type: step ? "touchMove" : "touchStart",
+          touchPoints: [{ x: 200, y: 375 + 25 * step * direction }],
+        });
+      await page
+        .waitForFunction((before) => scrollY !== before, before, { timeout: 5000 })
+        .catch(() => stuck.push([selector, fraction, direction]));
       await session.send("Input.dispatchTouchEvent", { type: "touchCancel", touchPoints: [] });
     }
   }

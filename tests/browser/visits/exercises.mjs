@@ -29,9 +29,10 @@ async function collect(teacher, base, files) {
 }
 
 async function task(browser, base) {
-  const prepare = (page) => page.addInitScript(() => {
-    navigator.storage.persist = async () => (window.hasRequestedPersistence = true);
-  });
+  const prepare = (page) =>
+    page.addInitScript(() => {
+      navigator.storage.persist = async () => (window.hasRequestedPersistence = true);
+    });
   const user = await Student.open(browser, base, { query: "&lesson=core-keys", prepare });
   await user.button("Assign as homework").click();
   await user.page.getByLabel("Only the task: Remove one user").check();
@@ -49,19 +50,27 @@ async function task(browser, base) {
     await discard(user);
   }
   const rows = await collect(user, base, files);
-  assert.match(rows.join("\n"), /^Ada \| 1\/1 .* same attempt as Bob .*\nBob .* same attempt as Ada .*\nCy \| 1\/1 \| – \| 1\/1 \| verified$/);
+  assert.match(
+    rows.join("\n"),
+    /^Ada \| 1\/1 .* same attempt as Bob .*\nBob .* same attempt as Ada .*\nCy \| 1\/1 \| – \| 1\/1 \| verified$/,
+  );
   assert.equal(await user.page.evaluate(() => window.hasRequestedPersistence), true);
   await user.button("Commands and replay").last().click();
   const review = user.byTestId("class-review");
   await review.locator("ol button").first().click();
-  assert.match(await review.locator("ol").innerText(), /Remove one user\s+etcdctl del user\/1 --prefix\s+3\s+The student went back here.\s+etcdctl del user\/1\/ --prefix\s*$/);
+  assert.match(
+    await review.locator("ol").innerText(),
+    /Remove one user\s+etcdctl del user\/1 --prefix\s+3\s+The student went back here.\s+etcdctl del user\/1\/ --prefix\s*$/,
+  );
   assert.deepEqual(await violations(user.page), []);
   await user.leave();
 }
 
 async function ownPuzzle(browser, base) {
   const user = await Student.open(browser, base, { query: "&editor" });
-  await user.page.getByRole("textbox", { name: "Lesson text" }).fill("title T\nstep\ntitle S\n$ etcdctl put a 1\nexpect printed OK\n");
+  await user.page
+    .getByRole("textbox", { name: "Lesson text" })
+    .fill("title T\nstep\ntitle S\n$ etcdctl put a 1\nexpect printed OK\n");
   assert.match(await user.byTestId("weak-checks").innerText(), /^Line 5: .* with echo/);
   await user.button("New puzzle").click();
   await user.button("Assign as homework").click();
@@ -89,7 +98,10 @@ async function partialWork(browser, base) {
   await user.enter("txn -i", "compares:");
   await user.page.keyboard.type("\nput other 1\n\n\n");
   await user.page.locator(".terminal").getByText("SUCCESS", { exact: true }).waitFor();
-  await user.enter("etcdctl lease grant 99 && for key in addr load; do etcdctl put api/$key 1 --lease=${LEASE}; done", "OK");
+  await user.enter(
+    "etcdctl lease grant 99 && for key in addr load; do etcdctl put api/$key 1 --lease=${LEASE}; done",
+    "OK",
+  );
   await user.page.locator(".task-goals [data-met=true]").waitFor();
   const [row] = await collect(user, base, { file: await handIn(user, "Ada") });
   assert.match(row, /0\/1✓ Both keys get a lease✗ Both keys expire/);
@@ -97,7 +109,11 @@ async function partialWork(browser, base) {
 }
 
 export const visits = [
-  ["exercises: presenting shows no solution, txn -i completes, and partial work is listed", partialWork, { full: true }],
+  [
+    "exercises: presenting shows no solution, txn -i completes, and partial work is listed",
+    partialWork,
+    { full: true },
+  ],
   ["exercises: a renamed copy of a task is flagged, and an identical attempt is not", task],
   ["exercises: a teacher's own puzzle is assigned, graded and replayed", ownPuzzle, { full: true }],
 ];

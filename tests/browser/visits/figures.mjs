@@ -11,26 +11,53 @@ import { Learner } from "../learn.mjs";
 import { folder, host } from "../post.mjs";
 
 const MARKUP = "</script><img src=x>";
-const COMMANDS = ["etcdctl lease grant 5", `etcdctl put '<b>&' '<!--' --lease=$LEASE # ${MARKUP}`, "sleep 6", "etcdctl lease grant 600", "etcdctl put a '<i>' --lease=$LEASE", "sim kill infra3", "etcdctl put later 1"];
+const COMMANDS = [
+  "etcdctl lease grant 5",
+  `etcdctl put '<b>&' '<!--' --lease=$LEASE # ${MARKUP}`,
+  "sleep 6",
+  "etcdctl lease grant 600",
+  "etcdctl put a '<i>' --lease=$LEASE",
+  "sim kill infra3",
+  "etcdctl put later 1",
+];
 
 /** Runs in the page. Returns the drawn texts with their positions in the picture, from top to bottom. */
 function drawnTexts(picture) {
   const origin = picture.getBoundingClientRect();
   const scale = picture.viewBox ? origin.width / picture.viewBox.baseVal.width : 1;
-  const texts = [...picture.querySelectorAll("text")].filter((text) => text.textContent.trim() && text.checkVisibility({ opacityProperty: true, visibilityProperty: true }) && text.getBoundingClientRect().width);
+  const texts = [...picture.querySelectorAll("text")].filter(
+    (text) =>
+      text.textContent.trim() &&
+      text.checkVisibility({ opacityProperty: true, visibilityProperty: true }) &&
+      text.getBoundingClientRect().width,
+  );
   return texts.map((text) => {
     const { x, y } = text.getBoundingClientRect();
-    return { text: [...text.childNodes].filter(({ localName }) => localName !== "title").map((node) => node.textContent).join(""), x: (x - origin.x) / scale, y: (y - origin.y) / scale };
+    return {
+      text: [...text.childNodes]
+        .filter(({ localName }) => localName !== "title")
+        .map((node) => node.textContent)
+        .join(""),
+      x: (x - origin.x) / scale,
+      y: (y - origin.y) / scale,
+    };
   });
 }
 
 async function exportFigure(browser, base) {
   const author = await Learner.open(browser, base, { query: "&mode=playground&clock=manual" });
   const { page } = author;
-  for (const line of COMMANDS) await page.evaluate((line) => window.etcdscope.exec(line, { shell: "shell 1" }).then(() => window.etcdscope.advance(300)), line);
+  for (const line of COMMANDS)
+    await page.evaluate(
+      (line) => window.etcdscope.exec(line, { shell: "shell 1" }).then(() => window.etcdscope.advance(300)),
+      line,
+    );
   const hash = await page.evaluate(() => window.etcdscope.hash());
   await author.button("Export…").click();
-  const choose = async (name, hasText) => page.getByRole("combobox", { name }).selectOption(await page.locator("dialog option", { hasText }).first().textContent());
+  const choose = async (name, hasText) =>
+    page
+      .getByRole("combobox", { name })
+      .selectOption(await page.locator("dialog option", { hasText }).first().textContent());
   await choose("Show", "Both");
   await choose("From", "later");
   await choose("To", "sim kill");
@@ -39,7 +66,10 @@ async function exportFigure(browser, base) {
   await choose("From", "grant 5");
   await author.button("Record").click();
   await page.getByRole("link", { name: "Download the figure" }).waitFor({ timeout: 150_000 });
-  const [saved] = await Promise.all([page.waitForEvent("download"), page.getByRole("link", { name: "Download the figure" }).click()]);
+  const [saved] = await Promise.all([
+    page.waitForEvent("download"),
+    page.getByRole("link", { name: "Download the figure" }).click(),
+  ]);
   assert.equal(await page.evaluate(() => window.etcdscope.hash()), hash, "recording leaves the session as it was");
   const html = readFileSync(await saved.path(), "utf8");
   await author.leave();
@@ -49,12 +79,20 @@ async function exportFigure(browser, base) {
 async function exported(browser, base) {
   const html = await exportFigure(browser, base);
   assert.ok(gzipSync(html).length < 100_000);
-  const post = '<!doctype html><script src="app/etcd-scope.js"></script><body text="white"><pre><code># etcdscope: figure=figure.html</code></pre>';
+  const post =
+    '<!doctype html><script src="app/etcd-scope.js"></script><body text="white"><pre><code># etcdscope: figure=figure.html</code></pre>';
   const blog = await host({ "/": folder({ "figure.html": html, "index.html": post }), "/app/": join(ROOT, "dist") });
-  const { page, context, troubles } = await watchedPage(browser, "http://", { mode: null, viewport: { width: 770, height: 700 }, reducedMotion: "reduce" });
+  const { page, context, troubles } = await watchedPage(browser, "http://", {
+    mode: null,
+    viewport: { width: 770, height: 700 },
+    reducedMotion: "reduce",
+  });
   await page.goto(blog.url);
   await page.frameLocator("iframe").locator("html[style*=dark] .animated").waitFor();
-  assert.deepEqual(blog.asked.filter((path) => path !== "/favicon.ico"), ["/", "/app/etcd-scope.js", "/app/blocks.js", "/figure.html"]);
+  assert.deepEqual(
+    blog.asked.filter((path) => path !== "/favicon.ico"),
+    ["/", "/app/etcd-scope.js", "/app/blocks.js", "/figure.html"],
+  );
 
   await page.goto(`${blog.url}figure.html`);
   await page.getByText("Text description").click();
@@ -66,21 +104,31 @@ async function exported(browser, base) {
   // The last frame is what the app draws behind the link, at the same size. The app calls that moment "past".
   const live = await context.newPage();
   await live.setViewportSize({ width: 1366, height: 650 });
-  await live.goto(new URL(base).origin + await page.getByRole("link", { name: "Try it yourself" }).getAttribute("href"));
+  await live.goto(
+    new URL(base).origin + (await page.getByRole("link", { name: "Try it yourself" }).getAttribute("href")),
+  );
   await live.locator("[data-rest=here] [data-tab=playground] [data-past=true]").waitFor({ timeout: 60_000 });
   for (const [index, selector] of [".learn-cluster", ".store"].entries()) {
     const frame = page.locator("svg").nth(index);
-    await live.locator(selector).evaluate(async (picture, [width, height, kind]) => {
-      picture.querySelector(":scope > small")?.remove();
-      const { rendered, resize } = await import(new URL("pictures.js", location.href));
-      await resize(picture, kind, Number(width));
-      picture.style.height = `${height}px`;
-      await rendered().then(rendered);
-    }, [await frame.getAttribute("width"), await frame.getAttribute("height"), ["cluster", "store"][index]]);
+    await live.locator(selector).evaluate(
+      async (picture, [width, height, kind]) => {
+        picture.querySelector(":scope > small")?.remove();
+        const { rendered, resize } = await import(new URL("pictures.js", location.href));
+        await resize(picture, kind, Number(width));
+        picture.style.height = `${height}px`;
+        await rendered().then(rendered);
+      },
+      [await frame.getAttribute("width"), await frame.getAttribute("height"), ["cluster", "store"][index]],
+    );
     const [expected, actual] = [await live.locator(selector).evaluate(drawnTexts), await frame.evaluate(drawnTexts)];
     assert.ok(expected.length > 8);
-    const isDrawn = ({ text, x, y }) => text === "past" || actual.some((other) => other.text === text && Math.hypot(other.x - x, other.y - y) < 3);
-    assert.deepEqual(expected.filter((text) => !isDrawn(text)), [], JSON.stringify(actual));
+    const isDrawn = ({ text, x, y }) =>
+      text === "past" || actual.some((other) => other.text === text && Math.hypot(other.x - x, other.y - y) < 3);
+    assert.deepEqual(
+      expected.filter((text) => !isDrawn(text)),
+      [],
+      JSON.stringify(actual),
+    );
   }
   assert.deepEqual(troubles, []);
   await context.close();
@@ -106,7 +154,9 @@ async function everyCoreLesson() {
   const files = readdirSync(join(ROOT, "dist/lessons")).filter((file) => /^core-.*\.html$/.test(file));
   assert.equal(files.length, 20);
   for (const file of files) {
-    const { frames } = JSON.parse(/application\/json">(.*?)<\/script>/.exec(readFileSync(join(ROOT, "dist/lessons", file), "utf8"))[1]);
+    const { frames } = JSON.parse(
+      /application\/json">(.*?)<\/script>/.exec(readFileSync(join(ROOT, "dist/lessons", file), "utf8"))[1],
+    );
     assert.notDeepEqual(frames[0].wide, frames.at(-1).wide, file);
   }
 }

@@ -9,10 +9,17 @@ import { GENERATORS, buildSite } from "../generators.mjs";
 import { host, readFor, runBlock } from "../post.mjs";
 
 /** Returns the blocks whose parts overlap, or that are wider than the window. */
-const misfits = (page) => page.locator("etcd-scope").evaluateAll((blocks) => blocks.filter((block) => {
-  const boxes = [block.querySelector("pre"), ...[...block.children].slice(1)].map((part) => part.getBoundingClientRect());
-  return boxes.some((box, index) => box.top < boxes[index - 1]?.bottom || box.right > innerWidth);
-}).map((block) => block.textContent));
+const misfits = (page) =>
+  page.locator("etcd-scope").evaluateAll((blocks) =>
+    blocks
+      .filter((block) => {
+        const boxes = [block.querySelector("pre"), ...[...block.children].slice(1)].map((part) =>
+          part.getBoundingClientRect(),
+        );
+        return boxes.some((box, index) => box.top < boxes[index - 1]?.bottom || box.right > innerWidth);
+      })
+      .map((block) => block.textContent),
+  );
 
 async function readLeases(page, pressesWait) {
   const blocks = page.locator("etcd-scope");
@@ -22,11 +29,20 @@ async function readLeases(page, pressesWait) {
   assert.match(await runBlock(page, 2), /^\$ .*\nOK\n\$ .*\nOK\n$/);
   if (pressesWait) {
     await blocks.nth(2).getByRole("button", { name: "Wait 15 s" }).click();
-    await blocks.nth(2).getByText(/\/svc\/web · \d s left/).waitFor();
+    await blocks
+      .nth(2)
+      .getByText(/\/svc\/web · \d s left/)
+      .waitFor();
   }
   assert.equal(await runBlock(page, 3), "/svc/db\n10.0.0.2\n");
-  await blocks.nth(pressesWait ? 2 : 3).getByText("expired, which deleted /svc/web.").waitFor();
-  assert.equal(await blocks.first().locator("> pre").textContent(), "PUT\n/svc/db\n10.0.0.2\nPUT\n/svc/web\n10.0.0.1\nDELETE\n/svc/web\n\n");
+  await blocks
+    .nth(pressesWait ? 2 : 3)
+    .getByText("expired, which deleted /svc/web.")
+    .waitFor();
+  assert.equal(
+    await blocks.first().locator("> pre").textContent(),
+    "PUT\n/svc/db\n10.0.0.2\nPUT\n/svc/web\n10.0.0.1\nDELETE\n/svc/web\n\n",
+  );
 }
 
 async function readPictures(page, name, theme) {
@@ -38,7 +54,11 @@ async function readPictures(page, name, theme) {
   await runBlock(page, 1);
   const [still, app] = [page.locator(".view > svg").first(), page.frameLocator("iframe[title=etcdscope]")];
   assert.match(await still.textContent(), /^(?!.*blue).*red/);
-  const isStillDark = () => still.locator("> rect").first().evaluate((rect) => getComputedStyle(rect).fill.match(/\d+/)[0] < 128);
+  const isStillDark = () =>
+    still
+      .locator("> rect")
+      .first()
+      .evaluate((rect) => getComputedStyle(rect).fill.match(/\d+/)[0] < 128);
   for (const next of theme === "dark" ? ["light", "dark"] : ["dark", "light"]) {
     await GENERATORS[name].switchTheme(page, next);
     await app.locator(`[data-theme=${next}] .learn-cluster`).waitFor();
@@ -54,15 +74,29 @@ const readSite = (name, width, colorScheme) => async (browser) => {
   const server = await host(folders);
   const project = buildSite(name, `${server.url}blog/`);
   folders["/blog/"] = join(project, "public");
-  const { page, context, troubles } = await watchedPage(browser, server.url, { mode: null, viewport: { width, height: 800 }, colorScheme });
+  const { page, context, troubles } = await watchedPage(browser, server.url, {
+    mode: null,
+    viewport: { width, height: 800 },
+    colorScheme,
+  });
   page.setDefaultTimeout(60_000);
   await page.goto(`${server.url}blog/${GENERATORS[name].path}`);
-  for (const [index, read] of [() => readLeases(page, colorScheme === "light"), () => readPictures(page, name, colorScheme)].entries()) {
+  for (const [index, read] of [
+    () => readLeases(page, colorScheme === "light"),
+    () => readPictures(page, name, colorScheme),
+  ].entries()) {
     await read();
-    if (process.env.SHOTS) await page.screenshot({ path: join(process.env.SHOTS, `${name}-${width}-${colorScheme}-${index}.png`), fullPage: true });
+    if (process.env.SHOTS)
+      await page.screenshot({
+        path: join(process.env.SHOTS, `${name}-${width}-${colorScheme}-${index}.png`),
+        fullPage: true,
+      });
     assert.deepEqual(await misfits(page), []);
   }
-  assert.deepEqual(troubles.filter((trouble) => !trouble.includes("ERR_ABORTED")), []);
+  assert.deepEqual(
+    troubles.filter((trouble) => !trouble.includes("ERR_ABORTED")),
+    [],
+  );
   await context.close();
   server.close();
   rmSync(project, { recursive: true });
@@ -70,4 +104,8 @@ const readSite = (name, width, colorScheme) => async (browser) => {
 
 export const visits = Object.keys(GENERATORS)
   .flatMap((name) => [390, 1280].flatMap((width) => ["light", "dark"].map((theme) => [name, width, theme])))
-  .map(([name, width, theme], index) => [`generators: ${name} at ${width} px, ${theme}`, readSite(name, width, theme), { full: index > 0 }]);
+  .map(([name, width, theme], index) => [
+    `generators: ${name} at ${width} px, ${theme}`,
+    readSite(name, width, theme),
+    { full: index > 0 },
+  ]);

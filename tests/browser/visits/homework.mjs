@@ -12,7 +12,10 @@ async function copyLink(user) {
   await user.page.evaluate(() => navigator.clipboard.writeText(""));
   await user.button("Copy link").click();
   let link;
-  await user.until(async () => (link = await user.page.evaluate(() => navigator.clipboard.readText())), "no link was copied");
+  await user.until(
+    async () => (link = await user.page.evaluate(() => navigator.clipboard.readText())),
+    "no link was copied",
+  );
   return link;
 }
 
@@ -26,7 +29,10 @@ async function assignAndCollect(browser, base) {
   assert.match(draft, /\$ etcdctl put tea green\nexpect put tea = green\n[^]*expect printed green\n/);
   await field.fill(draft.replaceAll(/^# (ask|choice)/gm, "$1").replace(/A wrong answer.*/, "A wrong answer"));
   await teacher.byTestId("lesson-preview").getByText("What does the command print?").waitFor();
-  await teacher.byTestId("lesson-preview").getByText(/put tea green\s+OK/).waitFor();
+  await teacher
+    .byTestId("lesson-preview")
+    .getByText(/put tea green\s+OK/)
+    .waitFor();
   await teacher.button("Assign as homework").waitFor();
   assert.deepEqual(await violations(teacher.page), []);
   await teacher.button("Assign as homework").click();
@@ -59,7 +65,10 @@ async function assignAndCollect(browser, base) {
   await student.leave();
 
   await teacher.page.goto(`${base}?lang=en&submissions`);
-  await addFiles(teacher, { "a.homework": file.replaceAll("\n", "\r\n"), "b.homework": file.replace("answer 2 2", "answer 2 1") });
+  await addFiles(teacher, {
+    "a.homework": file.replaceAll("\n", "\r\n"),
+    "b.homework": file.replace("answer 2 2", "answer 2 1"),
+  });
   await summaryIs(teacher, "2 of 2 checked, 1 with problems");
   await teacher.page.getByLabel("Or paste links").fill([link, link.slice(0, -20), `Bob ${base}#v1,abc`].join("\n"));
   for (const isAfterReload of [false, true]) {
@@ -67,7 +76,12 @@ async function assignAndCollect(browser, base) {
     await summaryIs(teacher, "5 of 5 checked, 4 with problems");
     assert.deepEqual(await rowsOf(teacher, "class-homework"), ["=王小明 | 2/2 | 0/1 | ✗ A wrong answer | verified"]);
     const problems = (await rowsOf(teacher, "class-problems")).join("\n");
-    for (const problem of [/b.homework \| =王小明 \| edited/, /#3 \| =王小明 \| duplicate of a.homework/, /#4 \| =王小明 \| .*cut off/, /#5: Bob.*shared session/]) {
+    for (const problem of [
+      /b.homework \| =王小明 \| edited/,
+      /#3 \| =王小明 \| duplicate of a.homework/,
+      /#4 \| =王小明 \| .*cut off/,
+      /#5: Bob.*shared session/,
+    ]) {
       assert.match(problems, problem);
     }
   }
@@ -146,6 +160,10 @@ async function editor(browser, base) {
 export const visits = [
   ["homework: a lesson is drafted from a session, assigned, handed in and collected", assignAndCollect],
   ["homework: an answer is final once its step has run", answerIsFinal, { full: true }],
-  ["homework: lessons with a snapshot, a Go program or a disabled rule are checked", lessonsWithResources, { full: true }],
+  [
+    "homework: lessons with a snapshot, a Go program or a disabled rule are checked",
+    lessonsWithResources,
+    { full: true },
+  ],
   ["lesson editor: errors appear while typing, and drafts are never lost", editor, { full: true }],
 ];

@@ -6,11 +6,20 @@ import { PHONE, Student } from "../lessons.mjs";
 
 /** The shapes in which articles print Go, each with a line of its output. */
 const SNIPPETS = [
-  ['// Saves.\nfunc Save(key, value string) {\n\t_, err := cli.Put(context.TODO(), key, value)\n\tfmt.Println("saved", err)\n}', "saved <nil>"],
-  ['func Unclosed(key string, rev int64) {\n\tr, _ := cli.Get(ctx, key, clientv3.WithRev(rev))\n\tfmt.Println("found", r.Count)', "found 1"],
+  [
+    '// Saves.\nfunc Save(key, value string) {\n\t_, err := cli.Put(context.TODO(), key, value)\n\tfmt.Println("saved", err)\n}',
+    "saved <nil>",
+  ],
+  [
+    'func Unclosed(key string, rev int64) {\n\tr, _ := cli.Get(ctx, key, clientv3.WithRev(rev))\n\tfmt.Println("found", r.Count)',
+    "found 1",
+  ],
   ['var name = flag.String("name", "ready", "")\n\nfunc init() {\n\tfmt.Println(*name)\n}', "ready"],
   ['r, _ := cli.Delete(ctx, "hello")\nfmt.Println("removed", r.Deleted)', "removed 1"],
-  ['func Follow(key string) {\n\tc := cli.Watch(ctx, key)\n\tfmt.Println("following")\n\tfor {\n\t\tfmt.Println("got", len((<-c).Events))\n\t}\n}', "following"],
+  [
+    'func Follow(key string) {\n\tc := cli.Watch(ctx, key)\n\tfmt.Println("following")\n\tfor {\n\t\tfmt.Println("got", len((<-c).Events))\n\t}\n}',
+    "following",
+  ],
 ];
 
 async function pastedSnippets(browser, base) {
@@ -23,7 +32,8 @@ async function pastedSnippets(browser, base) {
   }
   await student.button("Write a key").click();
   await student.printed("got 1");
-  for (const panel of [".code", ".terminal", ".store", ".learn-cluster"]) assert.equal(await student.inView(panel), 1, panel);
+  for (const panel of [".code", ".terminal", ".store", ".learn-cluster"])
+    assert.equal(await student.inView(panel), 1, panel);
   await student.leave();
 }
 
@@ -53,7 +63,10 @@ async function editedLesson(browser, base) {
   const edit = async (from, to) => source.fill((await source.inputValue()).replace(from, to));
   await edit("cli.Get", "cli.Gte");
   await student.mainButton().click();
-  await student.page.locator(".program-note").getByText(/^line 13: /).waitFor();
+  await student.page
+    .locator(".program-note")
+    .getByText(/^line 13: /)
+    .waitFor();
   await student.button("Reset example").click();
   await student.button("Reset example").waitFor({ state: "hidden" });
   await edit("%s = %s", "%s is at %s");

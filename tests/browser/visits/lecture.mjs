@@ -12,7 +12,11 @@ async function open(browser, base, query, { seed, ...options } = {}) {
 }
 
 const playsBothWays = (name, viewport, lang) => async (browser, base) => {
-  const [teacher, lecturer] = await open(browser, base, `&lecture=${name}`, { viewport, lang, seed: viewport.width + name.length });
+  const [teacher, lecturer] = await open(browser, base, `&lecture=${name}`, {
+    viewport,
+    lang,
+    seed: viewport.width + name.length,
+  });
   assert.ok((await lecturer.playBothWays()).length > 50);
   await teacher.leave();
 };
@@ -38,8 +42,14 @@ async function whatIf(browser, base) {
   assert.deepEqual(await lecturer.press("PageDown"), start);
 
   await teacher.page.locator("#command").pressSequentially("etcdctl le");
-  const [list, prompt] = [await teacher.page.getByRole("listbox").boundingBox(), await teacher.page.locator("#command").boundingBox()];
-  assert.ok(Math.abs(list.y + list.height - prompt.y) < 60 && list.x + list.width <= 1280, JSON.stringify({ list, prompt }));
+  const [list, prompt] = [
+    await teacher.page.getByRole("listbox").boundingBox(),
+    await teacher.page.locator("#command").boundingBox(),
+  ];
+  assert.ok(
+    Math.abs(list.y + list.height - prompt.y) < 60 && list.x + list.width <= 1280,
+    JSON.stringify({ list, prompt }),
+  );
   await teacher.page.locator("#command").fill("");
   await teacher.page.locator(".learn-member").first().click();
   assert.notDeepEqual(await lecturer.press("PageDown"), start, "an open menu blocks the clicker");
@@ -50,12 +60,17 @@ async function whatIf(browser, base) {
   assert.equal(await teacher.page.locator(".learn-member").count(), 5);
   assert.deepEqual(await lecturer.problems(), []);
   await teacher.page.keyboard.press("PageUp");
-  await teacher.until(async () => (await teacher.page.locator(".learn-cut").count()) === 0, "Page Up does not undo the partition");
+  await teacher.until(
+    async () => (await teacher.page.locator(".learn-cut").count()) === 0,
+    "Page Up does not undo the partition",
+  );
   await teacher.leave();
 }
 
 async function editedPlan(browser, base) {
-  const [teacher, lecturer] = await open(browser, base, "&mode=lessons", { permissions: ["clipboard-read", "clipboard-write"] });
+  const [teacher, lecturer] = await open(browser, base, "&mode=lessons", {
+    permissions: ["clipboard-read", "clipboard-write"],
+  });
   const { page } = teacher;
   await teacher.byTestId("seek").fill("lecture plan");
   await teacher.byTestId("found").waitFor();
@@ -100,8 +115,14 @@ async function editedPlan(browser, base) {
 export const visits = [
   ["lecture: Page Up undoes a what-if, and five members are legible", whatIf],
   ["lecture: an edited plan has its own link and notes", editedPlan],
-  ...LECTURES.flatMap((name, row) => PROJECTORS.map((viewport, column) => {
-    const lang = (row + column) % 3 === 2 ? "zh" : "en";
-    return [`lecture: ${name} plays both ways at ${viewport.width}×${viewport.height} (${lang})`, playsBothWays(name, viewport, lang), { full: true }];
-  })),
+  ...LECTURES.flatMap((name, row) =>
+    PROJECTORS.map((viewport, column) => {
+      const lang = (row + column) % 3 === 2 ? "zh" : "en";
+      return [
+        `lecture: ${name} plays both ways at ${viewport.width}×${viewport.height} (${lang})`,
+        playsBothWays(name, viewport, lang),
+        { full: true },
+      ];
+    }),
+  ),
 ];

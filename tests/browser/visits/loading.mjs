@@ -9,20 +9,36 @@ import { dice } from "../random.mjs";
 
 const PLAYGROUND = "?mode=playground";
 const WAITING = "Your commands and clicks will run in a moment";
-const post = (body) => ({ query: "post.html", pages: { "post.html": `<!doctype html><html lang="en"><script async src="etcd-scope.js"></script>${body}` } });
+const post = (body) => ({
+  query: "post.html",
+  pages: { "post.html": `<!doctype html><html lang="en"><script async src="etcd-scope.js"></script>${body}` },
+});
 const BLOCK = "<etcd-scope><pre><code>etcdctl put a 1</code></pre></etcd-scope>";
 
 /** Runs `test` on a first visit, and checks that nothing blocked or threw. */
 async function visit(browser, faults, { query = "", pages, trapAt, blockingRequests = 0, ...options }, test) {
   const host = await serveFaulty(faults, pages);
-  const { page, context, troubles } = await watchedPage(browser, host.url, { mode: null, permissions: ["clipboard-read", "clipboard-write"], ...options });
+  const { page, context, troubles } = await watchedPage(browser, host.url, {
+    mode: null,
+    permissions: ["clipboard-read", "clipboard-write"],
+    ...options,
+  });
   page.setDefaultTimeout(60_000);
   await page.addInitScript(installTraps, trapAt);
   try {
     await page.goto(host.url + query, { waitUntil: "commit" });
     await test(page, host);
-    assert.equal(await page.frames().at(-1).evaluate(() => window.blockingRequests), blockingRequests);
-    assert.deepEqual(troubles.filter((trouble) => trouble.startsWith("page error")), []);
+    assert.equal(
+      await page
+        .frames()
+        .at(-1)
+        .evaluate(() => window.blockingRequests),
+      blockingRequests,
+    );
+    assert.deepEqual(
+      troubles.filter((trouble) => trouble.startsWith("page error")),
+      [],
+    );
   } finally {
     await context.close();
     host.close();
@@ -30,8 +46,10 @@ async function visit(browser, faults, { query = "", pages, trapAt, blockingReque
 }
 
 const started = (page) => page.locator("[data-boot=stands]").waitFor({ state: "attached" });
-const output = (page, text) => page.getByRole("log").getByText(text, { exact: true }).first().waitFor({ state: "attached" });
-const atStage = (page, stage) => page.locator(`.tour[data-stage="${stage}"] #tour-button[data-playing=false]`).waitFor();
+const output = (page, text) =>
+  page.getByRole("log").getByText(text, { exact: true }).first().waitFor({ state: "attached" });
+const atStage = (page, stage) =>
+  page.locator(`.tour[data-stage="${stage}"] #tour-button[data-playing=false]`).waitFor();
 const type = (page, text) => page.locator("#command:visible").pressSequentially(text);
 const paste = async (page, text) => {
   await page.evaluate((text) => navigator.clipboard.writeText(text), text);
@@ -40,7 +58,8 @@ const paste = async (page, text) => {
 
 async function shareLink(browser, base) {
   const { page, context } = await Learner.open(browser, base);
-  for (const line of ["put city paris", "lease grant 90", "put owner me --lease=$LEASE", "get city"]) await page.evaluate((line) => window.etcdscope.exec(`etcdctl ${line}`), line);
+  for (const line of ["put city paris", "lease grant 90", "put owner me --lease=$LEASE", "get city"])
+    await page.evaluate((line) => window.etcdscope.exec(`etcdctl ${line}`), line);
   return new URL(await page.evaluate(() => window.etcdscope.link()).finally(() => context.close())).hash;
 }
 
@@ -64,64 +83,103 @@ async function leaveLoadingLesson(browser, base) {
 async function startersSuffice(browser, base) {
   const typePut = (page) => type(page, "etcdctl put town rome\n").then(() => output(page, "OK"));
   const entries = [
-    [{}, (page) => page.getByTestId("tour-button").click().then(() => atStage(page, 1))],
+    [
+      {},
+      (page) =>
+        page
+          .getByTestId("tour-button")
+          .click()
+          .then(() => atStage(page, 1)),
+    ],
     [{ query: PLAYGROUND }, typePut],
     [{ query: "?mode=workbench" }, typePut],
-    [{ query: "?lesson=core-keys" }, (page) => page.getByTestId("player-button").click().then(() => output(page, "OK"))],
-    [{ query: "?puzzle=one-more-revision" }, (page) => page.locator(".puzzle").waitFor().then(() => typePut(page))],
-    [{ query: await shareLink(browser, base) }, (page) => page.getByTestId("health-revision").getByText("r3").waitFor()],
-    [post(BLOCK.replace("scope", 'scope view="store"')), (page) => page.getByRole("button", { name: "Run" }).click().then(() => page.frameLocator("iframe").getByTestId("rev-2-0").waitFor())],
+    [
+      { query: "?lesson=core-keys" },
+      (page) =>
+        page
+          .getByTestId("player-button")
+          .click()
+          .then(() => output(page, "OK")),
+    ],
+    [
+      { query: "?puzzle=one-more-revision" },
+      (page) =>
+        page
+          .locator(".puzzle")
+          .waitFor()
+          .then(() => typePut(page)),
+    ],
+    [
+      { query: await shareLink(browser, base) },
+      (page) => page.getByTestId("health-revision").getByText("r3").waitFor(),
+    ],
+    [
+      post(BLOCK.replace("scope", 'scope view="store"')),
+      (page) =>
+        page
+          .getByRole("button", { name: "Run" })
+          .click()
+          .then(() => page.frameLocator("iframe").getByTestId("rev-2-0").waitFor()),
+    ],
   ];
   for (const [options, test] of entries) await visit(browser, { rest: "stall" }, options, test);
 }
 
-const workerPrecompiles = (browser) => visit(browser, { rest: "stall" }, { query: PLAYGROUND }, async (page) => {
-  await page.waitForFunction(() => performance.getEntriesByName("etcdscope-precompiled").length);
-  await type(page, "etcdctl put town rome\n");
-  await output(page, "OK");
-});
+const workerPrecompiles = (browser) =>
+  visit(browser, { rest: "stall" }, { query: PLAYGROUND }, async (page) => {
+    await page.waitForFunction(() => performance.getEntriesByName("etcdscope-precompiled").length);
+    await type(page, "etcdctl put town rome\n");
+    await output(page, "OK");
+  });
 
-const withoutWorkers = (browser) => visit(browser, {}, post(""), async (page, host) => {
-  await page.addInitScript(() => delete window.Worker);
-  await page.goto(host.url + PLAYGROUND);
-  await page.locator("[data-rest=here]").waitFor();
-  await type(page, "etcdctl put town rome\n");
-  await output(page, "OK");
-});
+const withoutWorkers = (browser) =>
+  visit(browser, {}, post(""), async (page, host) => {
+    await page.addInitScript(() => delete window.Worker);
+    await page.goto(host.url + PLAYGROUND);
+    await page.locator("[data-rest=here]").waitFor();
+    await type(page, "etcdctl put town rome\n");
+    await output(page, "OK");
+  });
 
-const runPressedEarly = (browser) => visit(browser, { first: "stall", rest: "stall" }, {}, async (page, host) => {
-  await page.getByTestId("tour-button").dblclick();
-  await page.getByText(WAITING).waitFor();
-  assert.ok(await page.locator(".boot-wait progress").isVisible());
-  host.repair("first");
-  await atStage(page, 1);
-  await page.locator(".boot-wait").waitFor({ state: "hidden" });
-});
+const runPressedEarly = (browser) =>
+  visit(browser, { first: "stall", rest: "stall" }, {}, async (page, host) => {
+    await page.getByTestId("tour-button").dblclick();
+    await page.getByText(WAITING).waitFor();
+    assert.ok(await page.locator(".boot-wait progress").isVisible());
+    host.repair("first");
+    await atStage(page, 1);
+    await page.locator(".boot-wait").waitFor({ state: "hidden" });
+  });
 
-const inputWaitsInOrder = (browser) => visit(browser, { rest: "cut" }, { query: PLAYGROUND }, async (page, host) => {
-  await started(page);
-  await type(page, "etcdctl put city paris\n");
-  await output(page, "OK");
-  await trapNow(page);
-  await paste(page, "etcdctl get city --print-value-only | tr a-z A-Z");
-  await type(page, "\ntr a-z A-Z <<END\nheredoc\nEND\necho unfinis");
-  await page.keyboard.press("Escape");
-  await page.getByRole("button", { name: "中文" }).click();
-  await page.evaluate(() => void (window.answer = window.etcdscope.exec("echo api")));
-  await page.getByText("Couldn't download the rest of etcdscope").waitFor();
-  await page.getByRole("button", { name: "Retry" }).click();
-  host.repair("rest");
-  await page.locator("html[lang^=zh][data-rest=here]").waitFor();
-  await output(page, "PARIS");
-  await output(page, "HEREDOC");
-  assert.equal(await page.locator("#command").inputValue(), "echo unfinis");
-  assert.equal((await page.evaluate(() => window.answer)).stdout, "api\n");
-});
+const inputWaitsInOrder = (browser) =>
+  visit(browser, { rest: "cut" }, { query: PLAYGROUND }, async (page, host) => {
+    await started(page);
+    await type(page, "etcdctl put city paris\n");
+    await output(page, "OK");
+    await trapNow(page);
+    await paste(page, "etcdctl get city --print-value-only | tr a-z A-Z");
+    await type(page, "\ntr a-z A-Z <<END\nheredoc\nEND\necho unfinis");
+    await page.keyboard.press("Escape");
+    await page.getByRole("button", { name: "中文" }).click();
+    await page.evaluate(() => void (window.answer = window.etcdscope.exec("echo api")));
+    await page.getByText("Couldn't download the rest of etcdscope").waitFor();
+    await page.getByRole("button", { name: "Retry" }).click();
+    host.repair("rest");
+    await page.locator("html[lang^=zh][data-rest=here]").waitFor();
+    await output(page, "PARIS");
+    await output(page, "HEREDOC");
+    assert.equal(await page.locator("#command").inputValue(), "echo unfinis");
+    assert.equal((await page.evaluate(() => window.answer)).stdout, "api\n");
+  });
 
-const stallIsRetried = (browser) => visit(browser, { rest: ["stall"] }, {}, async (page, host) => {
-  await page.locator("[data-rest=here]").waitFor();
-  assert.deepEqual(host.requests.slice(1), ["start", "start", "common"].map((name) => `_${name}_rest.wasm-patch.xz`));
-});
+const stallIsRetried = (browser) =>
+  visit(browser, { rest: ["stall"] }, {}, async (page, host) => {
+    await page.locator("[data-rest=here]").waitFor();
+    assert.deepEqual(
+      host.requests.slice(1),
+      ["start", "start", "common"].map((name) => `_${name}_rest.wasm-patch.xz`),
+    );
+  });
 
 async function typingWhileLinkLoads(browser, base) {
   const query = await shareLink(browser, base);
@@ -130,39 +188,49 @@ async function typingWhileLinkLoads(browser, base) {
     await page.getByText("$ etcdctl get owner").waitFor();
     while (host.requests.length < 3) await page.waitForEvent("response");
     host.repair("first");
-    await page.waitForFunction(() => document.querySelector(".app:not([data-prerendered]) #command")?.value === "echo dra");
+    await page.waitForFunction(
+      () => document.querySelector(".app:not([data-prerendered]) #command")?.value === "echo dra",
+    );
     // A shared session opens with its clock paused.
     await page.getByRole("button", { name: "Run until response" }).click();
     await output(page, "me");
   });
 }
 
-const redeploy = (browser) => visit(browser, { rest: "stall" }, { query: PLAYGROUND }, async (page, host) => {
-  await started(page);
-  await type(page, "etcdctl put city paris\n");
-  await output(page, "OK");
-  await page.evaluate(() => addEventListener("keydown", ({ key }) => key === "Enter" && (window.importsUntilTrap = 1), true));
-  await type(page, "etcdctl get city | tr a-z A-Z\necho dra");
-  host.redeploy();
-  await page.getByText("A new version of etcdscope is available").waitFor();
-  await page.getByRole("button", { name: "Reload" }).click();
-  await output(page, "PARIS");
-  await page.waitForFunction(() => document.getElementById("command").value === "echo dra");
-  assert.equal(await page.evaluate(() => window.etcdscope.state().revision), 2);
-});
+const redeploy = (browser) =>
+  visit(browser, { rest: "stall" }, { query: PLAYGROUND }, async (page, host) => {
+    await started(page);
+    await type(page, "etcdctl put city paris\n");
+    await output(page, "OK");
+    await page.evaluate(() =>
+      addEventListener("keydown", ({ key }) => key === "Enter" && (window.importsUntilTrap = 1), true),
+    );
+    await type(page, "etcdctl get city | tr a-z A-Z\necho dra");
+    host.redeploy();
+    await page.getByText("A new version of etcdscope is available").waitFor();
+    await page.getByRole("button", { name: "Reload" }).click();
+    await output(page, "PARIS");
+    await page.waitForFunction(() => document.getElementById("command").value === "echo dra");
+    assert.equal(await page.evaluate(() => window.etcdscope.state().revision), 2);
+  });
 
-const synchronousApi = (browser) => visit(browser, { rest: ["stall"] }, { blockingRequests: 1 }, async (page) => {
-  await page.waitForResponse(/patch/);
-  await page.evaluate(() => window.etcdscope.exec("etcdctl put city paris"));
-  assert.equal(await page.evaluate(() => window.etcdscope.fork("other").branch), "other");
-  assert.equal(await page.evaluate(() => window.etcdscope.state().revision), 2);
-});
+const synchronousApi = (browser) =>
+  visit(browser, { rest: ["stall"] }, { blockingRequests: 1 }, async (page) => {
+    await page.waitForResponse(/patch/);
+    await page.evaluate(() => window.etcdscope.exec("etcdctl put city paris"));
+    assert.equal(await page.evaluate(() => window.etcdscope.fork("other").branch), "other");
+    assert.equal(await page.evaluate(() => window.etcdscope.state().revision), 2);
+  });
 
 /** Types, pastes and clicks at random while the app traps at random. Every put must arrive once, in order. */
 const randomInput = (firstSeed, count) => async (browser) => {
   for (let seed = firstSeed; seed < firstSeed + count; seed += 1) {
     const random = dice(seed);
-    const options = { query: random.one([PLAYGROUND, "?mode=workbench"]), trapAt: 1 + random.below(random.one([300, 6000, 60_000])), reducedMotion: "reduce" };
+    const options = {
+      query: random.one([PLAYGROUND, "?mode=workbench"]),
+      trapAt: 1 + random.below(random.one([300, 6000, 60_000])),
+      reducedMotion: "reduce",
+    };
     await visit(browser, { rest: ["stall", "cut", 404, 503][seed % 4] }, options, async (page, host) => {
       const [keys, repairAt] = [[], 2 + random.below(6)];
       await page.locator("#command:visible").click();
@@ -175,54 +243,72 @@ const randomInput = (firstSeed, count) => async (browser) => {
         await page.mouse.move(random.below(1440), random.below(900));
         const harmless = await page.locator(":is(.inspector [role=tab], .learn-top > :last-child):visible").all();
         await random.one(harmless)?.click({ force: true });
-        await page.evaluate((count) => window.importsUntilTrap <= 0 && (window.importsUntilTrap = count), 1 + random.below(3000));
+        await page.evaluate(
+          (count) => window.importsUntilTrap <= 0 && (window.importsUntilTrap = count),
+          1 + random.below(3000),
+        );
         if (step === repairAt) host.repair("rest");
       }
       await type(page, "echo all done\n");
       await output(page, "all done");
       const { stdout } = await page.evaluate(() => window.etcdscope.exec("etcdctl get key --prefix -w json"));
-      assert.deepEqual(JSON.parse(stdout).kvs.map((kv) => [atob(kv.key), kv.mod_revision]), keys.map((key, index) => [key, index + 2]), await page.locator(".terminal").innerText());
+      assert.deepEqual(
+        JSON.parse(stdout).kvs.map((kv) => [atob(kv.key), kv.mod_revision]),
+        keys.map((key, index) => [key, index + 2]),
+        await page.locator(".terminal").innerText(),
+      );
     }).catch((error) => assert.fail(`seed ${seed}: ${error.message}`));
   }
 };
 
-const lessonScreen = (browser) => visit(browser, { first: "stall" }, { query: "?lesson=partition&lang=zh" }, async (page, host) => {
-  const title = await page.locator("[data-prerendered] .player h1").innerText();
-  await page.getByTestId("player-button").click();
-  host.repair("first");
-  await page.locator("[data-boot=stands] #tour-button:is([data-playing=true], [data-finished=true])").first().waitFor();
-  assert.equal(await page.locator(".player h1").innerText(), title);
-});
+const lessonScreen = (browser) =>
+  visit(browser, { first: "stall" }, { query: "?lesson=partition&lang=zh" }, async (page, host) => {
+    const title = await page.locator("[data-prerendered] .player h1").innerText();
+    await page.getByTestId("player-button").click();
+    host.repair("first");
+    await page
+      .locator("[data-boot=stands] #tour-button:is([data-playing=true], [data-finished=true])")
+      .first()
+      .waitFor();
+    assert.equal(await page.locator(".player h1").innerText(), title);
+  });
 
-const embeddedLesson = (browser) => visit(browser, {}, post('<etcd-scope lesson="partition"></etcd-scope>'), async (page, host) => {
-  const lesson = page.frameLocator("iframe");
-  await lesson.locator("[data-boot=idle] .player h1").waitFor();
-  assert.deepEqual(host.requests, []);
-  await lesson.getByTestId("player-button").click();
-  await lesson.locator("#tour-button:is([data-playing=true], [data-finished=true])").waitFor();
-});
+const embeddedLesson = (browser) =>
+  visit(browser, {}, post('<etcd-scope lesson="partition"></etcd-scope>'), async (page, host) => {
+    const lesson = page.frameLocator("iframe");
+    await lesson.locator("[data-boot=idle] .player h1").waitFor();
+    assert.deepEqual(host.requests, []);
+    await lesson.getByTestId("player-button").click();
+    await lesson.locator("#tour-button:is([data-playing=true], [data-finished=true])").waitFor();
+  });
 
-const sharedDownload = (browser) => visit(browser, {}, post(`${BLOCK}<etcd-scope lesson="partition"></etcd-scope>`), async (page, host) => {
-  await page.frameLocator("[lesson] iframe").getByTestId("player-button").click();
-  await page.getByRole("button", { name: "Run" }).click();
-  await page.locator("etcd-scope > pre").getByText("OK").waitFor();
-  for (const frame of page.frames().slice(1)) await frame.locator("[data-rest=here]").waitFor({ state: "attached" });
-  assert.deepEqual(host.requests, ["_lesson_bg.wasm.xz", "_lesson_rest.wasm-patch.xz", "_common_rest.wasm-patch.xz"]);
-});
+const sharedDownload = (browser) =>
+  visit(browser, {}, post(`${BLOCK}<etcd-scope lesson="partition"></etcd-scope>`), async (page, host) => {
+    await page.frameLocator("[lesson] iframe").getByTestId("player-button").click();
+    await page.getByRole("button", { name: "Run" }).click();
+    await page.locator("etcd-scope > pre").getByText("OK").waitFor();
+    for (const frame of page.frames().slice(1)) await frame.locator("[data-rest=here]").waitFor({ state: "attached" });
+    assert.deepEqual(host.requests, ["_lesson_bg.wasm.xz", "_lesson_rest.wasm-patch.xz", "_common_rest.wasm-patch.xz"]);
+  });
 
-const blockOffline = (browser) => visit(browser, {}, post(BLOCK), async (page) => {
-  const run = page.getByRole("button", { name: "Run" });
-  for (const unreachable of [/blocks\.js/, /\?at=/, /\.wasm/]) {
-    await page.route(unreachable, (route) => route.abort("internetdisconnected"));
+const blockOffline = (browser) =>
+  visit(browser, {}, post(BLOCK), async (page) => {
+    const run = page.getByRole("button", { name: "Run" });
+    for (const unreachable of [/blocks\.js/, /\?at=/, /\.wasm/]) {
+      await page.route(unreachable, (route) => route.abort("internetdisconnected"));
+      await run.click();
+      await page.locator("etcd-scope:has([aria-busy=false]) [role=alert]").getByText("Check your connection").waitFor();
+      await page.unroute(unreachable);
+    }
     await run.click();
-    await page.locator("etcd-scope:has([aria-busy=false]) [role=alert]").getByText("Check your connection").waitFor();
-    await page.unroute(unreachable);
-  }
-  await run.click();
-  await page.locator("etcd-scope > pre").getByText("OK").waitFor();
-  assert.equal(await page.getByRole("alert").count(), 0);
-  assert.equal(await page.frameLocator("iframe").locator(".panel").count(), 0, "a block without a picture has no panels");
-});
+    await page.locator("etcd-scope > pre").getByText("OK").waitFor();
+    assert.equal(await page.getByRole("alert").count(), 0);
+    assert.equal(
+      await page.frameLocator("iframe").locator(".panel").count(),
+      0,
+      "a block without a picture has no panels",
+    );
+  });
 
 const full = { full: true };
 export const visits = [

@@ -44,7 +44,10 @@ async function searchFromDisk(browser) {
 
 async function linkFromTheApp(browser, base) {
   const teacher = await Learner.open(browser, base, { lang: "zh", query: "&submissions" });
-  const [manual] = await Promise.all([teacher.page.context().waitForEvent("page"), teacher.page.getByRole("dialog").getByRole("link", { name: "教师指南" }).click()]);
+  const [manual] = await Promise.all([
+    teacher.page.context().waitForEvent("page"),
+    teacher.page.getByRole("dialog").getByRole("link", { name: "教师指南" }).click(),
+  ]);
   assert.match(await manual.locator("h2:has(:target)").innerText(), /收.*作业/);
   assert.deepEqual(await violations(manual), []);
   await teacher.leave();
@@ -55,7 +58,11 @@ async function everyPageFits(browser, base) {
   for (const file of readdirSync(join(ROOT, "dist/manual")).filter((file) => file.endsWith(".html"))) {
     await page.goto(`${base}manual/${file}`);
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), PHONE.width, file);
-    assert.deepEqual(await page.locator("article :is(p, li):not(:has(code))", { hasText: "*" }).allInnerTexts(), [], `${file} has unparsed emphasis`);
+    assert.deepEqual(
+      await page.locator("article :is(p, li):not(:has(code))", { hasText: "*" }).allInnerTexts(),
+      [],
+      `${file} has unparsed emphasis`,
+    );
   }
   assert.deepEqual(troubles, []);
   await context.close();

@@ -5,7 +5,8 @@ import assert from "node:assert/strict";
 import { violations } from "../axe.mjs";
 import { Student } from "../lessons.mjs";
 
-const keys = (user) => user.page.evaluate(async () => (await window.etcdscope.exec("etcdctl get my/ --prefix --keys-only")).stdout.trim());
+const keys = (user) =>
+  user.page.evaluate(async () => (await window.etcdscope.exec("etcdctl get my/ --prefix --keys-only")).stdout.trim());
 const onTab = (user, name) => user.page.locator(`[data-rest=here] [data-tab=${name}]`).waitFor();
 const notices = (user) => user.page.locator(".notice[data-shown=true]").allInnerTexts();
 
@@ -63,12 +64,18 @@ async function tourBesideOwnSession(browser, base) {
 }
 
 async function links(browser, base) {
-  const user = await Student.open(browser, base, { query: "&mode=lessons", permissions: ["clipboard-read", "clipboard-write"] });
+  const user = await Student.open(browser, base, {
+    query: "&mode=lessons",
+    permissions: ["clipboard-read", "clipboard-write"],
+  });
   const row = user.byTestId("lesson-leases");
   const [tab] = await Promise.all([user.context.waitForEvent("page"), row.click({ modifiers: ["ControlOrMeta"] })]);
   await tab.locator(".player").waitFor();
   await tab.close();
-  assert.ok(await user.page.evaluate(() => document.documentElement.scrollHeight <= innerHeight), "the whole page scrolls");
+  assert.ok(
+    await user.page.evaluate(() => document.documentElement.scrollHeight <= innerHeight),
+    "the whole page scrolls",
+  );
   await row.click();
   await user.button("Copy link").click();
   await user.page.locator(".link-status").waitFor();
@@ -180,7 +187,10 @@ async function fullStorage(browser, base) {
   };
   const user = await Student.open(browser, base, { prepare: (page) => page.addInitScript(fill) });
   await user.exec("etcdctl put my/own 1");
-  await user.byTestId("kept").getByText(/storage is full/).waitFor({ timeout: 15_000 });
+  await user
+    .byTestId("kept")
+    .getByText(/storage is full/)
+    .waitFor({ timeout: 15_000 });
   await user.page.reload();
   await onTab(user, "playground");
   assert.equal(await keys(user), "my/own");

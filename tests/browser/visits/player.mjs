@@ -66,10 +66,13 @@ async function goSwitch(browser, base) {
 
 async function keyboard(browser, base) {
   // The live regions are in closed shadow roots.
-  const prepare = (page) => page.addInitScript(() => {
-    const { attachShadow } = Element.prototype;
-    Element.prototype.attachShadow = function () { return attachShadow.call(this, { mode: "open" }); };
-  });
+  const prepare = (page) =>
+    page.addInitScript(() => {
+      const { attachShadow } = Element.prototype;
+      Element.prototype.attachShadow = function () {
+        return attachShadow.call(this, { mode: "open" });
+      };
+    });
   const student = await Student.open(browser, base, { query: "&lesson=basics", prepare });
   await student.mainButton().focus();
   for (const step of [1, 2]) {
@@ -113,7 +116,10 @@ async function largeTerminal(browser, base) {
     await student.page.keyboard.press("Enter");
     const lines = await student.page.locator(".editor textarea").evaluate((field) => {
       const [box, shell] = [field, field.closest(".shell")].map((it) => it.getBoundingClientRect());
-      return (Math.min(box.bottom, shell.bottom) - Math.max(box.top, shell.top)) / parseFloat(getComputedStyle(field).lineHeight);
+      return (
+        (Math.min(box.bottom, shell.bottom) - Math.max(box.top, shell.top)) /
+        parseFloat(getComputedStyle(field).lineHeight)
+      );
     });
     assert.ok(lines >= 20, `${query}: ${lines} lines`);
     await student.leave();
@@ -133,15 +139,26 @@ async function challenge(browser, base) {
 }
 
 const groups = Array.from({ length: Math.ceil(LESSONS.length / GROUP_SIZE) }, (_, index) =>
-  LESSONS.slice(index * GROUP_SIZE, (index + 1) * GROUP_SIZE));
+  LESSONS.slice(index * GROUP_SIZE, (index + 1) * GROUP_SIZE),
+);
 
 export const visits = [
   ["player: commands and highlights are in view on a laptop", walks(SAMPLE, LAPTOP, "en")],
   ["player: commands and highlights are in view on a phone", walks(SAMPLE, PHONE, "zh"), { full: true }],
-  ...groups.flatMap((lessons) => ["en", "zh"].flatMap((lang) => [
-    [`player: every step from ${lessons[0]} to ${lessons.at(-1)} on a laptop, ${lang}`, walks(lessons, LAPTOP, lang), { full: true }],
-    [`player: every step from ${lessons[0]} to ${lessons.at(-1)} on a phone, ${lang}`, walks(lessons, PHONE, lang), { full: true }],
-  ])),
+  ...groups.flatMap((lessons) =>
+    ["en", "zh"].flatMap((lang) => [
+      [
+        `player: every step from ${lessons[0]} to ${lessons.at(-1)} on a laptop, ${lang}`,
+        walks(lessons, LAPTOP, lang),
+        { full: true },
+      ],
+      [
+        `player: every step from ${lessons[0]} to ${lessons.at(-1)} on a phone, ${lang}`,
+        walks(lessons, PHONE, lang),
+        { full: true },
+      ],
+    ]),
+  ),
   ["player: the quiz says whether the answer was right, and going back rewinds", quiz],
   ["player: a waiting step says why and can be skipped", waits, { full: true }],
   ["player: the Go switch is remembered", goSwitch, { full: true }],

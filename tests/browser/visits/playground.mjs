@@ -59,7 +59,8 @@ async function everySize(browser, base) {
     const boxes = await shapes.evaluateAll((all) => all.map((shape) => shape.getBoundingClientRect().toJSON()));
     assert.equal(boxes.length, members);
     for (const [index, a] of boxes.entries()) {
-      for (const b of boxes.slice(0, index)) assert.ok(Math.hypot(a.x - b.x, a.y - b.y) > b.width, `${members} overlap`);
+      for (const b of boxes.slice(0, index))
+        assert.ok(Math.hypot(a.x - b.x, a.y - b.y) > b.width, `${members} overlap`);
     }
     await learner.leave();
   }
@@ -115,12 +116,15 @@ async function tourAfterPlaying(browser, base) {
 }
 
 async function ownStagedLesson(browser, base) {
-  const text = "title Tea\nstep\ntitle One\nexpect put tea\nstage\ntitle Brew\n$ etcdctl put tea green\nstage\ntitle Drink\n";
+  const text =
+    "title Tea\nstep\ntitle One\nexpect put tea\nstage\ntitle Brew\n$ etcdctl put tea green\nstage\ntitle Drink\n";
   const learner = await Learner.open(browser, base);
   await learner.page.evaluate((story) => {
     const dataTransfer = new DataTransfer();
     dataTransfer.items.add(new File([story], "tea.story"));
-    document.querySelector(".learn").dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+    document
+      .querySelector(".learn")
+      .dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
   }, text);
   await learner.page.getByRole("heading", { name: "Brew" }).waitFor();
   await learner.skipStage();

@@ -37,7 +37,10 @@ async function storyAndReload(browser, base) {
 
   const answered = await presenter.press("PageDown");
   assert.match(answered.text, /An error, after a few seconds[^]*only when a majority/);
-  assert.deepEqual(answered.log.map((row) => row.includes("price 11")), [true, false, false]);
+  assert.deepEqual(
+    answered.log.map((row) => row.includes("price 11")),
+    [true, false, false],
+  );
   assert.equal(await presenter.inView(".log-picture [data-spot]"), 1);
   assert.deepEqual(await violations(presenter.page), []);
   await presenter.page.reload();
@@ -105,6 +108,10 @@ export const visits = [
   ["presentation: stepping back shows the same screens in reverse", reversible("paper-election")],
   ["presentation: Figure 8 steps back across its alternative ending", reversible("paper-commit"), { full: true }],
   ["presentation: the Workbench's menu and stored setting open it", fromWorkbench, { full: true }],
-  ["presentation: the alternative ending of Figure 8 is restored in the normal view", alternativeEnding, { full: true }],
+  [
+    "presentation: the alternative ending of Figure 8 is restored in the normal view",
+    alternativeEnding,
+    { full: true },
+  ],
   ["presentation: the clicker moves through the tour", tour, { full: true }],
 ];

@@ -21,10 +21,17 @@ const winsLevels = (names, options) => async (browser, base) => {
     assert.deepEqual(await violations(user.page), [], name);
     await user.play(moves.at(-1));
     await user.stars(levelText(name).includes("\npatch") ? 2 : 3);
-    assert.equal(await user.page.evaluate(() => document.documentElement.scrollWidth), user.page.viewportSize().width, name);
+    assert.equal(
+      await user.page.evaluate(() => document.documentElement.scrollWidth),
+      user.page.viewportSize().width,
+      name,
+    );
     await user.page.goBack();
   }
-  await user.page.locator(".puzzle-recap li").nth(names.length - 1).waitFor();
+  await user.page
+    .locator(".puzzle-recap li")
+    .nth(names.length - 1)
+    .waitFor();
   assert.deepEqual(await violations(user.page), []);
   await user.leave();
 };
@@ -73,8 +80,15 @@ async function triesFixes(browser, base) {
   await user.stars(3);
   await user.button("Other patches").click();
   await user.button("Write your own fix").click();
-  const right = levelText("last-ticket").split(/^patch en /m)[2].match(/(?<=^\| ).*/gm).join("\n");
-  for (const [code, result] of [["func sell() {\n\tnope()\n}", /2.*undefined: nope/], ["func sell() {}", "no longer does its job"], [right, "does not prove"]]) {
+  const right = levelText("last-ticket")
+    .split(/^patch en /m)[2]
+    .match(/(?<=^\| ).*/gm)
+    .join("\n");
+  for (const [code, result] of [
+    ["func sell() {\n\tnope()\n}", /2.*undefined: nope/],
+    ["func sell() {}", "no longer does its job"],
+    [right, "does not prove"],
+  ]) {
     if (code === right) await user.button("Edit the code").click();
     await user.page.locator("#program-text").fill(code);
     await user.button("Run the attacks").click();
@@ -98,13 +112,18 @@ async function sharesReplayAndProgress(browser, base) {
   await user.play("cut 1 3", "cut 1 2", "wait");
   await user.button("Challenge a friend").click();
   await user.page.locator(".puzzle-share .qr").waitFor();
-  const friend = await Puzzler.open(browser, base, await copiedLink(user, "Copy with the link"), { reducedMotion: "no-preference" });
+  const friend = await Puzzler.open(browser, base, await copiedLink(user, "Copy with the link"), {
+    reducedMotion: "no-preference",
+  });
   await friend.button("Watch the replay").click();
   await friend.message("earns no stars");
   assert.deepEqual(await friend.listedMoves(), ["Cut infra1–infra3", "Cut infra1–infra2", "Wait 16 s"]);
   await friend.stars(0);
   for (const person of [user, friend]) await person.tab("Lessons").click();
-  const [download] = await Promise.all([user.page.waitForEvent("download"), user.page.locator("[download='etcdscope-lessons.txt']").click()]);
+  const [download] = await Promise.all([
+    user.page.waitForEvent("download"),
+    user.page.locator("[download='etcdscope-lessons.txt']").click(),
+  ]);
   await friend.page.locator(".files input[type=file]").setInputFiles(await download.path());
   await friend.page.waitForFunction(() => localStorage.getItem("etcdscope.puzzle.dethrone").includes('"stars":3'));
   await friend.tab("Puzzles").click();
@@ -116,10 +135,13 @@ async function sharesReplayAndProgress(browser, base) {
 async function opensCustomPuzzle(browser, base) {
   const teacher = await Puzzler.open(browser, base, "", CLIPBOARD);
   await teacher.tab("Lessons").click();
-  await teacher.page.locator(".files textarea").evaluate((field, text) => {
-    field.value = text;
-    field.dispatchEvent(new Event("input", { bubbles: true }));
-  }, levelText("last-ticket").replace("The last ticket", "Our own"));
+  await teacher.page.locator(".files textarea").evaluate(
+    (field, text) => {
+      field.value = text;
+      field.dispatchEvent(new Event("input", { bubbles: true }));
+    },
+    levelText("last-ticket").replace("The last ticket", "Our own"),
+  );
   const student = await Puzzler.open(browser, base, await copiedLink(teacher, "Copy a link to this puzzle"));
   await student.play(...solutionOf("last-ticket"));
   await student.page.reload();

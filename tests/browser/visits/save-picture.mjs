@@ -8,15 +8,22 @@ import { Learner } from "../learn.mjs";
 import { Visitor } from "../visitor.mjs";
 
 async function download(page, name) {
-  const [saved] = await Promise.all([page.waitForEvent("download"), page.getByRole("dialog").getByRole("button", { name }).click()]);
+  const [saved] = await Promise.all([
+    page.waitForEvent("download"),
+    page.getByRole("dialog").getByRole("button", { name }).click(),
+  ]);
   return { name: saved.suggestedFilename(), bytes: readFileSync(await saved.path()) };
 }
 
 /** Parses an SVG file as XML, and returns its element names and text. */
-const parse = (page, bytes) => page.evaluate((text) => {
-  const svg = new DOMParser().parseFromString(text, "image/svg+xml");
-  return { names: [...new Set([...svg.querySelectorAll("*")].map(({ localName }) => localName))], text: svg.documentElement.textContent };
-}, bytes.toString());
+const parse = (page, bytes) =>
+  page.evaluate((text) => {
+    const svg = new DOMParser().parseFromString(text, "image/svg+xml");
+    return {
+      names: [...new Set([...svg.querySelectorAll("*")].map(({ localName }) => localName))],
+      text: svg.documentElement.textContent,
+    };
+  }, bytes.toString());
 
 async function markupStaysText(browser, base) {
   const learner = await Learner.open(browser, base, { query: "&mode=playground", reducedMotion: "reduce" });
@@ -30,7 +37,10 @@ async function markupStaysText(browser, base) {
   const svg = await download(page, "Save “The store” as SVG");
   assert.equal(svg.name, "etcdscope-the-store.svg");
   const { names, text } = await parse(page, svg.bytes);
-  assert.deepEqual(names.filter((name) => !/^(svg|g|rect|circle|path|text|tspan|clipPath|defs|pattern)$/.test(name)), []);
+  assert.deepEqual(
+    names.filter((name) => !/^(svg|g|rect|circle|path|text|tspan|clipPath|defs|pattern)$/.test(name)),
+    [],
+  );
   assert.ok(text.includes("<b>&") && text.includes("<script>"), text);
   assert.doesNotMatch(svg.bytes.toString(), /var\(|oklch|class=|style=/);
 

@@ -14,8 +14,13 @@ import { LAPTOP, PHONE } from "../lessons.mjs";
 
 const DIST = join(ROOT, "dist");
 const PAGES = ["lessons", "errors", "paper"].flatMap((section) =>
-  readdirSync(join(DIST, section)).filter((file) => file.endsWith(".html")).map((file) => `${section}/${file}`));
-const MANUAL = readdirSync(join(DIST, "manual")).filter((file) => file.endsWith(".html")).map((file) => `manual/${file}`);
+  readdirSync(join(DIST, section))
+    .filter((file) => file.endsWith(".html"))
+    .map((file) => `${section}/${file}`),
+);
+const MANUAL = readdirSync(join(DIST, "manual"))
+  .filter((file) => file.endsWith(".html"))
+  .map((file) => `manual/${file}`);
 const read = (path) => readFileSync(join(DIST, path));
 
 /** Runs in the page: follows every link below `base`. Returns the problems, and the pages that it reached. */
@@ -36,7 +41,8 @@ async function crawl(base) {
       if (target.protocol === "data:" || element.matches("[rel=canonical], [rel=alternate]")) continue;
       if (!target.href.startsWith(base)) {
         // A reader may follow a link to a source, but the page itself must request nothing.
-        if (element.localName !== "a" || target.origin === location.origin) problems.push(`${url} leaves the site for ${written}`);
+        if (element.localName !== "a" || target.origin === location.origin)
+          problems.push(`${url} leaves the site for ${written}`);
         continue;
       }
       const file = target.origin + target.pathname;
@@ -57,16 +63,25 @@ async function links(browser, base) {
   await page.goto(`${base}lessons/en.html`);
   const { problems, reached } = await page.evaluate(crawl, base);
   assert.deepEqual(problems, []);
-  assert.deepEqual([...PAGES, ...MANUAL].filter((path) => !reached.includes(base + path)), []);
+  assert.deepEqual(
+    [...PAGES, ...MANUAL].filter((path) => !reached.includes(base + path)),
+    [],
+  );
   await context.close();
 }
 
 async function withoutJavaScript(browser, base) {
-  const { page, context, troubles, requests } = await watchedPage(browser, base, { javaScriptEnabled: false, viewport: LAPTOP });
+  const { page, context, troubles, requests } = await watchedPage(browser, base, {
+    javaScriptEnabled: false,
+    viewport: LAPTOP,
+  });
   await page.goto(`${base}lessons/partition.en.html`);
   assert.equal(await page.locator("h1").innerText(), "Can etcd have a split brain?");
   const step = page.locator("#step-3");
-  assert.match(await step.locator("figure pre").innerText(), /--consistency=s[^\n]*\nprice\n10\n[^]*context deadline exceeded/);
+  assert.match(
+    await step.locator("figure pre").innerText(),
+    /--consistency=s[^\n]*\nprice\n10\n[^]*context deadline exceeded/,
+  );
   const cluster = step.getByRole("img", { name: /^Cluster/ });
   assert.match(await cluster.textContent(), /price = 11[^]*price = 20/);
   const answer = step.locator(".quiz details p");
@@ -75,33 +90,48 @@ async function withoutJavaScript(browser, base) {
   assert.match(await answer.innerText(), /^10,/);
 
   // The figure follows the theme, and has a narrower drawing for phones.
-  const nameColor = () => cluster.locator("text", { hasText: "infra3" }).evaluate((text) => getComputedStyle(text).fill);
+  const nameColor = () =>
+    cluster.locator("text", { hasText: "infra3" }).evaluate((text) => getComputedStyle(text).fill);
   assert.equal(await nameColor(), "rgb(21, 25, 29)");
   await page.emulateMedia({ colorScheme: "dark" });
   assert.equal(await nameColor(), "rgb(231, 234, 236)");
   await page.setViewportSize(PHONE);
   assert.equal(await cluster.getAttribute("class"), "narrow");
-  assert.deepEqual(requests.filter((url) => url.includes(".wasm")), []);
+  assert.deepEqual(
+    requests.filter((url) => url.includes(".wasm")),
+    [],
+  );
   assert.deepEqual(troubles, []);
   await context.close();
 }
 
 async function runLive(browser, base) {
-  const { page, context, troubles, requests } = await watchedPage(browser, base, { viewport: LAPTOP, colorScheme: "dark" });
+  const { page, context, troubles, requests } = await watchedPage(browser, base, {
+    viewport: LAPTOP,
+    colorScheme: "dark",
+  });
   await page.goto(`${base}lessons/partition.zh.html`);
   assert.deepEqual(await violations(page), []);
-  assert.deepEqual(requests.filter((url) => url.includes(".wasm")), []);
+  assert.deepEqual(
+    requests.filter((url) => url.includes(".wasm")),
+    [],
+  );
   const figure = page.locator("#step-3 figure");
   await figure.getByRole("link", { name: "在线运行" }).click();
   const app = figure.frameLocator("iframe");
-  await app.locator("html[data-theme=dark][lang^=zh] .player [data-testid=step-3][aria-current]").waitFor({ timeout: 60_000 });
+  await app
+    .locator("html[data-theme=dark][lang^=zh] .player [data-testid=step-3][aria-current]")
+    .waitFor({ timeout: 60_000 });
   await app.getByText("price = 20").first().waitFor();
   await app.locator("html[data-rest=here]").waitFor();
   assert.equal(await figure.getByRole("img").count(), 0);
   await figure.getByRole("link", { name: "返回插图" }).click();
   assert.equal(await page.locator("iframe").count(), 0);
   assert.equal(await figure.getByRole("img").count(), 2);
-  assert.deepEqual(troubles.filter((trouble) => !trouble.includes("ERR_ABORTED")), []);
+  assert.deepEqual(
+    troubles.filter((trouble) => !trouble.includes("ERR_ABORTED")),
+    [],
+  );
   await context.close();
 }
 
@@ -111,7 +141,10 @@ async function tourResumes(browser, base) {
   assert.doesNotMatch(await page.locator("main").innerText(), /\$(LEA|CANDIDATE|DOWN|ISOLATED|LETTER)/);
   const stage = page.locator("[data-stage]:has(figure)").nth(9);
   await stage.getByRole("link", { name: "Run this live" }).click();
-  await stage.frameLocator("iframe").locator(`.tour[data-stage="${await stage.getAttribute("data-stage")}"]`).waitFor();
+  await stage
+    .frameLocator("iframe")
+    .locator(`.tour[data-stage="${await stage.getAttribute("data-stage")}"]`)
+    .waitFor();
   await context.close();
 }
 
@@ -121,7 +154,8 @@ async function everyPage(browser, base) {
   for (const path of PAGES) {
     await page.goto(base + path);
     if (!(await page.locator("figure :is(svg.narrow, pre kbd)").count())) problems.push(`${path} has no figure`);
-    if (await page.evaluate(() => document.documentElement.scrollWidth > innerWidth)) problems.push(`${path} is too wide`);
+    if (await page.evaluate(() => document.documentElement.scrollWidth > innerWidth))
+      problems.push(`${path} is too wide`);
     if (gzipSync(read(path)).length > 100_000) problems.push(`${path} is too large`);
     const card = read(path.replace(/\.html$/, ".png"));
     assert.deepEqual([card.readUInt32BE(16), card.readUInt32BE(20)], [1200, 630], path);
@@ -144,7 +178,10 @@ async function baseUrl() {
   assert.ok(!article.includes("old.example"));
   assert.equal(text("sitemap.xml").match(/<loc>/g).length, PAGES.length + MANUAL.length + 2);
   assert.ok(text("index.html").includes('<link rel="canonical" href="https://example.com/a&#38;b/">'));
-  assert.ok(text("sw.js").includes(createHash("sha256").update(text("index.html")).digest("base64")), "the offline cache would reject index.html");
+  assert.ok(
+    text("sw.js").includes(createHash("sha256").update(text("index.html")).digest("base64")),
+    "the offline cache would reject index.html",
+  );
 
   for (const url of ["example.com", "https://example.com/?page=1", "ftp://example.com/"]) {
     const { status, stderr } = spawnSync("node", [script, url], { encoding: "utf8" });
@@ -158,7 +195,10 @@ async function baseUrl() {
 async function noBuildPaths() {
   const files = readdirSync(DIST).filter((file) => /\.(wasm|js|mjs|html|css)$/.test(file));
   const paths = [`${ROOT}/`, `${homedir()}/.cargo`, `${homedir()}/.cache`, `${homedir()}/.rustup`];
-  assert.deepEqual(files.filter((file) => paths.some((path) => read(file).includes(path))), []);
+  assert.deepEqual(
+    files.filter((file) => paths.some((path) => read(file).includes(path))),
+    [],
+  );
 }
 
 export const visits = [

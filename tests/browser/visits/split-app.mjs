@@ -36,11 +36,16 @@ async function compare(browser, cases) {
     let pauses = 0;
     for (const { random, query, play, commands } of cases) {
       const [trapAt, arrivesAt] = [1 + random.below(random.one([5000, 20_000, 1_000_000])), random.below(20)];
-      const [whole, split] = await Promise.all(["", random.one(Object.keys(BUDGETS))].map(async (starter) => {
-        const app = await openApp(browser, host.url + query, DEVICE, { prepare: `(${installTraps})(${trapAt}); (${controlLoading})("${starter}")` });
-        return app.call("tests/browser/split-play.browser.mjs", play, arrivesAt, commands).finally(app.close);
-      }));
-      for (const [step, seen] of whole.seen.entries()) assert.deepEqual({ query, step, seen: split.seen[step] }, { query, step, seen });
+      const [whole, split] = await Promise.all(
+        ["", random.one(Object.keys(BUDGETS))].map(async (starter) => {
+          const app = await openApp(browser, host.url + query, DEVICE, {
+            prepare: `(${installTraps})(${trapAt}); (${controlLoading})("${starter}")`,
+          });
+          return app.call("tests/browser/split-play.browser.mjs", play, arrivesAt, commands).finally(app.close);
+        }),
+      );
+      for (const [step, seen] of whole.seen.entries())
+        assert.deepEqual({ query, step, seen: split.seen[step] }, { query, step, seen });
       assert.equal(split.hash, whole.hash, query);
       assert.equal(whole.pauses, 0);
       pauses += split.pauses;
@@ -51,18 +56,32 @@ async function compare(browser, cases) {
   }
 }
 
-const lessons = (group) => (browser) => compare(browser, LESSONS
-  .map((name, index) => ({ random: dice(index), query: `?lesson=${name}&lang=${index % 3 ? "en" : "zh"}`, play: "playLesson" }))
-  .filter((_, index) => index % GROUPS === group));
+const lessons = (group) => (browser) =>
+  compare(
+    browser,
+    LESSONS.map((name, index) => ({
+      random: dice(index),
+      query: `?lesson=${name}&lang=${index % 3 ? "en" : "zh"}`,
+      play: "playLesson",
+    })).filter((_, index) => index % GROUPS === group),
+  );
 
-const sessions = (firstSeed, length) => (browser) => compare(browser, Array.from({ length }, (_, index) => {
-  const random = dice(firstSeed + index);
-  const query = `?mode=${random.one(["playground", "workbench"])}&case=${firstSeed + index}`;
-  return { random, query, play: "playCommands", commands: Array.from({ length: 10 }, () => line(random)) };
-}));
+const sessions = (firstSeed, length) => (browser) =>
+  compare(
+    browser,
+    Array.from({ length }, (_, index) => {
+      const random = dice(firstSeed + index);
+      const query = `?mode=${random.one(["playground", "workbench"])}&case=${firstSeed + index}`;
+      return { random, query, play: "playCommands", commands: Array.from({ length: 10 }, () => line(random)) };
+    }),
+  );
 
 export const visits = [
   ["split app: random sessions match the complete module", sessions(1, 2), { replay: true }],
   ["split app: more random sessions match the complete module", sessions(3, 20), { full: true, replay: true }],
-  ...Array.from({ length: GROUPS }, (_, group) => [`split app: lessons match the complete module, group ${group + 1}`, lessons(group), { full: true, replay: true }]),
+  ...Array.from({ length: GROUPS }, (_, group) => [
+    `split app: lessons match the complete module, group ${group + 1}`,
+    lessons(group),
+    { full: true, replay: true },
+  ]),
 ];

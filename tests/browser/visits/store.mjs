@@ -44,12 +44,15 @@ async function center(locator) {
 /** Records each value that an attribute takes on an element below `locator`. Returns a function
  *  that reads them. */
 async function record(locator, selector, attribute) {
-  const values = await locator.evaluateHandle((root, [selector, name]) => {
-    const seen = [];
-    const observer = new MutationObserver(() => seen.push(root.querySelector(selector).getAttribute(name)));
-    observer.observe(root, { attributeFilter: [name], subtree: true });
-    return seen;
-  }, [selector, attribute]);
+  const values = await locator.evaluateHandle(
+    (root, [selector, name]) => {
+      const seen = [];
+      const observer = new MutationObserver(() => seen.push(root.querySelector(selector).getAttribute(name)));
+      observer.observe(root, { attributeFilter: [name], subtree: true });
+      return seen;
+    },
+    [selector, attribute],
+  );
   return () => values.jsonValue();
 }
 
@@ -61,7 +64,10 @@ async function valuesInLanes(browser, base) {
   await caption(visitor, "Revision 5 deleted 1 key.");
   assert.deepEqual(await lane(visitor, "hello").locator(".current .store-text").allTextContents(), ["etcd"]);
   const dots = await Promise.all([2, 3, 4, 5].map((main) => center(visitor.byTestId(`rev-${main}-0`))));
-  assert.ok(dots.every((dot, index) => index === 0 || dot.x > dots[index - 1].x), "revisions are in order");
+  assert.ok(
+    dots.every((dot, index) => index === 0 || dot.x > dots[index - 1].x),
+    "revisions are in order",
+  );
   assert.deepEqual([dots[2].y, dots[3].y].map(Math.round), [dots[0].y, dots[1].y].map(Math.round));
   // The first put does not switch tabs, and a low window shows the store instead of the log.
   assert.equal(await visitor.page.locator("#tab-revisions").getAttribute("aria-selected"), "true");
@@ -223,7 +229,10 @@ async function interruptedWatch(browser, base) {
   await watchLane(visitor, "watching", []);
   await run(visitor, "put k one");
   await watchLane(visitor, "watching", ["PUT"]);
-  assert.equal(await page.locator(".store-event-tag").evaluate((tag) => getComputedStyle(tag).animationName), "store-deliver");
+  assert.equal(
+    await page.locator(".store-event-tag").evaluate((tag) => getComputedStyle(tag).animationName),
+    "store-deliver",
+  );
   await interrupt();
   await run(visitor, "put k two", "put k three");
   await watchLane(visitor, "disconnected", ["PUT", "missed", "missed"]);
@@ -234,7 +243,10 @@ async function interruptedWatch(browser, base) {
   await watchLane(visitor, "watching", ["PUT", "missed", "replayed", "DELETE"]);
   const gap = await page.locator(".store-watch-gap").boundingBox();
   const dots = await Promise.all([2, 3, 4, 5].map((main) => center(visitor.byTestId(`rev-${main}-0`))));
-  assert.deepEqual(dots.map(({ x }) => x > gap.x && x < gap.x + gap.width), [false, true, true, false]);
+  assert.deepEqual(
+    dots.map(({ x }) => x > gap.x && x < gap.x + gap.width),
+    [false, true, true, false],
+  );
 
   await interrupt();
   await run(visitor, "compaction 4");
@@ -263,7 +275,13 @@ async function watchOfDeadMember(browser, base) {
 async function outcomes(browser, base) {
   const visitor = await Visitor.open(browser, base, PLAYGROUND);
   const { page } = visitor;
-  await run(visitor, "for i in $(seq 10 29); do etcdctl put app/db value$i; done", "put apple red", "put b 1", "get app --prefix");
+  await run(
+    visitor,
+    "for i in $(seq 10 29); do etcdctl put app/db value$i; done",
+    "put apple red",
+    "put b 1",
+    "get app --prefix",
+  );
   await becomes(visitor, texts(page.locator(".store-value.read")), ["value29", "red"]);
   const values = await lane(visitor, "app/db").locator(".store-value").allTextContents();
   assert.ok(values.length > 4 && values.every((value) => /^value\d\d$/.test(value)), values.join());

@@ -189,7 +189,11 @@ async function tabStaysInNonEmptyPrompt(visitor) {
     }
   }
   await visitor.page.locator(".shell").getByText("Press Shift+Tab or F6 to leave the prompt.").waitFor();
-  for (const [text, key] of [["etcdctl ", "Shift+Tab"], ["etcdctl ", "F6"], ["", "Tab"]]) {
+  for (const [text, key] of [
+    ["etcdctl ", "Shift+Tab"],
+    ["etcdctl ", "F6"],
+    ["", "Tab"],
+  ]) {
     await prompt.fill(text);
     await keyboard.press(key);
     assert.ok(!(await hasFocus()), `${key} did not leave "${text}"`);

@@ -10,7 +10,9 @@ import { illegibleText } from "../legibility.mjs";
 function census() {
   const isSeen = (element) => {
     const { width, height } = element.getBoundingClientRect();
-    return width > 2 && height > 2 && element.checkVisibility({ visibilityProperty: true }) && !element.closest(".heard");
+    return (
+      width > 2 && height > 2 && element.checkVisibility({ visibilityProperty: true }) && !element.closest(".heard")
+    );
   };
   const selector = "button, a[href], input, select, textarea, summary, [role=button], [role=slider], [tabindex='0']";
   const controls = [...document.querySelectorAll(selector)].filter(isSeen);
@@ -43,7 +45,11 @@ function recordCluster() {
 }
 
 function assertInOrder(seen, wanted) {
-  assert.deepEqual(seen.filter((text) => wanted.includes(text)), wanted, seen.join(" | "));
+  assert.deepEqual(
+    seen.filter((text) => wanted.includes(text)),
+    wanted,
+    seen.join(" | "),
+  );
 }
 
 async function firstWrite(browser, base) {
@@ -129,7 +135,8 @@ function recordSpeech() {
   const attach = Element.prototype.attachShadow;
   Element.prototype.attachShadow = function attachShadow(options) {
     const root = attach.call(this, options);
-    const note = (records) => window.spoken.push(...records.flatMap(({ addedNodes }) => [...addedNodes].map((node) => node.textContent)));
+    const note = (records) =>
+      window.spoken.push(...records.flatMap(({ addedNodes }) => [...addedNodes].map((node) => node.textContent)));
     new MutationObserver(note).observe(root, { childList: true, subtree: true });
     return root;
   };
@@ -199,7 +206,12 @@ async function accessible(browser, base, lang, theme) {
   await learner.leave();
 }
 
-const WINDOWS = [[1366, 650], [390, 844], [1440, 900], [1920, 1080]];
+const WINDOWS = [
+  [1366, 650],
+  [390, 844],
+  [1440, 900],
+  [1920, 1080],
+];
 
 export const visits = [
   ["tour: the first screen says what etcd is, in few words and controls", firstScreen],

@@ -9,10 +9,14 @@ const RECORDINGS = new URL("../../data/browser-storage/", import.meta.url);
 
 const opens = (file) => async (browser, base) => {
   const { hash, fragment, local, session } = JSON.parse(readFileSync(new URL(file, RECORDINGS), "utf8"));
-  const store = (page) => page.addInitScript(([local, session]) => {
-    Object.assign(localStorage, local);
-    Object.assign(sessionStorage, session);
-  }, [local, session]);
+  const store = (page) =>
+    page.addInitScript(
+      ([local, session]) => {
+        Object.assign(localStorage, local);
+        Object.assign(sessionStorage, session);
+      },
+      [local, session],
+    );
   const assertLesson = async (user) => {
     await user.page.locator("[data-testid=step-1][data-state=done]").waitFor();
     assert.equal(await user.page.evaluate(() => window.etcdscope.hash()), hash);
@@ -31,5 +35,8 @@ const opens = (file) => async (browser, base) => {
   await owner.leave();
 };
 
-export const visits = readdirSync(RECORDINGS).map((file) =>
-  [`upgrade: the sessions, progress and link in ${file} open with the same hash`, opens(file), { replay: true }]);
+export const visits = readdirSync(RECORDINGS).map((file) => [
+  `upgrade: the sessions, progress and link in ${file} open with the same hash`,
+  opens(file),
+  { replay: true },
+]);

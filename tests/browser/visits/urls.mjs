@@ -36,7 +36,10 @@ const OTHERS = [
   ["lesson=quorum&present", "html[data-presenting=true] .player"],
   ["lesson=no-such-lesson", "[data-testid=catalog]"],
   ["mode=learn&stage=8", ".tour[data-stage='7']"],
-  ...["see", "go", "broken", "exam", "teach"].map((name) => [`door=${name}`, `.learn [data-asked] [data-testid=door-${name}]`]),
+  ...["see", "go", "broken", "exam", "teach"].map((name) => [
+    `door=${name}`,
+    `.learn [data-asked] [data-testid=door-${name}]`,
+  ]),
   ["error=no-space", ".learn [data-testid=error-no-space]"],
   ["task=replace-17", ".learn .task"],
   ["sheet=leader", ".learn .sheet"],

@@ -5,7 +5,16 @@ import assert from "node:assert/strict";
 import { Student } from "../lessons.mjs";
 import { dice } from "../random.mjs";
 
-const LINES = ["put mine 1", "get '' --prefix", "del '' --prefix", "compaction 2", "watch mine", "sleep 1", "sim kill infra3", "gte a"];
+const LINES = [
+  "put mine 1",
+  "get '' --prefix",
+  "del '' --prefix",
+  "compaction 2",
+  "watch mine",
+  "sleep 1",
+  "sim kill infra3",
+  "gte a",
+];
 
 async function openLesson(browser, base, lesson, step) {
   const student = await Student.open(browser, base, { query: `&lesson=${lesson}&goto=${step}` });
@@ -75,7 +84,9 @@ async function rewindSlider(browser, base) {
   await student.enter("sim kill infra1", "infra1 killed");
   await student.health("leader", /infra[23]/);
   await student.enter("echo later", /^later$/);
-  const marks = await student.page.locator(".rewind-marks i").evaluateAll((all) => all.map((mark) => mark.dataset.mark));
+  const marks = await student.page
+    .locator(".rewind-marks i")
+    .evaluateAll((all) => all.map((mark) => mark.dataset.mark));
   assert.deepEqual(marks, ["election", "write", "fault", "election"]);
   await student.byTestId("scrubber").fill("605");
   await student.byTestId("status").getByText("infra1 killed").waitFor();
@@ -84,14 +95,19 @@ async function rewindSlider(browser, base) {
   assert.doesNotMatch(await student.page.locator(".terminal").innerText(), /later|killed/);
   await student.enter("get a", /^1$/);
   await student.button("Switch timeline (2/2)").click();
-  await student.page.getByRole("log").getByText(/^later$/).waitFor();
+  await student.page
+    .getByRole("log")
+    .getByText(/^later$/)
+    .waitFor();
   await student.leave();
 }
 
 /** Runs in the page: returns the enabled controls that can be clicked, except for choices that are already made. */
 function clickableControls() {
   const chosen = "[aria-pressed=true], [aria-selected=true], [aria-current], [aria-current] *, :checked";
-  return [...document.querySelectorAll("main :is(button, [role=button], [role=tab], summary, input[type=radio])")].filter((control) => {
+  return [
+    ...document.querySelectorAll("main :is(button, [role=button], [role=tab], summary, input[type=radio])"),
+  ].filter((control) => {
     const box = control.getBoundingClientRect();
     const hit = document.elementFromPoint(box.left + box.width / 2, box.top + box.height / 2);
     return control.contains(hit) && !control.matches(`:disabled, [aria-disabled=true], ${chosen}`);
@@ -100,11 +116,28 @@ function clickableControls() {
 
 /** Runs in the page: describes what a control can change. The passage of time changes none of it. */
 function describeScreen() {
-  const states = [...document.querySelectorAll("[aria-pressed], [aria-expanded], [aria-selected], [data-enlarged], :checked, [open], :popover-open")];
-  const text = [...document.querySelectorAll(".tour, .player, .terminal, button, [role=menu], [role=dialog], [role=tooltip]")].map((part) => part.textContent + part.ariaLabel);
-  const scrolls = [...document.querySelectorAll("main *")].map((element) => element.scrollTop + element.scrollLeft).filter(Boolean);
-  const picture = document.querySelector("[data-tab=playground]") ? document.querySelectorAll(".store *").length : document.querySelector(".store")?.innerHTML;
-  return JSON.stringify([location.href, states.map((element) => element.cloneNode().outerHTML), text, scrolls, picture, window.clipboardWrites]);
+  const states = [
+    ...document.querySelectorAll(
+      "[aria-pressed], [aria-expanded], [aria-selected], [data-enlarged], :checked, [open], :popover-open",
+    ),
+  ];
+  const text = [
+    ...document.querySelectorAll(".tour, .player, .terminal, button, [role=menu], [role=dialog], [role=tooltip]"),
+  ].map((part) => part.textContent + part.ariaLabel);
+  const scrolls = [...document.querySelectorAll("main *")]
+    .map((element) => element.scrollTop + element.scrollLeft)
+    .filter(Boolean);
+  const picture = document.querySelector("[data-tab=playground]")
+    ? document.querySelectorAll(".store *").length
+    : document.querySelector(".store")?.innerHTML;
+  return JSON.stringify([
+    location.href,
+    states.map((element) => element.cloneNode().outerHTML),
+    text,
+    scrolls,
+    picture,
+    window.clipboardWrites,
+  ]);
 }
 
 /** Runs in the page. Copying twice shows the same confirmation, so only the clipboard changes. */
@@ -119,7 +152,10 @@ async function clickRandomControl(page, roll) {
   const control = controls[roll % controls.length]?.asElement();
   const box = await control?.boundingBox();
   if (!box) return null;
-  const [name, before] = [await control.evaluate((element) => element.outerHTML.slice(0, 200)), await page.evaluate(describeScreen)];
+  const [name, before] = [
+    await control.evaluate((element) => element.outerHTML.slice(0, 200)),
+    await page.evaluate(describeScreen),
+  ];
   const download = page.waitForEvent("download", { timeout: 10_000 });
   download.catch(() => {});
   await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
@@ -130,17 +166,24 @@ async function clickRandomControl(page, roll) {
     }
     throw new Error("no change");
   };
-  const result = await Promise.any([download, change()]).then(() => null, () => name);
+  const result = await Promise.any([download, change()]).then(
+    () => null,
+    () => name,
+  );
   await page.keyboard.press("Escape");
   return result;
 }
 
 async function wander(browser, base, query, seed, moves) {
-  const student = await Student.open(browser, base, { query, prepare: (page) => page.addInitScript(countClipboardWrites) });
+  const student = await Student.open(browser, base, {
+    query,
+    prepare: (page) => page.addInitScript(countClipboardWrites),
+  });
   const [{ page }, roll, log] = [student, dice(seed).below, []];
   for (let move = 0; move < moves; move += 1) {
     await page.locator(".learn main").waitFor();
-    const kind = move === 5 ? "reload" : move === 9 ? "back" : ["type", "type", "click", "click", "click", "next"][roll(6)];
+    const kind =
+      move === 5 ? "reload" : move === 9 ? "back" : ["type", "type", "click", "click", "click", "next"][roll(6)];
     log.push(kind);
     if (kind === "reload") {
       await page.reload();
@@ -160,12 +203,23 @@ async function wander(browser, base, query, seed, moves) {
     } else if (kind === "next") {
       await page.evaluate(() => document.getElementById("tour-button")?.click());
     } else {
-      assert.equal(await clickRandomControl(page, roll(1000)), null, `a control has no effect in ${query} after ${log}`);
+      assert.equal(
+        await clickRandomControl(page, roll(1000)),
+        null,
+        `a control has no effect in ${query} after ${log}`,
+      );
     }
-    await page.locator("#tour-button[data-playing=true], .detour[data-kind=running]").first().waitFor({ state: "detached" });
+    await page
+      .locator("#tour-button[data-playing=true], .detour[data-kind=running]")
+      .first()
+      .waitFor({ state: "detached" });
   }
   // The main button alone leads to the end.
-  for (let presses = 0; (await page.locator("#tour-button").count()) && !(await page.locator(".tour-more, .player-ending").count()); presses += 1) {
+  for (
+    let presses = 0;
+    (await page.locator("#tour-button").count()) && !(await page.locator(".tour-more, .player-ending").count());
+    presses += 1
+  ) {
     assert.ok(presses < 2_000, `${query} does not end after ${log}`);
     await page.evaluate(() => {
       if (!document.querySelector(".tour-more, .player-ending")) document.getElementById("tour-button").click();
@@ -189,5 +243,7 @@ export const visits = [
   ["wandering: the rewind slider marks events and shows only the chosen moment", rewindSlider],
   ["wandering: the tour and the playground do not change each other's cluster", tourAndPlayground, { full: true }],
   wanderIn("lesson=basics", 1, 12),
-  ...["mode=learn&stage=3", "mode=playground", "lesson=watch", "lesson=election", "lesson=leases"].map((query, index) => wanderIn(query, index + 2, 30, { full: true })),
+  ...["mode=learn&stage=3", "mode=playground", "lesson=watch", "lesson=election", "lesson=leases"].map((query, index) =>
+    wanderIn(query, index + 2, 30, { full: true }),
+  ),
 ];

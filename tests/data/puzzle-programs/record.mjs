@@ -14,13 +14,17 @@ const go = (...args) => execFileSync("go", args, { cwd: directory, stdio: "inher
 try {
   go("mod", "init", "program");
   go("get", `go.etcd.io/etcd/client/v3@v${RELEASE}`);
-  for (const [title, source] of new Map(JSON.parse(readFileSync(casesPath, "utf8")).map((it) => [it.title, it.source]))) {
+  for (const [title, source] of new Map(
+    JSON.parse(readFileSync(casesPath, "utf8")).map((it) => [it.title, it.source]),
+  )) {
     writeFileSync(join(directory, "main.go"), source);
     go("build", "-mod=mod", "-ldflags=-s -w", "-o", title, "main.go");
     go("vet", "main.go");
   }
   const replay = fileURLToPath(new URL("replay.mjs", import.meta.url));
-  execFileSync("unshare", [...IN_PRIVATE_NETWORK, process.execPath, replay, bin, directory, casesPath], { stdio: "inherit" });
+  execFileSync("unshare", [...IN_PRIVATE_NETWORK, process.execPath, replay, bin, directory, casesPath], {
+    stdio: "inherit",
+  });
 } finally {
   rmSync(directory, { recursive: true });
 }

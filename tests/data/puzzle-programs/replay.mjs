@@ -15,7 +15,9 @@ const [bin, programs, casesPath] = process.argv.slice(2);
 const testbed = new Testbed(bin, programs, { electionMs: 5000 });
 
 function startClient(title, name, member) {
-  const child = spawn(join(programs, title), [name, testbed.members[member].clientUrl], { stdio: ["pipe", "pipe", "ignore"] });
+  const child = spawn(join(programs, title), [name, testbed.members[member].clientUrl], {
+    stdio: ["pipe", "pipe", "ignore"],
+  });
   const client = { name, child, output: "" };
   child.stdout.on("data", (text) => (client.output += text));
   // A step for a process that has exited shows up as missing output.
@@ -35,7 +37,9 @@ async function play(moves, clients) {
     else if (["cut", "isolate"].includes(verb)) links.forEach((link) => cuts.add(link));
     else if (["heal", "rejoin"].includes(verb)) links.forEach((link) => cuts.delete(link));
     else if (verb !== "wait") throw new Error(`the recorder cannot play "${move}"`);
-    await testbed.setFaults([...cuts].map((link) => link.split(" ")).map(([from, to]) => ({ from, to, delayMs: "stall" })));
+    await testbed.setFaults(
+      [...cuts].map((link) => link.split(" ")).map(([from, to]) => ({ from, to, delayMs: "stall" })),
+    );
     await delay(verb === "wait" ? WAIT_MS : MOVE_MS);
   }
 }
@@ -50,7 +54,8 @@ async function record({ title, setup, members, moves }) {
   await delay(MOVE_MS);
   await play(moves, clients);
   for (const { child } of clients) child.kill("SIGKILL");
-  const renumber = (text) => text.replace(/(\(mod |^compact |^watch )([1-9]\d*)/gm, (_, start, revision) => start + (revision - offset));
+  const renumber = (text) =>
+    text.replace(/(\(mod |^compact |^watch )([1-9]\d*)/gm, (_, start, revision) => start + (revision - offset));
   return `# ${title}: ${moves.join(", ")}\n${clients.map(({ name, output }) => renumber(output).replace(/^(?=.)/gm, `${name} `)).join("")}`;
 }
 

@@ -22,27 +22,41 @@ function withPrompts(block) {
   const prompt = /^\d*(.*?[$%#❯] )etcdctl /m.exec(original)?.[1] ?? "";
   const hasPrompts = !/^\d*etcdctl /m.test(original);
   // In a transcript, a line without a prompt is sample output, unless the reader has typed it.
-  const isOriginal = (/** @type {string} */ line) => original.split("\n").some((other) => other.replace(/^\s*\d+/, "") === line);
-  return textOf(block.code ?? block).replace(/(?<!\\\n)^(etcd\w+|sim|sleep) .*/gm, (line) => (hasPrompts && !isOriginal(line) ? prompt : "") + line);
+  const isOriginal = (/** @type {string} */ line) =>
+    original.split("\n").some((other) => other.replace(/^\s*\d+/, "") === line);
+  return textOf(block.code ?? block).replace(
+    /(?<!\\\n)^(etcd\w+|sim|sleep) .*/gm,
+    (line) => (hasPrompts && !isOriginal(line) ? prompt : "") + line,
+  );
 }
 
 /** Removes the `&` after a watch, so that its events appear below its own block, unless the post uses job control.
     @param {string} text */
 function withoutWatchJobs(text) {
-  const usesJobs = [...document.querySelectorAll("etcd-scope")].some(({ textContent }) => /\$!|\b(p?kill|killall|jobs|fg)\b/.test((textContent ?? "").replace(/sim kill|\/jobs/g, "")));
+  const usesJobs = [...document.querySelectorAll("etcd-scope")].some(({ textContent }) =>
+    /\$!|\b(p?kill|killall|jobs|fg)\b/.test((textContent ?? "").replace(/sim kill|\/jobs/g, "")),
+  );
   return usesJobs ? text : text.replace(/^((?:.*?[$%#❯] )?etcdctl (?:-\S+ )*watch [^&;|>\n]*?) *& *$/gm, "$1");
 }
 
 /** @param {string} transcript @returns {Segment[]} */
-const splitAtInterrupts = (transcript) => transcript.split(/^\^C/m).map((text, index, all) => ({ text, isInterrupted: index + 1 < all.length }));
+const splitAtInterrupts = (transcript) =>
+  transcript.split(/^\^C/m).map((text, index, all) => ({ text, isInterrupted: index + 1 < all.length }));
 
 /** The `run` attribute takes the place of the first command that controls a real server, or else comes first.
     @param {Block} block @returns {Segment[]} */
 export function segmentsOf(block) {
   const [text, hidden] = [withoutWatchJobs(withPrompts(block)), block.getAttribute("run")];
   if (!hidden) return splitAtInterrupts(text);
-  const at = Math.max(text.search(/^(.*?[$%#❯] )?(sudo )?(docker|podman|systemctl|p?kill|iptables)\b(?!.*etcdctl)/m), 0);
-  return [...(at ? splitAtInterrupts(text.slice(0, at)) : []), { text: hidden, isHidden: true }, ...splitAtInterrupts(text.slice(at))];
+  const at = Math.max(
+    text.search(/^(.*?[$%#❯] )?(sudo )?(docker|podman|systemctl|p?kill|iptables)\b(?!.*etcdctl)/m),
+    0,
+  );
+  return [
+    ...(at ? splitAtInterrupts(text.slice(0, at)) : []),
+    { text: hidden, isHidden: true },
+    ...splitAtInterrupts(text.slice(at)),
+  ];
 }
 
 /** Returns the paragraph or list item's text directly above a block, on one line. @param {Element} block @returns {string} */
@@ -55,5 +69,8 @@ export function proseAbove(block) {
     if (!(node instanceof Comment)) text = node.textContent + text;
   }
   // Themes wrap code blocks in further elements.
-  return text.trim().replace(/\s+/g, " ") || (block.parentElement?.matches("div, figure") ? proseAbove(block.parentElement) : "");
+  return (
+    text.trim().replace(/\s+/g, " ") ||
+    (block.parentElement?.matches("div, figure") ? proseAbove(block.parentElement) : "")
+  );
 }

@@ -3,7 +3,17 @@
 import { proseAbove, segmentsOf } from "./block-text.js";
 import { Cluster, SLOW_MS } from "./cluster.js";
 import { LeaseList, keysOf } from "./lease-list.js";
-import { OPENS_IN_PANEL, allBlocks, applyTheme, create, embed, onThemeChange, optionsOf, postTo, sheet } from "./page.js";
+import {
+  OPENS_IN_PANEL,
+  allBlocks,
+  applyTheme,
+  create,
+  embed,
+  onThemeChange,
+  optionsOf,
+  postTo,
+  sheet,
+} from "./page.js";
 import { stringsOf } from "./strings.js";
 
 /** @typedef {import("./etcd-scope.js").Block} Block */
@@ -13,7 +23,8 @@ import { stringsOf } from "./strings.js";
 const PANEL_HEIGHT = 400;
 /** Pictures start at these heights, and grow with the store. @type {Record<string, number>} */
 const PICTURE_HEIGHTS = { store: 260, members: 330, both: 340 };
-const VIEWS = /^(none|store|members|both|cluster|log|terminal|story|time|inspector|revisions|leases|watchers|storage|decisions|request|checks|program|redis|sides)$/;
+const VIEWS =
+  /^(none|store|members|both|cluster|log|terminal|story|time|inspector|revisions|leases|watchers|storage|decisions|request|checks|program|redis|sides)$/;
 const MAX_HEIGHT = 760;
 /** style/embed.css stacks the two pictures below this width. */
 const SIDE_BY_SIDE_WIDTH = 762;
@@ -72,7 +83,8 @@ class Post {
     result.output.dataset.label = strings.output;
     block.addButton(strings.startOver, () => {
       this.close();
-      for (const { code, original } of allBlocks()) code?.replaceChildren(...(original?.cloneNode(true).childNodes ?? []));
+      for (const { code, original } of allBlocks())
+        code?.replaceChildren(...(original?.cloneNode(true).childNodes ?? []));
       block.button.focus();
     });
     if (!VIEWS.test(view)) block.fail(`etcdscope: unknown view "${view}". Use store, cluster or both.`);
@@ -91,7 +103,8 @@ class Post {
     if (shown === result) return;
     if (shown?.view) {
       const { picture } = await cluster.requestRendered("picture");
-      for (const [name, declaration] of Object.entries(picture?.styles ?? {})) sheet.insertRule(`etcd-scope .${name} { ${declaration} }`);
+      for (const [name, declaration] of Object.entries(picture?.styles ?? {}))
+        sheet.insertRule(`etcd-scope .${name} { ${declaration} }`);
       shown.view.innerHTML = picture?.svg ?? "";
       applyTheme(shown.block);
       shown.showHere = shown.block.addButton(stringsOf(shown.block).showHere, () => {
@@ -104,7 +117,8 @@ class Post {
     result.view?.replaceChildren();
     cluster.position();
     // Without a picture, the app draws nothing, unless a lesson needs its panel.
-    if (result.view || !this.needsPanels) postTo(cluster.iframe, { ...optionsOf(result.block), type: "look", id: undefined });
+    if (result.view || !this.needsPanels)
+      postTo(cluster.iframe, { ...optionsOf(result.block), type: "look", id: undefined });
   }
 
   /** A picture that scrolled would hide keys, and catch the reader's swipes. @param {Result} result */
@@ -125,11 +139,14 @@ class Post {
     const { latest } = this.current;
     this.expired.push(...expired.map(({ id }) => id));
     if (!latest || !this.cluster.hasManualClock) return;
-    for (const lease of expired.slice(0, 3)) this.addNote(latest, stringsOf(latest.block).expired(lease.id, keysOf(lease)));
-    this.leaseList ??= new LeaseList(latest.block, (seconds) => this.enqueue(() => {
-      this.hasWaited = true;
-      return this.cluster.request({ type: "play", ms: 1000 * seconds + EXPIRY_DELAY_MS });
-    }));
+    for (const lease of expired.slice(0, 3))
+      this.addNote(latest, stringsOf(latest.block).expired(lease.id, keysOf(lease)));
+    this.leaseList ??= new LeaseList(latest.block, (seconds) =>
+      this.enqueue(() => {
+        this.hasWaited = true;
+        return this.cluster.request({ type: "play", ms: 1000 * seconds + EXPIRY_DELAY_MS });
+      }),
+    );
     this.leaseList.show(leases);
   }
 
@@ -138,11 +155,17 @@ class Post {
     const reports = responses.flatMap((response) => response.reports ?? []);
     const [{ block, output }, strings] = [result, stringsOf(result.block)];
     // One command is right above its output. Several are repeated, to tell their output apart.
-    const parts = reports.flatMap(({ line, stdout, stderr }) => [reports.length > 1 ? create("b", { textContent: `$ ${line.trimEnd()}\n` }) : "", stdout + stderr]);
+    const parts = reports.flatMap(({ line, stdout, stderr }) => [
+      reports.length > 1 ? create("b", { textContent: `$ ${line.trimEnd()}\n` }) : "",
+      stdout + stderr,
+    ]);
     output.replaceChildren(...[...parts, ...responses.map(({ error = "" }) => error)].filter(Boolean));
     output.toggleAttribute("data-table", /^[+┌][-─]{3}/m.test(output.textContent ?? ""));
     const running = reports.filter(({ status }) => status !== "done");
-    Object.assign(output.dataset, { label: running.length ? strings.running : strings.output, empty: running.length ? "" : strings.noOutput });
+    Object.assign(output.dataset, {
+      label: running.length ? strings.running : strings.output,
+      empty: running.length ? "" : strings.noOutput,
+    });
     if (running.length) {
       result.stop ??= block.addButton(strings.stop, () => {
         block.button.focus({ preventScroll: true });
@@ -157,7 +180,8 @@ class Post {
 
   /** Stops the commands that a block has left running. @param {Result} result */
   async interrupt({ output }) {
-    for (const shell of output.dataset.shells?.split(",").filter(Boolean) ?? []) await this.cluster.request({ type: "interrupt", shell });
+    for (const shell of output.dataset.shells?.split(",").filter(Boolean) ?? [])
+      await this.cluster.request({ type: "interrupt", shell });
   }
 
   /** Says why a block has no output yet, until the returned function is called. @param {Result} result */
@@ -186,16 +210,20 @@ class Post {
         continue;
       }
       const index = responses.length;
-      const { reports, skipped = [] } = await cluster.request({ type: "run", shell, text: (index ? "" : comment) + text }, (response) => {
-        responses[index] = response;
-        this.print(result, responses);
-      });
+      const { reports, skipped = [] } = await cluster.request(
+        { type: "run", shell, text: (index ? "" : comment) + text },
+        (response) => {
+          responses[index] = response;
+          this.print(result, responses);
+        },
+      );
       // With `run`, the author has provided a substitute.
       const lines = block.hasAttribute("run") ? [] : skipped.filter((line) => line !== comment.trim());
       if (lines.length) this.addNote(result, stringsOf(block).notRun + lines.join("; "));
       // A watch stays, because the writes that it showed usually come later in the post.
       const last = reports?.at(-1);
-      if (isInterrupted && last && last.status !== "done" && !/ watch /.test(last.line)) await cluster.request({ type: "interrupt", shell: last.shell });
+      if (isInterrupted && last && last.status !== "done" && !/ watch /.test(last.line))
+        await cluster.request({ type: "interrupt", shell: last.shell });
     }
   }
 
@@ -218,13 +246,18 @@ class Post {
       for (const id of this.expired.slice(0, 3)) this.addNote(result, stringsOf(block).expiredMeanwhile(id));
     }
     const prose = proseAbove(block);
-    if (this.hasWaited && this.expired.length && !/wait|expir|after|later|等|期|后/i.test(prose)) this.addNote(result, stringsOf(block).waitedEarly);
+    if (this.hasWaited && this.expired.length && !/wait|expir|after|later|等|期|后/i.test(prose))
+      this.addNote(result, stringsOf(block).waitedEarly);
     this.leaseList?.show([]);
     const isRepeatedLate = earlier && this.current.latest !== result;
     if (isRepeatedLate) this.addNote(result, stringsOf(block).repeated);
     [this.leaseList, this.current.latest] = [undefined, result];
     // If the paragraph above says to wait and the reader has not, the app waits, as it does for a comment.
-    await this.runCommands(result, !earlier, prose && cluster.hasManualClock && !earlier && !this.hasWaited ? `# Note: ${prose}\n` : "");
+    await this.runCommands(
+      result,
+      !earlier,
+      prose && cluster.hasManualClock && !earlier && !this.hasWaited ? `# Note: ${prose}\n` : "",
+    );
     endDelay();
     [this.expired, this.hasWaited] = [[], false];
     await this.fitPicture(result);
@@ -234,7 +267,8 @@ class Post {
 
 onThemeChange(() => {
   allBlocks().forEach(applyTheme);
-  if (post?.current.shown) postTo(post.cluster.iframe, { type: "theme", theme: optionsOf(post.current.shown.block).theme });
+  if (post?.current.shown)
+    postTo(post.cluster.iframe, { type: "theme", theme: optionsOf(post.current.shown.block).theme });
 });
 
 /** @type {typeof import("./etcd-scope.js").Block} */ (customElements.get("etcd-scope")).runner = {

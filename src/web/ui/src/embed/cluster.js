@@ -41,18 +41,23 @@ export class Cluster {
     this.ready = new Promise((resolve) => {
       // An iframe also loads if it shows an error page. The app would have sent a message by then.
       iframe.onload = () => setTimeout(() => this.downloadState || signal.aborted || resolve(false), SLOW_MS);
-      addEventListener("message", ({ data, source }) => {
-        if (source !== iframe.contentWindow || data?.etcdscope !== 1) return;
-        if (data.type === "ready" || data.type === "failed") resolve(data.type === "ready");
-        if (data.type === "download") this.downloadState = data.state;
-        this.listeners[data.id]?.(data);
-        onMessage(data);
-      }, { signal });
+      addEventListener(
+        "message",
+        ({ data, source }) => {
+          if (source !== iframe.contentWindow || data?.etcdscope !== 1) return;
+          if (data.type === "ready" || data.type === "failed") resolve(data.type === "ready");
+          if (data.type === "download") this.downloadState = data.state;
+          this.listeners[data.id]?.(data);
+          onMessage(data);
+        },
+        { signal },
+      );
     });
     // A new URL starts a new session, instead of resuming the one from before a reload.
     iframe.src = appUrl(block, { at: String(Date.now()) });
     // Some sites scroll an element instead of the page, or slide the text aside for a menu.
-    for (const type of ["scroll", "resize", "transitionend"]) addEventListener(type, () => this.position(), { capture: true, signal });
+    for (const type of ["scroll", "resize", "transitionend"])
+      addEventListener(type, () => this.position(), { capture: true, signal });
     for (const element of [document.body, ...document.querySelectorAll("etcd-scope")]) this.resizes.observe(element);
     this.position();
     document.documentElement.append(iframe);
@@ -89,7 +94,9 @@ export class Cluster {
   position() {
     const { x, y, width, height } = this.placeholder?.getBoundingClientRect() ?? new DOMRect(0, 0, 300, 300);
     const isInvisible = !this.placeholder || (this.mustRender && (y + height <= 0 || y >= innerHeight));
-    const place = isInvisible ? "position: fixed; left: 0; top: 0; opacity: 0" : `position: absolute; left: ${x + scrollX}px; top: ${y + scrollY}px`;
+    const place = isInvisible
+      ? "position: fixed; left: 0; top: 0; opacity: 0"
+      : `position: absolute; left: ${x + scrollX}px; top: ${y + scrollY}px`;
     this.iframe.style.cssText = `${place}; width: ${width}px; height: ${height}px; visibility: ${this.placeholder ? "visible" : "hidden"}`;
     this.iframe.inert = isInvisible;
   }

@@ -12,7 +12,9 @@ let runnerScript;
 /** Resolves to `undefined` if blocks.js fails to load. The next call then tries again. */
 async function loadRunner() {
   runnerScript ??= new Promise((onload, onerror) => {
-    document.head.append(Object.assign(document.createElement("script"), { src: new URL("blocks.js", src), onload, onerror }));
+    document.head.append(
+      Object.assign(document.createElement("script"), { src: new URL("blocks.js", src), onload, onerror }),
+    );
   });
   await runnerScript.catch(() => (runnerScript = undefined));
   return Block.runner;
@@ -95,7 +97,9 @@ export class Block extends HTMLElement {
   }
 
   get failure() {
-    return this.isChinese ? "无法加载 etcdscope，请检查网络连接后重试。" : "Couldn't load etcdscope. Check your connection and try again.";
+    return this.isChinese
+      ? "无法加载 etcdscope，请检查网络连接后重试。"
+      : "Couldn't load etcdscope. Check your connection and try again.";
   }
 
   fail(message = this.failure) {
@@ -106,7 +110,9 @@ export class Block extends HTMLElement {
 
   /** @param {string} textContent @param {() => void} onclick @param {Element} parent */
   addButton(textContent, onclick, parent = this.controls) {
-    return parent.appendChild(Object.assign(document.createElement("button"), { type: "button", textContent, onclick }));
+    return parent.appendChild(
+      Object.assign(document.createElement("button"), { type: "button", textContent, onclick }),
+    );
   }
 }
 

@@ -45,18 +45,25 @@ export class LeaseList {
     const [label, bar] = [create("span"), create("progress", { ariaLabel: `${strings.lease} ${id}` })];
     row.append(label, bar);
     const waitSeconds = () => Math.min(bar.value, MAX_WAIT_SECONDS);
-    const button = this.block.addButton("", async () => {
-      if (this.block.querySelector("[aria-busy=true]")) return;
-      button.ariaBusy = "true";
-      await this.wait(waitSeconds());
-      button.ariaBusy = "false";
-    }, row);
+    const button = this.block.addButton(
+      "",
+      async () => {
+        if (this.block.querySelector("[aria-busy=true]")) return;
+        button.ariaBusy = "true";
+        await this.wait(waitSeconds());
+        button.ariaBusy = "false";
+      },
+      row,
+    );
     /** @param {number} seconds */
-    const format = (seconds) => (seconds < 180 ? `${Math.ceil(seconds)} ${strings.seconds}` : `${Math.round(seconds / 60)} ${strings.minutes}`);
+    const format = (seconds) =>
+      seconds < 180 ? `${Math.ceil(seconds)} ${strings.seconds}` : `${Math.round(seconds / 60)} ${strings.minutes}`;
     /** @param {Lease} lease */
     const update = (lease) => {
       Object.assign(bar, { max: Math.max(lease.ttl, lease.remaining), value: lease.remaining });
-      label.textContent = [strings.lease, keysOf(lease) || id, strings.left(format(Math.floor(lease.remaining)))].join(" · ");
+      label.textContent = [strings.lease, keysOf(lease) || id, strings.left(format(Math.floor(lease.remaining)))].join(
+        " · ",
+      );
       button.textContent = strings.wait(format(waitSeconds()));
     };
     this.rows.set(id, { row, update });

@@ -16,9 +16,17 @@ export class LeaseTracker {
   update({ time, leases: { leases: current } }, output = "") {
     // Without a leader, no lease counts down.
     /** @param {LeaseState} lease */
-    const convert = ({ id, ttl, expires, keys }) => ({ id, ttl, keys, remaining: expires ? Math.max(expires - time, 0) / 1e6 : ttl });
+    const convert = ({ id, ttl, expires, keys }) => ({
+      id,
+      ttl,
+      keys,
+      remaining: expires ? Math.max(expires - time, 0) / 1e6 : ttl,
+    });
     const ids = new Set(current.map(({ id }) => id));
-    const expired = this.known.filter(({ id }) => !ids.has(id) && !output.includes(`${id} revoked`)).map(convert).filter(({ remaining }) => !remaining);
+    const expired = this.known
+      .filter(({ id }) => !ids.has(id) && !output.includes(`${id} revoked`))
+      .map(convert)
+      .filter(({ remaining }) => !remaining);
     const leases = current.map(convert).sort((a, b) => a.remaining - b.remaining);
     const summary = leases.map(({ id, remaining, keys }) => [id, remaining, keys.length]).join();
     const hasChanged = summary !== this.summary;

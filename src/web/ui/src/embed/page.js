@@ -61,7 +61,7 @@ export function optionsOf(block) {
   // blocks.js runs these commands itself.
   if (block.code && block.hasAttribute("run")) delete options.run;
   // In a URL, `cluster` means the Workbench's panel.
-  if (!block.matches(OPENS_IN_PANEL)) options.view = options.view === "cluster" ? "members" : options.view ?? "none";
+  if (!block.matches(OPENS_IN_PANEL)) options.view = options.view === "cluster" ? "members" : (options.view ?? "none");
   return options;
 }
 
@@ -94,12 +94,21 @@ export function applyTheme(block) {
 /** Fills an element with an exported figure, or with a whole lesson that has its own cluster. @param {Block} block */
 export function embed(block) {
   const [figure, height, strings] = [block.getAttribute("figure"), block.getAttribute("height"), stringsOf(block)];
-  const iframe = create("iframe", { loading: "lazy", title: figure ? strings.figure : strings.lesson, allow: "clipboard-write" });
+  const iframe = create("iframe", {
+    loading: "lazy",
+    title: figure ? strings.figure : strings.lesson,
+    allow: "clipboard-write",
+  });
   iframe.style.height = height ? `${height}px` : figure ? "400px" : LESSON_HEIGHT;
   if (figure) {
     const [url, { protocol, host }] = [new URL(figure, document.baseURI), location];
-    if (url.protocol !== protocol || url.host !== host) return block.fail(`etcdscope: the figure ${figure} must be on this site`);
-    if (!height) addEventListener("message", ({ source, data }) => source === iframe.contentWindow && (iframe.style.height = `${data.height + 2}px`));
+    if (url.protocol !== protocol || url.host !== host)
+      return block.fail(`etcdscope: the figure ${figure} must be on this site`);
+    if (!height)
+      addEventListener(
+        "message",
+        ({ source, data }) => source === iframe.contentWindow && (iframe.style.height = `${data.height + 2}px`),
+      );
   }
   iframe.src = figure || appUrl(block, { mode: "learn", lazy: "" });
   iframe.onload = () => {

@@ -20,8 +20,10 @@ const ENGLISH = {
   seconds: "s",
   minutes: "min",
   lease: "Lease",
-  expired: (/** @type {string} */ id, /** @type {string} */ keys) => (keys ? `A lease expired, which deleted ${keys}.` : `Lease ${id} expired.`),
-  expiredMeanwhile: (/** @type {string} */ id) => `Lease ${id} expired while you were reading. Select Start over, then run this block again.`,
+  expired: (/** @type {string} */ id, /** @type {string} */ keys) =>
+    keys ? `A lease expired, which deleted ${keys}.` : `Lease ${id} expired.`,
+  expiredMeanwhile: (/** @type {string} */ id) =>
+    `Lease ${id} expired while you were reading. Select Start over, then run this block again.`,
 };
 
 /** @type {typeof ENGLISH} */

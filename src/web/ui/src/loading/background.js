@@ -47,5 +47,8 @@ export function precompile(starter) {
     for (const { module, name } of WebAssembly.Module.imports(data)) (imports[module] ??= {})[name] = () => {};
     postMessage(new WebAssembly.Instance(data, imports).exports.precompile?.());
   };`;
-  runInWorker(source, starter).then(() => performance.mark("etcdscope-precompiled"), () => {});
+  runInWorker(source, starter).then(
+    () => performance.mark("etcdscope-precompiled"),
+    () => {},
+  );
 }

@@ -21,7 +21,9 @@ export async function fetchFile(url, options) {
   const type = response.headers.get("content-type") ?? "";
   if (type.includes("html")) throw new MissingFileError(`${file}: the server returned an HTML page instead`);
   // Streaming compilation needs the right type, which many hosts don't know.
-  return file.endsWith(".wasm") && type !== WASM_HEADERS["content-type"] ? new Response(response.body, { headers: WASM_HEADERS }) : response;
+  return file.endsWith(".wasm") && type !== WASM_HEADERS["content-type"]
+    ? new Response(response.body, { headers: WASM_HEADERS })
+    : response;
 }
 
 /** Imports a module. Browsers remember a failed import, so a retry needs another URL. @param {string} url */
@@ -50,7 +52,11 @@ async function downloadOnce({ url, read, size, decoder, readAfter, signal }, att
   try {
     restartTimer();
     // Iframes can share a file that is named after its contents, whatever its headers say.
-    const cache = attempt ? "reload" : /-[0-9a-f]{8,16}_[^/]*$/.test(url) && window !== parent ? "force-cache" : "default";
+    const cache = attempt
+      ? "reload"
+      : /-[0-9a-f]{8,16}_[^/]*$/.test(url) && window !== parent
+        ? "force-cache"
+        : "default";
     // A redirect to another origin needs CORS, which a retry has.
     const isPreloaded = !attempt && url.endsWith("_bg.wasm.xz") && new URL(url, location.href).origin === window.origin;
     const response = await fetchFile(url, { ...(isPreloaded && LIKE_PRELOAD), signal: stall.signal, cache });
@@ -58,14 +64,16 @@ async function downloadOnce({ url, read, size, decoder, readAfter, signal }, att
     const [module] = await Promise.all([decoder && importModule(decoder), readAfter]);
     restartTimer();
     notice.setState("loading");
-    const body = response.body?.pipeThrough(new TransformStream({
-      transform(chunk, output) {
-        restartTimer();
-        if (size) notice.setProgress((received += chunk.length) / size);
-        output.enqueue(chunk);
-      },
-      flush: () => clearTimeout(timer),
-    }));
+    const body = response.body?.pipeThrough(
+      new TransformStream({
+        transform(chunk, output) {
+          restartTimer();
+          if (size) notice.setProgress((received += chunk.length) / size);
+          output.enqueue(chunk);
+        },
+        flush: () => clearTimeout(timer),
+      }),
+    );
     return await read(new Response(module ? new module.default(body) : body, { headers: WASM_HEADERS }));
   } finally {
     clearTimeout(timer);
@@ -77,10 +85,11 @@ addEventListener("online", () => retryNow());
 notice.element.querySelector("[data-act=retry]")?.addEventListener("click", () => retryNow());
 
 /** Waits until it is time to try again. @param {number} attempt */
-export const retryDelay = (attempt) => new Promise((resolve) => {
-  retryNow = () => resolve(undefined);
-  setTimeout(resolve, Math.min(250 * 2 ** attempt, MAX_RETRY_DELAY_MS));
-});
+export const retryDelay = (attempt) =>
+  new Promise((resolve) => {
+    retryNow = () => resolve(undefined);
+    setTimeout(resolve, Math.min(250 * 2 ** attempt, MAX_RETRY_DELAY_MS));
+  });
 
 /** Retries until it succeeds, or the file is missing twice. @template Result @param {Download<Result>} file */
 export async function download(file) {
@@ -92,7 +101,7 @@ export async function download(file) {
     } catch (error) {
       if (!stall.signal.aborted) failures += 1;
       const isPermanent = error instanceof MissingFileError || error instanceof WebAssembly.CompileError;
-      if (failures >= (isPermanent ? 2 : file.maxFailures ?? Infinity)) throw error;
+      if (failures >= (isPermanent ? 2 : (file.maxFailures ?? Infinity))) throw error;
     }
     if (attempt) notice.setState("failed");
     await retryDelay(attempt);
@@ -101,7 +110,9 @@ export async function download(file) {
 
 /** Returns whether the server's page no longer refers to this file. @param {string} url */
 export async function isOutdated(url) {
-  const page = await fetch(location.pathname, { cache: "reload" }).then((response) => response.text()).catch(() => "");
+  const page = await fetch(location.pathname, { cache: "reload" })
+    .then((response) => response.text())
+    .catch(() => "");
   return page.includes("_bg.wasm") && !page.includes(url.replace(/.*\//, ""));
 }
 

@@ -47,10 +47,13 @@ const isSameField = (left, right) => left === right || (left.id !== "" && left.i
 const locate = (element) => (element.isConnected ? element : runningApp?.findAgain(element));
 /** @param {Element | null | undefined} field @param {string} text */
 const setText = (field, text) => field && "value" in field && field.value !== text && (field.value = text);
-const unsentActions = () => [...new Set([...(unsaved && pause ? [unsaved] : []), ...held])].filter((action) => action.inserts);
+const unsentActions = () =>
+  [...new Set([...(unsaved && pause ? [unsaved] : []), ...held])].filter((action) => action.inserts);
 
 function updateNotice() {
-  const lines = unsentActions().map(({ text, inserts }) => `${text}${inserts}`.trim()).filter(Boolean);
+  const lines = unsentActions()
+    .map(({ text, inserts }) => `${text}${inserts}`.trim())
+    .filter(Boolean);
   notice.show(Boolean(pause) || (!runningApp && !held.every(isEdit)), lines);
 }
 
@@ -99,7 +102,8 @@ async function perform(action) {
   const target = locate(action.target);
   action.target.removeAttribute("aria-busy");
   if (target && text !== undefined) setText(target, text);
-  if (target instanceof HTMLElement && text !== undefined && document.activeElement === document.body) target.focus({ preventScroll: true });
+  if (target instanceof HTMLElement && text !== undefined && document.activeElement === document.body)
+    target.focus({ preventScroll: true });
   if (pause) return;
   isDispatching = true;
   (target ?? (event.type === "keydown" && text === undefined ? document.body : null))?.dispatchEvent(event);
@@ -121,7 +125,8 @@ async function perform(action) {
 }
 
 /** @param {string} text */
-const pasteEvent = (text) => Object.assign(new Event("paste", { bubbles: true, cancelable: true }), { clipboardData: { getData: () => text } });
+const pasteEvent = (text) =>
+  Object.assign(new Event("paste", { bubbles: true, cancelable: true }), { clipboardData: { getData: () => text } });
 /** @param {Event} event @returns {Event} */
 const copyEvent = (event) => Reflect.construct(event.constructor, [event.type, event]);
 
@@ -131,10 +136,15 @@ function promptAction(event, element) {
   const target = isRunButton ? element.closest(".prompt")?.querySelector("textarea") : element;
   if (!(target instanceof HTMLTextAreaElement && target.matches(PROMPT)) || Reflect.get(event, "isComposing")) return;
   const text = target.value;
-  const key = event instanceof KeyboardEvent && event.keyCode !== 229 && (event.ctrlKey || event.metaKey ? "^" : "") + event.key;
+  const key =
+    event instanceof KeyboardEvent && event.keyCode !== 229 && (event.ctrlKey || event.metaKey ? "^" : "") + event.key;
   if (isRunButton || key === "Enter") return { target, text, event: enterKey(), inserts: "\n" };
-  const pasted = event instanceof ClipboardEvent ? event.clipboardData?.getData("text/plain") : event.type === "beforeinput" && Reflect.get(event, "data");
-  const mayNeedPreview = pasted && (pasted.includes("\n") || (event.type === "paste" && !text && !PLAIN_COMMAND.test(pasted)));
+  const pasted =
+    event instanceof ClipboardEvent
+      ? event.clipboardData?.getData("text/plain")
+      : event.type === "beforeinput" && Reflect.get(event, "data");
+  const mayNeedPreview =
+    pasted && (pasted.includes("\n") || (event.type === "paste" && !text && !PLAIN_COMMAND.test(pasted)));
   return mayNeedPreview ? { target, text, event: pasteEvent(pasted), inserts: pasted } : undefined;
 }
 
@@ -146,18 +156,25 @@ function holdKey(event, target) {
   if (target === document.body && typing?.target.matches(PROMPT) && !ctrlKey && !metaKey) {
     const text = (isEdit(typing) && typing.text) || "";
     if (key === "Enter") hold({ target: typing.target, text, event: enterKey(), inserts: "\n" });
-    else if (key.length === 1 || key === "Backspace") holdEdit(typing.target, key.length === 1 ? text + key : text.slice(0, -1));
+    else if (key.length === 1 || key === "Backspace")
+      holdEdit(typing.target, key.length === 1 ? text + key : text.slice(0, -1));
     return event.preventDefault();
   }
   if (target.matches(PROMPT) && isPromptShortcut(event)) event.preventDefault();
   const isNative = target.matches(TEXT_FIELDS)
-    ? !(/^(Escape|Page.*)$/.test(key) || (key === "Enter" && (ctrlKey || metaKey || target.matches("input"))) || (ctrlKey && /^[cdl]$/.test(key)))
-    : /^(Tab|Shift|Control|Alt|Meta)$/.test(key) || (/^(Enter| )$/.test(key) && target.matches("button, summary, a, input"));
+    ? !(
+        /^(Escape|Page.*)$/.test(key) ||
+        (key === "Enter" && (ctrlKey || metaKey || target.matches("input"))) ||
+        (ctrlKey && /^[cdl]$/.test(key))
+      )
+    : /^(Tab|Shift|Control|Alt|Meta)$/.test(key) ||
+      (/^(Enter| )$/.test(key) && target.matches("button, summary, a, input"));
   if (!isNative && !event.repeat) hold({ target, event: copyEvent(event) });
 }
 
 /** @param {KeyboardEvent} event */
-const isPromptShortcut = ({ key, ctrlKey, shiftKey, target }) => (ctrlKey ? /^[dl]$/.test(key) : key === "Tab" && !shiftKey && Reflect.get(target ?? {}, "value"));
+const isPromptShortcut = ({ key, ctrlKey, shiftKey, target }) =>
+  ctrlKey ? /^[dl]$/.test(key) : key === "Tab" && !shiftKey && Reflect.get(target ?? {}, "value");
 
 /** @param {Event} event @param {Element} element */
 function holdClick(event, element) {
@@ -175,7 +192,13 @@ function holdClick(event, element) {
 function onUserEvent(event) {
   const { target, type } = event;
   const isHolding = !runningApp || pause || (held.length > 0 && event.isTrusted);
-  if (isDispatching || !(isHolding || isPartial()) || !(target instanceof Element) || target.closest(".boot-wait, .boot")) return;
+  if (
+    isDispatching ||
+    !(isHolding || isPartial()) ||
+    !(target instanceof Element) ||
+    target.closest(".boot-wait, .boot")
+  )
+    return;
   if (type !== "input" && type !== "change") showEdits();
   // These are held even while a partial module runs, because it could pause before it has read the text.
   const action = promptAction(event, target);
@@ -185,12 +208,17 @@ function onUserEvent(event) {
     event.preventDefault();
     hold(action ?? { target, event: copyEvent(event) });
   } else if (type === "input" || (type === "change" && !target.matches(PROMPT))) {
-    hold({ target, event: copyEvent(event), text: target.matches(TEXT_FIELDS) ? Reflect.get(target, "value") : undefined });
+    hold({
+      target,
+      event: copyEvent(event),
+      text: target.matches(TEXT_FIELDS) ? Reflect.get(target, "value") : undefined,
+    });
   } else if (event instanceof KeyboardEvent) holdKey(event, target);
   else if (type === "click") holdClick(event, target);
 }
 
-for (const type of ["click", "keydown", "beforeinput", "input", "change", "paste", "submit"]) addEventListener(type, onUserEvent, true);
+for (const type of ["click", "keydown", "beforeinput", "input", "change", "paste", "submit"])
+  addEventListener(type, onUserEvent, true);
 for (const type of ["pointermove", "pointerover", "pointerout", "mouseover", "mouseout", "wheel"]) {
   addEventListener(type, (event) => pause && event.stopImmediatePropagation(), true);
 }
@@ -267,8 +295,13 @@ export const input = {
       Object.defineProperty(event, name, { value });
     }
     // The app can no longer prevent these default actions itself.
-    const leavesPage = event.type === "submit" || (event.type === "click" && target instanceof Element && target.closest("a[data-route]"));
-    const isShortcut = event instanceof KeyboardEvent && target === findPrompt() && (isPromptShortcut(event) || (event.ctrlKey && event.key === "r"));
+    const leavesPage =
+      event.type === "submit" ||
+      (event.type === "click" && target instanceof Element && target.closest("a[data-route]"));
+    const isShortcut =
+      event instanceof KeyboardEvent &&
+      target === findPrompt() &&
+      (isPromptShortcut(event) || (event.ctrlKey && event.key === "r"));
     if (leavesPage || (isShortcut && event.isTrusted)) event.preventDefault();
   },
 };

@@ -2,7 +2,15 @@
 // then to the complete one as they arrive (docs/architecture.md).
 
 import { decodeInBackground, precompile } from "./background.js";
-import { LIKE_PRELOAD, MissingFileError, download, downloadBlocking, fetchFile, isOutdated, retryDelay } from "./download.js";
+import {
+  LIKE_PRELOAD,
+  MissingFileError,
+  download,
+  downloadBlocking,
+  fetchFile,
+  isOutdated,
+  retryDelay,
+} from "./download.js";
 import { notice } from "./notice.js";
 import { applyPatch } from "./patch.js";
 import { ResumableApp } from "./resumable.js";
@@ -82,7 +90,7 @@ export class ModuleLoader {
 
   async #isCached() {
     try {
-      return Boolean(navigator.serviceWorker.controller && await caches.match(this.#url));
+      return Boolean(navigator.serviceWorker.controller && (await caches.match(this.#url)));
     } catch {
       return false; // Storage is blocked.
     }
@@ -122,12 +130,15 @@ export class ModuleLoader {
     const patches = [starter, "common"];
     // Only a link is likely to need more code at once.
     if (starter !== "link") await this.#headStart;
-    for (let attempt = 0; !options.signal.aborted; ) {
+    for (let attempt = 0; !options.signal.aborted;) {
       try {
         const name = patches.shift();
         const { url, size, decoder } = this.#compressed(`_${name}_rest.wasm-patch.xz`);
-        const read = async (/** @type {Response} */ response) => applyPatch(bytes, await decodeInBackground(decoder, await response.blob()));
-        bytes = await download(name ? { ...options, url, size, read } : { ...options, url: this.#url, read: readBytes });
+        const read = async (/** @type {Response} */ response) =>
+          applyPatch(bytes, await decodeInBackground(decoder, await response.blob()));
+        bytes = await download(
+          name ? { ...options, url, size, read } : { ...options, url: this.#url, read: readBytes },
+        );
         this.#larger = { bytes, isComplete: !patches.length };
         // Each move compiles the running code again, so the common module is used only if needed.
         if (!patches.length) await this.#moveOn();
@@ -174,13 +185,17 @@ export class ModuleLoader {
   /** Returns the API as documented, with methods that return their result at once. @param {Api} api */
   #blockingApi(api) {
     /** @param {Api[string]} method @returns {Api[string]} */
-    const blocking = (method) => (...args) => {
-      let result = method(...args);
-      this.#resumeBlocking();
-      while (result instanceof Promise) result = Reflect.get(result, "value");
-      return result;
-    };
-    return Object.fromEntries(Object.entries(api).map(([name, method]) => [name, ASYNC_METHODS.includes(name) ? method : blocking(method)]));
+    const blocking =
+      (method) =>
+      (...args) => {
+        let result = method(...args);
+        this.#resumeBlocking();
+        while (result instanceof Promise) result = Reflect.get(result, "value");
+        return result;
+      };
+    return Object.fromEntries(
+      Object.entries(api).map(([name, method]) => [name, ASYNC_METHODS.includes(name) ? method : blocking(method)]),
+    );
   }
 
   /**
@@ -206,7 +221,13 @@ export class ModuleLoader {
     document.documentElement.toggleAttribute("data-partial", true);
     /** @type {Api} */
     let api = {};
-    Object.defineProperty(window, "etcdscope", { set: (value) => { api = value; }, configurable: true, enumerable: true });
+    Object.defineProperty(window, "etcdscope", {
+      set: (value) => {
+        api = value;
+      },
+      configurable: true,
+      enumerable: true,
+    });
     await this.#app.start(await WebAssembly.instantiate(module, this.#app.imports));
     Object.defineProperty(window, "etcdscope", { value: this.#blockingApi(api), writable: true });
     setTimeout(this.#endHeadStart, HEAD_START_MS);

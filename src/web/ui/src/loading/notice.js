@@ -11,7 +11,12 @@ export const notice = {
   /** @param {boolean} isWaiting @param {string[]} lines The commands that have not run yet. */
   show(isWaiting, lines) {
     document.documentElement.toggleAttribute("data-waits", isWaiting);
-    noticeBox.querySelector("pre")?.replaceChildren(lines.slice(-5).map((line) => `$ ${line.slice(0, 200).split("\n")[0]}`).join("\n"));
+    noticeBox.querySelector("pre")?.replaceChildren(
+      lines
+        .slice(-5)
+        .map((line) => `$ ${line.slice(0, 200).split("\n")[0]}`)
+        .join("\n"),
+    );
   },
 
   /** @param {"loading" | "failed" | "missing" | "outdated"} state */

@@ -3,8 +3,8 @@
 /** @param {Uint8Array} source @param {Map<number, Uint8Array>} guards */
 function replaceGuards(source, guards) {
   // A call has three bytes, and a load at most seven.
-  const result = new Uint8Array(Math.ceil(source.length * 7 / 3));
-  for (let read = 0, written = 0; read < source.length; ) {
+  const result = new Uint8Array(Math.ceil((source.length * 7) / 3));
+  for (let read = 0, written = 0; read < source.length;) {
     const isCall = source[read] === 0x10 && source[read + 1] >= 128 && source[read + 2] < 128;
     const replacement = isCall && guards.get(source[read + 1] - 128 + 128 * source[read + 2]);
     if (replacement) {
@@ -25,10 +25,12 @@ export function applyPatch(source, patch) {
       if (!(patch[at++] & 128)) return number;
     }
   };
-  const guards = new Map(Array.from({ length: readNumber() }, () => {
-    const [guard, length] = [readNumber(), readNumber()];
-    return [guard, patch.subarray(at, (at += length))];
-  }));
+  const guards = new Map(
+    Array.from({ length: readNumber() }, () => {
+      const [guard, length] = [readNumber(), readNumber()];
+      return [guard, patch.subarray(at, (at += length))];
+    }),
+  );
   if (guards.size) source = replaceGuards(source, guards);
   const result = new Uint8Array(readNumber());
   const lengths = new Uint32Array(3 * readNumber()).map(readNumber);

@@ -37,7 +37,12 @@ export class ResumableApp {
   #isComplete = false;
   /** @type {Members} */
   #exports = {};
-  #checkpoint = { time: -Infinity, memory: new Uint8Array(), references: /** @type {unknown[]} */ ([]), globals: new Map() };
+  #checkpoint = {
+    time: -Infinity,
+    memory: new Uint8Array(),
+    references: /** @type {unknown[]} */ ([]),
+    globals: new Map(),
+  };
   /** What JavaScript has done to the instance since the checkpoint. @type {(() => unknown)[]} */
   #log = [];
   /** The list that receives effects, or none while an effect runs. @type {(() => unknown)[] | undefined} */
@@ -105,7 +110,8 @@ export class ResumableApp {
     if (checkpoint.memory.length === bytes.length) checkpoint.memory.set(bytes);
     else checkpoint.memory = bytes.slice();
     checkpoint.references = Array.from({ length: table.length }, (_, index) => table.get(index));
-    for (const name in this.#exports) if (name.startsWith("mutable_global_")) checkpoint.globals.set(name, this.#exports[name].value);
+    for (const name in this.#exports)
+      if (name.startsWith("mutable_global_")) checkpoint.globals.set(name, this.#exports[name].value);
     checkpoint.time = Date.now();
     this.#log.length = 0;
   }
@@ -209,9 +215,13 @@ export class ResumableApp {
     this.#exports = exports;
     const { helpers } = this.#glue;
     /** @param {AnyFunction} run @returns {AnyFunction} */
-    const logged = (run) => (...args) => this.#apply(() => run(...args));
+    const logged =
+      (run) =>
+      (...args) =>
+        this.#apply(() => run(...args));
     /** @param {() => Members} target @param {string[]} methods */
-    const loggedMethods = (target, methods) => Object.fromEntries(methods.map((name) => [name, logged((...args) => target()[name](...args))]));
+    const loggedMethods = (target, methods) =>
+      Object.fromEntries(methods.map((name) => [name, logged((...args) => target()[name](...args))]));
     /** @param {AnyFunction} read @returns {AnyFunction} */
     const checked = (read) => (address, length) => {
       try {
@@ -223,7 +233,10 @@ export class ResumableApp {
     };
 
     /** @type {Members} */
-    const facade = { ...exports, __wbindgen_externrefs: loggedMethods(() => this.#exports.__wbindgen_externrefs, ["get", "set", "grow"]) };
+    const facade = {
+      ...exports,
+      __wbindgen_externrefs: loggedMethods(() => this.#exports.__wbindgen_externrefs, ["get", "set", "grow"]),
+    };
     for (const name of Object.keys(exports).filter((name) => typeof exports[name] === "function")) {
       facade[name] = (/** @type {unknown[]} */ ...args) => {
         /** @type {Call} */
@@ -232,7 +245,13 @@ export class ResumableApp {
         return this.isPaused ? call : call.value;
       };
     }
-    const view = loggedMethods(helpers.getDataViewMemory0, ["getUint32", "setUint32", "setInt32", "setFloat64", "setBigInt64"]);
+    const view = loggedMethods(helpers.getDataViewMemory0, [
+      "getUint32",
+      "setUint32",
+      "setInt32",
+      "setFloat64",
+      "setBigInt64",
+    ]);
     this.#glue.use(facade, {
       getDataViewMemory0: () => view,
       passStringToWasm0: logged(helpers.passStringToWasm0),
@@ -247,7 +266,11 @@ export class ResumableApp {
           return run(...args);
         } catch (error) {
           if (error instanceof OmittedDataError) throw error;
-          this.#apply(() => helpers.handleError(() => { throw error; }));
+          this.#apply(() =>
+            helpers.handleError(() => {
+              throw error;
+            }),
+          );
         }
       },
       makeClosure: (/** @type {unknown[]} */ ...args) => this.#wrapClosure(helpers.makeClosure(...args)),
@@ -289,13 +312,15 @@ export class ResumableApp {
   /** @param {() => unknown} run */
   #defer(run) {
     /** @type {Deferred} */
-    const deferred = new Promise((resolve, reject) => this.#waiting.push(() => {
-      try {
-        resolve((deferred.value = run()));
-      } catch (error) {
-        reject(error);
-      }
-    }));
+    const deferred = new Promise((resolve, reject) =>
+      this.#waiting.push(() => {
+        try {
+          resolve((deferred.value = run()));
+        } catch (error) {
+          reject(error);
+        }
+      }),
+    );
     return deferred;
   }
 }
@@ -310,7 +335,8 @@ function assertSameImport(logged, name, args) {
 
 /** @param {Call} call A call that has ended. */
 function assertAllImportsRepeated({ name, imports, next }) {
-  if (next < imports.length) throw new DivergenceError(`the resumed ${name} made ${next} of ${imports.length} import calls`);
+  if (next < imports.length)
+    throw new DivergenceError(`the resumed ${name} made ${next} of ${imports.length} import calls`);
 }
 
 /** Thrown when a repeated call does not match its log. Like a trap, it stops the complete module. */

@@ -40,7 +40,9 @@ function initialHeight(picture, kind) {
 
 /** Returns how many pixels of content the picture's scroll containers hide. @param {HTMLElement} picture */
 function hiddenHeight(picture) {
-  const containers = [...picture.querySelectorAll("div, section")].filter((element) => element.clientHeight > 1 && getComputedStyle(element).overflowY !== "visible");
+  const containers = [...picture.querySelectorAll("div, section")].filter(
+    (element) => element.clientHeight > 1 && getComputedStyle(element).overflowY !== "visible",
+  );
   return Math.max(0, ...containers.map((element) => element.scrollHeight - element.clientHeight));
 }
 
@@ -59,7 +61,8 @@ export async function resize(picture, kind, width, minHeight = 0) {
   }
   picture.querySelector(".program-head")?.setAttribute("style", "display: none");
   picture.querySelector(".log-picture")?.scrollTo({ left: 100_000 });
-  const highlight = picture.querySelector("#program-spot") ?? [...picture.querySelectorAll(":is(td, tr)[data-spot]")].at(-1);
+  const highlight =
+    picture.querySelector("#program-spot") ?? [...picture.querySelectorAll(":is(td, tr)[data-spot]")].at(-1);
   highlight?.scrollIntoView({ block: "nearest", inline: "nearest" });
   return height;
 }
@@ -85,12 +88,16 @@ export function toThemedSvg(picture, idPrefix, styles, hasBackground = false) {
   const [dark, light] = ["dark", "light"].map((theme) => {
     dataset.theme = theme;
     finishAnimations();
-    return toSvg(picture, { idPrefix, background: hasBackground ? getComputedStyle(picture).backgroundColor : undefined });
+    return toSvg(picture, {
+      idPrefix,
+      background: hasBackground ? getComputedStyle(picture).backgroundColor : undefined,
+    });
   });
   dataset.theme = original;
   finishAnimations();
   const darkElements = dark.querySelectorAll("*");
-  if (darkElements.length !== light.querySelectorAll("*").length) throw new Error("the picture has different shapes in the two themes");
+  if (darkElements.length !== light.querySelectorAll("*").length)
+    throw new Error("the picture has different shapes in the two themes");
   for (const [index, element] of light.querySelectorAll("*").entries()) {
     const declarations = ["fill", "stroke"].flatMap((name) => {
       const [lightColor, darkColor] = [element, darkElements[index]].map((source) => source.getAttribute(name));
@@ -110,7 +117,9 @@ export function toThemedSvg(picture, idPrefix, styles, hasBackground = false) {
 
 /** Returns the picture's title and its own summary, for screen readers. @param {HTMLElement} picture */
 export function describe(picture) {
-  const title = picture.querySelector(":scope > h2")?.textContent ?? (picture.querySelector("[aria-label]:is(section)") ?? picture).ariaLabel;
+  const title =
+    picture.querySelector(":scope > h2")?.textContent ??
+    (picture.querySelector("[aria-label]:is(section)") ?? picture).ariaLabel;
   const summary = picture.querySelector("[data-testid=cluster-summary], [data-testid=store-sentence]")?.textContent;
   return [title, summary].filter(Boolean).join(": ");
 }
@@ -122,7 +131,13 @@ export function describe(picture) {
  */
 export async function capturePicture(element, kind, id) {
   /** @type {Picture} */
-  const picture = { kind, wide: "", narrow: "", styles: {}, showsFault: Boolean(element.querySelector(".learn-cut, .down, .learn-fault")) };
+  const picture = {
+    kind,
+    wide: "",
+    narrow: "",
+    styles: {},
+    showsFault: Boolean(element.querySelector(".learn-cut, .down, .learn-fault")),
+  };
   for (const size of /** @type {const} */ (["wide", "narrow"])) {
     await resize(element, kind, WIDTHS[size]);
     const svg = toThemedSvg(element, `${id}-${size}-`, picture.styles);

@@ -58,7 +58,8 @@ const STRINGS = {
  * @param {Element} parent @param {Tag} tag @param {Partial<HTMLElementTagNameMap[Tag]>} properties
  * @returns {HTMLElementTagNameMap[Tag]}
  */
-export const addElement = (parent, tag, properties = {}) => parent.appendChild(Object.assign(document.createElement(tag), properties));
+export const addElement = (parent, tag, properties = {}) =>
+  parent.appendChild(Object.assign(document.createElement(tag), properties));
 
 export const dialogLanguage = () => (document.documentElement.lang.startsWith("zh") ? "zh" : "en");
 export const dialogStrings = () => STRINGS[dialogLanguage()];

@@ -11,7 +11,9 @@ const APP_URL = /^(|(https?:\/\/|\/)[^\s#?]*)$/;
 /** Runs in the exported file. <etcd-scope figure> sends its theme, and then sizes the iframe to fit. */
 function followEmbeddingPage() {
   const { style } = document.documentElement;
-  const observer = new ResizeObserver(() => parent.postMessage({ etcdscope: 1, type: "height", height: document.body.offsetHeight + 1 }, "*"));
+  const observer = new ResizeObserver(() =>
+    parent.postMessage({ etcdscope: 1, type: "height", height: document.body.offsetHeight + 1 }, "*"),
+  );
   style.colorScheme = new URLSearchParams(location.search).get("theme") ?? "";
   addEventListener("message", ({ source, data }) => {
     if (source !== parent || data?.etcdscope !== 1) return;
@@ -24,7 +26,9 @@ function followEmbeddingPage() {
 /** Without JavaScript, the file shows the last frame. @param {import("./figure-player.js").AnimatedFigure} figure @param {number} pictureCount */
 function toHtmlFile(figure, pictureCount) {
   const style = getComputedStyle(document.documentElement);
-  const variables = ["--sans", "--mono", "--panel", "--ink"].map((name) => `${name}: ${style.getPropertyValue(name)};`).join(" ");
+  const variables = ["--sans", "--mono", "--panel", "--ink"]
+    .map((name) => `${name}: ${style.getPropertyValue(name)};`)
+    .join(" ");
   return `<!doctype html>
 <html lang="${dialogLanguage()}">
 <meta charset="utf-8">
@@ -37,7 +41,10 @@ function toHtmlFile(figure, pictureCount) {
 body { margin: 0; background: var(--panel); color: var(--ink); font-family: var(--sans); }
 main > svg { max-width: 100%; height: auto; background: #fff; }
 </style>
-<main>${figure.frames.at(-1)?.wide.map((index) => figure.pieces[index]).join("")}</main>
+<main>${figure.frames
+    .at(-1)
+    ?.wide.map((index) => figure.pieces[index])
+    .join("")}</main>
 <script>
 (${playFigure})(document.querySelector("main"), ${JSON.stringify(figure).replaceAll("<", "\\u003c")});
 (${followEmbeddingPage})();
@@ -47,7 +54,8 @@ main > svg { max-width: 100%; height: auto; background: #fff; }
 }
 
 /** @param {Blob} file */
-const gzippedSize = async (file) => (await new Response(file.stream().pipeThrough(new CompressionStream("gzip"))).blob()).size;
+const gzippedSize = async (file) =>
+  (await new Response(file.stream().pipeThrough(new CompressionStream("gzip"))).blob()).size;
 
 /** On an author's local preview, only the path will be valid once the site is published. */
 function defaultAppUrl() {
@@ -66,12 +74,19 @@ function addSelect(form, textContent, options, selectedIndex) {
 /** @param {HTMLDialogElement} dialog @param {(file: Blob) => string} urlOf */
 export function addFigureForm(dialog, urlOf) {
   const strings = dialogStrings();
-  const [store, cluster] = [["store", ".store"], ["cluster", ".learn-cluster"]].map(([kind, selector]) =>
-    ({ kind, element: /** @type {HTMLElement} */ (document.querySelector(`[data-tab=playground] ${selector}`)) }));
+  const [store, cluster] = [
+    ["store", ".store"],
+    ["cluster", ".learn-cluster"],
+  ].map(([kind, selector]) => ({
+    kind,
+    element: /** @type {HTMLElement} */ (document.querySelector(`[data-tab=playground] ${selector}`)),
+  }));
   const moments = store.element ? listMoments(strings.now) : [];
   const section = addElement(dialog, "section");
   addElement(section, "h2", { textContent: strings.figure });
-  const help = addElement(section, "p", { textContent: `${strings.figureHelp} ${moments.length < 2 ? strings.needsCommands : ""} ` });
+  const help = addElement(section, "p", {
+    textContent: `${strings.figureHelp} ${moments.length < 2 ? strings.needsCommands : ""} `,
+  });
   const href = `./manual/embedding.${dialogLanguage()}.html#export-an-animated-figure`;
   addElement(help, "a", { className: "manual-link", textContent: strings.howTo, href, target: "_blank" });
   if (moments.length < 2) return;
@@ -79,9 +94,20 @@ export function addFigureForm(dialog, urlOf) {
   const form = addElement(section, "form");
   const labels = moments.map(({ time, label }) => `${(time / 1e6).toFixed(1)} s · ${label.slice(0, 70)}`);
   const subject = addSelect(form, strings.show, strings.subjects, 0);
-  const from = addSelect(form, strings.from, labels.slice(0, -1), Math.max(moments.length - DEFAULT_MOMENTS, moments.findIndex(({ isCommand }) => isCommand), 0));
+  const from = addSelect(
+    form,
+    strings.from,
+    labels.slice(0, -1),
+    Math.max(
+      moments.length - DEFAULT_MOMENTS,
+      moments.findIndex(({ isCommand }) => isCommand),
+      0,
+    ),
+  );
   const to = addSelect(form, strings.to, labels, moments.length - 2);
-  const appUrl = addElement(addElement(form, "label", { textContent: strings.appUrl }), "input", { value: defaultAppUrl() });
+  const appUrl = addElement(addElement(form, "label", { textContent: strings.appUrl }), "input", {
+    value: defaultAppUrl(),
+  });
   addElement(form, "button", { className: "button", textContent: strings.record });
   const [status, result] = [addElement(section, "p", { role: "status" }), addElement(section, "div")];
 
@@ -91,17 +117,33 @@ export function addFigureForm(dialog, urlOf) {
     if (first > last) return strings.backward;
     if (last - first >= MAX_MOMENTS) return strings.tooLong;
     if (!APP_URL.test(base)) return strings.badUrl;
-    const [subjects, progress] = [[[store], [cluster], [cluster, store]][subject.selectedIndex], addElement(status, "progress")];
+    const [subjects, progress] = [
+      [[store], [cluster], [cluster, store]][subject.selectedIndex],
+      addElement(status, "progress"),
+    ];
     let link = "";
-    const figure = await recordFigure(subjects, planStops(moments, first, last), (fraction) => {
-      if (!dialog.open) throw new Error("canceled");
-      progress.value = fraction;
-    }, async () => void (link = await Reflect.get(globalThis, "etcdscope").link().catch(() => "")));
+    const figure = await recordFigure(
+      subjects,
+      planStops(moments, first, last),
+      (fraction) => {
+        if (!dialog.open) throw new Error("canceled");
+        progress.value = fraction;
+      },
+      async () =>
+        void (link = await Reflect.get(globalThis, "etcdscope")
+          .link()
+          .catch(() => "")),
+    );
     figure.link = base && link && `${base}?mode=playground&lang=${dialogLanguage()}${new URL(link).hash}`;
     const file = new Blob([toHtmlFile(figure, subjects.length)], { type: "text/html" });
     if ((await gzippedSize(file)) >= MAX_GZIPPED_BYTES) return strings.tooLong;
     playFigure(addElement(result, "div"), figure);
-    const download = addElement(result, "a", { className: "button", textContent: strings.download, href: urlOf(file), download: "etcdscope-figure.html" });
+    const download = addElement(result, "a", {
+      className: "button",
+      textContent: strings.download,
+      href: urlOf(file),
+      download: "etcdscope-figure.html",
+    });
     download.dataset.kind = "main";
     download.focus();
     return base && !link ? strings.noLink : "";

@@ -19,7 +19,14 @@
 export function playFigure(root, { pieces, styles, frames, link }) {
   const strings = document.documentElement.lang.startsWith("zh")
     ? { play: "播放", pause: "暂停", replay: "重播", position: "播放位置", text: "文字说明", tryIt: "自己试试" }
-    : { play: "Play", pause: "Pause", replay: "Replay", position: "Position", text: "Text description", tryIt: "Try it yourself" };
+    : {
+        play: "Play",
+        pause: "Pause",
+        replay: "Replay",
+        position: "Position",
+        text: "Text description",
+        tryIt: "Try it yourself",
+      };
   const sheet = new CSSStyleSheet();
   sheet.replaceSync(`.animated {
     font: 14px/1.4 var(--sans);
@@ -37,12 +44,15 @@ export function playFigure(root, { pieces, styles, frames, link }) {
     & details { flex: 1; min-width: 0; }
     & :is(summary, a) { padding: 2px 0; color: light-dark(#1a66c9, #79b8ff); font-weight: 400; white-space: nowrap; cursor: pointer; }
     & ol { padding-left: 24px; white-space: pre-line; overflow-wrap: anywhere; }
-    ${Object.entries(styles).map(([name, declaration]) => `.${name}{${declaration}}`).join("")}
+    ${Object.entries(styles)
+      .map(([name, declaration]) => `.${name}{${declaration}}`)
+      .join("")}
   }`);
   document.adoptedStyleSheets.push(sheet);
 
   /** @template {keyof HTMLElementTagNameMap} Tag @param {Element} parent @param {Tag} tag @param {Partial<HTMLElementTagNameMap[Tag]>} properties @returns {HTMLElementTagNameMap[Tag]} */
-  const add = (parent, tag, properties = {}) => parent.appendChild(Object.assign(document.createElement(tag), properties));
+  const add = (parent, tag, properties = {}) =>
+    parent.appendChild(Object.assign(document.createElement(tag), properties));
   const last = frames.length - 1;
   root.classList.add("animated");
   root.replaceChildren();
@@ -53,17 +63,22 @@ export function playFigure(root, { pieces, styles, frames, link }) {
   const [clock, details] = [add(controls, "time"), add(footer, "details")];
   add(details, "summary", { textContent: strings.text });
   const list = add(details, "ol");
-  frames.filter(({ isKey }) => isKey).forEach((frame, index, all) => {
-    const command = frame.caption === all[index - 1]?.caption ? "" : frame.caption;
-    if (index) add(list, "li", { textContent: `${frame.seconds.toFixed(1)} s ${command}\n${frame.summary}` });
-  });
+  frames
+    .filter(({ isKey }) => isKey)
+    .forEach((frame, index, all) => {
+      const command = frame.caption === all[index - 1]?.caption ? "" : frame.caption;
+      if (index) add(list, "li", { textContent: `${frame.seconds.toFixed(1)} s ${command}\n${frame.summary}` });
+    });
   if (link) add(footer, "a", { href: link, target: "_blank", textContent: strings.tryIt });
 
   const reducedMotion = matchMedia("(prefers-reduced-motion)");
   let [current, timer, hasStarted] = [last, 0, false];
 
   function draw() {
-    const [frame, size] = [frames[current], root.clientWidth < 520 ? /** @type {const} */ ("narrow") : /** @type {const} */ ("wide")];
+    const [frame, size] = [
+      frames[current],
+      root.clientWidth < 520 ? /** @type {const} */ ("narrow") : /** @type {const} */ ("wide"),
+    ];
     pictures.dataset.size = size;
     // The browser serialized these pieces, so keys and values in them are escaped.
     pictures.innerHTML = frame[size].map((index) => pieces[index]).join("");
@@ -89,7 +104,11 @@ export function playFigure(root, { pieces, styles, frames, link }) {
   slider.oninput = () => show(slider.valueAsNumber, false);
   addEventListener("resize", draw);
   draw();
-  new IntersectionObserver((entries) => {
-    if (entries.some((entry) => entry.intersectionRatio >= 0.6) && !hasStarted && !reducedMotion.matches) show(0, true);
-  }, { threshold: 0.6 }).observe(pictures);
+  new IntersectionObserver(
+    (entries) => {
+      if (entries.some((entry) => entry.intersectionRatio >= 0.6) && !hasStarted && !reducedMotion.matches)
+        show(0, true);
+    },
+    { threshold: 0.6 },
+  ).observe(pictures);
 }

@@ -30,10 +30,12 @@ export function listMoments(nowLabel = "") {
   /** @type {Moment[]} */
   const all = Reflect.get(globalThis, "etcdscopeMoments")();
   let commandTime = -Infinity;
-  const moments = all.sort((a, b) => a.time - b.time).filter(({ time, isCommand }) => {
-    if (isCommand) commandTime = time;
-    return time <= now && (isCommand || time > commandTime + COMMAND_TIME);
-  });
+  const moments = all
+    .sort((a, b) => a.time - b.time)
+    .filter(({ time, isCommand }) => {
+      if (isCommand) commandTime = time;
+      return time <= now && (isCommand || time > commandTime + COMMAND_TIME);
+    });
   return [...moments, { time: now, label: nowLabel, isCommand: false }];
 }
 
@@ -41,7 +43,13 @@ export function listMoments(nowLabel = "") {
 export function planStops(moments, first, last) {
   const count = Math.max(2, Math.min(Math.floor(MAX_STOPS / (2 * (last - first + 1))), MAX_STOPS_PER_SPAN));
   /** @type {Stop[]} */
-  const stops = [{ time: Math.max(moments[first].time - (moments[first].isCommand ? 1 : EXCHANGE_TIME), 0), caption: "", isKey: true }];
+  const stops = [
+    {
+      time: Math.max(moments[first].time - (moments[first].isCommand ? 1 : EXCHANGE_TIME), 0),
+      caption: "",
+      isKey: true,
+    },
+  ];
   let caption = "";
   /** @type {string[]} */
   const commands = [];
@@ -62,7 +70,8 @@ export function planStops(moments, first, last) {
     if (next?.time === time && index < last) continue;
     const isEvent = next && !isCommand;
     approach(time - (isEvent ? EXCHANGE_TIME : 1), true);
-    if (isEvent) stops.push({ time: Math.max(time - EXCHANGE_TIME, stops[stops.length - 1].time), caption, isSparse: true });
+    if (isEvent)
+      stops.push({ time: Math.max(time - EXCHANGE_TIME, stops[stops.length - 1].time), caption, isSparse: true });
     if (commands.length) caption = `$ ${commands.splice(0).join("; ")}`;
     if (next) approach(Math.min(isCommand ? time + EXCHANGE_TIME : time, limit), false);
     stops.push({ time: Math.min(time + COMMAND_TIME, limit), caption, isKey: true });
@@ -84,7 +93,9 @@ async function fitSubjects(subjects, stops, size) {
   for (const stop of [...stops.filter(({ isKey }) => isKey), stops[0]]) {
     await goTo(stop);
     for (const [index, { element, kind }] of subjects.entries()) {
-      heights[index] = await (isSideBySide ? resize(element, kind, SIDE_BY_SIDE_WIDTHS[kind], Math.max(...heights)) : resize(element, kind, WIDTHS[size], heights[index]));
+      heights[index] = await (isSideBySide
+        ? resize(element, kind, SIDE_BY_SIDE_WIDTHS[kind], Math.max(...heights))
+        : resize(element, kind, WIDTHS[size], heights[index]));
     }
   }
 }
@@ -104,7 +115,15 @@ export async function recordFigure(subjects, stops, onProgress, atEnd = async ()
   /** @param {string} piece */
   const indexOf = (piece) => pieces.get(piece) ?? pieces.set(piece, pieces.size).size - 1;
   /** @type {import("./figure-player.js").Frame[]} */
-  const frames = stops.map(({ time, caption, isSparse, isKey = false }) => ({ seconds: Math.round((time - stops[0].time) / 1e4) / 100, caption, isKey, ms: isKey ? KEY_FRAME_MS : isSparse ? SPARSE_FRAME_MS : FRAME_MS, summary: "", wide: [], narrow: [] }));
+  const frames = stops.map(({ time, caption, isSparse, isKey = false }) => ({
+    seconds: Math.round((time - stops[0].time) / 1e4) / 100,
+    caption,
+    isKey,
+    ms: isKey ? KEY_FRAME_MS : isSparse ? SPARSE_FRAME_MS : FRAME_MS,
+    summary: "",
+    wide: [],
+    narrow: [],
+  }));
   try {
     for (const [pass, size] of /** @type {const} */ (["narrow", "wide"]).entries()) {
       await fitSubjects(subjects, stops, size);
@@ -114,9 +133,14 @@ export async function recordFigure(subjects, stops, onProgress, atEnd = async ()
         await goTo(stop);
         const markup = subjects.map(({ element }) => element.innerHTML).join() + stop.isSparse;
         frames[index].summary = subjects.map(({ element }) => describe(element)).join("\n");
-        frames[index][size] = markup === previous
-          ? frames[index - 1][size]
-          : subjects.flatMap(({ element, kind }) => toThemedSvg(element, `figure-${kind}-`, styles).outerHTML.split(/(?=<[^/])/).map(indexOf));
+        frames[index][size] =
+          markup === previous
+            ? frames[index - 1][size]
+            : subjects.flatMap(({ element, kind }) =>
+                toThemedSvg(element, `figure-${kind}-`, styles)
+                  .outerHTML.split(/(?=<[^/])/)
+                  .map(indexOf),
+              );
         previous = markup;
       }
     }
