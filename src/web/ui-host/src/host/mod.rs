@@ -4,6 +4,7 @@
 //! is cheap to clone, and it compares unequal once the session or its clock has changed.
 
 mod article_runs;
+mod back_pressure;
 mod bench;
 mod clock;
 mod display;
@@ -40,6 +41,7 @@ use session::{Refusal, Report, Ticket, view::Cluster};
 use ui_base::platform::browser;
 use units::Micros;
 
+pub use back_pressure::EffectProbe;
 pub use bench::run_benchmark;
 pub use clock::{Goal, GoalRun, LessonRun, PlaybackClock, Speed};
 pub use editing::EditedFile;
@@ -75,6 +77,7 @@ struct HostState {
     animations: Animations,
     external_clients: external_clients::ExternalClients,
     render_schedule: notifications::Notifier,
+    back_pressure: back_pressure::BackPressure,
     /// The cached cluster view model, and the session state that it was built from.
     cluster: RefCell<Option<(SessionVersion, Rc<Cluster>)>>,
     /// The ID of the session being shown.
@@ -137,6 +140,7 @@ impl Host {
             animations: Animations::default(),
             external_clients: external_clients::ExternalClients::default(),
             render_schedule: notifications::Notifier::default(),
+            back_pressure: back_pressure::BackPressure::default(),
             cluster: RefCell::default(),
             session_id: Cell::new(0),
             seek_count: Cell::new(0),

@@ -156,7 +156,7 @@ impl Host {
     }
 
     /// Notifies panels of pending changes. If `more_frames` is set, notifies only the cluster
-    /// diagram and the next outdated panel group.
+    /// diagram and the next outdated panel group, and only once Yew has finished the previous frame.
     pub(super) fn notify_panels_due_this_frame(&self, more_frames: bool) {
         let notifier = &self.inner.render_schedule;
         let (current, mut versions) =
@@ -165,6 +165,9 @@ impl Host {
             if versions != [current; PANEL_GROUPS.len()] {
                 self.notify_all_panels();
             }
+            return;
+        }
+        if self.inner.back_pressure.are_effects_pending() {
             return;
         }
         let next = (notifier.next_group.get()..).take(PANEL_GROUPS.len());
@@ -184,6 +187,9 @@ impl Host {
         self.notify_matching_panels(|data| {
             (session_changed && data == PaneData::Cluster) || group_data.contains(&data)
         });
+        if session_changed || !group_data.is_empty() {
+            self.inner.back_pressure.wait_for_effects();
+        }
     }
 
     /// Returns a counter that changes whenever the session changes or the user acts.

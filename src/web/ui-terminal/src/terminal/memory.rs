@@ -20,6 +20,8 @@ struct ShellMemory {
     recalled: Option<(usize, String)>,
     /// Pasted text awaiting the user's confirmation.
     paste: Option<PendingPaste>,
+    /// The number of pastes that were previewed in this shell.
+    paste_count: usize,
     /// Transcript lines with smaller IDs are hidden by Ctrl-L.
     cleared_before: u64,
     /// Whether input was submitted here and may be put back at the prompt if it fails to parse.
@@ -119,7 +121,15 @@ impl PromptMemory {
 
     /// Holds pasted text until the user confirms it.
     pub(super) fn set_paste(&mut self, shell: &str, pasted: PendingPaste) {
-        self.shell_mut(shell).paste = Some(pasted);
+        let memory = self.shell_mut(shell);
+        memory.paste = Some(pasted);
+        memory.paste_count += 1;
+    }
+
+    /// Returns a number that identifies the paste awaiting confirmation in a shell.
+    pub(super) fn pending_paste_id(&self, shell: &str) -> Option<usize> {
+        let memory = self.shells.get(shell)?;
+        memory.paste.as_ref().map(|_| memory.paste_count)
     }
 
     /// Returns a mutable reference to the paste awaiting confirmation.

@@ -106,14 +106,15 @@ pub(super) fn Prompt(props: &Props) -> Html {
     {
         let (events, pasted) = (
             events.clone(),
-            props.memory.borrow().pending_paste(&props.shell).is_some(),
+            props.memory.borrow().pending_paste_id(&props.shell),
         );
+        // One paste can follow another before this effect has run for the empty prompt between them.
         use_effect_with((props.shell.clone(), pasted), move |(shell, pasted)| {
             events.aid.take();
             events
                 .field
                 .set_text(&events.props.memory.borrow().draft(shell), "");
-            if *pasted {
+            if pasted.is_some() {
                 browser::focus_by_id(paste::RUN_BUTTON_ID);
             }
         });

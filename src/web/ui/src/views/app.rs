@@ -97,6 +97,7 @@ pub fn App(props: &Props) -> Html {
 fn render_notices(host: &Host, stable_host: &Host, strings: &'static Strings) -> Html {
     html! {
         <>
+            <ui_host::host::EffectProbe host={stable_host.clone()} />
             <ClusterEventAnnouncer host={stable_host.clone()} words={strings} />
             { announce::render_aria_live_regions() }
             { render_link_notice(host, strings) }{ persistence::render_restore_notice(host, strings) }

@@ -164,7 +164,8 @@ pub fn focus_and_reveal(element: &Element) {
         drop(element.unchecked_ref::<HtmlElement>().focus());
     }
     if InputDevice::last_used() == Some(InputDevice::Mouse) {
-        focus_prompt();
+        // The selected shell changes only at the next render, so the element's own half is used.
+        focus_prompt_near(Some(element));
     }
 }
 

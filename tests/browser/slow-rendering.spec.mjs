@@ -1,0 +1,61 @@
+// On a slow device, Yew yields to the browser between rendering and running effects. Input must still arrive
+// in the right place. These tests make Yew yield at every opportunity.
+
+import { Learner } from "./learn.mjs";
+import { expect, test } from "./playwright/fixtures.mjs";
+import { Visitor } from "./visitor.mjs";
+
+/** Yew yields when `Date.now` has advanced by 16 ms, and continues in a timer without a delay. */
+const prepare = (page) =>
+  page.addInitScript(() => {
+    const [{ now }, { setTimeout }] = [Date, window];
+    let offset = 0;
+    Date.now = () => now() + (offset += 17);
+    window.setTimeout = (run, ms, ...args) => setTimeout(run, ms || 40, ...args);
+  });
+
+test("slow rendering: Open another shell moves the focus there, and never back", async ({ browser, appUrl }) => {
+  const user = await Visitor.open(browser, appUrl, { prepare });
+  await user.type("etcdctl watch a");
+  const watchPrompt = await user.page.locator("#command").elementHandle();
+  await watchPrompt.evaluate((field) => {
+    field.addEventListener("blur", () => field.addEventListener("focus", () => (field.dataset.refocused = "true")));
+  });
+  await user.button("Open another shell").click();
+  await expect.poll(() => user.chosenShell()).toBe("shell 2");
+  expect(await watchPrompt.getAttribute("data-refocused")).toBeNull();
+  await user.page.keyboard.type("etcdctl put a 1\n");
+  await user.health("revision", /2$/);
+  await user.leave();
+});
+
+test("slow rendering: a paste that directly follows another gets the focus", async ({ browser, appUrl }) => {
+  const user = await Visitor.open(browser, appUrl, { prepare });
+  await user.paste("etcdctl put a 1\netcdctl put b 2");
+  await expect(user.page.locator("#run-lines")).toBeFocused();
+  await user.page.evaluate(() => {
+    document.getElementById("run-lines").click();
+    const clipboardData = new DataTransfer();
+    clipboardData.setData("text/plain", "etcdctl put c 3\netcdctl put d 4");
+    const field = document.getElementById("command");
+    field.focus();
+    field.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
+  });
+  await expect(user.page.locator("#run-lines")).toBeFocused();
+  await user.page.keyboard.press("Enter");
+  await user.health("revision", /5$/);
+  await user.leave();
+});
+
+test("slow rendering: switching views updates the URL and resumes the tour", async ({ browser, appUrl }) => {
+  const learner = await Learner.open(browser, appUrl, { prepare });
+  await learner.skipStage();
+  await learner.button("Workbench").click();
+  await expect(learner.page).toHaveURL(/mode=workbench/);
+  await learner.page.reload();
+  await learner.health("revision", /r2/);
+  await learner.button("Learn").click();
+  await learner.atStage(1);
+  await expect(learner.page).not.toHaveURL(/mode=workbench/);
+  await learner.leave();
+});
