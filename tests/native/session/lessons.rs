@@ -283,7 +283,7 @@ fn every_lesson_passes_with_its_alternative_solution() {
 #[test]
 fn no_lesson_step_completes_without_input() {
     // Each check simulates an hour.
-    for lesson in super::player::all_lessons().iter().step_by(by_tier(6, 1)) {
+    for lesson in all_lessons().iter().step_by(by_tier(6, 1)) {
         assert_eq!(
             lessons::check_idling_completes_nothing(lesson),
             Ok(()),

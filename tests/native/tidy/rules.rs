@@ -19,6 +19,20 @@ const ALLOWED_PREFIXES: &[(&str, &str)] = &[
     ("tests/serve/guide.rs", "#[ignore"),
 ];
 
+/// The directories whose code is in the app's main wasm module and has no sort that must be fast.
+const ARRANGING_DIRECTORIES: [&str; 7] = [
+    "src/app/article/",
+    "src/app/export/",
+    "src/app/lesson/",
+    "src/app/proof/src/linearizability/",
+    "src/app/session/",
+    "src/terminal/",
+    "src/web/ui",
+];
+
+/// Each use of these adds about 3 kB to the module.
+const STANDARD_SORTS: [&str; 4] = [".sort(", ".sort_by(", ".sort_by_key(", ".sort_unstable"];
+
 /// The path of this file, which is exempt from the closure parameter check because it contains the
 /// patterns.
 const THIS_FILE: &str = "tests/native/tidy/rules.rs";
@@ -34,6 +48,10 @@ pub(super) fn find_violations(path: &str, text: &str) -> Vec<String> {
     if header.is_none_or(|header| header.len() <= 10) {
         found.push(format!("{path}:1: opens without a `//!` sentence"));
     }
+    let mut must_arrange = ARRANGING_DIRECTORIES
+        .iter()
+        .any(|directory| path.starts_with(directory))
+        && !path.ends_with("tests.rs");
     for (line, line_number) in text.lines().zip(1..) {
         let code = line.split("//").next().unwrap_or_default().trim_start();
         if path != THIS_FILE
@@ -43,6 +61,12 @@ pub(super) fn find_violations(path: &str, text: &str) -> Vec<String> {
         {
             found.push(format!(
                 "{path}:{line_number}: a closure names what it takes"
+            ));
+        }
+        must_arrange &= line != "#[cfg(test)]";
+        if must_arrange && STANDARD_SORTS.iter().any(|sort| code.contains(sort)) {
+            found.push(format!(
+                "{path}:{line_number}: sort with `units::Arrange`, which is smaller"
             ));
         }
         let is_live = ["status", "alert"].map(|role| format!("role=\"{role}\""));
@@ -94,6 +118,10 @@ fn convention_violations_are_reported() {
         assert_eq!(violations.len(), 1, "{bad}\n{violations:?}");
         assert!(violations[0].contains(expected), "{bad}\n{violations:?}");
     }
+    assert_eq!(
+        count_violations(&with_module_header("fn a() {\n    b.sort();\n}\n")),
+        1
+    );
     assert_eq!(
         count_violations(&with_module_header(
             "// thread::sleep( is banned\nfn a() {}\n"

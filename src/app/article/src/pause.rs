@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use crate::{Article, BlockKind, PlannedCommand, SpanKind};
 use session::{Action, Session, Status};
-use units::Micros;
+use units::{Arrange, Micros};
 
 /// The longest wait, in seconds. Simulating more would take noticeable time.
 pub(crate) const MAX_WAIT_SECS: u64 = 3_600;
@@ -161,7 +161,7 @@ pub(crate) fn seconds_to_expiries(session: &Session) -> Vec<u64> {
         .filter(|seconds| *seconds <= MAX_WAIT_SECS)
         .map(|seconds| seconds + 2)
         .collect();
-    waits.sort_unstable();
+    waits.arrange();
     waits.dedup();
     waits
 }

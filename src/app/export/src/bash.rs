@@ -7,7 +7,7 @@ use super::leases::LeaseNumbers;
 use shell::grammar::{
     Op, is_assignment, is_incomplete_script, parse_script, simple_command_ranges,
 };
-use units::Map;
+use units::{Arrange, Map};
 
 /// The commands that only work in the simulator, or that would end the exported script.
 const UNEXPORTABLE_COMMANDS: [&str; 10] = [
@@ -54,7 +54,7 @@ pub(super) fn to_bash_command(text: &str) -> Option<String> {
             offsets.push(position.start);
         }
     }
-    offsets.sort_unstable();
+    offsets.arrange();
     let mut text = text.to_owned();
     for position in offsets.into_iter().rev() {
         text.insert_str(position, "etcdctl ");

@@ -7,6 +7,7 @@
 
 use super::{Answer, Lesson, Text};
 use crate::errors::{KnownError, find};
+use units::Arrange;
 
 /// The number of leading characters of a query that are used. A user may paste a whole log.
 const QUERY_CHARS_MAX: usize = 400;
@@ -123,7 +124,7 @@ fn search_documents(index: &str, query: &str) -> Vec<Hit> {
     let scored = scored
         .map(|(score, document)| (score + score * document.phrase_bonus(&query) / 4, document));
     let mut scored: Vec<_> = scored.filter(|(score, _)| *score > 0).collect();
-    scored.sort_by_key(|(score, _)| std::cmp::Reverse(*score));
+    scored.arrange_by_key(|(score, _)| std::cmp::Reverse(*score));
     let min_score = scored
         .first()
         .map_or(0, |(best, _)| best * SCORE_PERCENT_MIN / 100);
@@ -209,7 +210,7 @@ fn query_terms(query: &str) -> Vec<String> {
                 .map(String::from_iter),
         );
     }
-    terms.sort();
+    terms.arrange();
     terms.dedup();
     terms
 }

@@ -3,7 +3,7 @@
 
 use ctl::context::JobContext;
 use etcd::api::{Durations, Metrics};
-use units::Micros;
+use units::{Arrange, Micros};
 
 use super::{
     quirks::Quirks,
@@ -17,7 +17,7 @@ pub(super) fn metrics_reply(context: &JobContext, metrics: &Metrics) -> Reply {
         families.extend(further_families(context, metrics));
     }
     // Prometheus sorts by name, which follows the same prefix in every family.
-    families.sort();
+    families.arrange();
     let kind = if Quirks::for_release(context.release).reports_metric_escaping {
         "text/plain; version=0.0.4; charset=utf-8; escaping=underscores"
     } else {

@@ -7,6 +7,7 @@ use super::{
     calls::parse_invocations,
     classify::{may_be_member_url, referenced_variables},
 };
+use units::Arrange;
 
 const FLAG: &str = "--endpoints";
 
@@ -45,7 +46,7 @@ pub fn find_addresses(command: &str) -> Vec<Range<usize>> {
         .collect();
     found.extend(listed);
     found.retain(|range| !range.is_empty());
-    found.sort_by_key(|range| range.start);
+    found.arrange_by_key(|range| range.start);
     found.dedup();
     found
 }

@@ -10,6 +10,7 @@ use ctl::{
     table,
 };
 use shell::grammar::is_assignment;
+use units::Arrange;
 
 /// A cluster-specific value in a command, such as a lease ID, or a placeholder for one.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -58,7 +59,7 @@ pub fn find_cluster_values(command: &str) -> Vec<ClusterValue> {
             _ => collect_from_etcdctl_args(command, &call, &mut found),
         }
     }
-    found.sort_by_key(|value| value.range.start);
+    found.arrange_by_key(|value| value.range.start);
     found.dedup_by_key(|value| value.range.start);
     found
 }
@@ -66,7 +67,7 @@ pub fn find_cluster_values(command: &str) -> Vec<ClusterValue> {
 /// Returns a copy of `command` with each byte range replaced by the text paired with it.
 pub fn replace_ranges(command: &str, replacements: &[(Range<usize>, &str)]) -> String {
     let mut replacements = replacements.to_vec();
-    replacements.sort_by_key(|(range, ..)| range.start);
+    replacements.arrange_by_key(|(range, ..)| range.start);
     let mut result = command.to_owned();
     for (range, text) in replacements.into_iter().rev() {
         if result.is_char_boundary(range.start) && result.is_char_boundary(range.end) {

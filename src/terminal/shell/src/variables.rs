@@ -1,7 +1,7 @@
 //! Shell variables: scalar and array values, their attributes, and quoting helpers.
 
 use programs::HOST;
-use units::{DEFAULT_WORKING_DIR, Map, StateHash};
+use units::{Arrange, DEFAULT_WORKING_DIR, Map, StateHash};
 
 /// The value of a shell variable: a string, an indexed array or an associative array.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -87,7 +87,7 @@ impl Variable {
                     .iter()
                     .map(|(key, text)| (key.clone(), text.as_str()))
                     .collect();
-                all.sort_by_key(|(key, _)| bash_hash_bucket(key));
+                all.arrange_by_key(|(key, _)| bash_hash_bucket(key));
                 all
             }
         }

@@ -20,6 +20,7 @@ use crate::{
 };
 use paste::{ClusterValue, ClusterValueKind};
 use session::Session;
+use units::Arrange;
 
 /// Grants the lease that an article uses without granting it. The TTL outlasts the reading.
 const GRANT_COMMAND: &str = "etcdctl lease grant 3600";
@@ -141,7 +142,7 @@ impl Adapter {
             of,
             gap: false,
         }));
-        values.sort_by_key(|value| value.range.start);
+        values.arrange_by_key(|value| value.range.start);
         values.dedup_by(|later, earlier| later.range.start < earlier.range.end);
         values
     }

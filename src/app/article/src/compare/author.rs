@@ -7,6 +7,7 @@ use super::{
     ClusterValueKind, Comparison, Difference,
     cells::{ValuePair, parse_id, parse_minor_version},
 };
+use units::Arrange;
 
 /// The facts inferred so far about the cluster on which an article's author ran the commands.
 #[derive(Clone, Debug, Default)]
@@ -177,7 +178,7 @@ impl AuthorCluster {
                 .filter(|(_, pair)| pair.expected != pair.actual);
             return Ok(differing.map(|(_, pair)| pair.kind).collect());
         }
-        differences.sort_by_key(Difference::row);
+        differences.arrange_by_key(Difference::row);
         Err(differences)
     }
 

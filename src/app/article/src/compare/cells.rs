@@ -1,7 +1,7 @@
 //! Compares two output lines cell by cell, and recognizes the values that may differ because they
 //! are specific to the author's cluster.
 
-use units::{Release, sentences};
+use units::{Arrange, Release, sentences};
 
 /// One value in an output line, with its label: the column name, the field name or the preceding
 /// word.
@@ -153,7 +153,7 @@ fn sort_lease_keys(line: &str) -> String {
         return line.to_owned();
     };
     let mut keys: Vec<&str> = keys.split_whitespace().collect();
-    keys.sort_unstable();
+    keys.arrange();
     format!("{head}keys([{}]){end}", keys.join(" "))
 }
 

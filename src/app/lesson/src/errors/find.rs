@@ -6,6 +6,7 @@
 use std::cmp::Reverse;
 
 use super::KnownError;
+use units::Arrange;
 
 /// A catalog entry that matches a search text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -79,7 +80,7 @@ pub fn find<'a>(catalog: &'a [KnownError], text: &str) -> Vec<ErrorMatch<'a>> {
 
 /// Sorts errors by descending weight, dropping duplicates and those with zero weight.
 fn rank_matches(mut weighted: Vec<(u32, &KnownError)>, whole: bool) -> Vec<ErrorMatch<'_>> {
-    weighted.sort_by_key(|(weight, _)| Reverse(*weight));
+    weighted.arrange_by_key(|(weight, _)| Reverse(*weight));
     let mut found: Vec<ErrorMatch> = Vec::new();
     for (weight, error) in weighted {
         if weight > 0 && !found.iter().any(|known| known.error.name == error.name) {
@@ -107,7 +108,7 @@ fn find_full_matches<'a>(
             spans.extend(matches.map(|(start, end)| (start, Reverse(end), Reverse(weight), error)));
         }
     }
-    spans.sort_by_key(|&(start, end, weight, _)| (start, end, weight));
+    spans.arrange_by_key(|&(start, end, weight, _)| (start, end, weight));
     let (mut outermost, mut covered) = (Vec::new(), 0);
     for (_, Reverse(end), Reverse(weight), error) in spans {
         if end > covered {
@@ -192,11 +193,11 @@ impl WordWeights {
                 .iter()
                 .flat_map(|text| significant_words(text))
                 .collect();
-            error_words.sort_unstable();
+            error_words.arrange();
             error_words.dedup();
             all.append(&mut error_words);
         }
-        all.sort_unstable();
+        all.arrange();
         let same = all.chunk_by(|one, other| one == other);
         Self {
             error_counts: same.map(|same| (same[0].clone(), same.len())).collect(),

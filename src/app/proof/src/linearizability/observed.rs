@@ -9,6 +9,7 @@ use super::{
     model::{Model, pair_matches},
     op::{Op, Outcome, Pair},
 };
+use units::Arrange;
 
 /// A revision and the state of one key that a read saw at that revision. `None` means that the key
 /// did not exist.
@@ -125,13 +126,13 @@ impl Observations {
     /// Sorts the observations by revision. Call this after recording and before querying.
     pub(super) fn sort_by_revision(&mut self) {
         for reads in self.reads.values_mut() {
-            reads.sort_by_key(|(revision, _)| *revision);
+            reads.arrange_by_key(|(revision, _)| *revision);
         }
         for existence in self.existence.values_mut() {
-            existence.sort_unstable();
+            existence.arrange();
         }
         for puts in self.puts.values_mut() {
-            puts.sort_unstable();
+            puts.arrange();
         }
     }
 

@@ -11,6 +11,7 @@ use super::{
     op::{Op, Pair},
     order::{RevisionOrder, is_read_only},
 };
+use units::Arrange;
 
 /// A backtracking point: a revision that no response accounts for, with the candidates that may
 /// have created it.
@@ -206,7 +207,7 @@ impl<'a, 'h> Replay<'a, 'h> {
                 found.push((priority, index));
             }
         }
-        found.sort_by(|one, other| other.cmp(one));
+        found.arrange_by(|one, other| other.cmp(one));
         found.into_iter().map(|(_, index)| index).collect()
     }
 

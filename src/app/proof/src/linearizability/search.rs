@@ -12,7 +12,7 @@ use super::{
     op::{Compare, CompareTarget, Op, Outcome, Pair},
     order::is_read_only,
 };
-use units::StateHash;
+use units::{Arrange, StateHash};
 
 /// One operation that the search must place in the order.
 #[derive(Clone, Debug)]
@@ -85,7 +85,7 @@ fn build_search_items(history: &History) -> Vec<SearchItem<'_>> {
             });
         }
     }
-    items.sort_by_key(|item| item.sent);
+    items.arrange_by_key(|item| item.sent);
     items
 }
 
@@ -367,7 +367,7 @@ impl<'a> Search<'a> {
             let open = open.filter(|index| self.ops[*index].response.is_some());
             self.deepest_failure = (self.unplaced_responses.len(), open.collect());
         }
-        answered.sort_by_key(|index| self.ops[*index].response.map(|answered| answered.0));
+        answered.arrange_by_key(|index| self.ops[*index].response.map(|answered| answered.0));
         answered.extend(uncertain);
         answered.reverse();
         answered

@@ -8,7 +8,7 @@ use crate::{
 };
 use ctl::job::{Event, Signal};
 use sim::{Notice, Owner};
-use units::StateHash;
+use units::{Arrange, StateHash};
 
 /// A fault that can be injected into a running Go program, or the repair of such a fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -72,7 +72,7 @@ impl Scene {
             .go_programs()
             .filter(|(_, own)| is_match(own))
             .collect();
-        found.sort_unstable();
+        found.arrange();
         match found.as_slice() {
             [] => Err(Refusal::NoProgram(args.join(" "))),
             [(run, first), others @ ..] if others.iter().all(|(_, own)| own == first) => Ok(*run),
@@ -95,7 +95,7 @@ impl Scene {
             ProgramFault::Thaw => match self.frozen.remove(&run) {
                 Some(mut buffered) => {
                     // The Go runtime checks its timers before it polls the network.
-                    buffered.sort_by_key(|notice| !matches!(notice, Notice::Timer { .. }));
+                    buffered.arrange_by_key(|notice| !matches!(notice, Notice::Timer { .. }));
                     let events = buffered.into_iter().map(crate::notice_to_event);
                     self.deferred_events
                         .extend(events.map(|event| (run, event)));

@@ -6,7 +6,7 @@ use programs::calendar::strftime;
 use super::{ContainerRun, Kubelet, MANIFEST_DIR, NodeCommandError, Pod, manifest::ContainerSpec};
 use crate::{commands::Instead, scene::Scene};
 use etcd::tls::NODE;
-use units::{Micros, Release, StateHash};
+use units::{Arrange, Micros, Release, StateHash};
 
 /// The number of hex digits in a displayed container, image or Pod ID.
 const SHORT_ID_LEN: usize = 13;
@@ -200,7 +200,7 @@ impl Scene {
                 runs.extend(named.map(|run| (pod, program, run)));
             }
         }
-        runs.sort_by_key(|(.., run)| std::cmp::Reverse(run.number));
+        runs.arrange_by_key(|(.., run)| std::cmp::Reverse(run.number));
         if quiet {
             let ids = runs
                 .iter()

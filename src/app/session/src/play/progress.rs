@@ -14,7 +14,7 @@ use lesson::{
     parse_head,
 };
 use sim::Config;
-use units::{FileError, LeaseId, Micros, Release, StateHash};
+use units::{Arrange, FileError, LeaseId, Micros, Release, StateHash};
 
 /// The name of the session file that stores the text of a custom (not built-in) lesson.
 pub const CUSTOM_LESSON_FILE: &str = "lesson.story";
@@ -194,7 +194,7 @@ impl Session {
                 executions.push((at, ExecutedCommand { text, runs, failed }));
             }
         }
-        executions.sort_by_key(|(at, _)| *at);
+        executions.arrange_by_key(|(at, _)| *at);
         executions
     }
 

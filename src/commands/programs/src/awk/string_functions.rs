@@ -259,5 +259,8 @@ impl Machine {
 
 /// Builds an array of `values` with the keys 1, 2, 3 and so on.
 fn array_from_values(values: impl Iterator<Item = Value>) -> Array {
-    (1..).map(Key::Number).zip(values).collect()
+    // `collect` would add a copy of the standard sort for each type of iterator.
+    let mut array = Array::new();
+    array.extend((1..).map(Key::Number).zip(values));
+    array
 }

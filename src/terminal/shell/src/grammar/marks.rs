@@ -4,7 +4,7 @@
 use std::ops::Range;
 
 use super::{ListEnd, parser::Parser};
-use units::Map;
+use units::{Arrange, Map};
 
 /// The position of a command or word in a command line, in bytes.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -109,6 +109,6 @@ pub fn simple_command_ranges(script: &str) -> Vec<Vec<Range<usize>>> {
     found.extend(stack);
     let mut found: Vec<_> = found.into_iter().map(|(_, ranges)| ranges).collect();
     found.retain(|ranges| !ranges.is_empty());
-    found.sort_by_key(|ranges| ranges.last().map(|range| range.end));
+    found.arrange_by_key(|ranges| ranges.last().map(|range| range.end));
     found
 }

@@ -13,7 +13,7 @@ use crate::{
     },
     variables::{predefined_value, split_subscript},
 };
-use units::Files;
+use units::{Arrange, Files};
 
 /// The field separators used when `IFS` is unset.
 const DEFAULT_IFS: &[u8] = b" \t\n";
@@ -630,6 +630,6 @@ fn expand_glob(field: &Field, files: &Files, has_shopt: &dyn Fn(&str) -> bool) -
         found = next;
     }
     found.retain(|bytes| files.exists(bytes));
-    found.sort();
+    found.arrange();
     found
 }

@@ -8,7 +8,7 @@ use ui_base::{
     drawing::glossary::{FieldTerm, render_glossary_term},
     i18n::Strings,
 };
-use units::{Index, Term};
+use units::{Arrange, Index, Term};
 
 /// The maximum number of dropped (overwritten) entries that the detail line lists.
 const MAX_DROPPED_ENTRIES_SHOWN: usize = 2;
@@ -103,9 +103,9 @@ const fn glossary_term_for_entry_kind(kind: RecordKind) -> Option<FieldTerm> {
 /// was lost.
 fn describe_dropped_entries(view: &Log, strings: &Strings) -> String {
     let mut lost: Vec<&DroppedEntry> = view.rows.iter().flat_map(|row| &row.dropped).collect();
-    lost.sort_by_key(|entry| (entry.index, entry.term, entry.at));
+    lost.arrange_by_key(|entry| (entry.index, entry.term, entry.at));
     lost.dedup_by_key(|entry| (entry.index, entry.term));
-    lost.sort_by_key(|entry| entry.at);
+    lost.arrange_by_key(|entry| entry.at);
     let newest = &lost[lost.len().saturating_sub(MAX_DROPPED_ENTRIES_SHOWN)..];
     let names = newest
         .iter()

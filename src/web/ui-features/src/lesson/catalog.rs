@@ -21,6 +21,7 @@ use ui_base::{
     platform::route::{Screen, history},
 };
 use ui_host::{host::StableHost, snapshot_viewer};
+use units::Arrange;
 
 pub(super) fn render_catalog(props: &Props) -> Html {
     let (strings, StableHost(host)) = (&props.words.catalog, &props.host);
@@ -134,7 +135,7 @@ fn render_sections(props: &Props) -> impl Iterator<Item = Html> {
         ),
     ];
     let mut all: Vec<(bool, Html)> = tracks.chain(others).collect();
-    all.sort_by_key(|(is_requested, _)| !is_requested);
+    all.arrange_by_key(|(is_requested, _)| !is_requested);
     all.into_iter().map(|(is_requested, body)| {
         html! {
             <section class="track" data-asked={is_requested.then_some("true")}>{ body }</section>

@@ -69,6 +69,7 @@ use ui_host::{
     host::{Session, StableHost},
     visible_shells,
 };
+use units::Arrange;
 
 /// The element ID of the main button in the tour and in lessons.
 pub const MAIN_BUTTON_ID: &str = "tour-button";
@@ -124,7 +125,7 @@ struct LessonState {
 impl LessonState {
     fn new() -> Self {
         let mut heads = lesson_summaries();
-        heads.sort_by_key(|head| Track::ALL.iter().position(|track| *track == head.track));
+        heads.arrange_by_key(|head| Track::ALL.iter().position(|track| *track == head.track));
         Self {
             lesson_summaries: Rc::new(heads),
             saved_progress: Rc::new(SavedProgress::load()),

@@ -12,6 +12,7 @@ use forms::quoting::shell_quote;
 use session::Session;
 use ui_base::{i18n::Strings, platform::browser};
 use ui_host::host::{Action, Host, PROGRAM_DRAFT_PREFIX};
+use units::Arrange;
 
 /// The key prefix under which a program's command-line arguments are stored in `Host::drafts`. The
 /// full key ends with the program's name.
@@ -132,7 +133,7 @@ impl FileControls<'_> {
         others.extend(host.edited_programs().into_iter().map(|program| program.0));
         others.push(draft.name.to_string());
         others.retain(|name| !samples.contains(name));
-        others.sort_unstable();
+        others.arrange();
         others.dedup();
         let option = |name: &String| {
             let about = (strings.program.topic)(name);
