@@ -4,7 +4,7 @@
 //
 // docs/contributing.md lists this among the steps of a release.
 
-import { mkdirSync, readdirSync } from "node:fs";
+import { mkdirSync, readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 
 import { serve } from "../../../scripts/server.mjs";
@@ -17,6 +17,18 @@ const lessons = readdirSync(join(dist, "lessons")).flatMap((file) => /^([\w-]+)\
 const [server, browser] = [await serve(dist), await launch()];
 mkdirSync(output, { recursive: true });
 
+/** Runs the commands of a task's solution. No lesson has more than one task. */
+async function solveTask(student, lesson) {
+  const text = readFileSync(join(dist, `lessons/${lesson}.story`), "utf8");
+  const [, solution] = /^solution\n((?:[$|].*\n)+)/m.exec(text);
+  let shell = "shell 1";
+  for (const command of solution.replace(/^\| ?/gm, "").split(/^\$ /m).slice(1)) {
+    const { status } = await student.exec(command.trimEnd(), { shell });
+    if (status === "holding") shell = "shell 2";
+  }
+  await student.byTestId("task-solved").waitFor();
+}
+
 for (const [index, lesson] of [...lessons, "paper-read-without"].entries()) {
   const student = await Student.open(browser, server.url, { query: `&mode=learn&homework=${lesson}` });
   const { page } = student;
@@ -28,7 +40,8 @@ for (const [index, lesson] of [...lessons, "paper-read-without"].entries()) {
     if (step > 1) await student.mainButton().dispatchEvent("click");
     await student.atStep(step);
     if (await page.getByRole("radio").count()) await page.getByRole("radio").first().click();
-    await student.finishStep();
+    if (await student.byTestId("task-goals").count()) await solveTask(student, lesson);
+    else await student.finishStep();
   }
   await page.locator("[data-act=hand-in]").click();
   const download = page.waitForEvent("download");

@@ -36,6 +36,7 @@ mod pipes;
 mod player;
 mod program_faults;
 mod puzzle_programs;
+mod puzzle_records;
 mod puzzles;
 mod raft_rules;
 mod random_input;
