@@ -17,8 +17,8 @@ export function assertFreshBuild() {
 }
 
 /** Serves dist/ below a path nobody expects, so that every absolute address would be missed. */
-export function serveDist() {
-  assertFreshBuild();
+export function serveDist({ checksBuild = true } = {}) {
+  if (checksBuild) assertFreshBuild();
   return serve(join(ROOT, "dist"), { base: "/some/sub/path/" });
 }
 
