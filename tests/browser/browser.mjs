@@ -13,12 +13,14 @@ import { findChromium } from "./chromium.mjs";
 export const ROOT = join(dirname(fileURLToPath(import.meta.url)), "..", "..");
 
 export function assertFreshBuild() {
+  // Playwright's global setup has checked it. Editing a source during the run must not fail the tests.
+  if (process.env.TEST_WORKER_INDEX !== undefined) return;
   if (!currentBuildKind()) throw new Error("dist/ was not built from these sources. Run `scripts/test build` or `scripts/build`.");
 }
 
 /** Serves dist/ below a path nobody expects, so that every absolute address would be missed. */
-export function serveDist({ checksBuild = true } = {}) {
-  if (checksBuild) assertFreshBuild();
+export function serveDist() {
+  assertFreshBuild();
   return serve(join(ROOT, "dist"), { base: "/some/sub/path/" });
 }
 

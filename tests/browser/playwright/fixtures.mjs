@@ -11,8 +11,7 @@ export const test = base.extend({
   appUrl: [
     // eslint-disable-next-line no-empty-pattern -- Playwright reads a fixture's dependencies from this pattern.
     async ({}, use) => {
-      // The global setup has checked the build. Editing a source during the run must not fail it.
-      const server = await serveDist({ checksBuild: false });
+      const server = await serveDist();
       await use(server.url);
       server.close();
     },
