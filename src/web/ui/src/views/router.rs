@@ -37,11 +37,16 @@ pub(super) fn use_router(host: &Host, mode: &UseStateHandle<Mode>, prefs: Prefs)
     }
     let (host, mode) = (host.clone(), super::mode::shown_mode(**mode));
     use_effect(move || {
-        let is_waiting = host
-            .screen_request()
-            .is_some_and(|request| request.phase == RequestPhase::Waiting);
-        if is_waiting && !matches!(host.restore_status(), RestoreStatus::Restoring { .. }) {
-            open_current_url(&host, mode);
+        let Some(request) = host.screen_request() else {
+            return;
+        };
+        if request.phase == RequestPhase::Waiting {
+            if !matches!(host.restore_status(), RestoreStatus::Restoring { .. }) {
+                open_current_url(&host, mode);
+            }
+        } else if (mode, request.screen) == (Mode::Learn, Screen::Start) {
+            // The user left the Workbench before its lesson panel had carried out this request.
+            host.finish_screen_request();
         }
     });
 }
