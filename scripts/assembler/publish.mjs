@@ -3,10 +3,11 @@
 // the folder a package of npm's, and all of it as target/etcdscope.zip. Before that it puts the
 // first picture into index.html, and says there what is loaded first.
 //
-//   node scripts/assembler/publish.mjs dist KIND
+//   node scripts/assembler/publish.mjs dist KIND [BASE_URL]
 //
 // KIND is a key of kinds.mjs.
 
+import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { copyFileSync, readFileSync, readdirSync, statSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -161,4 +162,5 @@ function packed() {
 alone();
 packaged();
 if (kind.isHostable) offline();
+if (process.argv[4]) execFileSync(process.execPath, [join(dist, "set-base-url.mjs"), process.argv[4]], { stdio: "inherit" });
 if (kind.isSplit) packed();
