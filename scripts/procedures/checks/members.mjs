@@ -1,4 +1,4 @@
-// Checks of replace-member, compare-hashes and move-leader.
+// Checks of replace-member, check-members, compare-hashes and move-leader.
 
 import assert from "node:assert/strict";
 import { once } from "node:events";
@@ -73,4 +73,20 @@ export async function hashesDifferOnlyForDamagedMember(cluster) {
   const [first, second, damaged] = await readHashes();
   assert.equal(first, second);
   assert.notEqual(first, damaged);
+}
+
+/** @param {Deployment} cluster */
+export async function checkMembersWithoutQuorum(cluster) {
+  const [survivor, ...others] = cluster.members;
+  const values = { ALL_CLIENT_URLS: cluster.members.map(({ clientUrl }) => clientUrl).join(",") };
+  cluster.must(procedure("check-members", values));
+  await cluster.stopWriter();
+  await Promise.all(others.map((member) => cluster.kill(member)));
+  const health = cluster.run(procedure("check-members/health", values));
+  for (const { clientUrl } of cluster.members)
+    assert.ok(health.output.includes(`${clientUrl} is unhealthy`), health.output);
+  const status = cluster.run(procedure("check-members/status", values));
+  assert.ok(status.stdout.includes(survivor.clientUrl), status.output);
+  for (const { clientUrl } of others)
+    assert.ok(status.output.includes(`status of endpoint ${clientUrl}`), status.output);
 }

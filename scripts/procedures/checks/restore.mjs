@@ -54,6 +54,11 @@ export async function restoreStopsWhenPreconditionFails(cluster) {
   await cluster.stopWriter();
   await cluster.killAll();
   assert.equal(cluster.run(procedure("restore", values), cluster.withoutProgram("uname")).ok, false);
+  // etcd 3.4 has no etcdutl.
+  assert.match(
+    cluster.run(procedure("restore", values), cluster.withoutProgram("etcdutl")).output,
+    /needs etcdutl 3.5/,
+  );
   assert.equal(list(), before);
   cluster.must(procedure("restore/move-data", values));
 

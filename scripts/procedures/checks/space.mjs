@@ -5,7 +5,7 @@ import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
-import { waitFor } from "../cluster.mjs";
+import { unusedUrls, waitFor } from "../cluster.mjs";
 import { putAll } from "../gateway.mjs";
 import { options } from "../options.mjs";
 import { procedure, withoutFlag } from "../runbook.mjs";
@@ -129,7 +129,47 @@ export async function reclaimSpaceDiscardsNothingWithoutAwk(cluster) {
   cluster.must("etcdctl put a 1; etcdctl put a 2");
   const env = cluster.withoutProgram("awk");
   assert.equal(cluster.run(procedure("reclaim-space/compact"), env).ok, false);
-  assert.match(cluster.run(procedure("reclaim-space/defragment"), env).output, /awk: command not found/);
+  const { ok, output } = cluster.run(procedure("reclaim-space/defragment"), env);
+  assert.ok(!ok && output.includes("awk: command not found"), output);
   cluster.must("etcdctl get a --rev=1");
   for (const member of cluster.members) assert.doesNotMatch(cluster.log(member), /starting defragment/);
+}
+
+/** @param {Deployment} cluster */
+export async function defragmentStopsAtFirstFailure(cluster) {
+  const impatient = procedure("reclaim-space/defragment").replace(/(?<=defrag --command-timeout=)\w+/, "1ns");
+  const { ok, output } = cluster.run(impatient);
+  assert.ok(!ok, output);
+  assert.equal(output.match(/Failed to defragment/g)?.length, 1, output);
+}
+
+/** @param {Deployment} cluster */
+export async function reclaimSpaceWithLearner(cluster) {
+  const [clientUrl, peerUrl] = (await unusedUrls(2)).map((url) =>
+    cluster.members[0].clientUrl.replace(/\d+$/, new URL(url).port),
+  );
+  const learner = { name: "learner", dataDir: join(cluster.directory, "learner.etcd"), clientUrl, peerUrl };
+  const owner = cluster.must(`stat -c %u:%g ${cluster.members[0].dataDir}`).trim();
+  cluster.must(`mkdir -m 700 ${learner.dataDir}; chown ${owner} ${learner.dataDir}`);
+  await waitFor("member add", () => cluster.run(`etcdctl member add learner --learner --peer-urls=${peerUrl}`).ok);
+  cluster.members.push(learner);
+  cluster.initialCluster += `,learner=${peerUrl}`;
+  const startLearner = async () => {
+    cluster.start(learner, `etcd ${cluster.flagsOf(learner)} --initial-cluster-state=existing`);
+    await waitFor("the learner", () => cluster.run("etcdctl endpoint status --cluster").stdout.includes(clientUrl));
+  };
+  await startLearner();
+  await fill(cluster, (count) => `/key/${count % 100}`);
+  cluster.must(procedure("reclaim-space/compact"));
+  const { ok, output } = cluster.run(procedure("reclaim-space/defragment"));
+  assert.ok(!ok && output.includes("Not finished: stop each learner"), output);
+  assert.equal(output.match(/Finished defragmenting/g)?.length, 3, output);
+
+  await waitFor("the learner's compaction", () => cluster.log(learner).includes("finished scheduled compaction"));
+  await cluster.stop(learner);
+  const [user, group] = owner.split(":");
+  cluster.must(`setpriv --reuid=${user} --regid=${group} --keep-groups etcdutl defrag --data-dir ${learner.dataDir}`);
+  await startLearner();
+  cluster.must(procedure("reclaim-space/disarm"));
+  assertReclaimed(cluster, cluster.quotaBytes / 10);
 }

@@ -54,6 +54,10 @@ impl Told {
             self.error += &format!("etcdscope: {path} is damaged: {damage}\n");
             self.exit_code = 1;
         }
+        if database.has_wrong_checksum {
+            self.error += &format!("etcdscope: {path} is damaged: its SHA-256 does not match\n");
+            self.exit_code = 1;
+        }
         self
     }
 }
@@ -96,7 +100,7 @@ fn execute(args: &Args, shows_progress: bool) -> Told {
     }
 }
 
-/// Opens a database and reads all of it.
+/// Opens a database, reads all of it, and verifies its checksum.
 fn load(path: &str, shows_progress: bool) -> Result<Database> {
     let mut database = Database::open(path, shows_progress).with_context(|| path.to_owned())?;
     database.read_all().with_context(|| path.to_owned())?;
@@ -104,6 +108,9 @@ fn load(path: &str, shows_progress: bool) -> Result<Database> {
     if damage.contains(&Damage::NoKeys) {
         bail!("{path}: {}", NoDatabase::Foreign);
     }
+    database
+        .verify_checksum()
+        .with_context(|| path.to_owned())?;
     Ok(database)
 }
 
@@ -111,14 +118,16 @@ fn inspect(args: &Args, shows_progress: bool) -> Result<Told> {
     let (view, filter) = (args.view(), args.filter());
     if view == View::Report && args.words.len() == 1 && Path::new(&filter).exists() {
         args.check_flags(View::Comparison)?;
-        let old = load(&args.file, shows_progress)?;
-        let new = load(&filter, shows_progress)?;
+        let mut old = load(&args.file, shows_progress)?;
+        let mut new = load(&filter, shows_progress)?;
+        old.hash_values().with_context(|| args.file.clone())?;
+        new.hash_values().with_context(|| filter.clone())?;
         let result = comparison(&old, &new, args)?.with_damage(&args.file, &old);
         return Ok(result.with_damage(&filter, &new));
     }
     let mut database = load(&args.file, shows_progress)?;
     let result = match view {
-        View::Report if filter.is_empty() => return report(&mut database, args),
+        View::Report if filter.is_empty() => return report(&database, args),
         View::Deleted if args.apply => export::export_deleted_objects(&mut database, args),
         View::Keys | View::Tree | View::Latest | View::Leases | View::Writers | View::Deleted => {
             lists::render(&mut database, args, view).map(|out| Told::of(out, true))
@@ -132,8 +141,7 @@ fn inspect(args: &Args, shows_progress: bool) -> Result<Told> {
     Ok(result.with_damage(&args.file, &database))
 }
 
-fn report(database: &mut Database, args: &Args) -> Result<Told> {
-    database.verify_checksum()?;
+fn report(database: &Database, args: &Args) -> Result<Told> {
     let report = database.reading.report();
     let out = match args.json {
         true => as_json(&report)?,

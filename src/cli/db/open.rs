@@ -23,6 +23,7 @@ use crate::{
 /// An open etcd database file, which is read on demand, and its member's WAL files.
 pub(super) struct Database {
     pub(super) reading: DatabaseReader,
+    pub(super) has_wrong_checksum: bool,
     source: Disk,
     file: PartialFile,
     folder: SelectedFiles,
@@ -32,6 +33,8 @@ pub(super) struct Database {
     bytes_read: u64,
     shows_progress: bool,
 }
+
+const MAX_DIRECTORY_FILES: usize = 100_000;
 
 /// The buffer size for reading archives and WAL files.
 const READ_BUFFER_BYTES: usize = 1 << 20;
@@ -76,6 +79,7 @@ impl Database {
         let size = source.metadata()?.len();
         Ok(Self {
             reading: DatabaseReader::default(),
+            has_wrong_checksum: false,
             source,
             file: PartialFile::new(size),
             folder: SelectedFiles::default(),
@@ -118,14 +122,23 @@ impl Database {
         }
     }
 
-    /// Verifies the SHA-256 that ends a snapshot. The result becomes part of the report.
+    /// Verifies the SHA-256 that ends a snapshot. The result also becomes part of the report.
     pub(super) fn verify_checksum(&mut self) -> Result<()> {
         let bar = self.progress_bar("Verifying the checksum");
-        while let (Digest::Unchecked, bytes) =
-            self.query(|reading, file| reading.check_digest(file))?
-        {
-            bar.set_position(bytes);
+        loop {
+            match self.query(DatabaseReader::check_digest)? {
+                (Digest::Unchecked, bytes) => bar.set_position(bytes),
+                (digest, _) => {
+                    self.has_wrong_checksum = digest == Digest::Wrong;
+                    return Ok(());
+                }
+            }
         }
+    }
+
+    /// Hashes the current values, for a comparison.
+    pub(super) fn hash_values(&mut self) -> Result<()> {
+        while !self.query(DatabaseReader::hash_values)? {}
         Ok(())
     }
 
@@ -177,6 +190,11 @@ fn list_files_recursively(
     paths: &mut Vec<String>,
 ) -> io::Result<()> {
     for entry in fs::read_dir(directory)? {
+        if paths.len() == MAX_DIRECTORY_FILES {
+            return Err(io::Error::other(
+                "the directory has more than 100,000 files, which is the limit",
+            ));
+        }
         let path = entry?.path();
         if path.is_dir() && !path.is_symlink() {
             list_files_recursively(root, &path, paths)?;

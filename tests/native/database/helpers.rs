@@ -137,6 +137,11 @@ impl DatabaseBuilder {
     }
 
     pub(super) fn build(&self) -> Vec<u8> {
+        self.build_with(Vec::new())
+    }
+
+    /// Adds other buckets, which the keys and `meta` are sorted among.
+    pub(super) fn build_with(&self, mut buckets: Vec<Bucket>) -> Vec<u8> {
         let name = |main| revision_key(Revision { main, sub: 0 }).to_vec();
         let pair = |(revision, change): &(u64, KeyValue)| {
             let mut name = name(*revision);
@@ -151,6 +156,8 @@ impl DatabaseBuilder {
             name: "meta".into(),
             pairs: vec![("finishedCompactRev".into(), name(self.compacted).into())],
         };
-        encode_database(&Buckets(vec![keys, meta]), 2, 0)
+        buckets.extend([keys, meta]);
+        buckets.sort_by(|one, other| one.name.cmp(&other.name));
+        encode_database(&Buckets(buckets), 2, 0)
     }
 }

@@ -7,6 +7,7 @@ mod large_files;
 mod real_files;
 mod space_usage;
 mod values;
+mod verdicts;
 
 use bytes::Bytes;
 use etcdscope::database::{

@@ -14,11 +14,19 @@
 //!   of 5 s is too short for 200 MB.
 //! * **`reclaim-space/defragment`**: a member serves no requests while it is defragmented. `defrag
 //!   --cluster` takes members in any order, and moves on after a timeout while the previous member
-//!   is still busy. The loop takes the leader last, stops at the first failure, and does not start
-//!   while a member is down. The awk patterns match the columns IS LEADER and IS LEARNER in every
-//!   release, and skip learners, which reject the request. The endpoint is set through the
-//!   environment, because etcdctl rejects `--endpoints` when `ETCDCTL_ENDPOINTS` is exported. It
-//!   needs no jq, which many nodes lack.
+//!   is still busy. The loop takes the leader last, fails at the first error, and does not start
+//!   while a member is down. The patterns match the columns IS LEADER and IS LEARNER in every
+//!   release. A learner rejects the request, and would raise the alarm again, so the step then fails
+//!   and says what is left to do. The endpoint is set through the environment, because etcdctl
+//!   rejects `--endpoints` when `ETCDCTL_ENDPOINTS` is exported. It needs no jq, which many nodes
+//!   lack. Advice must warn against this step on 3.5.0 to 3.5.5, where a crash during it can make
+//!   the member inconsistent (etcd pull request 14730).
+//! * **`reclaim-space/disarm`** clears every alarm, so never recommend it while CORRUPT is raised.
+//! * **`check-members`** names every member, because `--cluster` and `member list` need a quorum.
+//! * **`move-leader`** needs etcdctl 3.4.21, 3.5.5 or later. Earlier ones reject every `ETCDCTL_`
+//!   variable in this subcommand.
+//! * **`restore/move-data`** first checks for `--bump-revision`, so that an old etcdutl fails while
+//!   the data is still in place.
 //! * **`compaction 0` in that loop** discards nothing. `--physical` waits only for the member that
 //!   received the request, and the others may be far behind. A second physical compaction waits for
 //!   the member's running one before it fails with "compacted" (`compactBarrier` in `kvstore.go`).

@@ -60,29 +60,32 @@ pub struct KeyChange {
 pub enum KeyChangeKind {
     Appeared,
     Vanished,
-    /// The key exists in both databases, but was last written at different revisions.
+    /// The key exists in both databases, but has another value or was last written at another revision.
     Written,
 }
 
 impl KeyChangeKind {
     fn between(old: KeyState, new: KeyState) -> Option<Self> {
+        let hashes = old.value_hash.zip(new.value_hash);
+        let has_other_value = hashes.is_some_and(|(old, new)| old != new);
         match (old.is_live, new.is_live) {
             (false, true) => Some(Self::Appeared),
             (true, false) => Some(Self::Vanished),
-            (true, true) if old.revision != new.revision => Some(Self::Written),
+            (true, true) if old.revision != new.revision || has_other_value => Some(Self::Written),
             _ => None,
         }
     }
 }
 
 impl Comparison {
-    /// Returns whether both databases have the same live keys, last written at the same revisions.
+    /// Returns whether both databases have the same live keys, with the same values and revisions.
     pub const fn is_unchanged(&self) -> bool {
         self.appeared + self.vanished + self.written == 0
     }
 }
 
-/// Compares two databases, using the parts of each that have been read so far.
+/// Compares two databases, using the parts of each that have been read so far. Values count only
+/// after [`DatabaseReader::hash_values`].
 pub fn compare(old: &DatabaseReader, new: &DatabaseReader) -> Comparison {
     let mut comparison = Comparison::default();
     let mut keys: Vec<(u64, &[u8], KeyChangeKind, KeyState, KeyState)> = Vec::new();

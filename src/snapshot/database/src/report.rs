@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{Damage, KeyRow, advice::Step};
+use crate::{Damage, KeyRow, advice::Step, reading::MAX_SMALL_BUCKET_PAGES};
 
 /// A summary of the contents and health of an etcd database.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -68,6 +68,25 @@ impl Report {
     /// Returns whether no damage was found, in the database or in the member's log.
     pub fn is_intact(&self) -> bool {
         self.digest != Digest::Wrong && self.damage.is_empty()
+    }
+
+    /// Returns whether there are too many leases, roles or users to read them all.
+    pub(crate) fn has_unread_records(&self) -> bool {
+        let page_bytes = self
+            .file_bytes
+            .checked_div(self.pages)
+            .filter(|bytes| *bytes > 0);
+        let limit = page_bytes.map_or(u64::MAX, |bytes| {
+            (MAX_SMALL_BUCKET_PAGES as u64) << bytes.ilog2()
+        });
+        let Records {
+            leases,
+            roles,
+            users,
+        } = self.records;
+        [leases, roles, users]
+            .iter()
+            .any(|usage| usage.bytes > limit)
     }
 
     /// Returns the size shown as "other" in the report: `space.rest` minus the bytes of leases,

@@ -100,8 +100,9 @@ sentences! {
     Minutes(count: u64) "{count} {count|minutes|minute|minutes}", "{count} 分钟";
     Checksum "Checksum", "校验和";
     DigestNone
-        "no SHA-256 (normal for a `db` file copied from a data directory)",
-        "没有 SHA-256（从数据目录复制的 `db` 文件本就没有）";
+        "no SHA-256 (normal for a `db` file copied from a data directory, but `etcdutl \
+         snapshot restore` rejects a snapshot without one)",
+        "没有 SHA-256（从数据目录复制的 `db` 文件本就没有，但 `etcdutl snapshot restore` 会拒绝这样的快照）";
     DigestUnchecked "SHA-256 not verified", "SHA-256 未校验";
     DigestChecking "SHA-256 not verified yet", "SHA-256 尚未校验";
     DigestRight "SHA-256 verified", "SHA-256 校验通过";

@@ -69,21 +69,23 @@ sentences! {
     Could(size: String)
         "No action is needed, but compaction and defragmentation would shrink the file to {size}.",
         "无需处理；压缩和碎片整理可将文件缩小到 {size}。";
-    /// The database is full of live data.
+    /// The NOSPACE alarm is raised, but cleanup would free little.
     InUse
-        "Compaction won't help, because the file is full of live data. Delete the keys you don't \
-         need, then compact, defragment and disarm the alarm. Deleting alone does not shrink the \
+        "Compaction would free little. The file does not record the quota, so compare its size with \
+         `--quota-backend-bytes`, which is 2 GiB by default. If every member has room, run \
+         `etcdctl alarm disarm`. Otherwise, delete the keys you don't need, then compact, defragment and disarm the alarm. Deleting alone does not shrink the \
          file. After you delete the keys, save and open a new snapshot to see the exact commands. \
          Alternatively, restart each member with a larger `--quota-backend-bytes`, then run \
          `etcdctl alarm disarm`.",
-        "文件已被现有数据占满，压缩无法释放空间。请删除不需要的 key，再压缩、整理碎片并解除告警。\
+        "压缩释放不了多少空间。文件里没有记录配额，请把它的大小与 `--quota-backend-bytes`（默认 2 GiB）\
+         比较。如果每个成员都还有余量，执行 `etcdctl alarm disarm` 即可。否则，请删除不需要的 key，再压缩、整理碎片并解除告警。\
          只删除不会让文件变小；删除后重新保存并打开快照，即可看到具体命令。也可以用更大的 \
          `--quota-backend-bytes` 重启每个成员，再执行 `etcdctl alarm disarm`。";
     /// Too little of the file has been read so far.
     Unknown
         "Recommendations will appear when more of the file has been read.",
         "读取更多内容后会给出建议。";
-    /// The file is damaged, so no recommendation can be made.
+    /// The file is damaged, or the CORRUPT alarm is raised, so no recommendation can be made.
     Damaged "Part of the file can't be read.", "文件的部分内容无法读取。";
     Nothing "No action is needed.", "无需处理。";
 }
@@ -103,6 +105,17 @@ pub fn has_nospace_alarm(report: &Report) -> bool {
     alarms.any(|alarm| alarm.alarm == "NOSPACE")
 }
 
+/// Returns whether a CORRUPT alarm is active. etcd then rejects a compaction, and disarming NOSPACE would
+/// clear this alarm too.
+pub(crate) fn has_corrupt_alarm(report: &Report) -> bool {
+    report.alarms.iter().any(|alarm| alarm.alarm == "CORRUPT")
+}
+
+/// Returns whether the file is at least four fifths of etcd's default quota, which is 2 GiB.
+pub(crate) const fn is_near_default_quota(report: &Report) -> bool {
+    report.file_bytes >= (2 << 30) / 5 * 4
+}
+
 /// The facts about a cluster that determine which commands are recommended.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ClusterInfo {
@@ -114,7 +127,7 @@ pub struct ClusterInfo {
 }
 
 /// Returns the commands that shrink the database, in the order to run them. The list is empty if
-/// the file is damaged or if cleanup would free less than a tenth of the file.
+/// the file is damaged or was not read in full, if the CORRUPT alarm is raised, or if cleanup would free less than a tenth of the file.
 pub fn cleanup_commands(
     report: &Report,
     members: ClusterInfo,
@@ -126,7 +139,11 @@ pub fn cleanup_commands(
         defragmented,
     } = *sizes;
     let freed = now.bytes.saturating_sub(defragmented.bytes);
-    if freed * MIN_SAVINGS_DIVISOR < now.bytes || !report.is_intact() {
+    if freed * MIN_SAVINGS_DIVISOR < now.bytes
+        || !report.is_intact()
+        || has_corrupt_alarm(report)
+        || report.has_unread_records()
+    {
         return Vec::new();
     }
     let line = |step, line: String, size_after: DatabaseSize| Advice {
@@ -176,11 +193,12 @@ pub fn kubeadm_connection_hint(report: &Report) -> Option<&'static str> {
     (is_kubernetes && lacks_connect_step).then_some(KUBEADM_CONNECTION_COMMAND)
 }
 
-/// Returns the one-sentence recommendation for the report's summary.
+/// Returns the recommendation for the report's summary. [`crate::text::headline`] replaces it for a file
+/// that is near the default quota.
 pub fn summarize_remedy(report: &Report) -> Remedy {
     let size =
         |advice: &Advice| crate::figures::format_estimated_size(advice.leaves_bytes, report.exact);
-    if !report.is_intact() {
+    if !report.is_intact() || has_corrupt_alarm(report) {
         return Remedy::Damaged;
     }
     match report.advice.last() {
@@ -188,7 +206,7 @@ pub fn summarize_remedy(report: &Report) -> Remedy {
             Remedy::Frees(report.advice.len() as u64, size(last))
         }
         Some(last) => Remedy::Could(size(last)),
-        None if !report.exact => Remedy::Unknown,
+        None if !report.exact || report.has_unread_records() => Remedy::Unknown,
         None if has_nospace_alarm(report) => Remedy::InUse,
         None => Remedy::Nothing,
     }

@@ -11,6 +11,7 @@ pub use commands::{
     ClusterInfo, Remedy, SizeForecast, Step, cleanup_commands, has_nospace_alarm,
     kubeadm_connection_hint, summarize_remedy,
 };
+pub(crate) use commands::{has_corrupt_alarm, is_near_default_quota};
 pub use compact::{CompactionEstimator, PageCounts};
 pub use defragment::DefragEstimator;
 

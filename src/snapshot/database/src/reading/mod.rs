@@ -25,6 +25,7 @@ mod state;
 mod store;
 mod suggest;
 mod timeline;
+mod value_hashes;
 mod wal_replay;
 mod walk;
 mod writers;
@@ -37,6 +38,7 @@ use units::Revision;
 
 pub use damage::Damage;
 pub use excerpt::Excerpt;
+pub(crate) use pages::MAX_SMALL_BUCKET_PAGES;
 pub(crate) use state::KeyState;
 pub(crate) use store::{read_outline, used_bytes};
 
@@ -49,6 +51,7 @@ use self::{
     sample::Sample,
     store::{KeyBucket, Store},
     timeline::{TimelineBuilder, TimestampSource},
+    value_hashes::ValueHashes,
     wal_replay::WalChanges,
     walk::TreeWalk,
     writers::WriterScan,
@@ -104,6 +107,7 @@ pub struct DatabaseReader {
     top_writer: Option<String>,
     wal_changes: Option<WalChanges>,
     writer_scan: Option<WriterScan>,
+    value_hashes: ValueHashes,
 }
 
 /// A leaf of the `key` bucket: its page ID, its length in pages, and the index of its first change

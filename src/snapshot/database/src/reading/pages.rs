@@ -20,7 +20,7 @@ const MAX_PAGE_READ_BYTES: usize = 4 << 20;
 
 /// The maximum number of pages that are read from a bucket other than `key`, because they are all
 /// held in memory. It is enough for about five million leases.
-const MAX_SMALL_BUCKET_PAGES: usize = 1 << 17;
+pub(crate) const MAX_SMALL_BUCKET_PAGES: usize = 1 << 17;
 
 /// The minimum number of bytes first read from an entry that may extend into overflow pages.
 const INITIAL_READ_BYTES: usize = 512;
@@ -71,6 +71,8 @@ impl PageRange<'_> {
 /// The complete contents of the root bucket or of a bucket other than `key`.
 #[derive(Default)]
 pub(super) struct SmallBucket {
+    /// Whether some leaves were not read, because there are too many.
+    pub(super) is_partial: bool,
     pub(super) pairs: Vec<(Bytes, Bytes)>,
     /// The ID and length of each of the bucket's pages.
     pub(super) pages: Vec<(u64, u64)>,
@@ -194,8 +196,13 @@ impl Pager<'_> {
         let mut level = vec![(root, KeyRange::ALL)];
         while !level.is_empty() {
             let count = level.len();
-            level.retain(|(id, _)| seen.len() < MAX_SMALL_BUCKET_PAGES && seen.insert(*id));
+            let room = MAX_SMALL_BUCKET_PAGES.saturating_sub(seen.len());
+            level.retain(|(id, _)| *id < self.pages && seen.insert(*id));
             bucket.unreadable += (count - level.len()) as u64;
+            // Only leaves can be this many. They are counted, but not read.
+            let unread = level.split_off(room.min(level.len()));
+            bucket.is_partial |= !unread.is_empty();
+            bucket.pages.extend(unread.iter().map(|(id, _)| (*id, 1)));
             let pages =
                 try_map_collecting_missing_ranges(&level, |(id, _)| self.load_page(*id, true))?;
             let mut next_level = Vec::new();

@@ -14,6 +14,8 @@ pub(crate) struct KeyState {
     pub(crate) revision: Revision,
     /// The stored size of the key's latest change, or 0 if the key is deleted.
     pub(crate) bytes: u64,
+    /// `None` if the key is deleted, or [`DatabaseReader::hash_values`] has not reached it.
+    pub(crate) value_hash: Option<u64>,
 }
 
 impl DatabaseReader {
@@ -23,6 +25,7 @@ impl DatabaseReader {
             is_live: !last.is_deletion(),
             revision: last.revision(),
             bytes: if last.is_deletion() { 0 } else { last.bytes() },
+            value_hash: self.value_hashes.get(last.revision()),
         })
     }
 

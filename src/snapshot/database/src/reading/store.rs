@@ -234,6 +234,8 @@ impl Store {
                 }
                 Bucket::Small(small) => {
                     lost += small.unreadable;
+                    // An unread leaf may have overflow pages, which the freelist rightly lacks.
+                    store.freelist.take_if(|_| small.is_partial);
                     store.unordered += small.unordered;
                     store.add_small_bucket(&name, small);
                 }

@@ -13,7 +13,10 @@ use units::{Say as _, Speech};
 
 use crate::{
     Advice, Digest, Group, KeyRow, Records, Report,
-    advice::{Step, has_nospace_alarm, kubeadm_connection_hint, summarize_remedy},
+    advice::{
+        Remedy, Step, has_corrupt_alarm, has_nospace_alarm, is_near_default_quota,
+        kubeadm_connection_hint, summarize_remedy,
+    },
     figures::{format_count, format_estimated_size, format_percent, format_size, moment},
 };
 pub use comparison::format_comparison;
@@ -45,20 +48,37 @@ pub fn headline(report: &Report, speech: Speech<'_>) -> String {
     if report.is_damaged() {
         messages.push(ReportString::Damaged(format_size(file_bytes)));
     }
-    if has_nospace_alarm(report) {
+    let remedy = summarize_remedy(report);
+    if remedy == Remedy::InUse {
+        // The alarm stays after a cleanup, until it is disarmed.
+        messages.push(ReportString::AlarmOnly(format_size(file_bytes)));
+    } else if has_nospace_alarm(report) {
         messages.push(ReportString::Full(format_size(file_bytes)));
     } else if messages.is_empty() && report.alarms.is_empty() {
         messages.push(ReportString::Holds(format_size(file_bytes)));
     }
-    if report.alarms.iter().any(|alarm| alarm.alarm == "CORRUPT") {
+    if has_corrupt_alarm(report) {
         messages.push(ReportString::CorruptAlarm);
     }
     messages.extend(describe_largest_space_consumers(report));
     messages.extend(describe_busiest_key(report));
     let mut sentences: Vec<String> = messages.iter().map(|message| message.say(speech)).collect();
-    let is_corrupt = messages.contains(&ReportString::CorruptAlarm) && !has_nospace_alarm(report);
-    if !report.is_damaged() && !is_corrupt {
-        sentences.push(summarize_remedy(report).say(speech));
+    if !report.is_damaged() && !has_corrupt_alarm(report) {
+        match remedy {
+            _ if report.has_unread_records() => {
+                sentences.push(ReportString::UnreadRecords.say(speech));
+            }
+            Remedy::Nothing if is_near_default_quota(report) => {
+                sentences.push(ReportString::NearQuota.say(speech));
+            }
+            Remedy::Could(size) if is_near_default_quota(report) => {
+                sentences.extend(
+                    [ReportString::NearQuota, ReportString::Shrinks(size)]
+                        .map(|text| text.say(speech)),
+                );
+            }
+            remedy => sentences.push(remedy.say(speech)),
+        }
         sentences.extend(describe_live_data(report, speech));
     }
     sentences.join(if speech.chinese { "" } else { " " })
@@ -197,7 +217,7 @@ pub fn format_report(file: &str, report: &Report, speech: Speech<'_>) -> String 
         space_usage_rows(report, speech).into_iter(),
     );
     if !report.advice.is_empty() {
-        let heading = match has_nospace_alarm(report) {
+        let heading = match has_nospace_alarm(report) || is_near_default_quota(report) {
             true => ReportString::Advice,
             false => ReportString::Smaller,
         };
@@ -294,7 +314,9 @@ fn format_metadata(report: &Report, speech: Speech<'_>) -> String {
     ));
     facts.extend(report.saved_at.map(|at| ReportString::Saved(moment(at))));
     facts.extend(match report.digest {
-        Digest::None => None,
+        // A truncated file is reported as such.
+        Digest::None if report.is_damaged() => None,
+        Digest::None => Some(ReportString::NoChecksum),
         Digest::Unchecked => Some(ReportString::Unchecked),
         Digest::Checking => Some(ReportString::Checking),
         Digest::Right => Some(ReportString::Right),
@@ -358,10 +380,30 @@ pub fn connection_note(report: &Report, speech: Speech<'_>) -> Option<String> {
     kubeadm_connection_hint(report).map(|line| ReportString::Connection(line).say(speech))
 }
 
+/// Returns a warning if the advised defragmentation is unsafe in some patch releases of the database's
+/// etcd release. The file does not record the patch release.
+pub fn defragmentation_note(report: &Report, speech: Speech<'_>) -> Option<String> {
+    let warnings: &[ReportString] = match &*report.release {
+        _ if report.advice.is_empty() => return None,
+        "3.5" => &[ReportString::CatchingUp, ReportString::OfflineDefrag],
+        "3.4" | "3.6" => &[ReportString::CatchingUp],
+        _ => return None,
+    };
+    let warnings: Vec<_> = warnings.iter().map(|warning| warning.say(speech)).collect();
+    Some(warnings.join(if speech.chinese { "；" } else { "; " }))
+}
+
 /// Formats the advised commands as a shell script, with an explanatory comment above each command.
 fn format_advice(report: &Report, speech: Speech<'_>) -> String {
-    let note = connection_note(report, speech).map(|note| format!("  # {note}\n"));
-    let mut text = note.unwrap_or_default();
+    let notes = [
+        defragmentation_note(report, speech),
+        connection_note(report, speech),
+    ];
+    let mut text: String = notes
+        .iter()
+        .flatten()
+        .flat_map(|note| ["  # ", note, "\n"])
+        .collect();
     for advice in &report.advice {
         let reason = describe_advice(advice, report.exact, speech);
         text += &format!("  # {reason}\n  {}\n", advice.line);

@@ -10,6 +10,29 @@ sentences! {
     Full(size: String)
         "The database is full ({size}) and rejects writes.",
         "数据库已满（{size}），拒绝写入。";
+    AlarmOnly(size: String)
+        "The NOSPACE alarm is raised, so the cluster rejects writes. The database is {size}.",
+        "NOSPACE 告警已触发，集群拒绝写入。数据库大小为 {size}。";
+    NearQuota
+        "The file does not record the quota. The default is 2 GiB, and etcd rejects writes beyond it, \
+         so check `--quota-backend-bytes`.",
+        "文件里没有记录配额。默认配额是 2 GiB，超出后 etcd 会拒绝写入，请检查 `--quota-backend-bytes`。";
+    UnreadRecords
+        "At most 131,072 pages of leases, roles or users are read, and this file has more. Their count is \
+         therefore too low, the rest were not checked for damage, and the savings of a cleanup are unknown.",
+        "租约、角色或用户最多只读取 131,072 页，而这个文件超出了上限。因此它们的数量偏低，其余的页没有检查是否损坏，\
+         也无法估算清理能释放多少空间。";
+    Shrinks(size: String)
+        "Compaction and defragmentation would shrink the file to {size}.",
+        "压缩和碎片整理可将文件缩小到 {size}。";
+    OfflineDefrag
+        "on etcd 3.5.0 to 3.5.5, a crash during `etcdctl defrag` can corrupt the member. There, take one \
+         member at a time: once it logs `finished scheduled compaction`, stop it and run `etcdutl defrag --data-dir`",
+        "在 etcd 3.5.0 到 3.5.5 上，`etcdctl defrag` 期间崩溃可能损坏成员的数据。对这些版本，请逐个处理成员：\
+         等它的日志出现 `finished scheduled compaction`，停止它，再执行 `etcdutl defrag --data-dir`";
+    CatchingUp
+        "before etcd 3.4.38, 3.5.23 and 3.6.5, don't defragment a member that is still catching up",
+        "在 etcd 3.4.38、3.5.23 和 3.6.5 之前的版本上，不要整理仍在追赶进度的成员";
     Holds(size: String)
         "The database is {size} and has no alarms.",
         "数据库大小为 {size}，没有告警。";
@@ -33,8 +56,11 @@ sentences! {
         "This file ({size}) is damaged: don't rely on it as a backup.",
         "这个文件（{size}）已损坏：不要把它当作可靠的备份。";
     CorruptAlarm
-        "A member has the CORRUPT alarm: its data differs from the other members' data.",
-        "有成员触发了 CORRUPT 告警：它的数据与其他成员不一致。";
+        "The CORRUPT alarm is raised: the members' data differs. The alarm may name a healthy member, so \
+         compare hashes, and replace the member that differs from the majority. Do that before any cleanup, because `etcdctl alarm disarm` clears this alarm too.",
+        "CORRUPT 告警已触发：各成员的数据不一致。告警指出的可能是健康的成员，所以请比较哈希，\
+         替换与多数成员不同的那一个。请先完成这一步再做清理，因为 \
+         `etcdctl alarm disarm` 也会清除这个告警。";
     Written(name: String, times: String)
         "The key `{name}` was written {times} times.",
         "key `{name}` 被写入了 {times} 次。";
@@ -58,6 +84,9 @@ sentences! {
         "{keys} keys ({revisions} revisions)",
         "{keys} 个 key，共 {revisions} 个 revision";
     Saved(date: String) "last write {date} UTC", "最后写入 {date} UTC";
+    NoChecksum
+        "no checksum (normal for a member's `db` file, but `etcdutl snapshot restore` rejects a snapshot without one)",
+        "没有校验和（成员的 `db` 文件本就没有，但 `etcdutl snapshot restore` 会拒绝没有校验和的快照）";
     Unchecked "SHA-256 not verified", "SHA-256 未校验";
     Checking "SHA-256 not verified yet", "SHA-256 尚未校验";
     Right "SHA-256 verified", "SHA-256 校验通过";
@@ -107,8 +136,8 @@ sentences! {
     Damage "File damage", "损坏情况";
 
     Same
-        "No differences: both files contain the same keys at the same revisions.",
-        "没有差异：两个文件的 key 及其 revision 都相同。";
+        "No differences: both files contain the same keys, with the same values and revisions.",
+        "没有差异：两个文件的 key、值和 revision 都相同。";
     Changed(appeared: String, vanished: String, written: String)
         "Keys: {appeared} added, {vanished} removed, {written} modified.",
         "新增 {appeared} 个 key，删除 {vanished} 个，修改 {written} 个。";

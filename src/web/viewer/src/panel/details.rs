@@ -97,6 +97,9 @@ pub(super) fn render_cleanup_advice(report: &Report, language: Language) -> Html
     html! {
         <section class="advice" data-testid="advice">
             <h3>{ language.localize(&ViewerText::Advice) }</h3>
+            if let Some(warning) = text::defragmentation_note(report, language.speech()) {
+                <small>{ render_prose(&warning) }</small>
+            }
             if let Some(before) = text::connection_note(report, language.speech()) {
                 <small>{ render_prose(&before) }</small>
             }

@@ -22,6 +22,14 @@ pub(super) const PROGRESS_INTERVAL_MS: f64 = 250.0;
 /// all totals, so slow reports are sent less often.
 const READ_TO_REPORT_TIME_RATIO: f64 = 16.0;
 
+/// Values are hashed only for a comparison, because that reads the file again.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum ValueHashing {
+    Unneeded,
+    Running,
+    Done,
+}
+
 pub(super) struct DatabaseScan {
     source: BlobSource,
     folder: SelectedFiles,
@@ -32,6 +40,7 @@ pub(super) struct DatabaseScan {
     /// report is due.
     last_report: Option<(Stage, Digest, f64)>,
     digest: Digest,
+    value_hashing: ValueHashing,
     /// Whether the user stopped the scan, or the file became unreadable.
     stopped: bool,
     /// The ranges that must be loaded before the next step.
@@ -47,6 +56,7 @@ impl DatabaseScan {
             reading: DatabaseReader::default(),
             last_report: None,
             digest: Digest::Unchecked,
+            value_hashing: ValueHashing::Unneeded,
             stopped: false,
             wanted: Vec::new(),
         }
@@ -63,11 +73,20 @@ impl DatabaseScan {
         Some(&self.reading).filter(|reading| reading.stage() == Stage::Complete)
     }
 
-    /// Whether the scan still has pages, WAL files or a checksum to process.
+    /// Adds the work that a comparison needs. Returns whether there is any.
+    pub(super) fn prepare_comparison(&mut self) -> bool {
+        if self.value_hashing == ValueHashing::Unneeded {
+            self.value_hashing = ValueHashing::Running;
+        }
+        self.has_more_work()
+    }
+
+    /// Whether the scan still has pages, WAL files, a checksum or values to process.
     pub(super) fn has_more_work(&self) -> bool {
         !self.stopped
             && (self.reading.stage() != Stage::Complete
                 || self.digest == Digest::Unchecked
+                || self.value_hashing == ValueHashing::Running
                 || !self.wal_files.is_empty())
     }
 
@@ -82,7 +101,13 @@ impl DatabaseScan {
             return true;
         }
         let file = &mut self.source.file;
-        let has_news = if before == Stage::Complete {
+        let has_news = if before == Stage::Complete && self.digest != Digest::Unchecked {
+            self.reading.hash_values(file).inspect(|is_done| {
+                if *is_done {
+                    self.value_hashing = ValueHashing::Done;
+                }
+            })
+        } else if before == Stage::Complete {
             self.reading.check_digest(file).map(|(digest, _)| {
                 self.digest = digest;
                 digest != Digest::Unchecked

@@ -108,6 +108,20 @@ impl ReaderState {
         }
     }
 
+    /// Starts hashing the values of the last two fully read databases. Returns whether that is still to do.
+    fn prepare_comparison(&mut self) -> bool {
+        let scans = self
+            .slots
+            .iter_mut()
+            .rev()
+            .filter_map(DatabaseSlot::scan_mut);
+        let mut read = scans.filter(|scan| scan.reader_if_complete().is_some());
+        match (read.next(), read.next()) {
+            (Some(one), Some(other)) => one.prepare_comparison() | other.prepare_comparison(),
+            _ => false,
+        }
+    }
+
     /// Compares the last two fully read databases and posts the result, unless they have already
     /// been compared.
     fn compare_last_two_databases(&mut self) {
@@ -202,6 +216,9 @@ impl ReaderState {
         let next = self.slots.iter_mut().enumerate();
         let mut next = next.filter_map(|(database, slot)| Some((database, slot.scan_mut()?)));
         let Some((database, scan)) = next.find(|(_, scan)| scan.has_more_work()) else {
+            if self.prepare_comparison() {
+                return true;
+            }
             self.compare_last_two_databases();
             return false;
         };
