@@ -82,7 +82,9 @@ fn puts(puts: u64, in_flight: u64) -> ExitCode {
 
 fn idle(seconds: u64, members: u32) -> ExitCode {
     let mut config = Config::tutorial();
-    let members = members.clamp(1, MEMBERS_MAX);
+    if !(1..=MEMBERS_MAX).contains(&members) {
+        return super::invalid_input(format_args!("a cluster has 1 to {MEMBERS_MAX} members"));
+    }
     config.members = (1..=members).map(Config::tutorial_member).collect();
     let mut idle = IdleBench::new(config);
     let started = Instant::now();

@@ -1,14 +1,15 @@
 //! `etcdscope check`: runs the commands in an article and compares their output with the text.
 
-use std::{
-    fs,
-    io::{self, Read},
-    process::ExitCode,
-};
+use std::{io, process::ExitCode};
 
 use anyhow::Result;
 
-use super::{USAGE_ERROR, args::release_parser, output};
+use super::{
+    USAGE_ERROR,
+    args::release_parser,
+    output,
+    text::{MAX_TEXT_BYTES, read_bytes, read_limited},
+};
 use crate::{
     article::{ArticleChecker, Difference, Summary, Verdict},
     units::{Release, decode_text_file},
@@ -71,11 +72,9 @@ const fn ran_a_command(summary: &Summary) -> bool {
 
 fn read(file: &str) -> Result<String> {
     let bytes = if file == "-" {
-        let mut bytes = Vec::new();
-        io::stdin().read_to_end(&mut bytes)?;
-        bytes
+        read_limited(io::stdin(), MAX_TEXT_BYTES)?
     } else {
-        fs::read(file)?
+        read_bytes(file, MAX_TEXT_BYTES)?
     };
     Ok(decode_text_file(&bytes)?)
 }

@@ -59,7 +59,7 @@ pub(super) fn run(args: &Args) -> ExitCode {
 }
 
 fn convert(format: Format, path: &str) -> Result<Vec<u8>> {
-    let session = load(path, &text::read_file(path)?)?;
+    let session = load(path)?;
     let text = match format {
         Format::Sh => export::script(&session, &Strings::ENGLISH),
         Format::Go => export::export_go_program(&session, &Strings::ENGLISH),
@@ -71,14 +71,14 @@ fn convert(format: Format, path: &str) -> Result<Vec<u8>> {
 }
 
 /// Runs a lesson, a conformance case or a session script, depending on the file's extension.
-fn load(path: &str, text: &str) -> Result<Session> {
+fn load(path: &str) -> Result<Session> {
     if path.ends_with(".story") {
         let lesson = lesson::load(path).map_err(anyhow::Error::msg)?;
         let session = proof::validator::check_main_solution(&lesson);
         return session.map_err(|error| anyhow!("{path}:{error}"));
     }
     if path.ends_with(".case") {
-        return recorded::run_case_to_session(text).map_err(anyhow::Error::msg);
+        return recorded::run_case_to_session(&text::read_file(path)?).map_err(anyhow::Error::msg);
     }
-    text::replay_script(path, text)
+    text::replay_script(path, &text::read_script(path)?)
 }

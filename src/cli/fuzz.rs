@@ -63,7 +63,7 @@ pub(super) struct Args {
     #[arg(long, value_name = "N")]
     steps: Option<usize>,
     /// How long to inject faults and send requests, in simulated seconds (at most 86400)
-    #[arg(long, value_name = "N", default_value_t = Options::default().chaos.as_secs())]
+    #[arg(long, value_parser = clap::value_parser!(u64).range(..=SECONDS_MAX), value_name = "N", default_value_t = Options::default().chaos.as_secs())]
     seconds: u64,
     /// Disable one safety rule in the simulated etcd, to see which invariant is violated
     #[arg(long, alias = "forget", value_name = "RULE", value_parser = rule_parser())]
@@ -97,7 +97,7 @@ impl Args {
             seeds: self.seeds.unwrap_or(MUTANT_SEEDS),
             nodes: self.members,
             faults: self.faults,
-            chaos: Micros::from_secs(self.seconds.min(SECONDS_MAX)),
+            chaos: Micros::from_secs(self.seconds),
             steps: self.steps,
             mutant,
             favours: mutant.map_or(&[], |mutant| mutant.favours),

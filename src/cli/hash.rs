@@ -27,7 +27,7 @@ pub(super) struct Args {
 }
 
 pub(super) fn run(Args { script }: &Args) -> ExitCode {
-    match text::read_file(script).and_then(|text| replay(script, &text)) {
+    match text::read_script(script).and_then(|text| replay(script, &text)) {
         Ok(session) => {
             outln!("{:016x}", session.hash());
             ExitCode::SUCCESS

@@ -1,11 +1,6 @@
 //! `etcdscope lesson`: validates lesson files, or prints their terminal output.
 
-use std::{
-    fs,
-    io::{ErrorKind, Read},
-    path::Path,
-    process::ExitCode,
-};
+use std::{fs, io::ErrorKind, path::Path, process::ExitCode};
 
 use flate2::read::MultiGzDecoder;
 
@@ -13,7 +8,7 @@ use super::{
     output::{errln, outln},
     text,
 };
-use crate::proof::validator;
+use crate::{proof::validator, session::MAX_SNAPSHOT_BYTES};
 use lesson::{Lesson, LessonError, parse};
 
 /// Validate lesson files
@@ -55,7 +50,12 @@ pub(super) fn run(args: &Args) -> ExitCode {
     };
     let mut code = ExitCode::SUCCESS;
     for file in &args.files {
-        match load(file).map(|lesson| process(&lesson)) {
+        let warn = |lesson: &Lesson| {
+            for warning in validator::find_ineffective_settings(lesson) {
+                errln!("{file}: {warning}");
+            }
+        };
+        match load(file).inspect(warn).map(|lesson| process(&lesson)) {
             Ok((text, None)) => {
                 outln!("{file}: {text}");
                 continue;
@@ -102,11 +102,12 @@ pub fn load(file: &str) -> Result<Lesson, String> {
 fn unpacked(file: &Path) -> std::io::Result<Vec<u8>> {
     let packed = file.with_added_extension("gz");
     if file.exists() || !packed.exists() {
-        return fs::read(file);
+        return text::read_bytes(file, MAX_SNAPSHOT_BYTES);
     }
-    let mut bytes = Vec::new();
-    MultiGzDecoder::new(fs::File::open(packed)?).read_to_end(&mut bytes)?;
-    Ok(bytes)
+    text::read_limited(
+        MultiGzDecoder::new(fs::File::open(packed)?),
+        MAX_SNAPSHOT_BYTES,
+    )
 }
 
 fn validate(lesson: &Lesson) -> (String, Option<LessonError>) {

@@ -3,7 +3,7 @@
 use std::process::ExitCode;
 
 use super::{invalid_input, output::outln, text};
-use crate::proof::search;
+use crate::{proof::search, session::script::Playback};
 
 /// Replay a script and check the invariants after every event
 ///
@@ -20,7 +20,13 @@ pub(super) struct Args {
 }
 
 pub(super) fn run(Args { script }: &Args) -> ExitCode {
-    match text::read_file(script).and_then(|text| search::play(&text).map_err(anyhow::Error::msg)) {
+    let play = |text: String| {
+        if let Ok(playback) = Playback::new(&text) {
+            text::warn_if_release_is_missing(script, &playback);
+        }
+        search::play(&text).map_err(anyhow::Error::msg)
+    };
+    match text::read_script(script).and_then(play) {
         Ok(Ok(summary)) => {
             let (events, terms) = (summary.events, summary.terms);
             outln!("no violations: {events} events, {terms} terms with a leader");

@@ -8,12 +8,16 @@ use std::{
 
 use anyhow::{Context as _, Result, bail};
 
-use super::{exit_code, invalid_input, output, repl::clean_line, text::TextLines};
+use super::{
+    exit_code, invalid_input, output,
+    repl::clean_line,
+    text::{self, TextLines},
+};
 use crate::{
     session::{Action, Refusal, Report, SCRIPT_SHELL, Session},
     shell::grammar::is_incomplete_script,
     sim::Config,
-    units::{DEFAULT_WORKING_DIR, Entry, Micros},
+    units::{DEFAULT_WORKING_DIR, Entry, FILES_BYTES_MAX, FileError, Micros, excerpt},
 };
 
 /// How long one command may run, in simulated time.
@@ -22,7 +26,7 @@ const TIMEOUT: Micros = Micros::from_secs(90);
 /// Run commands against a simulated member, using files in a local directory
 ///
 /// Copies the files in DIR into the simulator, runs standard input as a shell script, then copies
-/// the files back. Files that the script deletes stay in DIR. This subcommand lets you exchange
+/// the files back. It never deletes a file in DIR, and names any that the script deleted. This subcommand lets you exchange
 /// snapshots with a real etcd. Execution stops at `exit`, at a syntax error, or when a command fails
 /// under `set -e`. The exit code is 1 if any top-level line ends with a nonzero status.
 ///
@@ -49,13 +53,28 @@ pub(super) fn run(args: &Args) -> ExitCode {
 /// command.
 fn run_commands(directory: &Path) -> Result<i32> {
     let mut session = Session::with_ready_cluster(Config::default_node());
-    load(&mut session, directory, directory)?;
-    let mut input = TextLines::new(io::stdin().lock());
+    let mut loaded = Vec::new();
+    load(&mut session, directory, directory, &mut loaded)?;
+    let script = text::read_limited(io::stdin(), text::MAX_TEXT_BYTES).context("standard input")?;
+    let mut input = TextLines::new(&script[..]);
     let lines: Result<Vec<String>> = input.by_ref().collect();
     input.warn_if_empty();
     let outcome = run_lines(&mut session, &lines?);
     // Save before returning an error, so that a timeout does not lose the files written so far.
     save(&session, directory)?;
+    for name in loaded {
+        if session
+            .files()
+            .read(format!("{DEFAULT_WORKING_DIR}/{name}").as_bytes())
+            == Err(FileError::NotFound)
+        {
+            let path = directory.join(name);
+            output::errln!(
+                "note: the script deleted or renamed {}, but it was kept",
+                path.display()
+            );
+        }
+    }
     outcome
 }
 
@@ -104,27 +123,36 @@ fn run_command(session: &mut Session, line: &str) -> Result<Report> {
         }
         if session.now() >= end {
             let seconds = TIMEOUT.as_secs();
-            bail!("`{line}` did not finish within {seconds} simulated seconds");
+            bail!(
+                "`{}` did not finish within {seconds} simulated seconds",
+                excerpt(line)
+            );
         }
         let step = Action::Advance(Micros::from_ms(10));
         session.apply(step)?;
     }
 }
 
-/// Copies a directory tree into the session.
-fn load(session: &mut Session, root: &Path, directory: &Path) -> Result<()> {
+/// Copies a directory tree into the session, and adds each file's relative path to `loaded`.
+fn load(
+    session: &mut Session,
+    root: &Path,
+    directory: &Path,
+    loaded: &mut Vec<String>,
+) -> Result<()> {
     let directory_name = || directory.display().to_string();
     for entry in fs::read_dir(directory).with_context(directory_name)? {
         let path = entry.with_context(directory_name)?.path();
         if path.is_dir() {
-            load(session, root, &path)?;
+            load(session, root, &path, loaded)?;
             continue;
         }
-        let bytes = fs::read(&path)
+        let bytes = text::read_bytes(&path, FILES_BYTES_MAX as u64)
             .with_context(|| path.display().to_string())?
             .into();
         let name = path.strip_prefix(root).unwrap_or(&path);
         let path = name.to_string_lossy().into_owned();
+        loaded.push(path.clone());
         session.apply(Action::File { path, bytes })?;
     }
     Ok(())

@@ -82,7 +82,7 @@ fn verify(path: &str, earlier: &mut Vec<Homework>) -> Result<(bool, String)> {
         bail!("{path}: the directory has no .sheet or .homework files");
     }
     if size.len() > 4 * Homework::MAX_BYTES as u64 {
-        bail!("{path}: the file is too large to be a lab sheet or homework");
+        bail!("{path}: the file is too large to be a lab sheet or homework: the limit is 4 MB");
     }
     let text = text::read_file(path).with_context(|| path.to_owned())?;
     if is_homework(&text) {

@@ -1,18 +1,63 @@
 //! Reads text from files and standard input, in the encodings that editors save.
 
-use std::{collections::VecDeque, fs, io::BufRead, path::Path};
+use std::{
+    collections::VecDeque,
+    fs::File,
+    io::{self, BufRead, Read},
+    path::Path,
+};
 
 use anyhow::{Result, bail};
 
 use crate::{
-    session::{Session, script::Playback},
+    session::{MAX_SNAPSHOT_BYTES, Session, script::Playback},
     units::{decode_text_file, strip_ansi_escapes},
 };
 
+/// The size limit of an article, a lesson, a shell script or a submission. It is also the app's.
+pub(super) const MAX_TEXT_BYTES: u64 = 16 << 20;
+
+/// The size limit of a session script. Earlier servers wrote far larger ones than the app opens.
+const MAX_SCRIPT_BYTES: u64 = 1 << 30;
+
+fn too_large(limit: u64) -> io::Error {
+    let message = format!(
+        "the input is larger than {} MiB, which is the limit",
+        limit >> 20
+    );
+    io::Error::new(io::ErrorKind::FileTooLarge, message)
+}
+
+/// Reads all of `input`, or fails as soon as it exceeds `limit` bytes.
+pub(super) fn read_limited(input: impl Read, limit: u64) -> io::Result<Vec<u8>> {
+    let mut bytes = Vec::new();
+    if input.take(limit + 1).read_to_end(&mut bytes)? as u64 > limit {
+        return Err(too_large(limit));
+    }
+    Ok(bytes)
+}
+
+/// Reads a file of at most `limit` bytes. A larger regular file is rejected without being read.
+pub(super) fn read_bytes(path: impl AsRef<Path>, limit: u64) -> io::Result<Vec<u8>> {
+    let file = File::open(path)?;
+    if file.metadata()?.len() > limit {
+        return Err(too_large(limit));
+    }
+    read_limited(file, limit)
+}
+
 /// Reads a nonempty text file, without its BOM and ANSI color codes.
 pub(super) fn read_file(path: &str) -> Result<String> {
-    let bytes = fs::read(path)?;
-    let text = decode_text_file(&bytes)?;
+    decode(&read_bytes(path, MAX_TEXT_BYTES)?)
+}
+
+/// Like [`read_file`], for a session script.
+pub(super) fn read_script(path: &str) -> Result<String> {
+    decode(&read_bytes(path, MAX_SCRIPT_BYTES)?)
+}
+
+fn decode(bytes: &[u8]) -> Result<String> {
+    let text = decode_text_file(bytes)?;
     if text.trim().is_empty() {
         bail!("the file is empty");
     }
@@ -25,12 +70,26 @@ pub(super) fn replay_script(path: &str, text: &str) -> Result<Session> {
     let borrowed = playback.recording().borrowed_files();
     let names = borrowed.filter_map(|file| Path::new(&file.path).file_name());
     let paths = names.map(|name| Path::new(path).with_file_name(name));
-    let files: Vec<_> = paths.flat_map(fs::read).collect();
-    for file in files {
-        playback.supply_file(&file.into());
+    for path in paths.collect::<Vec<_>>() {
+        match read_bytes(&path, MAX_SNAPSHOT_BYTES) {
+            Ok(file) => drop(playback.supply_file(&file.into())),
+            // The replay reports the missing file with its line number.
+            Err(error) if error.kind() == io::ErrorKind::NotFound => {}
+            Err(error) => bail!("{}: {error}", path.display()),
+        }
     }
+    warn_if_release_is_missing(path, &playback);
     while !playback.play_next_events(u64::MAX)? {}
     Ok(playback.into_session())
+}
+
+pub(super) fn warn_if_release_is_missing(path: &str, playback: &Playback) {
+    if playback.lacks_release() {
+        super::output::errln!(
+            "{path}: note: the script names no release, so it gets etcd 3.5 with some early bugs of \
+             the simulator. Add release=3.7 or release=3.5 to its first line"
+        );
+    }
 }
 
 /// Yields each line of an input as soon as it arrives, or an error if the input is not text.
@@ -61,16 +120,23 @@ impl<R: BufRead> TextLines<R> {
         let first = self.input.fill_buf()?;
         let has_bom = first.starts_with(b"\xff\xfe") || first.starts_with(b"\xfe\xff");
         if !self.has_read_input && (has_bom || first.contains(&0)) {
-            self.input.read_to_end(&mut bytes)?;
-        } else {
-            self.input.read_until(b'\n', &mut bytes)?;
+            bytes = read_limited(&mut self.input, MAX_TEXT_BYTES)?;
+        } else if (&mut self.input)
+            .take(MAX_TEXT_BYTES + 1)
+            .read_until(b'\n', &mut bytes)? as u64
+            > MAX_TEXT_BYTES
+        {
+            bail!(
+                "a line is longer than {} MiB, which is the limit",
+                MAX_TEXT_BYTES >> 20
+            );
         }
         self.has_read_input |= !bytes.is_empty();
         let text = match decode_text_file(&bytes) {
             Ok(text) => text,
             Err(_) => {
                 // More input makes it easier to identify the encoding.
-                self.input.read_to_end(&mut bytes)?;
+                bytes.extend(read_limited(&mut self.input, MAX_TEXT_BYTES)?);
                 decode_text_file(&bytes)?
             }
         };

@@ -85,6 +85,9 @@ impl ServerConfig {
         };
         let mut settings = args.settings.unwrap_or_default();
         settings.extend(args.members.map(|members| format!(" members={members}")));
+        if let Some(problem) = script::usable_settings(&settings).1.first() {
+            bail!("--settings: {problem}");
+        }
         // Progress notifications are as frequent as in etcd's own integration tests.
         let cluster =
             script::parse_config(&format!("release=3.7 watch-progress=200000 {settings}"));

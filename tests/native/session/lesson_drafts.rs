@@ -146,3 +146,41 @@ fn session_without_effects_has_no_draft() {
         None
     );
 }
+
+#[test]
+fn draft_has_the_leaders_that_the_session_had() {
+    let mut corrected = 0;
+    for seed in 1..=4 {
+        let mut session = Session::with_ready_cluster(Config {
+            seed,
+            ..Config::tutorial()
+        });
+        let leader = |session: &Session| session.cluster().leader.expect("there is a leader");
+        let first = leader(&session);
+        for round in 0..3 {
+            // The draft has no such pause, in which the members' timers move on.
+            session
+                .apply(Action::Advance(Micros::from_ms(7_030)))
+                .expect("time passes");
+            let member = format!("infra{}", leader(&session) + 1);
+            submit(&mut session, FIRST_SHELL, &format!("put a {round}"), 1);
+            submit(&mut session, FIRST_SHELL, &format!("sim kill {member}"), 8);
+            submit(
+                &mut session,
+                FIRST_SHELL,
+                &format!("sim restart {member}"),
+                3,
+            );
+        }
+        let draft = validated_draft(&session);
+        corrected += usize::from(draft.contains("move-leader"));
+        let lesson = lesson::parse("lesson", &draft).expect("the draft parses");
+        let mut drafted = session::play::open_custom(&lesson, "").expect("the draft opens");
+        assert_eq!(leader(&drafted), first, "seed {seed}");
+        for step in &lesson.steps {
+            session::play::play_step(&mut drafted, step).expect("the step plays");
+        }
+        assert_eq!(leader(&drafted), leader(&session), "seed {seed}: {draft}");
+    }
+    assert!(corrected > 0, "no draft had another leader");
+}

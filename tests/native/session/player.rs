@@ -200,8 +200,8 @@ fn validator_reports_a_false_caption() {
 
 #[test]
 fn newer_format_is_rejected() {
-    let error = parse("a", "format 6\ntitle T").expect_err("the format is unknown");
-    assert_eq!(error.wrong, LessonErrorKind::UnknownFormat("6".to_owned()));
+    let error = parse("a", "format 7\ntitle T").expect_err("the format is unknown");
+    assert_eq!(error.wrong, LessonErrorKind::UnknownFormat("7".to_owned()));
 }
 
 #[test]

@@ -229,7 +229,7 @@ fn invalid_script_reports_the_line_and_reason() {
         ("+1 run a 1 b", 1, "missing"),
         ("+1 run a x", 1, "a number"),
         ("+1 open", 1, "missing argument"),
-        ("input-format 3", 1, "input-format must be 4 or 5"),
+        ("input-format 3", 1, "input-format must be 4, 5 or 6"),
         ("end soon", 1, "end needs a time"),
         (
             "etcdscope 1 sed=7",
@@ -252,8 +252,8 @@ fn invalid_script_reports_the_line_and_reason() {
     }
     let error_kind = |text: &str| Recording::parse(text).map_err(|error| error.why);
     assert_eq!(
-        error_kind("etcdscope 6"),
-        Err(ScriptErrorKind::Version("6".to_owned()))
+        error_kind("etcdscope 7"),
+        Err(ScriptErrorKind::Version("7".to_owned()))
     );
     assert_eq!(
         error_kind("99999999999s $ a"),
@@ -352,7 +352,7 @@ fn playback_up_to_error_keeps_the_inputs_before_the_invalid_line() {
         );
     }
     assert_eq!(
-        play_until_error("etcdscope 6\n5s $ put a 1"),
+        play_until_error("etcdscope 7\n5s $ put a 1"),
         (Some(1), 0, String::new())
     );
 }

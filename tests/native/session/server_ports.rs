@@ -31,16 +31,42 @@ fn abandoned_control_command_makes_way_for_the_next_one() {
         for (id, line) in (1..).zip([endless, "put never 1", "get '' --prefix; echo end"]) {
             queue.push(id, line.to_owned());
         }
-        assert_eq!(answers(&mut queue, &mut session), [], "{endless}");
         queue.abandon(&mut session, 2);
+        let mut early = answers(&mut queue, &mut session);
+        queue.push(4, "get '' --prefix; echo end".to_owned());
         queue.abandon(&mut session, 1);
-        let expected = PortEvent::Answer(3, "end\n".to_owned(), 0);
+        early.extend(answers(&mut queue, &mut session));
+        early.retain(|answer| !matches!(answer, PortEvent::Answer(1 | 3, ..)));
         assert_eq!(
-            answers(&mut queue, &mut session).pop(),
-            Some(expected),
+            early,
+            [PortEvent::Answer(4, "end\n".to_owned(), 0)],
             "{endless}"
         );
     }
+}
+
+#[test]
+fn watch_lets_later_control_commands_run_in_their_order() {
+    let (mut queue, mut session) = (ControlQueue::default(), ready_session());
+    let lines = [
+        "key=a",
+        "etcdctl watch a | head -3",
+        "etcdctl watch b",
+        "sleep 1; echo slow",
+        "put $key 1",
+    ];
+    for (id, line) in (1..).zip(lines) {
+        queue.push(id, line.to_owned());
+    }
+    let expected = [(1, ""), (4, "slow\n"), (5, "OK\n")]
+        .map(|(id, text)| PortEvent::Answer(id, text.to_owned(), 0));
+    assert_eq!(answers(&mut queue, &mut session), expected);
+    queue.abandon(&mut session, 2);
+    let answered = answers(&mut queue, &mut session);
+    assert!(
+        matches!(&answered[..], [PortEvent::Answer(2, text, _)] if text == "PUT\na\n1\n"),
+        "{answered:?}"
+    );
 }
 
 #[test]

@@ -310,10 +310,44 @@ fn wandering_reader_sees_true_captions_and_finishes_every_lesson() {
         .filter(|(.., standing)| *standing == Standing::Drifted)
         .count();
     println!(
-        "{undone} of {} unrelated detours were undone",
+        "{undone} of {} unrelated detours needed a rewind",
         detours.len()
     );
     assert!(undone * 5 < detours.len());
+}
+
+#[test]
+fn own_write_returns_after_a_step_that_had_to_rewind() {
+    let mut rewinds = 0;
+    for name in [
+        "one-put",
+        "catchup",
+        "repair",
+        "outage-frozen",
+        "paper-matching",
+        "partition",
+    ] {
+        let mut obedient = Reader::open(&load_lesson(&format!("{name}.story")), 0);
+        for presses in 0..4 {
+            let mut reader = obedient.clone();
+            obedient.press();
+            if reader.enter("put mine 1") != Standing::Drifted {
+                continue;
+            }
+            rewinds += 1;
+            reader.press();
+            while reader.store().get(b"mine").is_none() {
+                assert!(
+                    !reader.is_done(),
+                    "{name} lost a write after {presses} presses"
+                );
+                reader.press();
+            }
+            assert!(!reader.standing().needs_return(), "{name}");
+            reader.finish();
+        }
+    }
+    assert!(rewinds > 5, "{rewinds}");
 }
 
 #[test]

@@ -90,6 +90,8 @@ struct RunningCommand {
     deadline: Micros,
     polls: u32,
     was_interrupted: bool,
+    /// Whether the command is meant to run until it is interrupted.
+    is_endless_loop: bool,
 }
 
 /// Creates a session with a fresh three-member cluster, or a Kubernetes control plane node if the
@@ -235,6 +237,7 @@ impl ArticleChecker {
             deadline: self.session.now() + timeout,
             polls: 0,
             was_interrupted: false,
+            is_endless_loop: is_loop,
         });
     }
 
@@ -273,6 +276,10 @@ impl ArticleChecker {
         let was_interrupted = current
             .as_ref()
             .is_some_and(|current| current.was_interrupted);
+        let was_cut_short = was_interrupted
+            && current
+                .as_ref()
+                .is_some_and(|current| !current.is_endless_loop);
         match current.map(|current| current.ticket) {
             Some(Err(error)) => {
                 (run.output, run.rejected, run.done) = (vec![error.to_string()], true, true);
@@ -287,6 +294,12 @@ impl ArticleChecker {
         }
         outcome.is_running = was_interrupted;
         self.evaluate_output(&outcome);
+        // A command that waits for another terminal may have printed all that the article shows.
+        let index = self.runs.len() - 1;
+        if was_cut_short && !matches!(self.verdict(index), crate::Verdict::Equal(_)) {
+            let limit = format!("more than {} simulated seconds", COMMAND_TIMEOUT.as_secs());
+            self.runs[index].missing_requirement.get_or_insert(limit);
+        }
     }
 
     /// Leaves a blocking command, such as a watch, running in its shell. Then runs any commands

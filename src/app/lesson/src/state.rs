@@ -49,6 +49,8 @@ pub enum StateCondition {
     Connected(String),
     /// At least this many keys have the prefix.
     Keys(String, usize),
+    /// A key with this prefix has been written more than once since it was created.
+    Rewritten(String),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -96,6 +98,7 @@ impl StateCondition {
                 }),
                 "keys PREFIX 2",
             ),
+            "rewritten" => (only.map(Self::Rewritten), "rewritten PREFIX"),
             "revoking" => (arguments.is_empty().then_some(Self::Revoking), "revoking"),
             "primary" => (only.map(Self::Primary), "primary infra1"),
             "redis-accepted" => (

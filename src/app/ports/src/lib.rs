@@ -14,7 +14,10 @@ pub use history::HistoryBudget;
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 
 use gateway::grpc::ResponsePart;
-use session::{Action, ExternalAction, Report, Session, script::Style};
+use session::{
+    Action, ExternalAction, Report, Session,
+    script::{MAX_FILE_BYTES, Style},
+};
 use sim::{Exit, Node, Power, normalized_host_port};
 use units::Micros;
 
@@ -148,13 +151,18 @@ pub fn ready_session(config: sim::Config) -> Session {
 pub const RECORDING_CUT: &str = "the session has outgrown its recording, so it can no longer be \
                                  saved. `sim reset` starts a new cluster and a new recording";
 
+const RECORDING_TOO_LARGE: &str = "the recording is larger than 128 MiB, which is the most that the app \
+                                   opens. `sim reset` starts a new cluster and a new recording";
+
 /// Returns the answer to [`PortRequest::Visit`]: the session's script, or why there is none.
 #[must_use]
 pub fn recording_answer(session: &Session, request_id: u64) -> PortEvent {
-    match session.to_recording() {
-        Some(recording) => PortEvent::Answer(request_id, recording.to_script(Style::Readable), 0),
-        None => PortEvent::Answer(request_id, format!("{RECORDING_CUT}\n"), 1),
-    }
+    let (text, exit_code) = match session.save().map(|saved| saved.to_script(Style::Readable)) {
+        Some(script) if script.len() <= MAX_FILE_BYTES => (script, 0),
+        Some(_) => (format!("{RECORDING_TOO_LARGE}\n"), 1),
+        None => (format!("{RECORDING_CUT}\n"), 1),
+    };
+    PortEvent::Answer(request_id, text, exit_code)
 }
 
 /// Replaces the argument `leader` in a `sim` command, such as `sim kill leader`, with the current

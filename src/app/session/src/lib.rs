@@ -62,7 +62,7 @@ pub use time::{Position, Seek};
 
 use scene::Scene;
 use time::Branch;
-use units::{DEFAULT_WORKING_DIR, Files, Map, Micros};
+use units::{DEFAULT_WORKING_DIR, Files, InputFormat, Map, Micros};
 use view::ShellKind;
 
 /// The maximum virtual time to wait for a new cluster to start up before showing it anyway.
@@ -130,14 +130,15 @@ impl Session {
     }
 
     /// Replays `journal` on a new cluster. The result has the same state and hash as the original
-    /// session.
+    /// session. A journal does not mark the inputs of script version 5, so they get today's behavior.
     #[must_use]
     pub fn replay(config: sim::Config, journal: &Journal) -> Self {
         let mut session = Self::new(config);
         for entry in &journal.entries {
             session.run_to_stamp(entry.stamp);
             // The journal holds only accepted actions, and the same state accepts them again.
-            let _result = session.apply_recorded(entry.action.clone(), entry.legacy);
+            let format = InputFormat::from_legacy_flag(entry.legacy);
+            let _result = session.apply_recorded(entry.action.clone(), format);
         }
         session.run_to_stamp(journal.end);
         session
@@ -156,19 +157,18 @@ impl Session {
     /// # Errors
     /// Returns an error that explains why the action was rejected. The session is then unchanged.
     pub fn apply(&mut self, action: Action) -> Result<(), Refusal> {
-        self.apply_recorded(action, false)
+        self.apply_recorded(action, InputFormat::default())
     }
 
     /// Returns whether the latest input up to the playhead came from an old saved script (format
     /// version 4 or earlier). For such inputs, the session reproduces the old behavior, including
     /// its bugs.
     pub const fn is_legacy_input(&self) -> bool {
-        self.scene.legacy_input
+        matches!(self.scene.input_format, InputFormat::V4)
     }
 
-    /// Like [`Self::apply`], but `legacy` says whether the action came from an old saved script
-    /// (format version 4 or earlier).
-    fn apply_recorded(&mut self, action: Action, legacy: bool) -> Result<(), Refusal> {
+    /// Like [`Self::apply`], but for an action that was recorded in `format`.
+    fn apply_recorded(&mut self, action: Action, format: InputFormat) -> Result<(), Refusal> {
         match action {
             Action::Advance(span) => self.advance(span),
             Action::Step => self.step()?,
@@ -190,16 +190,17 @@ impl Session {
                 let stamp = self.scene.stamp();
                 let settled = self.scene.has_no_due_events();
                 let runs = self.scene.runs;
-                self.scene.apply_input(&action, legacy)?;
+                self.scene.apply_input(&action, format)?;
                 let entry = Entry {
                     stamp,
                     settled,
                     runs,
                     action,
-                    legacy,
+                    legacy: format.is_legacy(),
                 };
                 let branch = &mut self.branches[self.current_branch];
                 branch.entries.push_back(entry);
+                branch.formats.push_back(format);
                 branch.record_events_and_keyframe(&mut self.scene);
             }
             Action::Seek(_)
@@ -373,12 +374,11 @@ impl Session {
 }
 
 impl Scene {
-    /// Applies one user input. `legacy` says whether it came from an old saved script (format
-    /// version 4 or earlier).
-    fn apply_input(&mut self, action: &Action, legacy: bool) -> Result<(), Refusal> {
-        let before = std::mem::replace(&mut self.legacy_input, legacy);
+    /// Applies one user input, with the behavior of its format.
+    fn apply_input(&mut self, action: &Action, format: InputFormat) -> Result<(), Refusal> {
+        let before = std::mem::replace(&mut self.input_format, format);
         self.dispatch_input(action)
-            .inspect_err(|_| self.legacy_input = before)
+            .inspect_err(|_| self.input_format = before)
     }
 
     fn dispatch_input(&mut self, action: &Action) -> Result<(), Refusal> {

@@ -44,7 +44,10 @@ impl fmt::Display for LinkError {
             Self::Version(version) => write!(f, "unsupported link format version {version}"),
             Self::Letters => write!(f, "this link is truncated or corrupt: invalid encoding"),
             Self::Packing => write!(f, "this link is truncated or corrupt: can't decompress it"),
-            Self::TooLong => write!(f, "the session in this link is too large"),
+            Self::TooLong => write!(
+                f,
+                "the session in this link is too large: the limit is 100,000 characters"
+            ),
             Self::Script(error) => write!(f, "{error}"),
         }
     }
@@ -56,9 +59,8 @@ impl Session {
     /// Returns the uncompressed script for a link to this session, or `None` if the start of its
     /// history has been discarded. `selection` is the web app's current selection.
     pub fn link_payload(&self, selection: &str) -> Option<Vec<u8>> {
-        let mut recording = self.to_recording()?;
-        selection.clone_into(&mut recording.selection);
-        Some(recording.to_script(Style::Short).into_bytes())
+        let saved = self.save()?.with_selection(selection);
+        Some(saved.to_script(Style::Short).into_bytes())
     }
 }
 

@@ -27,7 +27,7 @@ use ctl::job::{Effect, Event, Output, YIELD_INTERVAL};
 use etcd::tls::NODE;
 use gateway::grpc::ResponsePart;
 use sim::{Caller, Config, Happened, Notice, Owner, World, normalized_host_port};
-use units::{Files, LeaseId, List, Map, Micros, NodeId, StateHash};
+use units::{Files, InputFormat, LeaseId, List, Map, Micros, NodeId, StateHash};
 
 /// The session state: the simulated cluster, the shells and the files. Cloning is cheap, because a
 /// clone shares its data with the original.
@@ -45,10 +45,9 @@ pub(super) struct Scene {
     pub(super) command_records: List<Arc<CommandRecord>>,
     /// The number of user inputs applied so far.
     pub(super) inputs: usize,
-    /// Whether the latest input came from an old saved script (format version 4 or earlier). If so,
-    /// code that has changed since then keeps its old behavior. This flag is not hashed, so old
-    /// sessions keep their hashes.
-    pub(super) legacy_input: bool,
+    /// The format of the latest input. Code that has changed since that format keeps its old
+    /// behavior. This is not hashed, so old sessions keep their hashes.
+    pub(super) input_format: InputFormat,
     /// The number of time slices that programs have spent on pure computation. It is used to
     /// estimate the cost of a replay.
     pub(super) cpu_slices: u64,
@@ -59,6 +58,8 @@ pub(super) struct Scene {
     pub(super) started_programs: List<Arc<StartedProgram>>,
     /// The send time of the newest request that has been evicted from `exchanges`.
     pub(super) newest_evicted_at: Micros,
+    /// The keys that failed transactions have compared. Unlike `exchanges`, these are never evicted.
+    pub(super) failed_comparisons: units::Set<String>,
     /// The condition that each timed-out command was waiting for, by run ID.
     pub(super) timed_out: Map<u64, Waiting>,
     /// The run ID and start parameters of the most recently started Go program.
@@ -133,12 +134,13 @@ impl Scene {
             finished_reports: Vec::new(),
             command_records: List::new(),
             inputs: 0,
-            legacy_input: false,
+            input_format: InputFormat::default(),
             cpu_slices: 0,
             timeline_events: Vec::new(),
             exchanges: Map::new(),
             started_programs: List::new(),
             newest_evicted_at: Micros::ZERO,
+            failed_comparisons: units::Set::new(),
             timed_out: Map::new(),
             last_go_program: None,
             closed_transcripts: Vec::new(),

@@ -116,6 +116,11 @@ pub struct JobContext {
     /// earlier, and must keep the behavior it had then. See
     /// [`Launch::legacy`](super::job::Launch::legacy).
     pub legacy: bool,
+    pub input_format: units::InputFormat,
+    /// The limit that has changed the result of a Unix tool, until the shell has dealt with it.
+    pub reached_limit: Option<programs::Limit>,
+    /// The limit at which standard input was cut off. The shell sets it before it sends the end of input.
+    pub input_limit: Option<programs::Limit>,
     /// The size of stdin in bytes, if stdin is a file.
     pub input_size: Option<usize>,
     /// The RNG that programs use, for example to read `/dev/urandom`.

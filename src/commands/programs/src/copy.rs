@@ -139,6 +139,9 @@ pub(super) fn dd(work: &mut Work<'_>, args: &[Vec<u8>]) -> u8 {
                 .block_size
                 .saturating_mul(operands.count)
                 .min(FILES_BYTES_MAX);
+            if size == FILES_BYTES_MAX {
+                work.reached_limit = Some(crate::Limit::DeviceBytes);
+            }
             (work.read_device(path, size).into(), None)
         }
         Some(path) => match work.files.read(path) {
@@ -159,7 +162,7 @@ pub(super) fn dd(work: &mut Work<'_>, args: &[Vec<u8>]) -> u8 {
         .saturating_mul(operands.skip)
         .min(source.len());
     let limit = operands.block_size.saturating_mul(operands.count);
-    let data = source.slice(from..from.saturating_add(limit).min(source.len()));
+    let data = source.slice_ref(work.take_bytes(&source, from, limit));
     match operands.output_path {
         None => work.out.extend_from_slice(&data),
         Some(path) => {

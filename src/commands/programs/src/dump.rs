@@ -167,7 +167,7 @@ pub(super) fn od(work: &mut Work<'_>, args: &[Vec<u8>]) -> u8 {
         _ => format!("{offset:07o}"),
     };
     let skip = skip.min(text.len());
-    let text = &text[skip..skip.saturating_add(limit).min(text.len())];
+    let text = work.take_bytes(&text, skip, limit);
     let full = (width / kind.bytes()) * (kind.width() + 1);
     let line = |offset: usize, part: &[u8]| {
         let cells = part
@@ -226,7 +226,7 @@ pub(super) fn hexdump(work: &mut Work<'_>, args: &[Vec<u8>]) -> u8 {
     };
     let skip = amount(b's').unwrap_or(0).min(text.len());
     let limit = amount(b'n').unwrap_or(usize::MAX);
-    let text = &text[skip..skip.saturating_add(limit).min(text.len())];
+    let text = work.take_bytes(&text, skip, limit);
     let canonical = options.has_any("C");
     let line = |offset: usize, part: &[u8]| {
         let offset = offset + skip;
@@ -285,12 +285,14 @@ pub(super) fn xxd(work: &mut Work<'_>, args: &[Vec<u8>]) -> u8 {
         given.unwrap_or(default_value)
     };
     let plain = options.has_any("p");
-    let width = amount(b'c', if plain { 30 } else { 16 }).clamp(1, 4_096);
+    let columns = amount(b'c', if plain { 30 } else { 16 });
+    let width = columns.clamp(1, 4_096);
     let group = amount(b'g', 2).clamp(1, width.max(1));
     let skip = amount(b's', 0).min(text.len());
-    let end = skip
-        .saturating_add(amount(b'l', usize::MAX))
-        .min(text.len());
+    let text_to_dump = work.take_bytes(&text, skip, amount(b'l', usize::MAX));
+    if columns.min(text_to_dump.len()) > width {
+        work.reached_limit = Some(crate::Limit::Columns);
+    }
     let hex = |byte: &u8| {
         if options.has_any("u") {
             format!("{byte:02X}")
@@ -298,7 +300,7 @@ pub(super) fn xxd(work: &mut Work<'_>, args: &[Vec<u8>]) -> u8 {
             format!("{byte:02x}")
         }
     };
-    for (index, part) in text[skip..end].chunks(width).enumerate() {
+    for (index, part) in text_to_dump.chunks(width).enumerate() {
         let line = if plain {
             part.iter().map(hex).collect::<String>()
         } else {

@@ -2,6 +2,8 @@
 //! `awk` and `seq`.
 
 use super::{Work, basic::expand_echo_escapes, lossy_text, numbers::Decimal, timestamps};
+use crate::Limit;
+use units::InputFormat;
 use units::Micros;
 
 /// A parsed `printf` conversion specification, such as `%-5.2f`.
@@ -18,13 +20,38 @@ pub(super) struct FormatSpec {
     /// Whether the width and precision of a string count bytes, as in bash, instead of characters,
     /// as in awk.
     counts_bytes: bool,
+    /// The width and precision before they were cut to `WIDTH_MAX`.
+    requested: (usize, Option<usize>),
 }
 
 /// The maximum field width and precision. Rust's formatting macros do not support much larger
 /// values.
 pub(super) const WIDTH_MAX: usize = 60_000;
 
+/// The maximum field width in `printf`, which is often used to build a large value.
+const PRINTF_WIDTH_MAX: usize = 16 << 20;
+
 impl FormatSpec {
+    /// Returns whether the width or the precision is less than the format asked for.
+    pub(super) fn is_clamped(&self) -> bool {
+        (self.width, self.precision) != self.requested
+    }
+
+    /// Gives `printf` the larger width that only it supports, and records a limit that remains.
+    fn widen(&mut self, work: &mut Work<'_>) {
+        if work.input_format >= InputFormat::V6 {
+            self.width = self.requested.0.min(PRINTF_WIDTH_MAX);
+            if self.conversion == b's' {
+                self.precision = self.requested.1;
+            }
+        }
+        if self.width < self.requested.0 {
+            work.reached_limit = Some(Limit::PrintfWidth);
+        } else if self.is_clamped() {
+            work.reached_limit = Some(Limit::Precision);
+        }
+    }
+
     /// Parses the text after a `%`. The callback supplies the value for each `*`.
     ///
     /// Returns the specification and its length in bytes, or `None` if the conversion character is
@@ -59,11 +86,13 @@ impl FormatSpec {
         };
         let width = number(&mut at);
         spec.left_align |= width < 0;
-        spec.width = (width.unsigned_abs() as usize).min(WIDTH_MAX);
+        spec.requested.0 = usize::try_from(width.unsigned_abs()).unwrap_or(usize::MAX);
+        spec.width = spec.requested.0.min(WIDTH_MAX);
         if text.get(at) == Some(&b'.') {
             at += 1;
             // A negative precision from `*` is treated as if no precision were given.
             let precision = usize::try_from(number(&mut at)).ok();
+            spec.requested.1 = precision;
             spec.precision = precision.map(|value| value.min(WIDTH_MAX));
         }
         while text.get(at).is_some_and(|byte| b"lhjzL".contains(byte)) {
@@ -273,6 +302,7 @@ fn print_format_once(
             return false;
         };
         spec.counts_bytes = true;
+        spec.widen(work);
         rest = &rest[length..];
         let text = match spec.conversion {
             b's' => spec.format_string(&next().unwrap_or_default()),
@@ -333,6 +363,34 @@ fn format_time_argument(work: &Work<'_>, format: &[u8], arg: Option<&[u8]>) -> V
     timestamps::format_timestamp(&lossy_text(format), moment).into_bytes()
 }
 
+/// Returns whether `Decimal` is too small for the digits of `number` that `spec` prints.
+fn loses_digits(spec: &FormatSpec, number: &str) -> bool {
+    let (mantissa, exponent) = number
+        .trim()
+        .split_once(['e', 'E'])
+        .unwrap_or((number.trim(), "0"));
+    let (whole, fraction) = mantissa.split_once('.').unwrap_or((mantissa, ""));
+    let whole = whole.trim_start_matches(['+', '-', '0']);
+    let digits = [whole, fraction].concat();
+    let (Ok(exponent), Some(first), Some(last)) = (
+        exponent.parse::<i32>(),
+        digits.find(|digit| digit != '0'),
+        digits.rfind(|digit| digit != '0'),
+    ) else {
+        return false;
+    };
+    // The decimal place of a digit: 1 for tenths, and 0 for units.
+    let place = |index: usize| index as i64 + 1 - whole.len() as i64 - i64::from(exponent);
+    let precision = spec.precision.unwrap_or(6) as i64;
+    let last_printed = match spec.conversion {
+        b'f' | b'F' => precision,
+        b'e' | b'E' => place(first) + precision,
+        _ => place(first) + precision - 1,
+    };
+    digits.bytes().all(|byte| byte.is_ascii_digit())
+        && (place(first) <= -29 || place(last) > 9 && last_printed > 9)
+}
+
 /// Parses the argument of a numeric conversion. Prints an error if it is not a number, and a
 /// warning if an integer does not fit in 64 bits.
 fn parse_numeric_argument(
@@ -360,6 +418,9 @@ fn parse_numeric_argument(
             number = Decimal::from_integer(value.clamp(*bounds.start(), *bounds.end()));
             return number;
         }
+    }
+    if b"eEfFgG".contains(&spec.conversion) && loses_digits(spec, &text) {
+        work.reached_limit = Some(Limit::Digits);
     }
     if !whole {
         let what = match text.trim().as_bytes() {

@@ -27,6 +27,7 @@ mod format;
 mod glob;
 mod jq;
 mod json_tool;
+mod limit;
 mod ls;
 mod numbers;
 mod options;
@@ -50,10 +51,11 @@ use bytes::Bytes;
 #[doc(hidden)]
 pub use compat::root::*;
 pub use json_tool::JSON_TOOL;
+pub use limit::Limit;
 pub use seq::HOST;
 use table::{PROGRAMS, Program, RunMode};
 pub use text::{Filter, FilterState, begin as begin_filter, captures, matches};
-use units::{FileError, Files, Micros, Rng, golang::quote};
+use units::{FileError, Files, InputFormat, Micros, Rng, golang::quote};
 
 /// The output and exit status of a finished program.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -127,6 +129,9 @@ pub struct Work<'a> {
     pub out: Vec<u8>,
     pub err: Vec<u8>,
     commands: Vec<Command>,
+    pub input_format: InputFormat,
+    /// The limit that has changed the program's result, if any.
+    pub reached_limit: Option<Limit>,
 }
 
 /// The name of the shell's user, who also owns all files.
@@ -216,22 +221,26 @@ pub fn run_with_input(
     environment: &[(String, String)],
     input: &[u8],
 ) -> Outcome {
+    run_in(&mut Work::new(files, environment, input), argv)
+}
+
+/// Like [`run_with_input`], but in a context that the caller has prepared and can inspect afterward.
+pub fn run_in(work: &mut Work<'_>, argv: &[Vec<u8>]) -> Outcome {
     let name = argv.first().map_or(&b""[..], Vec::as_slice);
     let begin = table::find_program(name).map(|program| program.begin);
     if matches!(begin, None | Some(RunMode::Job)) {
         return Outcome::start_failure(not_found_error(name));
     }
-    let mut work = Work::new(files, environment, input);
-    let status = run_to_completion(&mut work, argv);
+    let status = run_to_completion(work, argv);
     Outcome {
-        out: work.out,
-        err: work.err,
+        out: std::mem::take(&mut work.out),
+        err: std::mem::take(&mut work.err),
         status: i32::from(status),
         end: match status {
             0 => Ok(()),
             status => Err(format!("exit status {status}")),
         },
-        commands: work.commands,
+        commands: std::mem::take(&mut work.commands),
     }
 }
 
@@ -287,6 +296,8 @@ impl<'a> Work<'a> {
             out: Vec::new(),
             err: Vec::new(),
             commands: Vec::new(),
+            input_format: InputFormat::V6,
+            reached_limit: None,
         }
     }
 }
@@ -300,6 +311,17 @@ impl Work<'_> {
         }
         self.stdin_state = StdinState::Requested;
         Bytes::new()
+    }
+
+    /// Returns `limit` bytes of `input` after the first `skip`, or as many as there are. If there are
+    /// enough, it does not matter that an endless input was cut off.
+    fn take_bytes<'b>(&mut self, input: &'b [u8], skip: usize, limit: usize) -> &'b [u8] {
+        let rest = input.get(skip..).unwrap_or_default();
+        if limit <= rest.len() {
+            self.reached_limit
+                .take_if(|limit| limit.only_shortens_output());
+        }
+        &rest[..limit.min(rest.len())]
     }
 
     /// Whether the program has asked for standard input and must be restarted once it is available.

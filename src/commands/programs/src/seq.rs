@@ -67,7 +67,14 @@ pub(super) fn seq(work: &mut Work<'_>, args: &[Vec<u8>]) -> u8 {
     let separator = options.value(b's').unwrap_or(b"\n");
     let ascending = step > Decimal::ZERO;
     let (mut at, mut count) = (first, 0);
-    while count < LINES_MAX && if ascending { at <= last } else { at >= last } {
+    if spec.is_some_and(|spec| spec.is_clamped()) {
+        work.reached_limit = Some(crate::Limit::Precision);
+    }
+    while if ascending { at <= last } else { at >= last } {
+        if count == LINES_MAX {
+            work.reached_limit.get_or_insert(crate::Limit::Sequence);
+            break;
+        }
         if count > 0 {
             work.out.extend_from_slice(separator);
         }

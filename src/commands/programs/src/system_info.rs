@@ -108,5 +108,6 @@ pub(super) fn yes(work: &mut Work<'_>, args: &[Vec<u8>]) -> u8 {
     line.push(b'\n');
     let count = (YES_OUTPUT_BYTES / line.len()).max(1);
     work.out.extend(line.repeat(count));
+    work.reached_limit = Some(crate::Limit::EndlessInput);
     0
 }

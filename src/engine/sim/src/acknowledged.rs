@@ -8,7 +8,7 @@ use redis::{Address, Entry, Process, Reply, Server, WrittenKeys, written_keys};
 use units::{Map, Micros};
 
 /// The maximum number of keys to track. The least recently written key is evicted first.
-const MAX_TRACKED_KEYS: usize = 100;
+pub const TRACKED_REDIS_KEYS: usize = 100;
 
 /// The last acknowledged write to a Redis key.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -67,7 +67,7 @@ impl AcknowledgedWrites {
                 }
             }
         }
-        while self.0.len() > MAX_TRACKED_KEYS {
+        while self.0.len() > TRACKED_REDIS_KEYS {
             let oldest = self
                 .0
                 .iter()

@@ -69,7 +69,7 @@ mod trail;
 mod watch_history;
 mod world;
 
-pub use acknowledged::{Acknowledged, RedisServerView};
+pub use acknowledged::{Acknowledged, RedisServerView, TRACKED_REDIS_KEYS};
 pub use client::{Notice, Owner};
 pub use client_activity::{ClientActivity, ClientActivityKind};
 pub use client_conn::Caller;

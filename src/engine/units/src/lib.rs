@@ -31,9 +31,10 @@ pub use determinism::hash::StateHash;
 pub use determinism::rng::Rng;
 pub use files::{DEFAULT_WORKING_DIR, Entry, FILES_BYTES_MAX, FileError, Files};
 pub use sentences::{Between, Say, Speech};
+pub use settings::input_format::InputFormat;
 pub use settings::keepalive::{ClientConn, Pings};
 pub use settings::release::Release;
-pub use text_file::{NoText, decode_text_file, normalize_text, strip_ansi_escapes};
+pub use text_file::{NoText, decode_text_file, excerpt, normalize_text, strip_ansi_escapes};
 
 use std::fmt;
 

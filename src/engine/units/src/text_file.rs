@@ -136,6 +136,15 @@ fn guess_why_not_utf8(bytes: &[u8]) -> NoText {
     }
 }
 
+/// Returns `text` for use in an error message: its first 80 characters, and `…` if there are more.
+pub fn excerpt(text: &str) -> String {
+    const MAX_CHARS: usize = 80;
+    match text.char_indices().nth(MAX_CHARS) {
+        Some((end, _)) => format!("{}…", &text[..end]),
+        None => text.to_owned(),
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

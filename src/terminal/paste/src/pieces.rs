@@ -20,7 +20,8 @@ use super::{
 };
 use shell::grammar::{is_assignment, is_incomplete_script};
 
-/// The maximum number of lines searched for the end of an open quote, loop or similar construct.
+/// The maximum number of lines searched for the end of an open quote or a similar construct. A
+/// loop, an `if` or a function may be longer.
 const MAX_CONTINUATION_LINES: usize = 300;
 /// The total number of bytes that may be parsed to find where commands end. After that, each
 /// command ends with its line, so that many unclosed constructs can't freeze the web app.
@@ -276,15 +277,26 @@ impl<'a> PasteReader<'a> {
         // `&`.
         let mut fallback = (text.len(), count);
         let last = index + count + MAX_CONTINUATION_LINES;
-        while self.is_incomplete(&text) {
+        let first_word = text.split_whitespace().next().unwrap_or_default();
+        let is_block = matches!(first_word, "for" | "while" | "until" | "if" | "case")
+            || text.trim_end().ends_with('{');
+        // Parsing a long block again after each line would use up `MAX_PARSED_BYTES`.
+        let may_end = |text: &str, count: usize| {
+            let line = text.rsplit('\n').next().unwrap_or_default();
+            index + count <= last
+                || ["done", "fi", "esac", "}"]
+                    .iter()
+                    .any(|end| line.contains(end))
+        };
+        while !may_end(&text, count) || self.is_incomplete(&text) {
             let continues = text.trim_end().ends_with(['\\', '|', '&']);
             let next = self
                 .lines
                 .get(index + count)
                 .filter(|line| !line.has_prompt());
-            let Some(next) =
-                next.filter(|line| index + count < last && !(continues && line.is_blank()))
-            else {
+            let Some(next) = next.filter(|line| {
+                (is_block || index + count < last) && !(continues && line.is_blank())
+            }) else {
                 text.truncate(fallback.0);
                 count = fallback.1;
                 break;

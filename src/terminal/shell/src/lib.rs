@@ -101,6 +101,15 @@ fn is_fill_command(words: &[Vec<u8>]) -> bool {
 /// Starts a command with access to `files`, and returns the job and its first effects. If the
 /// command can't run, the job has already ended and the effects contain the error message.
 pub fn start_job(launch: Launch, files: &mut Files) -> (Job, Vec<Effect>) {
+    let format = units::InputFormat::from_legacy_flag(launch.legacy);
+    start_job_in_format(launch, format, files)
+}
+
+fn start_job_in_format(
+    launch: Launch,
+    format: units::InputFormat,
+    files: &mut Files,
+) -> (Job, Vec<Effect>) {
     let (_, words) = ctl::resolve_program(launch.release, &launch.words);
     let title = String::from_utf8_lossy(&words.join(&b' ')).into_owned();
     let mut job = Job {
@@ -115,6 +124,7 @@ pub fn start_job(launch: Launch, files: &mut Files) -> (Job, Vec<Effect>) {
     job.context.input_size = launch.input_size;
     job.context.shell = launch.shell;
     job.context.legacy = launch.legacy;
+    job.context.input_format = format;
     job.context.chance = Rng::new(launch.chance);
     std::mem::swap(&mut job.context.files, files);
     let started = ProgramState::start_program(&mut job.context, &launch);

@@ -5,9 +5,7 @@ use ctl::{
     context::{Failure, JobContext},
     job::Event,
 };
-use programs::{
-    Filter, FilterState, Outcome, Work, begin_filter, date::date, is_filter, run_with_input,
-};
+use programs::{Filter, FilterState, Outcome, Work, begin_filter, date::date, is_filter, run_in};
 
 /// A running Unix utility that is waiting for stdin, a timer or a child command.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -119,7 +117,7 @@ pub(crate) fn start_utility(
         context.request_stdin();
         return Some(Box::new(UtilityJob::Buffering(words.to_vec(), Vec::new())));
     }
-    let mut outcome = run_with_input(&mut context.files, words, environment, &[]);
+    let mut outcome = run_to_completion(context, words, environment, &[]);
     if context.shell && !outcome.commands.is_empty() {
         context.write_stderr(std::mem::take(&mut outcome.err));
         let runner = CommandRunner {
@@ -131,6 +129,19 @@ pub(crate) fn start_utility(
         return Box::new(runner).start_next_command(context);
     }
     exit_with_outcome(context, outcome)
+}
+
+fn run_to_completion(
+    context: &mut JobContext,
+    words: &[Vec<u8>],
+    environment: &[(String, String)],
+    input: &[u8],
+) -> Outcome {
+    let mut work = Work::new(&mut context.files, environment, input);
+    (work.input_format, work.reached_limit) = (context.input_format, context.input_limit);
+    let outcome = run_in(&mut work, words);
+    context.reached_limit = work.reached_limit;
+    outcome
 }
 
 fn exit_with_outcome(context: &mut JobContext, outcome: Outcome) -> Option<Box<UtilityJob>> {
@@ -153,7 +164,9 @@ fn run_filter_step(
     work.unix = context.now;
     work.input_size = context.input_size;
     work.chance = context.chance;
+    work.input_format = context.input_format;
     let result = step(&mut work);
+    context.reached_limit = work.reached_limit;
     let (out, err, chance) = (work.out, work.err, work.chance);
     context.chance = chance;
     context.files = files;
@@ -201,12 +214,16 @@ impl UtilityJob {
                 if !at_eof {
                     return Ok(Some(Box::new(Self::Buffering(words, input))));
                 }
-                let outcome = run_with_input(&mut context.files, &words, &[], &input);
+                let outcome = run_to_completion(context, &words, &[], &input);
                 return Ok(exit_with_outcome(context, outcome));
             }
         };
+        let input_limit = context.input_limit;
         Ok(run_filter_step(context, &[], |work| {
             let mut state = filter.read(work, &text);
+            if at_eof && state == FilterState::Reads {
+                work.reached_limit = work.reached_limit.or(input_limit);
+            }
             while at_eof && state == FilterState::Reads {
                 state = filter.end_input(work);
             }

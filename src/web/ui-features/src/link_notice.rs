@@ -34,7 +34,7 @@ fn notice_text(host: &Host, strings: &'static Strings) -> Option<(String, bool)>
         strings.database_copy.viewer_load_failed,
         strings.menu.save_picture_failed,
     );
-    let strings = &strings.share;
+    let (language, strings) = (strings.language, &strings.share);
     let text = match host.open_status() {
         OpenStatus::Idle | OpenStatus::Opened(ReplayOutcome::Identical)
             if browser::is_in_iframe() =>
@@ -51,6 +51,14 @@ fn notice_text(host: &Host, strings: &'static Strings) -> Option<(String, bool)>
         OpenStatus::Idle => return None,
         OpenStatus::Opening(percent) => (strings.opening)(percent),
         OpenStatus::Opened(ReplayOutcome::StoppedAtLine(line)) => (strings.partly_replayed)(line),
+        OpenStatus::Opened(ReplayOutcome::LacksRelease) => strings.lacks_release.to_owned(),
+        OpenStatus::UnusableSettings(problems) => {
+            let problems: Vec<String> = problems
+                .iter()
+                .map(|problem| language.localize(problem))
+                .collect();
+            return Some(((strings.unusable_settings)(&problems), true));
+        }
         OpenStatus::Opened(ReplayOutcome::Diverged) => {
             return Some((strings.differs.to_owned(), true));
         }

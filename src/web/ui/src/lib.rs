@@ -27,6 +27,7 @@ pub fn mount() {
     bridge::install_api(&host);
     ui_features::persistence::restore_and_start_autosave(&host);
     host::initial_session::load_kubernetes_snapshot(&host);
+    host::initial_session::report_unusable_settings(&host);
     if let Some(path) = platform::browser::root_attribute("data-ports") {
         ui_features::outside::spawn_connection_loop(&host, path);
     }

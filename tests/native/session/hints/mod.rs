@@ -144,7 +144,7 @@ const RENAMED_COMMAND_CASES: &[HintCase] = &[
     hint_case(
         RENAMED_COMMAND_SETUP,
         "etcdctl rm -r /",
-        "etcdctl del / --prefix",
+        "etcdctl del --prefix /",
         "2",
         "del /none",
     ),
@@ -449,4 +449,63 @@ const REVISION_CASES: &[HintCase] = &[
 #[test]
 fn unavailable_revision_suggests_an_available_one() {
     assert_hints(REVISION_CASES);
+}
+
+#[test]
+fn replacement_for_a_v2_command_has_the_same_effect() {
+    const KEYS: &str = "etcdctl get '' --prefix | xargs";
+    const BEFORE: &str = "/chef first /menu list /menu-old/soup old /menu/soup new\n";
+    for (old, keys, output) in [
+        (
+            "rm --recursive /menu",
+            "/chef first /menu-old/soup old\n",
+            "",
+        ),
+        ("del /menu -r", "/chef first /menu-old/soup old\n", ""),
+        (
+            "rm -r /menu/",
+            "/chef first /menu list /menu-old/soup old\n",
+            "",
+        ),
+        ("ls /menu", BEFORE, "/menu/soup\n"),
+        ("mk /chef second", BEFORE, "FAILURE"),
+        ("update /cook second", BEFORE, "FAILURE"),
+        (
+            "update /chef 'the second' --ttl 60",
+            &BEFORE.replace("first", "the second"),
+            "SUCCESS",
+        ),
+        ("mk /a 1", &format!("/a 1 {BEFORE}"), "SUCCESS"),
+        ("set /chef first --ttl 0", BEFORE, "OK"),
+        ("-o extended get /chef", BEFORE, "\"ClusterID\""),
+        (
+            "backup --data-dir kitchen.etcd --backup-dir spare",
+            BEFORE,
+            "Snapshot saved at spare.db",
+        ),
+    ] {
+        let mut session = ready_session();
+        stdout_of(
+            &mut session,
+            &format!("echo {} | xargs -n 2 etcdctl put", BEFORE.trim()),
+        );
+        let (_, hint) = run_and_get_hint(&mut session, &format!("etcdctl {old}"));
+        let line = hint.and_then(|hint| hint.line).expect(old);
+        let printed = stdout_of(&mut session, &line);
+        assert!(printed.starts_with(output), "{line}: {printed}");
+        assert_eq!(
+            stdout_of(&mut session, &format!("sleep 5; {KEYS}")),
+            keys,
+            "{line}"
+        );
+    }
+    for old in [
+        "-o yaml get /chef",
+        "watch /chef --after-index 7",
+        "mk /chef 'a\"b'",
+        "set /chef b --swap-with-value a",
+    ] {
+        let (_, hint) = run_and_get_hint(&mut ready_session(), &format!("etcdctl {old}"));
+        assert_eq!(hint.map(|hint| hint.line), Some(None), "{old}");
+    }
 }

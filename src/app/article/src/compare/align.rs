@@ -3,9 +3,9 @@
 
 use super::cells::{self, ValuePair, match_line, pair_cluster_specific_values};
 
-/// The maximum number of lines to diff after the common prefix. Beyond it, all remaining lines are
-/// reported as different.
-const MAX_DIFF_LINES: usize = 400;
+/// The maximum number of pairs of an expected and an actual line to diff after the common prefix. Beyond
+/// it, all remaining lines are reported as different, unless the article omits some of them.
+const MAX_DIFF_PAIRS: usize = 400 * 400;
 
 /// One step of the line diff between the expected and the actual output.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -50,7 +50,35 @@ pub(super) fn align_lines(expected: &[&str], actual: &[&str], revisions: bool) -
         steps.push(Alignment::Match(t, rows, h, pairs));
         (t, h) = (t + rows, h + 1);
     }
-    if expected.len() - t > MAX_DIFF_LINES || actual.len() - h > MAX_DIFF_LINES {
+    if (expected.len() - t).saturating_mul(actual.len() - h) > MAX_DIFF_PAIRS {
+        let is_abbreviated = expected[t..].iter().any(|line| is_elision_marker(line));
+        // Such an article may omit anything, so look for each of its lines in turn.
+        while is_abbreviated && t < expected.len() {
+            let skips = t > 0 && is_elision_marker(expected[t - 1]);
+            let mut candidates = h..if skips {
+                actual.len()
+            } else {
+                actual.len().min(h + 1)
+            };
+            if is_elision_marker(expected[t]) {
+                steps.push(Alignment::Elided);
+                (t, h) = (
+                    t + 1,
+                    if t + 1 == expected.len() {
+                        actual.len()
+                    } else {
+                        h
+                    },
+                );
+            } else if let Some((at, (rows, pairs))) =
+                candidates.find_map(|at| Some((at, match_at(t, at)?)))
+            {
+                steps.push(Alignment::Match(t, rows, at, pairs));
+                (t, h) = (t + rows, at + 1);
+            } else {
+                break;
+            }
+        }
         steps.extend((t..expected.len()).map(Alignment::OnlyExpected));
         steps.extend((h..actual.len()).map(Alignment::OnlyActual));
         return steps;

@@ -12,7 +12,7 @@ use super::{
 use task::{CommandList, FeedbackOwner, find_task_error};
 
 /// The newest version of the lesson format. Each version extends the previous one.
-const FORMAT: u32 = 5;
+const FORMAT: u32 = 6;
 const FIRST_FORMAT_WITH_TASKS: u32 = 4;
 const FIRST_FORMAT_WITH_PLACEHOLDERS: u32 = 3;
 
@@ -208,7 +208,7 @@ impl LessonParser {
                 (step.program, step.program_at) = (Some(rest.to_owned()), at);
             }
             "expect" => {
-                let expect = Expect::parse(rest)?;
+                let expect = Expect::parse(rest)?.in_format(self.format);
                 let (step, at) = self.current_step()?;
                 step.expects.push(expect);
                 step.expects_at.push(at);
@@ -219,12 +219,13 @@ impl LessonParser {
                     .ok()
                     .filter(|number| (1..=FORMAT).contains(number));
                 self.format =
-                    number.ok_or_else(|| LessonErrorKind::UnknownFormat(rest.to_owned()))?;
+                    number.ok_or_else(|| LessonErrorKind::UnknownFormat(units::excerpt(rest)))?;
             }
             "while" => {
+                let format = self.format;
                 let (step, at) = self.current_step()?;
                 let condition = CaptionCondition {
-                    expect: Expect::parse(rest)?,
+                    expect: Expect::parse(rest)?.in_format(format),
                     is_result: !step.then.is_empty(),
                     at,
                 };
@@ -234,7 +235,7 @@ impl LessonParser {
                 }
             }
             "holds" => {
-                let holds = Expect::parse(rest)?;
+                let holds = Expect::parse(rest)?.in_format(self.format);
                 let at = self.at;
                 let choice = self.current_choice()?;
                 (choice.holds, choice.at) = (Some(holds), at);
@@ -329,7 +330,7 @@ impl LessonParser {
                 Expect::Printed(lines) => self.current_step()?.0.damage = lines,
                 _ => return Err(LessonErrorKind::Form("damage \"price\" \"10\"")),
             },
-            _ => return Err(LessonErrorKind::Keyword(keyword.to_owned())),
+            _ => return Err(LessonErrorKind::Keyword(units::excerpt(keyword))),
         }
         Ok(())
     }
@@ -466,7 +467,7 @@ impl LessonParser {
             ("goal", _) => return self.current_goal(),
             ("feedback", _) => return self.current_feedback(),
             ("about" | "client" | "recap", _) => {
-                return Err(LessonErrorKind::Keyword(keyword.to_owned()));
+                return Err(LessonErrorKind::Keyword(units::excerpt(keyword)));
             }
             _ => {}
         }
@@ -591,10 +592,7 @@ fn find_step_error(step: &Step, format: u32) -> Option<LessonErrorKind> {
         || !step.shown.is_empty()
         || !step.highlights.is_empty();
     // A step with `expect reached` needs no commands, because it follows an earlier step's put.
-    let follows_put = step
-        .expects
-        .iter()
-        .any(|expect| matches!(expect, Expect::Reached(..)));
+    let follows_put = step.expects.iter().any(Expect::is_reached);
     let checks = [
         (step.title.en.is_empty(), LessonErrorKind::StepUntitled),
         (

@@ -6,10 +6,11 @@ use super::{
 };
 use crate::{
     Check, Expect, Lesson, LessonErrorKind, SourceLine, Text,
-    puzzle::{Chapter, Client, Code, Job, Move, MoveKind, Patch, Puzzle, client_name},
+    puzzle::{Chapter, Client, Code, Disturbance, Job, Move, MoveKind, Patch, Puzzle, client_name},
 };
 
 const FIRST_FORMAT_WITH_PUZZLES: u32 = 5;
+const FIRST_FORMAT_WITH_DISTURBANCES: u32 = 6;
 const MOVES_USAGE: &str = "moves commands, or moves cut wait (any of: step, pause, cut, isolate, crash, freeze, write, elect, wait)";
 
 /// The Go code that the next `|` line belongs to.
@@ -57,9 +58,20 @@ impl LessonParser {
             }
             ("attack", "") => self.commands = self.current_patch().map(|_| CommandList::Attack)?,
             ("given", _) => self.current_job()?.given.push(rest.to_owned()),
+            ("despite", _) if self.format < FIRST_FORMAT_WITH_DISTURBANCES => {
+                return Err(LessonErrorKind::NeedsFormat(FIRST_FORMAT_WITH_DISTURBANCES));
+            }
+            ("despite", _) => {
+                let kinds: Option<Vec<_>> = words.map(Disturbance::from_name).collect();
+                let usage = LessonErrorKind::Form(
+                    "despite timeout (any of: timeout, race, compaction, rerun)",
+                );
+                self.current_job()?.despite =
+                    kinds.filter(|kinds| !kinds.is_empty()).ok_or(usage)?;
+            }
             ("job", _) => {
                 let check = Check {
-                    condition: Expect::parse(rest)?,
+                    condition: Expect::parse(rest)?.in_format(self.format),
                     feedback: Text::default(),
                     at,
                 };
@@ -67,6 +79,7 @@ impl LessonParser {
                     check,
                     given: Vec::new(),
                     lines: Vec::new(),
+                    despite: Vec::new(),
                 });
                 (self.commands, self.feedback_owner) = (CommandList::Job, FeedbackOwner::Job);
             }

@@ -58,15 +58,17 @@ impl LessonParser {
                 });
             }
             ("keep" | "when", _) => {
+                let condition = Expect::parse(rest)?;
+                let is_keepable = can_be_kept(&condition);
                 let check = Check {
-                    condition: Expect::parse(rest)?,
+                    condition: condition.in_format(self.format),
                     feedback: Text::default(),
                     at,
                 };
                 let task = self.current_task()?;
                 let (owner, checks) = match keyword {
                     "when" => (FeedbackOwner::Mistake, &mut task.mistakes),
-                    _ if can_be_kept(&check.condition) => (FeedbackOwner::Rule, &mut task.rules),
+                    _ if is_keepable => (FeedbackOwner::Rule, &mut task.rules),
                     _ => {
                         return Err(LessonErrorKind::Form(
                             "keep there KEY, keep not EVENT (such as: keep not stopped infra1)",

@@ -64,6 +64,33 @@ pub struct Job {
     /// Commands that change the data first, so that a hard-coded answer fails.
     pub given: Vec<String>,
     pub lines: Vec<LessonLine>,
+    /// If there are any, the job is only for fixes, which must achieve it despite each of them.
+    pub despite: Vec<Disturbance>,
+}
+
+/// A word on a job's `despite` line. All but `Rerun` are tried at each request of the job in turn.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Disturbance {
+    /// The request times out, and may still be committed.
+    Timeout,
+    /// The other processes run first.
+    Race,
+    /// The other processes run first, and then all history is compacted.
+    Compaction,
+    /// The processes are started again after the job, and repeat it.
+    Rerun,
+}
+
+impl Disturbance {
+    pub(crate) fn from_name(name: &str) -> Option<Self> {
+        Some(match name {
+            "timeout" => Self::Timeout,
+            "race" => Self::Race,
+            "compaction" => Self::Compaction,
+            "rerun" => Self::Rerun,
+            _ => return None,
+        })
+    }
 }
 
 impl Patch {

@@ -13,7 +13,7 @@ mod weak_checks;
 pub use puzzle_search::{SearchDepths, search_puzzle};
 pub use puzzles::{check_puzzle, narrate_solution};
 pub use tasks::check_tasks;
-pub use weak_checks::{WeakCheck, find_weak_checks};
+pub use weak_checks::{WeakCheck, find_ineffective_settings, find_weak_checks};
 
 use lesson::{
     CaptionCondition, Expect, Lesson, LessonError, LessonErrorKind, LessonLine, Question,
@@ -373,7 +373,7 @@ fn open_and_check_setup(lesson: &Lesson) -> Result<Session, LessonError> {
     if play::config(lesson).is_err() {
         let mut settings = lesson.world.split_whitespace();
         let setting = settings.find(|setting| script::parse_config(setting).is_err());
-        let setting = setting.unwrap_or(&lesson.world).to_owned();
+        let setting = units::excerpt(setting.unwrap_or(&lesson.world));
         return Err(lesson_error(
             lesson.world_at,
             LessonErrorKind::World(setting),

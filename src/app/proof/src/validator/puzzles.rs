@@ -73,10 +73,10 @@ fn check_on_one_seed(lesson: Lesson) -> Result<(), LessonError> {
             _ => {}
         }
     }
-    check_jobs(&start, &puzzle.code)?;
+    check_jobs(&start, &puzzle.code, false)?;
     for patch in &puzzle.patches {
         let patched = with_code(&start, &patch.code)?;
-        check_jobs(&patched, &patch.code)?;
+        check_jobs(&patched, &patch.code, patch.is_right())?;
         if !patch.is_right() && !wins(&patched, &patch.attack)? {
             return Err(lesson_error(
                 first_line_location(&patch.attack),
@@ -104,13 +104,19 @@ fn wins(start: &Game, lines: &[LessonLine]) -> Result<bool, LessonError> {
     }
 }
 
-fn check_jobs(game: &Game, code: &Code) -> Result<(), LessonError> {
-    game.failed_job().map_or(Ok(()), |job| {
-        Err(lesson_error(
-            code.at,
-            LessonErrorKind::JobFails(job.check.at.0),
-        ))
-    })
+fn check_jobs(game: &Game, code: &Code, is_fix: bool) -> Result<(), LessonError> {
+    let mut jobs = game
+        .puzzle()
+        .jobs
+        .iter()
+        .filter(|job| is_fix || job.despite.is_empty());
+    jobs.find(|job| game.failed_run(job).is_some())
+        .map_or(Ok(()), |job| {
+            Err(lesson_error(
+                code.at,
+                LessonErrorKind::JobFails(job.check.at.0),
+            ))
+        })
 }
 
 fn with_code(game: &Game, code: &Code) -> Result<Game, LessonError> {

@@ -1,9 +1,12 @@
-//! Finds the `expect` lines that a student can pass without doing the work. They are fine in a demo, so
-//! they are warnings rather than errors.
+//! Finds the `expect` lines that a student can pass without doing the work, and the cluster settings
+//! that have no effect. Such a lesson still works, so these are warnings rather than errors.
 
 use super::{STEP_COMPLETION_TIMEOUT, advance_by, run_command};
-use lesson::{Expect, Lesson, LessonLine, Step};
-use session::{Session, play};
+use lesson::{Expect, Lesson, LessonLine, Step, puzzle::Chapter};
+use session::{
+    Session, play,
+    script::{SettingProblem, usable_settings},
+};
 use units::sentences;
 
 sentences! {
@@ -17,6 +20,39 @@ sentences! {
     Echo(line: usize)
         "Line {line}: a student can pass this check with `echo`. For homework, add a condition on the cluster to it, such as `and stopped infra1`.",
         "第 {line} 行：学生用 `echo` 就能通过这项检查。如果用作作业，请加上针对集群的条件，例如 `and stopped infra1`。";
+    Setting(line: usize, problem: SettingProblem) [line, problem] "Line {line}: {problem}.", "第 {line} 行：{problem}。";
+    Token(line: usize)
+        "Line {line}: `token` has no effect, because the cluster token identifies the lesson. Use `seed` to vary the cluster.",
+        "第 {line} 行：`token` 不起作用，因为集群 token 用来标识课程。要改变集群，请用 `seed`。";
+    Timers(line: usize)
+        "Line {line}: `election` and `campaigns` have no effect in this puzzle, because its moves decide when elections happen.",
+        "第 {line} 行：`election` 和 `campaigns` 在这个谜题里不起作用，何时选举由玩家的操作决定。";
+}
+
+/// Returns a warning for each setting on the `world` line that does not take effect as written.
+pub fn find_ineffective_settings(lesson: &Lesson) -> Vec<WeakCheck> {
+    let line = lesson.world_at.0;
+    let has = |name: &str| {
+        lesson
+            .world
+            .split_whitespace()
+            .any(|setting| setting.starts_with(name))
+    };
+    let controls_timers = lesson
+        .puzzle()
+        .is_some_and(|puzzle| puzzle.chapter() != Chapter::History);
+    // The validator rejects invalid settings, apart from the old name of a whole configuration.
+    let problems = usable_settings(&lesson.world).1.into_iter();
+    let problems = problems.filter(|problem| !matches!(problem, SettingProblem::Invalid(_)));
+    let mut found: Vec<_> = problems
+        .map(|problem| WeakCheck::Setting(line, problem))
+        .collect();
+    found.extend(has("token=").then_some(WeakCheck::Token(line)));
+    found.extend(
+        (controls_timers && (has("election=") || has("campaigns=")))
+            .then_some(WeakCheck::Timers(line)),
+    );
+    found
 }
 
 /// Returns a command for each line of output that the condition looks for.
@@ -58,7 +94,7 @@ fn weak_checks_of_step(start: &Session, step: &Step) -> Vec<WeakCheck> {
 
 /// Tries each check of a valid lesson from the start of its step. A puzzle accepts only its own moves.
 pub fn find_weak_checks(lesson: &Lesson) -> Vec<WeakCheck> {
-    let (mut found, mut previous) = (Vec::new(), None);
+    let (mut found, mut previous) = (find_ineffective_settings(lesson), None);
     for (index, step) in lesson
         .steps
         .iter()

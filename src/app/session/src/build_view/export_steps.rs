@@ -77,7 +77,8 @@ impl Session {
             replay.scene.world.advance_clock_to(stamp.time);
             if let Some(entry) = entry {
                 // The journal holds only accepted inputs, so the result can be ignored.
-                drop(replay.scene.apply_input(&entry.action, entry.legacy));
+                let format = self.branches[self.current_branch].format_at(replay.scene.inputs);
+                drop(replay.scene.apply_input(&entry.action, format));
             }
         }
         Ok(all)

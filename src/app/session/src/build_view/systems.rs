@@ -107,27 +107,44 @@ fn redis_system_view(scene: &Scene) -> System {
     let seats: Vec<RedisServerView<'_>> = world.redis_servers().collect();
     let mut told: Vec<(&Bytes, &Acknowledged)> = world.acknowledged().collect();
     told.arrange_by_key(|(_, acknowledged)| std::cmp::Reverse(acknowledged.at));
-    let unix_ms = world.config().unix.plus(world.now()).as_ms();
-    let promise = |(key, told): &(&Bytes, &Acknowledged)| {
-        let entry = filter_unexpired_entry(told.entry.as_ref(), unix_ms);
-        let holding = |server: &Server| {
-            let stored = filter_unexpired_entry(server.data().entry(key), unix_ms);
-            ReplicaValue {
-                value: stored.map(format_redis_value),
-                has: stored.map(|entry| &entry.value) == entry.map(|entry| &entry.value),
-            }
-        };
-        AcknowledgedWrite {
-            key: (*key).clone(),
-            value: entry.map(format_redis_value),
-            at: told.at,
-            took: told.took,
-            held: seats.iter().map(|seat| seat.server.map(holding)).collect(),
-        }
-    };
     System {
         machines: seats.iter().map(redis_machine).collect(),
-        promises: told.iter().take(KEYS_MAX).map(promise).collect(),
+        promises: told
+            .iter()
+            .take(KEYS_MAX)
+            .map(|(key, told)| redis_write_view(world, key, told))
+            .collect(),
+    }
+}
+
+impl Session {
+    /// Returns the last write of `key` that Redis acknowledged, if the simulation still tracks it.
+    pub(crate) fn acknowledged_redis_write(&self, key: &str) -> Option<AcknowledgedWrite> {
+        let mut writes = self.world().acknowledged();
+        let (key, told) = writes.find(|(written, _)| *written == key.as_bytes())?;
+        Some(redis_write_view(self.world(), key, told))
+    }
+}
+
+fn redis_write_view(world: &sim::World, key: &Bytes, told: &Acknowledged) -> AcknowledgedWrite {
+    let unix_ms = world.config().unix.plus(world.now()).as_ms();
+    let entry = filter_unexpired_entry(told.entry.as_ref(), unix_ms);
+    let holding = |server: &Server| {
+        let stored = filter_unexpired_entry(server.data().entry(key), unix_ms);
+        ReplicaValue {
+            value: stored.map(format_redis_value),
+            has: stored.map(|entry| &entry.value) == entry.map(|entry| &entry.value),
+        }
+    };
+    AcknowledgedWrite {
+        key: key.clone(),
+        value: entry.map(format_redis_value),
+        at: told.at,
+        took: told.took,
+        held: world
+            .redis_servers()
+            .map(|seat| seat.server.map(holding))
+            .collect(),
     }
 }
 

@@ -2,7 +2,53 @@
 //! [`super::join`] checks the cluster flags of a first start.
 
 use super::{CommandError, SimCommand, Usage, parse_member, parse_start};
-use sim::{Fault, ProcessFault};
+use sim::{Fault, ProcessFault, World, normalized_host_port};
+use units::sentences;
+
+sentences! {
+    /// Says that a member was started without the effect of some flags.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    #[non_exhaustive]
+    pub enum IgnoredFlags;
+
+    DataDir
+        "note: --data-dir has no effect here: a simulated member always uses its own disk",
+        "提示：--data-dir 在这里不起作用：模拟的成员总是使用自己的磁盘";
+    Listen
+        "note: --listen-client-urls and --listen-peer-urls have no effect here: a simulated member listens on the URLs that it advertises",
+        "提示：--listen-client-urls 和 --listen-peer-urls 在这里不起作用：模拟的成员总是监听它对外公布的 URL";
+}
+
+impl IgnoredFlags {
+    pub const ALL: [Self; 2] = [Self::DataDir, Self::Listen];
+}
+
+/// Returns a notice for each flag of an `etcd` command that asks for something other than what the
+/// started member has.
+pub(crate) fn ignored_flags_notices(line: &str, world: &World) -> Vec<IgnoredFlags> {
+    let args: Vec<&str> = line.split_whitespace().collect();
+    let flags = args.strip_prefix(&["etcd"]).and_then(parse_flags);
+    let value = |flag| flag_value(flags.as_deref()?, flag);
+    let mut members = world.nodes().map(sim::Node::member);
+    let Some(member) = members.find(|member| value("name") == Some(&member.name)) else {
+        return Vec::new();
+    };
+    let has_other_directory = value("data-dir").is_some_and(|directory| {
+        directory.trim_start_matches("./") != format!("{}.etcd", member.name)
+    });
+    let listens_elsewhere = |flag, own: &str| {
+        let is_own = |url| normalized_host_port(url) == normalized_host_port(own);
+        value(flag).is_some_and(|urls| !urls.split(',').all(is_own))
+    };
+    let has_other_urls = listens_elsewhere("listen-client-urls", &member.client_url)
+        || listens_elsewhere("listen-peer-urls", &member.peer_url);
+    let notices = IgnoredFlags::ALL
+        .into_iter()
+        .zip([has_other_directory, has_other_urls]);
+    notices
+        .filter_map(|(notice, applies)| applies.then_some(notice))
+        .collect()
+}
 
 /// The `etcd` flags that are accepted. They give the member's name, data directory and URLs, and
 /// the initial cluster configuration.

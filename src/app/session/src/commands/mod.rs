@@ -29,6 +29,8 @@ pub(super) use clock::parse_scaled_decimal;
 pub use clock::{ClockCommand, parse_clock_command};
 pub use editor::parse_editor_command;
 pub use error::CommandError;
+pub use etcd_command::IgnoredFlags;
+pub(super) use etcd_command::ignored_flags_notices;
 pub use etcdctl_line::is_get_command;
 pub(super) use etcdctl_line::watch_with_start_revision;
 pub use instead::Instead;

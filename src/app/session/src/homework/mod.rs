@@ -50,7 +50,9 @@ impl Homework {
     /// Creates the submission for a lesson's session. Returns `None` if the session does not belong
     /// to a lesson, or exceeds the size or time limit.
     pub fn new(session: &Session, student: &str, answers: Vec<(usize, usize)>) -> Option<Self> {
-        let recording = session.to_recording().filter(is_within_time_limit)?;
+        let saved = session
+            .save()
+            .filter(|saved| is_within_time_limit(saved.recording()))?;
         let homework = Self {
             lesson: match session.lesson()? {
                 LessonSource::Course(name) => Some(name),
@@ -58,7 +60,7 @@ impl Homework {
             },
             student: student.replace(char::is_control, " ").trim().to_owned(),
             answers,
-            script: recording.to_script(Style::Readable),
+            script: saved.to_script(Style::Readable),
             is_edited: false,
         };
         (homework.to_string().len() <= Self::MAX_BYTES).then_some(homework)

@@ -60,7 +60,7 @@ impl Scene {
     /// because that line may have been a safety check for the rest. Lines that were typed
     /// separately still run, unless `set -e` is on.
     pub(crate) fn cancel_queued_lines(&mut self, shell_index: usize, code: i32) {
-        if self.legacy_input {
+        if self.input_format.is_legacy() {
             return;
         }
         let now = self.world.now();
@@ -171,7 +171,7 @@ impl Scene {
 
     /// Applies `faults` to the simulation, and announces the result in every transcript.
     pub(crate) fn apply_faults(&mut self, faults: &[Fault]) -> Result<(), Refusal> {
-        if self.legacy_input {
+        if self.input_format.is_legacy() {
             self.wipe_stale_data();
         }
         let had_machine_faults = self

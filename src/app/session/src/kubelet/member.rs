@@ -128,7 +128,11 @@ impl Scene {
             return Err(format!("flag provided but not defined: -{name}\n"));
         }
         // Until script format 4, the size flags had no effect.
-        let sizes = if self.legacy_input { &[] } else { &flags[..] };
+        let sizes = if self.input_format.is_legacy() {
+            &[]
+        } else {
+            &flags[..]
+        };
         let limits = apply_size_flags(sizes, Limits::from_flags(&self.world.config().flags))?;
         self.world.set_limits(MEMBER_INDEX, limits);
         for (path, kind) in spec.host_path_volumes() {
@@ -246,7 +250,9 @@ impl Scene {
         let requires_client_cert = flag_value(flags, "client-cert-auth") == Some("true");
         let client_cas = match flag_value(flags, "trusted-ca-file") {
             // Until script format 4, both flags were required.
-            file if self.legacy_input && !(requires_client_cert && file.is_some()) => Vec::new(),
+            file if self.input_format.is_legacy() && !(requires_client_cert && file.is_some()) => {
+                Vec::new()
+            }
             Some(path) => parse_ca_certificates(&read(path)?).map_err(|error| failed(&error))?,
             // This stands for the system's roots, which signed none of the node's certificates.
             None if requires_client_cert => vec![Certificate::default()],

@@ -259,7 +259,7 @@ impl Scene {
             // A Pod's UID is a hash of its file's name and its parsed manifest (`applyDefaults`).
             // Until script format 4, a changed comment replaced the Pod too.
             let same = |(file, text, manifest): &&ManifestFile| {
-                let is_edited = self.legacy_input && *text != pod.text;
+                let is_edited = self.input_format.is_legacy() && *text != pod.text;
                 *file == pod.file && *manifest == pod.manifest && !is_edited
             };
             if let Some((_, text, _)) = desired.iter().find(same) {
@@ -429,7 +429,7 @@ impl Kubelet {
             }
         }
         self.invalid_manifests = invalid;
-        if scene.legacy_input {
+        if scene.input_format.is_legacy() {
             // Until script format 4, the running manifest won, or else the first.
             let is_running = |(file, text, _): &ManifestFile| {
                 self.pods

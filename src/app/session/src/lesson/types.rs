@@ -150,7 +150,7 @@ released! {
     } else {
         // `parse` rejects a lesson that has one of these.
         model::Expect::State(_) | model::Expect::History(_) | model::Expect::Not(_)
-            | model::Expect::All(_) | model::Expect::Client(_) => Self::Any(Vec::new()),
+            | model::Expect::All(_) | model::Expect::Client(_) | model::Expect::Revised(_) => Self::Any(Vec::new()),
     }
 }
 

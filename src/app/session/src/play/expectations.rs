@@ -3,12 +3,13 @@
 use crate::{
     Session,
     analysis::{self, newest_state},
+    requests::exchange::MAX_FAILED_COMPARISONS,
     scene::Scene,
     terminal::transcript::Transcript,
     view::{LineKind, Span},
 };
 use etcd::{State, store::KeyVersion};
-use lesson::{Expect, Question};
+use lesson::{Expect, Question, Text};
 use sim::{Node, Owner, Power, Trail};
 use units::{Micros, NodeId, Term};
 
@@ -59,12 +60,80 @@ pub fn are_met(session: &Session, expects: &[Expect]) -> bool {
     expects.iter().all(|expect| has_happened(session, expect))
 }
 
-/// Returns whether the expectation `expect` is met at the current playhead.
+/// The records that a condition depends on, but that the session no longer has.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Discarded {
+    Requests,
+    Votes,
+    RedisKeys,
+}
+
+impl Discarded {
+    /// Returns what a task says instead of a result.
+    pub(super) fn feedback(self) -> Text {
+        let (en, zh) = match self {
+            Self::Requests => ("only 256 requests are kept", "只会保留 256 个请求"),
+            Self::Votes => (
+                "only the last 256 votes and other decisions are kept",
+                "只会保留最近 256 次投票等决策",
+            ),
+            Self::RedisKeys => (
+                "only 100 Redis keys are tracked",
+                "只会跟踪 100 个 Redis key",
+            ),
+        };
+        Text {
+            en: format!("This attempt can’t be checked, because {en}. Undo, or start over."),
+            zh: format!("这次尝试无法判定，因为{zh}。请撤销或重来。"),
+        }
+    }
+}
+
+/// Returns whether the expectation `expect` is known to be met at the current playhead.
 pub fn has_happened(session: &Session, expect: &Expect) -> bool {
+    evaluate(session, expect) == Ok(true)
+}
+
+/// Returns `decisive` if any of the parts has that result. Otherwise, one unknown part makes the whole
+/// unknown.
+pub(super) fn combine(
+    decisive: bool,
+    parts: impl Iterator<Item = Result<bool, Discarded>>,
+) -> Result<bool, Discarded> {
+    let mut result = Ok(!decisive);
+    for part in parts {
+        if part == Ok(decisive) {
+            return part;
+        }
+        result = result.and(part);
+    }
+    result
+}
+
+fn evaluate_revised(session: &Session, condition: &Expect) -> Result<bool, Discarded> {
+    match condition {
+        Expect::State(condition) => super::state::evaluate(session, condition),
+        Expect::History(condition) => super::history::evaluate(session, condition),
+        Expect::Reached(hop, key, value) => session.write_has_reached(*hop, key, value),
+        Expect::Unmet(pattern) => {
+            let keys = &session.scene.failed_comparisons;
+            match keys.iter().any(|key| matches_wildcard(key, pattern)) {
+                false if keys.len() >= MAX_FAILED_COMPARISONS => Err(Discarded::Requests),
+                is_found => Ok(is_found),
+            }
+        }
+        _ => evaluate(session, condition),
+    }
+}
+
+/// Returns whether `expect` is met at the current playhead. Only conditions of lesson format 6 or later
+/// can fail.
+pub(crate) fn evaluate(session: &Session, expect: &Expect) -> Result<bool, Discarded> {
     let history = SceneHistory {
         scene: &session.scene,
     };
-    match expect {
+    Ok(match expect {
+        Expect::Revised(condition) => evaluate_revised(session, condition)?,
         Expect::Put {
             key,
             value,
@@ -129,17 +198,18 @@ pub fn has_happened(session: &Session, expect: &Expect) -> bool {
             let mut exchanges = session.scene.exchanges.values();
             exchanges.any(|exchange| exchange.is_failed_txn_on(|text| matches_wildcard(text, key)))
         }
-        Expect::Any(alternatives) => alternatives
-            .iter()
-            .any(|alternative| has_happened(session, alternative)),
+        Expect::Any(alternatives) => combine(
+            true,
+            alternatives.iter().map(|part| evaluate(session, part)),
+        )?,
         Expect::State(condition) => super::state::holds(session, condition),
         Expect::History(condition) => super::history::holds(session, condition),
         Expect::Client(condition) => super::puzzle::client_condition_holds(session, condition),
-        Expect::All(parts) => are_met(session, parts),
-        Expect::Not(negated) => !has_happened(session, negated),
+        Expect::All(parts) => combine(false, parts.iter().map(|part| evaluate(session, part)))?,
+        Expect::Not(negated) => !evaluate(session, negated)?,
         Expect::Reached(hop, key, value) => session.put_has_reached(*hop, key, value),
         Expect::Printed(lines) => was_printed(&session.scene, Micros::ZERO, lines),
-    }
+    })
 }
 
 /// Returns the index of the correct answer to a quiz question. This is the first choice whose

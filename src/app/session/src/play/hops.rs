@@ -1,22 +1,50 @@
 //! Tracks a put's progress through the cluster, for lesson steps that pause at each point along the
 //! way, such as forwarding, disk sync and commit.
 
+use super::expectations::Discarded;
 use crate::{
     Session,
+    requests::exchange::Exchange,
     view::{RequestKey, SpanKind, WaterfallOutcome},
 };
 use lesson::Hop;
+use units::Micros;
 
 impl Session {
-    /// Returns whether the latest put of this key and value has reached `hop`.
+    /// Returns whether the latest put of this key and value outside a transaction has reached `hop`.
     pub(super) fn put_has_reached(&self, hop: Hop, key: &str, value: &str) -> bool {
-        let puts = self
+        let request = self.latest_request(|exchange| exchange.is_put_of(key, value));
+        request.is_some_and(|request| self.request_has_reached(request, hop))
+    }
+
+    /// Like [`Self::put_has_reached`], but for lesson format 6, which includes transactions.
+    pub(super) fn write_has_reached(
+        &self,
+        hop: Hop,
+        key: &str,
+        value: &str,
+    ) -> Result<bool, Discarded> {
+        let request = self.latest_request(|exchange| {
+            let mut puts = exchange.puts().into_iter();
+            puts.any(|put| put.key == key.as_bytes() && put.value == value.as_bytes())
+        });
+        match request {
+            None if self.scene.newest_evicted_at > Micros::ZERO => Err(Discarded::Requests),
+            request => Ok(request.is_some_and(|request| self.request_has_reached(request, hop))),
+        }
+    }
+
+    fn latest_request(&self, is_wanted: impl Fn(&Exchange) -> bool) -> Option<RequestKey> {
+        let wanted = self
             .scene
             .exchanges
             .iter()
-            .filter(|(_, exchange)| exchange.is_put_of(key, value));
-        let request = puts.last().map(|(id, _)| RequestKey::Call(id.0, id.1));
-        let Some(waterfall) = request.and_then(|request| self.waterfall(request)) else {
+            .filter(|(_, exchange)| is_wanted(exchange));
+        wanted.last().map(|(id, _)| RequestKey::Call(id.0, id.1))
+    }
+
+    fn request_has_reached(&self, request: RequestKey, hop: Hop) -> bool {
+        let Some(waterfall) = self.waterfall(request) else {
             return false;
         };
         let has_ended = |kind| {

@@ -51,7 +51,7 @@ pub use progress::{
 };
 pub use rejected::find_rejected_command;
 pub use suggestions::{Reason, SuggestedCommand};
-pub(crate) use task::task_setup_inputs;
 pub use task::{TaskStatus, has_been_kept, set_up_task, task_status};
+pub(crate) use task::{is_uncheckable, task_setup_inputs};
 pub use typed::step_command_positions;
 pub use undo::undo_position;

@@ -1,13 +1,15 @@
 //! Evaluates conditions on the cluster's current state.
 
+use super::expectations::Discarded;
 use crate::{
     Session,
     analysis::{newest_state, reachability::Connectivity},
-    view::{Cluster, Power, ServerRole, ShellState},
+    view::{AcknowledgedWrite, Cluster, Power, ServerRole, ShellState},
 };
+use etcd::api::KeyValue;
 use lesson::{MemberRole, StateCondition};
 use raft::Role;
-use sim::{Delay, MembershipState};
+use sim::{Delay, MembershipState, TRACKED_REDIS_KEYS};
 
 pub(super) fn holds(session: &Session, condition: &StateCondition) -> bool {
     let Cluster {
@@ -27,11 +29,12 @@ pub(super) fn holds(session: &Session, condition: &StateCondition) -> bool {
     };
     match condition {
         StateCondition::RedisAccepted(key, value) => {
-            redis_write(key).is_some_and(|write| write.value.as_deref() == Some(value.as_bytes()))
+            redis_write(key).is_some_and(|write| has_value(&write, value))
         }
         StateCondition::RedisLost(key) => redis_write(key).is_some_and(|write| write.is_lost()),
-        StateCondition::RedisReplicated(key) => redis_write(key)
-            .is_some_and(|write| write.held.iter().flatten().filter(|copy| copy.has).count() > 1),
+        StateCondition::RedisReplicated(key) => {
+            redis_write(key).is_some_and(|write| is_replicated(&write))
+        }
         StateCondition::Leased(key) => newest_state(&session.scene)
             .and_then(|state| state.store.get(key.as_bytes()))
             .is_some_and(|pair| pair.lease != 0),
@@ -56,7 +59,10 @@ pub(super) fn holds(session: &Session, condition: &StateCondition) -> bool {
                         > members.len() / 2
             })
         }
-        StateCondition::Keys(prefix, count) => count_keys(session, prefix) >= *count,
+        StateCondition::Keys(prefix, count) => pairs_with_prefix(session, prefix).count() >= *count,
+        StateCondition::Rewritten(prefix) => {
+            pairs_with_prefix(session, prefix).any(|pair| pair.version > 1)
+        }
         StateCondition::Quorum => leader().is_some() && session.health().quorum,
         StateCondition::Healthy => session.health().troubles.is_empty(),
         StateCondition::Voters(count) => {
@@ -115,10 +121,46 @@ pub(super) fn holds(session: &Session, condition: &StateCondition) -> bool {
     }
 }
 
-fn count_keys(session: &Session, prefix: &str) -> usize {
-    newest_state(&session.scene).map_or(0, |state| {
-        let keys = state.store.keys(b"");
-        keys.filter(|key| key.starts_with(prefix.as_bytes()) && state.store.get(key).is_some())
-            .count()
+fn pairs_with_prefix<'a>(session: &'a Session, prefix: &'a str) -> impl Iterator<Item = KeyValue> {
+    newest_state(&session.scene)
+        .into_iter()
+        .flat_map(move |state| {
+            let keys = state.store.keys(b"");
+            keys.filter(move |key| key.starts_with(prefix.as_bytes()))
+                .filter_map(|key| state.store.get(key))
+        })
+}
+
+/// Evaluates a condition of lesson format 6. It reads the simulation, where earlier formats read views
+/// that list only so many leases and keys.
+pub(super) fn evaluate(session: &Session, condition: &StateCondition) -> Result<bool, Discarded> {
+    let redis_write = |key: &str| {
+        let (write, world) = (session.acknowledged_redis_write(key), session.world());
+        match write {
+            None if world.acknowledged().count() >= TRACKED_REDIS_KEYS => Err(Discarded::RedisKeys),
+            write => Ok(write),
+        }
+    };
+    Ok(match condition {
+        StateCondition::RedisAccepted(key, value) => {
+            redis_write(key)?.is_some_and(|write| has_value(&write, value))
+        }
+        StateCondition::RedisLost(key) => redis_write(key)?.is_some_and(|write| write.is_lost()),
+        StateCondition::RedisReplicated(key) => {
+            redis_write(key)?.is_some_and(|write| is_replicated(&write))
+        }
+        StateCondition::Revoking => {
+            let node = session.world().node(session.best_informed_member());
+            node.is_some_and(|node| node.state().lessor.queue().len() > node.state().lessor.len())
+        }
+        _ => holds(session, condition),
     })
+}
+
+fn has_value(write: &AcknowledgedWrite, value: &str) -> bool {
+    write.value.as_deref() == Some(value.as_bytes())
+}
+
+fn is_replicated(write: &AcknowledgedWrite) -> bool {
+    write.held.iter().flatten().filter(|copy| copy.has).count() > 1
 }

@@ -3,7 +3,12 @@
 //! The setup ends with an input that writes [`START_FILE`]. Like the edition, the start of a task
 //! therefore survives in every format that stores a session, and no command can change it.
 
-use super::{are_met, has_happened, progress::run_setup};
+use super::{
+    are_met,
+    expectations::{combine, evaluate},
+    has_happened,
+    progress::run_setup,
+};
 use crate::{Action, Position, Refusal, Session, analysis::newest_state};
 use lesson::{Expect, Step, Task, Text};
 
@@ -23,7 +28,7 @@ pub(super) struct TaskStart {
 pub struct TaskStatus {
     /// Whether each of the step's `expects` is met.
     pub goals: Vec<bool>,
-    /// Whether a `keep` condition was false at some time, so that only undoing can help.
+    /// Whether a `keep` condition was false at some time or cannot be checked, so that only undoing can help.
     pub is_broken: bool,
     /// What happened instead of the goal, if the lesson anticipates it.
     pub feedback: Option<Text>,
@@ -130,14 +135,34 @@ pub fn has_been_kept(session: &Session, condition: &Expect) -> bool {
     }
 }
 
+/// Returns whether it is unknown if the step is complete, because the session has discarded records
+/// that its conditions depend on.
+pub(crate) fn is_uncheckable(session: &Session, step: &Step) -> bool {
+    if step.task.is_some() && task_status(session, step).is_none() {
+        return false;
+    }
+    let rules = step.task.iter().flat_map(|task| &task.rules);
+    let conditions = step.expects.iter().chain(rules.map(|rule| &rule.condition));
+    combine(
+        false,
+        conditions.map(|condition| evaluate(session, condition)),
+    )
+    .is_err()
+}
+
 /// Returns `None` unless `step` is a task, and the session is in it.
 pub fn task_status(session: &Session, step: &Step) -> Option<TaskStatus> {
     let task = step.task.as_ref()?;
     task_start(session).filter(|start| start.step == task.step)?;
-    let broken = task
+    let discarded = |condition| evaluate(session, condition).err();
+    let broken = task.rules.iter().find(|rule| {
+        !has_been_kept(session, &rule.condition) && discarded(&rule.condition).is_none()
+    });
+    let unknown_rule = task
         .rules
         .iter()
-        .find(|rule| !has_been_kept(session, &rule.condition));
+        .find_map(|rule| discarded(&rule.condition));
+    let unknown = unknown_rule.or_else(|| step.expects.iter().find_map(discarded));
     let has_moves = !task_moves(session).is_empty();
     let has_missed = (task.puzzle.is_some() || has_moves && !session.has_work_in_progress())
         && !are_met(session, &step.expects);
@@ -152,8 +177,11 @@ pub fn task_status(session: &Session, step: &Step) -> Option<TaskStatus> {
             .iter()
             .map(|goal| has_happened(session, goal))
             .collect(),
-        is_broken: broken.is_some(),
-        feedback: broken.or_else(mistake).map(|check| check.feedback.clone()),
+        is_broken: broken.is_some() || unknown_rule.is_some(),
+        feedback: match (broken, unknown) {
+            (None, Some(discarded)) => Some(discarded.feedback()),
+            _ => broken.or_else(mistake).map(|check| check.feedback.clone()),
+        },
         has_moves,
     })
 }

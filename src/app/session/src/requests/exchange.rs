@@ -10,7 +10,10 @@ use crate::{
     view::Waiting,
 };
 use ctl::job::{Effect, Event};
-use etcd::api::{Compare, Error, Request, Response, StreamResponse};
+use etcd::api::{
+    Compare, Error, PutRequest, Request, Response, StreamResponse, TxnRequest, TxnResponse,
+    request_op, response_op,
+};
 use forms::{ClientRequest, ClientResponse};
 use sim::{Notice, Owner};
 use units::{Map, Micros};
@@ -28,6 +31,9 @@ const FIRST_FOLLOW_UP_NUMBER: u32 = 1 << 31;
 
 /// The maximum number of keys that are stored from one response.
 pub(crate) const MAX_STORED_KEYS: usize = 100;
+
+/// The maximum number of keys in `Scene::failed_comparisons`.
+pub(crate) const MAX_FAILED_COMPARISONS: usize = 10_000;
 
 /// A client request and its response.
 #[derive(Clone, Debug)]
@@ -81,20 +87,64 @@ impl Exchange {
     /// Returns whether this is a transaction whose comparisons failed, and which compared a key
     /// that satisfies `matches_key`.
     pub(crate) fn is_failed_txn_on(&self, matches_key: impl Fn(&str) -> bool) -> bool {
-        let ClientRequest::Call(Request::Txn(txn)) = &self.request else {
-            return false;
-        };
-        let Some(Ok(ClientResponse::Response(Response::Txn(response)))) = &self.response else {
-            return false;
-        };
-        let compares = |compare: &Compare| matches_key(&String::from_utf8_lossy(&compare.key));
-        !response.succeeded && txn.compare.iter().any(compares)
+        let mut compares = self.failed_comparisons().iter();
+        compares.any(|compare| matches_key(&String::from_utf8_lossy(&compare.key)))
+    }
+
+    /// Returns the comparisons of a transaction that took its failure branch, and otherwise none.
+    fn failed_comparisons(&self) -> &[Compare] {
+        match (&self.request, self.txn_response()) {
+            (ClientRequest::Call(Request::Txn(txn)), Some(response)) if !response.succeeded => {
+                &txn.compare
+            }
+            _ => &[],
+        }
+    }
+
+    const fn txn_response(&self) -> Option<&TxnResponse> {
+        match &self.response {
+            Some(Ok(ClientResponse::Response(Response::Txn(response)))) => Some(response),
+            _ => None,
+        }
+    }
+
+    /// Returns the puts of this request. Until a transaction is answered, they include both branches.
+    pub(crate) fn puts(&self) -> Vec<&PutRequest> {
+        match &self.request {
+            ClientRequest::Call(Request::Put(put)) => vec![put],
+            ClientRequest::Call(Request::Txn(txn)) => puts_of_txn(txn, self.txn_response()),
+            _ => Vec::new(),
+        }
     }
 
     /// Returns the endpoint that the client tries first.
     pub(crate) fn endpoint(&self) -> &str {
         self.endpoints.first().map_or("", String::as_str)
     }
+}
+
+fn puts_of_txn<'a>(txn: &'a TxnRequest, response: Option<&TxnResponse>) -> Vec<&'a PutRequest> {
+    let mut puts = Vec::new();
+    for (operations, on_success) in [(&txn.success, true), (&txn.failure, false)] {
+        if response.is_some_and(|response| response.succeeded != on_success) {
+            continue;
+        }
+        for (index, operation) in operations.iter().enumerate() {
+            match &operation.request {
+                Some(request_op::Request::Put(put)) => puts.push(put),
+                Some(request_op::Request::Txn(nested)) => {
+                    let response =
+                        response.and_then(|outer| match &outer.responses.get(index)?.response {
+                            Some(response_op::Response::Txn(response)) => Some(response),
+                            _ => None,
+                        });
+                    puts.extend(puts_of_txn(nested, response));
+                }
+                _ => {}
+            }
+        }
+    }
+    puts
 }
 
 impl Scene {
@@ -353,6 +403,13 @@ impl Scene {
             exchange.response = Some(answer);
             exchange.responded_at = Some(now);
         });
+        let exchange = self.exchanges.get(&(run, number));
+        for compare in exchange.map_or(&[][..], |exchange| exchange.failed_comparisons()) {
+            if self.failed_comparisons.len() < MAX_FAILED_COMPARISONS {
+                self.failed_comparisons
+                    .insert(String::from_utf8_lossy(&compare.key).into_owned());
+            }
+        }
     }
 }
 

@@ -3,7 +3,7 @@
 
 use super::token;
 use sim::{Config, Delay, Delays, MACHINES_MAX, MEMBERS_MAX, MemberConfig, paper};
-use units::{Micros, Release, Term};
+use units::{Micros, Release, Term, excerpt, sentences};
 
 /// The header token that marks a version 1 script as recorded with shell scripting support.
 pub(super) const BASH_SETTING: &str = "shell=bash";
@@ -319,10 +319,10 @@ pub fn parse_config(text: &str) -> Result<Config, String> {
         rest = after;
         let setting = String::from_utf8_lossy(&setting);
         parse_setting(&mut config, &mut custom_members, &setting)
-            .ok_or_else(|| format!("{setting} is not a valid cluster setting"))?;
+            .ok_or_else(|| format!("{} is not a valid cluster setting", excerpt(&setting)))?;
     }
     if !rest.trim().is_empty() {
-        return Err(format!("invalid quoting in {}", rest.trim()));
+        return Err(format!("invalid quoting in {}", excerpt(rest.trim())));
     }
     let too_many_logs = config.logs.len() > config.members.len().max(custom_members.len());
     if too_many_logs || !(config.logs.is_empty() || config.flags.paper) {
@@ -340,6 +340,72 @@ pub fn parse_config(text: &str) -> Result<Config, String> {
         config.members = custom_members;
     }
     Ok(config)
+}
+
+sentences! {
+    /// Why a cluster setting cannot take effect as written.
+    #[derive(Clone, Debug, PartialEq, Eq)]
+    #[non_exhaustive]
+    pub enum SettingProblem;
+
+    Invalid(setting: String) "{setting} is not a valid cluster setting", "{setting} 不是有效的集群设置";
+    MemberCount(setting: String)
+        "{setting} is out of range: a cluster has 1 to 7 members",
+        "{setting} 超出范围：集群只能有 1 到 7 个成员";
+    Conflict(setting: String, other: String)
+        "{setting} cannot be combined with {other}",
+        "{setting} 不能与 {other} 同时使用";
+    Logs "logs= requires raft=paper and at most one log per member", "logs= 需要 raft=paper，而且每个成员最多一份日志";
+}
+
+/// Returns the settings of `text` that can be used together, and the problem with each of the others.
+/// [`parse_config`] accepts the result. A member count that is out of range stays, and gives the
+/// nearest one.
+pub fn usable_settings(mut text: &str) -> (String, Vec<SettingProblem>) {
+    let (mut config, mut members) = (default_config(), Vec::new());
+    let (mut usable, mut problems) = (Vec::new(), Vec::new());
+    while let Some((setting, after)) = token::next_token(text) {
+        text = after;
+        let setting = String::from_utf8_lossy(&setting).into_owned();
+        match parse_setting(&mut config, &mut members, &setting) {
+            Some(()) => usable.push(setting),
+            None => problems.push(SettingProblem::Invalid(excerpt(&setting))),
+        }
+    }
+    if !text.trim().is_empty() {
+        problems.push(SettingProblem::Invalid(excerpt(text.trim())));
+    }
+    let winner = match config.kubeadm {
+        true => Some("kubeadm=true"),
+        false => (!members.is_empty()).then_some("member="),
+    };
+    usable.retain(|setting| {
+        let count = setting.strip_prefix("members=");
+        let is_overridden = count.is_some() || config.kubeadm && setting.starts_with("member=");
+        if let Some(winner) = winner.filter(|_| is_overridden) {
+            problems.push(SettingProblem::Conflict(
+                excerpt(setting),
+                winner.to_owned(),
+            ));
+            return false;
+        }
+        if count.is_some_and(|count| !matches!(count.parse(), Ok(1..=MEMBERS_MAX))) {
+            problems.push(SettingProblem::MemberCount(excerpt(setting)));
+        }
+        true
+    });
+    let join = |settings: &[String]| {
+        let quoted = settings
+            .iter()
+            .map(|setting| token::quote_if_needed(setting.as_bytes()));
+        quoted.collect::<Vec<_>>().join(" ")
+    };
+    // Only the logs can still contradict the other settings.
+    if parse_config(&join(&usable)).is_err() {
+        usable.retain(|setting| !setting.starts_with("logs="));
+        problems.push(SettingProblem::Logs);
+    }
+    (join(&usable), problems)
 }
 
 /// Returns whether the header text contains the [`BASH_SETTING`] token.

@@ -5,7 +5,7 @@
 //! text is stored or transferred. Parsing a written script yields exactly the same [`Recording`].
 //!
 //! ```text
-//! etcdscope 5 seed=10 members=3           the version, and settings that differ from the default
+//! etcdscope 6 seed=10 members=3           the version, and settings that differ from the default
 //! # a comment
 //! 5.000s $ etcdctl put hello world        a command typed into shell 1
 //! 5.350s "shell 2" $ watch hello          switches to another shell, for later lines too
@@ -37,28 +37,32 @@
 //! that all events due by then have been processed, or that none have been if no time has passed
 //! since the previous line.
 //!
-//! Inputs from versions 1 to 4 are replayed with the behavior of their time. When such a session is
-//! continued, its script has version 5, and the lines `input-format 4` and `input-format 5` say
-//! which behavior the inputs below them get.
+//! Inputs from earlier versions are replayed with the behavior of their time. When such a session
+//! is continued, its script has the current version, and lines such as `input-format 5` say which
+//! behavior the inputs below them get. Search for `InputFormat` and `legacy` to find the differences.
 //!
 //! In version 5, a missing program exits with 127 instead of canceling its line, an added member
 //! starts only with an empty data directory and the right flags, the kubelet handles manifests like
-//! the real one, and requiring a leader applies to every call instead of only to watches. Search for
-//! `legacy_input` to find the earlier behavior.
+//! the real one, and requiring a leader applies to every call instead of only to watches.
+//!
+//! In version 6, a command that reaches a limit of the simulator ends its line instead of going on
+//! with a wrong result, and `watch -n` sets the interval.
 
 mod config;
 mod keyword;
 mod play;
 mod read;
+mod saved;
 mod token;
 mod version1;
 mod write;
 
 #[doc(hidden)]
 pub use crate::compat::script::*;
-pub use config::{format_config, parse_config};
+pub use config::{SettingProblem, format_config, parse_config, usable_settings};
 pub use keyword::{Directive, ExternalCallKeyword, Keyword, SignalName};
 pub use play::Playback;
+pub use saved::SavedSession;
 pub use write::Style;
 
 use std::fmt;
@@ -72,7 +76,10 @@ use units::Micros;
 
 /// The current version of the script format. Scripts are written with an earlier version only if
 /// all of the session's inputs were read from such a script.
-pub const VERSION: u64 = 5;
+pub const VERSION: u64 = 6;
+
+/// The size of the largest script that the app opens and that the server returns, in bytes.
+pub const MAX_FILE_BYTES: usize = 128 << 20;
 
 /// The script format version that added requests from real programs connected to the simulator.
 /// Inputs from this version or earlier are replayed with their old behavior.
@@ -201,12 +208,6 @@ impl Recording {
             }
         }
         self
-    }
-
-    /// Whether any input needs the behavior of the current [`VERSION`].
-    fn has_non_legacy_inputs(&self) -> bool {
-        let mut inputs = self.branches.iter().flat_map(|branch| &branch.inputs);
-        inputs.any(|input| !input.legacy)
     }
 
     /// Returns whether the recording contains any input from a real program connected to the
@@ -341,9 +342,10 @@ impl fmt::Display for ScriptError {
 impl std::error::Error for ScriptError {}
 
 impl Recording {
-    /// Formats the recording as a script.
+    /// Formats the recording as a script. Inputs of version 5 become inputs of the current version;
+    /// [`SavedSession`] keeps them apart.
     pub fn to_script(&self, style: Style) -> String {
-        write::write_script(self, style)
+        write::write_script(self, &saved::formats_from_legacy_flags(self), style)
     }
 
     /// Parses a script into a recording.
@@ -390,8 +392,8 @@ impl Recording {
 impl Session {
     /// Returns the session as a human-readable script, for use in bug reports.
     pub fn script(&self) -> String {
-        match self.to_recording() {
-            Some(recording) => recording.to_script(Style::Readable),
+        match self.save() {
+            Some(saved) => saved.to_script(Style::Readable),
             None => "# this session's earliest inputs are no longer stored, so it has no script\n"
                 .to_owned(),
         }

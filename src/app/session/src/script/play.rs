@@ -4,11 +4,13 @@ use super::{
     Action, Branch, BranchPosition, Dialect, EDITION, Fork, Input, Playhead, RecordedHash,
     Recording, ScriptError, ScriptErrorKind, ScriptTime, Session, Style,
     read::{self, ParsedScript},
+    saved::Formats,
     version1,
+    write::write_script,
 };
 use crate::{Entry, Position, Seek, Stamp, time};
 use bytes::Bytes;
-use units::{List, Micros};
+use units::{InputFormat, List, Micros, Release};
 
 /// A replay of a recording in progress. The caller decides how many events to process at a time.
 #[derive(Debug)]
@@ -16,6 +18,7 @@ pub struct Playback {
     session: Session,
     recording: Recording,
     line_numbers: Vec<Vec<usize>>,
+    formats: Formats,
     /// The index of the branch that is being replayed.
     branch: usize,
     next_input: usize,
@@ -59,12 +62,14 @@ impl Playback {
         ParsedScript {
             recording,
             line_numbers: lines,
+            formats,
         }: ParsedScript,
     ) -> Self {
         Self {
             session: Session::new(recording.config.clone()),
             recording,
             line_numbers: lines,
+            formats,
             branch: 0,
             next_input: 0,
             previous_stamp: Stamp::default(),
@@ -131,7 +136,7 @@ impl Playback {
                 return Ok(false);
             }
             match input {
-                Some(input) => self.apply_input(input.action, input.legacy)?,
+                Some(input) => self.apply_input(input.action)?,
                 None if self.branch + 1 < self.recording.branches.len() => {
                     self.start_next_branch()?;
                 }
@@ -165,7 +170,8 @@ impl Playback {
         true
     }
 
-    fn apply_input(&mut self, mut action: Action, legacy: bool) -> Result<(), ScriptError> {
+    fn apply_input(&mut self, mut action: Action) -> Result<(), ScriptError> {
+        let format = self.formats[self.branch][self.next_input];
         if let Action::Submit { shell, line } = &mut action
             && let Some(shell) = self.session.scene.shell(shell)
             && let Some(new) = version1::translate_line(line, self.recording.dialect, shell)
@@ -174,7 +180,7 @@ impl Playback {
         }
         self.previous_stamp = self.session.scene.stamp();
         self.next_input += 1;
-        self.apply_recorded(action, legacy)
+        self.apply_recorded(action, format)
     }
 
     /// Seeks to the next branch's fork point and creates that branch.
@@ -222,14 +228,14 @@ impl Playback {
     }
 
     fn apply(&mut self, action: Action) -> Result<(), ScriptError> {
-        self.apply_recorded(action, false)
+        self.apply_recorded(action, InputFormat::default())
     }
 
-    fn apply_recorded(&mut self, action: Action, legacy: bool) -> Result<(), ScriptError> {
+    fn apply_recorded(&mut self, action: Action, format: InputFormat) -> Result<(), ScriptError> {
         let line = self.line_numbers[self.branch].get(self.next_input).copied();
         let line = line.unwrap_or(1);
         self.session
-            .apply_recorded(action, legacy)
+            .apply_recorded(action, format)
             .map_err(|refusal| {
                 let why = ScriptErrorKind::Refused(refusal);
                 ScriptError { line, why }
@@ -246,6 +252,12 @@ impl Playback {
             .hash
             .filter(|hash| hash.edition == Some(EDITION));
         recorded.is_some_and(|hash| hash.state != state)
+    }
+
+    /// Returns whether the script names no etcd release, and was not saved by the app. It then gets 3.5
+    /// with some of the simulator's early bugs, which only old sessions want.
+    pub fn lacks_release(&self) -> bool {
+        self.recording.config.flags.release == Release::Unnamed && self.recording.hash.is_none()
     }
 
     /// Consumes the playback and returns the replayed session.
@@ -305,7 +317,8 @@ impl Session {
             selection: String::new(),
             hash: None,
         };
-        Some(recording.to_script(Style::Short))
+        let formats = [branch.formats.iter().copied().collect()];
+        Some(write_script(&recording, &formats, Style::Short))
     }
 
     fn to_script_branch(&self, branch: &time::Branch) -> Option<Branch> {

@@ -5,18 +5,18 @@ use std::str::FromStr;
 use bytes::Bytes;
 
 use super::{
-    BASH_VERSION, BORROW_VERSION, Branch, BranchPosition, Dialect, Directive,
-    EXTERNAL_CLIENT_VERSION, Fork, INPUTS_MAX, Input, Keyword, Playhead, RecordedHash, Recording,
-    ScriptError, ScriptErrorKind, ScriptTime, TIME_MAX, VERSION,
+    BASH_VERSION, Branch, BranchPosition, Dialect, Directive, Fork, INPUTS_MAX, Input, Keyword,
+    Playhead, RecordedHash, Recording, ScriptError, ScriptErrorKind, ScriptTime, TIME_MAX, VERSION,
     config::{self},
     keyword::{ExternalCallKeyword, SignalName},
+    saved::Formats,
     token::{ABSENT_TOKEN, is_reserved, next_token, starts_with_quote},
 };
 use crate::{
     Action, Borrowed, Command, ExternalAction, ExternalCall, FIRST_SHELL, Refusal, commands,
     time::BRANCHES_MAX,
 };
-use units::Micros;
+use units::{InputFormat, Micros};
 
 /// The default name of the first branch.
 pub(super) const MAIN_BRANCH: &str = "main";
@@ -26,6 +26,7 @@ pub(super) const MAIN_BRANCH: &str = "main";
 pub(super) struct ParsedScript {
     pub(super) recording: Recording,
     pub(super) line_numbers: Vec<Vec<usize>>,
+    pub(super) formats: Formats,
 }
 
 struct ScriptParser {
@@ -38,9 +39,9 @@ struct ScriptParser {
     /// Whether the previous line was a command that a line starting with `|` may continue.
     can_continue: bool,
     input_count: usize,
-    /// Whether the next input belongs to script format version 4 or earlier, and must be replayed
-    /// with the old behavior.
-    legacy: bool,
+    /// The format of the next input.
+    format: InputFormat,
+    formats: Formats,
 }
 
 type ScriptResult<T> = Result<T, ScriptErrorKind>;
@@ -68,7 +69,8 @@ pub(super) fn parse_script(text: &str) -> (ParsedScript, Option<ScriptError>) {
         line_number: 0,
         can_continue: false,
         input_count: 0,
-        legacy: true,
+        format: InputFormat::V4,
+        formats: vec![Vec::new()],
     };
     parser.update_member_names();
     let result = text
@@ -81,6 +83,7 @@ pub(super) fn parse_script(text: &str) -> (ParsedScript, Option<ScriptError>) {
     let parsed = ParsedScript {
         recording: parser.recording,
         line_numbers: parser.line_numbers,
+        formats: parser.formats,
     };
     (parsed, result.err().map(|why| ScriptError { line, why }))
 }
@@ -140,12 +143,13 @@ impl ScriptParser {
             Directive::At => self.parse_playhead(rest)?,
             Directive::Select => self.recording.selection = next_text_token(rest)?.0,
             Directive::Hash => self.parse_hash(rest)?,
-            Directive::InputFormat => match next_text_token(rest)?.0.parse() {
-                Ok(version @ (EXTERNAL_CLIENT_VERSION | VERSION)) => {
-                    self.legacy = version < VERSION;
-                }
-                _ => return syntax_error("input-format must be 4 or 5"),
-            },
+            Directive::InputFormat => {
+                let number = next_text_token(rest)?.0.parse().ok();
+                let Some(format) = number.and_then(InputFormat::from_number) else {
+                    return syntax_error("input-format must be 4, 5 or 6");
+                };
+                self.format = format;
+            }
         }
         Ok(())
     }
@@ -182,12 +186,18 @@ impl ScriptParser {
         let (version, rest) = next_text_token(rest)?;
         let scripts = config::has_bash_setting(rest);
         self.recording.dialect = match version.parse() {
-            Ok(BASH_VERSION | BORROW_VERSION | EXTERNAL_CLIENT_VERSION | VERSION) => Dialect::Today,
+            Ok(BASH_VERSION..=VERSION) => Dialect::Today,
             Ok(1) if scripts => Dialect::Scripts,
             Ok(1) => Dialect::Lines,
             _ => return Err(ScriptErrorKind::Version(version)),
         };
-        self.legacy = version.parse() != Ok(VERSION);
+        let format = version.parse().ok().and_then(InputFormat::from_number);
+        self.format = format.unwrap_or(InputFormat::V4);
+        if self.format >= InputFormat::V6
+            && let Some(problem) = config::usable_settings(rest).1.first()
+        {
+            return syntax_error(&problem.to_string());
+        }
         self.recording.config = config::parse_config(rest).map_err(ScriptErrorKind::Unread)?;
         self.update_member_names();
         Ok(())
@@ -229,6 +239,7 @@ impl ScriptParser {
         let fork = Fork { branch: parent, at };
         self.recording.branches.push(empty_branch(name, Some(fork)));
         self.line_numbers.push(vec![self.line_number]);
+        self.formats.push(Vec::new());
         Ok(())
     }
 
@@ -334,7 +345,7 @@ impl ScriptParser {
             Input {
                 place,
                 action,
-                legacy: self.legacy,
+                legacy: self.format.is_legacy(),
             }
         });
         let inputs: Vec<Input> = inputs.collect();
@@ -346,6 +357,11 @@ impl ScriptParser {
         lines
             .expect("every branch has a list of line numbers")
             .extend(inputs.iter().map(|_| line));
+        let formats = self
+            .formats
+            .last_mut()
+            .expect("every branch has a list of formats");
+        formats.extend(inputs.iter().map(|_| self.format));
         let here = self.current_branch();
         here.end = ScriptTime {
             events: None,

@@ -2,14 +2,14 @@
 
 use super::{
     BASH_VERSION, BORROW_VERSION, Branch, BranchPosition, Dialect, Directive,
-    EXTERNAL_CLIENT_VERSION, Fork, Input, Keyword, RecordedHash, Recording, ScriptTime, VERSION,
+    EXTERNAL_CLIENT_VERSION, Fork, Input, Keyword, RecordedHash, Recording, ScriptTime,
     config::{BASH_SETTING, script_member_names},
     format_config,
     keyword::{ExternalCallKeyword, SignalName},
     token::{ABSENT_TOKEN, quote_and_escape, quote_if_needed},
 };
 use crate::{Action, Command, ExternalAction, ExternalCall, commands::format_fault};
-use units::Micros;
+use units::{InputFormat, Micros};
 
 /// The output style of a script.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,12 +29,16 @@ struct Writer<'a> {
     current_shell: &'a str,
     /// The time of the previous line, which relative times are measured from.
     previous_time: Micros,
-    /// Whether the parser would treat the next input as legacy (recorded in version 4 or earlier).
-    legacy: bool,
+    /// The format that the parser would give the next input.
+    format: InputFormat,
     text: String,
 }
 
-pub(super) fn write_script(recording: &Recording, style: Style) -> String {
+pub(super) fn write_script(
+    recording: &Recording,
+    formats: &[Vec<InputFormat>],
+    style: Style,
+) -> String {
     let Recording {
         config,
         dialect: _,
@@ -49,12 +53,17 @@ pub(super) fn write_script(recording: &Recording, style: Style) -> String {
         member_names: script_member_names(&config.members),
         current_shell: crate::FIRST_SHELL,
         previous_time: Micros::ZERO,
-        legacy: !recording.has_non_legacy_inputs(),
+        format: formats
+            .iter()
+            .flatten()
+            .copied()
+            .max()
+            .unwrap_or(InputFormat::V4),
         text: String::new(),
     };
     writer.write_header();
-    for branch in branches {
-        writer.write_branch(branch);
+    for (branch, formats) in branches.iter().zip(formats) {
+        writer.write_branch(branch, formats);
     }
     if let Some(look) = looks {
         let name = quote_if_needed(branches[look.branch].name.as_bytes());
@@ -91,7 +100,7 @@ impl<'a> Writer<'a> {
             settings = format!("{BASH_SETTING}{gap}{settings}");
         }
         let version = match self.recording.dialect {
-            _ if !self.legacy => VERSION,
+            _ if !self.format.is_legacy() => self.format.number(),
             _ if self.recording.has_external_requests() => EXTERNAL_CLIENT_VERSION,
             _ if self.recording.borrowed_files().next().is_some() => BORROW_VERSION,
             Dialect::Today if scripts => BASH_VERSION,
@@ -102,7 +111,7 @@ impl<'a> Writer<'a> {
         }
     }
 
-    fn write_branch(&mut self, branch: &'a Branch) {
+    fn write_branch(&mut self, branch: &'a Branch, formats: &[InputFormat]) {
         let name = quote_if_needed(branch.name.as_bytes());
         match branch.fork {
             Some(Fork { branch, at }) => {
@@ -118,8 +127,8 @@ impl<'a> Writer<'a> {
             }
             None => {}
         }
-        for input in &branch.inputs {
-            self.write_input(input);
+        for (input, format) in branch.inputs.iter().zip(formats) {
+            self.write_input(input, *format);
         }
         let end = self.format_next_time(branch.end);
         self.write_directive(Directive::End, &[&end]);
@@ -141,15 +150,10 @@ impl<'a> Writer<'a> {
         with_event_count(text, place.events)
     }
 
-    fn write_input(&mut self, input: &'a Input) {
-        if input.legacy != self.legacy {
-            self.legacy = input.legacy;
-            let version = if input.legacy {
-                EXTERNAL_CLIENT_VERSION
-            } else {
-                VERSION
-            };
-            self.write_directive(Directive::InputFormat, &[&version.to_string()]);
+    fn write_input(&mut self, input: &'a Input, format: InputFormat) {
+        if format != self.format {
+            self.format = format;
+            self.write_directive(Directive::InputFormat, &[&format.number().to_string()]);
         }
         let time = self.format_next_time(input.place);
         self.text.push_str(&time);

@@ -35,8 +35,10 @@ impl Attempt {
 
     /// Returns the session's script for submission, or `None` if the session is too long to submit.
     pub fn script_for_submission(session: &Session) -> Option<String> {
-        let recording = session.to_recording().filter(is_within_time_limit)?;
-        let script = recording.to_script(Style::Readable);
+        let saved = session
+            .save()
+            .filter(|saved| is_within_time_limit(saved.recording()))?;
+        let script = saved.to_script(Style::Readable);
         (script.len() <= Self::BYTES_MAX).then(|| script.trim_end().to_owned())
     }
 

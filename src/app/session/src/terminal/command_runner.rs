@@ -22,7 +22,7 @@ use ::shell::{
 use ctl::job::{Effect, Launch};
 use raft::Role;
 use sim::{Fault, MembershipState, Node, Owner, Power, ProcessFault, World};
-use units::{Release, Rng, Set};
+use units::{InputFormat, Release, Rng, Set};
 
 /// Identifies a command by its shell's index, its run ID and its transcript line ID.
 #[derive(Clone, Copy)]
@@ -151,7 +151,9 @@ impl Scene {
     /// per-command state. Returns the ID of the command's transcript line.
     fn echo_command(&mut self, shell_index: usize, typed: &CompleteCommand) -> u64 {
         let now = self.world.now();
+        let format = self.input_format;
         let shell = self.shell_mut(shell_index);
+        shell.memory.state.input_format = format;
         shell.memory.line += shell.last_line_count;
         (shell.rejected_line, shell.missing_program, shell.quit) = (None, None, false);
         shell.last_line_count = typed.text.lines().count() as u64;
@@ -173,7 +175,7 @@ impl Scene {
     ) -> Result<Code, Diagnostic> {
         let memory = &self.shells[shell_index].memory;
         let text = if text == "?" { "help" } else { text };
-        let repeated = commands::watch_loop_script(text);
+        let repeated = commands::watch_loop_script(text, self.input_format);
         let text = repeated.as_deref().unwrap_or(text);
         if text.contains('\0') {
             return Err(Diagnostic::Doubt(CommandWarning::Nul));
@@ -227,11 +229,12 @@ impl Scene {
             run: location.run,
             others: shell.has_background_jobs(),
         };
-        let (program, effects) = if self.legacy_input || shell.name == shell::SCRIPT_SHELL {
-            Interpreter::start(begin, &mut self.files)
-        } else {
-            Interpreter::start_guarded(begin, &mut self.files)
-        };
+        let (program, effects) =
+            if self.input_format.is_legacy() || shell.name == shell::SCRIPT_SHELL {
+                Interpreter::start(begin, &mut self.files)
+            } else {
+                Interpreter::start_guarded(begin, &mut self.files)
+            };
         if should_record {
             self.record_command_start(location, text);
         }
@@ -303,7 +306,7 @@ impl Scene {
             began: self.world.config().unix,
             chance: self.command_seed(),
             release: self.release(),
-            legacy: self.legacy_input,
+            legacy: self.input_format.is_legacy(),
             ..Launch::default()
         }
     }
@@ -328,7 +331,7 @@ impl Scene {
         let command = command.map(|command| command.unwrap_or(SimCommand::Nothing));
         let awaited = command.as_ref().ok().and_then(SimCommand::wait_condition);
         let result = command.map_err(Diagnostic::from).and_then(|command| {
-            if !self.legacy_input {
+            if !self.input_format.is_legacy() {
                 commands::check_join_flags(command_line, &command, &self.world)
                     .map_err(Diagnostic::Join)?;
             }
@@ -347,6 +350,13 @@ impl Scene {
             }
             result => result.and_then(|command| self.run_sim_command(command)),
         };
+        if result.is_ok() && self.input_format >= InputFormat::V6 {
+            for notice in commands::ignored_flags_notices(command_line, &self.world) {
+                let now = self.world.now();
+                let transcript = &mut self.shell_mut(shell_index).transcript;
+                transcript.push(now, LineKind::Note, &notice.to_string());
+            }
+        }
         let awaited = awaited.filter(|awaited| {
             result.is_ok()
                 && match awaited {

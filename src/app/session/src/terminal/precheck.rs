@@ -25,7 +25,7 @@ impl Scene {
     ) -> Result<(), Diagnostic> {
         let shell = &self.shells[shell_index];
         let memory = &shell.memory;
-        if self.legacy_input {
+        if self.input_format.is_legacy() {
             self.precheck_legacy(memory, code, text)?;
         } else if shell.name == SCRIPT_SHELL {
             return Ok(());
@@ -37,7 +37,7 @@ impl Scene {
             return Err(commands::command_not_found_error(program).into());
         }
         // Under `set -u`, an unset variable is a runtime error.
-        let nounset = memory.state.nounset && !self.legacy_input;
+        let nounset = memory.state.nounset && !self.input_format.is_legacy();
         let warning = code.find_warning(|name| nounset || memory.has_value(name));
         warning.map_or(Ok(()), |warning| Err(Diagnostic::Doubt(warning)))
     }

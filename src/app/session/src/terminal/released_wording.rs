@@ -22,6 +22,14 @@ const REWORDED: &[(&str, &str)] = &[
         "wipe once that has succeeded, then",
         "wipe, then etcdctl member remove ID, then",
     ),
+    (
+        "the limits are 4 MiB, and 100,000 words from braces. Split it",
+        "split it",
+    ),
+    (
+        "nested too deeply, at over 100 levels:",
+        "nested too deeply:",
+    ),
 ];
 
 /// Converts a message to its released wording. Returns `None` if it was never reworded.

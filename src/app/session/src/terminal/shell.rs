@@ -10,7 +10,7 @@ use crate::{
     view::{ShellKind, ShellState},
 };
 pub(crate) use ::shell::LEASE;
-use ::shell::{Interpreter, InterpreterState, Memory, PipeWrite};
+use ::shell::{Interpreter, Memory, PipeWrite};
 use ctl::job::Event;
 use etcd::api::{KeyValue, Response, StreamResponse};
 use sim::Notice;
@@ -264,7 +264,7 @@ impl Shell {
             hash.u64(running.run);
             running.program.hash_into(hash);
         }
-        if self.memory.state != InterpreterState::default() {
+        if !self.memory.state.is_initial() {
             self.memory.state.hash_into(hash);
         }
         // The exit code is determined by state that is already hashed.

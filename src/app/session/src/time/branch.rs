@@ -3,7 +3,7 @@
 
 use super::{Chronicle, Position, keyframes::Keyframes};
 use crate::{Entry, scene::Scene};
-use units::{List, Micros};
+use units::{InputFormat, List, Micros};
 
 /// The maximum number of inputs that a branch retains. Beyond this limit, the oldest quarter of its
 /// history is discarded and cannot be revisited or shared.
@@ -30,6 +30,8 @@ pub(crate) struct Branch {
     pub(crate) parent: Option<Fork>,
     /// The branch's inputs, oldest first, except for those that have been discarded.
     pub(crate) entries: List<Entry>,
+    /// The format of each of `entries`, whose released type has no room for it.
+    pub(crate) formats: List<InputFormat>,
     pub(crate) discarded_inputs: usize,
     pub(super) keyframes: Keyframes,
     /// Whether keyframes are stored rarely, which saves memory and makes seeks slower.
@@ -46,6 +48,7 @@ impl Branch {
             name: name.to_owned(),
             parent: None,
             entries: List::new(),
+            formats: List::new(),
             discarded_inputs: 0,
             keyframes: Keyframes::new(first),
             has_sparse_keyframes: false,
@@ -65,6 +68,7 @@ impl Branch {
                 at,
             }),
             entries: self.entries.take(at.inputs - self.discarded_inputs),
+            formats: self.formats.take(at.inputs - self.discarded_inputs),
             discarded_inputs: self.discarded_inputs,
             keyframes: self.keyframes.truncated_at(at),
             has_sparse_keyframes: self.has_sparse_keyframes,
@@ -77,6 +81,12 @@ impl Branch {
     /// it has been discarded or does not exist yet.
     pub(crate) fn input_at(&self, index: usize) -> Option<&Entry> {
         self.entries.get(index.checked_sub(self.discarded_inputs)?)
+    }
+
+    /// Returns the format of the input that [`Self::input_at`] returns for this index.
+    pub(crate) fn format_at(&self, index: usize) -> InputFormat {
+        let format = self.formats.get(index.wrapping_sub(self.discarded_inputs));
+        format.copied().unwrap_or_default()
     }
 
     /// Returns the earliest time that the playhead can move back to.
@@ -109,6 +119,7 @@ impl Branch {
 
     fn discard_inputs_and_events_before(&mut self, first: Position) {
         self.entries = self.entries.skip(first.inputs - self.discarded_inputs);
+        self.formats = self.formats.skip(first.inputs - self.discarded_inputs);
         self.discarded_inputs = first.inputs;
         self.chronicle.discard_before(first);
     }

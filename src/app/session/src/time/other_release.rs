@@ -97,12 +97,14 @@ fn replay_input_on_release(
         if entry.stamp.time == time {
             let mut other = scene.clone();
             other.world.switch_to_release(release);
-            let accepted = other.apply_input(&entry.action, entry.legacy).is_ok();
+            let accepted = other
+                .apply_input(&entry.action, branch.format_at(scene.inputs))
+                .is_ok();
             let began = |shell: &Shell| shell.transcript.next_id() > line;
             if accepted && other.shell(shell).is_some_and(began) {
                 return Some(other);
             }
         }
-        replay_input(&mut scene, entry);
+        replay_input(&mut scene, branch, entry);
     }
 }

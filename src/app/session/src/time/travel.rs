@@ -129,7 +129,7 @@ pub(super) fn replay(scene: &mut Scene, branch: &Branch, target: ReplayTarget) {
     while let Some(entry) = branch.input_at(scene.inputs)
         && target.includes_input(entry, scene.inputs)
     {
-        replay_input(scene, entry);
+        replay_input(scene, branch, entry);
     }
     match target {
         ReplayTarget::Time(time) => scene.advance_by(time.since(scene.world.now())),
@@ -138,10 +138,11 @@ pub(super) fn replay(scene: &mut Scene, branch: &Branch, target: ReplayTarget) {
     discard_replayed_output(scene);
 }
 
-/// Advances the state to the moment at which an input was recorded, and applies the input again.
-pub(super) fn replay_input(scene: &mut Scene, entry: &Entry) {
+/// Advances the state to the moment at which the branch's next input was recorded, and applies that
+/// input again.
+pub(super) fn replay_input(scene: &mut Scene, branch: &Branch, entry: &Entry) {
     scene.advance_to_stamp(entry.stamp);
-    let done = scene.apply_input(&entry.action, entry.legacy);
+    let done = scene.apply_input(&entry.action, branch.format_at(scene.inputs));
     debug_assert!(done.is_ok(), "what was refused was never written down");
     if done.is_err() {
         // Count the input even though it failed, so that it is never replayed twice.
@@ -167,7 +168,7 @@ fn has_nothing_left_to_replay(scene: &Scene, branch: &Branch) -> bool {
 pub(super) fn replay_one_step(scene: &mut Scene, branch: &Branch) -> bool {
     match branch.input_at(scene.inputs) {
         Some(entry) if entry.stamp.events == scene.world.event_count() => {
-            replay_input(scene, entry);
+            replay_input(scene, branch, entry);
             true
         }
         _ => scene.step() == Happened::Something,

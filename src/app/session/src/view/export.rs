@@ -71,7 +71,7 @@ sentences! {
         "这个集群是从备份恢复的，之前的写入无从得知，无法导出脚本或程序。请改为导出快照，\
          其中包含全部 key。";
     TooLong
-        "this session has too many writes to export as a script or program. Export a snapshot \
+        "this session has more than 20,000 writes, too many to export as a script or program. Export a snapshot \
          instead: it contains all keys",
-        "写入太多，无法导出为脚本或程序。请改为导出快照，其中包含全部 key。";
+        "写入超过 20,000 次，无法导出为脚本或程序。请改为导出快照，其中包含全部 key。";
 }

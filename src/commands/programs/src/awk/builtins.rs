@@ -78,7 +78,8 @@ impl Machine {
             "isarray" => Value::from_bool(false),
             "sprintf" => {
                 let (format, convfmt) = (self.to_text(&args[0]), self.convfmt());
-                let text = super::printf::sprintf(&format, &args[1..], &convfmt)?;
+                let text =
+                    super::printf::sprintf(&format, &args[1..], &convfmt, &mut self.reached_limit)?;
                 self.charge_steps_for_bytes(text.len())?;
                 Value::from_text(text)
             }

@@ -86,6 +86,8 @@ pub(super) struct Machine {
     /// The separator that splits the current record into fields.
     pub(super) field_separator: Separator,
     steps_left: usize,
+    /// A limit that has changed a result, until it is passed on to `Work`.
+    pub(super) reached_limit: Option<crate::Limit>,
     /// The most recent regexes that were compiled from strings at run time.
     regex_cache: Vec<(Bytes, Arc<Regex>)>,
     pub(super) rng: units::Rng,
@@ -108,6 +110,7 @@ impl Machine {
             fields: Some(Vec::new()),
             field_separator: Separator::default(),
             steps_left: 0,
+            reached_limit: None,
             regex_cache: Vec::new(),
             rng: units::Rng::new(0),
             seed: Double::ZERO,
@@ -150,7 +153,7 @@ impl Machine {
     /// stops infinite loops. Fails if the string exceeds `STRING_BYTES_MAX`.
     pub(super) fn charge_steps_for_bytes(&mut self, bytes: usize) -> AwkResult<()> {
         if bytes > STRING_BYTES_MAX {
-            return Err("fatal: string is too long".to_owned());
+            return Err("fatal: string is too long (the limit is 32 MiB)".to_owned());
         }
         self.steps_left = self.steps_left.saturating_sub(bytes / 64);
         Ok(())
@@ -181,9 +184,12 @@ impl Machine {
         streams: &mut Streams,
     ) -> AwkResult<StopReason> {
         while let Some(instruction) = program.instructions.get(self.pc) {
+            if self.reached_limit.is_some() {
+                work.reached_limit = self.reached_limit.take();
+            }
             self.pc += 1;
             if self.steps_left == 0 {
-                return Err("fatal: execution limit exceeded (possible infinite loop)".to_owned());
+                return Err("fatal: execution limit exceeded (possible infinite loop): the limit is 5,000,000 steps".to_owned());
             }
             self.steps_left -= 1;
             match instruction {
@@ -384,7 +390,9 @@ impl Machine {
 
     fn call_function(&mut self, program: &Program, function: usize, count: usize) -> AwkResult<()> {
         if self.calls.len() >= CALL_DEPTH_MAX {
-            return Err("fatal: function calls are nested too deeply".to_owned());
+            return Err(
+                "fatal: function calls are nested too deeply (the limit is 10,000)".to_owned(),
+            );
         }
         let (entry, arrays) = &program.functions[function];
         let args = self.stack.split_off(self.stack.len().saturating_sub(count));
@@ -438,7 +446,8 @@ impl Machine {
             let Some((format, values)) = values.split_first() else {
                 return Ok((Vec::new(), name));
             };
-            super::printf::sprintf(&self.to_text(format), values, &self.convfmt())?
+            let (format, convfmt) = (self.to_text(format), self.convfmt());
+            super::printf::sprintf(&format, values, &convfmt, &mut self.reached_limit)?
         } else {
             let ofmt = self.globals[OFMT].to_text(b"%.6g");
             let mut text = if values.is_empty() {

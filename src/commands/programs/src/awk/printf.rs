@@ -5,7 +5,12 @@ use crate::{format::FormatSpec, numbers::Double};
 
 /// Formats `values` according to a `printf` format string. Numbers printed with `%s` are converted
 /// using `convfmt`.
-pub(super) fn sprintf(format: &[u8], values: &[Value], convfmt: &[u8]) -> Result<Vec<u8>, String> {
+pub(super) fn sprintf(
+    format: &[u8],
+    values: &[Value],
+    convfmt: &[u8],
+    reached_limit: &mut Option<crate::Limit>,
+) -> Result<Vec<u8>, String> {
     let (mut text, mut rest, mut args) = (Vec::new(), format, values.iter());
     while let Some(percent) = rest.iter().position(|byte| *byte == b'%') {
         text.extend_from_slice(&rest[..percent]);
@@ -23,6 +28,9 @@ pub(super) fn sprintf(format: &[u8], values: &[Value], convfmt: &[u8]) -> Result
             text.push(b'%');
             continue;
         };
+        if spec.is_clamped() {
+            *reached_limit = Some(crate::Limit::Precision);
+        }
         let kind = spec.conversion;
         if kind == b'%' {
             text.push(b'%');

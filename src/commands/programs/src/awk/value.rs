@@ -104,7 +104,12 @@ impl Value {
                 number.format_general(6, false).into()
             }
             Self::Number(_) => {
-                let text = sprintf(number_format, std::slice::from_ref(self), b"%.6g");
+                let text = sprintf(
+                    number_format,
+                    std::slice::from_ref(self),
+                    b"%.6g",
+                    &mut None,
+                );
                 text.unwrap_or_default().into()
             }
         }

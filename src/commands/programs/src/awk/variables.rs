@@ -109,7 +109,11 @@ impl Machine {
     ) -> AwkResult<()> {
         match target {
             Variable::Global(NF) => {
-                let count = value.to_number().truncate_to_i64().clamp(0, FIELDS_MAX) as usize;
+                let count = value.to_number().truncate_to_i64();
+                if count > FIELDS_MAX {
+                    self.reached_limit = Some(crate::Limit::Fields);
+                }
+                let count = count.clamp(0, FIELDS_MAX) as usize;
                 self.fields().resize(count, Value::Text(Bytes::new()));
                 self.record = None;
             }

@@ -18,10 +18,26 @@ enum StackEntry {
 
 /// Returns the start and end of the leftmost longest match at or after `from`.
 pub(super) fn find(ops: &[Op], slots: usize, text: &[u8], from: usize) -> Option<(usize, usize)> {
+    find_and_count_steps(ops, slots, text, from, &mut 0)
+}
+
+/// Returns whether [`find`] gives up on `text`.
+pub(super) fn gives_up(ops: &[Op], slots: usize, text: &[u8]) -> bool {
     let mut steps = 0;
+    find_and_count_steps(ops, slots, text, 0, &mut steps);
+    steps > STEPS_MAX
+}
+
+fn find_and_count_steps(
+    ops: &[Op],
+    slots: usize,
+    text: &[u8],
+    from: usize,
+    steps: &mut usize,
+) -> Option<(usize, usize)> {
     (from..=text.len()).find_map(|start| {
         let mut longest = None;
-        search(ops, slots, text, start, &mut steps, |end, _| {
+        search(ops, slots, text, start, steps, |end, _| {
             longest = longest.max(Some(end));
             // Stop searching once a match reaches the end of the text, because none can be longer.
             end == text.len()

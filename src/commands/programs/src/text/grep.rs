@@ -294,6 +294,7 @@ impl Grep {
         if self.selected_count == self.max_count {
             return self.handle_context_line(work, line);
         }
+        self.pattern.check_step_limit(line, work);
         if self.pattern.find(line, 0).is_some() == self.invert_match {
             return self.handle_context_line(work, line);
         }

@@ -250,9 +250,9 @@ impl Filter {
     /// capacity for `head` and `DEVICE_READ_BYTES_MAX` for other programs. Returns `false` if no
     /// further inputs should be read.
     fn read_endless_device(&mut self, work: &mut Work<'_>, path: &[u8]) -> bool {
-        let limit = match self.program {
-            ProgramState::Head(_) => units::FILES_BYTES_MAX,
-            _ => DEVICE_READ_BYTES_MAX,
+        let (limit, reason) = match self.program {
+            ProgramState::Head(_) => (units::FILES_BYTES_MAX, crate::Limit::DeviceBytes),
+            _ => (DEVICE_READ_BYTES_MAX, crate::Limit::EndlessInput),
         };
         let mut wants_more = self.send_input_event_to_program(work, InputEvent::Begin(path));
         let mut read = 0;
@@ -260,6 +260,9 @@ impl Filter {
             let chunk = work.read_device(path, 4_096);
             wants_more = self.send_input_event_to_program(work, InputEvent::Text(&chunk));
             read += chunk.len();
+        }
+        if wants_more {
+            work.reached_limit = Some(reason);
         }
         self.send_input_event_to_program(work, InputEvent::End)
     }

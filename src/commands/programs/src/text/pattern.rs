@@ -238,6 +238,13 @@ impl Pattern {
         Ok(())
     }
 
+    /// Records a limit if a search of `text` would give up, and so could miss a match.
+    pub(super) fn check_step_limit(&self, text: &[u8], work: &mut crate::Work<'_>) {
+        if self.has_backreferences && backtrack::gives_up(&self.ops, self.slot_count, text) {
+            work.reached_limit = Some(crate::Limit::Backreference);
+        }
+    }
+
     /// Returns the start and end of the leftmost longest match at or after `from`.
     pub(super) fn find(&self, text: &[u8], from: usize) -> Option<(usize, usize)> {
         if self.has_backreferences {

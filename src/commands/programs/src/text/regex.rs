@@ -99,6 +99,11 @@ impl Regex {
         self.pattern.find(text, from)
     }
 
+    /// See [`Pattern::check_step_limit`].
+    pub(crate) fn check_step_limit(&self, text: &[u8], work: &mut crate::Work<'_>) {
+        self.pattern.check_step_limit(text, work);
+    }
+
     /// Returns the capture groups of a match that `find` returned, starting with the whole match.
     pub(crate) fn capture_groups(&self, text: &[u8], (start, end): (usize, usize)) -> Groups {
         let end = (!self.perl).then_some(end);

@@ -97,7 +97,7 @@ impl Parser<'_> {
                 self.emit(Op::ArrayElement)?;
             } else {
                 self.emit(Op::BeginWords)?;
-                self.expand_braces();
+                self.expand_braces()?;
                 // Brace expansion may have produced several words.
                 loop {
                     self.parse_word(Quoting::Split)?;

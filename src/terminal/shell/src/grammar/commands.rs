@@ -290,7 +290,7 @@ impl Parser<'_> {
             words += 1;
             if self.source_offset() >= braced.end {
                 let from = self.source_offset();
-                braced = from..self.expand_braces();
+                braced = from..self.expand_braces()?;
             }
             self.parse_argument(declares)?;
             // Record a brace expansion as one word, after the last of the words it produced.
@@ -402,18 +402,21 @@ impl Parser<'_> {
 
     /// Expands `{1..3}` and `{a,b}` in the word at the cursor, rewriting the input. Returns the
     /// offset of the word's end in the original text.
-    pub(super) fn expand_braces(&mut self) -> usize {
+    pub(super) fn expand_braces(&mut self) -> Result<usize, ParseError> {
         let length = word_length(self.rest());
         let (word, end) = (&self.rest()[..length], self.source_offset() + length);
         if !word.contains(&b'{') {
-            return end;
+            return Ok(end);
         }
         let word = String::from_utf8_lossy(word).into_owned();
-        let words = super::fields::expand_braces(&word);
+        let (words, has_excess) = super::fields::expand_braces(&word);
+        if has_excess && self.rejects_excess_braces {
+            return Err(ParseError::TooLong);
+        }
         if words.len() > 1 || words.first().is_some_and(|first| *first != word) {
             self.replace_input(length, words.join(" ").as_bytes());
         }
-        end
+        Ok(end)
     }
 }
 

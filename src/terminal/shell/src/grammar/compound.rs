@@ -195,7 +195,7 @@ impl Parser<'_> {
                     Some(_) => self.unexpected_token(),
                 };
             }
-            self.expand_braces();
+            self.expand_braces()?;
             self.parse_word(Quoting::Split)?;
             self.emit(Op::NextWord)?;
         }

@@ -171,15 +171,19 @@ const MAX_SCAN_STEPS: usize = 4 << 20;
 const MAX_BRACE_DEPTH: usize = 20;
 
 /// Performs brace expansion: `a{1..3}` becomes `a1 a2 a3`, and `{x,y}` becomes `x y`. A word
-/// without such braces, or one that exceeds a limit, is returned unchanged.
-pub(super) fn expand_braces(word: &str) -> Vec<String> {
-    BraceExpander {
+/// without such braces is returned unchanged, and so are braces that exceed a limit. Also returns
+/// whether any do.
+pub(super) fn expand_braces(word: &str) -> (Vec<String>, bool) {
+    let mut expander = BraceExpander {
         steps_left: MAX_SCAN_STEPS,
         depth: 0,
         is_too_deep: false,
-    }
-    .expand_word(word)
-    .unwrap_or_else(|| vec![word.to_owned()])
+        has_too_many_words: false,
+    };
+    let words = expander.expand_word(word);
+    let has_excess =
+        expander.is_too_deep || expander.has_too_many_words || expander.steps_left == 0;
+    (words.unwrap_or_else(|| vec![word.to_owned()]), has_excess)
 }
 
 /// Expands the braces of one word, within limits on work and recursion depth.
@@ -187,6 +191,7 @@ struct BraceExpander {
     steps_left: usize,
     depth: usize,
     is_too_deep: bool,
+    has_too_many_words: bool,
 }
 
 impl BraceExpander {
@@ -209,6 +214,7 @@ impl BraceExpander {
                 let suffix = self.expand_word(suffix)?;
                 self.depth -= 1;
                 if choices.len().saturating_mul(suffix.len()) > MAX_EXPANDED_WORDS {
+                    self.has_too_many_words = true;
                     return None;
                 }
                 let expanded = choices.iter().flat_map(|choice| {
@@ -234,7 +240,7 @@ impl BraceExpander {
                     parts.push(&text[from..index]);
                     self.depth += 1;
                     let expanded = match parts.as_slice() {
-                        [single] => expand_sequence(single),
+                        [single] => expand_sequence(single, &mut self.has_too_many_words),
                         parts => {
                             let expanded = parts.iter().map(|part| self.expand_word(part));
                             let expanded: Option<Vec<_>> = expanded.collect();
@@ -258,7 +264,7 @@ impl BraceExpander {
 }
 
 /// Expands a sequence expression such as `1..5`, `01..10`, `1..9..2` or `a..e`.
-fn expand_sequence(text: &str) -> Option<Vec<String>> {
+fn expand_sequence(text: &str, has_too_many_words: &mut bool) -> Option<Vec<String>> {
     let mut bounds = text.split("..");
     let (first, last, step) = (bounds.next()?, bounds.next()?, bounds.next());
     if bounds.next().is_some() {
@@ -279,6 +285,7 @@ fn expand_sequence(text: &str) -> Option<Vec<String>> {
     let numbers = first.parse::<i64>().ok().zip(last.parse::<i64>().ok());
     let (low, high) = numbers.or_else(|| char_code(first).zip(char_code(last)))?;
     if low.abs_diff(high) / step as u64 > MAX_EXPANDED_WORDS as u64 {
+        *has_too_many_words = true;
         return None;
     }
     let format_item = |number: i64| match numbers {

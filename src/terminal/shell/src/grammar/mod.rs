@@ -317,11 +317,22 @@ pub fn parse_script_with_extglob(
     aliases: &Map<String, String>,
     extglob: bool,
 ) -> Result<Code, ParseError> {
+    parse_script_in_format(text, aliases, extglob, units::InputFormat::V5)
+}
+
+/// From script version 6 on, braces that expand to too many words are an error instead of literal text.
+pub(crate) fn parse_script_in_format(
+    text: &str,
+    aliases: &Map<String, String>,
+    extglob: bool,
+    format: units::InputFormat,
+) -> Result<Code, ParseError> {
     if text.len() > MAX_SCRIPT_BYTES {
         return Err(ParseError::TooLong);
     }
     let mut parser = Parser::new(text, aliases);
     parser.extglob |= extglob;
+    parser.rejects_excess_braces = format >= units::InputFormat::V6;
     parser
         .parse_all()
         .map_err(|error| parser.add_line_to_error(text, error))

@@ -50,6 +50,8 @@ pub(super) struct Parser<'a> {
     /// Whether extended patterns such as `@(a|b)` are enabled, by this script or an earlier
     /// command.
     pub(super) extglob: bool,
+    /// Whether a brace expansion beyond the limits is an error, instead of literal text.
+    pub(super) rejects_excess_braces: bool,
     /// The indexes of the instructions that start a top-level line.
     pub(super) line_starts: Vec<usize>,
     /// Whether the input ends with a line-continuation backslash.
@@ -88,6 +90,7 @@ impl<'a> Parser<'a> {
             ends_with_backslash: false,
             line_starts: Vec::new(),
             extglob: text.contains("extglob"),
+            rejects_excess_braces: false,
             marks: Vec::new(),
             piped: false,
             unterminated_heredoc: None,

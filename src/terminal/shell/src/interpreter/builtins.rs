@@ -240,7 +240,13 @@ impl Process {
         }
         let rest = words.iter().skip(if name_is_attached { 2 } else { 3 });
         let words: Vec<Vec<u8>> = words[..1].iter().chain(rest).cloned().collect();
-        let outcome = programs::run_with_input(files, &words, &[], &[]);
+        let mut work = programs::Work::new(files, &[], &[]);
+        work.input_format = shared.input_format;
+        let outcome = programs::run_in(&mut work, &words);
+        if let Some(limit) = work.reached_limit.filter(|_| shared.reports_limits()) {
+            self.stop_at_limit(limit, shared, files);
+            return stderr_and_status(String::new(), self.status);
+        }
         self.set_variable(&name, to_string_lossy(&outcome.out), shared, files);
         stderr_and_status(
             to_string_lossy(outcome.err.trim_ascii_end()),

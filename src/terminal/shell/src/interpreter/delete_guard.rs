@@ -24,7 +24,6 @@ pub(super) struct DeleteGuard {
     last_unset: Option<String>,
     /// Why a deletion was stopped, until the session has reported it.
     warning: Option<CommandWarning>,
-    must_end_line: bool,
 }
 
 /// Where one process has used unset variables.
@@ -150,13 +149,13 @@ impl Process {
             return false;
         };
         guard.warning = self.unset_uses.running.take();
-        guard.must_end_line |= !self.background;
+        shared.must_end_line |= !self.background;
         self.exit_as_rejected(shared);
         true
     }
 
     /// Exits without leaving local variables or temporary redirections to the next command line.
-    fn exit_as_rejected(&mut self, shared: &mut SharedState) {
+    pub(super) fn exit_as_rejected(&mut self, shared: &mut SharedState) {
         while self.return_from_call() {}
         while let Some(frame) = self.frames.pop() {
             if let Frame::Streams(streams) = frame {
@@ -169,10 +168,9 @@ impl Process {
 }
 
 impl Interpreter {
-    /// Ends all foreground processes if a deletion was just stopped in one of them.
-    pub(super) fn end_line_after_stopped_deletion(&mut self) {
-        let guard = self.shared.delete_guard.as_mut();
-        if guard.is_some_and(|guard| std::mem::take(&mut guard.must_end_line)) {
+    /// Ends all foreground processes if a deletion or a limit has just stopped one of them.
+    pub(super) fn end_line_if_stopped(&mut self) {
+        if std::mem::take(&mut self.shared.must_end_line) {
             self.processes.append(&mut self.shared.spawned);
             for process in self
                 .processes

@@ -307,7 +307,12 @@ impl Process {
     ) -> bool {
         let over_limit = shared.process_count + shared.spawned.len() > MAX_PROCESSES;
         if over_limit {
-            self.exit_with_error("fork: Resource temporarily unavailable", 254, shared, files);
+            self.exit_with_error(
+                "fork: Resource temporarily unavailable (the limit is 300 processes)",
+                254,
+                shared,
+                files,
+            );
         }
         over_limit
     }

@@ -5,10 +5,10 @@ use std::{borrow::Cow, sync::Arc};
 
 use super::{legacy::program_name_from_path, shared::SavedDescriptor};
 use crate::{
-    grammar::{Code, Field, Glob, ParseError, parse_script_with_extglob},
+    grammar::{Code, Field, Glob, ParseError, parse_script_in_format},
     variables::{Variable, predefined_value, split_subscript},
 };
-use units::{Files, Map, Set, StateHash};
+use units::{Files, InputFormat, Map, Set, StateHash};
 
 /// A shell function: the compiled script that defines it and the index of its first op.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -61,6 +61,8 @@ pub struct InterpreterState {
     pub(super) getopts_offset: usize,
     /// The exit statuses of background jobs started by earlier command lines, by PID.
     pub(super) exit_statuses: Map<u64, i32>,
+    /// The format of the input that is being run. The session sets it for each command line.
+    pub input_format: InputFormat,
 }
 
 /// The maximum number of background jobs, and of their exit statuses, retained for `wait`.
@@ -71,11 +73,24 @@ impl InterpreterState {
         self.functions.contains_key(name) || self.aliases.contains_key(name)
     }
 
+    /// Returns the state of a new shell that runs inputs of the same format.
+    pub(super) fn initial(&self) -> Self {
+        Self {
+            input_format: self.input_format,
+            ..Self::default()
+        }
+    }
+
+    /// Returns whether no command has changed the state.
+    pub fn is_initial(&self) -> bool {
+        *self == self.initial()
+    }
+
     /// Returns the state that a new process starts with. Only the working directory is inherited.
     pub(super) fn for_new_process(&self) -> Self {
         Self {
             working_directory: Arc::clone(&self.working_directory),
-            ..Self::default()
+            ..self.initial()
         }
     }
 
@@ -245,10 +260,10 @@ impl Memory {
     ///
     /// # Errors
     ///
-    /// Returns the same errors as [`parse_script_with_extglob`].
+    /// Returns the same errors as [`crate::grammar::parse_script`].
     pub fn parse_script(&self, text: &str) -> Result<Code, ParseError> {
         let extended = self.state.shopt_overrides.contains("extglob");
-        parse_script_with_extglob(text, &self.state.aliases, extended)
+        parse_script_in_format(text, &self.state.aliases, extended, self.state.input_format)
     }
 
     /// Whether `name` names a builtin, a function or an alias.

@@ -16,6 +16,7 @@ mod expansion;
 mod jobs;
 mod lasting_pipes;
 mod legacy;
+mod limits;
 mod lookup;
 mod memory;
 mod menu;
@@ -150,6 +151,7 @@ impl Interpreter {
         } = options;
         let mut shared = SharedState::new(launch, run);
         shared.delete_guard = guard;
+        shared.input_format = memory.state.input_format;
         shared.share_seed = code.is_pipeline();
         let mut main_process = Process::new(MAIN_PROCESS_ID, Arc::new(code), 0, memory);
         main_process.status = status;
@@ -296,7 +298,7 @@ impl Interpreter {
                 .close_unused_pipes_and_files(&self.processes, files);
             let mut progressed = false;
             for index in 0..self.processes.len() {
-                self.end_line_after_stopped_deletion();
+                self.end_line_if_stopped();
                 progressed |= self.poll_process(index, files, &mut steps_left);
             }
             progressed |= !self.shared.spawned.is_empty();
@@ -437,6 +439,12 @@ impl Interpreter {
             ProcessState::RunningJob(work) => shared.is_output_blocked(&work.streams),
             _ => shared.is_output_blocked(&process.streams),
         };
+        if let ProcessState::CapturingOutput { pipe, .. } = process.state
+            && let Some(limit) = shared.limit_of_pipe(pipe)
+        {
+            process.stop_at_limit(limit, shared, files);
+            return true;
+        }
         match &mut process.state {
             ProcessState::Runnable if output_blocked => false,
             ProcessState::CapturingOutput { .. } if is_capture_open => false,
@@ -459,7 +467,13 @@ impl Interpreter {
                 };
                 *steps_left = steps_left.saturating_sub(5);
                 work.wants_input = !matches!(event, Event::EndOfInput { .. });
-                process.send_to_job(event, shared, files);
+                work.job.context.input_limit = shared.limit_at_end_of(work.streams.input, &event);
+                // A Unix tool knows whether it has had enough input.
+                let is_tool = matches!(work.job.running, crate::ProgramState::Reader(_));
+                match work.job.context.input_limit.filter(|_| !is_tool) {
+                    Some(limit) => process.stop_at_limit(limit, shared, files),
+                    None => process.send_to_job(event, shared, files),
+                }
                 true
             }
             ProcessState::Reading(reading) => {
@@ -467,14 +481,20 @@ impl Interpreter {
                     return false;
                 };
                 let reading = reading.clone();
-                process.handle_read_input(reading, event, shared, files);
+                match shared.limit_at_end_of(reading.source, &event) {
+                    Some(limit) => process.stop_at_limit(limit, shared, files),
+                    None => process.handle_read_input(reading, event, shared, files),
+                }
                 true
             }
             ProcessState::BufferingStdin(gathering) => {
                 let Some(event) = shared.read_line(gathering.streams.input) else {
                     return false;
                 };
-                process.buffer_stdin(event, shared, files);
+                match shared.limit_at_end_of(gathering.streams.input, &event) {
+                    Some(limit) => process.stop_at_limit(limit, shared, files),
+                    None => process.buffer_stdin(event, shared, files),
+                }
                 true
             }
             ProcessState::WaitingForChildren(_)
@@ -593,7 +613,12 @@ impl Process {
                 .last()
                 .is_some_and(|words| words.byte_len() > MAX_EXPANSION_BYTES)
             {
-                self.exit_with_error("expansion result is too long", 1, shared, files);
+                self.exit_with_error(
+                    "expansion result is too long (the limit is 16 MiB)",
+                    1,
+                    shared,
+                    files,
+                );
             }
         }
     }

@@ -335,7 +335,7 @@ impl Process {
         if self.frames.len() < MAX_FRAME_DEPTH {
             return self.frames.push(frame);
         }
-        self.exit_with_error("maximum nesting level exceeded", 1, shared, files);
+        self.exit_with_error("maximum nesting level exceeded (2000)", 1, shared, files);
     }
 
     /// Prints an error message and exits the process with `status`.

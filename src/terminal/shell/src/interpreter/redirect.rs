@@ -114,7 +114,10 @@ impl Process {
             b"/dev/stdin" | b"/dev/tty" => return Ok(Descriptor::Read(self.streams.input)),
             b"/dev/urandom" => {
                 let random_words = (0..URANDOM_BYTES / 8).map(|_| shared.rng.next_u64());
-                Pipe::with_contents(random_words.flat_map(u64::to_le_bytes).collect(), None)
+                let mut pipe =
+                    Pipe::with_contents(random_words.flat_map(u64::to_le_bytes).collect(), None);
+                pipe.limit = Some(programs::Limit::EndlessInput);
+                pipe
             }
             _ => {
                 shared.flush_files(files);

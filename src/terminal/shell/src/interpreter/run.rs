@@ -335,7 +335,7 @@ impl Process {
         shared
             .effects
             .extend(Effect::program_started(&launch.words));
-        let (job, effects) = crate::start_job(launch, files);
+        let (job, effects) = crate::start_job_in_format(launch, shared.input_format, files);
         self.state = ProcessState::RunningJob(Box::new(ActiveJob {
             job,
             streams,
@@ -369,7 +369,7 @@ impl Process {
         shared: &mut SharedState,
         files: &mut Files,
     ) {
-        if self.stop_suspect_deletion(&effects, shared) {
+        if self.stop_suspect_deletion(&effects, shared) || self.enforce_job_limit(shared, files) {
             return;
         }
         let ProcessState::RunningJob(work) = &mut self.state else {

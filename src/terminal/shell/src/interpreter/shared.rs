@@ -146,6 +146,8 @@ pub(super) struct Pipe {
     total_written: usize,
     /// The size of the file, if this buffer holds the contents of a file redirected with `<`.
     pub(super) file_size: Option<usize>,
+    /// The limit at which the contents were cut off, if any.
+    pub(super) limit: Option<programs::Limit>,
 }
 
 impl Pipe {
@@ -243,6 +245,9 @@ pub(super) struct SharedState {
     pub(super) launch: Launch,
     /// `None` if deletions run as in bash.
     pub(super) delete_guard: Option<DeleteGuard>,
+    /// Whether a foreground process was stopped, so that the others must end too.
+    pub(super) must_end_line: bool,
+    pub(super) input_format: units::InputFormat,
     pub(super) rng: Rng,
     /// Whether every program gets the command line's RNG seed instead of a fresh one. Set for a
     /// single command or a plain pipeline.
@@ -355,6 +360,8 @@ impl SharedState {
             exit_statuses: BTreeMap::new(),
             rng: Rng::new(launch.chance),
             delete_guard: None,
+            must_end_line: false,
+            input_format: units::InputFormat::default(),
             share_seed: false,
             launch,
             process_count: 1,
@@ -482,7 +489,10 @@ impl SharedState {
                     return false;
                 };
                 pipe.write(&text);
-                return pipe.total_written <= MAX_PIPE_TOTAL_BYTES;
+                if pipe.total_written > MAX_PIPE_TOTAL_BYTES {
+                    pipe.limit = Some(programs::Limit::PipeBytes);
+                    return false;
+                }
             }
         }
         true

@@ -10,7 +10,7 @@ use super::{
     resolve::check_command_can_start,
     shared::{InputSource, Pipe, SharedState, Streams},
 };
-use crate::grammar::{Code, Op, Quoting, parse_script};
+use crate::grammar::{Code, Op, Quoting, parse_script_in_format};
 use ctl::job::Event;
 use units::{Files, Map};
 
@@ -196,11 +196,11 @@ impl Process {
             shared.flush_files(files);
             memory.state = memory.state.for_new_process();
         } else if name != b"xargs" {
-            memory.state = InterpreterState::default();
+            memory.state = memory.state.initial();
         }
         let mut unset_use = self.unset_uses.running.clone();
         let read = if name == b"xargs" {
-            let commands = xargs_commands(words, &text);
+            let commands = xargs_commands(words, &text, shared.input_format);
             if let Ok([first, ..]) = commands.as_deref()
                 && !shared.launch.legacy
                 && memory
@@ -226,7 +226,7 @@ impl Process {
                 for (name, on) in shell_args.settings {
                     memory.state.set_option(&name, on);
                 }
-                let code = parse_script(&text, &Map::new());
+                let code = parse_script_in_format(&text, &Map::new(), false, shared.input_format);
                 code.map_err(|error| (format!("{error}"), 2))
             })
         };
@@ -338,7 +338,11 @@ impl ShellArgs {
 
 /// Parses the arguments of `xargs` and its input, and returns the commands to run, each as a list
 /// of arguments.
-fn xargs_commands(words: &[Vec<u8>], input: &[u8]) -> Result<Vec<Vec<Vec<u8>>>, MessageAndStatus> {
+fn xargs_commands(
+    words: &[Vec<u8>],
+    input: &[u8],
+    format: units::InputFormat,
+) -> Result<Vec<Vec<Vec<u8>>>, MessageAndStatus> {
     let (mut placeholder, mut max_args, mut null, mut lines) = (None, usize::MAX, false, false);
     let (mut index, mut skip_if_empty, mut separator) = (0, false, None);
     while let Some(option) = words.get(index).filter(|word| word.starts_with(b"-")) {
@@ -404,7 +408,13 @@ fn xargs_commands(words: &[Vec<u8>], input: &[u8]) -> Result<Vec<Vec<Vec<u8>>>, 
     } else if items.is_empty() && !skip_if_empty {
         vec![command.to_vec()]
     } else {
-        let batches = items.chunks(max_args.min(5_000));
+        // Without `-n`, the real xargs also starts a new command when the arguments get too long.
+        let is_exact = max_args < usize::MAX && format >= units::InputFormat::V6;
+        let batches = items.chunks(if is_exact {
+            max_args
+        } else {
+            max_args.min(5_000)
+        });
         batches.map(|batch| [command, batch].concat()).collect()
     })
 }

@@ -84,6 +84,9 @@ texts! {
          about etcd to check its commands.",
         "可以打开自己的课程、保存的脚本或进度文件，也可以打开一篇 etcd 文章来检查其中的命令。";
 
+    too_large: fn(usize) -> String =
+        |limit| format!("This file is too large. The limit for its kind is {limit} MiB."),
+        |limit| format!("文件太大：这类文件的上限是 {limit} MiB。");
     empty: &'static str =
         "This file is empty. Check that you saved it.",
         "文件是空的，请确认是否已保存。";

@@ -48,8 +48,8 @@ texts! {
             format!("{cause}，第 {step} 步无法照常进行。")
         };
     drifted: &'static str =
-        "Keep exploring. This part depends on the exact order of events, so continuing rewinds to before your commands.",
-        "可以接着试。这一段依赖确切的先后顺序，继续时会先退回到你输入命令之前。";
+        "Keep exploring. This part depends on the exact order of events, so continuing rewinds, and repeats your writes after it.",
+        "可以接着试。这一段依赖确切的先后顺序，继续时会先退回去，过后再重做你的写入。";
     moved_on: &'static str = "Time passed while your command ran, so the picture is now ahead of this text.", "你的命令让时间往前走了，图中已经是这段文字之后的状态。";
     own_way: &'static str = "You got there yourself. Well done!", "你自己做到了，很好！";
     goal_reached: &'static str = "You reached the goal. The explanation refers to these commands, so run them too.", "你已经达成目标。后面的讲解要用到这些命令，请再运行一遍。";

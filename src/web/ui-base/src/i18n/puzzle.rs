@@ -94,7 +94,7 @@ texts! {
     rule_holds: &'static str = "In correct Raft, the same moves break no promise. The marked move shows the difference.", "在正确的 Raft 里，同样的操作不再让集群失信。区别就在高亮的那一步。";
     code: &'static str = "Go code", "Go 代码";
     helpers: &'static str = "Helper functions", "辅助函数";
-    common_helpers: &'static str = "`value` and `number` return a response’s first value. `report` stands for an effect outside etcd. `me` is the process’s name. `preempt()` waits for a step. `cli` is a real client: `Txn(ctx).If(…).Then(…).Commit()`, with clientv3’s `Compare`, `ModRevision`, `OpPut`, `WithRev` and the rest.", "`value` 和 `number` 取响应里的第一个值；`report` 代表 etcd 之外的动作；`me` 是进程名；`preempt()` 等待一次单步。`cli` 是真实的客户端：可用 `Txn(ctx).If(…).Then(…).Commit()`，以及 clientv3 的 `Compare`、`ModRevision`、`OpPut`、`WithRev` 等。";
+    common_helpers: &'static str = "`value` and `number` return a response’s first value. `report` stands for an effect outside etcd. `me` is the process’s name. `randomID()` returns a unique ID. Each request has a deadline here. Real code must set one, and pause between retries. `preempt()` waits for a step. `cli` is a real client: `Txn(ctx).If(…).Then(…).Commit()`, with clientv3’s `Compare`, `ModRevision`, `OpPut`, `WithRev` and the rest.", "`value` 和 `number` 取响应里的第一个值；`report` 代表 etcd 之外的动作；`me` 是进程名；`randomID()` 返回唯一的 ID。这里的每个请求都自带超时，真实代码要自己设置，重试之间还要稍作等待。`preempt()` 等待一次单步。`cli` 是真实的客户端：可用 `Txn(ctx).If(…).Then(…).Commit()`，以及 clientv3 的 `Compare`、`ModRevision`、`OpPut`、`WithRev` 等。";
     wait: &'static str = "Wait 16 s", "等待 16 秒";
     needs_quotes: &'static str = "A comparison needs both pairs of quotes, as in `value(\"ann\") = \"100\"`.", "比较条件的两处引号都不能少，例如 `value(\"ann\") = \"100\"`。";
 

@@ -3,8 +3,9 @@
 use super::Language;
 use ctl::command_names;
 use goprogram::{MISSING, translate_unsupported_error};
+use programs::Limit;
 use session::{
-    commands::is_translatable_redis_command,
+    commands::{IgnoredFlags, is_translatable_redis_command},
     replace_control_chars,
     view::{Diagnostic, Line, LineKind},
 };
@@ -21,9 +22,32 @@ impl Language {
         if self == Self::Zh && line.kind == LineKind::Err && line.text.contains(MISSING) {
             return translate_unsupported_error(&line.text);
         }
+        if self == Self::Zh
+            && let Some(translated) = self.localize_plain_line(line)
+        {
+            return Some(translated);
+        }
         let (diagnostic, nth) = line.objection.as_deref()?;
         let localized = self.localize_diagnostic(diagnostic, typed)?;
         Some(replace_control_chars(localized.lines().nth(*nth)?))
+    }
+
+    /// Translates the messages for which the released `Line` has no field, by their English text.
+    fn localize_plain_line(self, line: &Line) -> Option<String> {
+        let is_line = |message: &dyn ToString| message.to_string() == line.text;
+        match line.kind {
+            LineKind::Err if line.text.starts_with(Limit::PREFIX) => {
+                let limit = Limit::ALL.into_iter().find(|limit| is_line(limit))?;
+                Some(self.localize(&limit))
+            }
+            LineKind::Note => {
+                let notice = IgnoredFlags::ALL
+                    .into_iter()
+                    .find(|notice| is_line(notice))?;
+                Some(self.localize(&notice))
+            }
+            _ => None,
+        }
     }
 
     fn localize_diagnostic(self, diagnostic: &Diagnostic, typed: &str) -> Option<String> {

@@ -76,6 +76,14 @@ pub async fn read_file(file: &JsValue, max_bytes: usize) -> Option<(String, Vec<
     Some((field("name")?.as_string().unwrap_or_default(), bytes))
 }
 
+/// Reads the first bytes of a file. Returns `None` if it can't be read, as for a directory.
+pub async fn read_start(file: &JsValue, bytes: usize) -> Option<Vec<u8>> {
+    let slice = js_sys::Function::from(Reflect::get(file, &"slice".into()).ok()?);
+    let start = slice.call2(file, &0.into(), &bytes.into()).ok()?;
+    let buffer = browser::call_method(&start, "arrayBuffer", &JsValue::UNDEFINED)?;
+    Some(Uint8Array::new(&browser::await_promise(buffer).await?).to_vec())
+}
+
 /// Returns the files of a file input or a `DataTransfer`.
 pub fn all_files(source: &JsValue) -> Vec<JsValue> {
     Array::from(&Reflect::get(source, &"files".into()).unwrap_or_default()).to_vec()

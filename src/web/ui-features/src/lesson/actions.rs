@@ -136,8 +136,11 @@ pub(super) enum LessonAction {
     OpenWithoutValidation,
 }
 
-/// The size limit for reading a file as text. Larger files are treated as databases.
+/// The size limit of a text file other than a session script.
 const MAX_TEXT_FILE_BYTES: usize = 16 << 20;
+
+/// The number of bytes from which the kind of a large file is decided.
+const SNIFFED_BYTES: usize = 4_096;
 
 /// The real time to pause between automatically run commands, so that the user can see each result.
 /// The simulation clock is stopped meanwhile.
@@ -481,9 +484,24 @@ impl LessonController {
     fn open_file(&self, file: JsValue) {
         let controller = self.clone();
         spawn_local(async move {
-            let Some((name, bytes)) = file_upload::read_file(&file, MAX_TEXT_FILE_BYTES).await
-            else {
-                return controller.open_binary_file(file).await;
+            let start = file_upload::read_start(&file, SNIFFED_BYTES)
+                .await
+                .unwrap_or_default();
+            let start = String::from_utf8_lossy(&start);
+            let is_script = is_session_script(start.trim_start_matches('\u{feff}'));
+            let limit = if is_script {
+                session::script::MAX_FILE_BYTES
+            } else {
+                MAX_TEXT_FILE_BYTES
+            };
+            let Some((name, bytes)) = file_upload::read_file(&file, limit).await else {
+                // Every database and archive has a zero byte near its start, except by chance a gzip file.
+                if start.is_empty() || start.contains(['\0', '\x1f']) || is_ascii_armored(&start) {
+                    return controller.open_binary_file(file).await;
+                }
+                controller.state.borrow_mut().error =
+                    Some((controller.pane.words.lesson.too_large)(limit >> 20));
+                return controller.redraw.force_update();
             };
             let error = match decode_text_file(&bytes) {
                 Ok(text) if is_ascii_armored(&text) && !is_session_script(&text) => {

@@ -55,12 +55,11 @@ impl SharedSession {
     /// Serializes the session as a script in the given style. Returns `None` if the start of the
     /// session has been discarded.
     fn serialize(&self, selection: &str, style: Style) -> Option<String> {
-        let mut recording = self.session.to_recording()?;
-        selection.clone_into(&mut recording.selection);
+        let mut saved = self.session.save()?.with_selection(selection);
         if self.embeds_files {
-            recording = recording.with_files_inlined();
+            saved = saved.with_files_inlined();
         }
-        Some(recording.to_script(style))
+        Some(saved.to_script(style))
     }
 
     fn readable_script(&self) -> String {

@@ -7,7 +7,8 @@ use std::cell::RefCell;
 use bytes::Bytes;
 use wasm_bindgen_futures::spawn_local;
 
-use crate::host::{Host, Session};
+use crate::host::{Host, OpenStatus, Session};
+use session::script::{SettingProblem, usable_settings};
 use ui_base::{
     assets,
     platform::route::{Param, Route},
@@ -60,15 +61,27 @@ pub fn load_kubernetes_snapshot(host: &Host) {
 }
 
 /// Returns the cluster settings from the URL, which uses script syntax: `?members=5` or
-/// `?world=members=5+snapshot-count=10`. Falls back to the tutorial cluster if they are invalid.
-/// The etcd release is the current one unless the URL names another.
+/// `?world=members=5+snapshot-count=10`. Settings that cannot be used are left out. The etcd release is
+/// the current one unless the URL names another.
 pub fn config_from_url() -> sim::Config {
+    parse_new_config(&settings_from_url().0).unwrap_or_else(|_| sim::Config::tutorial())
+}
+
+fn settings_from_url() -> (String, Vec<SettingProblem>) {
     let members = Route::current()
         .get(Param::Members)
         .map(|count| format!("members={count}"));
     let settings = [members, Route::current().get(Param::World)];
     let settings: Vec<String> = settings.into_iter().flatten().collect();
-    parse_new_config(&settings.join(" ")).unwrap_or_else(|_| sim::Config::tutorial())
+    usable_settings(&settings.join(" "))
+}
+
+/// Shows a notice if a cluster setting in the URL does not take effect as written.
+pub fn report_unusable_settings(host: &Host) {
+    let (_, problems) = settings_from_url();
+    if !problems.is_empty() && host.open_status() == OpenStatus::Idle {
+        host.set_open_status(OpenStatus::UnusableSettings(problems));
+    }
 }
 
 /// Parses the settings of a new cluster from script syntax. If they name no etcd release, the

@@ -412,12 +412,16 @@ impl Host {
                 clock.start_goal_run(GoalRun::new(Goal::Time, now, span).fast());
             }),
             ClockCommand::Bench { puts, in_flight } => self.spawn_benchmark(shell, puts, in_flight),
-            ClockCommand::Seek(time) => self.seek(Seek::To(time)),
             ClockCommand::Back => self.seek(Seek::Back),
-            ClockCommand::Now => self.seek(Seek::Now),
-            ClockCommand::Fork(name) => self.navigate(Action::Fork { name }),
-            ClockCommand::Branch(name) => self.navigate(Action::Switch { name }),
-            ClockCommand::Rename(from, to) => self.navigate(Action::RenameBranch { from, to }),
+            ClockCommand::Seek(_)
+            | ClockCommand::Now
+            | ClockCommand::Fork(_)
+            | ClockCommand::Branch(_)
+            | ClockCommand::Rename(..) => {
+                if let Some(action) = navigation_action(&command) {
+                    self.navigate(action);
+                }
+            }
             ClockCommand::Branches => {
                 for line in self.read(Session::format_branches).lines() {
                     self.print_line(shell, LineKind::Out, line);
@@ -426,6 +430,18 @@ impl Host {
             }
         }
     }
+}
+
+/// Returns the action of a clock command that seeks to a given moment, or that acts on a branch.
+pub fn navigation_action(command: &ClockCommand) -> Option<Action> {
+    Some(match command.clone() {
+        ClockCommand::Seek(time) => Action::Seek(Seek::To(time)),
+        ClockCommand::Now => Action::Seek(Seek::Now),
+        ClockCommand::Fork(name) => Action::Fork { name },
+        ClockCommand::Branch(name) => Action::Switch { name },
+        ClockCommand::Rename(from, to) => Action::RenameBranch { from, to },
+        _ => return None,
+    })
 }
 
 /// Converts lines to queue items. Each clock or editor command becomes its own item, and

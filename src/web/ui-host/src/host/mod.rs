@@ -48,7 +48,7 @@ pub use editing::EditedFile;
 pub use external_clients::{ExternalClientStatus, PauseImpact, ServerStatus};
 pub use external_files::missing_file;
 pub use frame_loop::FRAME_BUDGET_MS;
-pub use input_queue::{Drafts, LocalLine};
+pub use input_queue::{Drafts, LocalLine, navigation_action};
 pub use navigation::{RequestPhase, ScreenRequest};
 pub use notifications::use_host_updates;
 pub use programs::PROGRAM_DRAFT_PREFIX;

@@ -58,6 +58,8 @@ pub enum ReplayOutcome {
     Identical,
     /// The replay produced different results than the original session.
     Diverged,
+    /// The script was written by hand, and names no etcd release.
+    LacksRelease,
     /// The replay stopped at this script line, which is invalid.
     StoppedAtLine(usize),
 }
@@ -68,6 +70,7 @@ impl ReplayOutcome {
         match playback.error() {
             Some(error) => Self::StoppedAtLine(error.line),
             None if playback.has_hash_mismatch() => Self::Diverged,
+            None if playback.lacks_release() => Self::LacksRelease,
             None => Self::Identical,
         }
     }

@@ -29,6 +29,8 @@ pub enum OpenStatus {
     ViewerUnavailable,
     /// The "Save a picture" dialog failed to load.
     PictureDialogUnavailable,
+    /// Some cluster settings in the URL did not take effect as written.
+    UnusableSettings(Vec<session::script::SettingProblem>),
     /// A new cluster with custom settings is open.
     CustomSettings,
     /// A counterexample that the search found is open.
@@ -74,6 +76,7 @@ impl Host {
             | OpenStatus::Opening(_)
             | OpenStatus::Failed(..)
             | OpenStatus::DownloadFailed
+            | OpenStatus::UnusableSettings(_)
             | OpenStatus::PictureDialogUnavailable
             | OpenStatus::ViewerUnavailable => None,
         };

@@ -19,7 +19,7 @@ use ui_base::{
     prefs::Prefs,
 };
 use ui_features::{persistence::database_copy, share};
-use ui_host::host::{FRAME_BUDGET_MS, links, run_benchmark};
+use ui_host::host::{FRAME_BUDGET_MS, links, navigation_action, run_benchmark};
 use units::Micros;
 
 /// The virtual time between checks of whether a command has finished.
@@ -45,10 +45,15 @@ pub(super) fn exec(host: &Host, line: &JsValue, options: &JsValue) -> JsValue {
     let shell = option("shell").unwrap_or_else(|| DEFAULT_SHELL.to_owned());
     let endpoint = option("endpoint");
     if let Some(command) = commands::parse_clock_command(&line) {
-        return exec_clock_command(host, &shell, command);
+        return exec_clock_command(host, &shell, command, is_strict(options));
     }
     let host = host.clone();
     to_promise(async move { exec_line(&host, &shell, &line, endpoint.as_deref()).await })
+}
+
+/// Returns whether the call comes from `async-api.js`, whose clock commands report their results.
+pub(super) fn is_strict(options: &JsValue) -> bool {
+    Reflect::get(options, &"strict".into()).is_ok_and(|value| value.is_truthy())
 }
 
 async fn exec_line(
@@ -94,8 +99,14 @@ pub(super) fn to_promise(
 }
 
 /// Runs a command that controls the clock, such as `sim run`, without adding it to a transcript.
-/// The returned promise resolves when the command is done.
-pub(super) fn exec_clock_command(host: &Host, shell: &str, command: ClockCommand) -> JsValue {
+/// The returned promise resolves when the command is done. Unless `is_strict`, it reports success even
+/// for a seek or a branch command that failed, as the released API does.
+pub(super) fn exec_clock_command(
+    host: &Host,
+    shell: &str,
+    command: ClockCommand,
+    is_strict: bool,
+) -> JsValue {
     let success_report = |stdout: String| {
         let (stdout, exit, status) = (stdout.into_bytes(), Some(0), Status::Done);
         reply::report_to_js(&Report {
@@ -121,8 +132,20 @@ pub(super) fn exec_clock_command(host: &Host, shell: &str, command: ClockCommand
             Ok(success_report(String::new()))
         });
     }
-    host.run_clock_command(shell, command);
-    js_sys::Promise::resolve(&success_report(String::new())).into()
+    let report = match navigation_action(&command).filter(|_| is_strict) {
+        Some(action) => match host.try_navigate(action) {
+            Ok(()) => success_report(String::new()),
+            Err(refusal) => reply::rejection(&refusal),
+        },
+        None if is_strict && command == ClockCommand::Branches => {
+            success_report(host.read(Session::format_branches))
+        }
+        None => {
+            host.run_clock_command(shell, command);
+            success_report(String::new())
+        }
+    };
+    js_sys::Promise::resolve(&report).into()
 }
 
 /// Advances virtual time until the command identified by `ticket` exits, waits for input, or starts
@@ -205,7 +228,10 @@ pub(super) fn load_snapshot(host: &Host, file: JsValue, name: &JsValue) -> JsVal
         let name = name.or_else(|| field("name").as_string());
         let name = name.unwrap_or_default();
         // Reject an oversized file without reading it. An `f64` is exact far beyond the limit.
-        let size = field("size").as_f64().unwrap_or_default() as u64;
+        let size = field("size")
+            .as_f64()
+            .or_else(|| field("byteLength").as_f64());
+        let size = size.unwrap_or_default() as u64;
         if size > MAX_SNAPSHOT_BYTES {
             return Err(to_js_error(Refusal::Large(name, size)));
         }

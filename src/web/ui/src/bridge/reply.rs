@@ -4,7 +4,7 @@ use js_sys::{Error, JSON, Object};
 use wasm_bindgen::JsValue;
 
 use super::{Host, set_property};
-use session::{Report, Status};
+use session::{Refusal, Report, Status};
 
 /// Converts a command's report into the object `{stdout, stderr, exitCode, status}`.
 pub(super) fn report_to_js(report: &Report) -> JsValue {
@@ -43,4 +43,17 @@ pub(super) fn state_to_js(host: &Host) -> JsValue {
 /// Creates a JavaScript `Error` with this message.
 pub(super) fn js_error(message: &str) -> JsValue {
     Error::new(message).into()
+}
+
+/// The exit code reported for a rejected command line. bash uses the same code for syntax errors.
+const REJECTED_EXIT_CODE: i32 = 2;
+
+/// Converts the rejection of a command into a failed report.
+pub(super) fn rejection(refusal: &Refusal) -> JsValue {
+    report_to_js(&Report {
+        stderr: format!("{refusal}\n").into_bytes(),
+        exit: Some(REJECTED_EXIT_CODE),
+        status: Status::Done,
+        ..Report::default()
+    })
 }

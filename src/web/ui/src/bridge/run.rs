@@ -6,15 +6,12 @@ use wasm_bindgen_futures::JsFuture;
 
 use super::{
     DEFAULT_SHELL, Host,
-    call::{advance_until, exec_clock_command, to_promise, wait_for_requested_session},
+    call::{advance_until, exec_clock_command, is_strict, to_promise, wait_for_requested_session},
     reply, set_property,
 };
 use article::{Instruction, Mode, Runner};
-use session::{Refusal, Report, Status, Ticket, commands};
+use session::{Ticket, commands};
 use ui_base::go;
-
-/// The exit code reported for a rejected command line. bash uses the same code for syntax errors.
-const REJECTED_EXIT_CODE: i32 = 2;
 
 /// A command that has been submitted.
 enum Started {
@@ -30,7 +27,7 @@ pub(super) fn run_pasted_text(host: &Host, text: &JsValue, options: &JsValue) ->
     let shell = Reflect::get(options, &"shell".into()).ok();
     let shell = shell.and_then(|value| value.as_string());
     let shell = shell.unwrap_or_else(|| DEFAULT_SHELL.to_owned());
-    let host = host.clone();
+    let (host, is_strict) = (host.clone(), is_strict(options));
     to_promise(async move {
         wait_for_requested_session(&host).await;
         let article = host.read_adapter(|adapter, session| adapter.parse(&text, session));
@@ -50,7 +47,7 @@ pub(super) fn run_pasted_text(host: &Host, text: &JsValue, options: &JsValue) ->
             match next_instruction(&host, &mut runner).await {
                 Instruction::Apply(action) => refusal = host.try_apply(action).err(),
                 Instruction::Run(line) => {
-                    started = Some(start_command(&host, runner.shell(), &line).await);
+                    started = Some(start_command(&host, runner.shell(), &line, is_strict).await);
                 }
                 Instruction::Report(outcome) => {
                     add_report(
@@ -67,7 +64,11 @@ pub(super) fn run_pasted_text(host: &Host, text: &JsValue, options: &JsValue) ->
         // Commands remain if their shell could not be opened, or was closed.
         for step in &article.steps[article.steps.len() - runner.queued_count()..] {
             match &refusal {
-                Some(refusal) => add_report(rejection(refusal), &step.command.line, runner.shell()),
+                Some(refusal) => add_report(
+                    reply::rejection(refusal),
+                    &step.command.line,
+                    runner.shell(),
+                ),
                 None => skipped.push(step.title()),
             }
         }
@@ -96,9 +97,12 @@ async fn next_instruction(host: &Host, runner: &mut Runner) -> Instruction {
 
 /// Submits a command. A rejection becomes a failed report, so that later commands still run, as in a
 /// shell.
-async fn start_command(host: &Host, shell: &str, line: &str) -> Started {
+async fn start_command(host: &Host, shell: &str, line: &str, is_strict: bool) -> Started {
     if let Some(command) = commands::parse_clock_command(line) {
-        let report = JsFuture::from(Promise::from(exec_clock_command(host, shell, command))).await;
+        let report = JsFuture::from(Promise::from(exec_clock_command(
+            host, shell, command, is_strict,
+        )))
+        .await;
         return Started::Ended(report.unwrap_or_else(|error| error));
     }
     if host.needs_go_download(shell, line) {
@@ -106,7 +110,7 @@ async fn start_command(host: &Host, shell: &str, line: &str) -> Started {
     }
     match host.exec(shell, line, None) {
         Ok(ticket) => Started::Running(ticket),
-        Err(refusal) => Started::Ended(rejection(&refusal)),
+        Err(refusal) => Started::Ended(reply::rejection(&refusal)),
     }
 }
 
@@ -120,14 +124,5 @@ fn collect_report(host: &Host, started: Option<Started>, shell: &str) -> JsValue
         None => host
             .read(|session| session.output(shell))
             .unwrap_or_default(),
-    })
-}
-
-fn rejection(refusal: &Refusal) -> JsValue {
-    reply::report_to_js(&Report {
-        stderr: format!("{refusal}\n").into_bytes(),
-        exit: Some(REJECTED_EXIT_CODE),
-        status: Status::Done,
-        ..Report::default()
     })
 }

@@ -149,7 +149,7 @@ impl Scene {
         let flags = self.world.config().flags;
         let mut context = JobContext::for_external_client(flags.release, request.endpoint.clone());
         context.token.clone_from(&request.token);
-        context.legacy = self.legacy_input;
+        context.legacy = self.input_format.is_legacy();
         // Old scripts leave the leader requirement to the member, which applies it only to watches.
         context.lone = !(request.wants_leader && context.legacy);
         let client = (request.program.clone(), request.endpoint.clone());

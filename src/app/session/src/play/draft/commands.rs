@@ -11,6 +11,8 @@ pub(super) enum RecordedInput {
     Command(LessonLine),
     /// The description of an input that has no equivalent in a lesson.
     Unsupported(String),
+    /// The member that led at this point. On the lesson's cluster, another one may have won.
+    Leader(String),
 }
 
 fn command(shell: &str, text: String) -> RecordedInput {
@@ -86,8 +88,25 @@ pub(super) fn recorded_inputs(session: &Session) -> Vec<RecordedInput> {
             inputs.push(command(FIRST_SHELL, format!("sleep {sleep}")));
             seconds -= sleep;
         }
+        inputs.extend(last_leader_elected(session, time, until).map(RecordedInput::Leader));
     }
     inputs
+}
+
+/// Returns the member that led at the session's first input.
+pub(super) fn first_leader(session: &Session) -> Option<String> {
+    let branch = &session.branches[session.current_branch];
+    last_leader_elected(session, Micros::ZERO, branch.entries.get(0)?.stamp.time)
+}
+
+/// Returns the winner of the last election after `from`, up to `until`.
+fn last_leader_elected(session: &Session, from: Micros, until: Micros) -> Option<String> {
+    let elections = &session.branches[session.current_branch].chronicle.elections;
+    let last = elections.iter().rfind(|change| {
+        let time = change.at.stamp.time;
+        change.leader_term_and_index.is_some() && from < time && time <= until
+    });
+    last.map(|change| change.name.to_string())
 }
 
 /// Returns how long to wait from `from` for the elections and lease expiries that happened before

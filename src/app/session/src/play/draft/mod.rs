@@ -11,7 +11,7 @@ use crate::{
     Action, Session, play, script,
     view::{LineKind, ShellState},
 };
-use commands::{RecordedInput, recorded_inputs};
+use commands::{RecordedInput, first_leader, recorded_inputs};
 use lesson::{Expect, Lesson, LessonLine, Step};
 use sim::Config;
 use units::Micros;
@@ -63,6 +63,27 @@ impl Rehearsal {
         Ok(())
     }
 
+    /// Returns the command that makes `member` the leader, unless it leads in both sessions already.
+    fn command_to_elect(&self, member: &str) -> Option<LessonLine> {
+        let clusters = self.0.each_ref().map(Session::cluster);
+        let leaders = clusters
+            .iter()
+            .filter_map(|cluster| cluster.members.get(cluster.leader?));
+        if leaders.clone().all(|leader| leader.name == member) {
+            return None;
+        }
+        // Members that have a leader ignore `sim elect`. The two sessions have different member IDs.
+        let mut endpoints: Vec<_> = leaders.map(|leader| leader.client.as_str()).collect();
+        endpoints.dedup();
+        let etcdctl = format!("etcdctl --endpoints={}", endpoints.join(","));
+        Some(LessonLine {
+            text: format!(
+                "{etcdctl} move-leader $({etcdctl} member list | grep ', {member},' | cut -d, -f1) >/dev/null"
+            ),
+            ..LessonLine::default()
+        })
+    }
+
     fn count_shells(&self, state: ShellState) -> usize {
         let shells = self.0[0].shells();
         shells.iter().filter(|shell| shell.state == state).count()
@@ -81,16 +102,24 @@ impl Session {
     /// playhead. Inputs that a lesson cannot express are listed in comments. Returns `None` if no
     /// command had an effect that a step could expect.
     pub fn draft_lesson(&self, in_chinese: bool) -> Option<String> {
-        let world = world_settings(self.world().config());
-        let lesson = Lesson {
+        let mut lesson = Lesson {
             name: "lesson".to_owned(),
-            world: world.clone(),
+            world: world_settings(self.world().config()),
             ..Lesson::default()
         };
-        let mut rehearsal = Rehearsal([
-            play::open(&lesson).ok()?,
-            play::open_custom(&lesson, "").ok()?,
-        ]);
+        let open = |lesson: &Lesson| {
+            Some(Rehearsal([
+                play::open(lesson).ok()?,
+                play::open_custom(lesson, "").ok()?,
+            ]))
+        };
+        let mut rehearsal = open(&lesson)?;
+        if let Some(elect) =
+            first_leader(self).and_then(|member| rehearsal.command_to_elect(&member))
+        {
+            lesson.prelude.push(elect);
+            rehearsal = open(&lesson)?;
+        }
         let mut inputs = recorded_inputs(self);
         if inputs.len() > MAX_INPUTS {
             let rest = format!("everything after the first {MAX_INPUTS} commands");
@@ -101,10 +130,17 @@ impl Session {
         while let Some(input) = inputs.next() {
             commands.push(match input {
                 RecordedInput::Unsupported(what) => left_out(&what, in_chinese),
+                RecordedInput::Leader(member) => {
+                    let Some(elect) = rehearsal.command_to_elect(&member) else {
+                        continue;
+                    };
+                    rehearse(&mut rehearsal, elect, &mut || None)
+                        .unwrap_or_else(|what| left_out(&what, in_chinese))
+                }
                 RecordedInput::Command(line) => {
                     let mut next_line = || match inputs.next()? {
                         RecordedInput::Command(line) => Some(line.text),
-                        RecordedInput::Unsupported(_) => None,
+                        RecordedInput::Unsupported(_) | RecordedInput::Leader(_) => None,
                     };
                     rehearse(&mut rehearsal, line, &mut next_line)
                         .unwrap_or_else(|what| left_out(&what, in_chinese))
@@ -117,7 +153,7 @@ impl Session {
                 |(_, expect): &(_, _)| rehearsal.count_sessions_that_meet(expect) == 2;
             command.expectations.retain(still_holds);
         }
-        write_lesson(&world, &commands, in_chinese)
+        write_lesson(&lesson, &commands, in_chinese)
     }
 }
 
@@ -245,7 +281,7 @@ fn rehearse(
 }
 
 /// Groups the commands into steps, and writes the lesson file.
-fn write_lesson(world: &str, commands: &[DraftedCommand], in_chinese: bool) -> Option<String> {
+fn write_lesson(lesson: &Lesson, commands: &[DraftedCommand], in_chinese: bool) -> Option<String> {
     let [title, say, ask, wrong_answer] = if in_chinese {
         [
             "我的课程",
@@ -264,8 +300,11 @@ fn write_lesson(world: &str, commands: &[DraftedCommand], in_chinese: bool) -> O
     let has_effect = |command: &DraftedCommand| !command.expectations.is_empty();
     let last = commands.iter().rposition(has_effect)?;
     let mut text = format!("title {title}\n");
-    if !world.is_empty() {
-        text += &format!("world {world}\n");
+    if !lesson.world.is_empty() {
+        text += &format!("world {}\n", lesson.world);
+    }
+    if let Some(line) = lesson.prelude.first() {
+        text += &format!("\nprelude\n$ {}\n", line.text);
     }
     for step in commands[..=last].split_inclusive(has_effect) {
         let main = step.last()?;

@@ -6,6 +6,7 @@
 
 mod improvisation;
 mod playback;
+mod postponed;
 mod progress;
 mod review;
 mod stages;
@@ -49,6 +50,8 @@ pub struct Player {
     standing: Standing,
     has_reached_goal_early: bool,
     reviewed: Option<ReviewKey>,
+    /// The reader's harmless commands that a return to the script has undone.
+    postponed: Vec<String>,
     /// The caption and the session's input count just after the last return to the script.
     returned_at: Option<(usize, usize)>,
     /// The branch with the improvisation that was ended last, and the caption and position after that.
@@ -74,6 +77,7 @@ impl Player {
             standing: Standing::Following,
             has_reached_goal_early: false,
             reviewed: None,
+            postponed: Vec::new(),
             returned_at: None,
             ended_improvisation: None,
             lesson,
@@ -184,9 +188,10 @@ impl Player {
             // A step keeps its caption, and adds the result to it.
             Some(_) if !self.lesson.has_stages() => self.playback = None,
             Some(Outcome::Finished) => self.enter_stage(session),
-            Some(Outcome::Failed) => self.return_to_script(session)?,
-            None => {}
+            Some(Outcome::Failed) => return self.return_to_script(session),
+            None => return Ok(()),
         }
+        self.repeat_postponed(session);
         Ok(())
     }
 
@@ -233,6 +238,7 @@ impl Player {
             rewound.fork_replacing_oldest()?;
         }
         *session = rewound;
+        self.postponed.clear();
         Ok(())
     }
 }

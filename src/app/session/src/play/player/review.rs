@@ -32,7 +32,8 @@ pub enum Standing {
     /// The reader's commands reached the goal, so the script's are not needed.
     OwnWay,
     /// The reader changed nothing of the lesson's, but it depends on a moment that has passed, such as
-    /// a lease that had not expired. The next press returns to that moment and continues.
+    /// a lease that had not expired. The next press returns to that moment and continues. The reader's
+    /// writes are repeated later.
     Drifted,
     /// The step with this index cannot work until [`Player::return_to_script`] is called.
     OffScript(usize, Difference),
@@ -282,7 +283,13 @@ impl Player {
             )
         };
         let (before, was_unrelated) = (place(self, session), self.standing == Standing::Drifted);
+        let (mut postponed, own) = (self.postponed.clone(), self.own_commands(session));
         self.return_to_script(session)?;
+        let undone = own
+            .into_iter()
+            .filter(|(at, _)| was_unrelated && at.inputs >= session.position().inputs);
+        postponed.extend(undone.map(|(_, line)| line));
+        self.postponed = postponed;
         let can_continue = was_unrelated && place(self, session) == before;
         self.returned_at.take_if(|_| can_continue);
         Ok(can_continue)

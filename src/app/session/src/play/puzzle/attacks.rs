@@ -1,17 +1,14 @@
-//! Replays attacks against a changed program, and checks that the program still does its job.
+//! Replays attacks against a changed program.
 
-use std::{collections::VecDeque, sync::Arc};
+use std::collections::VecDeque;
 
-use super::{Game, moves::SETTLE};
-use crate::{
-    Action,
-    play::{has_happened, narration::Event},
-};
-use lesson::puzzle::{Job, Move};
+use super::Game;
+use crate::play::narration::Event;
+use lesson::puzzle::Move;
 use units::Set;
 
 /// The steps that a process gets to finish. A changed program may need more than the attack has.
-const FINISHING_STEPS: usize = 12;
+pub(super) const FINISHING_STEPS: usize = 12;
 
 #[derive(Clone, Debug)]
 #[non_exhaustive]
@@ -127,35 +124,5 @@ impl Game {
         };
         last_with(|event| matches!(event, Event::TxnRefused(..)))
             .or_else(|| played().rfind(|index| self.turns[*index].played == last_step.played))
-    }
-
-    /// Plays a job from the start. There, a step lets its process run as far as it can.
-    #[must_use]
-    pub fn run_job(&self, job: &Job) -> Self {
-        let mut game = self.rewound(0);
-        for command in &job.given {
-            // If the command fails, so does the job, which the validator reports.
-            let (session, name) = (Arc::make_mut(&mut game.start), "author".to_owned());
-            drop(session.exec(&name, command, None));
-            session.advance(SETTLE);
-            drop(session.apply(Action::CloseShell { name }));
-        }
-        for played in self.puzzle().moves_of(&job.lines) {
-            for _ in 0..if matches!(played, Move::Step(_)) {
-                FINISHING_STEPS
-            } else {
-                1
-            } {
-                drop(game.play(&played));
-            }
-        }
-        game
-    }
-
-    pub fn failed_job(&self) -> Option<&Job> {
-        self.puzzle()
-            .jobs
-            .iter()
-            .find(|job| !has_happened(self.run_job(job).session(), &job.check.condition))
     }
 }

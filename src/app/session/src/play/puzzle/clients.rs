@@ -12,7 +12,7 @@ use crate::{
 use goprogram::GoProgram;
 use lesson::{
     ClientCondition, Report,
-    puzzle::{Puzzle, client_name},
+    puzzle::{Client, Puzzle, client_name},
 };
 use units::{Micros, StateHash};
 
@@ -62,16 +62,23 @@ pub fn program_source(puzzle: &Puzzle, code: &str) -> String {
         .map(str::trim)
         .filter(|line| !line.is_empty())
         .collect();
+    // This helper is newer than some saved puzzles and fixes, which may have their own.
+    let (shown, hidden) = (shown_code(puzzle, code), &puzzle.hidden_code.text);
+    let body = match [&shown, hidden]
+        .iter()
+        .any(|code| code.contains("func randomID("))
+    {
+        true => body.replace("func randomID(", "func _("),
+        false => body.to_owned(),
+    };
     let functions: Vec<_> = puzzle
         .clients
         .iter()
         .map(|client| client.function.as_str())
         .collect();
     format!(
-        "package main; import ({}); {}\n{}\nfunc init() {{ processes = []func(){{{}}} }}{body}",
+        "package main; import ({}); {shown}\n{hidden}\nfunc init() {{ processes = []func(){{{}}} }}{body}",
         imports.join("; "),
-        shown_code(puzzle, code),
-        puzzle.hidden_code.text,
         functions.join(", "),
     )
 }
@@ -88,21 +95,7 @@ pub(super) fn start(session: &mut Session, puzzle: &Puzzle, source: String) -> R
         },
     )?;
     for (index, client) in puzzle.clients.iter().enumerate() {
-        let (name, endpoint) = (client_name(index), endpoint(session, client.member));
-        session
-            .exec(
-                name,
-                &format!("go run {FILE} {name} {endpoint}"),
-                Some(&endpoint),
-            )
-            .map_err(|error| error.to_string())?;
-        if state(session, name) == ClientState::Finished {
-            return Err(client_output(session, name)
-                .map(|line| line.text.as_str())
-                .collect::<Vec<_>>()
-                .join("\n"));
-        }
-        finish_step(session, name);
+        launch(session, index, client)?;
     }
     // The cluster picture draws every shell as a client.
     apply(
@@ -111,6 +104,24 @@ pub(super) fn start(session: &mut Session, puzzle: &Puzzle, source: String) -> R
             name: FIRST_SHELL.to_owned(),
         },
     )
+}
+
+/// Runs one process up to its first request. The error is its output.
+pub(super) fn launch(session: &mut Session, index: usize, client: &Client) -> Result<(), String> {
+    let (name, endpoint) = (client_name(index), endpoint(session, client.member));
+    session
+        .exec(
+            name,
+            &format!("go run {FILE} {name} {endpoint}"),
+            Some(&endpoint),
+        )
+        .map_err(|error| error.to_string())?;
+    if state(session, name) == ClientState::Finished {
+        let lines = client_output(session, name).map(|line| line.text.as_str());
+        return Err(lines.collect::<Vec<_>>().join("\n"));
+    }
+    finish_step(session, name);
+    Ok(())
 }
 
 pub(super) fn fault_inputs(verb: &str, client: usize) -> Vec<Action> {

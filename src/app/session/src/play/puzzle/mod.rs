@@ -8,6 +8,7 @@ mod clients;
 mod commands;
 mod difference;
 mod error;
+mod jobs;
 mod moves;
 mod opening;
 mod remarks;

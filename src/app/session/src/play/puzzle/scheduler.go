@@ -4,6 +4,7 @@ package main
 
 import (
 	"context"
+	cryptorand "crypto/rand"
 	"errors"
 	"fmt"
 	"os"
@@ -41,6 +42,13 @@ func value(resp *clientv3.GetResponse) string {
 func number(resp *clientv3.GetResponse) int {
 	n, _ := strconv.Atoi(value(resp))
 	return n
+}
+
+// randomID returns an ID that no other call, process or run will get.
+func randomID() string {
+	var id [8]byte
+	cryptorand.Read(id[:])
+	return fmt.Sprintf("%x", id[:])
 }
 
 // preempt blocks until the process is given its next step.

@@ -21,7 +21,7 @@ const LEGACY_COMMANDS: [(&str, &str); 12] = [
     ("rmdir", ""),
     ("cluster-health", "endpoint health"),
     ("exec-watch", "watch"),
-    ("backup", "etcdutl"),
+    ("backup", "snapshot save"),
 ];
 
 /// Command names that users often guess, each with the real command.
@@ -81,6 +81,14 @@ const FLAG_REPLACEMENTS: [(&str, &str); 25] = [
     ("--peerURLs", "--peer-urls"),
     ("--reverse", "--order=DESCEND"),
     ("--after-index", "--rev"),
+];
+
+/// The values of `-o` that `--write-out` accepts for every command, each with its v3 name.
+const OUTPUT_FORMATS: [(&str, &str); 4] = [
+    ("simple", "simple"),
+    ("json", "json"),
+    ("extended", "fields"),
+    ("fields", "fields"),
 ];
 
 pub(super) fn hint(invocation: &Invocation<'_>) -> Option<Hint> {
@@ -174,21 +182,31 @@ fn unknown_subcommand_hint(invocation: &Invocation<'_>) -> Option<Hint> {
         return None;
     }
     let rest = [&argv[..index], &argv[end..]].concat();
-    let line = rewrite_command(invocation, &lowercase, new, rest);
-    let (why, line) = match (is_legacy, &lowercase[..]) {
-        (true, "backup") => (HintKind::Moved(typed), etcdutl_command(argv)),
-        (true, _) => (
-            HintKind::Older(typed, replacement_display_name(&lowercase, new)),
-            line,
-        ),
-        (false, _) => (HintKind::Word(typed, new.to_owned()), line),
+    let line = match &lowercase[..] {
+        "backup" => backup_command(&rest),
+        _ => rewrite_command(invocation, &lowercase, new, rest),
+    };
+    let why = match is_legacy {
+        true => HintKind::Older(typed, replacement_display_name(&lowercase, new)),
+        false => HintKind::Word(typed, new.to_owned()),
     };
     make_hint(why, line)
 }
 
-/// Formats the arguments as an `etcdutl` command line, such as `etcdutl backup …`.
-fn etcdutl_command(argv: &[Vec<u8>]) -> Option<String> {
-    format_command(&[&[b"etcdutl".to_vec()], argv].concat())
+/// Returns a command that saves a snapshot named after the `--backup-dir` in `args`.
+fn backup_command(args: &[Vec<u8>]) -> Option<String> {
+    let directory = args.iter().enumerate().find_map(|(index, arg)| {
+        match arg.strip_prefix(b"--backup-dir")? {
+            b"" => args.get(index + 1).map(Vec::as_slice),
+            value => value.strip_prefix(b"="),
+        }
+    });
+    let name = directory.unwrap_or(b"snapshot");
+    let file = [name.strip_suffix(b"/").unwrap_or(name), b".db"].concat();
+    Some(format!(
+        "etcdctl snapshot save {}",
+        format_command(&[file])?
+    ))
 }
 
 /// Returns the name to display for the command that replaces `old`, including any flags that it
@@ -197,6 +215,7 @@ fn replacement_display_name(old: &str, new: &str) -> String {
     match old {
         "ls" => "get --prefix --keys-only".to_owned(),
         "cluster-health" => "endpoint health --cluster".to_owned(),
+        "mk" | "update" => "txn".to_owned(),
         _ => new.to_owned(),
     }
 }
@@ -211,13 +230,8 @@ fn rewrite_command(
 ) -> Option<String> {
     let mut argv = vec![b"etcdctl".to_vec()];
     argv.extend(new.split(' ').map(|part| part.as_bytes().to_vec()));
-    let recursive = |bytes: &[u8]| matches!(bytes, b"-r" | b"--recursive");
-    let is_recursive = rest.iter().any(|bytes| recursive(bytes));
     let mut seconds = None;
-    let mut rest = rest
-        .into_iter()
-        .filter(|bytes| !recursive(bytes))
-        .peekable();
+    let mut rest = rest.into_iter();
     while let Some(arg) = rest.next() {
         match arg.strip_prefix(b"--ttl") {
             Some(b"") => seconds = rest.next(),
@@ -225,33 +239,111 @@ fn rewrite_command(
             None => argv.push(arg),
         }
     }
-    let lists = matches!(old, "ls" | "list" | "keys");
-    let has_key = argv.iter().skip(2).any(|arg| !arg.starts_with(b"-"));
-    if lists && !has_key {
-        argv.insert(2, Vec::new());
-    }
-    if lists || is_recursive {
-        argv = insert_flag(argv, "--prefix");
-    }
-    if lists {
+    if matches!(old, "ls" | "list" | "keys") {
+        let is_directory = old == "ls";
+        let has_key = argv.iter().skip(2).any(|arg| !arg.starts_with(b"-"));
+        if !has_key {
+            argv.insert(2, Vec::new());
+        }
+        argv.retain(|arg| !is_recursive_flag(arg));
+        argv = insert_flag(
+            argv,
+            if is_directory {
+                "--recursive"
+            } else {
+                "--prefix"
+            },
+        );
         argv = insert_flag(argv, "--keys-only");
     }
     if old == "cluster-health" {
         argv = insert_flag(argv, "--cluster");
     }
-    argv = replace_legacy_flags(argv);
     let lacks_key = argv.len() <= 2 && matches!(new, "get" | "put" | "del" | "watch");
-    if lacks_key || !is_valid_command(invocation, &argv) {
+    // A TTL of 0 meant that the key never expires.
+    let lease = match seconds.filter(|seconds| seconds != b"0") {
+        Some(_) if new != "put" => return None,
+        Some(seconds) => {
+            let seconds: u64 = str::from_utf8(&seconds).ok()?.parse().ok()?;
+            format!("--lease=$(etcdctl lease grant {seconds} | awk '{{print $2}}')")
+        }
+        None => String::new(),
+    };
+    let line = translate(invocation, argv.clone(), &format_command).filter(|_| !lacks_key)?;
+    match old {
+        "mk" => conditional_put(&argv[2..], "=", &lease),
+        "update" => conditional_put(&argv[2..], ">", &lease),
+        _ => Some(format!("{line} {lease}").trim_end().to_owned()),
+    }
+}
+
+/// Returns a transaction that writes only if the key's create revision compares to 0 with `operator`.
+/// Returns `None` unless `args` are just a key and a value that need no escapes.
+fn conditional_put(args: &[Vec<u8>], operator: &str, lease: &str) -> Option<String> {
+    let is_plain = |ch: char| !ch.is_control() && !matches!(ch, '"' | '\'' | '\\');
+    let text = |arg| {
+        str::from_utf8(arg)
+            .ok()
+            .filter(|text| text.chars().all(is_plain) && !text.starts_with('-'))
+    };
+    let [key, value] = args else {
+        return None;
+    };
+    let (key, value) = (text(key)?, text(value)?);
+    let lease = if lease.is_empty() {
+        String::new()
+    } else {
+        format!("\" {lease}\"")
+    };
+    Some(format!(
+        r#"printf '%s\n' 'create("{key}") {operator} "0"' '' 'put "{key}" "{value}"'{lease} '' '' | etcdctl txn"#
+    ))
+}
+
+fn is_recursive_flag(arg: &[u8]) -> bool {
+    matches!(arg, b"-r" | b"--recursive") || arg.starts_with(b"--recursive=")
+}
+
+/// Returns the command line with its outdated flags replaced, or `None` if no valid one has the same
+/// effect.
+fn translate(
+    invocation: &Invocation<'_>,
+    argv: Vec<Vec<u8>>,
+    format: &dyn Fn(&[Vec<u8>]) -> Option<String>,
+) -> Option<String> {
+    // A v2 index is not a revision, and `--recursive=false` is not worth a special case.
+    let is_untranslatable =
+        |arg: &Vec<u8>| arg.starts_with(b"--after-index") || arg.starts_with(b"--recursive=");
+    if argv.iter().any(is_untranslatable) {
         return None;
     }
-    let line = format_command(&argv)?;
-    let Some(seconds) = seconds else {
-        return Some(line);
-    };
-    let seconds: u64 = str::from_utf8(&seconds).ok()?.parse().ok()?;
-    Some(format!(
-        "{line} --lease=$(etcdctl lease grant {seconds} | awk '{{print $2}}')"
-    ))
+    let is_recursive = argv.iter().any(|arg| is_recursive_flag(arg));
+    let mut argv = replace_legacy_flags(argv)?;
+    if !is_valid_command(invocation, &argv) {
+        return None;
+    }
+    if !is_recursive {
+        return format(&argv);
+    }
+    // The directory `/menu` does not contain `/menu-old`, but the prefix `/menu` does.
+    let verb = argv
+        .iter()
+        .position(|arg| matches!(&arg[..], b"get" | b"del" | b"watch"))?;
+    let key = (verb + 1..argv.len()).find(|index| !argv[*index].starts_with(b"-"))?;
+    let follows_flag_without_value = argv[key - 1] == b"--prefix" || argv[key - 1].contains(&b'=');
+    if key > verb + 1 && !follows_flag_without_value {
+        return None;
+    }
+    if argv[key].is_empty() || argv[key].ends_with(b"/") {
+        return format(&argv);
+    }
+    let mut key_alone = argv.clone();
+    key_alone.retain(|arg| arg != b"--prefix");
+    argv[key].push(b'/');
+    match argv[verb] == b"del" {
+        true => Some(format!("{} && {}", format(&key_alone)?, format(&argv)?)),
+        false => format(&argv),
+    }
 }
 
 /// Looks up an outdated flag. Returns its old name, its replacement, and the `=value` suffix, which
@@ -268,14 +360,33 @@ fn find_flag_replacement(arg: &[u8]) -> Option<(&'static str, &'static str, &[u8
     Some((row.0, row.1, value))
 }
 
-/// Replaces outdated flags with their current names, and drops those that have no replacement.
-fn replace_legacy_flags(argv: Vec<Vec<u8>>) -> Vec<Vec<u8>> {
-    let word = |word: Vec<u8>| match find_flag_replacement(&word) {
-        Some((_, "", _)) => None,
-        Some((_, new, value)) => Some([new.as_bytes(), value].concat()),
-        None => Some(word),
-    };
-    argv.into_iter().filter_map(word).collect()
+/// Replaces outdated flags with their current names, and drops those that have no replacement. Returns
+/// `None` for an output format that v3 lacks.
+fn replace_legacy_flags(argv: Vec<Vec<u8>>) -> Option<Vec<Vec<u8>>> {
+    let (mut argv, mut replaced) = (argv.into_iter(), Vec::new());
+    while let Some(word) = argv.next() {
+        match find_flag_replacement(&word) {
+            Some((_, "", _)) => {}
+            Some((_, "--write-out", value)) => {
+                let value = value
+                    .strip_prefix(b"=")
+                    .map(<[u8]>::to_vec)
+                    .or_else(|| argv.next())?;
+                let is_about_members = |arg: &Vec<u8>| arg == b"member" || arg == b"endpoint";
+                let has_table = replaced.iter().chain(argv.as_slice()).any(is_about_members);
+                let formats = OUTPUT_FORMATS
+                    .into_iter()
+                    .chain(has_table.then_some(("table", "table")));
+                let (_, format) = formats
+                    .into_iter()
+                    .find(|(old, _)| old.as_bytes() == value)?;
+                replaced.push(format!("--write-out={format}").into_bytes());
+            }
+            Some((_, new, value)) => replaced.push([new.as_bytes(), value].concat()),
+            None => replaced.push(word),
+        }
+    }
+    Some(replaced)
 }
 
 /// Returns a hint if the command failed on an outdated or guessed flag that this release does not
@@ -303,13 +414,15 @@ fn unknown_flag_hint(invocation: &Invocation<'_>) -> Option<Hint> {
         is_reported.then_some((old, new))
     });
     let (old, new) = unknown?;
-    let argv = replace_legacy_flags(invocation.argv.to_vec());
-    let line = invocation
-        .format_line(&argv)
-        .filter(|_| is_valid_command(invocation, &argv))?;
+    let line = translate(invocation, invocation.argv.to_vec(), &|argv| {
+        invocation.format_line(argv)
+    });
+    if line.is_none() && !matches!(new, "--prefix" | "--write-out" | "--rev") {
+        return None;
+    }
     let why = match new {
         "" => HintKind::FlagGone(old.to_owned()),
         new => HintKind::Flag(old.to_owned(), new.to_owned()),
     };
-    make_hint(why, Some(line))
+    make_hint(why, line)
 }

@@ -130,7 +130,7 @@ impl<'a> Interpreter<'a> {
             if self.steps_left == 0 {
                 self.forks.clear();
                 return Some(Err(Json::string(
-                    "execution limit exceeded (possible infinite loop)",
+                    "execution limit exceeded (possible infinite loop): the limit is 2,000,000 steps",
                 )));
             }
             self.steps_left -= 1;

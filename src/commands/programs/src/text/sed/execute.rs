@@ -244,6 +244,7 @@ impl Sed {
         let Some(regex) = self.resolve_regex(substitution.regex.as_ref()) else {
             return;
         };
+        regex.check_step_limit(&self.pattern_space, work);
         if let Some(output) = substitution.apply(&regex, &self.pattern_space) {
             (self.pattern_space, self.substituted) = (output, true);
             for _ in 0..substitution.print_count {

@@ -415,9 +415,14 @@ impl Sed {
             if steps > STEPS_MAX
                 || self.pattern_space.len() + self.hold_space.len() > BUFFER_BYTES_MAX
             {
-                work.print_error("sed", "execution limit exceeded (possible infinite loop)");
+                work.print_error("sed", "execution limit exceeded (possible infinite loop): the limit is 2,000,000 steps or 32 MiB per line");
                 (self.finished, self.status) = (true, 4);
                 return CycleEnd::Delete;
+            }
+            for address in [&command.from, &command.to] {
+                if let Some(Address::Regex(regex)) = address {
+                    regex.check_step_limit(&self.pattern_space, work);
+                }
             }
             let command_index = at;
             at += 1;

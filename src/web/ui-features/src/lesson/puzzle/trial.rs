@@ -49,12 +49,12 @@ pub(super) struct Trial {
 impl Trial {
     pub(super) fn new(fix: Fix, fixed: &Game, attack: &[Move]) -> Self {
         if fix == Fix::Own
-            && let Some(job) = fixed.failed_job()
+            && let Some((job, game)) = fixed.failed_job()
         {
             return Self {
                 fix,
                 phase: Phase::FailsJob(job.check.feedback.clone()),
-                game: fixed.run_job(job),
+                game,
                 runs: Vec::new(),
                 shown_run: None,
                 upcoming: Vec::new(),

@@ -65,6 +65,6 @@ pub(crate) async fn read_and_supply_file(host: Host, file: JsValue) -> bool {
     if host.file_needed_to_open_session().is_none() {
         return false;
     }
-    let read = file_upload::read_file(&file, usize::MAX).await;
+    let read = file_upload::read_file(&file, session::MAX_SNAPSHOT_BYTES as usize).await;
     read.is_some_and(|(_, bytes)| supply_file_to_waiting_session(&host, &bytes.into()))
 }

@@ -1,0 +1,177 @@
+//! Evaluates conditions on how a change or an election came about.
+//!
+//! Lesson format 6 revised several of them: see `lesson::Expect::in_format`. Lessons of earlier formats
+//! must grade as they did, so both meanings are here.
+
+mod commits;
+mod elections;
+mod guards;
+
+use super::{
+    expectations::{Discarded, combine},
+    task::task_start,
+};
+use crate::{Action, Session, analysis::newest_state, requests::exchange::Exchange};
+use etcd::State;
+use lesson::HistoryCondition;
+use sim::{Fault, Owner, ProcessFault};
+use units::Micros;
+
+/// Evaluates a condition of lesson formats 4 and 5.
+pub(super) fn holds(session: &Session, condition: &HistoryCondition) -> bool {
+    History::new(session, false).is_some_and(|history| history.evaluate(condition) == Ok(true))
+}
+
+/// Evaluates a condition of lesson format 6.
+pub(super) fn evaluate(session: &Session, condition: &HistoryCondition) -> Result<bool, Discarded> {
+    History::new(session, true).map_or(Ok(false), |history| history.evaluate(condition))
+}
+
+/// What has happened since a task's setup.
+struct History<'a> {
+    session: &'a Session,
+    state: &'a State,
+    /// The store's revision after the setup.
+    since: u64,
+    /// The time and the number of inputs after the setup. Before format 6, both are zero.
+    start: (Micros, usize),
+    is_revised: bool,
+}
+
+impl<'a> History<'a> {
+    fn new(session: &'a Session, is_revised: bool) -> Option<Self> {
+        let task = task_start(session);
+        let start = task
+            .filter(|_| is_revised)
+            .map(|task| (task.position.stamp.time, task.position.inputs));
+        Some(Self {
+            session,
+            state: newest_state(&session.scene)?,
+            since: task.map_or(0, |task| task.revision),
+            start: start.unwrap_or_default(),
+            is_revised,
+        })
+    }
+
+    fn evaluate(&self, condition: &HistoryCondition) -> Result<bool, Discarded> {
+        let latest = |key| self.revisions(key).next();
+        let last_write = |key| latest(key).map_or(Ok(None), |revision| self.request(revision));
+        Ok(match condition {
+            HistoryCondition::Changed(key) => latest(key).is_some(),
+            HistoryCondition::Together(keys) => keys
+                .iter()
+                .all(|key| latest(key).is_some() && latest(key) == latest(&keys[0])),
+            HistoryCondition::Apart(keys) => keys
+                .iter()
+                .any(|key| self.revisions(key).ne(self.revisions(&keys[0]))),
+            HistoryCondition::Ordered(first, second) => {
+                latest(first).is_some() && latest(first) <= latest(second)
+            }
+            HistoryCondition::Guarded { key, by, fields } => latest(key)
+                .map_or(Ok(false), |revision| {
+                    self.is_guarded(revision, key, by, fields)
+                })?,
+            HistoryCondition::Blind(key) => combine(
+                true,
+                self.revisions(key)
+                    .map(|revision| self.is_blind(revision, key)),
+            )?,
+            HistoryCondition::Endpoints(key, count) => {
+                last_write(key)?.is_some_and(|write| self.count_known_members(write) >= *count)
+            }
+            HistoryCondition::FromGo(key) => {
+                last_write(key)?.is_some_and(|write| write.source_line > 0)
+            }
+            HistoryCondition::Unacknowledged(key) => {
+                last_write(key)?.is_some_and(|write| matches!(write.response, Some(Err(_))))
+            }
+            HistoryCondition::Committed(key) => self.has_committed_put(key, &|_| true)?,
+            HistoryCondition::Acknowledged(key) => {
+                self.has_committed_put(key, &|put| put.answered.is_some())?
+            }
+            HistoryCondition::Forgotten(key) => self.has_committed_put(key, &|put| {
+                self.is_missing_on_later_leader(put) == Some(true)
+            })?,
+            HistoryCondition::Trespassed(key, lock) => self.revisions(key).any(|revision| {
+                let value = |key: &str| {
+                    let mut changes = self
+                        .state
+                        .store
+                        .changes_newest_first(key.as_bytes(), revision);
+                    let version = changes.next()?.to_key_version();
+                    (!version.is_tombstone()).then_some(version.value)
+                };
+                value(lock).is_some() && value(lock) != value(key)
+            }),
+            HistoryCondition::Calm(seconds) => self.is_calm(*seconds),
+            HistoryCondition::Unrivaled(member) => self.won_with_newest_log(member)?,
+        })
+    }
+
+    /// Returns the revisions that changed `key`, newest first.
+    fn revisions(&'a self, key: &'a str) -> impl Iterator<Item = u64> {
+        let changes = self
+            .state
+            .store
+            .changes_newest_first(key.as_bytes(), u64::MAX);
+        changes
+            .map(|change| change.revision().main)
+            .take_while(|revision| *revision > self.since)
+    }
+
+    /// Returns whether a request since the setup may no longer be stored. Formats before 6 ignore that.
+    fn may_lack_requests(&self) -> bool {
+        let evicted_at = self.session.scene.newest_evicted_at;
+        self.is_revised && evicted_at > Micros::ZERO && evicted_at >= self.start.0
+    }
+
+    /// Returns the client request that made a revision, or `None` if no client did, as in a lease expiry.
+    fn request(&self, revision: u64) -> Result<Option<&Exchange>, Discarded> {
+        let Some(origin) = self.state.origin(revision) else {
+            return Ok(None);
+        };
+        let (trail, exchanges) = (
+            self.session.world().trail(origin.request),
+            &self.session.scene.exchanges,
+        );
+        match trail.and_then(|trail| exchanges.get(&(trail.owner.0, trail.call))) {
+            Some(exchange) => Ok(Some(exchange)),
+            None if self.may_lack_requests()
+                && trail.is_none_or(|trail| trail.owner != Owner::UNTRACED) =>
+            {
+                Err(Discarded::Requests)
+            }
+            None => Ok(None),
+        }
+    }
+
+    /// A command counts as a disturbance too, since it may be a fault. An election timeout does not.
+    fn is_calm(&self, seconds: u64) -> bool {
+        let session = self.session;
+        let branch = &session.branches[session.current_branch];
+        let mut inputs = (self.start.1..session.position().inputs)
+            .rev()
+            .filter_map(|index| branch.input_at(index));
+        inputs
+            .find(|entry| {
+                !matches!(
+                    entry.action,
+                    Action::Fault(Fault::Process(_, ProcessFault::TimeoutNow))
+                )
+            })
+            .is_none_or(|entry| session.now().since(entry.stamp.time).as_secs() >= seconds)
+    }
+
+    fn count_known_members(&self, request: &Exchange) -> usize {
+        let is_known = |address: &str| {
+            request.endpoints.iter().any(|endpoint| {
+                endpoint.replace("localhost", "127.0.0.1") == address.trim_start_matches("http://")
+            })
+        };
+        let members = self.session.cluster().members;
+        members
+            .iter()
+            .filter(|member| is_known(&member.client))
+            .count()
+    }
+}

@@ -1,0 +1,58 @@
+//! The limits of the simulated programs that would otherwise change a result without an error.
+//!
+//! A program only records the limit that it has reached, and goes on as far as it can. The shell then
+//! ends the command line, unless it is replaying an input from before script version 6.
+
+use units::sentences;
+
+sentences! {
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    #[non_exhaustive]
+    pub enum Limit;
+
+    EndlessInput
+        "stopped: yes, /dev/zero and /dev/urandom end after 64 KiB here. For more, start with head -c BYTES /dev/urandom",
+        "已停止：yes、/dev/zero 和 /dev/urandom 在这里最多输出 64 KiB。需要更多时，请以 head -c 字节数 /dev/urandom 开头";
+    DeviceBytes "stopped: head and dd read at most 64 MiB from a device", "已停止：head 和 dd 最多从设备读取 64 MiB";
+    PipeBytes "stopped: a pipe carries at most 64 MiB", "已停止：一个管道最多传输 64 MiB";
+    Sequence "stopped: seq prints at most 5,000,000 numbers", "已停止：seq 最多输出 5,000,000 个数";
+    PrintfWidth "stopped: printf's field width can be at most 16,777,216", "已停止：printf 的字段宽度最大为 16,777,216";
+    Precision
+        "stopped: a precision, or a field width in awk or seq, can be at most 60,000",
+        "已停止：精度，以及 awk 和 seq 的字段宽度，最大为 60,000";
+    Digits
+        "stopped: printf keeps nine decimal places, and numbers below 1e29. awk has no such limit",
+        "已停止：printf 只保留九位小数，且数值必须小于 1e29；awk 没有这个限制";
+    Backreference
+        "stopped: a pattern with a backreference may take at most 1,000,000 steps per line",
+        "已停止：含反向引用的模式每行最多匹配 1,000,000 步";
+    Fields "stopped: an awk record can have at most 100,000 fields", "已停止：awk 的一条记录最多有 100,000 个字段";
+    Columns "stopped: xxd prints at most 4,096 bytes per line", "已停止：xxd 每行最多输出 4,096 字节";
+}
+
+impl Limit {
+    /// The start of every English message.
+    pub const PREFIX: &str = "stopped: ";
+
+    pub const ALL: [Self; 10] = [
+        Self::EndlessInput,
+        Self::DeviceBytes,
+        Self::PipeBytes,
+        Self::Sequence,
+        Self::PrintfWidth,
+        Self::Precision,
+        Self::Digits,
+        Self::Backreference,
+        Self::Fields,
+        Self::Columns,
+    ];
+
+    /// Returns whether the output is right, but ends early. That is harmless if its reader stops before
+    /// the end, as in `yes | head -3`.
+    pub const fn only_shortens_output(self) -> bool {
+        matches!(
+            self,
+            Self::EndlessInput | Self::DeviceBytes | Self::Sequence
+        )
+    }
+}

@@ -1,0 +1,66 @@
+//! A cluster setting that cannot take effect is reported, and does not take the others with it.
+
+use etcdscope::{
+    proof::validator::find_ineffective_settings,
+    session::script::{Playback, parse_config, usable_settings},
+};
+
+#[test]
+fn unusable_setting_is_reported_and_the_others_stay() {
+    for (text, usable, problem) in [
+        (
+            "members=5 seed=x redis=true",
+            "members=5 redis=true",
+            "seed=x is not a valid cluster setting",
+        ),
+        (
+            "members=3 kubeadm=true",
+            "kubeadm=true",
+            "members=3 cannot be combined with kubeadm=true",
+        ),
+        (
+            "members=9",
+            "members=9",
+            "members=9 is out of range: a cluster has 1 to 7 members",
+        ),
+        (
+            "logs=1/1 seed=2",
+            "seed=2",
+            "logs= requires raft=paper and at most one log per member",
+        ),
+    ] {
+        let (settings, problems) = usable_settings(text);
+        assert_eq!(
+            (
+                &*settings,
+                problems.iter().map(ToString::to_string).collect()
+            ),
+            (usable, vec![problem.to_owned()])
+        );
+        assert!(parse_config(&settings).is_ok(), "{settings}");
+    }
+}
+
+#[test]
+fn only_a_version_6_script_rejects_a_member_count_out_of_range() {
+    let is_accepted =
+        |version| Playback::new(&format!("etcdscope {version} release=3.7 members=9\n")).is_ok();
+    assert_eq!([5, 6].map(is_accepted), [true, false]);
+}
+
+#[test]
+fn lesson_gets_a_warning_for_each_setting_without_effect() {
+    let text = "format 5\ntitle T\nworld token=t election=9 members=8 seed=1\nstep\npuzzle\nmoves wait\nexpect quorum\n$ wait\n";
+    let warnings = find_ineffective_settings(&lesson::parse("a", text).expect("it parses"));
+    let starts = warnings
+        .iter()
+        .map(|warning| warning.to_string()[..17].to_owned());
+    assert_eq!(
+        starts.collect::<Vec<_>>(),
+        [
+            "Line 3: members=8",
+            "Line 3: `token` h",
+            "Line 3: `election"
+        ]
+    );
+}
