@@ -14,11 +14,12 @@ const WAIT_MS = 16_000;
 const [bin, programs, casesPath] = process.argv.slice(2);
 const testbed = new Testbed(bin, programs, { electionMs: 5000 });
 
-function startClient(title, name, member) {
+function startClient(client) {
+  const { title, name, member } = client;
   const child = spawn(join(programs, title), [name, testbed.members[member].clientUrl], {
     stdio: ["pipe", "pipe", "ignore"],
   });
-  const client = { name, child, output: "" };
+  client.child = child;
   child.stdout.on("data", (text) => (client.output += text));
   // A step for a process that has exited shows up as missing output.
   child.stdin.on("error", () => {});
@@ -26,13 +27,18 @@ function startClient(title, name, member) {
   return client;
 }
 
-async function play(moves, clients) {
+async function play(moves, clients, offset) {
   const cuts = new Set();
   for (const move of moves) {
     const [verb, target, other] = move.split(" ");
-    const child = clients.find(({ name }) => name === target)?.child;
+    const client = clients.find(({ name }) => name === target);
+    const child = client?.child;
     const links = (other ? [other] : ["1", "2", "3"]).flatMap((peer) => [`m${target} m${peer}`, `m${peer} m${target}`]);
     if (verb === "step") child.stdin.write("\n");
+    else if (verb === "rerun") startClient(client);
+    else if (verb === "compaction") testbed.must(`etcdctl compaction ${Number(target) + offset}`);
+    else if (verb === "freeze") testbed.members[target - 1].process.kill("SIGSTOP");
+    else if (verb === "thaw") testbed.members[target - 1].process.kill("SIGCONT");
     else if (child) child.kill(verb === "pause" ? "SIGSTOP" : "SIGCONT");
     else if (["cut", "isolate"].includes(verb)) links.forEach((link) => cuts.add(link));
     else if (["heal", "rejoin"].includes(verb)) links.forEach((link) => cuts.delete(link));
@@ -50,12 +56,14 @@ async function record({ title, setup, members, moves }) {
   testbed.makeLeader(testbed.members[0]);
   const offset = JSON.parse(testbed.must('etcdctl del "" --from-key -w json')).header.revision - 1;
   for (const command of setup) testbed.must(`etcdctl ${command}`);
-  const clients = members.map((member, index) => startClient(title, "ABCD"[index], member));
+  const clients = members.map((member, index) => startClient({ title, name: "ABCD"[index], member, output: "" }));
   await delay(MOVE_MS);
-  await play(moves, clients);
+  await play(moves, clients, offset);
   for (const { child } of clients) child.kill("SIGKILL");
   const renumber = (text) =>
-    text.replace(/(\(mod |^compact |^watch )([1-9]\d*)/gm, (_, start, revision) => start + (revision - offset));
+    text
+      .replace(/[0-9a-f]{16}/g, "ID")
+      .replace(/(\(mod |^compaction |^watch )([1-9]\d*)/gm, (_, start, revision) => start + (revision - offset));
   return `# ${title}: ${moves.join(", ")}\n${clients.map(({ name, output }) => renumber(output).replace(/^(?=.)/gm, `${name} `)).join("")}`;
 }
 

@@ -210,3 +210,29 @@ fn suggested_compact_and_defrag_commands_never_rely_on_default_flags() {
         assert!(!is_slow || line.contains("--command-timeout"), "{line}");
     }
 }
+
+#[test]
+fn commands_for_a_lost_quorum_work_without_one() {
+    let names = [
+        "timed-out",
+        "deadline",
+        "unhealthy-endpoint",
+        "no-leader",
+        "refused",
+    ];
+    let mut session = super::ready_session();
+    super::run(&mut session, "sim kill infra2; sim kill infra3; sleep 5");
+    for error in known_errors()
+        .iter()
+        .filter(|error| names.contains(&error.name.as_str()))
+    {
+        for line in &error.lines {
+            let Mend::Here(line) = line else { continue };
+            let urls = "127.0.0.1:2379,127.0.0.1:22379,127.0.0.1:32379";
+            let report = super::run(&mut session, &line.replace("ALL_CLIENT_URLS", urls));
+            let output =
+                String::from_utf8_lossy(&[report.stdout, report.stderr].concat()).into_owned();
+            assert!(output.contains("127.0.0.1:32379"), "{line}: {output}");
+        }
+    }
+}

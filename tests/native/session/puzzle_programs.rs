@@ -9,7 +9,8 @@ use super::puzzles::open;
 use lesson::puzzle::{LEVELS, client_name};
 use session::play::puzzle::{Game, Variant, client_output, program_source};
 
-/// Returns each version of each program, after each job without faults and after its attacks.
+/// Returns each version of each program, after its attacks, and after each job whose own moves have no
+/// faults. A right patch also gets the jobs with disturbances.
 fn played_games() -> Vec<(String, Vec<String>, Game)> {
     let mut games = Vec::new();
     for level in LEVELS {
@@ -33,9 +34,10 @@ fn played_games() -> Vec<(String, Vec<String>, Game)> {
             let jobs = puzzle
                 .jobs
                 .iter()
-                .filter(|job| job.lines.iter().all(|line| line.text.starts_with("step")));
+                .filter(|job| job.lines.iter().all(|line| line.text.starts_with("step")))
+                .filter(|job| job.despite.is_empty() || attack.is_empty());
             let played = jobs
-                .map(|job| (job.given.clone(), game.run_job(job)))
+                .flat_map(|job| game.job_runs(job).map(|run| (job.given.clone(), run)))
                 .chain(
                     attacks
                         .iter()
@@ -89,6 +91,8 @@ fn programs_print_what_they_print_against_real_etcd() {
             }
         }
     }
+    let random_id = regex_lite::Regex::new("[0-9a-f]{16}").expect("it is valid");
+    let text = random_id.replace_all(&text, "ID");
     let recorded = std::fs::read_to_string(concat!(
         env!("CARGO_MANIFEST_DIR"),
         "/tests/data/puzzle-programs/output.golden"

@@ -213,14 +213,14 @@ fn right_patch_marks_the_step_that_stops_the_attack() {
     for (name, expected) in [
         (
             "last-ticket",
-            "B’s comparison failed, so etcd refused `tickets = 0`",
+            "B’s comparison failed, so etcd refused `tickets = 0, receipt/",
         ),
         ("mind-the-gap", "A received `PUT price 30`"),
         (
             "two-hands",
             "A’s comparison failed, so etcd refused `file = A`",
         ),
-        ("the-receipt", "A read `cash = 30, paid/A = A, paid/B = B`"),
+        ("the-receipt", "A read `cash = 30, paid/A/"),
     ] {
         let game = play(name, "");
         let patch = game
@@ -231,7 +231,10 @@ fn right_patch_marks_the_step_that_stops_the_attack() {
             .expect("one is right");
         let run = open(name, Variant::Code(patch.code.text.clone())).run_attack(&game.solution());
         let found = sentences(&run.game, run.stopped_at.expect("the attack fails"));
-        assert!(found.contains(&expected.to_owned()), "{found:?}");
+        assert!(
+            found.iter().any(|line| line.starts_with(expected)),
+            "{found:?}"
+        );
     }
 }
 
@@ -250,6 +253,37 @@ fn fix_that_does_not_sell_fails_its_job() {
         let game = open("last-ticket", Variant::Code(code.to_owned()));
         assert!(game.failed_job().is_some(), "{code}");
         assert_eq!(game.clients()[1].state, ClientState::Finished, "{code}");
+    }
+}
+
+#[test]
+fn fix_that_stops_the_attack_must_also_survive_its_disturbances() {
+    let records: serde_json::Value =
+        serde_json::from_str(include_str!("../../data/puzzle-records/206b9e22.json"))
+            .expect("JSON");
+    // These were the right patches in that release.
+    for (name, feedback) in [
+        ("two-pizzas", "written once"),
+        ("two-hands", "must try again"),
+        ("the-receipt", "Run again"),
+        ("the-auditor", "compacted"),
+        ("last-ticket", "loses the race"),
+        ("mind-the-gap", "must start over"),
+    ] {
+        let record = records[format!("etcdscope.puzzle.{name}")]
+            .as_str()
+            .expect(name);
+        let record: serde_json::Value = serde_json::from_str(record).expect("JSON");
+        let game = open(
+            name,
+            Variant::Code(record["code"].as_str().expect("a fix").to_owned()),
+        );
+        let (job, _) = game.failed_job().expect(name);
+        assert!(
+            job.check.feedback.en.contains(feedback),
+            "{name}: {}",
+            job.check.feedback.en
+        );
     }
 }
 

@@ -20,8 +20,8 @@ $ txn <<EOF
 | EOF
 hint en Leave “If” empty, and write one command per line under “Then”.
 hint zh “If”留空，在“Then”里每行写一条命令。
-then en No reader can ever see two cups of milk: a revision happens whole, or not at all.
-then zh 谁都不会读到两杯牛奶：一个 revision 要么全部生效，要么完全没发生。
+then en No single read can see two cups of milk: a revision happens whole, or not at all.
+then zh 任何一次读取都不会读到两杯牛奶：一个 revision 要么全部生效，要么完全没发生。
 solution
 $ txn <<EOF
 |

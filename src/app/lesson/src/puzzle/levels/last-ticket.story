@@ -1,4 +1,4 @@
-format 5
+format 6
 title en The last ticket
 title zh 最后一张票
 about en Check and write in one transaction, by comparing the mod revision.
@@ -18,6 +18,22 @@ code
 | 	left := strconv.Itoa(number(r) - 1)
 | 	_, err = cli.Put(ctx, "tickets", left)
 | 	if err == nil { report("ticket", "sold") }
+| }
+hidden code
+| // runOnceIf runs op in a transaction if cmp holds, and returns whether it ran.
+| // A transaction that times out may still commit, so it also writes a receipt,
+| // and cmp must never hold again once it has failed, as with a mod revision.
+| func runOnceIf(cmp clientv3.Cmp, op clientv3.Op) bool {
+| 	receipt := "receipt/" + randomID()
+| 	isNew := clientv3.Compare(clientv3.CreateRevision(receipt), "=", 0)
+| 	for {
+| 		t, err := cli.Txn(ctx).If(cmp, isNew).
+| 			Then(op, clientv3.OpPut(receipt, me)).
+| 			Else(clientv3.OpGet(receipt)).Commit()
+| 		if err == nil {
+| 			return t.Succeeded || t.Responses[0].GetResponseRange().Count > 0
+| 		}
+| 	}
 | }
 setup
 $ put tickets 1
@@ -70,6 +86,21 @@ $ step B
 given put tickets 5
 feedback en With five tickets, both must sell one.
 feedback zh 有五张票时，两边都必须卖出一张。
+
+job reported A ticket = sold and reported B ticket = sold and there tickets = 3
+despite race
+$ step A
+$ step B
+given put tickets 5
+feedback en With five tickets, a seller that loses the race must read again, and still sell one.
+feedback zh 有五张票时，没抢到的进程必须重新读取，照样卖出一张。
+
+job reported A ticket = sold and there tickets = 4
+despite timeout
+$ step A
+given put tickets 5
+feedback en When a request times out, A must still sell exactly one ticket. Its write may have been committed: see `runOnceIf` among the helper functions.
+feedback zh 即使请求超时，A 也必须恰好卖出一张票。超时的写入可能已经提交：看看辅助函数里的 `runOnceIf`。
 patch-hint en Which check can the other seller not slip past, and which number does its write change?
 patch-hint zh 哪种检查不会被对方插队？对方的写入会改变哪个数字？
 
@@ -99,26 +130,32 @@ patch en Compare the mod revision
 patch zh 比较 mod revision
 code
 | func sell() {
-| 	r, err := cli.Get(ctx, "tickets")
-| 	if err != nil || number(r) == 0 { return }
-| 	left := strconv.Itoa(number(r) - 1)
-| 	same := clientv3.Compare(clientv3.ModRevision("tickets"), "=", r.Kvs[0].ModRevision)
-| 	t, err := cli.Txn(ctx).If(same).Then(clientv3.OpPut("tickets", left)).Commit()
-| 	if err == nil && t.Succeeded { report("ticket", "sold") }
+| 	for {
+| 		r, err := cli.Get(ctx, "tickets")
+| 		if err != nil { continue }
+| 		if number(r) <= 0 { return }
+| 		left := strconv.Itoa(number(r) - 1)
+| 		same := clientv3.Compare(clientv3.ModRevision("tickets"), "=", r.Kvs[0].ModRevision)
+| 		if runOnceIf(same, clientv3.OpPut("tickets", left)) { break }
+| 	}
+| 	report("ticket", "sold")
 | }
-feedback en etcd checks and writes in one step. The first sale changes the mod revision, so the second is refused.
-feedback zh etcd 一步完成检查和写入。第一次卖出改变了 mod revision，第二次就被拒绝。
+feedback en etcd checks and writes in one step. The first sale changes the mod revision, so the second is refused, and that seller reads again. `runOnceIf` writes a receipt, to recognize its own timed-out write. Left out: a deadline for each request, pauses between retries, giving up on permanent errors, keeping the ID across a restart, and deleting receipts once nobody can retry.
+feedback zh etcd 一步完成检查和写入。第一次卖出改变了 mod revision，第二次就被拒绝，那个进程会重新读取。`runOnceIf` 会写一张收据，用来认出自己超时的写入。省略了：每个请求各自的超时、重试前的等待、遇到永久性错误时放弃、重启后沿用同一个 ID，以及在没人会重试之后清理收据。
 
 patch en Compare the create revision
 patch zh 比较 create revision
 code
 | func sell() {
-| 	r, err := cli.Get(ctx, "tickets")
-| 	if err != nil || number(r) == 0 { return }
-| 	left := strconv.Itoa(number(r) - 1)
-| 	same := clientv3.Compare(clientv3.CreateRevision("tickets"), "=", r.Kvs[0].CreateRevision)
-| 	t, err := cli.Txn(ctx).If(same).Then(clientv3.OpPut("tickets", left)).Commit()
-| 	if err == nil && t.Succeeded { report("ticket", "sold") }
+| 	for {
+| 		r, err := cli.Get(ctx, "tickets")
+| 		if err != nil { continue }
+| 		if number(r) <= 0 { return }
+| 		left := strconv.Itoa(number(r) - 1)
+| 		same := clientv3.Compare(clientv3.CreateRevision("tickets"), "=", r.Kvs[0].CreateRevision)
+| 		if runOnceIf(same, clientv3.OpPut("tickets", left)) { break }
+| 	}
+| 	report("ticket", "sold")
 | }
 feedback en A put does not change the create revision, so both comparisons succeed.
 feedback zh put 不会改变 create revision，所以两次比较都成立。

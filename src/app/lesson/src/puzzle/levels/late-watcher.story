@@ -48,8 +48,8 @@ hint en The form is `watch FROM TO --rev=N`, and TO is not included.
 hint zh 写法是 `watch FROM TO --rev=N`，不含 TO。
 hint en Revision 5 needs two of c, d and e. Revision 3 needs two of a, b and d.
 hint zh revision 5 要包含 c、d、e 中的两个；revision 3 要包含 a、b、d 中的两个。
-then en A watch is a cursor into the history, not a subscription. That is why a client can reconnect and miss nothing.
-then zh 监听不是订阅，而是历史上的一个游标，所以客户端重连后可以一条不漏。
+then en A watch is a cursor into the history, not a subscription. That is why a client can reconnect and miss nothing, unless that history has been compacted.
+then zh 监听不是订阅，而是历史上的一个游标，所以客户端重连后可以一条不漏，除非那段历史已被压缩。
 solution
 $ watch b e --rev=3
 wrong way

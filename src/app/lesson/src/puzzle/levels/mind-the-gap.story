@@ -1,4 +1,4 @@
-format 5
+format 6
 title en Mind the gap
 title zh 空窗期
 about en Watch from the revision after your read.
@@ -24,7 +24,7 @@ other code
 | 	cli.Put(ctx, "price", "30")
 | }
 hidden code
-| // showEvents reports each new price.
+| // showEvents reports each new price. It returns when the watch ends, as after a compaction.
 | func showEvents(watch clientv3.WatchChan) {
 | 	for resp := range watch {
 | 		for _, event := range resp.Events {
@@ -78,6 +78,13 @@ $ step A
 $ step B
 feedback en A must keep following the price.
 feedback zh A 必须持续跟踪价格变化。
+
+job reported A price = 30 and listening A
+despite timeout compaction
+$ step A
+$ step B
+feedback en A must start over when its read times out, or when a compaction ends its watch.
+feedback zh 读请求超时，或者监听因压缩而结束时，A 必须从头再来。
 patch-hint en The read and the watch must meet at exactly one revision. `preempt()` marks a place where you can switch goroutines.
 patch-hint zh 读和监听必须正好在同一个 revision 接上。`preempt()` 表示你可以在这里切换 goroutine。
 
@@ -105,12 +112,14 @@ patch en Watch from the newest revision
 patch zh 从最新的 revision 开始监听
 code
 | func follow() {
-| 	r, err := cli.Get(ctx, "price")
-| 	if err != nil { return }
-| 	report("price", value(r))
-| 	now, err := cli.Get(ctx, "price")
-| 	if err != nil { return }
-| 	showEvents(cli.Watch(ctx, "price", clientv3.WithRev(now.Header.Revision+1)))
+| 	for {
+| 		r, err := cli.Get(ctx, "price")
+| 		if err != nil { continue }
+| 		report("price", value(r))
+| 		now, err := cli.Get(ctx, "price")
+| 		if err != nil { continue }
+| 		showEvents(cli.Watch(ctx, "price", clientv3.WithRev(now.Header.Revision+1)))
+| 	}
 | }
 feedback en The revision comes from a later response than the price, so the gap has only moved.
 feedback zh revision 和价格来自两个不同的响应，空隙只是挪了个位置。
@@ -125,10 +134,12 @@ patch en Watch from the read’s revision
 patch zh 从读取时的 revision 开始监听
 code
 | func follow() {
-| 	r, err := cli.Get(ctx, "price")
-| 	if err != nil { return }
-| 	report("price", value(r))
-| 	showEvents(cli.Watch(ctx, "price", clientv3.WithRev(r.Header.Revision+1)))
+| 	for {
+| 		r, err := cli.Get(ctx, "price")
+| 		if err != nil { continue }
+| 		report("price", value(r))
+| 		showEvents(cli.Watch(ctx, "price", clientv3.WithRev(r.Header.Revision+1)))
+| 	}
 | }
-feedback en However late the watch opens, etcd replays what happened after the read, unless that has been compacted.
-feedback zh 不管监听开得多晚，etcd 都会补发读取之后的变化，除非那段历史已被压缩。
+feedback en However late the watch opens, etcd replays what happened after the read. If that has been compacted, the watch ends, and A reads again. Left out: a deadline for the read, pauses between retries, stopping when `ctx` ends, and `WithRequireLeader` and `DialKeepAliveTime`, without which a cut-off or frozen member stays silent.
+feedback zh 不管监听开得多晚，etcd 都会补发读取之后的变化。如果那段历史已被压缩，监听就会结束，A 再重新读取。省略了：读请求的超时、重试前的等待、`ctx` 结束时退出，以及 `WithRequireLeader` 和 `DialKeepAliveTime`（不加的话，被隔离或冻结的成员会一直沉默）。

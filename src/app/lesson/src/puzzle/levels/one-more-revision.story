@@ -1,8 +1,8 @@
 format 5
 title en One more revision
 title zh 再来一个 revision
-about en Every write makes a revision, even if it writes the same value.
-about zh 每次写入都产生一个 revision，哪怕值没变。
+about en Every put makes a revision, even if it writes the same value.
+about zh 每次 put 都产生一个 revision，哪怕值没变。
 
 step
 puzzle

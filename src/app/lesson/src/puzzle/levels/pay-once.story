@@ -22,8 +22,8 @@ hint en Find a condition that is true before your write, and false after it.
 hint zh 找一个写入前成立、写入后不成立的条件。
 hint en Type `txn`, and use `mod("ann") = "2"`.
 hint zh 输入 `txn`，条件用 `mod("ann") = "2"`。
-then en The second delivery finds its condition false. Comparing `mod` always works, because a value can repeat and a revision cannot.
-then zh 第二遍送达时条件已经不成立。比较 `mod` 总是可靠的：值可能重复，revision 不会。
+then en The second delivery finds its condition false. For a key that exists, `mod` is the safer comparison, because a value can repeat and a revision cannot. A missing key’s `mod` is 0, which does repeat.
+then zh 第二遍送达时条件已经不成立。对已存在的 key，比较 `mod` 更可靠：值可能重复，revision 不会。不存在的 key，`mod` 是 0，这个值是会重复出现的。
 solution
 $ txn <<EOF
 | value("ann") = "100"

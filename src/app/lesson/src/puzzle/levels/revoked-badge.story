@@ -80,8 +80,8 @@ code
 | 	r, err := cli.Get(ctx, "badge")
 | 	if err == nil && value(r) == "ok" { report("door", "open") }
 | }
-feedback en The default read is **linearizable**: the member asks the leader first. Cut off, it times out, and the door stays shut.
-feedback zh 默认的读是**线性一致**的：成员要先问过 Leader。被隔离时请求超时，门就不开。
+feedback en The default read is **linearizable**: the member asks the leader first. Cut off, it cannot answer, and the door stays shut. Left out: a deadline, without which the read hangs.
+feedback zh 默认的读是**线性一致**的：成员要先问过 Leader。被隔离时它无法回答，门就不开。省略了：超时设置，不加的话读请求会一直等待。
 
 patch en Require a member that has a leader
 patch zh 要求成员必须有 Leader

@@ -1,4 +1,4 @@
-format 5
+format 6
 title en The auditor
 title zh 审计员
 about en Equal values do not prove that nothing changed. Read at one revision.
@@ -30,7 +30,7 @@ hidden code
 | 	}
 | }
 |
-| // get retries until the read succeeds.
+| // get retries until the read succeeds. At a compacted revision, it never does.
 | func get(key string, opts ...clientv3.OpOption) *clientv3.GetResponse {
 | 	for {
 | 		if r, err := cli.Get(ctx, key, opts...); err == nil {
@@ -98,6 +98,18 @@ given put bob 20
 given put cat 3
 feedback en With other balances, the audit must still report their sum.
 feedback zh 换一组余额，审计也必须报告正确的总数。
+
+job reported A total = 100
+despite timeout
+$ step A
+feedback en The audit must still report 100 when one of its reads times out.
+feedback zh 即使某次读超时，审计也必须报告 100。
+
+job reported A total = 100
+despite compaction
+$ step A
+feedback en The audit must finish even if its revision is compacted. `get` and `count` would retry forever: start over, or read all keys in one request.
+feedback zh 即使所用的 revision 被压缩，审计也必须完成。`get` 和 `count` 会一直重试下去：请从头再来，或者用一个请求读取所有 key。
 patch-hint en Which patch sees all three keys at the same moment?
 patch-hint zh 哪个补丁看到的是三个 key 在同一时刻的值？
 
@@ -105,12 +117,19 @@ patch en Count once, in the past
 patch zh 只数一遍，但数的是过去
 code
 | func audit() {
-| 	r := get("ann")
-| 	then := clientv3.WithRev(r.Header.Revision)
-| 	report("total", number(r)+count("bob", then)+count("cat", then))
+| 	for {
+| 		ann := get("ann")
+| 		then := clientv3.WithRev(ann.Header.Revision)
+| 		bob, err := cli.Get(ctx, "bob", then)
+| 		if err != nil { continue }
+| 		cat, err := cli.Get(ctx, "cat", then)
+| 		if err != nil { continue }
+| 		report("total", number(ann)+number(bob)+number(cat))
+| 		return
+| 	}
 | }
-feedback en All three reads see the same revision, whatever B does meanwhile. That is what the history is for.
-feedback zh 不管 B 做什么，三次读看到的都是同一个 revision。保留历史就是为了这个。
+feedback en All three reads see the same revision, whatever B does meanwhile. After an error, A starts over, because that revision may have been compacted. Left out: a deadline for each request, pauses between retries, giving up on permanent errors.
+feedback zh 不管 B 做什么，三次读看到的都是同一个 revision。出错后 A 会从头再来，因为那个 revision 可能已被压缩。省略了：每个请求各自的超时、重试前的等待、遇到永久性错误时放弃。
 
 patch en Compare each account, not the sum
 patch zh 逐个账户比较，而不是比总数

@@ -1,4 +1,4 @@
-format 5
+format 6
 title en The receipt
 title zh 收据
 about en Give each operation its own receipt, in the same transaction.
@@ -89,6 +89,22 @@ $ step B
 given put cash 90
 feedback en One after the other, each must pay 10.
 feedback zh 依次运行时，每个进程都必须付 10 元。
+
+job there cash = 70 and finished A and finished B
+despite timeout race
+$ step A
+$ step B
+given put cash 90
+feedback en Each must pay exactly 10, even if a request times out or the other pays in between.
+feedback zh 即使请求超时，或者对方中途插进来付款，每个进程也必须恰好付 10 元。
+
+job there cash = 50
+despite rerun
+$ step A
+$ step B
+given put cash 90
+feedback en Run again, each must pay another 10. A receipt belongs to a payment, not to a payer: try `randomID()`.
+feedback zh 再运行一次，每个进程都必须再付 10 元。收据属于某一笔付款，而不是付款人：试试 `randomID()`。
 patch-hint en What can A look at later that B cannot change?
 patch-hint zh 有什么东西是 A 事后能查、B 又改不了的？
 
@@ -124,17 +140,18 @@ patch en Give each payment its own key
 patch zh 每笔付款用自己的 key
 code
 | func pay() {
+| 	receipt := "paid/" + me + "/" + randomID()
 | 	for {
-| 		cash, mod, last := read("cash", "paid/"+me)
+| 		cash, mod, last := read("cash", receipt)
 | 		if last == me { return }
 | 		t, err := cli.Txn(ctx).
 | 			If(clientv3.Compare(clientv3.ModRevision("cash"), "=", mod)).
-| 			Then(put("cash", cash-10), put("paid/"+me, me)).Commit()
+| 			Then(put("cash", cash-10), put(receipt, me)).Commit()
 | 		if err == nil && t.Succeeded { return }
 | 	}
 | }
-feedback en The receipt is written with the payment, and nobody else overwrites it. A finds it, and stops.
-feedback zh 收据和付款一起写入，别人不会覆盖。A 查到收据，就停下了。
+feedback en The receipt is written with the payment, and no other payment overwrites it, not even A’s next one. A finds it, and stops. Left out: a deadline for each request, pauses between retries, giving up on permanent errors, checking the balance, keeping the ID across a restart, deleting receipts once nobody can retry, and reading only the two keys, in one transaction.
+feedback zh 收据和付款一起写入，其他付款（包括 A 的下一笔）都不会覆盖它。A 查到收据，就停下了。省略了：每个请求各自的超时、重试前的等待、遇到永久性错误时放弃、检查余额、重启后沿用同一个 ID、在没人会重试之后清理收据，以及在一个事务里只读取这两个 key。
 
 patch en Also check the expected balance
 patch zh 再核对一下预期余额

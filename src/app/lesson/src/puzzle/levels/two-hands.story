@@ -1,4 +1,4 @@
-format 5
+format 6
 title en Two hands on the lock
 title zh 一锁二主
 about en A lock can expire at any moment, so the write itself must check it.
@@ -20,9 +20,14 @@ code
 | 	unlock()
 | }
 hidden code
+| // These globals allow only one goroutine to take locks.
 | var session *concurrency.Session
 |
+| // lockRevision is the create revision of the lock that tryLock took last.
+| var lockRevision int64
+|
 | // tryLock creates the key, with this process's name and lease, unless it exists.
+| // Call unlock even if it fails: after a timeout, the key may have been created.
 | func tryLock(key string) bool {
 | 	var err error
 | 	if session, err = concurrency.NewSession(cli, concurrency.WithTTL(10)); err != nil {
@@ -30,12 +35,20 @@ hidden code
 | 	}
 | 	free := clientv3.Compare(clientv3.CreateRevision(key), "=", 0)
 | 	t, err := cli.Txn(ctx).If(free).Then(clientv3.OpPut(key, me, clientv3.WithLease(session.Lease()))).Commit()
-| 	return err == nil && t.Succeeded
+| 	if err != nil || !t.Succeeded {
+| 		return false
+| 	}
+| 	lockRevision = t.Header.Revision
+| 	return true
 | }
 |
+| // unlock ends the session, and with it any lock that the session holds.
 | func unlock() {
+| 	if session == nil {
+| 		return
+| 	}
 | 	select {
-| 	case <-session.Done(): // The lease has expired.
+| 	case <-session.Done(): // Renewals have stopped, so the lease expires.
 | 	default:
 | 		session.Close()
 | 	}
@@ -91,6 +104,13 @@ $ step A
 $ step B
 feedback en One after the other, each worker must lock, write and unlock.
 feedback zh 依次运行时，每个进程都必须加锁、写入、解锁。
+
+job put file = A and put file = B and not there lock
+despite timeout
+$ step A
+$ step B
+feedback en When a request times out, each worker must try again until it has written, and must unlock after every attempt.
+feedback zh 请求超时后，每个进程都必须重试到写入成功为止，而且每次尝试之后都要解锁。
 patch-hint en You can pause a worker between any two requests. When A wakes up, does a lock exist?
 patch-hint zh 你可以在任意两个请求之间暂停进程。A 醒来时，锁这个 key 存在吗？
 
@@ -98,12 +118,14 @@ patch en Write only if the lock has not expired
 patch zh 锁没过期才写
 code
 | func save() {
-| 	if !tryLock("lock") { return }
-| 	r, err := cli.Get(ctx, "lock")
-| 	if err != nil || value(r) != me { return }
-| 	held := clientv3.Compare(clientv3.CreateRevision("lock"), ">", 0)
-| 	cli.Txn(ctx).If(held).Then(clientv3.OpPut("file", me)).Commit()
-| 	unlock()
+| 	for saved := false; !saved; unlock() {
+| 		if !tryLock("lock") { continue }
+| 		r, err := cli.Get(ctx, "lock")
+| 		if err != nil || value(r) != me { continue }
+| 		held := clientv3.Compare(clientv3.CreateRevision("lock"), ">", 0)
+| 		t, err := cli.Txn(ctx).If(held).Then(clientv3.OpPut("file", me)).Commit()
+| 		saved = err == nil && t.Succeeded
+| 	}
 | }
 feedback en A lock exists, but it is the other worker’s.
 feedback zh 锁确实存在，可那是对方的锁。
@@ -120,15 +142,17 @@ patch en Send the lock’s revision with the write
 patch zh 写入时带上锁的 revision
 code
 | func save() {
-| 	if !tryLock("lock") { return }
-| 	r, err := cli.Get(ctx, "lock")
-| 	if err != nil || value(r) != me { return }
-| 	held := clientv3.Compare(clientv3.CreateRevision("lock"), "=", r.Kvs[0].CreateRevision)
-| 	cli.Txn(ctx).If(held).Then(clientv3.OpPut("file", me)).Commit()
-| 	unlock()
+| 	for saved := false; !saved; unlock() {
+| 		if !tryLock("lock") { continue }
+| 		r, err := cli.Get(ctx, "lock")
+| 		if err != nil || value(r) != me { continue }
+| 		held := clientv3.Compare(clientv3.CreateRevision("lock"), "=", lockRevision)
+| 		t, err := cli.Txn(ctx).If(held).Then(clientv3.OpPut("file", me)).Commit()
+| 		saved = err == nil && t.Succeeded
+| 	}
 | }
-feedback en The revision is a **fencing token**: a new lock has a new one, so etcd refuses the old holder’s write.
-feedback zh 这个 revision 就是 **fencing token**：新锁有新的 revision，旧持有者的写入会被 etcd 拒绝。
+feedback en The revision that took the lock is a **fencing token**: a new lock has a new one, so etcd refuses the old holder’s write. Every path unlocks, because a `tryLock` that timed out may still get the lock. A timed-out write is repeated, so it must be safe to repeat. Left out: a deadline for each request, pauses between retries, giving up on permanent errors, and a session for each goroutine instead of globals.
+feedback zh 加锁时的 revision 就是 **fencing token**：新锁有新的 revision，旧持有者的写入会被 etcd 拒绝。每条路径都要解锁，因为超时的 `tryLock` 仍可能拿到锁。超时的写入会重做，所以它必须可以安全地重复。省略了：每个请求各自的超时、重试前的等待、遇到永久性错误时放弃，以及让每个 goroutine 使用自己的 session 而不是全局变量。
 
 patch en Renew the lease, and check again
 patch zh 先续约，再检查一次

@@ -1,4 +1,4 @@
-format 5
+format 6
 title en Two pizzas
 title zh 两份披萨
 about en A write that timed out may still happen, so make the retry the same write.
@@ -71,6 +71,12 @@ $ heal 1 2
 $ step A
 feedback en A must keep trying until an outage is over.
 feedback zh 遇到故障时，A 必须重试到恢复为止。
+
+job reported A ordered = 1 and keys order/ 1 and not keys order/ 2 and not rewritten order/
+despite timeout
+$ step A
+feedback en After a timeout, there must be one order, written once. A second write could reset an order that was already delivered.
+feedback zh 超时之后，订单必须只有一个，而且只写入一次。再写一次，就可能把已送达的订单改回去。
 patch-hint en Whatever A does about a timeout can time out too.
 patch-hint zh A 为超时做的任何补救，本身也可能超时。
 
@@ -117,16 +123,17 @@ $ step A
 $ heal 1 2
 $ step A
 
-patch en Move one line
-patch zh 挪动一行
+patch en Choose the ID once, and create the order only if it is new
+patch zh 只生成一次 ID，订单不存在才创建
 code
 | func order() {
-| 	key := "order/" + newID()
+| 	key := "order/" + randomID()
 | 	for {
-| 		_, err := cli.Put(ctx, key, "pizza")
+| 		isNew := clientv3.Compare(clientv3.CreateRevision(key), "=", 0)
+| 		_, err := cli.Txn(ctx).If(isNew).Then(clientv3.OpPut(key, "pizza")).Commit()
 | 		if err == nil { break }
 | 	}
 | 	report("ordered", 1)
 | }
-feedback en The retry writes the same key, so there is one order however many attempts arrive. The ID is an **idempotency key**.
-feedback zh 重试写的是同一个 key，不管到达几次都只有一个订单。这个 ID 就是**幂等键**。
+feedback en Every attempt uses the same **idempotency key**, and only one can create it. A plain `Put` could reset an order that was already delivered. So could deleting finished orders too soon. Left out: a deadline for each request, pauses between retries, giving up on permanent errors, and keeping the ID across a restart.
+feedback zh 每次尝试都用同一个**幂等键**，而且只有一次能创建成功。普通的 `Put` 可能把已送达的订单改回去；过早删除已完成的订单也一样。省略了：每个请求各自的超时、重试前的等待、遇到永久性错误时放弃，以及重启后沿用同一个 ID。

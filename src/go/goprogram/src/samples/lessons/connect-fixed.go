@@ -23,7 +23,7 @@ func main() {
 	defer cli.Close()
 	fmt.Println("New: OK")
 
-	// The fix: give every call a deadline.
+	// The fix: give the request a deadline.
 	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Second)
 	defer cancel()
 	if _, err := cli.Put(ctx, "color", flag.Arg(0)); err != nil {
