@@ -1,0 +1,47 @@
+// `window.etcdscopeReady`, and strict iframe messages, report the failures that the earlier API hides.
+
+import { expect, test } from "./playwright/fixtures.mjs";
+
+test("async API: the promise waits for the URL's commands", async ({ page }) => {
+  await page.goto("?run=etcdctl+put+a+1", { waitUntil: "domcontentloaded" });
+  const report = await page.evaluate(async () => (await window.etcdscopeReady).exec("etcdctl get a"));
+  expect(report).toMatchObject({ stdout: "a\n1\n", exitCode: 0 });
+});
+
+test("async API: failures reject, and the earlier API keeps its results", async ({ page }) => {
+  await page.goto("?mode=workbench&lang=en");
+  const results = await page.evaluate(async () => {
+    const api = await window.etcdscopeReady;
+    const settled = await Promise.allSettled([api.switchTo("missing"), api.seek("sideways"), api.state()]);
+    return {
+      statuses: settled.map(({ status }) => status),
+      strict: await api.exec("sim branch missing"),
+      earlier: await window.etcdscope.exec("sim branch missing"),
+      returnsError: window.etcdscope.switchTo("missing") instanceof Error,
+    };
+  });
+  expect(results).toMatchObject({
+    statuses: ["rejected", "rejected", "fulfilled"],
+    strict: { exitCode: 2, stderr: expect.stringContaining("missing") },
+    earlier: { exitCode: 0, stderr: "" },
+    returnsError: true,
+  });
+});
+
+test("async API: only a strict iframe message gets an error for a failed seek", async ({ page }) => {
+  await page.goto("?mode=workbench");
+  const types = await page.evaluate(async () => {
+    const frame = Object.assign(document.createElement("iframe"), { src: "?view=terminal" });
+    const next = (isWanted) =>
+      new Promise((resolve) => addEventListener("message", ({ data }) => isWanted(data) && resolve(data.type)));
+    const ready = next(({ type }) => type === "ready");
+    document.body.append(frame);
+    await ready;
+    const seek = (strict, id) => {
+      frame.contentWindow.postMessage({ etcdscope: 1, type: "seek", id, strict, to: "sideways" }, "*");
+      return next((data) => data.id === id);
+    };
+    return Promise.all([true, false].map(seek));
+  });
+  expect(types).toEqual(["error", "answer"]);
+});
