@@ -31,6 +31,7 @@ test("async API: failures reject, and the earlier API keeps its results", async 
 test("async API: only a strict iframe message gets an error for a failed seek", async ({ page }) => {
   await page.goto("?mode=workbench");
   const types = await page.evaluate(async () => {
+    await window.etcdscopeReady;
     const frame = Object.assign(document.createElement("iframe"), { src: "?view=terminal" });
     const next = (isWanted) =>
       new Promise((resolve) => addEventListener("message", ({ data }) => isWanted(data) && resolve(data.type)));

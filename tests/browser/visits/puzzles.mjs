@@ -87,9 +87,10 @@ async function triesFixes(browser, base) {
   for (const [code, result] of [
     ["func sell() {\n\tnope()\n}", /2.*undefined: nope/],
     ["func sell() {}", "no longer does its job"],
+    [right.replace("if err != nil { continue }", "if err != nil { return }"), "When a request times out"],
     [right, "does not prove"],
   ]) {
-    if (code === right) await user.button("Edit the code").click();
+    if (code.includes("runOnceIf")) await user.button("Edit the code").click();
     await user.page.locator("#program-text").fill(code);
     await user.button("Run the attacks").click();
     await user.message(result);

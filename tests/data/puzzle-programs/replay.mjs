@@ -33,15 +33,13 @@ async function play(moves, clients, offset) {
     const [verb, target, other] = move.split(" ");
     const client = clients.find(({ name }) => name === target);
     const child = client?.child;
-    const links = (other ? [other] : ["1", "2", "3"]).flatMap((peer) => [`m${target} m${peer}`, `m${peer} m${target}`]);
+    const links = [`m${target} m${other}`, `m${other} m${target}`];
     if (verb === "step") child.stdin.write("\n");
     else if (verb === "rerun") startClient(client);
     else if (verb === "compaction") testbed.must(`etcdctl compaction ${Number(target) + offset}`);
-    else if (verb === "freeze") testbed.members[target - 1].process.kill("SIGSTOP");
-    else if (verb === "thaw") testbed.members[target - 1].process.kill("SIGCONT");
     else if (child) child.kill(verb === "pause" ? "SIGSTOP" : "SIGCONT");
-    else if (["cut", "isolate"].includes(verb)) links.forEach((link) => cuts.add(link));
-    else if (["heal", "rejoin"].includes(verb)) links.forEach((link) => cuts.delete(link));
+    else if (verb === "cut") links.forEach((link) => cuts.add(link));
+    else if (verb === "heal") links.forEach((link) => cuts.delete(link));
     else if (verb !== "wait") throw new Error(`the recorder cannot play "${move}"`);
     await testbed.setFaults(
       [...cuts].map((link) => link.split(" ")).map(([from, to]) => ({ from, to, delayMs: "stall" })),

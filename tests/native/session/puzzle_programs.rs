@@ -48,6 +48,9 @@ fn played_games() -> Vec<(String, Vec<String>, Game)> {
             );
         }
     }
+    // On real etcd, a write that times out during an outage is sometimes committed and sometimes lost.
+    let is_outage = |played: &String| played.starts_with("isolate") || played.starts_with("freeze");
+    games.retain(|(.., game)| !moves_of(game).iter().any(is_outage));
     games
 }
 

@@ -4,9 +4,11 @@ use lesson::CORE;
 
 use super::{Session, player::load_lesson, ready_session, stdout_of};
 
+type Test = fn();
+
 /// Every recap line, with the test that follows it. A line without a test only states a fact, which its
 /// lesson's steps check.
-const RECAPS: [(&str, Option<fn()>); 30] = [
+const RECAPS: [(&str, Option<Test>); 30] = [
     (
         "`put`, `get` and `del` work on keys and values that are plain bytes.",
         None,

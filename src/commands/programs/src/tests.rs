@@ -273,7 +273,7 @@ fn endless_or_random_scripts_do_not_hang_or_panic() {
     let actual = capture_output(&mut sample_files(), &["awk", "BEGIN {while (1) x++}"]);
     assert_eq!(
         actual.2,
-        "awk: cmd. line:1: fatal: execution limit exceeded (possible infinite loop)\n"
+        "awk: cmd. line:1: fatal: execution limit exceeded (possible infinite loop): the limit is 5,000,000 steps\n"
     );
     let tokens = [
         "{", "}", "(", ")", "[", "]", "$", "/", "\"", "'", "\\", "a", "1", ".", "|", ",", ";", "=",

@@ -94,15 +94,15 @@ fn runaway_programs_stop_with_a_fatal_error() {
     for (program, why) in [
         (
             "BEGIN { while (1) x++ }",
-            "execution limit exceeded (possible infinite loop)",
+            "execution limit exceeded (possible infinite loop): the limit is 5,000,000 steps",
         ),
         (
             "BEGIN { x = \"a\"; while (1) x = x x }",
-            "string is too long",
+            "string is too long (the limit is 32 MiB)",
         ),
         (
             "function f(n) { return f(n + 1) } BEGIN { f(1) }",
-            "function calls are nested too deeply",
+            "function calls are nested too deeply (the limit is 10,000)",
         ),
     ] {
         let text = format!("awk: cmd. line:1: fatal: {why}\n");

@@ -196,19 +196,19 @@ fn runaway_filters_stop_at_a_resource_limit() {
     for (filter, message) in [
         (
             "def f: f; f",
-            "execution limit exceeded (possible infinite loop)",
+            "execution limit exceeded (possible infinite loop): the limit is 2,000,000 steps",
         ),
         (
             "def f: [f]; f",
-            "execution limit exceeded (possible infinite loop)",
+            "execution limit exceeded (possible infinite loop): the limit is 2,000,000 steps",
         ),
         (
             "def f(g): f(g + 1); f(1)",
-            "execution limit exceeded (possible infinite loop)",
+            "execution limit exceeded (possible infinite loop): the limit is 2,000,000 steps",
         ),
         (
             "last(range(1e12))",
-            "execution limit exceeded (possible infinite loop)",
+            "execution limit exceeded (possible infinite loop): the limit is 2,000,000 steps",
         ),
         (
             "def f: . + . | f; \"aaaaaaaaaaaaaaaa\" | f",

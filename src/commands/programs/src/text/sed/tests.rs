@@ -73,7 +73,7 @@ fn infinite_loops_stop_at_the_execution_limit() {
     for script in [":a;ba", ":a;s/$/aaaaaaaaaaaaaaaa/;ba", ":a;G;h;ba"] {
         assert_eq!(
             sed_stderr(script),
-            "sed: execution limit exceeded (possible infinite loop)\n",
+            "sed: execution limit exceeded (possible infinite loop): the limit is 2,000,000 steps or 32 MiB per line\n",
             "{script}"
         );
     }
