@@ -15,7 +15,7 @@ async function takenOver(browser, base, lang) {
   const visitor = await Visitor.open(browser, base, { lang });
   await visitor.type("etcdctl put /app/name etcd");
   await visitor.type("etcdctl ls /app");
-  const right = "etcdctl get /app --prefix --keys-only";
+  const right = "etcdctl get /app/ --prefix --keys-only";
   const button = visitor.button(take + right);
   await button.waitFor();
   const row = visitor.page.locator('[data-kind="hint"]').last();
