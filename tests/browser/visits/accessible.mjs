@@ -22,10 +22,11 @@ const STATES = [
   ["past", async (visitor) => {
     await visitor.page.evaluate(() => window.etcdscope.seek("back"));
     await visitor.page.evaluate(() => window.etcdscope.seek(window.etcdscope.position().end - 900_000));
-    await visitor.byTestId("banner").or(visitor.page.locator(".banner")).first().waitFor();
+    await visitor.page.locator(".banner[data-past=true]").waitFor();
   }],
   ["menu", async (visitor) => {
     await visitor.page.evaluate(() => window.etcdscope.seek());
+    await visitor.page.locator(".banner[data-past=false]").waitFor();
     await visitor.pause();
     await visitor.byTestId("node-infra2").click();
     await visitor.page.getByRole("menu").waitFor();
