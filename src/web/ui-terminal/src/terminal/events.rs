@@ -321,6 +321,12 @@ impl PromptEvents {
     /// command, retries the last command on another member, or resumes a paused simulation until
     /// the pending command completes.
     fn submit(&self) -> bool {
+        // Enter can arrive before the focus has moved to the preview's Run button.
+        let confirms_paste = (self.props.memory.borrow()).is_paste_latest_input(&self.props.shell);
+        if confirms_paste {
+            self.run_paste();
+            return true;
+        }
         let text = self.field.text();
         // The props can be a frame behind a command that has just begun to read.
         let reading = self

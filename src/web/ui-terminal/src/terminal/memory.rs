@@ -22,6 +22,7 @@ struct ShellMemory {
     paste: Option<PendingPaste>,
     /// The number of pastes that were previewed in this shell.
     paste_count: usize,
+    draft_before_paste: String,
     /// Transcript lines with smaller IDs are hidden by Ctrl-L.
     cleared_before: u64,
     /// Whether input was submitted here and may be put back at the prompt if it fails to parse.
@@ -121,9 +122,18 @@ impl PromptMemory {
 
     /// Holds pasted text until the user confirms it.
     pub(super) fn set_paste(&mut self, shell: &str, pasted: PendingPaste) {
+        let draft = self.draft(shell);
         let memory = self.shell_mut(shell);
         memory.paste = Some(pasted);
         memory.paste_count += 1;
+        memory.draft_before_paste = draft;
+    }
+
+    /// Returns whether a paste awaits confirmation, and the user has typed nothing since.
+    pub(super) fn is_paste_latest_input(&self, shell: &str) -> bool {
+        self.shells.get(shell).is_some_and(|memory| {
+            memory.paste.is_some() && memory.draft_before_paste == self.draft(shell)
+        })
     }
 
     /// Returns a number that identifies the paste awaiting confirmation in a shell.

@@ -212,7 +212,7 @@ impl PromptEvents {
         self.redraw.force_update();
     }
 
-    fn run_paste(&self) {
+    pub(super) fn run_paste(&self) {
         let Some(pasted) = self.take_paste() else {
             return;
         };
