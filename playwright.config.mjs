@@ -21,7 +21,8 @@ export default defineConfig({
   fullyParallel: true,
   // Pages spend much of their time waiting for their own clocks, so it takes three to fill two cores.
   workers: 3,
-  timeout: 360_000,
+  // The longest tests of the full tier take several minutes on a slow machine.
+  timeout: isFullTier ? 900_000 : 360_000,
   expect: { timeout: 60_000 },
   use: { actionTimeout: 60_000, navigationTimeout: 60_000, trace: "on-first-retry" },
   projects: [

@@ -110,7 +110,9 @@ function clickableControls() {
   ].filter((control) => {
     const box = control.getBoundingClientRect();
     const hit = document.elementFromPoint(box.left + box.width / 2, box.top + box.height / 2);
-    return control.contains(hit) && !control.matches(`:disabled, [aria-disabled=true], ${chosen}`);
+    const isAtPrompt =
+      control.textContent === document.getElementById("command")?.value && control.matches(".store-command");
+    return control.contains(hit) && !isAtPrompt && !control.matches(`:disabled, [aria-disabled=true], ${chosen}`);
   });
 }
 
@@ -136,6 +138,7 @@ function describeScreen() {
     text,
     scrolls,
     picture,
+    document.getElementById("command")?.value,
     window.clipboardWrites,
   ]);
 }
