@@ -6,9 +6,6 @@ use super::{
     prompt,
 };
 
-/// The maximum number of lines scanned for a transaction's input.
-pub(super) const MAX_TXN_LINES: usize = 400;
-
 /// Candidate here-document delimiters. The first one that isn't a line of the input is used.
 const HEREDOC_DELIMITERS: [&str; 3] = ["EOF", "END", "END_OF_TRANSACTION"];
 
@@ -100,7 +97,6 @@ fn is_txn_request(line: &str) -> bool {
 /// Parses the lines after a `txn` command. Returns the input to send to etcdctl and the number of
 /// lines consumed, or `None` if there are no compares or requests.
 pub(super) fn parse_txn_input(lines: &[&str]) -> Option<(String, usize)> {
-    let lines = &lines[..lines.len().min(MAX_TXN_LINES)];
     let has_headings = lines
         .iter()
         .take(3)

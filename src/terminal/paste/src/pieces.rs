@@ -21,7 +21,7 @@ use super::{
 use shell::grammar::{is_assignment, is_incomplete_script};
 
 /// The maximum number of lines searched for the end of an open quote or a similar construct. A
-/// loop, an `if` or a function may be longer.
+/// loop, an `if`, a function or the value of a put may be longer.
 const MAX_CONTINUATION_LINES: usize = 300;
 /// The total number of bytes that may be parsed to find where commands end. After that, each
 /// command ends with its line, so that many unclosed constructs can't freeze the web app.
@@ -246,12 +246,18 @@ impl<'a> PasteReader<'a> {
 
     fn transaction_input(&self, from: usize) -> Option<(String, usize)> {
         let rest = self.lines[from..].iter();
-        let unprompted = rest.take_while(|line| !line.has_prompt());
-        let lines: Vec<&str> = unprompted
-            .take(interactive_input::MAX_TXN_LINES)
-            .map(|line| line.text.as_ref())
-            .collect();
-        interactive_input::parse_txn_input(&lines)
+        let mut unprompted = rest.take_while(|line| !line.has_prompt());
+        // Collecting all the remaining lines for every transaction would take quadratic time.
+        let mut lines: Vec<&str> = Vec::new();
+        loop {
+            let wanted = (lines.len() * 2).max(400);
+            let more = unprompted.by_ref().take(wanted - lines.len());
+            lines.extend(more.map(|line| line.text.as_ref()));
+            let (input, count) = interactive_input::parse_txn_input(&lines)?;
+            if lines.len() < wanted || count < wanted / 2 {
+                return Some((input, count));
+            }
+        }
     }
 
     /// Returns the input lines for `watch -i`, starting at line `from`, without any prompts that
@@ -273,6 +279,7 @@ impl<'a> PasteReader<'a> {
     fn join_command_lines(&self, index: usize) -> (String, usize) {
         let mut text = trim_after_backslash(self.lines[index].after_prompt());
         let mut count = 1 + self.append_heredoc(index, &mut text);
+        count += self.append_long_quote(index + count, &mut text);
         // If the command is never completed, keep only the lines joined by a trailing `\`, `|` or
         // `&`.
         let mut fallback = (text.len(), count);
@@ -312,6 +319,40 @@ impl<'a> PasteReader<'a> {
             text.pop();
         }
         (text, count)
+    }
+
+    /// If a put ends inside quotes that span more than `MAX_CONTINUATION_LINES` lines,
+    /// such as a JSON value, appends the lines from `from` up to the closing quote. Returns the number
+    /// of lines appended.
+    fn append_long_quote(&self, from: usize, text: &mut String) -> usize {
+        let rest = &self.lines[from..];
+        let find_end = |quote: char| {
+            let closes = |line: &Line<'_>| match quote {
+                '"' => line.text.replace("\\\"", "").contains(quote),
+                _ => line.text.contains(quote),
+            };
+            let end = rest
+                .iter()
+                .position(|line| line.has_prompt() || closes(line))?;
+            (end >= MAX_CONTINUATION_LINES
+                && !rest[end].has_prompt()
+                && self.is_incomplete(text)
+                && !self.is_incomplete(&format!("{text}{quote}")))
+            .then_some(end)
+        };
+        let may_be_open = |quote: &char| text.contains("put ") && text.contains(*quote);
+        let Some(end) = ['\'', '"']
+            .into_iter()
+            .filter(may_be_open)
+            .find_map(find_end)
+        else {
+            return 0;
+        };
+        for line in &rest[..=end] {
+            text.push('\n');
+            text.push_str(strip_continuation_prompt(&line.text));
+        }
+        end + 1
     }
 
     /// Appends the here-document that line `index` starts, if any, to `text`. Returns the number of

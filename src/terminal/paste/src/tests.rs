@@ -373,6 +373,23 @@ fn prose_and_setup_commands_are_skipped() {
     assert_eq!(parsed_commands(text), expected);
 }
 
+#[test]
+fn long_quoted_value_stays_one_command() {
+    for (quote, line) in [("'", r#"{"a": {"b": 1}},"#), ("\"", r#"{\"a\": 1},"#)] {
+        let value = format!("{line}\n").repeat(3_000);
+        let put = format!("etcdctl put k {quote}[\n{value}]{quote}");
+        assert!(parsed_commands(&format!("{put}\netcdctl get k")) == [&put, "etcdctl get k"]);
+    }
+}
+
+#[test]
+fn long_transaction_keeps_all_its_requests() {
+    let requests = "put a 1\n".repeat(1_000);
+    let commands = parsed_commands(&format!("etcdctl txn -i\n\n{requests}\n\netcdctl get a"));
+    assert_eq!(commands.len(), 2);
+    assert_eq!(commands[0].matches("put a 1").count(), 1_000);
+}
+
 /// Every line opens a construct that is never closed, which must not make parsing hang.
 #[test]
 fn parsing_thousands_of_unclosed_constructs_terminates() {
