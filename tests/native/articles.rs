@@ -503,3 +503,21 @@ fn a_missing_program_is_named_and_the_rest_of_its_line_runs() {
     assert_eq!(checker.missing_requirement(0), Some("send-alert"));
     assert!(matches!(checker.verdict(1), Verdict::Equal(_)));
 }
+
+#[test]
+fn commands_after_a_wait_of_over_an_hour_are_not_checked() {
+    for wait in ["Wait 2 hours.", "Wait for the lease to expire."] {
+        let text = format!(
+            "```\n$ etcdctl lease grant 7000\nlease 694d5765fc71500b granted with TTL(7000s)\n\
+             $ etcdctl put k v --lease=694d5765fc71500b\nOK\n```\n\n{wait}\n\n```\n\
+             $ etcdctl del k\n0\n$ etcdctl lease list\nfound 0 leases\n```\n"
+        );
+        let checker = check_article(&text, Release::ALL[0]);
+        let needs = Some("a longer wait than the limit of 1 hour");
+        assert_eq!(
+            [0, 1, 2, 3].map(|index| checker.missing_requirement(index)),
+            [None, None, needs, needs],
+            "{wait}"
+        );
+    }
+}

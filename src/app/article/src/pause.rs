@@ -10,6 +10,9 @@ use units::{Arrange, Micros};
 /// The longest wait, in seconds. Simulating more would take noticeable time.
 pub(crate) const MAX_WAIT_SECS: u64 = 3_600;
 
+/// Completes "not checked, because it needs …".
+pub(crate) const NEEDS_LONG_WAIT: &str = "a longer wait than the limit of 1 hour";
+
 /// The number of upcoming lease expiries at which a command is tried.
 const MAX_TRIALS: usize = 8;
 
@@ -120,6 +123,16 @@ impl Pause {
         })
     }
 
+    /// Returns whether the reader is told to wait for a lease that outlasts `MAX_WAIT_SECS`.
+    pub(crate) fn exceeds_limit(self, session: &Session) -> bool {
+        let mut expiries = seconds_to_all_expiries(session);
+        self.is_instruction
+            && match self.seconds {
+                Some(seconds) => expiries.any(|left| (MAX_WAIT_SECS + 1..=seconds).contains(&left)),
+                None => expiries.min().is_some_and(|left| left > MAX_WAIT_SECS),
+            }
+    }
+
     /// Returns the seconds to wait before `step`, which is about to run in `shell` as `line`.
     pub(crate) fn seconds_before(
         self,
@@ -132,7 +145,7 @@ impl Pause {
         waits.first()?;
         if let Some(seconds) = self.seconds {
             // The leader looks for expired leases only twice per second.
-            waits = vec![seconds + 1];
+            waits = vec![seconds.min(MAX_WAIT_SECS) + 1];
         }
         if self.is_instruction {
             return waits.first().copied();
@@ -151,19 +164,20 @@ impl Pause {
 
 /// Returns the seconds until each lease that nothing keeps alive is gone, in ascending order.
 pub(crate) fn seconds_to_expiries(session: &Session) -> Vec<u64> {
-    let leases = session.leases().leases;
-    let expiries = leases
-        .iter()
-        .filter(|lease| !lease.kept_alive)
-        .filter_map(|lease| lease.expires);
-    let seconds = expiries.map(|time| time.since(session.now()).as_secs());
-    let mut waits: Vec<u64> = seconds
+    let mut waits: Vec<u64> = seconds_to_all_expiries(session)
         .filter(|seconds| *seconds <= MAX_WAIT_SECS)
         .map(|seconds| seconds + 2)
         .collect();
     waits.arrange();
     waits.dedup();
     waits
+}
+
+/// Returns the seconds left on each lease that nothing keeps alive.
+fn seconds_to_all_expiries(session: &Session) -> impl Iterator<Item = u64> {
+    let leases = session.leases().leases.into_iter();
+    let expiries = leases.filter_map(|lease| lease.expires.filter(|_| !lease.kept_alive));
+    expiries.map(|time| time.since(session.now()).as_secs())
 }
 
 fn prints_shown_output(
@@ -231,11 +245,6 @@ fn parse_duration(text: &str) -> Option<u64> {
             "h" | "hour" | "hours" | "小" => 3_600,
             _ => return None,
         };
-        Some(
-            named
-                .or(pair[0].parse().ok())?
-                .saturating_mul(unit)
-                .min(MAX_WAIT_SECS),
-        )
+        Some(named.or(pair[0].parse().ok())?.saturating_mul(unit))
     })
 }

@@ -108,6 +108,8 @@ enum Stage {
 pub struct Runner {
     steps: Vec<PlannedCommand>,
     pauses: BTreeMap<usize, Pause>,
+    /// Whether the article asked for a wait that is too long to simulate.
+    missed_wait: bool,
     remaining: Range<usize>,
     mode: Mode,
     choices: BTreeMap<String, String>,
@@ -131,6 +133,7 @@ impl Runner {
         Self {
             steps: article.steps.clone(),
             pauses: article.pauses.clone(),
+            missed_wait: false,
             remaining: 0..article.steps.len(),
             mode,
             choices: BTreeMap::new(),
@@ -311,6 +314,13 @@ impl Runner {
             Stage::Announce => {
                 if let Some(program) = step.command.needs.clone() {
                     return Some(self.end_step(Instruction::Skip(index, program)));
+                }
+                // What the later commands print depends on the wait too.
+                let pause = self.pauses.get(&index);
+                self.missed_wait |= pause.is_some_and(|pause| pause.exceeds_limit(session));
+                if self.missed_wait {
+                    let needs = crate::pause::NEEDS_LONG_WAIT.to_owned();
+                    return Some(self.end_step(Instruction::Skip(index, needs)));
                 }
                 self.stage = Stage::SetUp;
                 return Some(Instruction::Prepare(index));
