@@ -40,3 +40,10 @@ test("notices: a script may be larger than other text files, which get their lim
   await drop(page, "long.story", "title Long\n", 17 * MIB);
   await expect(page.getByText("The limit for its kind is 16 MiB")).toBeVisible();
 });
+
+test("notices: the snapshot viewer refuses more than 20,000 files", async ({ page }) => {
+  await page.goto("?mode=workbench&lang=en");
+  await state(page);
+  await page.evaluate(() => window.etcdscopeView(Array.from({ length: 20_001 }, (_, n) => new File([], `${n}.db`))));
+  await expect(page.locator("dialog.viewer")).toContainText("The limit is 20,000 files");
+});

@@ -32,6 +32,9 @@ sentences! {
     ExtractionCanceled
         "Extraction was canceled. Open the file again to retry.",
         "已取消解压。重新打开文件即可重试。";
+    TooManyFiles
+        "The limit is 20,000 files. Choose the snapshot or the member's data directory itself.",
+        "最多只能打开 20,000 个文件。请直接选择快照或成员的数据目录。";
     FileGone
         "Couldn't read the file because it was moved or modified after you opened it. Open it \
          again.",

@@ -19,6 +19,9 @@ pub(super) fn in_both_languages(message: &dyn Say) -> BilingualMessage {
 /// The number of bytes read at a time from an archive or a WAL file.
 pub(super) const READ_CHUNK_BYTES: u64 = 4 << 20;
 
+/// The maximum number of selected files. `view.js` stops listing a directory beyond it.
+const MAX_FILES: usize = 20_000;
+
 /// A database file together with its member's WAL files.
 pub(super) struct OpenedDatabase {
     pub(super) source: BlobSource,
@@ -42,6 +45,9 @@ pub(super) type Files = Vec<(String, Blob)>;
 /// Returns a message for the user if the files cannot be read, or contain neither a database nor an
 /// archive.
 pub(super) fn open_input(paths: &[String], files: &Array) -> Result<OpenedInput, BilingualMessage> {
+    if paths.len() > MAX_FILES {
+        return Err(in_both_languages(&ViewerText::TooManyFiles));
+    }
     let files = files.iter().filter_map(|file| file.dyn_into().ok());
     let files: Files = paths.iter().cloned().zip(files).collect();
     let layout = match &files[..] {
