@@ -63,6 +63,13 @@ fn line_that_reaches_a_limit_stops_before_a_wrong_write() {
             "nine decimal places",
         ),
         ("etcdctl put k $(printf %g 1e35)", "1e29"),
+        ("etcdctl put k $(date +%2000Y)", "at most 1,000"),
+        ("stat -c %02000s . | etcdctl put k", "at most 1,000"),
+        ("find . -printf %-2000p | etcdctl put k", "at most 1,000"),
+        (
+            "awk 'BEGIN {print strftime(\"%2000Y\")}' | etcdctl put k",
+            "at most 1,000",
+        ),
         (
             "echo a | awk '{NF = 200000; print NF}' | etcdctl put k",
             "100,000 fields",
@@ -101,6 +108,9 @@ fn reader_that_needs_only_the_start_of_an_endless_input_is_not_stopped() {
         ("cat /dev/urandom | tr -dc a-z | fold -w 8 | head -1", 9),
         ("echo $(tr -dc a-z </dev/urandom | head -c 12)", 13),
         ("od -An -N4 -tx1 </dev/urandom", 13),
+        ("od -An -N4 -tx1 /dev/urandom", 13),
+        ("xxd -p -l 4 /dev/urandom", 9),
+        ("date +%%2000%1000Y", 1_006),
         ("xxd -p -l 4 </dev/urandom", 9),
         ("yes | dd bs=1 count=4 status=none", 4),
         ("read -n 2 x </dev/urandom; echo", 1),
@@ -110,6 +120,22 @@ fn reader_that_needs_only_the_start_of_an_endless_input_is_not_stopped() {
         assert_eq!(
             (report.exit, report.stdout.len(), report.stderr),
             (Some(0), bytes, Vec::new()),
+            "{line}"
+        );
+    }
+}
+
+#[test]
+fn wait_works_after_more_than_1000_background_jobs() {
+    for line in [
+        "for i in {1..1100}; do true & (( i % 100 )) || wait; done; etcdctl put k v",
+        "seq 1100 | while read i; do true & wait $!; done; etcdctl put k v",
+        "(sleep 9; exit 3) & slow=$!; for i in {1..1100}; do true & sleep 0.001; done; \
+         wait $slow; [ $? = 3 ] && etcdctl put k v",
+    ] {
+        assert_eq!(
+            [5, 6].map(|version| keys_and_lengths(&replay(version, line)).len()),
+            [0, 1],
             "{line}"
         );
     }

@@ -31,9 +31,6 @@ pub const MONTHS: [&str; 12] = [
 /// The number of seconds in a day.
 pub const SECONDS_PER_DAY: i64 = 86_400;
 
-/// The maximum field width in a format string.
-const WIDTH_MAX: usize = 1_000;
-
 /// A calendar date and time of day in UTC. `month` counts from 1, and `weekday` counts from 0 for
 /// Sunday.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -161,7 +158,7 @@ pub fn strftime(format: &str, seconds: i64, nanos: u32) -> String {
                 '0'..='9' => {
                     let digit = character as usize - '0' as usize;
                     let width = spec.width.unwrap_or(0) * 10 + digit;
-                    spec.width = Some(width.min(WIDTH_MAX));
+                    spec.width = Some(width.min(crate::limit::DIRECTIVE_WIDTH_MAX));
                 }
                 _ => break,
             }

@@ -109,7 +109,7 @@ fn read_inputs(work: &mut Work<'_>, program: &str, paths: &[&[u8]]) -> (Option<V
     let paths = if paths.is_empty() { &input } else { paths };
     let (mut text, mut status) = (None::<Vec<u8>>, 0);
     for path in paths {
-        match work.read_file(path) {
+        match work.read_file_or_device(path) {
             Ok(more) => text.get_or_insert_default().extend_from_slice(&more),
             Err(error) => {
                 work.print_error(

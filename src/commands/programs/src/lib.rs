@@ -337,6 +337,15 @@ impl Work<'_> {
         }
     }
 
+    /// Like [`Self::read_file`], but also reads the start of an endless device.
+    fn read_file_or_device(&mut self, path: &[u8]) -> Result<Bytes, FileError> {
+        if self.input_format < InputFormat::V6 || !matches!(path, b"/dev/zero" | b"/dev/urandom") {
+            return self.read_file(path);
+        }
+        self.reached_limit = Some(Limit::EndlessInput);
+        Ok(self.read_device(path, text::DEVICE_READ_BYTES_MAX).into())
+    }
+
     /// Reads `count` bytes from a device: random bytes from `/dev/urandom`, and zeros from any
     /// other.
     fn read_device(&mut self, path: &[u8], count: usize) -> Vec<u8> {

@@ -20,6 +20,9 @@ sentences! {
     Precision
         "stopped: a precision, or a field width in awk or seq, can be at most 60,000",
         "已停止：精度，以及 awk 和 seq 的字段宽度，最大为 60,000";
+    DirectiveWidth
+        "stopped: a field width in a format for date, strftime, stat or find can be at most 1,000",
+        "已停止：date、strftime、stat 和 find 的格式中，字段宽度最大为 1,000";
     Digits
         "stopped: printf keeps nine decimal places, and numbers below 1e29. awk has no such limit",
         "已停止：printf 只保留九位小数，且数值必须小于 1e29；awk 没有这个限制";
@@ -30,22 +33,44 @@ sentences! {
     Columns "stopped: xxd prints at most 4,096 bytes per line", "已停止：xxd 每行最多输出 4,096 字节";
 }
 
+/// The maximum field width in a format for `strftime`, `stat` or `find`.
+pub(crate) const DIRECTIVE_WIDTH_MAX: usize = 1_000;
+
 impl Limit {
     /// The start of every English message.
     pub const PREFIX: &str = "stopped: ";
 
-    pub const ALL: [Self; 10] = [
+    pub const ALL: [Self; 11] = [
         Self::EndlessInput,
         Self::DeviceBytes,
         Self::PipeBytes,
         Self::Sequence,
         Self::PrintfWidth,
         Self::Precision,
+        Self::DirectiveWidth,
         Self::Digits,
         Self::Backreference,
         Self::Fields,
         Self::Columns,
     ];
+
+    /// Returns the limit that a format for `strftime`, `stat` or `find` exceeds, if any.
+    pub fn exceeded_by_format(format: &[u8]) -> Option<Self> {
+        let mut bytes = format.iter().peekable();
+        while bytes.any(|byte| *byte == b'%') {
+            while bytes.next_if(|byte| b"-_^#+".contains(byte)).is_some() {}
+            let mut width = 0;
+            while let Some(digit) = bytes.next_if(|byte| byte.is_ascii_digit()) {
+                width = width * 10 + usize::from(digit - b'0');
+                if width > DIRECTIVE_WIDTH_MAX {
+                    return Some(Self::DirectiveWidth);
+                }
+            }
+            // Skip the conversion, which may be another `%`.
+            bytes.next();
+        }
+        None
+    }
 
     /// Returns whether the output is right, but ends early. That is harmless if its reader stops before
     /// the end, as in `yes | head -3`.

@@ -46,6 +46,7 @@ pub(super) fn stat(work: &mut Work<'_>, args: &[Vec<u8>]) -> u8 {
     } else {
         format.push(b'\n');
     }
+    work.reached_limit = crate::Limit::exceeded_by_format(&format);
     let mut status = 0;
     for path in &options.operands {
         match expand_stat_format(work.files, path, &format) {
@@ -74,7 +75,7 @@ fn expand_stat_format(files: &Files, path: &[u8], format: &[u8]) -> Result<Vec<u
             .take_while(|byte| byte.is_ascii_digit())
             .count();
         let width: usize = lossy_text(&after[..digits]).parse().unwrap_or_default();
-        let width = width.min(1_000);
+        let width = width.min(crate::limit::DIRECTIVE_WIDTH_MAX);
         rest = &after[digits..];
         // Skip the `H` or `L` modifier, which selects the major or minor device number.
         if rest.len() > 1 && b"HL".contains(&rest[0]) {

@@ -5,7 +5,9 @@ use ctl::{
     context::{Failure, JobContext},
     job::Event,
 };
-use programs::{Filter, FilterState, Outcome, Work, begin_filter, date::date, is_filter, run_in};
+use programs::{
+    Filter, FilterState, Limit, Outcome, Work, begin_filter, date::date, is_filter, run_in,
+};
 
 /// A running Unix utility that is waiting for stdin, a timer or a child command.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -109,6 +111,8 @@ pub(crate) fn start_utility(
         return sleep::start_sleep(context, operands);
     }
     if let Some((_, args)) = words.split_first().filter(|(word, _)| *word == b"date") {
+        let mut formats = args.iter().filter(|arg| arg.starts_with(b"+"));
+        context.reached_limit = formats.find_map(|format| Limit::exceeded_by_format(format));
         let outcome = date(args, context.now);
         return exit_with_outcome(context, outcome);
     }

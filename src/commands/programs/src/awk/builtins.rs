@@ -46,6 +46,8 @@ impl Machine {
                 let format = args.first().map(|value| lossy_text(&self.to_text(value)));
                 let format = format.unwrap_or_else(|| "%a %b %e %H:%M:%S %Z %Y".to_owned());
                 let at = args.get(1).map_or(seconds, Value::to_number);
+                let limit = crate::Limit::exceeded_by_format(format.as_bytes());
+                self.reached_limit = self.reached_limit.or(limit);
                 Value::from_text(strftime(&format, at.truncate_to_i64(), 0))
             }
             "mktime" => Value::Number(mktime(&lossy_text(&self.to_text(&args[0])))),

@@ -252,6 +252,8 @@ impl Search<'_, '_> {
             Test::Constant(value) => return *value,
             Test::Print(end) => self.print([path, &[*end][..]].concat()),
             Test::Printf(format) => {
+                let limit = crate::Limit::exceeded_by_format(format);
+                self.work.reached_limit = self.work.reached_limit.or(limit);
                 let text = printf::format_path(self.work.files, self.root, item, format);
                 self.print(text);
             }

@@ -23,7 +23,7 @@ pub(super) fn format_path(files: &Files, root: &[u8], item: &WalkedPath, format:
         rest = rest.strip_prefix(b"-").unwrap_or(rest);
         let digits = rest.iter().take_while(|byte| byte.is_ascii_digit()).count();
         let width: usize = lossy_text(&rest[..digits]).parse().unwrap_or_default();
-        let width = width.min(1_000);
+        let width = width.min(crate::limit::DIRECTIVE_WIDTH_MAX);
         rest = &rest[digits..];
         let Some((directive, after)) = rest.split_first() else {
             break;

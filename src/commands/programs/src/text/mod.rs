@@ -42,7 +42,7 @@ pub struct Filter {
 
 /// The number of bytes that programs other than `head` read from an endless device such as
 /// `/dev/zero`.
-const DEVICE_READ_BYTES_MAX: usize = 64 * 1024;
+pub(crate) const DEVICE_READ_BYTES_MAX: usize = 64 * 1024;
 
 /// The state that each text utility keeps between chunks of input.
 #[derive(Clone, Debug, PartialEq, Eq)]

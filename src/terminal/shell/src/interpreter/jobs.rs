@@ -2,12 +2,36 @@
 //! duration parsers that `timeout` also uses.
 
 use super::{
+    MAX_EXIT_STATUSES,
     builtins::{BuiltinOutput, stderr_and_status},
     process::{Process, ProcessState, WaitTarget},
     shared::SharedState,
 };
 use ctl::job::Signal;
 use units::Micros;
+
+/// Forgets the oldest finished jobs beyond `MAX_EXIT_STATUSES`, as bash does beyond `CHILD_MAX`.
+pub(super) fn forget_old_jobs(processes: &mut [Process], shared: &mut SharedState) {
+    while shared.exit_statuses.len() > MAX_EXIT_STATUSES {
+        let is_awaited = |id: &u32| {
+            processes.iter().any(|process| match &process.state {
+                ProcessState::WaitingForChildren(children) => children.contains(id),
+                ProcessState::CapturingOutput { child, .. } => child == id,
+                ProcessState::Timeout(timed) => timed.child == *id,
+                _ => false,
+            })
+        };
+        let mut finished = shared.exit_statuses.keys().copied();
+        let Some(id) = finished.find(|id| !is_awaited(id)) else {
+            return;
+        };
+        shared.exit_statuses.remove(&id);
+        for process in &mut *processes {
+            process.children.retain(|child| *child != id);
+            process.memory.state.forget_job(shared.pid_of(id));
+        }
+    }
+}
 
 /// Parses a signal name or number. Returns `None` if it is unsupported, and `Some(None)` for `0`
 /// and `CONT`, which deliver nothing.

@@ -98,8 +98,11 @@ impl InterpreterState {
     /// the job is known and had no status yet.
     pub fn record_job_exit(&mut self, pid: u64, status: i32) -> bool {
         let is_new = self.jobs.contains(&pid) && self.exit_statuses.insert(pid, status).is_none();
-        if self.exit_statuses.len() > MAX_TRACKED_JOBS {
-            self.exit_statuses.pop_first();
+        if self.exit_statuses.len() > MAX_TRACKED_JOBS
+            && let Some((oldest, _)) = self.exit_statuses.pop_first()
+            && self.input_format >= InputFormat::V6
+        {
+            self.forget_job(oldest);
         }
         is_new
     }
@@ -109,10 +112,17 @@ impl InterpreterState {
         self.last_background_pid = Some(pid);
         self.jobs.push(pid);
         self.job_titles.insert(pid, title.to_owned());
-        if self.jobs.len() > MAX_TRACKED_JOBS {
-            let oldest = self.jobs.remove(0);
-            self.job_titles.remove(&oldest);
+        // Since version 6, a job is forgotten only together with its exit status.
+        if self.jobs.len() > MAX_TRACKED_JOBS && self.input_format < InputFormat::V6 {
+            self.forget_job(self.jobs[0]);
         }
+    }
+
+    pub(super) fn forget_job(&mut self, pid: u64) {
+        if let Some(index) = self.jobs.iter().position(|job| *job == pid) {
+            self.jobs.remove(index);
+        }
+        self.job_titles.remove(&pid);
     }
 
     /// Returns the value of `$-`: the letters of the enabled shell options.

@@ -48,7 +48,7 @@ use delete_guard::DeleteGuard;
 use etcd::api::Response;
 use process::{MAX_EXPANSION_BYTES, Process, ProcessState};
 use shared::{OutputTarget, SavedDescriptor, SharedState};
-use units::{DEFAULT_WORKING_DIR, Files, Micros, StateHash};
+use units::{DEFAULT_WORKING_DIR, Files, InputFormat, Micros, StateHash};
 
 /// The maximum number of steps that a script executes in response to one event before it yields.
 const MAX_STEPS_PER_EVENT: u32 = 20_000;
@@ -366,6 +366,11 @@ impl Interpreter {
 
     /// Removes exited processes and records their statuses. Returns `true` if any was removed.
     fn reap_exited_processes(&mut self) -> bool {
+        // A parent must get the chance to see a new status before it is forgotten.
+        let keeps_awaited_statuses = self.shared.input_format >= InputFormat::V6;
+        if keeps_awaited_statuses {
+            jobs::forget_old_jobs(&mut self.processes, &mut self.shared);
+        }
         let processes = std::mem::take(&mut self.processes);
         let count = processes.len();
         for process in processes {
@@ -391,7 +396,7 @@ impl Interpreter {
                 self.shared.exit_statuses.insert(process.id, status);
             }
         }
-        while self.shared.exit_statuses.len() > MAX_EXIT_STATUSES {
+        while !keeps_awaited_statuses && self.shared.exit_statuses.len() > MAX_EXIT_STATUSES {
             self.shared.exit_statuses.pop_first();
         }
         self.processes.len() < count
