@@ -44,8 +44,8 @@ const RECAPS: [(&str, Option<Test>); 30] = [
         None,
     ),
     (
-        "To resume, pass `--rev` with the mod revision of the last event that you handled, plus one.",
-        Some(resumed_watch_gets_each_change_once),
+        "To resume, pass `--rev` with the last revision that you handled completely, plus one.",
+        Some(resumed_watch_misses_no_change),
     ),
     (
         "If that revision is compacted, replace your copy with a new read. Then watch from the revision in that read’s first response, plus one.",
@@ -191,15 +191,16 @@ fn countdown_restarts_as_described() {
     }
 }
 
-fn resumed_watch_gets_each_change_once() {
+fn resumed_watch_misses_no_change() {
     for fault in ["true", ELECTION] {
-        // The last event that was seen is the first put, at revision 2.
+        // The client stopped between the two events of revision 3, so only revision 2 is complete.
+        let transaction = r"printf '\nput conf/a 2\nput conf/c 2\n\n\n' | etcdctl txn";
         let mut session = session_after(&format!(
-            "etcdctl put conf/a 1; etcdctl put conf/a 2; {fault}; etcdctl put conf/b 3"
+            "etcdctl put conf/a 1; {transaction}; {fault}; etcdctl put conf/b 3"
         ));
         assert_eq!(
             watched_values(&mut session, "--rev=$((2 + 1))"),
-            "2 3",
+            "2 2 3",
             "{fault}"
         );
     }
