@@ -145,7 +145,20 @@ function promptAction(event, element) {
       : event.type === "beforeinput" && Reflect.get(event, "data");
   const mayNeedPreview =
     pasted && (pasted.includes("\n") || (event.type === "paste" && !text && !PLAIN_COMMAND.test(pasted)));
-  return mayNeedPreview ? { target, text, event: pasteEvent(pasted), inserts: pasted } : undefined;
+  return mayNeedPreview ? pasteAction(target, pasted) : undefined;
+}
+
+/**
+ * A held paste goes to the end of the text, so it takes along whatever follows the selection.
+ * @param {HTMLTextAreaElement} target @param {string} pasted @returns {Action}
+ */
+function pasteAction(target, pasted) {
+  const { value, selectionStart, selectionEnd } = target;
+  const after = value.slice(selectionEnd);
+  // The app drops the line breaks around a single line.
+  const line = pasted.replace(/^[\r\n]+/, "").trimEnd();
+  const inserts = (after && !line.includes("\n") ? pasted.replace(/[\r\n]/g, "") : pasted) + after;
+  return { target, text: value.slice(0, selectionStart), event: pasteEvent(inserts), inserts };
 }
 
 /** @param {KeyboardEvent} event @param {Element} target */
