@@ -54,5 +54,5 @@ export async function openApp(
         { module, name, args },
       )
       .catch((cause) => Promise.reject(new Error(`${name}(${args}) failed at ${url}`, { cause })));
-  return { call, close: () => page.close() };
+  return { page, call, close: () => page.close() };
 }
