@@ -4,11 +4,16 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { createRequire } from "node:module";
 
+import { OLDEST_BROWSERS as browsers } from "../../scripts/assembler/browsers.mjs";
+
 const ROOT = new URL("../../", import.meta.url);
 const packages = createRequire(new URL("package.json", ROOT));
 
 /** What does no harm where it is missing, or has a way round. */
 const SPARED = {
+  "::details-content": "a printed article leaves its answers collapsed",
+  "@media scripting": "without JavaScript, the page also says that it is slow to load",
+  "@page": "a printed page has the browser's margins",
   "accent-color": "a checkbox has the browser's own colour",
   "animation-timeline": "behind @supports: the tabs' end does not fade",
   "break-after: avoid": "a printed heading can end a page",
@@ -16,7 +21,9 @@ const SPARED = {
   "content-visibility: visible": "the same",
   "field-sizing": "src/web/ui-terminal/src/terminal/field.rs counts the rows",
   "forced-color-adjust": "there are no forced colours where it is missing",
+  "mask-image": "the build adds -webkit-mask-image",
   "overflow-anchor": "nothing is anchored where it is missing",
+  "scroll()": "behind @supports, with animation-timeline",
   "scrollbar-color": "behind @supports, for Firefox alone",
   "scrollbar-gutter": "a bar takes its room when it comes",
   "scrollbar-width": "a bar shows",
@@ -36,14 +43,6 @@ const SPARED_IN_SCRIPTS = {
   ".contentEditable = plaintext-only": "src/web/ui/src/embed/etcd-scope.js keeps the text plain by itself",
 };
 
-/** The versions that index.html names to whoever comes with an older one. */
-function promised() {
-  const page = readFileSync(new URL("index.html", ROOT), "utf8");
-  const sentence = /Chrome or Edge (\d+), Firefox (\d+), Safari ([\d.]+)/;
-  const [, chrome, firefox, safari] = sentence.exec(page);
-  return Object.entries({ chrome, firefox, safari });
-}
-
 function isKnown({ support }, [browser, oldest]) {
   const all = [support[browser]].flat();
   // A new entry may only say that a remark has gone.
@@ -54,25 +53,74 @@ function isKnown({ support }, [browser, oldest]) {
     stays(it) && !it.flags && !it.prefix && !it.alternative_name);
 }
 
-/** The style sheets as they are written. */
+/** The built style sheets, and the CSS in the snapshot viewer and in scripts, which the build does not lower. */
 export function style() {
-  const files = readdirSync(new URL("style", ROOT));
-  return files.map((it) => readFileSync(new URL(`style/${it}`, ROOT), "utf8")).join("\n");
+  const files = ["dist/style.css", "dist/site.css", "src/web/viewer/src/style.css"];
+  const inScripts = [...scripts().matchAll(/(?:replaceSync\(`|<style>)([^]*?)(?:`\)|<\/style>)/g)];
+  return [
+    ...files.map((it) => readFileSync(new URL(it, ROOT), "utf8")),
+    ...inScripts.map(([, css]) => css.replace(/\$\{[^]*?\}(?=[\s;]*(?:[\n}]|--|\$))/g, "")),
+  ].join("\n");
+}
+
+/** Returns the features below `tree`, by name. */
+function featuresByName(tree, found = new Map()) {
+  for (const [name, feature] of Object.entries(tree)) {
+    if (!feature.__compat) continue;
+    found.set(name, [...(found.get(name) ?? []), feature]);
+    featuresByName(feature, found);
+  }
+  return found;
+}
+
+/** Each selector, at-rule, function and unit that one of those browsers does not know. */
+export function unknownSyntax(css) {
+  const { selectors, types, "at-rules": atRules } = packages("@mdn/browser-compat-data").css;
+  const typesByName = featuresByName(types);
+  const found = new Set();
+  const check = (what, features) => {
+    const tables = (features ?? []).map((it) => it?.__compat).filter(Boolean);
+    for (const browser of tables.length && !(what in SPARED) ? browsers : []) {
+      if (!tables.some((it) => isKnown(it, browser))) found.add(`${what} (${browser.join(" ")})`);
+    }
+  };
+  const plain = css.replace(/\/\*[^]*?\*\/|"[^"\n]*"/g, "");
+  const open = [];
+  for (const [, text, end] of plain.matchAll(/([^{};]*)([{};])/g)) {
+    const part = text.trim();
+    if (end !== "{") {
+      for (const [what, name] of part.matchAll(/([a-z][a-z-]*)\(/g)) check(`${what})`, typesByName.get(name));
+      for (const [, unit] of part.matchAll(/[\s:(,][\d.]+([a-z]+)\b/g)) check(unit, [types.length[unit]]);
+      if (end === "}") open.pop();
+      continue;
+    }
+    if (part.startsWith("@")) {
+      const [, name] = /@([\w-]+)/.exec(part);
+      check(`@${name}`, [atRules[name]]);
+      for (const [, feature] of part.matchAll(/\(([a-z-]+)/g)) check(`@${name} ${feature}`, [atRules[name]?.[feature]]);
+    } else {
+      for (const [what, name] of part.matchAll(/::?([a-z][a-z-]*)/g)) check(what, [selectors[name]]);
+      const isNested = open.some((it) => !it.startsWith("@"));
+      // Chromium 112 to 119 accept a nested selector only if it starts with a symbol.
+      if (isNested && /^[a-z]/i.test(part)) found.add(`nested ${part}`);
+    }
+    open.push(part);
+  }
+  return [...found];
 }
 
 /** Each property and each of its words that one of those browsers does not know. */
 export function unknown(css) {
   const { properties } = packages("@mdn/browser-compat-data").css;
-  const browsers = promised();
   const found = new Set();
   const plain = css.replace(/\/\*[^]*?\*\//g, "");
-  for (const [, name, value] of plain.matchAll(/[{;\s]([a-z][a-z-]+):\s*([^;{}]+);/g)) {
+  for (const [, name, value] of plain.matchAll(/(?<=[{;\s])([a-z][a-z-]+):\s*([^;{}]+)(?=[;}])/g)) {
     const property = properties[name];
     if (!property || name in SPARED) continue;
     const words = value.match(/[a-z][a-z-]*/g) ?? [];
     const features = [[name, property], ...words.map((it) => [`${name}: ${it}`, property[it]])];
     for (const [what, feature] of features) {
-      if (!feature?.__compat) continue;
+      if (!feature?.__compat || what in SPARED) continue;
       for (const browser of browsers) {
         if (!isKnown(feature.__compat, browser)) found.add(`${what} (${browser.join(" ")})`);
       }
@@ -85,7 +133,7 @@ export function unknown(css) {
 export function scripts() {
   const all = ["src/web/ui", "dist"].flatMap((it) => {
     const folder = new URL(`${it}/`, ROOT);
-    const files = readdirSync(folder, { recursive: true }).filter((file) => file.endsWith(".js"));
+    const files = readdirSync(folder, { recursive: true }).filter((file) => /(?<!search\.\w\w)\.js$/.test(file));
     return files.map((file) => readFileSync(new URL(file, folder), "utf8"));
   });
   return all.join("\n");
@@ -97,7 +145,6 @@ export function scripts() {
 export function unknownInScripts(text) {
   const { api, javascript } = packages("@mdn/browser-compat-data");
   const objects = { ...javascript.builtins, ...api };
-  const browsers = promised();
   const isOld = ({ __compat }) => __compat && browsers.every((it) => isKnown(__compat, it));
   const members = new Map();
   for (const [name, feature] of Object.values(objects).filter(isOld).flatMap(Object.entries)) {

@@ -14,7 +14,6 @@ import { inflateRawSync } from "node:zlib";
 import { ROOT, serveDist } from "../browser/browser.mjs";
 import { standsStill } from "../browser/still.mjs";
 import { ENGINES, found, launch } from "./engines.mjs";
-import { scripts, style, unknown, unknownInScripts } from "./oldest.mjs";
 import { enter, visits } from "./visits.mjs";
 
 const TOOL = join(process.env.CARGO_TARGET_DIR ?? join(ROOT, "target"), "debug/etcdscope");
@@ -106,10 +105,6 @@ async function openAll(engine, browser, left) {
   assert.deepEqual(differ, []);
 }
 
-if (!words.length) {
-  await judged("the style, in the oldest browsers", () => assert.deepEqual(unknown(style()), []));
-  await judged("the scripts, in the oldest browsers", () => assert.deepEqual(unknownInScripts(scripts()), []));
-}
 const browsers = Object.fromEntries(
   await Promise.all(engines.map(async (it) => [it, await launch(it)])),
 );

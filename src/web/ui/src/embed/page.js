@@ -1,5 +1,6 @@
 // Fits embeds into the author's page: their options, theme and styles, and the iframes of lessons and figures.
 
+import { COLOR_SCHEMES } from "../picture/color-scheme.js";
 import { stringsOf } from "./strings.js";
 
 /** @typedef {import("./etcd-scope.js").Block} Block */
@@ -24,7 +25,8 @@ sheet.replaceSync(`
   .etcdscope-lease { display: grid; grid-template-columns: 1fr auto; align-items: center; gap: 2px 12px; font-variant-numeric: tabular-nums; }
   .etcdscope-lease progress { all: revert; grid-area: 2 / 1; width: 100%; accent-color: #0f8a7e; }
   .etcdscope-lease button:not(#_) { grid-area: 1 / 2 / 3; min-width: 104px; }
-  etcd-scope > .view { --sans: system-ui, sans-serif; --mono: ui-monospace, Menlo, Consolas, monospace; margin-top: 8px; overflow: hidden; }
+  etcd-scope > .view[data-etcdscope-theme=dark] { ${COLOR_SCHEMES.dark} }
+  etcd-scope > .view { ${COLOR_SCHEMES.light} --sans: system-ui, sans-serif; --mono: ui-monospace, Menlo, Consolas, monospace; margin-top: 8px; overflow: hidden; }
   etcd-scope > .view > svg:not(#_) { display: block; width: 100%; height: 100%; font: 14px var(--sans); letter-spacing: 0; }
   etcd-scope > iframe { display: block; width: 100%; }
   etcd-scope > .view, etcd-scope > iframe, iframe[title=etcdscope] { box-sizing: border-box; border: 1px solid #8886; border-radius: 6px; }
@@ -88,7 +90,7 @@ export function applyTheme(block) {
   const { theme } = optionsOf(block);
   postTo(block.querySelector("iframe"), { type: "theme", theme });
   const view = block.querySelector(":scope > .view");
-  if (view instanceof HTMLElement) view.style.colorScheme = theme;
+  if (view instanceof HTMLElement) view.dataset.etcdscopeTheme = theme;
 }
 
 /** Fills an element with an exported figure, or with a whole lesson that has its own cluster. @param {Block} block */

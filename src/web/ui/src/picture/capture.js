@@ -1,5 +1,6 @@
 // Redraws a picture in the sizes that articles and figures use, and converts it to SVG in both themes.
 
+import { lightDark } from "./color-scheme.js";
 import { toSvg } from "./to-svg.js";
 
 /**
@@ -78,30 +79,35 @@ function finishAnimations() {
   }
 }
 
-/**
- * Converts a picture in both themes. The attributes hold the light colors, and classes switch themes.
- * @param {HTMLElement} picture @param {string} idPrefix @param {Picture["styles"]} styles Receives the classes.
- */
-export function toThemedSvg(picture, idPrefix, styles, hasBackground = false) {
+/** Calls `read` with the page in each theme. @template T @param {() => T} read */
+export function inBothThemes(read) {
   const { dataset } = document.documentElement;
   const original = dataset.theme;
   const [dark, light] = ["dark", "light"].map((theme) => {
     dataset.theme = theme;
     finishAnimations();
-    return toSvg(picture, {
-      idPrefix,
-      background: hasBackground ? getComputedStyle(picture).backgroundColor : undefined,
-    });
+    return read();
   });
   dataset.theme = original;
   finishAnimations();
+  return { dark, light };
+}
+
+/**
+ * Converts a picture in both themes. The attributes hold the light colors, and classes switch themes.
+ * @param {HTMLElement} picture @param {string} idPrefix @param {Picture["styles"]} styles Receives the classes.
+ */
+export function toThemedSvg(picture, idPrefix, styles, hasBackground = false) {
+  const { dark, light } = inBothThemes(() =>
+    toSvg(picture, { idPrefix, background: hasBackground ? getComputedStyle(picture).backgroundColor : undefined }),
+  );
   const darkElements = dark.querySelectorAll("*");
   if (darkElements.length !== light.querySelectorAll("*").length)
     throw new Error("the picture has different shapes in the two themes");
   for (const [index, element] of light.querySelectorAll("*").entries()) {
     const declarations = ["fill", "stroke"].flatMap((name) => {
       const [lightColor, darkColor] = [element, darkElements[index]].map((source) => source.getAttribute(name));
-      return lightColor === darkColor ? [] : [`${name}:light-dark(${lightColor},${darkColor})`];
+      return lightColor === darkColor ? [] : [`${name}:${lightDark(lightColor, darkColor)}`];
     });
     const font = element.getAttribute("font-family");
     if (font) declarations.push(`font-family:var(${font.includes("monospace") ? "--mono" : "--sans"})`);

@@ -1,5 +1,7 @@
 // The form that exports a stretch of the playground's session as an animated figure, in one HTML file.
 
+import { inBothThemes } from "./capture.js";
+import { COLOR_SCHEMES } from "./color-scheme.js";
 import { addElement, dialogLanguage, dialogStrings } from "./dialog-parts.js";
 import { playFigure } from "./figure-player.js";
 import { MAX_MOMENTS, listMoments, planStops, recordFigure } from "./record-figure.js";
@@ -10,14 +12,14 @@ const APP_URL = /^(|(https?:\/\/|\/)[^\s#?]*)$/;
 
 /** Runs in the exported file. <etcd-scope figure> sends its theme, and then sizes the iframe to fit. */
 function followEmbeddingPage() {
-  const { style } = document.documentElement;
+  const { dataset, style } = document.documentElement;
   const observer = new ResizeObserver(() =>
     parent.postMessage({ etcdscope: 1, type: "height", height: document.body.offsetHeight + 1 }, "*"),
   );
-  style.colorScheme = new URLSearchParams(location.search).get("theme") ?? "";
+  dataset.theme = new URLSearchParams(location.search).get("theme") ?? "";
   addEventListener("message", ({ source, data }) => {
     if (source !== parent || data?.etcdscope !== 1) return;
-    style.colorScheme = data.theme;
+    dataset.theme = data.theme;
     style.setProperty("--picture-height", "none");
     observer.observe(document.body);
   });
@@ -26,9 +28,10 @@ function followEmbeddingPage() {
 /** Without JavaScript, the file shows the last frame. @param {import("./figure-player.js").AnimatedFigure} figure @param {number} pictureCount */
 function toHtmlFile(figure, pictureCount) {
   const style = getComputedStyle(document.documentElement);
-  const variables = ["--sans", "--mono", "--panel", "--ink"]
-    .map((name) => `${name}: ${style.getPropertyValue(name)};`)
-    .join(" ");
+  /** @param {string[]} names */
+  const variables = (...names) => names.map((name) => `${name}: ${style.getPropertyValue(name).trim()};`).join(" ");
+  const colors = inBothThemes(() => variables("--panel", "--ink"));
+  const dark = `${COLOR_SCHEMES.dark} ${colors.dark}`;
   return `<!doctype html>
 <html lang="${dialogLanguage()}">
 <meta charset="utf-8">
@@ -36,7 +39,9 @@ function toHtmlFile(figure, pictureCount) {
 <title>${dialogStrings().figure} · etcdscope</title>
 <link rel="icon" href="data:,">
 <style>
-:root { color-scheme: light dark; ${variables} --picture-height: calc(100vh - 108px); }
+:root { ${COLOR_SCHEMES.light} ${colors.light} ${variables("--sans", "--mono")} --picture-height: calc(100vh - 108px); }
+:root[data-theme=dark] { ${dark} }
+@media (prefers-color-scheme: dark) { :root:not([data-theme=light]) { ${dark} } }
 @media (max-width: 519px) { :root { --picture-height: calc((100vh - 126px) / ${pictureCount}); } }
 body { margin: 0; background: var(--panel); color: var(--ink); font-family: var(--sans); }
 main > svg { max-width: 100%; height: auto; background: #fff; }

@@ -42,7 +42,7 @@ export function playFigure(root, { pieces, styles, frames, link }) {
     & input { flex: 1; min-width: 0; height: 32px; accent-color: #2f81f7; }
     & time { min-width: 4em; font-variant-numeric: tabular-nums; text-align: right; }
     & details { flex: 1; min-width: 0; }
-    & :is(summary, a) { padding: 2px 0; color: light-dark(#1a66c9, #79b8ff); font-weight: 400; white-space: nowrap; cursor: pointer; }
+    & :is(summary, a) { padding: 2px 0; color: var(--lightningcss-light, #1a66c9) var(--lightningcss-dark, #79b8ff); font-weight: 400; white-space: nowrap; cursor: pointer; }
     & ol { padding-left: 24px; white-space: pre-line; overflow-wrap: anywhere; }
     ${Object.entries(styles)
       .map(([name, declaration]) => `.${name}{${declaration}}`)
