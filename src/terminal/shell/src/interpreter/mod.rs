@@ -92,7 +92,8 @@ pub struct Interpreter {
     ended_by_error: bool,
     /// Whether other command lines of the same shell are running in the background.
     has_other_scripts: bool,
-    /// The number of simulator commands that have completed since the last event.
+    /// The number of simulator commands that have completed at this instant, or before script
+    /// version 6, since the last event.
     sim_command_count: u32,
 }
 
@@ -174,13 +175,20 @@ impl Interpreter {
 
     /// Sets the current wall-clock time, in microseconds since the Unix epoch.
     pub const fn set_clock(&mut self, unix: Micros) {
+        let counts_per_instant = self.shared.input_format as u8 >= InputFormat::V6 as u8;
+        if counts_per_instant && unix.0 != self.shared.launch.unix.0 {
+            self.sim_command_count = 0;
+        }
         self.shared.launch.unix = unix;
     }
 
     /// Handles one event, runs the script until it blocks or yields, and returns the resulting
     /// effects.
     pub fn step(&mut self, event: Event, files: &mut Files) -> Vec<Effect> {
-        self.sim_command_count = 0;
+        // A simulator command can cause an event at the same instant, as `sim kill` does.
+        if self.shared.input_format < InputFormat::V6 {
+            self.sim_command_count = 0;
+        }
         match event {
             Event::Signal(Signal::Kill) => self.kill_go_program(files),
             Event::Signal(signal) => self.deliver_terminal_signal(signal, files),
