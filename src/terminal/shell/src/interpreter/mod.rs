@@ -185,10 +185,13 @@ impl Interpreter {
     /// Handles one event, runs the script until it blocks or yields, and returns the resulting
     /// effects.
     pub fn step(&mut self, event: Event, files: &mut Files) -> Vec<Effect> {
-        // A simulator command can cause an event at the same instant, as `sim kill` does.
-        if self.shared.input_format < InputFormat::V6 {
-            self.sim_command_count = 0;
-        }
+        // A simulator command can cause an event at the same instant, as `sim kill` does. That is
+        // far more work, so such a command counts as 100.
+        self.sim_command_count = if self.shared.input_format < InputFormat::V6 {
+            0
+        } else {
+            self.sim_command_count.next_multiple_of(100)
+        };
         match event {
             Event::Signal(Signal::Kill) => self.kill_go_program(files),
             Event::Signal(signal) => self.deliver_terminal_signal(signal, files),
