@@ -38,7 +38,7 @@ export const SCREENS = {
   "playground-dead-leader": { url: PLAYGROUND, steps: DEAD_LEADER },
   "playground-typo": { url: PLAYGROUND, steps: ["$ etcdctl gte a"] },
   "playground-five-members": { url: "?mode=learn&members=5" },
-  menu: { url: PLAYGROUND, steps: ["click [popovertarget=menu]"] },
+  menu: { url: WORKBENCH, steps: ["click [popovertarget=menu]"] },
   catalog: { url: "?mode=lessons" },
   "catalog-teaching": { url: "?door=teach" },
   lesson: { url: "?lesson=core-revisions&goto=2" },
