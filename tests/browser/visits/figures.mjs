@@ -88,7 +88,7 @@ async function exported(browser, base) {
     reducedMotion: "reduce",
   });
   await page.goto(blog.url);
-  await page.frameLocator("iframe").locator("html[style*=dark] .animated").waitFor();
+  await page.frameLocator("iframe").locator("html[data-theme=dark] .animated").waitFor();
   assert.deepEqual(
     blog.asked.filter((path) => path !== "/favicon.ico"),
     ["/", "/app/etcd-scope.js", "/app/blocks.js", "/figure.html"],
