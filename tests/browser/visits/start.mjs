@@ -36,7 +36,7 @@ async function causes(browser, base) {
     assert.match(text, says, `${what}: ${text}`);
   }
   const old = (page) => page.addInitScript(() => delete HTMLElement.prototype.popover);
-  assert.match(await told(browser, base, old), /requires Chrome or Edge 123/);
+  assert.match(await told(browser, base, old), /requires Chrome or Edge 114/);
   const stuck = await told(browser, base, breaks("**/boot*.js"), { scripts: false });
   assert.match(stuck, /Couldn't load etcdscope[^]*无法加载 etcdscope/);
 }
