@@ -23,9 +23,13 @@ use shell::grammar::{is_assignment, is_incomplete_script};
 /// The maximum number of lines searched for the end of an open quote or a similar construct. A
 /// loop, an `if`, a function or the value of a put may be longer.
 const MAX_CONTINUATION_LINES: usize = 300;
-/// The total number of bytes that may be parsed to find where commands end. After that, each
-/// command ends with its line, so that many unclosed constructs can't freeze the web app.
+/// The total number of bytes that may be parsed to find where multi-line commands end, so that many
+/// unclosed constructs can't freeze the web app.
 const MAX_PARSED_BYTES: usize = 4_000_000;
+/// The command that replaces the rest of the text after `MAX_PARSED_BYTES`. Splitting it at line ends
+/// would run the body of a loop on its own.
+const LIMIT_COMMAND: &str = "echo 'stopped: finding the ends of multi-line commands may take at most \
+    4 MB of parsing. Run the rest in smaller parts' >&2; false";
 
 /// The programs that exist only on a control-plane node.
 const NODE_PROGRAMS: [&str; 6] = ["cd", "crictl", "journalctl", "k", "kubectl", "systemctl"];
@@ -73,7 +77,16 @@ impl<'a> PasteReader<'a> {
         let mut skipped = Vec::new();
         let mut index = 0;
         while index < self.lines.len() {
-            if let Some((command, lines)) = self.parse_command(index) {
+            let parsed = self.parse_command(index);
+            if parsed.is_some() && self.read.get() >= MAX_PARSED_BYTES {
+                let command = Command {
+                    line: LIMIT_COMMAND.to_owned(),
+                    ..Command::default()
+                };
+                self.push_piece(index, self.lines.len() - index, PieceKind::Command(command));
+                break;
+            }
+            if let Some((command, lines)) = parsed {
                 let output_lines = self.count_get_output_lines(&command.line, index + lines);
                 self.classifier
                     .defined_names
@@ -377,7 +390,9 @@ impl<'a> PasteReader<'a> {
     /// Returns whether `text` is an incomplete command that continues on the next line. Always
     /// returns `false` once `MAX_PARSED_BYTES` bytes have been parsed.
     fn is_incomplete(&self, text: &str) -> bool {
-        self.read.set(self.read.get() + text.len());
+        // A command's first line is parsed only once.
+        let cost = text.rfind('\n').unwrap_or(0);
+        self.read.set(self.read.get() + cost);
         self.read.get() < MAX_PARSED_BYTES
             && is_incomplete_script(&mask_placeholders(&normalize_punctuation(
                 text,

@@ -12,8 +12,11 @@ use shell::{
     wrapper,
 };
 
-/// The maximum number of edits applied to one script.
-const MAX_EDITS: usize = 500;
+/// The maximum number of passes over one script. Real commands need fewer than ten edits each.
+const MAX_PASSES: usize = 500;
+
+/// In a script with more commands, each pass edits every command instead of only the first.
+const SHORT_SCRIPT_COMMANDS: usize = 30;
 
 /// The etcdctl and curl flags that take the path of a certificate or private key.
 const CERTIFICATE_FLAGS: [&str; 7] = [
@@ -78,12 +81,12 @@ pub(super) fn rewrite_for_simulator(
         return text.to_owned();
     }
     let mut text = text.to_owned();
-    for _ in 0..MAX_EDITS {
+    for _ in 0..MAX_PASSES {
         let found = grammar::simple_command_ranges(&mask_placeholders(&text));
         let wrapper_removed = changes
             .iter()
             .any(|change| matches!(change, Change::Wrapper(_)));
-        let edit = found.iter().find_map(|words| {
+        let edits = found.iter().filter_map(|words| {
             let is_assignment_word =
                 |range: &&Range<usize>| is_assignment(text[(**range).clone()].as_bytes());
             let assigned = words.iter().take_while(is_assignment_word).count();
@@ -97,9 +100,22 @@ pub(super) fn rewrite_for_simulator(
             };
             command.next_edit()
         });
-        let Some(edit) = edit else { break };
-        text.replace_range(edit.range, &edit.replacement);
-        record_change(changes, edit.change);
+        let count = if found.len() > SHORT_SCRIPT_COMMANDS {
+            found.len()
+        } else {
+            1
+        };
+        let (mut edited, mut copied) = (String::new(), None);
+        for edit in edits.take(count) {
+            // An edit that overlaps or precedes the previous one is left for the next pass.
+            if let Some(unchanged) = text.get(copied.unwrap_or(0)..edit.range.start) {
+                edited.extend([unchanged, &edit.replacement]);
+                copied = Some(edit.range.end);
+                record_change(changes, edit.change);
+            }
+        }
+        let Some(copied) = copied else { break };
+        text = edited + &text[copied..];
     }
     if only_opens_shell(&text, changes) {
         String::new()

@@ -400,6 +400,24 @@ fn parsing_thousands_of_unclosed_constructs_terminates() {
     }
 }
 
+#[test]
+fn text_that_takes_too_long_to_split_never_runs_a_loop_body_alone() {
+    let body = "  etcdctl put some/long/prefix/$i value\n".repeat(250);
+    let commands = parsed_commands(&format!("for i in 1 2; do\n{body}done\n").repeat(6));
+    let (last, loops) = commands.split_last().expect("there are commands");
+    assert!(last.contains("at most 4 MB"), "{last}");
+    assert!(!loops.is_empty() && loops.iter().all(|line| line.ends_with("done")));
+}
+
+#[test]
+fn every_command_of_a_long_script_is_rewritten() {
+    let script = |command: &str| vec![command; 400].join("; ");
+    assert_eq!(
+        parsed_commands(&script("./etcdctl --cacert=ca.pem put a b")),
+        [script("etcdctl put a b")]
+    );
+}
+
 const FUZZ_FRAGMENTS: [&str; 58] = [
     "$ ",
     "# ",
