@@ -71,6 +71,10 @@ fn line_that_reaches_a_limit_stops_before_a_wrong_write() {
             "at most 1,000",
         ),
         (
+            "jq -n '0 | strftime(\"%2000Y\")' | etcdctl put k",
+            "at most 1,000",
+        ),
+        (
             "echo a | awk '{NF = 200000; print NF}' | etcdctl put k",
             "100,000 fields",
         ),
@@ -138,6 +142,34 @@ fn wait_works_after_more_than_1000_background_jobs() {
             [0, 1],
             "{line}"
         );
+    }
+}
+
+#[test]
+fn long_bracket_expressions_and_reference_chains_work() {
+    for line in [
+        "p=[$(printf %03000d 0)x]; [[ x == $p ]] && etcdctl put k v",
+        "v0=end; for i in {1..20}; do declare -n v$i=v$((i - 1)); done; \
+         [ $v20 = end ] && etcdctl put k v",
+    ] {
+        assert_eq!(
+            [5, 6].map(|version| keys_and_lengths(&replay(version, line)).len()),
+            [0, 1],
+            "{line}"
+        );
+    }
+    let cycle = "declare -n a=b b='a[0]'; echo $a; etcdctl put k v";
+    assert_eq!(keys_and_lengths(&replay(6, cycle)).len(), 1);
+}
+
+#[test]
+fn refusal_states_the_limit() {
+    for (line, limit) in [
+        ("exec 200>lock", "up to 15"),
+        ("echo a >&200", "up to 15"),
+        ("sim fill 300000 keys", "200000"),
+    ] {
+        assert!(terminal_text(&replay(6, line)).contains(limit), "{line}");
     }
 }
 

@@ -73,7 +73,9 @@ impl Usage {
             "skew" => Self::Skew,
             "drift" => Self::Drift,
             "disk" => Self::Disk,
-            "fill" => Self::Line("sim fill 1000 keys 10000 revisions seed 7"),
+            "fill" => Self::Line(
+                "sim fill 1000 keys 10000 revisions seed 7 (keys <= revisions <= 200000)",
+            ),
             "boot" => Self::Boot,
             "restore" => Self::Line("sim restore backup.db"),
             "restart" => Self::Restart,

@@ -280,7 +280,7 @@ pub(super) fn apply_operator(operator: &str, left: Json, right: Json) -> JqResul
         ("+", Json::Null, other) | ("+", other, Json::Null) => other,
         ("+", Json::String(mut left), Json::String(right)) => {
             if left.len() + right.len() > STRING_BYTES_MAX {
-                return Err("string is too long".to_owned());
+                return Err("string is too long: the limit is 32 MiB".to_owned());
             }
             Arc::make_mut(&mut left).push_str(&right);
             Json::String(left)
@@ -311,7 +311,7 @@ pub(super) fn apply_operator(operator: &str, left: Json, right: Json) -> JqResul
             match usize::try_from(times) {
                 Ok(0) | Err(_) => Json::Null,
                 Ok(times) if times.saturating_mul(text.len()) > STRING_BYTES_MAX => {
-                    return Err("string is too long".to_owned());
+                    return Err("string is too long: the limit is 32 MiB".to_owned());
                 }
                 Ok(times) => Json::string(text.repeat(times)),
             }

@@ -128,7 +128,7 @@ fn update_at_key(
             let at =
                 resolve_index(*number, values.len()).ok_or("Out of bounds negative array index")?;
             if at >= ARRAY_GROWTH_MAX.max(values.len()) {
-                return Err("Array index too large".to_owned());
+                return Err("Array index too large: the limit is 1,000,000 elements".to_owned());
             }
             let elements = Arc::make_mut(&mut values);
             elements.resize(elements.len().max(at + 1), Json::Null);
@@ -162,7 +162,7 @@ pub(super) fn set_path(value: Json, path: &[Json], new: Json) -> JqResult<Json> 
         Some((key, rest)) if rest.len() < usize::from(super::json::DEPTH_MAX) => {
             update_at_key(value, key, |old| set_path(old, rest, new))
         }
-        Some(_) => Err("this path is too long".to_owned()),
+        Some(_) => Err("this path is too long: the limit is 256 keys".to_owned()),
     }
 }
 

@@ -226,6 +226,7 @@ impl Jq {
         }
         drop(run);
         work.err.extend_from_slice(context.stderr.as_bytes());
+        work.reached_limit = work.reached_limit.or(context.reached_limit);
         if let Some(error) = failure {
             let location = match self.file.as_str() {
                 "<unknown>" => "<unknown>".to_owned(),

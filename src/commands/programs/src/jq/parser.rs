@@ -165,7 +165,7 @@ impl<'a> JqParser<'a> {
     fn count_operator_toward_limit(&mut self) -> ParseResult<()> {
         self.operator_count += 1;
         if self.operator_count > OPERATORS_MAX {
-            return Err("this filter is too long".to_owned());
+            return Err("this filter is too long: the limit is 2,000 operators".to_owned());
         }
         Ok(())
     }
@@ -179,7 +179,7 @@ impl<'a> JqParser<'a> {
         let (names, functions) = (self.variables.len(), self.functions.len());
         self.depth += 1;
         if self.depth > DEPTH_MAX {
-            return Err("filter is nested too deeply".to_owned());
+            return Err("filter is nested too deeply: the limit is 60 levels".to_owned());
         }
         let result = read(self);
         self.depth -= 1;

@@ -169,7 +169,7 @@ fn find_matches(input: &Json, pattern: &Json, flags: &Json) -> JqResult<(Regex, 
         let end = groups[0].clone().map_or(span.1, |group| group.end);
         found.push(groups);
         if found.len() > MATCHES_MAX {
-            return Err("regular expression has too many matches".to_owned());
+            return Err("regular expression has too many matches: the limit is 100,000".to_owned());
         }
         let next = text[end..].chars().next().map_or(1, char::len_utf8);
         at = if end > span.0 { end } else { end + next };

@@ -89,7 +89,7 @@ impl<'a> JqParser<'a> {
         bindings: &mut PatternBindings,
     ) -> ParseResult<()> {
         if bindings.len() > 100 {
-            return Err("this pattern is too long".to_owned());
+            return Err("this pattern is too long: the limit is 100 variables".to_owned());
         }
         self.skip_whitespace();
         if self.rest().starts_with('$') {

@@ -212,17 +212,20 @@ fn runaway_filters_stop_at_a_resource_limit() {
         ),
         (
             "def f: . + . | f; \"aaaaaaaaaaaaaaaa\" | f",
-            "string is too long",
+            "string is too long: the limit is 32 MiB",
         ),
-        ("\"a\" * 1e9", "string is too long"),
+        ("\"a\" * 1e9", "string is too long: the limit is 32 MiB"),
         (
             "reduce range(300) as $i (0; [.])",
-            "value is nested too deeply",
+            "value is nested too deeply: the limit is 256 levels",
         ),
-        (".[1e9] = 1", "Array index too large"),
+        (
+            ".[1e9] = 1",
+            "Array index too large: the limit is 1,000,000 elements",
+        ),
         (
             "\"a\" * 200000 | gsub(\"a\"; \"b\")",
-            "regular expression has too many matches",
+            "regular expression has too many matches: the limit is 100,000",
         ),
     ] {
         let text = format!("jq: error (at <unknown>): {message}\n");

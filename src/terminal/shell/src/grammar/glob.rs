@@ -5,6 +5,11 @@
 use std::{collections::BTreeSet, ops::RangeInclusive};
 
 use super::Field;
+use units::InputFormat;
+
+/// The number of characters that are first searched for the end of a bracket expression. Before
+/// script version 6, the search ends there.
+const BRACKET_SEARCH_CHARS: usize = 1_000;
 
 /// One element of a pattern.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -29,6 +34,11 @@ pub struct Glob {
 
 impl Glob {
     pub fn new(field: &Field) -> Self {
+        Self::in_format(field, InputFormat::V6)
+    }
+
+    pub(crate) fn in_format(field: &Field, format: InputFormat) -> Self {
+        let mut searches_to_end = format >= InputFormat::V6;
         let text = String::from_utf8_lossy(&field.text);
         let (mut tokens, mut rest) = (Vec::new(), text.char_indices());
         while let Some((index, ch)) = rest.next() {
@@ -37,7 +47,8 @@ impl Glob {
             if opens
                 && "?*+@!".contains(ch)
                 && field.signs.binary_search(&(index + 1)).is_ok()
-                && let Some((count, choices)) = parse_alternatives(&text, index + 2, &field.signs)
+                && let Some((count, choices)) =
+                    parse_alternatives(&text, index + 2, &field.signs, format)
             {
                 tokens.push(GlobToken::Group(ch, choices));
                 rest.nth(count);
@@ -46,14 +57,16 @@ impl Glob {
             tokens.push(match ch {
                 '*' if is_unquoted => GlobToken::AnyString,
                 '?' if is_unquoted => GlobToken::AnyChar,
-                '[' if is_unquoted => match parse_bracket_expression(&text[index..]) {
-                    Some((count, token)) => {
-                        // The opening bracket has already been consumed.
-                        rest.nth(count - 2);
-                        token
+                '[' if is_unquoted => {
+                    match find_bracket_expression(&text[index..], &mut searches_to_end) {
+                        Some((count, token)) => {
+                            // The opening bracket has already been consumed.
+                            rest.nth(count - 2);
+                            token
+                        }
+                        None => GlobToken::Literal('['),
                     }
-                    None => GlobToken::Literal('['),
-                },
+                }
                 ch => GlobToken::Literal(ch),
             });
         }
@@ -248,7 +261,12 @@ fn group_match_end_positions(
 
 /// Parses the alternatives of a group such as `@(a|b)`, starting at byte `from`, just after the
 /// `(`. Returns the number of characters through the closing `)`, and the alternatives.
-fn parse_alternatives(text: &str, from: usize, wildcards: &[usize]) -> Option<(usize, Vec<Glob>)> {
+fn parse_alternatives(
+    text: &str,
+    from: usize,
+    wildcards: &[usize],
+    format: InputFormat,
+) -> Option<(usize, Vec<Glob>)> {
     let (mut depth, mut start, mut found) = (0_usize, from, Vec::new());
     for (index, ch) in text[from..].char_indices() {
         let index = from + index;
@@ -262,10 +280,13 @@ fn parse_alternatives(text: &str, from: usize, wildcards: &[usize]) -> Option<(u
             let inner_wildcards = wildcards
                 .iter()
                 .filter(|offset| (start..index).contains(*offset));
-            found.push(Glob::new(&Field {
-                text: text.as_bytes()[start..index].to_vec(),
-                signs: inner_wildcards.map(|offset| offset - start).collect(),
-            }));
+            found.push(Glob::in_format(
+                &Field {
+                    text: text.as_bytes()[start..index].to_vec(),
+                    signs: inner_wildcards.map(|offset| offset - start).collect(),
+                },
+                format,
+            ));
             start = index + 1;
             if ch == ')' {
                 return Some((text[from..=index].chars().count(), found));
@@ -275,10 +296,24 @@ fn parse_alternatives(text: &str, from: usize, wildcards: &[usize]) -> Option<(u
     None
 }
 
-/// Parses the bracket expression, such as `[a-z]`, at the start of `text`. Returns its length in
-/// characters and its token.
-fn parse_bracket_expression(text: &str) -> Option<(usize, GlobToken)> {
-    let chars: Vec<char> = text.chars().take(1_000).collect();
+/// Parses the bracket expression at the start of `text`, searching twice as far after each failure.
+/// One unclosed bracket clears `searches_to_end`, so that many of them don't take quadratic time.
+fn find_bracket_expression(text: &str, searches_to_end: &mut bool) -> Option<(usize, GlobToken)> {
+    let mut length = BRACKET_SEARCH_CHARS;
+    loop {
+        let chars: Vec<char> = text.chars().take(length).collect();
+        let found = parse_bracket_expression(&chars);
+        *searches_to_end &= found.is_some() || chars.len() == length;
+        if found.is_some() || !*searches_to_end {
+            return found;
+        }
+        length *= 2;
+    }
+}
+
+/// Parses the bracket expression, such as `[a-z]`, at the start of `chars`. Returns its length and its
+/// token.
+fn parse_bracket_expression(chars: &[char]) -> Option<(usize, GlobToken)> {
     let negated = matches!(chars.get(1), Some('!' | '^'));
     let first = 1 + usize::from(negated);
     let (mut index, mut ranges) = (first, Vec::new());
@@ -288,7 +323,7 @@ fn parse_bracket_expression(text: &str) -> Option<(usize, GlobToken)> {
             return Some((index + 1, GlobToken::CharSet(negated, ranges)));
         }
         if chars[index..].starts_with(&['[', ':']) {
-            let rest = &chars[index + 2..];
+            let rest = &chars[index + 2..chars.len().min(index + BRACKET_SEARCH_CHARS)];
             let Some(length) = rest.windows(2).position(|pair| pair == [':', ']']) else {
                 // bash ignores the `[` of a class that has no closing `:]`, so `[[:]` means `[:]`.
                 index += 1;

@@ -12,6 +12,11 @@ pub const MAX_FILE_DESCRIPTORS: u8 = 16;
 /// The placeholder for the file descriptor in `{NAME}>`, whose real number is held in a variable.
 pub const NAMED_DESCRIPTOR: u8 = u8::MAX;
 
+fn descriptor_limit_error(number: &str) -> ParseError {
+    let last = MAX_FILE_DESCRIPTORS - 1;
+    ParseError::Stray(format!("{number:.20} (file descriptors go up to {last})"))
+}
+
 impl Parser<'_> {
     /// Parses a redirection if one is at the cursor, and returns whether there was one.
     pub(super) fn parse_redirection(&mut self) -> Result<bool, ParseError> {
@@ -35,9 +40,10 @@ impl Parser<'_> {
             self.emit(Op::NameStream(name[1..variable_len - 1].to_owned()))?;
             Some(NAMED_DESCRIPTOR)
         } else if digits > 0 {
-            let number = self.take_string(digits).parse().unwrap_or(NAMED_DESCRIPTOR);
+            let word = self.take_string(digits);
+            let number = word.parse().unwrap_or(NAMED_DESCRIPTOR);
             if number >= MAX_FILE_DESCRIPTORS {
-                return self.unexpected_token();
+                return Err(descriptor_limit_error(&word));
             }
             Some(number)
         } else {
@@ -128,7 +134,8 @@ impl Parser<'_> {
                 self.emit(Op::Redirect(Redirect::Named(stream)))?;
                 return Ok(true);
             }
-            _ if numbered || number.parse::<u32>().is_ok() => return self.unexpected_token(),
+            _ if number.parse::<u32>().is_ok() => return Err(descriptor_limit_error(number)),
+            _ if numbered => return self.unexpected_token(),
             _ => {
                 self.parse_redirect_target()?;
                 self.emit(Op::Redirect(Redirect::Write(1, false)))?;

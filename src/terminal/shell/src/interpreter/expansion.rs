@@ -13,7 +13,7 @@ use crate::{
     },
     variables::{predefined_value, split_subscript},
 };
-use units::{Arrange, Files};
+use units::{Arrange, Files, InputFormat};
 
 /// The field separators used when `IFS` is unset.
 const DEFAULT_IFS: &[u8] = b" \t\n";
@@ -188,7 +188,7 @@ impl Process {
                 continue;
             }
             let has_shopt = |name: &str| state.shopt_overrides.contains(name);
-            let found = expand_glob(&field, files, &has_shopt);
+            let found = expand_glob(&field, files, &has_shopt, state.input_format);
             if found.is_empty() && !has_shopt("nullglob") {
                 words.push(field.text);
             } else {
@@ -548,15 +548,22 @@ impl Process {
         kind: TransformKind,
         shared: &mut SharedState,
     ) -> Result<ValueTransform, String> {
+        let format = self.memory.state.input_format;
         Ok(match kind {
-            TransformKind::Trim(ends) => ValueTransform::Trim(Glob::new(&self.pop_field()), ends),
+            TransformKind::Trim(ends) => {
+                ValueTransform::Trim(Glob::in_format(&self.pop_field(), format), ends)
+            }
             TransformKind::Replace(mode) => {
                 let replacement = self.pop_text();
-                ValueTransform::Replace(Glob::new(&self.pop_field()), mode, replacement)
+                ValueTransform::Replace(
+                    Glob::in_format(&self.pop_field(), format),
+                    mode,
+                    replacement,
+                )
             }
             TransformKind::ChangeCase(flags) => {
                 let pattern = self.pop_field();
-                let pattern = (!pattern.text.is_empty()).then(|| Glob::new(&pattern));
+                let pattern = (!pattern.text.is_empty()).then(|| Glob::in_format(&pattern, format));
                 ValueTransform::ChangeCase(pattern, flags)
             }
             TransformKind::Slice(has_length) => {
@@ -592,7 +599,12 @@ fn collect_directories(prefix: Vec<u8>, files: &Files, found: &mut Vec<Vec<u8>>)
 
 /// Returns the sorted paths that match a glob pattern. `has_shopt` tells whether a `shopt` option
 /// is enabled.
-fn expand_glob(field: &Field, files: &Files, has_shopt: &dyn Fn(&str) -> bool) -> Vec<Vec<u8>> {
+fn expand_glob(
+    field: &Field,
+    files: &Files,
+    has_shopt: &dyn Fn(&str) -> bool,
+    format: InputFormat,
+) -> Vec<Vec<u8>> {
     let (mut found, mut from) = (vec![Vec::new()], 0);
     let parts: Vec<&[u8]> = field.text.split(|byte| *byte == b'/').collect();
     for (index, part) in parts.iter().enumerate() {
@@ -622,7 +634,7 @@ fn expand_glob(field: &Field, files: &Files, has_shopt: &dyn Fn(&str) -> bool) -
             for name in files.list(directory).unwrap_or_default() {
                 let hidden =
                     !has_shopt("dotglob") && name.starts_with(b".") && !part.starts_with(b".");
-                if !hidden && glob_matches(&pattern, &name, has_shopt("nocaseglob")) {
+                if !hidden && glob_matches(&pattern, &name, has_shopt("nocaseglob"), format) {
                     next.push([&prefix, &name[..], slash].concat());
                 }
             }

@@ -1,7 +1,7 @@
 //! The shell state that persists between command lines: variables, functions, aliases, options,
 //! traps and jobs.
 
-use std::{borrow::Cow, sync::Arc};
+use std::{borrow::Cow, collections::BTreeSet, sync::Arc};
 
 use super::{legacy::program_name_from_path, shared::SavedDescriptor};
 use crate::{
@@ -200,16 +200,24 @@ pub struct Memory {
     pub line: u64,
 }
 
-/// The maximum length of a chain of `declare -n` references that is followed.
-const MAX_NAMEREF_DEPTH: usize = 10;
+/// The number of `declare -n` references that are followed before looking for a cycle. Before script
+/// version 6, a chain ends there.
+const UNCHECKED_NAMEREF_DEPTH: usize = 10;
 
 impl Memory {
     /// Follows `declare -n` references from `name` and returns the name of the target variable,
     /// keeping any subscript.
     pub(super) fn resolve_nameref<'a>(&self, name: &'a str) -> Cow<'a, str> {
         let mut name = Cow::Borrowed(name);
-        for _ in 0..MAX_NAMEREF_DEPTH {
+        let mut visited = BTreeSet::new();
+        for depth in 0.. {
             let (base_name, key) = split_subscript(&name);
+            if depth >= UNCHECKED_NAMEREF_DEPTH
+                && (self.state.input_format < InputFormat::V6
+                    || !visited.insert(base_name.to_owned()))
+            {
+                break;
+            }
             let target = self
                 .variables
                 .get(base_name)
@@ -229,6 +237,7 @@ impl Memory {
             pattern,
             text,
             self.state.shopt_overrides.contains("nocasematch"),
+            self.state.input_format,
         )
     }
 
@@ -335,13 +344,18 @@ impl Memory {
 }
 
 /// Whether `text` matches a glob pattern, optionally ignoring ASCII case.
-pub(super) fn glob_matches(pattern: &Field, text: &[u8], ignore_case: bool) -> bool {
+pub(super) fn glob_matches(
+    pattern: &Field,
+    text: &[u8],
+    ignore_case: bool,
+    format: InputFormat,
+) -> bool {
     if !ignore_case {
-        return Glob::new(pattern).matches(text);
+        return Glob::in_format(pattern, format).matches(text);
     }
     let pattern = Field {
         text: pattern.text.to_ascii_lowercase(),
         signs: pattern.signs.clone(),
     };
-    Glob::new(&pattern).matches(&text.to_ascii_lowercase())
+    Glob::in_format(&pattern, format).matches(&text.to_ascii_lowercase())
 }

@@ -57,6 +57,10 @@ const MAX_STEPS_PER_EVENT: u32 = 20_000;
 /// must let simulated time pass.
 const MAX_SIM_COMMANDS_PER_EVENT: u32 = 500;
 
+/// The number of commands that a simulator command counts as if an event follows it at the same
+/// instant, as after `sim kill`. Such a command is far more work.
+const SIM_EVENT_WEIGHT: u32 = 100;
+
 /// The extra cost of running a command, in interpreter steps. It counts toward
 /// `MAX_STEPS_PER_EVENT`.
 const STEPS_PER_COMMAND: u32 = 50;
@@ -185,12 +189,10 @@ impl Interpreter {
     /// Handles one event, runs the script until it blocks or yields, and returns the resulting
     /// effects.
     pub fn step(&mut self, event: Event, files: &mut Files) -> Vec<Effect> {
-        // A simulator command can cause an event at the same instant, as `sim kill` does. That is
-        // far more work, so such a command counts as 100.
         self.sim_command_count = if self.shared.input_format < InputFormat::V6 {
             0
         } else {
-            self.sim_command_count.next_multiple_of(100)
+            self.sim_command_count.next_multiple_of(SIM_EVENT_WEIGHT)
         };
         match event {
             Event::Signal(Signal::Kill) => self.kill_go_program(files),

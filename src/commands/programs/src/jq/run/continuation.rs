@@ -77,7 +77,7 @@ impl<'a> Interpreter<'a> {
         mut frame: Arc<Frame<'a>>,
     ) -> Step<'a> {
         if current.value.depth() > DEPTH_MAX {
-            return error_step("value is nested too deeply");
+            return error_step("value is nested too deeply: the limit is 256 levels");
         }
         // Move the contents out of an unshared frame, so that its values can be modified without a
         // copy.
@@ -404,6 +404,10 @@ impl<'a> Interpreter<'a> {
                 return Step::Backtrack;
             }
             "halt_error" => return self.halt_with_error(&current.value, args.first()),
+            "strftime" | "strflocaltime" if let Some(Json::String(format)) = args.first() => {
+                let limit = crate::Limit::exceeded_by_format(format.as_bytes());
+                self.outside.reached_limit = self.outside.reached_limit.or(limit);
+            }
             _ => {}
         }
         // A value that is modified in place is charged only for its change in size.

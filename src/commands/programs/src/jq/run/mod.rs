@@ -35,6 +35,7 @@ pub(super) struct RunContext {
     pub(super) stderr: String,
     /// The exit status, if the filter called `halt` or `halt_error`.
     pub(super) halt_status: Option<u8>,
+    pub(super) reached_limit: Option<crate::Limit>,
 }
 
 /// A value, together with its path when it is evaluated inside `path(…)`.
