@@ -28,7 +28,16 @@ func main() { f(1) }",
         "func main() { select {} }",
         "all goroutines are asleep - deadlock!",
     );
-    assert_fails_with("func f() { f() }\nfunc main() { f() }", "stack overflow");
+    assert_fails_with(
+        "func f() { f() }\nfunc main() { f() }",
+        "stack overflow: more than 10000 nested calls",
+    );
+    for make in ["[]byte, 1<<30", "[]byte, 0, 1<<30", "chan int, 1<<30"] {
+        assert_fails_with(
+            &format!("func main() {{ println(len(make({make}))) }}"),
+            "the limit is 16 million values",
+        );
+    }
     assert_fails_with(
         "func main() { for { go func() { select {} }() } }",
         "goroutines at once",

@@ -4,7 +4,7 @@ use std::{collections::VecDeque, sync::Arc};
 
 use super::{
     Machine, StopReason,
-    memory::{Chan, HeapObject, MAX_LIVE_VALUES, Waiter},
+    memory::{Chan, HeapObject, MAX_LIVE_VALUES, Waiter, size_error},
     value::Value,
 };
 
@@ -12,9 +12,7 @@ impl Machine {
     pub(super) fn exec_make_channel(&mut self, zero_constant: usize) -> Result<(), StopReason> {
         let size = self.pop().as_int();
         if size < 0 || size as usize > MAX_LIVE_VALUES {
-            return Err(StopReason::RuntimeError(
-                "makechan: size out of range".to_owned(),
-            ));
+            return Err(StopReason::RuntimeError(size_error("makechan: size", size)));
         }
         self.collect_garbage_if_needed()?;
         let zero = self.code.constants[zero_constant].clone();

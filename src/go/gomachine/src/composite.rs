@@ -11,7 +11,7 @@ use std::sync::Arc;
 use super::{
     Machine, StopReason,
     code::{Opcode, TypeKind},
-    memory::MAX_LIVE_VALUES,
+    memory::{MAX_LIVE_VALUES, size_error},
     native::to_interface_value,
     range_loop::decode_runes,
     run::NIL_DEREFERENCE_MESSAGE,
@@ -314,10 +314,10 @@ impl Machine {
         let length = self.pop().as_int();
         let capacity = capacity.unwrap_or(length);
         if length < 0 || length as usize > MAX_LIVE_VALUES {
-            return runtime_error("makeslice: len out of range".to_owned());
+            return runtime_error(size_error("makeslice: len", length));
         }
         if capacity < length || capacity as usize > MAX_LIVE_VALUES {
-            return runtime_error("makeslice: cap out of range".to_owned());
+            return runtime_error(size_error("makeslice: cap", capacity));
         }
         self.collect_garbage_if_needed()?;
         let zero = self.code.constants[zero as usize].clone();

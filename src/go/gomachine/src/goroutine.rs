@@ -105,7 +105,8 @@ impl Machine {
 
     pub(super) fn enter_function(&mut self, function: u32, count: usize) -> Result<(), StopReason> {
         if self.current.frames.len() == MAX_CALL_DEPTH {
-            return Err(StopReason::Fatal("stack overflow".to_owned()));
+            let message = format!("stack overflow: more than {MAX_CALL_DEPTH} nested calls");
+            return Err(StopReason::Fatal(message));
         }
         let variables = self.code.functions[function as usize].variables as usize;
         let base = self.current.stack.len() - count;

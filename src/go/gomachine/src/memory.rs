@@ -47,6 +47,18 @@ const INITIAL_GC_THRESHOLD: usize = 20_000;
 /// The maximum number of values that a program may hold at once, which is about 400 MB.
 pub(super) const MAX_LIVE_VALUES: usize = 16_000_000;
 
+/// Returns the panic message for a size that `make` rejects. It states the simulator's limit, unless Go
+/// would reject the size too.
+pub(super) fn size_error(what: &str, size: i64) -> String {
+    const MAX_GO_SIZE: i64 = 1 << 45;
+    if (MAX_LIVE_VALUES as i64 + 1..=MAX_GO_SIZE).contains(&size) {
+        let millions = MAX_LIVE_VALUES / 1_000_000;
+        format!("{what} out of range: the limit is {millions} million values")
+    } else {
+        format!("{what} out of range")
+    }
+}
+
 /// The number of heap slots in one copy-on-write chunk.
 const SLOTS_PER_CHUNK: usize = 64;
 

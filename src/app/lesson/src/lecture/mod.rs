@@ -57,8 +57,8 @@ sentences! {
         "This lecture link is cut off. Copy the whole link.",
         "讲座链接不完整，请复制完整的链接。";
     InvalidPart(number: usize)
-        "Part {number} of this lecture link is not valid.",
-        "讲座链接的第 {number} 部分无效。";
+        "Part {number} of this lecture link is not valid. A part has up to 180 minutes and 2,000 characters.",
+        "讲座链接的第 {number} 部分无效。每个部分最多 180 分钟、2,000 个字符。";
     TooLong(limit: usize)
         "A lecture can have up to {limit} parts.",
         "一个讲座最多有 {limit} 个部分。";
