@@ -10,28 +10,17 @@ use crate::{
         announce::{self, Verbosity},
         browser,
         route::{Param, Route, history},
+        storage::Key,
     },
 };
 
-/// The browser storage key for the UI language.
-const LANGUAGE_KEY: &str = "etcdscope.language";
-/// The browser storage key for the color theme.
-const THEME_KEY: &str = "etcdscope.theme";
-/// The browser storage key for whether single-key shortcuts are enabled.
-const SHORTCUTS_KEY: &str = "etcdscope.keys";
-/// The browser storage key for how much is announced to screen readers.
-const VERBOSITY_KEY: &str = "etcdscope.telling";
-
-/// The browser storage key for whether lessons show `etcdctl` commands or `go` code.
-const CODE_LANGUAGE_KEY: &str = "etcdscope.code";
-
 /// Whether lessons show the Go equivalents of their commands.
 pub fn lessons_show_go_code() -> bool {
-    browser::storage_get(CODE_LANGUAGE_KEY).as_deref() == Some("go")
+    Key::CodeLanguage.get().as_deref() == Some("go")
 }
 
 pub fn save_lessons_show_go_code(shows_go: bool) {
-    browser::storage_set(CODE_LANGUAGE_KEY, if shows_go { "go" } else { "etcdctl" });
+    Key::CodeLanguage.set(if shows_go { "go" } else { "etcdctl" });
 }
 
 /// The color theme of the app.
@@ -90,30 +79,26 @@ impl Prefs {
                 .iter()
                 .find_map(|language| Language::from_tag(language))
         };
-        let language = url_or_stored_value(Param::Lang, LANGUAGE_KEY, Language::from_tag)
+        let language = url_or_stored_value(Param::Lang, Key::Language, Language::from_tag)
             .or_else(browser_language);
         let dark = browser::matches_media("(prefers-color-scheme: dark)");
         let system = if dark { Theme::Dark } else { Theme::Light };
         Self {
             language: language.unwrap_or_default(),
-            theme: url_or_stored_value(Param::Theme, THEME_KEY, Theme::from_name).unwrap_or(system),
-            shortcuts_disabled: browser::storage_get(SHORTCUTS_KEY).as_deref() == Some("off"),
-            verbosity: Verbosity::from_name(
-                &browser::storage_get(VERBOSITY_KEY).unwrap_or_default(),
-            ),
+            theme: url_or_stored_value(Param::Theme, Key::Theme, Theme::from_name)
+                .unwrap_or(system),
+            shortcuts_disabled: Key::Shortcuts.get().as_deref() == Some("off"),
+            verbosity: Verbosity::from_name(&Key::Verbosity.text()),
         }
     }
 
     /// Saves the preferences in browser storage, and updates the URL parameters so that a reload
     /// keeps them.
     pub fn store(self) {
-        browser::storage_set(LANGUAGE_KEY, self.language.tag());
-        browser::storage_set(THEME_KEY, self.theme.as_str());
-        browser::storage_set(
-            SHORTCUTS_KEY,
-            if self.shortcuts_disabled { "off" } else { "on" },
-        );
-        browser::storage_set(VERBOSITY_KEY, self.verbosity.as_str());
+        Key::Language.set(self.language.tag());
+        Key::Theme.set(self.theme.as_str());
+        Key::Shortcuts.set(if self.shortcuts_disabled { "off" } else { "on" });
+        Key::Verbosity.set(self.verbosity.as_str());
         self.update_url();
     }
 
@@ -137,11 +122,11 @@ impl Prefs {
 /// Parses the value of a URL parameter, falling back to the value in browser storage under `key`.
 fn url_or_stored_value<T>(
     parameter: Param,
-    key: &str,
+    key: Key<'_>,
     parse: impl Fn(&str) -> Option<T>,
 ) -> Option<T> {
     let from_url = Route::current()
         .get(parameter)
         .and_then(|text| parse(&text));
-    from_url.or_else(|| browser::storage_get(key).and_then(|text| parse(&text)))
+    from_url.or_else(|| key.get().and_then(|text| parse(&text)))
 }

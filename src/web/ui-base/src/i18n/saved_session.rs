@@ -9,8 +9,8 @@ texts! {
         "上次的会话已保存在此浏览器中。";
 
     storage_full: &'static str =
-        "This browser's storage is full, so this session will be lost when you close the tab.",
-        "浏览器的存储空间已满，关闭标签页后本会话会丢失。";
+        "This browser's storage is full or blocked, so your latest work will be lost when you close the tab.",
+        "浏览器的存储空间已满或被禁用，关闭标签页后，最近的内容会丢失。";
 
     /// The notice shown when a saved session can be restored, but the app crashed or hung during
     /// that session.

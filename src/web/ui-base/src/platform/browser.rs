@@ -41,19 +41,6 @@ pub fn focus_and_select(id: &str) {
     }
 }
 
-/// Returns a value from `localStorage`.
-pub fn storage_get(key: &str) -> Option<String> {
-    window()?.local_storage().ok()??.get_item(key).ok()?
-}
-
-/// Saves a value in `localStorage`. Does nothing if storage is unavailable.
-pub fn storage_set(key: &str, value: &str) {
-    let storage = window().and_then(|window| window.local_storage().ok().flatten());
-    if let Some(storage) = storage {
-        drop(storage.set_item(key, value));
-    }
-}
-
 /// Returns the user's preferred languages, most preferred first.
 pub fn preferred_languages() -> Vec<String> {
     let Some(window) = window() else {

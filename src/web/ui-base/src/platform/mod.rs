@@ -7,5 +7,5 @@ pub mod compression;
 pub mod file_upload;
 pub mod focus;
 pub mod route;
-pub mod stored;
+pub mod storage;
 pub mod work;

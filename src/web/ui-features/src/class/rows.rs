@@ -16,11 +16,10 @@ use session::{
 };
 use ui_base::{
     i18n::Strings,
-    platform::{stored, work::WorkerMessage},
+    platform::{storage::Key, work::WorkerMessage},
 };
 use units::StateHash;
 
-const STORAGE_KEY: &str = "etcdscope.class";
 const STORAGE_VERSION: u64 = 1;
 
 pub(super) const MAX_ROWS: usize = 1_000;
@@ -189,7 +188,7 @@ pub(super) enum RowsAction {
 }
 
 fn stored_inputs() -> Vec<Input> {
-    let json = serde_json::from_str::<Value>(&stored::load(STORAGE_KEY)).unwrap_or_default();
+    let json = serde_json::from_str::<Value>(&Key::Submissions.text()).unwrap_or_default();
     let inputs = json.as_array().into_iter().flatten().filter_map(|input| {
         let mut fields = input
             .as_array()?
@@ -236,7 +235,7 @@ impl Rows {
                 .collect::<Value>()
         });
         let json: Value = [STORAGE_VERSION.into()].into_iter().chain(inputs).collect();
-        self.is_unsaved = !stored::store_persistently(STORAGE_KEY, &json.to_string());
+        self.is_unsaved = !Key::Submissions.set_persistently(&json.to_string());
     }
 
     /// Adds what another browser tab has stored since this one loaded the table, so that saving

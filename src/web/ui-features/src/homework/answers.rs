@@ -9,7 +9,7 @@
 use crate::homework::version::LessonVersion;
 use lesson::FIRST_EDITION;
 use session::{Session, homework::Homework, play::LessonSource};
-use ui_base::platform::stored;
+use ui_base::platform::storage::Key;
 use units::StateHash;
 
 const VERSION: &str = "1";
@@ -30,32 +30,31 @@ struct Answer {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Answers {
-    key: String,
+    name: String,
     by_step: Vec<Answer>,
 }
 
-fn storage_key(lesson: &LessonVersion) -> String {
+fn record_name(lesson: &LessonVersion) -> String {
     match &lesson.source {
         LessonSource::Course(name) if lesson.edition != FIRST_EDITION => {
-            format!("etcdscope.homework.{name}.{}", lesson.edition)
+            format!("{name}.{}", lesson.edition)
         }
-        LessonSource::Course(name) => format!("etcdscope.homework.{name}"),
-        LessonSource::Own(text) => format!(
-            "etcdscope.homework.{:016x}",
-            StateHash::new().bytes(text.as_bytes()).finish()
-        ),
+        LessonSource::Course(name) => name.clone(),
+        LessonSource::Own(text) => {
+            format!("{:016x}", StateHash::new().bytes(text.as_bytes()).finish())
+        }
     }
 }
 
 impl Answers {
     /// Returns the answers to a lesson, or `None` if the lesson is not homework.
     pub fn load(lesson: &LessonVersion) -> Option<Self> {
-        let key = storage_key(lesson);
-        let text = stored::load(&key);
+        let name = record_name(lesson);
+        let text = Key::Homework(&name).text();
         let mut words = text.split(' ');
         words.next().filter(|version| *version == VERSION)?;
         let mut answers = Self {
-            key,
+            name,
             by_step: Vec::new(),
         };
         for word in words {
@@ -74,25 +73,26 @@ impl Answers {
     /// Makes a lesson homework. Earlier answers are kept.
     pub(crate) fn begin(lesson: &LessonVersion) {
         if Self::load(lesson).is_none() {
-            stored::store(&storage_key(lesson), VERSION);
+            Key::Homework(&record_name(lesson)).set(VERSION);
         }
         Self::load(lesson).as_ref().map(Self::attempt_id);
     }
 
     /// Returns the attempt's random ID. An attempt from a version without IDs gets one now.
     pub(super) fn attempt_id(&self) -> u64 {
-        let key = self.key.clone() + ATTEMPT_ID;
-        stored::load(&key).parse().unwrap_or_else(|_| {
+        let key = self.name.clone() + ATTEMPT_ID;
+        Key::Homework(&key).text().parse().unwrap_or_else(|_| {
             let id = StateHash::new()
                 .u64(js_sys::Math::random().to_bits())
                 .finish();
-            stored::store(&key, &id.to_string());
+            Key::Homework(&key).set(&id.to_string());
             id
         })
     }
 
     pub(crate) fn most_steps_done(&self) -> usize {
-        stored::load(&(self.key.clone() + FURTHEST_STEPS))
+        Key::Homework(&(self.name.clone() + FURTHEST_STEPS))
+            .text()
             .parse()
             .unwrap_or(0)
     }
@@ -102,31 +102,29 @@ impl Answers {
         if steps_done > self.most_steps_done()
             && let Some(homework) = Homework::new(session, "", Vec::new())
         {
-            let is_saved = stored::store(&(self.key.clone() + FURTHEST_SCRIPT), &homework.script);
+            let is_saved =
+                Key::Homework(&(self.name.clone() + FURTHEST_SCRIPT)).set(&homework.script);
             if is_saved {
-                stored::store(
-                    &(self.key.clone() + FURTHEST_STEPS),
-                    &steps_done.to_string(),
-                );
+                Key::Homework(&(self.name.clone() + FURTHEST_STEPS)).set(&steps_done.to_string());
             }
         }
     }
 
     pub(super) fn furthest_script(&self) -> String {
-        stored::load(&(self.key.clone() + FURTHEST_SCRIPT))
+        Key::Homework(&(self.name.clone() + FURTHEST_SCRIPT)).text()
     }
 
     /// Deletes the answers, so that the lesson is no longer homework.
     pub(crate) fn discard(lesson: &LessonVersion) {
-        stored::store(&storage_key(lesson), "discarded");
+        Key::Homework(&record_name(lesson)).set("discarded");
         for suffix in [ATTEMPT_ID, FURTHEST_STEPS, FURTHEST_SCRIPT] {
-            stored::store(&(storage_key(lesson) + suffix), "");
+            Key::Homework(&(record_name(lesson) + suffix)).set("");
         }
     }
 
     /// Returns whether a lesson was ever homework in this browser.
     pub(crate) fn was_assigned(lesson: &LessonVersion) -> bool {
-        !stored::load(&storage_key(lesson)).is_empty()
+        !Key::Homework(&record_name(lesson)).text().is_empty()
     }
 
     fn entry(&mut self, step: usize) -> &mut Answer {
@@ -149,7 +147,7 @@ impl Answers {
                 .unwrap_or_default();
             text += &format!(" {step}:{choice}:{}", u8::from(answer.is_locked));
         }
-        stored::store_persistently(&self.key, &text);
+        Key::Homework(&self.name).set_persistently(&text);
     }
 
     pub(crate) fn choice(&self, step: usize) -> Option<usize> {

@@ -5,11 +5,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::Answers;
-use crate::{
-    class,
-    homework::version::LessonVersion,
-    sheet::{STUDENT_NAME_KEY, file_name_for},
-};
+use crate::{class, homework::version::LessonVersion, sheet::file_name_for};
 use lesson::Lesson;
 use session::{
     Session,
@@ -19,7 +15,7 @@ use session::{
 };
 use ui_base::{
     i18n::Strings,
-    platform::{announce, browser, clipboard, stored},
+    platform::{announce, browser, clipboard, storage::Key},
 };
 use ui_host::host::StableHost;
 
@@ -86,13 +82,13 @@ impl Props {
 #[component]
 pub fn HomeworkBar(props: &Props) -> Html {
     let strings = &props.words.teaching;
-    let name = use_state_eq(|| stored::load(STUDENT_NAME_KEY));
+    let name = use_state_eq(|| Key::StudentName.text());
     let is_open = use_state_eq(|| false);
     let oninput = {
         let name = name.setter();
         Callback::from(move |event: InputEvent| {
             let text = event.target_unchecked_into::<HtmlInputElement>().value();
-            stored::store(STUDENT_NAME_KEY, text.trim());
+            Key::StudentName.set(text.trim());
             name.set(text);
         })
     };
@@ -103,8 +99,8 @@ pub fn HomeworkBar(props: &Props) -> Html {
     let ontoggle = {
         let (is_open, name) = (is_open.setter(), name.clone());
         move |_| {
-            if name.trim() != stored::load(STUDENT_NAME_KEY) {
-                name.set(stored::load(STUDENT_NAME_KEY));
+            if name.trim() != Key::StudentName.text() {
+                name.set(Key::StudentName.text());
             }
             is_open.set(browser::element_exists(&format!(
                 "#{DIALOG_ID}:popover-open"
@@ -166,7 +162,7 @@ fn HandIn(HandInProps { bar, name }: &HandInProps) -> Html {
         move |event| match version.clone().filter(|_| *is_confirming) {
             Some(version) => {
                 Answers::discard(&version);
-                stored::store(STUDENT_NAME_KEY, "");
+                Key::StudentName.set("");
                 browser::toggle_popover(DIALOG_ID);
                 on_discard.emit(event);
             }

@@ -3,13 +3,7 @@
 use std::fmt;
 
 use lesson::LessonSummary;
-use ui_base::{name_map::NameMap, platform::browser};
-
-/// The browser storage key for the number of completed steps of each lesson.
-const PROGRESS_STORAGE_KEY: &str = "etcdscope.lessons";
-
-/// The browser storage key for the name of the lesson that was opened last.
-const LAST_LESSON_STORAGE_KEY: &str = "etcdscope.last-lesson";
+use ui_base::{name_map::NameMap, platform::storage::Key};
 
 /// The first token of a progress file, which identifies the format.
 const FILE_HEADER: &str = "etcdscope-lessons";
@@ -21,9 +15,9 @@ pub(super) struct SavedProgress(NameMap<usize>, Option<String>);
 impl SavedProgress {
     /// Loads the progress from browser storage.
     pub(super) fn load() -> Self {
-        let text = browser::storage_get(PROGRESS_STORAGE_KEY);
+        let text = Key::LessonProgress.get();
         let Self(done, _) = text.as_deref().and_then(Self::parse).unwrap_or_default();
-        Self(done, browser::storage_get(LAST_LESSON_STORAGE_KEY))
+        Self(done, Key::LastLesson.get())
     }
 
     /// Parses exported progress. Returns `None` if the text doesn't start with the file header.
@@ -76,14 +70,14 @@ impl SavedProgress {
     pub(super) fn record_lesson(&mut self, summary: &LessonSummary, steps: usize) {
         self.record_step_count(&Self::progress_key(summary), steps);
         self.1 = Some(summary.name.clone());
-        browser::storage_set(LAST_LESSON_STORAGE_KEY, &summary.name);
+        Key::LastLesson.set(&summary.name);
     }
 
     /// Saves `steps` as the count for `name`, unless the stored count is already as high.
     pub(super) fn record_step_count(&mut self, name: &str, steps: usize) {
         if steps > self.stored_step_count(name) {
             *self.0.entry(name) = steps;
-            browser::storage_set(PROGRESS_STORAGE_KEY, &self.to_string());
+            Key::LessonProgress.set(&self.to_string());
         }
     }
 

@@ -20,7 +20,7 @@ use wasm_bindgen_futures::spawn_local;
 use crate::share;
 use restore::RestoreMode;
 use storage::SavedSession;
-use ui_base::platform::browser;
+use ui_base::platform::{browser, storage::has_lost_work};
 use ui_host::host::{Host, RestoreStatus};
 
 /// The interval between checks for unsaved changes.
@@ -113,14 +113,18 @@ impl Autosaver {
             if !self.holds_tab_lock.replace(true) {
                 storage::acquire_tab_lock(&self.tab_lock_name);
             }
-            if !storage::save_session(&text, &self.tab_lock_name, is_closing)
-                && !self.has_warned.replace(true)
-            {
-                self.host.set_restore_status(RestoreStatus::StorageFull);
-            }
+            storage::save_session(&text, &self.tab_lock_name, is_closing);
             storage::set_crash_flag(false);
         } else if is_closing {
             storage::set_crash_flag(false);
+        }
+        let is_restoring = matches!(self.host.restore_status(), RestoreStatus::Restoring { .. });
+        if has_lost_work()
+            && !is_restoring
+            && !browser::is_in_iframe()
+            && !self.has_warned.replace(true)
+        {
+            self.host.set_restore_status(RestoreStatus::StorageFull);
         }
     }
 }

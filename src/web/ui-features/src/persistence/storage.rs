@@ -9,34 +9,15 @@
 use js_sys::{Array, Function, Promise, Reflect};
 use wasm_bindgen::{JsCast, JsValue, closure::Closure};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::Storage;
 
 use ui_base::platform::{
     browser,
     route::{Param, Route},
+    storage::Key,
 };
 
-/// The `sessionStorage` key of this tab's current session.
-const CURRENT_SESSION_KEY: &str = "etcdscope.visit";
-/// The `sessionStorage` key of the sessions that this tab showed earlier and can restore, newest
-/// first.
-const EARLIER_SESSIONS_KEY: &str = "etcdscope.earlier";
-/// The `sessionStorage` key of a flag that is set while a session is being replayed and after the
-/// app has crashed. A flagged session is not restored automatically.
-const CRASH_FLAG_KEY: &str = "etcdscope.trouble";
-/// The `localStorage` keys of the sessions of the last closed tabs, newest first.
-const CLOSED_TAB_KEYS: [&str; 4] = [
-    "etcdscope.closed",
-    "etcdscope.closed-2",
-    "etcdscope.closed-3",
-    "etcdscope.closed-4",
-];
-/// The `sessionStorage` key of the closed tab that this tab pushed out of that list on unload. It is
-/// put back if this tab was only reloaded.
-const PREVIOUS_CLOSED_TAB_KEY: &str = "etcdscope.before";
-/// The `localStorage` key of the most recently saved session of any open tab, prefixed with the
-/// name of that tab's lock.
-const OPEN_TAB_KEY: &str = "etcdscope.open";
+/// The number of closed tabs whose sessions are kept.
+const MAX_CLOSED_TABS: usize = 4;
 
 /// Terminates each entry when several are stored in one string. Scripts always escape this
 /// character.
@@ -75,56 +56,16 @@ pub(super) enum SavedSession {
     Offer(bool),
 }
 
-/// Returns `localStorage` if `is_shared` is set, or else this tab's `sessionStorage`.
-fn web_storage(is_shared: bool) -> Option<Storage> {
-    let window = browser::window()?;
-    let storage = if is_shared {
-        window.local_storage()
-    } else {
-        window.session_storage()
-    };
-    storage.ok()?
-}
-
-/// Returns the storage key, with the iframe's index appended when running in an iframe. All iframes
-/// of a tab share its storage, so each needs its own keys.
-fn frame_scoped_key(key: &str) -> String {
-    let frame_index = || {
-        let window = browser::window()?;
-        let parent = window.parent().ok()??;
-        let here: &JsValue = window.as_ref();
-        let is_this_frame =
-            |number: &u32| Reflect::get_u32(&parent, *number).is_ok_and(|value| value == *here);
-        (parent != window).then(|| (0..parent.length()).find(is_this_frame))?
-    };
-    frame_index().map_or_else(
-        || key.to_owned(),
-        |frame_index| format!("{key}.{frame_index}"),
-    )
-}
-
-fn read_item(is_shared: bool, key: &str) -> Option<String> {
-    web_storage(is_shared)?
-        .get_item(&frame_scoped_key(key))
-        .ok()?
-}
-
-/// Stores `text` under `key`, or removes the key if `text` is `None`. Returns `false` and leaves
-/// the old value if storage is full or unavailable.
-fn write_item(is_shared: bool, key: &str, text: Option<&str>) -> bool {
-    let Some(storage) = web_storage(is_shared) else {
-        return false;
-    };
-    let written = match text {
-        Some(text) => storage.set_item(&frame_scoped_key(key), text),
-        None => storage.remove_item(&frame_scoped_key(key)),
-    };
-    written.is_ok()
+fn set_or_remove(key: Key<'_>, text: Option<&str>) {
+    match text {
+        Some(text) => _ = key.set(text),
+        None => key.remove(),
+    }
 }
 
 /// Returns the stored entries of this tab's earlier sessions.
 fn load_earlier_session_entries() -> Vec<String> {
-    let all = read_item(false, EARLIER_SESSIONS_KEY).unwrap_or_default();
+    let all = Key::EarlierSessions.text();
     all.split_terminator(ENTRY_TERMINATOR)
         .map(str::to_owned)
         .collect()
@@ -137,39 +78,31 @@ fn store_earlier_session_entries(mut entries: Vec<String>) {
             .iter()
             .map(|entry| format!("{entry}{ENTRY_TERMINATOR}"))
             .collect();
-        if write_item(false, EARLIER_SESSIONS_KEY, Some(&text)) {
+        if Key::EarlierSessions.set(&text) {
             return;
         }
         entries.pop();
     }
-    write_item(false, EARLIER_SESSIONS_KEY, None);
+    Key::EarlierSessions.remove();
 }
 
 /// Returns the entries that a closing tab leaves for the next new tab: its current session, then
 /// its earlier ones.
 fn entries_for_next_tab(current: &str) -> String {
-    format!(
-        "{current}{ENTRY_TERMINATOR}{}",
-        read_item(false, EARLIER_SESSIONS_KEY).unwrap_or_default()
-    )
+    format!("{current}{ENTRY_TERMINATOR}{}", Key::EarlierSessions.text())
 }
 
 fn load_closed_tabs() -> Vec<String> {
-    CLOSED_TAB_KEYS
-        .iter()
-        .filter_map(|key| read_item(true, key))
+    (0..MAX_CLOSED_TABS)
+        .filter_map(|index| Key::ClosedTab(index).get())
         .collect()
 }
 
 /// Stores as many of `tabs` as fit. Returns whether the first one did.
 fn store_closed_tabs(tabs: &[String]) -> bool {
-    for key in CLOSED_TAB_KEYS {
-        write_item(true, key, None);
-    }
-    let stored = CLOSED_TAB_KEYS
-        .iter()
-        .zip(tabs)
-        .take_while(|(key, tab)| write_item(true, key, Some(tab)));
+    let keys = (0..MAX_CLOSED_TABS).map(Key::ClosedTab);
+    keys.clone().for_each(Key::remove);
+    let stored = keys.zip(tabs).take_while(|(key, tab)| key.set(tab));
     stored.count() > 0
 }
 
@@ -181,7 +114,7 @@ fn undo_closing(current: &str) {
         .position(|tab| tab.split(ENTRY_TERMINATOR).next() == Some(current))
     {
         tabs.remove(own);
-        tabs.extend(read_item(false, PREVIOUS_CLOSED_TAB_KEY));
+        tabs.extend(Key::DisplacedTab.get());
         store_closed_tabs(&tabs);
     }
 }
@@ -189,10 +122,9 @@ fn undo_closing(current: &str) {
 /// Leaves this tab's sessions for the next new tab. If they don't fit, leaves only the current one.
 fn record_closing(entry: &str) {
     let others = load_closed_tabs();
-    write_item(
-        false,
-        PREVIOUS_CLOSED_TAB_KEY,
-        others.get(CLOSED_TAB_KEYS.len() - 1).map(String::as_str),
+    set_or_remove(
+        Key::DisplacedTab,
+        others.get(MAX_CLOSED_TABS - 1).map(String::as_str),
     );
     let store_with = |own: String| store_closed_tabs(&[&[own], &others[..]].concat());
     if !store_with(entries_for_next_tab(entry)) && !store_with(entry.to_owned()) {
@@ -202,7 +134,7 @@ fn record_closing(entry: &str) {
 
 /// Called when the browser shows this page again from its back/forward cache.
 pub(super) fn reopen_tab() {
-    if let Some(current) = read_item(false, CURRENT_SESSION_KEY) {
+    if let Some(current) = Key::Session.get() {
         undo_closing(&current);
     }
 }
@@ -229,8 +161,8 @@ fn decode_entry(entry: &str) -> Option<(SessionUrl, &str)> {
 /// closed tab, which this tab then takes over.
 pub(super) fn find_saved_session() -> Option<SavedSession> {
     let current_url = SessionUrl::current();
-    let current = read_item(false, CURRENT_SESSION_KEY);
-    let crashed = read_item(false, CRASH_FLAG_KEY).is_some();
+    let current = Key::Session.get();
+    let crashed = Key::CrashFlag.get().is_some();
     if let Some(current) = &current {
         undo_closing(current);
         let (saved_url, text) = decode_entry(current)?;
@@ -249,7 +181,8 @@ pub(super) fn find_saved_session() -> Option<SavedSession> {
         set_crash_flag(false);
         return Some(SavedSession::Offer(crashed));
     }
-    let closed = read_item(true, CLOSED_TAB_KEYS[0])
+    let closed = Key::ClosedTab(0)
+        .get()
         .filter(|_| may_take_over_other_tabs_session(&current_url))?;
     let (current, earlier) = closed.split_once(ENTRY_TERMINATOR).unwrap_or((&closed, ""));
     let (saved_url, text) = decode_entry(current)?;
@@ -259,10 +192,9 @@ pub(super) fn find_saved_session() -> Option<SavedSession> {
         return None;
     }
     store_closed_tabs(load_closed_tabs().get(1..).unwrap_or_default());
-    write_item(false, CURRENT_SESSION_KEY, Some(current));
-    write_item(
-        false,
-        EARLIER_SESSIONS_KEY,
+    Key::Session.set(current);
+    set_or_remove(
+        Key::EarlierSessions,
         Some(earlier).filter(|text| !text.is_empty()),
     );
     Some(SavedSession::RestoreNow(text.to_owned(), false))
@@ -277,20 +209,20 @@ fn may_take_over_other_tabs_session(current_url: &SessionUrl) -> bool {
 /// Takes over and returns the session of a tab that disappeared without unloading, if there is one.
 pub(super) async fn find_crashed_session() -> Option<String> {
     let current_url = SessionUrl::current();
-    let open = read_item(true, OPEN_TAB_KEY).filter(|_| {
+    let open = Key::OpenTab.get().filter(|_| {
         may_take_over_other_tabs_session(&current_url) && current_url.cluster_params.is_empty()
     })?;
     let (tab, entry) = open.split_once('\n')?;
     if is_tab_lock_held(tab).await? {
         return None;
     }
-    write_item(true, OPEN_TAB_KEY, None);
-    write_item(false, CURRENT_SESSION_KEY, Some(entry));
+    Key::OpenTab.remove();
+    Key::Session.set(entry);
     Some(decode_entry(entry)?.1.to_owned())
 }
 
 pub(super) fn has_earlier_session() -> bool {
-    read_item(false, EARLIER_SESSIONS_KEY).is_some()
+    Key::EarlierSessions.get().is_some()
 }
 
 pub(super) fn has_several_earlier_sessions() -> bool {
@@ -314,7 +246,7 @@ pub(super) fn update_storage_after_restore(replaced: Option<&str>, is_complete: 
     let restored = entries.remove(0);
     entries.extend(replaced.map(|text| encode_entry(&SessionUrl::current(), text)));
     if is_complete {
-        write_item(false, CURRENT_SESSION_KEY, Some(&restored));
+        Key::Session.set(&restored);
     } else {
         entries.push(restored);
     }
@@ -340,15 +272,15 @@ pub(super) fn append_earlier_session(text: &str) {
 /// Sets or clears the crash flag. It is set before a replay, so that a session that crashes the app
 /// is not replayed again automatically.
 pub(super) fn set_crash_flag(is_set: bool) {
-    write_item(false, CRASH_FLAG_KEY, is_set.then_some("1"));
+    set_or_remove(Key::CrashFlag, is_set.then_some("1"));
 }
 
 /// Moves this tab's current session to the front of the earlier sessions, and clears the crash
 /// flag.
 pub(super) fn archive_current_session() {
-    if let Some(current) = read_item(false, CURRENT_SESSION_KEY) {
+    if let Some(current) = Key::Session.get() {
         // Remove it first, since storage may be too full to hold two copies.
-        write_item(false, CURRENT_SESSION_KEY, None);
+        Key::Session.remove();
         let mut entries = load_earlier_session_entries();
         entries.insert(0, current);
         entries.truncate(MAX_EARLIER_SESSIONS);
@@ -358,27 +290,21 @@ pub(super) fn archive_current_session() {
 }
 
 /// Saves this tab's current session. Outside of iframes, also saves a copy for other tabs.
-/// `tab_lock` is the lock name that was passed to [`acquire_tab_lock`]. Returns `false` if storage is
-/// too full for that copy.
-pub(super) fn save_session(text: &str, tab_lock: &str, is_closing: bool) -> bool {
+/// `tab_lock` is the lock name that was passed to [`acquire_tab_lock`].
+pub(super) fn save_session(text: &str, tab_lock: &str, is_closing: bool) {
     let entry = encode_entry(&SessionUrl::current(), text);
-    write_item(false, CURRENT_SESSION_KEY, Some(&entry));
+    Key::Session.set(&entry);
     if browser::is_in_iframe() {
-        return true;
+        return;
     }
     let is_from_this_tab = |text: &String| text.split('\n').next() == Some(tab_lock);
     if is_closing {
         record_closing(&entry);
-        if read_item(true, OPEN_TAB_KEY)
-            .as_ref()
-            .is_some_and(is_from_this_tab)
-        {
-            write_item(true, OPEN_TAB_KEY, None);
+        if Key::OpenTab.get().as_ref().is_some_and(is_from_this_tab) {
+            Key::OpenTab.remove();
         }
-        true
     } else {
-        write_item(true, OPEN_TAB_KEY, Some(&format!("{tab_lock}\n{entry}")))
-            || web_storage(true).is_none()
+        Key::OpenTab.set(&format!("{tab_lock}\n{entry}"));
     }
 }
 

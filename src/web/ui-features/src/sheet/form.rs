@@ -6,10 +6,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use session::sheet::{Outcome, Sheet, Submission};
-use ui_base::platform::{browser, work::WorkerMessage};
-
-/// The browser storage key for the student's name, which all lab sheets and homework share.
-pub(crate) const STUDENT_NAME_KEY: &str = "etcdscope.student";
+use ui_base::platform::{storage::Key, work::WorkerMessage};
 
 /// The state of a lab sheet that a student is filling in.
 #[derive(Clone, Debug, PartialEq)]
@@ -45,20 +42,16 @@ pub(super) enum FormAction {
     Reset,
 }
 
-fn storage_key(sheet: Sheet) -> String {
-    format!("etcdscope.sheet.{}", sheet.name())
-}
-
 impl SheetForm {
     /// Saves the student's name in browser storage, to prefill other lab sheets.
     pub(super) fn save_student_name(&self) {
-        browser::storage_set(STUDENT_NAME_KEY, self.name.trim());
+        Key::StudentName.set(self.name.trim());
     }
 
     fn empty(sheet: Sheet) -> Self {
         Self {
             sheet,
-            name: browser::storage_get(STUDENT_NAME_KEY).unwrap_or_default(),
+            name: Key::StudentName.text(),
             predicted: sheet.predicted_measures().map(|_| String::new()).collect(),
             explanation: String::new(),
             attempt: String::new(),
@@ -72,7 +65,8 @@ impl SheetForm {
     /// Loads the saved form from browser storage, or returns an empty form.
     pub(super) fn load(sheet: Sheet) -> Self {
         let empty = Self::empty(sheet);
-        let saved = browser::storage_get(&storage_key(sheet))
+        let saved = Key::Sheet(&sheet.name())
+            .get()
             .and_then(|text| Submission::parse(&text).ok());
         let Some(saved) = saved.filter(|submission| submission.sheet == sheet) else {
             return empty;
@@ -105,7 +99,7 @@ impl SheetForm {
         let text = self
             .to_submission()
             .map(|submission| submission.to_string());
-        browser::storage_set(&storage_key(self.sheet), &text.unwrap_or_default());
+        Key::Sheet(&self.sheet.name()).set(&text.unwrap_or_default());
     }
 }
 

@@ -11,7 +11,6 @@ mod worksheet;
 
 pub(crate) use dot_plot::{axis_maximum, format_measurement};
 pub(crate) use exercise::{Exercise, build_measure_request, summarize_outcome};
-pub(crate) use form::STUDENT_NAME_KEY;
 pub(crate) use worksheet::Worksheet;
 
 use yew::prelude::*;

@@ -48,7 +48,7 @@ pub enum RestoreStatus {
     NeedsFile,
     /// The user left this session for a new one, so it must not be saved again.
     Abandoned,
-    /// Browser storage has no room, so the session will not outlast its tab.
+    /// Browser storage is full or blocked, so some of the user's work will not outlast its tab.
     StorageFull,
 }
 

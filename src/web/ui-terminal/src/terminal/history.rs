@@ -3,14 +3,12 @@
 //! All shells share one history. If browser storage is unavailable, it lasts only for the current
 //! session.
 
-use ui_base::platform::browser;
+use ui_base::platform::storage::Key;
 
 /// The maximum number of commands in the history.
 const MAX_ENTRIES: usize = 500;
 /// The size of the longest command that is saved for later sessions, in bytes.
 const MAX_STORED_ENTRY_BYTES: usize = 1_000;
-/// The browser storage key for the history.
-const STORAGE_KEY: &str = "etcdscope.history";
 
 /// The command history. Each entry keeps its number when older entries are dropped.
 #[derive(Debug)]
@@ -38,7 +36,7 @@ impl History {
         append_entries(&mut saved, lines);
         saved.retain(|text| text.len() <= MAX_STORED_ENTRY_BYTES);
         drop_oldest_entries(&mut saved);
-        browser::storage_set(STORAGE_KEY, &saved.join("\n"));
+        Key::CommandHistory.set(&saved.join("\n"));
     }
 
     /// Returns the number that the next entry will get.
@@ -62,7 +60,7 @@ impl History {
 }
 
 fn load_stored_entries() -> Vec<String> {
-    let text = browser::storage_get(STORAGE_KEY).unwrap_or_default();
+    let text = Key::CommandHistory.text();
     let mut lines = Vec::new();
     append_entries(&mut lines, text.lines());
     drop_oldest_entries(&mut lines);

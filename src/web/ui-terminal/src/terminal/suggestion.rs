@@ -15,15 +15,12 @@ use session::play::Reason;
 use ui_base::{
     command::UiCommand,
     drawing::icon::{Glyph, icon},
-    platform::browser,
+    platform::{browser, storage::Key},
 };
-
-/// The browser storage key that records that the user turned suggestions off.
-const DISMISSED_STORAGE_KEY: &str = "etcdscope.next";
 
 /// Whether the user turned suggestions off, in this session or an earlier one.
 pub(super) fn suggestions_dismissed() -> bool {
-    browser::storage_get(DISMISSED_STORAGE_KEY).is_some()
+    Key::Suggestions.get().is_some()
 }
 
 /// Renders the suggested command after the prompt. The style sheet hides it while the prompt
@@ -44,7 +41,7 @@ pub(super) fn render_next_command_suggestion(events: &PromptEvents) -> Html {
     let on_dismiss = Callback::from({
         let events = events.clone();
         move |_: MouseEvent| {
-            browser::storage_set(DISMISSED_STORAGE_KEY, "off");
+            Key::Suggestions.set("off");
             events.props.memory.borrow_mut().suggestions_dismissed = true;
             events.props.on_clear.emit(());
             events.field.focus();

@@ -13,27 +13,19 @@ use ui_base::{
     platform::{
         browser,
         route::{Param, Route},
+        storage::Key,
     },
 };
 
-/// The browser storage key for the panel layout.
-const PANELS_KEY: &str = "etcdscope.panels";
-
-/// The browser storage key for the layout that `first.js` draws before the app has loaded.
-const STARTUP_LAYOUT_KEY: &str = "etcdscope.frame";
-
 /// Loads the panel layout from browser storage, or returns the default.
 fn load_panel_layout() -> PanelLayout {
-    PanelLayout::from_storage_string(&browser::storage_get(PANELS_KEY).unwrap_or_default())
+    PanelLayout::from_storage_string(&Key::Panels.text())
 }
 
 /// Saves the panel layout in browser storage, for both the app and `first.js`.
 fn store_panel_layout(panels: PanelLayout) {
-    browser::storage_set(PANELS_KEY, &panels.to_storage_string());
-    browser::storage_set(
-        STARTUP_LAYOUT_KEY,
-        &panels.format_startup_panels_per_window_shape(),
-    );
+    Key::Panels.set(&panels.to_storage_string());
+    Key::StartupPanels.set(&panels.format_startup_panels_per_window_shape());
 }
 
 fn view_in_url() -> Option<LayoutCommand> {

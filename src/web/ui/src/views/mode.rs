@@ -5,12 +5,10 @@ use yew::prelude::*;
 use ui_base::platform::{
     browser, file_upload,
     route::{Mode, Param, Route, Screen, history},
+    storage::Key,
 };
 use ui_features::{presentation, tab};
 use ui_host::host::Host;
-
-/// The browser storage key for the user's choice of mode. `choice.js` also reads it.
-const MODE_STORAGE_KEY: &str = "etcdscope.mode";
 
 /// Returns the mode to start in. `choice.js` picks it before the first render, from the URL and
 /// the stored choice.
@@ -32,7 +30,7 @@ pub(crate) fn shown_mode(mode: Mode) -> Mode {
 
 /// Stores this mode in the browser, so that later page loads start in it.
 pub(crate) fn save_as_default(mode: Mode) {
-    browser::storage_set(MODE_STORAGE_KEY, mode.as_str());
+    Key::Mode.set(mode.as_str());
 }
 
 /// Returns the current mode. It switches automatically when a dropped file or a newly opened
@@ -72,9 +70,9 @@ pub(crate) fn use_mode(host: &Host) -> UseStateHandle<Mode> {
             if *mode == Mode::Learn
                 && !is_presenting
                 && !browser::is_in_iframe()
-                && browser::storage_get(MODE_STORAGE_KEY).is_none()
+                && Key::Mode.get().is_none()
             {
-                browser::storage_set(MODE_STORAGE_KEY, mode.as_str());
+                Key::Mode.set(mode.as_str());
             }
             let open_in_workbench = move |files| {
                 // The Lessons tab opens files itself.

@@ -11,15 +11,13 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
+use ui_base::platform::storage::Key;
 use ui_base::{
     command::{Splitter, WindowShape},
     i18n::Strings,
     platform::browser,
 };
 
-/// The browser storage key for the panel sizes. `src/web/ui/src/choice.js` applies the stored
-/// sizes.
-const STORAGE_KEY: &str = "etcdscope.sizes";
 /// The distance that an arrow key moves a splitter, in thousandths of the container.
 const ARROW_KEY_STEP: f64 = 20.0;
 /// A panel collapses when it is dragged smaller than this size, in thousandths of the container.
@@ -34,7 +32,7 @@ pub fn reset_all_sizes() {
             set_size_property(&splitter.css_property(shape), None);
         }
     }
-    browser::storage_set(STORAGE_KEY, "");
+    Key::PanelSizes.set("");
 }
 
 /// Sets a CSS size property on the root element. `size` is in thousandths of the container, and
@@ -56,11 +54,11 @@ fn set_size_property(property: &str, size: Option<f64>) {
 
 /// Saves a panel size in browser storage, or deletes the saved size if `size` is `None`.
 fn save_size(property: &str, size: Option<f64>) {
-    let stored = browser::storage_get(STORAGE_KEY).unwrap_or_default();
+    let stored = Key::PanelSizes.text();
     let other = |text: &&str| !text.is_empty() && text.split('=').next() != Some(property);
     let mut sizes: Vec<String> = stored.split(' ').filter(other).map(str::to_owned).collect();
     sizes.extend(size.map(|size| format!("{property}={}", size.round() as u32)));
-    browser::storage_set(STORAGE_KEY, &sizes.join(" "));
+    Key::PanelSizes.set(&sizes.join(" "));
 }
 
 /// The measurements taken when the user starts to drag a splitter.

@@ -3,11 +3,8 @@
 
 use crate::homework::{Answers, version::LessonVersion};
 use session::play::LessonSource;
-use ui_base::platform::stored;
+use ui_base::platform::storage::Key;
 use ui_host::host::Host;
-
-const DRAFT_KEY: &str = "etcdscope.lesson-draft";
-const PREVIOUS_DRAFT_KEY: &str = "etcdscope.lesson-draft.previous";
 
 /// The key under which earlier versions saved the draft with a session's unsent input.
 const SESSION_DRAFT_KEY: &str = "lesson/text";
@@ -22,22 +19,22 @@ pub(super) fn migrate_from_session(host: &Host) {
 }
 
 pub(super) fn load() -> String {
-    stored::load(DRAFT_KEY)
+    Key::LessonDraft.text()
 }
 
 pub(super) fn load_previous() -> String {
-    stored::load(PREVIOUS_DRAFT_KEY)
+    Key::PreviousLessonDraft.text()
 }
 
 pub(super) fn save(text: &str) {
-    stored::store_persistently(DRAFT_KEY, text);
+    Key::LessonDraft.set_persistently(text);
 }
 
 /// Starts a new draft, and keeps the current one as the previous draft.
 pub(super) fn replace(text: &str) {
     let current = load();
     if current != text && !current.trim().is_empty() {
-        stored::store(PREVIOUS_DRAFT_KEY, &current);
+        Key::PreviousLessonDraft.set(&current);
     }
     save(text);
 }

@@ -10,14 +10,12 @@ use ui_base::{
     platform::{
         clipboard,
         route::{Mode, Param, Route, Screen, history},
-        stored,
+        storage::Key,
     },
 };
 use ui_host::host::{Host, RequestPhase};
 use units::StateHash;
 
-/// The storage key for the text of the custom puzzle that was opened last.
-const CUSTOM_KEY: &str = "etcdscope.custom-puzzle";
 const CUSTOM_FRAGMENT: &str = "#puzzle=";
 /// No move contains a tab.
 const MOVE_SEPARATOR: &str = "\t";
@@ -55,7 +53,7 @@ fn custom_name(text: &str) -> String {
 }
 
 pub(crate) fn open_custom(app: &Host, text: &str) {
-    stored::store(CUSTOM_KEY, text);
+    Key::CustomPuzzle.set(text);
     app.request_screen(Screen::Puzzle(custom_name(text)), RequestPhase::Open);
 }
 
@@ -68,7 +66,7 @@ pub(super) fn custom_text(name: &str) -> Option<String> {
     });
     linked
         .into_iter()
-        .chain([stored::load(CUSTOM_KEY)])
+        .chain([Key::CustomPuzzle.text()])
         .find(|text| custom_name(text) == name)
 }
 

@@ -4,7 +4,7 @@
 use serde_json::{Value, json};
 
 use lesson::puzzle::LEVELS;
-use ui_base::platform::stored;
+use ui_base::platform::storage::Key;
 
 const FORMAT: u64 = 1;
 
@@ -25,17 +25,13 @@ pub(super) struct Record {
     pub(super) code: Option<String>,
 }
 
-fn storage_key(name: &str) -> String {
-    format!("etcdscope.puzzle.{name}")
-}
-
 impl Record {
     pub(super) fn load(name: &str) -> Self {
-        Self::parse(&stored::load(&storage_key(name)))
+        Self::parse(&Key::Puzzle(name).text())
     }
 
     pub(super) fn clear(name: &str) {
-        stored::store(&storage_key(name), "");
+        Key::Puzzle(name).set("");
     }
 
     fn parse(text: &str) -> Self {
@@ -71,7 +67,7 @@ impl Record {
             "attack": if self.attack.is_empty() { &saved.attack } else { &self.attack },
             "code": self.code.as_ref().or(saved.code.as_ref()),
         });
-        stored::store(&storage_key(name), &value.to_string());
+        Key::Puzzle(name).set(&value.to_string());
     }
 
     pub(super) fn stars(&self) -> usize {
@@ -84,7 +80,7 @@ impl Record {
 pub(crate) fn export_progress() -> String {
     let records = LEVELS
         .iter()
-        .map(|level| (level.name, stored::load(&storage_key(level.name))));
+        .map(|level| (level.name, Key::Puzzle(level.name).text()));
     let lines: Vec<_> = records
         .filter(|(_, text)| !text.is_empty())
         .map(|(name, text)| format!("puzzle:{name}:{}\n", js_sys::encode_uri_component(&text)))
