@@ -180,6 +180,25 @@ impl Runner {
         self.remaining.len() - usize::from(matches!(self.stage, Stage::Running(_)))
     }
 
+    /// Returns the commands that have not started, with the substitutions that are known so far.
+    pub fn queued_lines(&self, adapter: &Adapter, session: &Session) -> Vec<String> {
+        let (mut adapter, mut lines) = (adapter.clone(), Vec::new());
+        for index in self.remaining.end - self.queued_count()..self.remaining.end {
+            let step = &self.steps[index];
+            let context = Context {
+                session,
+                shell: &self.shell,
+                step,
+                later_steps: &self.steps[index + 1..],
+                choices: &self.choices,
+                pending_variables: &BTreeSet::new(),
+            };
+            lines.push(adapter.rewrite(&context).0);
+            lines.extend(step.command.typed.iter().cloned());
+        }
+        lines
+    }
+
     /// Returns how long the current command has been running.
     pub fn running_time(&self, now: Micros) -> Micros {
         now.since(self.started_at)

@@ -15,6 +15,24 @@ pub(super) struct ArticleRuns {
     runners: Vec<Runner>,
 }
 
+impl ArticleRuns {
+    /// Returns the shell and the unstarted commands of each paste.
+    pub(super) fn queued_pastes(&self, session: &Session) -> Vec<(String, Vec<String>)> {
+        let pastes = self
+            .runners
+            .iter()
+            .filter(|runner| matches!(runner.mode(), Mode::Paste | Mode::PasteInOneShell));
+        pastes
+            .map(|runner| {
+                (
+                    runner.shell().to_owned(),
+                    runner.queued_lines(&self.adapter, session),
+                )
+            })
+            .collect()
+    }
+}
+
 impl Host {
     /// Calls `read` with the session and its adapter.
     pub fn read_adapter<T>(&self, read: impl FnOnce(&Adapter, &Session) -> T) -> T {

@@ -33,6 +33,9 @@ const FAST_FORWARD_QUEUE_LEN: usize = 2;
 /// The running time after which a command stops being fast-forwarded, because it may never exit.
 const FAST_FORWARD_TIMEOUT: Micros = Micros::from_secs(60);
 
+/// The key prefix under which a shell's unstarted commands are saved with its draft.
+const INTERRUPTED_INPUT_PREFIX: &str = "queued/";
+
 /// An item in the app's input queue for a shell.
 #[derive(Clone, Debug)]
 enum QueuedInput {
@@ -75,9 +78,43 @@ impl TerminalState {
             ..Self::default()
         }
     }
+
+    /// Returns a copy of the drafts, plus the commands that the session has not received yet.
+    pub(super) fn drafts_to_save(&self, session: &Session) -> Drafts {
+        let text_of = |input: &QueuedInput| match input {
+            QueuedInput::Lines(text)
+            | QueuedInput::ClockCommand(_, text)
+            | QueuedInput::Edit(_, text) => Some(text.clone()),
+            QueuedInput::GoDownload(_) => None,
+        };
+        let queued = self
+            .queues
+            .iter()
+            .map(|(shell, queue)| (shell.clone(), queue.iter().filter_map(text_of).collect()));
+        let mut drafts = self.drafts.borrow().clone();
+        for (shell, lines) in queued.chain(self.runs.queued_pastes(session)) {
+            let saved = drafts.entry(&format!("{INTERRUPTED_INPUT_PREFIX}{shell}"));
+            saved.extend(lines.iter().flat_map(|line| [line.as_str(), "\n"]));
+        }
+        Rc::new(RefCell::new(drafts))
+    }
 }
 
 impl Host {
+    /// Returns the commands that were still waiting for a shell when its session was saved.
+    pub fn interrupted_input(&self, shell: &str) -> Option<String> {
+        self.drafts()
+            .borrow()
+            .get(&format!("{INTERRUPTED_INPUT_PREFIX}{shell}"))
+            .cloned()
+    }
+
+    pub fn discard_interrupted_input(&self, shell: &str) {
+        self.drafts()
+            .borrow_mut()
+            .remove(&format!("{INTERRUPTED_INPUT_PREFIX}{shell}"));
+    }
+
     /// Queues lines in a shell, each to run after the previous one has finished. If the session is
     /// rewound, a new branch is forked first and the clock stays paused. Lines that are all clock
     /// commands, such as `sim pause`, cause no fork.

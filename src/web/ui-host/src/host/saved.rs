@@ -174,11 +174,21 @@ impl Host {
             foreign: self.is_foreign_session(),
             speed: clock.playing.then_some(clock.speed),
         };
-        let mut results = vec![self.read(|session| map(active_slot, session, &self.drafts()))];
+        let mut results = vec![self.read(|session| {
+            map(
+                active_slot,
+                session,
+                &self.inner.typed.borrow().drafts_to_save(session),
+            )
+        })];
         let visits = &self.inner.sessions;
         for parked in visits.parked.borrow().iter() {
             let slot = SessionSlot::Parked(parked.clock.playing);
-            results.push(map(slot, &parked.session, &parked.terminal.drafts));
+            results.push(map(
+                slot,
+                &parked.session,
+                &parked.terminal.drafts_to_save(&parked.session),
+            ));
         }
         results
     }

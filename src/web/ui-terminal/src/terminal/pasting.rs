@@ -169,6 +169,17 @@ impl PromptEvents {
         }
     }
 
+    /// Offers the rest of a paste that a reload interrupted. It does not go on by itself, because the
+    /// values that it took from earlier commands are no longer known.
+    pub(super) fn offer_interrupted_paste(&self) {
+        if let Some(text) = self.props.host.interrupted_input(&self.props.shell) {
+            self.show_paste_preview(match self.props.kind {
+                ShellKind::Go => PendingPaste::raw(text),
+                ShellKind::Etcdctl => self.parse_paste(text),
+            });
+        }
+    }
+
     fn show_paste_preview(&self, pasted: PendingPaste) {
         let mut memory = self.props.memory.borrow_mut();
         memory.set_paste(&self.props.shell, pasted);
@@ -264,6 +275,7 @@ impl PromptEvents {
 
     fn take_paste(&self) -> Option<PendingPaste> {
         let pasted = self.props.memory.borrow_mut().take_paste(&self.props.shell);
+        self.props.host.discard_interrupted_input(&self.props.shell);
         self.redraw.force_update();
         pasted
     }

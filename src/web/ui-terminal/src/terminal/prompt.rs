@@ -130,6 +130,12 @@ pub(super) fn Prompt(props: &Props) -> Html {
             events.restore_rejected_input();
         });
     }
+    {
+        let events = events.clone();
+        use_effect_with(props.shell.clone(), move |_| {
+            events.offer_interrupted_paste();
+        });
+    }
     let needs_notes = props.words.language == Language::Zh && events.aid.borrow().popup.is_some();
     use_chinese_notes(needs_notes, &events.redraw);
     use_fill_command(&events);
