@@ -64,15 +64,8 @@ async function serveSlowly(directory) {
 async function waitInPage({ selector, count = 1, button }) {
   const visible = (query) =>
     [...document.querySelectorAll(query)].filter((element) => element.checkVisibility({ visibilityProperty: true }));
-  let pressedOn;
   while (visible(selector).length < count) {
-    const [idle] = button && !document.querySelector("[aria-busy=true]") ? visible(button) : [];
-    // Like a reader, press again only once the panel shows something new.
-    const screen = idle?.closest(".tour, .player").textContent;
-    if (idle && screen !== pressedOn) {
-      pressedOn = screen;
-      idle.click();
-    }
+    if (button && !document.querySelector("[aria-busy=true]")) visible(button)[0]?.click();
     await new Promise((resolve) => setTimeout(resolve, 30));
   }
   await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));

@@ -105,8 +105,6 @@ async function backAndReload(browser, base) {
   await learner.skipStage();
   await learner.button("Replay").click();
   await learner.page.getByText("crashed", { exact: true }).waitFor();
-  // Under load, the URL changes later than the screen.
-  await learner.page.waitForURL(new RegExp(`stage=${stage}$`));
   await learner.page.reload();
   await learner.atStage(stage - 1);
   await learner.skipStage();

@@ -32,21 +32,15 @@ impl Tab {
         }
     }
 
-    /// Returns the tab to show. If the user has not selected a tab, this is the tour until a command
-    /// comes through the API, and then the playground.
-    pub fn current(host: &Host) -> Self {
-        if let Some(tab) = host
-            .screen_request()
-            .and_then(|request| Self::of(&request.screen))
-        {
-            return tab;
-        }
+    /// Returns the tab of the active session. If the user has not selected one, this is the tour until a
+    /// command comes through the API, and then the playground.
+    pub(crate) fn of_session(host: &Host) -> Self {
         let is_staged = host.read(custom_tour_style_lesson).is_some();
         let is_in_url = |tab: Self| Self::of(&Route::current().screen()) == Some(tab);
         match host.panel_state(TAB_STATE_KEY).as_str() {
+            _ if !is_staged && host.read(is_lesson_session) => Self::Lessons,
             "lessons" => Self::Lessons,
             "puzzles" => Self::Puzzles,
-            _ if !is_staged && host.read(is_lesson_session) => Self::Lessons,
             "playground" => Self::Playground,
             FIRST_SCREEN => Self::Tour,
             "tour" if host.has_started_stages() => Self::Tour,
@@ -79,6 +73,7 @@ impl Tab {
         }
     }
 
+    /// Switches to the tab's session, and shows that session's screen.
     pub fn select(self, host: &Host) {
         let is_staged = host.read(custom_tour_style_lesson).is_some();
         if let Some(player) = host.staged_player().filter(|_| self != Self::Tour) {
@@ -93,7 +88,7 @@ impl Tab {
             _ => {}
         }
         host.set_panel_state(TAB_STATE_KEY, self.as_str().to_owned());
-        host.notify_changed();
+        host.set_page(None);
     }
 }
 
@@ -147,7 +142,7 @@ pub fn built_in_tour() -> Arc<Lesson> {
 }
 
 /// Opens the tour at a stage by playing the earlier ones.
-pub fn open_tour_at(host: &Host, stage: usize) {
+pub(crate) fn open_tour_at(host: &Host, stage: usize) {
     switch_to_tour(host);
     Tab::Tour.select(host);
     let lesson = built_in_tour();

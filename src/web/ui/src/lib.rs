@@ -10,10 +10,7 @@
 mod bridge;
 pub mod views;
 
-use ui_base::{
-    platform::{self, route::Route},
-    prefs,
-};
+use ui_base::{platform, prefs};
 use ui_host::host::{self, Host};
 
 /// Starts the web app and mounts it on the document's body.
@@ -23,7 +20,8 @@ pub fn mount() {
     let host = Host::new(host::initial_session::new_session());
     let prefs = prefs::Prefs::load();
     prefs.apply_to_document();
-    host.request_screen(Route::current().screen(), host::RequestPhase::Waiting);
+    host.set_mode(views::mode::initial_mode());
+    host.request_url();
     bridge::install_api(&host);
     ui_features::persistence::restore_and_start_autosave(&host);
     host::initial_session::load_kubernetes_snapshot(&host);

@@ -13,7 +13,7 @@ use ui_base::platform::{
     browser,
     route::{Mode, Param, Route, Screen, history},
 };
-use ui_host::host::{Host, RequestPhase};
+use ui_host::host::Host;
 
 /// The root element's attribute that mirrors the parameter. `choice.js` sets it before the first render.
 const ATTRIBUTE: &str = "data-presenting";
@@ -46,7 +46,7 @@ pub fn follow_navigation() {
 pub(crate) fn navigate(host: &Host, route: &Route, is_new_page: bool) {
     history::write(route, None, is_new_page);
     follow_navigation();
-    host.request_screen(route.screen(), RequestPhase::Waiting);
+    host.request_url();
 }
 
 pub fn toggle_handler(host: &Host) -> Callback<MouseEvent> {

@@ -49,7 +49,6 @@ pub use external_clients::{ExternalClientStatus, PauseImpact, ServerStatus};
 pub use external_files::missing_file;
 pub use frame_loop::FRAME_BUDGET_MS;
 pub use input_queue::{Drafts, LocalLine, navigation_action};
-pub use navigation::{RequestPhase, ScreenRequest};
 pub use notifications::use_host_updates;
 pub use programs::PROGRAM_DRAFT_PREFIX;
 pub use saved::{ReplayOutcome, RestoreStatus};

@@ -1,9 +1,7 @@
-//! Keeps the URL, the page title and the browser's history in step with what the app shows.
-//!
-//! Views report their [`Screen`] after each render. In the other direction, a URL becomes a
-//! [`ScreenRequest`], and reports are ignored until a view has carried it out.
+//! Where the user is: the view, and the page that covers the session's own screen, if any. This
+//! module only holds that state and writes it to the URL. `ui_features::screens` changes it.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 
 use super::Host;
 use ui_base::platform::{
@@ -14,59 +12,109 @@ use ui_base::platform::{
     },
 };
 
-/// A screen that has yet to be opened.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ScreenRequest {
-    pub screen: Screen,
-    pub phase: RequestPhase,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RequestPhase {
-    /// The saved sessions are still being restored.
-    Waiting,
-    /// The screen is to be opened anew.
-    Open,
-    /// The history entry's session is active again, so nothing may be run or restarted.
-    Resume,
-    /// The lesson panel is fetching the screen's content.
-    Loading,
-}
-
 #[derive(Default)]
 pub(super) struct Navigation {
-    request: RefCell<Option<ScreenRequest>>,
+    mode: Cell<Mode>,
+    page: RefCell<Option<Screen>>,
+    /// The message about a screen or file that failed to open.
+    error: RefCell<Option<String>>,
+    /// The screen that the URL names, until it has been opened.
+    request: RefCell<Option<Screen>>,
+    is_request_waiting: Cell<bool>,
+    opening_id: Cell<u32>,
+    page_id: Cell<u32>,
     /// The screen of the current history entry, and the session's ID. `None` before the first report.
     shown: RefCell<Option<(Mode, Screen, u32)>>,
 }
 
 impl Host {
-    pub fn screen_request(&self) -> Option<ScreenRequest> {
+    /// Returns the view to show. Presentation mode is always the Learn view.
+    pub fn mode(&self) -> Mode {
+        if browser::is_presenting() {
+            Mode::Learn
+        } else {
+            self.inner.navigation.mode.get()
+        }
+    }
+
+    /// Switches to the other view, which starts on the session's own screen.
+    pub fn set_mode(&self, mode: Mode) {
+        let (navigation, shown) = (&self.inner.navigation, self.mode());
+        navigation.mode.set(mode);
+        if self.mode() != shown {
+            navigation.page.take();
+            navigation.error.take();
+            self.notify_navigated();
+        }
+    }
+
+    /// Returns the screen that is shown instead of the session's own, such as the lesson editor.
+    pub fn page(&self) -> Option<Screen> {
+        self.inner.navigation.page.borrow().clone()
+    }
+
+    /// Returns a number that changes with every call of [`Self::set_page`].
+    pub fn page_id(&self) -> u32 {
+        self.inner.navigation.page_id.get()
+    }
+
+    /// Shows a page or, with `None`, the session's own screen. A screen that is still being fetched will
+    /// not open.
+    pub fn set_page(&self, page: Option<Screen>) {
+        let navigation = &self.inner.navigation;
+        navigation.page.replace(page);
+        navigation.page_id.update(|id| id.wrapping_add(1));
+        navigation.request.take();
+        navigation.error.take();
+        self.begin_opening();
+        self.notify_navigated();
+    }
+
+    pub fn screen_error(&self) -> Option<String> {
+        self.inner.navigation.error.borrow().clone()
+    }
+
+    pub fn set_screen_error(&self, error: Option<String>) {
+        if self.inner.navigation.error.replace(error.clone()) != error {
+            self.notify_navigated();
+        }
+    }
+
+    /// Supersedes the screen that is being fetched, if any. Returns the ID of the new attempt.
+    pub fn begin_opening(&self) -> u32 {
+        let navigation = &self.inner.navigation;
+        navigation.is_request_waiting.set(false);
+        navigation.opening_id.update(|id| id.wrapping_add(1));
+        navigation.opening_id.get()
+    }
+
+    pub fn is_current_opening(&self, id: u32) -> bool {
+        self.inner.navigation.opening_id.get() == id
+    }
+
+    /// Returns the screen that the URL names, if it has yet to open.
+    pub fn screen_request(&self) -> Option<Screen> {
         self.inner.navigation.request.borrow().clone()
     }
 
-    pub fn request_screen(&self, screen: Screen, phase: RequestPhase) {
-        if phase == RequestPhase::Waiting {
-            self.inner.navigation.shown.take();
-        }
-        self.inner
-            .navigation
-            .request
-            .replace(Some(ScreenRequest { screen, phase }));
-        self.notify_changed();
+    /// Whether the URL has changed, and nothing has begun to open its screen.
+    pub fn is_screen_request_waiting(&self) -> bool {
+        self.inner.navigation.is_request_waiting.get()
     }
 
-    pub fn finish_screen_request(&self) {
-        self.inner.navigation.request.take();
-        self.notify_changed();
+    /// Asks for the screen that the URL names. It opens once the saved sessions are restored.
+    pub fn request_url(&self) {
+        let navigation = &self.inner.navigation;
+        self.begin_opening();
+        navigation.shown.take();
+        navigation.request.replace(Some(Route::current().screen()));
+        navigation.is_request_waiting.set(true);
+        self.notify_navigated();
     }
 
-    /// Records what is on the screen. Another page gets a new history entry, except in an iframe.
-    pub fn report_screen(&self, mode: Mode, screen: &Screen, title: &str) {
-        browser::set_title(title);
-        if self.screen_request().is_some() || browser::is_in_iframe() {
-            return;
-        }
+    /// Records what is on the screen. Another page gets a new history entry.
+    pub fn report_screen(&self, screen: &Screen) {
+        let mode = self.mode();
         let shown = Some((mode, screen.clone(), self.session_id()));
         let previous = self.inner.navigation.shown.replace(shown.clone());
         if previous == shown {

@@ -141,6 +141,15 @@ impl Host {
         });
     }
 
+    /// Notifies all panels at once, even while time is advancing, because the screen has changed.
+    pub(super) fn notify_navigated(&self) {
+        self.inner
+            .render_schedule
+            .action_count
+            .update(|count| count + 1);
+        self.notify_all_panels();
+    }
+
     /// Records that the playhead moved. Notification starts with the next frame, so several moves
     /// in between cause one redraw.
     pub(super) fn notify_playhead_moved(&self) {

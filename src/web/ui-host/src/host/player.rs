@@ -78,6 +78,11 @@ impl Host {
         self.with_step_player(|player, session| player.progress(session))
     }
 
+    /// Returns the index of the shown step, or `None` unless a player without stages is open.
+    pub fn player_step(&self) -> Option<usize> {
+        self.with_step_player(|player, _| player.step())
+    }
+
     pub fn player_lesson(&self) -> Option<Arc<Lesson>> {
         self.with_step_player(|player, _| player.lesson().clone())
     }

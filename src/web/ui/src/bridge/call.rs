@@ -78,9 +78,8 @@ async fn exec_line(
 pub(super) async fn wait_for_requested_session(host: &Host) {
     let deadline = browser::wall_ms() + MAX_OPENING_MS;
     let is_opening = || {
-        let screen = host.screen_request().map(|request| request.screen);
         matches!(
-            screen,
+            host.screen_request(),
             Some(Screen::Lesson { .. } | Screen::Homework(_) | Screen::Challenge(_))
         )
     };

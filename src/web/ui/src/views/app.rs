@@ -14,7 +14,7 @@ use ui_base::{
     platform::{announce, browser, route::Mode},
     prefs::Prefs,
 };
-use ui_features::{link_notice::render_link_notice, outside, persistence, presentation};
+use ui_features::{link_notice::render_link_notice, outside, persistence};
 use ui_host::{
     PanelProps,
     follow::{SelectionAction, SelectionHistory, SharedSelection, TraceTarget},
@@ -43,8 +43,8 @@ pub fn App(props: &Props) -> Html {
             prefs.set(next);
         })
     };
-    let mode = use_mode(&host);
-    use_router(&host, &mode, *prefs);
+    use_mode(&host);
+    use_router(&host, *prefs);
     let follow = use_shared_selection(&host);
     use_shortcuts(&host, &follow, !prefs.shortcuts_disabled);
     use_focus_fork_and_run_button(&host);
@@ -52,10 +52,10 @@ pub fn App(props: &Props) -> Html {
     embedded::use_view_changes();
     let strings = prefs.language.strings();
     let switch = |to: Mode| {
-        let mode = mode.setter();
+        let host = host.clone();
         Callback::from(move |_: MouseEvent| {
             super::mode::save_as_default(to);
-            mode.set(to);
+            host.set_mode(to);
         })
     };
     let pane = |host: &Host| PanelProps {
@@ -65,7 +65,7 @@ pub fn App(props: &Props) -> Html {
     };
     let (pane, stable_pane) = (pane(&host), pane(&props.host));
     let notices = render_notices(&host, &props.host, strings);
-    if super::mode::shown_mode(*mode) == Mode::Workbench {
+    if host.mode() == Mode::Workbench {
         if let Some(pictures) = embedded::render_pictures(&stable_pane) {
             return pictures;
         }
@@ -76,16 +76,8 @@ pub fn App(props: &Props) -> Html {
             </Workbench>
         };
     }
-    let on_workbench_once = {
-        let (mode, host) = (mode.setter(), host.clone());
-        Callback::from(move |()| {
-            presentation::set_on(false);
-            mode.set(Mode::Workbench);
-            host.notify_changed();
-        })
-    };
     html! {
-        <Learn {pane} {stable_pane} prefs={*prefs} on_prefs={choose} {on_workbench_once}
+        <Learn {pane} {stable_pane} prefs={*prefs} on_prefs={choose}
             on_workbench={switch(Mode::Workbench)}>
             { notices }
         </Learn>
@@ -135,6 +127,11 @@ fn use_shared_selection(host: &Host) -> SharedSelection {
             }),
         )
     };
+    let dispatcher = trail.dispatcher();
+    use_effect_with(host.session_id(), move |_| {
+        // A selection means nothing in another session.
+        move || dispatcher.dispatch(SelectionAction::Select(TraceTarget::Nothing))
+    });
     let thing = trail.current();
     let look_at = {
         let member = member.setter();

@@ -1,32 +1,33 @@
-//! Opens the screen that the URL names: at startup, and after Back or Forward.
+//! Connects the address bar with `ui_features::screens`: opens the URL at startup and after Back or Forward,
+//! and updates it when the screen changes.
 
+use std::{cell::Cell, rc::Rc};
+
+use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
+use session::PaneData;
 use ui_base::{
-    platform::route::{Mode, Route, Screen, history},
+    platform::{browser, route::history},
     prefs::Prefs,
 };
-use ui_features::{
-    presentation, share,
-    tab::{self, Tab},
-};
-use ui_host::host::{Host, RequestPhase, RestoreStatus};
+use ui_features::{presentation, screens, share};
+use ui_host::host::{Host, RestoreStatus};
 
 #[hook]
-pub(super) fn use_router(host: &Host, mode: &UseStateHandle<Mode>, prefs: Prefs) {
+pub(super) fn use_router(host: &Host, prefs: Prefs) {
     {
-        let (host, mode) = (host.clone(), mode.setter());
+        let host = host.clone();
         use_effect_with(prefs, move |_| {
             let listener = history::on_navigation(move || {
-                ui_features::lesson::cancel_openings();
                 // These belong to the browser tab, not to one of its history entries.
                 prefs.update_url();
                 presentation::follow_navigation();
-                host.request_screen(Route::current().screen(), RequestPhase::Waiting);
+                host.request_url();
                 let entry = history::current_entry();
                 if let Some(entry) = &entry {
                     host.close_staged_player();
-                    mode.set(entry.mode);
+                    host.set_mode(entry.mode);
                 }
                 if !entry.is_some_and(|entry| host.resume_session(&entry.session_key)) {
                     share::open_link_in_url(&host);
@@ -35,49 +36,39 @@ pub(super) fn use_router(host: &Host, mode: &UseStateHandle<Mode>, prefs: Prefs)
             move || drop(listener)
         });
     }
-    let (host, mode) = (host.clone(), super::mode::shown_mode(**mode));
+    use_url_updates(host);
+    let host = host.clone();
     use_effect(move || {
-        let Some(request) = host.screen_request() else {
-            return;
-        };
-        if request.phase == RequestPhase::Waiting {
-            if !matches!(host.restore_status(), RestoreStatus::Restoring { .. }) {
-                open_current_url(&host, mode);
-            }
-        } else if (mode, request.screen) == (Mode::Learn, Screen::Start) {
-            // The user left the Workbench before its lesson panel had carried out this request.
-            host.finish_screen_request();
+        if host.is_screen_request_waiting()
+            && !matches!(host.restore_status(), RestoreStatus::Restoring { .. })
+        {
+            screens::open_url(&host);
         }
     });
 }
 
-/// A history entry gets its session back. A newly opened URL wins over the restored session.
-fn open_current_url(host: &Host, mode: Mode) {
-    let (route, entry) = (Route::current(), history::current_entry());
-    let is_resumed = entry
-        .as_ref()
-        .is_some_and(|entry| host.resume_session(&entry.session_key));
-    let phase = if is_resumed {
-        RequestPhase::Resume
-    } else {
-        RequestPhase::Open
-    };
-    let is_staged = || host.read(tab::custom_tour_style_lesson).is_some();
-    match (mode, route.screen()) {
-        (_, screen @ (Screen::Error(_) | Screen::Sheet(_) | Screen::Editor { .. })) => {
-            return host.request_screen(screen, phase);
-        }
-        // The link's session decides what is shown.
-        _ if route.has_session() => {}
-        (Mode::Learn, Screen::Start) if entry.is_none() && presentation::is_on() => {
-            return host.request_screen(Screen::Catalog, phase);
-        }
-        (_, Screen::Start) if entry.is_none() || tab::has_typed_on_first_screen(host) => {}
-        (Mode::Learn, Screen::Tour { stage }) if !is_resumed => tab::open_tour_at(host, stage),
-        (Mode::Learn, Screen::Start | Screen::Tour { .. }) => Tab::Tour.select(host),
-        (Mode::Learn, Screen::Custom) if is_staged() => Tab::Tour.select(host),
-        (Mode::Learn, Screen::Playground) => Tab::Playground.select(host),
-        (_, screen) => return host.request_screen(screen, phase),
-    }
-    host.finish_screen_request();
+/// Updates the URL at the end of each event that may have changed the screen, before the browser paints. An
+/// iframe has no URL of its own.
+#[hook]
+fn use_url_updates(host: &Host) {
+    let host = host.clone();
+    use_effect_with((), move |()| {
+        let seen = Rc::new(Cell::new(None));
+        let listener = Callback::from(move |host: Host| {
+            let inputs = (
+                (host.session_id(), host.page_id(), host.player_version()),
+                (
+                    host.mode(),
+                    host.input_count() == 0,
+                    host.screen_error().is_some(),
+                ),
+            );
+            if seen.replace(Some(inputs)) != Some(inputs) && !browser::is_in_iframe() {
+                spawn_local(async move { screens::update_url(&host) });
+            }
+        });
+        // While time passes, only the cluster's listeners hear of every change at once.
+        let id = host.subscribe(PaneData::Cluster, listener);
+        move || host.unsubscribe(id)
+    });
 }

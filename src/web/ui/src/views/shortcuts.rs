@@ -17,7 +17,7 @@ use ui_base::{
         focus::{self, FocusTracker, navigation, use_focus_tracker},
     },
 };
-use ui_features::{lesson::lecture, presentation};
+use ui_features::{presentation, screens::lecture};
 use ui_host::{
     follow::{SharedSelection, TraceTarget},
     host::{Host, Session, Speed},

@@ -15,7 +15,7 @@ use ui_base::{
     prefs::Prefs,
 };
 use ui_cluster::{checks::Rules, log::Log, stage::Stage, timeline::Timeline};
-use ui_features::{lesson::LessonPanel, share::OfflineDialog};
+use ui_features::{screens::Outlet, share::OfflineDialog};
 use ui_host::{PanelProps, trace_bar::trace_bar};
 use ui_terminal::terminal::Terminal;
 
@@ -59,7 +59,7 @@ pub(crate) fn Workbench(props: &Props) -> Html {
             { render_status_bar(host, strings) }{ props.children.clone() }
             if host.is_startup_complete() { <Rules ..stable.clone() /><OfflineDialog words={strings} /> }
             <main {ondblclick}>
-                <LessonPanel pane={pane.clone()} />
+                <Outlet pane={pane.clone()} stable_pane={stable.clone()} />
                 if shown.contains(&PanelId::Lesson) { { render_splitter(&splitters, Splitter::Lesson) } }
                 <section class="panel cluster" aria-label={strings.app.cluster}
                     data-testid="stage">

@@ -3,9 +3,10 @@
 use super::{Param, Route};
 
 /// The two views of a session.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Mode {
     Learn,
+    #[default]
     Workbench,
 }
 
@@ -40,6 +41,8 @@ pub enum Screen {
         name: String,
         step: Option<usize>,
     },
+    /// The index of the lessons on the Raft paper's figures.
+    Figures,
     /// A custom lesson or an article. Its text is in the session, so another tab cannot open it.
     Custom,
     Homework(String),
@@ -58,9 +61,18 @@ pub enum Screen {
 }
 
 const CUSTOM: &str = "custom";
+const FIGURES: &str = "paper";
 const FROM_SESSION: &str = "session";
 
 impl Screen {
+    /// Returns the screen of a built-in lesson. Without a step, the lesson resumes.
+    pub fn lesson(name: &str, step: Option<usize>) -> Self {
+        Self::Lesson {
+            name: name.to_owned(),
+            step,
+        }
+    }
+
     /// Whether two screens share a history entry. All steps of a lesson do, so that Back leaves it.
     pub fn is_same_page(&self, other: &Self) -> bool {
         match (self, other) {
@@ -81,6 +93,7 @@ impl Route {
     pub fn screen(&self) -> Screen {
         let lesson = |name: String| match name.as_str() {
             CUSTOM => Screen::Custom,
+            FIGURES => Screen::Figures,
             _ => Screen::Lesson {
                 name,
                 step: self.index(Param::Goto),
@@ -126,6 +139,7 @@ impl Route {
                 .with(Param::Goto, &number(*step)),
             Screen::Slide => route.without(Param::Mode),
             Screen::Plan(lecture) => route.with(Param::Plan, lecture),
+            Screen::Figures => route.with(Param::Lesson, FIGURES),
             Screen::Custom => route.with(Param::Lesson, CUSTOM),
             Screen::Homework(name) => route.with(Param::Homework, name),
             Screen::Challenge(name) => route.with(Param::Task, name),

@@ -45,7 +45,6 @@ pub(super) fn use_pasted_go(host: &Host) {
         let UiCommand::OpenGoProgram(text) = command else {
             return false;
         };
-        host.finish_screen_request();
         Tab::Playground.select(&host);
         program::import_program(&host, program::DEFAULT_FILE_NAME, &text);
         set_open(&host, true);

@@ -8,7 +8,7 @@ use ui_base::{
     platform::route::{Mode, Route, history},
     prefs::{Prefs, Theme},
 };
-use ui_features::{lesson::lecture, presentation, save_picture};
+use ui_features::{presentation, save_picture, screens::lecture};
 
 pub(super) struct Header<'a> {
     pub(super) props: &'a Props,

@@ -18,20 +18,16 @@ use header::Header;
 use lesson::Lesson;
 use session::play::Player;
 use tour::Tour;
-use ui_base::{
-    drawing::memo::AlwaysEqual,
-    platform::route::{Mode, Screen},
-    prefs::Prefs,
-};
+use ui_base::{drawing::memo::AlwaysEqual, platform::route::Screen, prefs::Prefs};
 use ui_cluster::cluster::{ClusterPicture, LessonOptions};
 use ui_features::{
     glossary_popover::GlossaryPopover,
-    lesson::{LessonPanel, puzzle::Puzzles},
+    screens::{self, Outlet, PageTitle, puzzle::Puzzles},
     tab::{self, Tab, custom_tour_style_lesson},
 };
 use ui_host::{
     PanelProps,
-    host::{Host, RequestPhase, Session},
+    host::{Host, Session},
     visible_shells::TerminalLabels,
 };
 use ui_store::store::Store;
@@ -47,8 +43,6 @@ pub(crate) struct Props {
     pub(crate) prefs: Prefs,
     pub(crate) on_prefs: Callback<Prefs>,
     pub(crate) on_workbench: Callback<MouseEvent>,
-    /// Switches to the Workbench without making it the default.
-    pub(crate) on_workbench_once: Callback<()>,
     /// The ARIA live regions and notices to render below the header.
     pub(crate) children: Html,
 }
@@ -74,25 +68,6 @@ fn use_learn_clock(host: &Host, tab: Tab, lesson: &Arc<Lesson>) {
     });
 }
 
-/// Gives the tour and the playground their URL and title. The lesson panel reports its own screens.
-#[hook]
-fn use_screen_report(pane: &PanelProps, tab: Tab, tour: Option<&Tour<'_>>) {
-    let playground = || {
-        (
-            Screen::Playground,
-            pane.words.page_title(pane.words.learn.playground),
-        )
-    };
-    let page = matches!(tab, Tab::Tour | Tab::Playground)
-        .then(|| tour.map_or_else(playground, Tour::screen_and_title));
-    let host = pane.host.clone();
-    use_effect(move || {
-        if let Some((screen, title)) = page {
-            host.report_screen(Mode::Learn, &screen, &title);
-        }
-    });
-}
-
 #[component]
 pub(crate) fn Learn(props: &Props) -> Html {
     let (pane, host) = (&props.pane, &props.pane.host);
@@ -100,25 +75,14 @@ pub(crate) fn Learn(props: &Props) -> Html {
         host.read(custom_tour_style_lesson)
             .map_or_else(tab::built_in_tour, Arc::new)
     });
-    let tab = Tab::current(host);
+    let tab = screens::current_tab(host);
     use_learn_clock(host, tab, &lesson);
     go_editor::use_pasted_go(host);
     let root = use_node_ref();
     ui_features::presentation::use_fitted_layout(&root);
     let on_tab = {
         let host = host.clone();
-        Callback::from(move |chosen: Tab| {
-            ui_features::lesson::cancel_openings();
-            match (tab, chosen) {
-                (Tab::Lessons, Tab::Lessons) | (_, Tab::Puzzles) => {
-                    host.request_screen(chosen.screen(), RequestPhase::Open);
-                }
-                _ => {
-                    host.finish_screen_request();
-                    chosen.select(&host);
-                }
-            }
-        })
+        Callback::from(move |chosen| screens::select_tab(&host, chosen))
     };
     host.review_stage();
     let tour = (tab == Tab::Tour).then(|| Tour {
@@ -131,7 +95,6 @@ pub(crate) fn Learn(props: &Props) -> Html {
         on_lessons: on_tab.reform(|()| Tab::Lessons),
     });
     tour::use_tour_terminal(host, tour.as_ref());
-    use_screen_report(pane, tab, tour.as_ref());
     let header = Header { props, tab, on_tab };
     let stable = || props.stable_pane.clone();
     let tour = tour.as_ref();
@@ -144,10 +107,11 @@ pub(crate) fn Learn(props: &Props) -> Html {
             { props.children.clone() }
             { tour.and_then(Tour::render_homework_bar) }
             if tab == Tab::Lessons {
-                <LessonPanel pane={pane.clone()} learn={(stable(), props.on_workbench_once.clone())} />
-            } else if tab == Tab::Puzzles {
-                <Puzzles ..pane.clone() />
+                <Outlet pane={pane.clone()} stable_pane={stable()} />
+            } else if let Screen::Puzzle(name) = screens::current(host) {
+                <Puzzles pane={pane.clone()} {name} />
             } else {
+                <PageTitle text={pane.words.page_title(&tour.map_or_else(|| pane.words.learn.playground.to_owned(), Tour::page_title))} />
                 <main>
                     { tour.map_or_else(|| html! { <playground::PlaygroundPanel ..pane.clone() /> }, Tour::render_panel) }
                     <ClusterPicture pane={stable()} {staging} />
@@ -159,7 +123,7 @@ pub(crate) fn Learn(props: &Props) -> Html {
                     </ContextProvider<TerminalLabels>>
                     if tour.is_none() { <scrubber::Scrubber ..pane.clone() /> }
                 </main>
-                // The lesson panel has its own popover, which also links to lessons.
+                // `Outlet` has its own popover, which also links to lessons.
                 if host.is_startup_complete() {
                     <GlossaryPopover words={pane.words} heads={Rc::<Vec<_>>::default()} learn={AlwaysEqual(Callback::noop())} />
                 }

@@ -5,10 +5,12 @@ use yew::prelude::*;
 
 use super::suggestions::render_suggestions;
 use ui_base::platform::{announce::Announcement, route::Screen};
-use ui_features::{narration::render_recent_events, reconnect::render_reconnect_button, tab::Tab};
+use ui_features::{
+    narration::render_recent_events, reconnect::render_reconnect_button, screens, tab::Tab,
+};
 use ui_host::{
     PanelProps,
-    host::{Host, RequestPhase, Session, initial_session},
+    host::{Host, Session, initial_session},
 };
 
 const CLUSTER_SIZES: [usize; 2] = [3, 5];
@@ -51,7 +53,7 @@ pub(super) fn PlaygroundPanel(pane: &PanelProps) -> Html {
         Callback::from(move |_| is_narrated.set(!*is_narrated))
     };
     let draft_lesson = move |_| {
-        host.request_screen(Screen::Editor { from_session: true }, RequestPhase::Open);
+        screens::open(&host, Screen::Editor { from_session: true });
     };
     html! {
         <section class="learn-guide" aria-label={strings.playground}>

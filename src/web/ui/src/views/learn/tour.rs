@@ -22,12 +22,12 @@ use ui_base::{
         icon::{Glyph, icon},
         prose::{render_prose, strip_markup},
     },
-    platform::{announce::Announcement, browser, route::Screen},
+    platform::{announce::Announcement, browser},
 };
 use ui_cluster::cluster::LessonOptions;
 use ui_features::{
     homework::{Answers, HomeworkBar, version::LessonVersion},
-    lesson::{MAIN_BUTTON_ID, detour_note},
+    screens::{MAIN_BUTTON_ID, detour_note},
     tab,
 };
 use ui_host::{
@@ -57,15 +57,11 @@ impl Tour<'_> {
             .substitute((self.pane.words.lesson.text)(text))
     }
 
-    pub(super) fn screen_and_title(&self) -> (Screen, String) {
-        let title = self
-            .pane
-            .words
-            .page_title(&strip_markup(&self.localize(&self.stage().title)));
-        match self.player.index() {
-            _ if self.pane.host.read(Session::is_guided) => (Screen::Custom, title),
-            0 => (Screen::Start, self.pane.words.page_title("")),
-            stage => (Screen::Tour { stage }, title),
+    /// Returns the title of the browser's tab, without the app's name.
+    pub(super) fn page_title(&self) -> String {
+        match self.is_first_screen() && !self.pane.host.read(Session::is_guided) {
+            true => String::new(),
+            false => strip_markup(&self.localize(&self.stage().title)),
         }
     }
 

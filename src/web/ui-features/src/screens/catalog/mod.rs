@@ -1,0 +1,281 @@
+//! The lesson catalog: a search box, the core course, the electives grouped by goal, the
+//! challenges and the material for teachers. The catalog is a full page in the Learn view, and part
+//! of the lesson panel in the Workbench view.
+
+mod course;
+mod own_files;
+mod search;
+mod teaching;
+
+use std::{ops::Deref, rc::Rc};
+
+use yew::prelude::*;
+
+use super::{
+    challenge,
+    frame::{Context, Frame},
+    lecture, library,
+    navigation::render_link,
+    saved_progress::SavedProgress,
+};
+use crate::sheet;
+use lesson::{Door, LessonSummary, Track};
+use session::{play::LessonSource, sheet::Sheet};
+pub(super) use teaching::render_teacher_section;
+use ui_base::{
+    drawing::{
+        icon::{Glyph, icon},
+        prose::strip_markup,
+    },
+    platform::route::{Param, Route, Screen, history},
+};
+use ui_host::{
+    host::{Session, StableHost},
+    snapshot_viewer,
+};
+use units::Arrange;
+
+/// Everything that the parts of the catalog are rendered from.
+struct Catalog<'a> {
+    context: &'a Context,
+    heads: Rc<Vec<LessonSummary>>,
+    done: SavedProgress,
+    /// The section to show first, from the `door` URL parameter.
+    door: Option<Door>,
+    open_lesson: Option<LessonSource>,
+    search: search::Search,
+}
+
+impl Deref for Catalog<'_> {
+    type Target = Context;
+
+    fn deref(&self) -> &Context {
+        self.context
+    }
+}
+
+impl Catalog<'_> {
+    fn is_open(&self, summary: &LessonSummary) -> bool {
+        matches!(&self.open_lesson, Some(LessonSource::Course(name)) if *name == summary.name)
+    }
+
+    fn lesson_href(&self, name: &str) -> String {
+        Route::current()
+            .with_screen(self.host.0.mode(), &Screen::lesson(name, None))
+            .to_string()
+    }
+
+    fn opens_lesson(&self, summary: &LessonSummary) -> Callback<MouseEvent> {
+        history::link_handler(match self.is_open(summary) {
+            true => self.shows_session(),
+            false => self.opens(Screen::lesson(&summary.name, None)),
+        })
+    }
+}
+
+#[component]
+pub(super) fn CatalogScreen(context: &Context) -> Html {
+    let search = search::use_search(context);
+    // The value of `page_id` when a presenter asked for all lessons instead of the demos.
+    let all_lessons_page = use_state(|| None);
+    let shows_demos = context.is_presenting && *all_lessons_page != Some(context.page_id);
+    use_effect_with(*all_lessons_page, |page| {
+        if page.is_some() {
+            super::frame::focus_heading();
+        }
+    });
+    let body = if shows_demos {
+        let page = context.page_id;
+        teaching::render_presentation_menu(
+            context,
+            Callback::from(move |_| all_lessons_page.set(Some(page))),
+        )
+    } else {
+        render_catalog(&Catalog {
+            context,
+            heads: library::summaries(),
+            done: SavedProgress::load(),
+            door: Route::current()
+                .get(Param::Door)
+                .and_then(|name| Door::from_name(&name)),
+            open_lesson: context.host.0.read(Session::lesson),
+            search,
+        })
+    };
+    let title = if context.is_in_learn {
+        context.words.learn.lessons
+    } else {
+        ""
+    };
+    Frame {
+        title,
+        is_catalog: true,
+        ..Frame::default()
+    }
+    .render(context, body)
+}
+
+fn render_catalog(catalog: &Catalog<'_>) -> Html {
+    let (strings, StableHost(host)) = (&catalog.words.catalog, &catalog.host);
+    let open_snapshot = {
+        let host = host.clone();
+        move |_| snapshot_viewer::open_snapshot_viewer(&host, &wasm_bindgen::JsValue::UNDEFINED)
+    };
+    let course = &catalog.words.course;
+    let (heading, about) = if catalog.done.is_course_complete() {
+        (course.completed, course.abilities)
+    } else {
+        (course.heading, course.about)
+    };
+    let electives = catalog
+        .heads
+        .iter()
+        .filter(|summary| summary.is_listed() && summary.track != Track::Core);
+    let merged = catalog.heads.iter().filter(|summary| !summary.is_listed());
+    html! {
+        <div class="lesson-body catalog" data-testid="catalog">
+            <div class="catalog-top">
+                <div>
+                    <@{ if catalog.is_in_learn { "h1" } else { "h2" } } tabindex="-1">{ heading }</@>
+                    <p>{ about }if catalog.is_in_learn { { " " }{ render_link(host, Screen::Plan(String::new()), "catalog-teach", catalog.words.lecture.for_teachers.into()) } }</p>
+                </div>
+                { search::render_search_box(catalog) }
+            </div>
+            if let Some(found) = &catalog.search.results {
+                if lecture::is_search_for_lectures(&catalog.search.query) { <section class="track">{ teaching::render_teacher_section(catalog.context) }</section> }
+                { search::render_search_results(catalog, found) }
+            } else {
+                // A link to one track shows that track first.
+                if catalog.door.is_none() { { course::render_course(catalog) } }
+                <div class="catalog-electives">
+                    <div>
+                        <h2 id="electives" tabindex="-1">{ course.electives }</h2>
+                        <p>{ (strings.about)(electives.count()) }</p>
+                    </div>
+                    <button type="button" class="catalog-card own-database" onclick={open_snapshot}>
+                        { icon(Glyph::Script) }<b>{ strings.open_snapshot }</b><small>{ strings.stays_local }</small>
+                    </button>
+                </div>
+                if catalog.is_startup_complete { <div class="catalog-tracks">{ for render_sections(catalog) }</div> }
+                if catalog.door.is_some() { { course::render_course(catalog) } }
+                if catalog.is_startup_complete {
+                    <div class="merged-lessons">{ strings.merged }<ul>{ for merged.map(|summary| render_lesson_row(catalog, summary)) }</ul></div>
+                }
+            }
+        </div>
+    }
+}
+
+/// Renders the catalog's sections. Those requested by the URL parameter `door` come first.
+fn render_sections(catalog: &Catalog<'_>) -> impl Iterator<Item = Html> {
+    let strings = &catalog.words.catalog;
+    let is_requested = |doors: &[Door]| catalog.door.is_some_and(|door| doors.contains(&door));
+    let tracks = Track::ALL
+        .into_iter()
+        .filter(|track| *track != Track::Core)
+        .map(|track| {
+            (
+                is_requested(track.door().as_slice()),
+                self::render_track(catalog, track),
+            )
+        });
+    let section = |title: &'static str, about: &'static str, body: Html| {
+        html! { <>{ render_section_heading(catalog, title, None) }<p>{ about }</p>{ body }</> }
+    };
+    let open_sheet = |sheet: Sheet| catalog.opens(Screen::Sheet(sheet.name().to_string()));
+    let sheets = &catalog.words.sheet;
+    let others = [
+        (
+            is_requested(&[Door::Broken, Door::Exam]),
+            section(
+                strings.challenges,
+                strings.challenges_about,
+                html! { <div id="challenges">{ challenge::render_challenge_list(catalog, &catalog.done) }</div> },
+            ),
+        ),
+        (
+            is_requested(&[Door::Teach]),
+            section(
+                strings.demos,
+                strings.demos_about,
+                teaching::render_teacher_section(catalog.context),
+            ),
+        ),
+        (
+            is_requested(&[Door::Teach]),
+            section(
+                sheets.heading,
+                sheets.about,
+                sheet::render_sheet_list(catalog.words, open_sheet),
+            ),
+        ),
+        (
+            false,
+            section(
+                strings.own_files,
+                catalog.words.lesson.files,
+                own_files::render_import_export_controls(catalog),
+            ),
+        ),
+    ];
+    let mut all: Vec<(bool, Html)> = tracks.chain(others).collect();
+    all.arrange_by_key(|(is_requested, _)| !is_requested);
+    all.into_iter().map(|(is_requested, body)| {
+        html! {
+            <section class="track" data-asked={is_requested.then_some("true")}>{ body }</section>
+        }
+    })
+}
+
+fn render_section_heading(catalog: &Catalog<'_>, title: &'static str, door: Option<Door>) -> Html {
+    let test_id = door.map(|door| format!("door-{}", door.as_str()));
+    html! {
+        <@{ if catalog.is_in_learn { "h2" } else { "h3" } } class="track-title" tabindex="-1" data-testid={test_id}>{ title }</@>
+    }
+}
+
+fn render_track(catalog: &Catalog<'_>, track: Track) -> Html {
+    let strings = &catalog.words.catalog;
+    let heads = || {
+        catalog
+            .heads
+            .iter()
+            .filter(|summary| summary.track == track && summary.is_listed())
+    };
+    let done = heads()
+        .filter(|summary| catalog.done.completed_steps(summary) == summary.steps)
+        .count();
+    html! {
+        <>
+            { render_section_heading(catalog, (strings.track)(track), track.door()) }
+            <p>{ (strings.track_progress)(done, heads().count()) }</p>
+            <ul data-testid={format!("track-{}", track.as_str())}>{ for heads().map(|summary| render_lesson_row(catalog, summary)) }</ul>
+        </>
+    }
+}
+
+fn render_lesson_row(catalog: &Catalog<'_>, summary: &LessonSummary) -> Html {
+    let (strings, done) = (&catalog.words.lesson, catalog.done.completed_steps(summary));
+    let state = match done {
+        0 => "later",
+        _ if done < summary.steps => "begun",
+        _ => "done",
+    };
+    html! {
+        <li key={summary.name.clone()}>
+            <a href={catalog.lesson_href(&summary.name)} data-route="" data-state={state} data-testid={format!("lesson-{}", summary.name)}
+                aria-current={(catalog.is_open(summary)).then_some("true")}
+                onclick={catalog.opens_lesson(summary)}>
+                <i class="mark">
+                    if state == "done" { { icon(Glyph::Check) } }
+                </i>
+                <span>
+                    { strip_markup((strings.text)(&summary.title)) }
+                    if let Some(skill) = summary.skill() { <em>{ (strings.text)(skill) }</em> }
+                </span>
+                <small>{ (catalog.words.task.minutes)(summary.estimated_minutes() as u64) }</small>
+                if done > 0 { <i class="heard">{ (strings.progress)(done, summary.steps) }</i> }
+            </a>
+        </li>
+    }
+}

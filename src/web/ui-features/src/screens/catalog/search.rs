@@ -1,0 +1,204 @@
+//! The catalog's search box and its results. The index, the short answers and the error catalog are
+//! fetched at the first search.
+
+use std::rc::Rc;
+
+use wasm_bindgen_futures::spawn_local;
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+use super::Catalog;
+use crate::screens::{frame::Context, navigation::open};
+use lesson::{Answer, Hit, errors::KnownError, parse_answers, search};
+use ui_base::{
+    assets,
+    drawing::{
+        icon::{Glyph, icon},
+        prose::render_prose,
+    },
+    platform::{announce, route::Screen},
+};
+use ui_host::errors;
+
+#[derive(Debug)]
+struct SearchCorpus {
+    index: String,
+    answers: Vec<Answer>,
+    errors: Rc<Vec<KnownError>>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum SearchResult {
+    Lesson(String),
+    Answer(Answer),
+    Error(Rc<KnownError>),
+}
+
+impl SearchCorpus {
+    async fn fetch() -> Option<Self> {
+        Some(Self {
+            index: assets::fetch_text("./lessons/search.txt").await?,
+            answers: parse_answers(&assets::fetch_text("./lessons/answers.txt").await?).ok()?,
+            errors: errors::load_catalog().await?,
+        })
+    }
+
+    fn search(&self, query: &str) -> Vec<SearchResult> {
+        let resolve = |hit| match hit {
+            Hit::Lesson(name) => Some(SearchResult::Lesson(name)),
+            Hit::Answer(name) => self
+                .answers
+                .iter()
+                .find(|answer| answer.name == name)
+                .cloned()
+                .map(SearchResult::Answer),
+            Hit::Error(name) => errors::find_by_name(&self.errors, &name).map(SearchResult::Error),
+        };
+        search(&self.index, &self.errors, query)
+            .into_iter()
+            .filter_map(resolve)
+            .collect()
+    }
+}
+
+impl SearchResult {
+    /// Returns `None` for a short answer without a lesson.
+    fn screen(&self) -> Option<Screen> {
+        match self {
+            Self::Lesson(name) => Some(Screen::lesson(name, None)),
+            Self::Error(error) => Some(Screen::Error(error.name.clone())),
+            Self::Answer(answer) => {
+                (!answer.lesson.is_empty()).then(|| Screen::lesson(&answer.lesson, None))
+            }
+        }
+    }
+}
+
+/// The text in the search box, and what it finds.
+pub(super) struct Search {
+    pub(super) query: UseStateHandle<AttrValue>,
+    /// `None` while the box is empty, or the index has not arrived.
+    pub(super) results: Option<Vec<SearchResult>>,
+}
+
+#[hook]
+pub(super) fn use_search(context: &Context) -> Search {
+    let query = use_state_eq(AttrValue::default);
+    let corpus = use_state(|| None::<SearchCorpus>);
+    let is_fetching = use_mut_ref(|| false);
+    let (host, unavailable, loaded) = (
+        context.host.0.clone(),
+        context.words.catalog.unavailable,
+        corpus.clone(),
+    );
+    use_effect_with((*query).clone(), move |query| {
+        if !query.trim().is_empty() && loaded.is_none() && !is_fetching.replace(true) {
+            spawn_local(async move {
+                let corpus = SearchCorpus::fetch().await;
+                is_fetching.replace(corpus.is_some());
+                host.set_screen_error(corpus.is_none().then(|| unavailable.to_owned()));
+                loaded.set(corpus);
+            });
+        }
+    });
+    let results = corpus
+        .as_ref()
+        .filter(|_| !query.trim().is_empty())
+        .map(|corpus| corpus.search(&query));
+    Search { query, results }
+}
+
+pub(super) fn render_search_box(catalog: &Catalog<'_>) -> Html {
+    let (strings, Search { query, results }) = (&catalog.words.catalog, &catalog.search);
+    let (typed, cleared) = (query.setter(), query.setter());
+    let oninput = move |event: InputEvent| {
+        typed.set(
+            event
+                .target_unchecked_into::<HtmlTextAreaElement>()
+                .value()
+                .into(),
+        );
+    };
+    let (host, first) = (
+        catalog.host.0.clone(),
+        results.iter().flatten().find_map(SearchResult::screen),
+    );
+    let onkeydown = move |event: KeyboardEvent| {
+        if event.key() == "Enter" && !event.is_composing() {
+            event.prevent_default();
+            if let Some(screen) = first.clone() {
+                open(&host, screen);
+            }
+        }
+    };
+    html! {
+        <div class="seek" role="search">
+            { icon(Glyph::Find) }
+            <textarea rows="1" data-testid="seek" aria-label={strings.search} placeholder={strings.search}
+                value={(**query).clone()} spellcheck="false" {oninput} {onkeydown} />
+            if !query.is_empty() {
+                <button type="button" class="button" data-kind="quiet" data-shape="square"
+                    aria-label={strings.clear} title={strings.clear} aria-description=""
+                    onclick={move |_| cleared.set(AttrValue::default())}>{ icon(Glyph::Cross) }</button>
+            }
+        </div>
+    }
+}
+
+pub(super) fn render_search_results(catalog: &Catalog<'_>, found: &[SearchResult]) -> Html {
+    html! {
+        <div class="search-results" data-testid="found">
+            <p role="status" aria-live="off">{ announce::render_text_and_read_aloud((catalog.words.catalog.results)(found.len())) }</p>
+            <ul>{ for found.iter().filter_map(|found| render_search_result(catalog, found)) }</ul>
+        </div>
+    }
+}
+
+fn render_search_result(catalog: &Catalog<'_>, found: &SearchResult) -> Option<Html> {
+    let (strings, text) = (&catalog.words.catalog, catalog.words.lesson.text);
+    let head = |name: &str| catalog.heads.iter().find(|head| head.name == name);
+    let link = |kind: &'static str, name: &str, title: Html, about: &str, screen: Screen| {
+        html! {
+            <li data-found={name.to_owned()}>
+                <button type="button" onclick={catalog.opens(screen)}>
+                    <small>{ kind }</small><b>{ title }</b><span>{ render_prose(about) }</span>
+                </button>
+            </li>
+        }
+    };
+    Some(match found {
+        SearchResult::Lesson(name) => {
+            let head = head(name)?;
+            link(
+                strings.lesson,
+                name,
+                render_prose(text(&head.title)),
+                head.skill().map_or((strings.track)(head.track), text),
+                found.screen()?,
+            )
+        }
+        SearchResult::Error(error) => {
+            let title = html! { <code lang="en">{ error.title() }</code> };
+            link(
+                strings.error,
+                &error.name,
+                title,
+                text(&error.why),
+                found.screen()?,
+            )
+        }
+        SearchResult::Answer(answer) => html! {
+            <li data-found={answer.name.clone()} class="answer">
+                <small>{ strings.answer }</small>
+                <b>{ render_prose(text(&answer.title)) }</b>
+                { for answer.says.iter().map(|say| html! { <p>{ render_prose(text(say)) }</p> }) }
+                { catalog.render_references(&answer.references) }
+                if let Some(head) = head(&answer.lesson) {
+                    <button type="button" class="button" onclick={catalog.opens(Screen::lesson(&head.name, None))}>
+                        { icon(Glyph::Book) }{ text(&head.title) }
+                    </button>
+                }
+            </li>
+        },
+    })
+}

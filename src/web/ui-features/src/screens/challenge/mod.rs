@@ -1,0 +1,307 @@
+//! Renders challenges, which the user solves without help: the instructions, the timer, and the
+//! result after submitting.
+
+mod actions;
+mod clock;
+
+use yew::prelude::*;
+
+use super::{
+    frame::{Context, Frame},
+    library, navigation,
+    saved_progress::SavedProgress,
+};
+use crate::sheet::Exercise;
+pub(super) use actions::prepare;
+use actions::{Attempt, ChallengeAction, Controller, use_controller};
+use clock::{ChallengeTimer, format_minutes_seconds};
+use session::{
+    lesson::Released,
+    sheet::Sheet,
+    task::{Task, TaskKind, TaskResult},
+};
+use ui_base::{
+    drawing::{
+        icon::{Glyph, icon},
+        prose::render_prose,
+    },
+    i18n::Strings,
+    platform::{announce::Announcement, route::Screen},
+};
+use ui_host::host::{Session, StableHost};
+
+/// Renders a button for each kind of challenge. Clicking one starts a random challenge of that
+/// kind.
+pub(super) fn render_challenge_list(context: &Context, done: &SavedProgress) -> Html {
+    let strings = &context.words.task;
+    let row = |kind: TaskKind| {
+        let minutes = Task { kind, seed: 0 }.time_limit_minutes();
+        let solved = done.stored_step_count(&actions::solved_progress_key(kind)) > 0;
+        html! {
+            <li key={kind.name()}>
+                <button data-state={solved.then_some("done")}
+                    data-testid={format!("task-{}", kind.name())}
+                    onclick={opens_random(context, kind)}>
+                    if solved {
+                        <i class="mark" role="img" aria-label={context.words.lesson.done}>
+                            { icon(Glyph::Check) }
+                        </i>
+                    } else {
+                        { icon(Glyph::Clock) }
+                    }
+                    <span>{ (context.words.lesson.text)(&kind.title().to_model()) }</span>
+                    <small>{ (strings.minutes)(minutes) }</small>
+                </button>
+            </li>
+        }
+    };
+    html! { <ul>{ for TaskKind::ALL.map(row) }</ul> }
+}
+
+/// Renders a button that starts the challenge on a lesson's topic, or returns `None` if there is no
+/// such challenge.
+pub(super) fn render_related_challenge_link(context: &Context, lesson: &str) -> Option<Html> {
+    let mut kinds = TaskKind::ALL.into_iter();
+    let kind = kinds.find(|kind| kind.lesson_name() == lesson)?;
+    Some(html! {
+        <p class="besides">
+            <button type="button" class="button" data-testid="without-help"
+                onclick={opens_random(context, kind)}>
+                { icon(Glyph::Clock) }{ context.words.task.heading }
+            </button>
+        </p>
+    })
+}
+
+fn opens_random(context: &Context, kind: TaskKind) -> Callback<MouseEvent> {
+    let host = context.host.0.clone();
+    Callback::from(move |_| {
+        navigation::open(
+            &host,
+            Screen::Challenge(actions::with_random_seed(kind).to_string()),
+        );
+    })
+}
+
+/// Everything that the parts of a challenge are rendered from.
+struct Challenge<'a> {
+    context: &'a Context,
+    words: &'static Strings,
+    attempt: Attempt,
+    controller: Controller,
+}
+
+impl<'a> Challenge<'a> {
+    fn new(context: &'a Context, controller: Controller) -> Self {
+        Self {
+            context,
+            words: context.words,
+            attempt: controller.attempt(),
+            controller,
+        }
+    }
+}
+
+/// The active session's challenge: its title, instructions, result if submitted, and footer.
+#[component]
+pub(super) fn ChallengeScreen(context: &Context) -> Html {
+    let view = &Challenge::new(context, use_controller(context));
+    let Some(task) = context.host.0.read(Session::task) else {
+        return Html::default();
+    };
+    let frame = Frame {
+        title: view.words.catalog.challenges,
+        has_cluster: true,
+        ..Frame::default()
+    };
+    frame.render(context, html! {
+        <>
+            <div class="lesson-body task" data-testid="task">
+                <h2 tabindex="-1">{ (view.words.lesson.text)(&task.kind.title().to_model()) }</h2>
+                { render_instructions(view, task) }
+                if let Some(result) = &view.attempt.result {
+                    { render_result(view, task, result, render_result_actions(view, task)) }
+                }
+            </div>
+            { render_footer(view, task) }
+        </>
+    })
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct SheetProps {
+    pub context: Context,
+    pub sheet: Sheet,
+}
+
+/// A lab sheet that contains a challenge. Unlike a standalone challenge, it does not offer the solution.
+#[component]
+pub(super) fn ChallengeInSheet(SheetProps { context, sheet }: &SheetProps) -> Html {
+    let view = &Challenge::new(context, use_controller(context));
+    let (host, sheet) = (context.host.0.clone(), *sheet);
+    let task = host.read(Session::task);
+    let (told, foot) = task.map_or_else(Default::default, |task| {
+        let again = html! {
+            <p class="besides">{ render_action_button(view, view.words.task.try_again, ChallengeAction::Retry) }</p>
+        };
+        let result = view.attempt.result.as_ref().map(|result| render_result(view, task, result, again));
+        (html! { <>{ render_instructions(view, task) }{ for result }</> }, render_footer(view, task))
+    });
+    let open = move |task: Task| {
+        let session_host = host.clone();
+        navigation::spawn_opening(
+            &host,
+            true,
+            Box::pin(async move {
+                actions::open_session(&session_host, task).await?;
+                Ok(Some(Screen::Sheet(sheet.name().to_string())))
+            }),
+        );
+    };
+    html! {
+        <Exercise key={sheet.name()} {sheet} words={view.words} host={context.host.clone()}
+            {task} handed={view.attempt.result.clone()} {told} {foot} {open} />
+    }
+}
+
+/// Renders the goal of a challenge and the rules by which it is graded.
+fn render_instructions(view: &Challenge<'_>, task: Task) -> Html {
+    html! {
+        <>
+            <p class="wanted">{ render_prose((view.words.lesson.text)(&task.statement().to_model())) }</p>
+            <p class="aside">{ view.words.task.rules }</p>
+        </>
+    }
+}
+
+/// Renders the challenge's footer: the leave button, the timer and the submit button.
+fn render_footer(view: &Challenge<'_>, task: Task) -> Html {
+    let strings = &view.words.task;
+    let StableHost(host) = &view.context.host;
+    html! {
+        <div class="lesson-foot">
+            <button class="button leave" data-kind="quiet" onclick={view.context.leaves_activity()}>
+                { strings.leave }
+            </button>
+            // Hide the timer once the challenge is solved, since only the time in the result
+            // counts.
+            if view.attempt.result.as_ref().is_none_or(|verdict| !verdict.solved) {
+                <ChallengeTimer host={host.clone()} name={strings.time}
+                    most={(strings.minutes)(task.time_limit_minutes())} />
+            }
+            <button class="button after" data-kind="main"
+                onclick={view.controller.on_click(ChallengeAction::Submit)}>{ strings.submit }</button>
+        </div>
+    }
+}
+
+/// Renders the result of a submitted challenge: whether it is solved, the time taken, unmet goals
+/// and damage done, followed by `actions`.
+fn render_result(view: &Challenge<'_>, task: Task, verdict: &TaskResult, actions: Html) -> Html {
+    let strings = &view.words.task;
+    let solved = (strings.solved)(verdict.solved);
+    let took = (strings.took)(
+        &format_minutes_seconds(verdict.taken),
+        task.time_limit_minutes(),
+        verdict.in_time,
+    );
+    let unmet_goals: Vec<String> = verdict
+        .open
+        .iter()
+        .map(|text| (view.words.lesson.text)(&text.to_model()).to_owned())
+        .collect();
+    let harm = verdict.harm.iter();
+    let harm: Vec<String> = harm
+        .map(|harm| view.words.language.localize(harm))
+        .collect();
+    let list = |title: &'static str, rows: &[String]| {
+        let row = |row: &String| html! { <li>{ render_prose(row) }</li> };
+        (!rows.is_empty()).then(|| {
+            html! { <><h4>{ title }</h4><ul>{ for rows.iter().map(row) }</ul></> }
+        })
+    };
+    let announcement = [&[solved.to_owned(), took.clone()][..], &unmet_goals, &harm].concat();
+    let announcement = announcement
+        .join(view.words.voice.full_stop)
+        .replace('`', "");
+    html! {
+        <section class="judged" data-solved={verdict.solved.to_string()} data-testid="verdict">
+            <Announcement first={true} text={announcement} />
+            <h3 tabindex="-1">
+                if verdict.solved { { icon(Glyph::Check) } }
+                { solved }
+            </h3>
+            <p>{ took }</p>
+            { for list(strings.remaining_problems, &unmet_goals) }
+            { for list(strings.damage, &harm) }
+            if verdict.solved && view.attempt.gave_up { <p>{ strings.solution_viewed }</p> }
+            if verdict.solved && harm.is_empty() { <p>{ strings.no_damage }</p> }
+            { actions }
+        </section>
+    }
+}
+
+fn render_action_button(
+    view: &Challenge<'_>,
+    label: &'static str,
+    action: ChallengeAction,
+) -> Html {
+    html! {
+        <button type="button" class="button" data-kind="small"
+            onclick={view.controller.on_click(action)}>{ label }</button>
+    }
+}
+
+/// Renders the buttons below a challenge result, such as retry, share and show the solution.
+fn render_result_actions(view: &Challenge<'_>, task: Task) -> Html {
+    let strings = &view.words.task;
+    let button =
+        |label: &'static str, action: ChallengeAction| render_action_button(view, label, action);
+    let lesson = task.kind.lesson_name();
+    let head = library::summary(lesson);
+    html! {
+        <>
+            <p class="besides">
+                { button(strings.try_again, ChallengeAction::Retry) }
+                <button type="button" class="button" data-kind="small" onclick={opens_random(view.context, task.kind)}>{ strings.new_variant }</button>
+                { button(strings.share_task, ChallengeAction::ShareChallenge) }
+                { button(strings.share_result, ChallengeAction::ShareResult) }
+                if let Some(head) = head {
+                    <button type="button" class="button" data-kind="small"
+                        onclick={view.context.opens(Screen::lesson(lesson, None))}>
+                        { icon(Glyph::Book) }{ (view.words.lesson.text)(&head.title) }
+                    </button>
+                }
+            </p>
+            <p class="aside" role="status" aria-live="off">{ render_copy_status(view) }</p>
+            if view.attempt.gave_up || view.attempt.result.as_ref().is_some_and(|verdict| verdict.solved) {
+                <details open={view.attempt.gave_up}>
+                    <summary>{ strings.solution }</summary>
+                    <pre lang="en">{ task.solution().join("\n") }</pre>
+                </details>
+            } else {
+                { button(strings.give_up, ChallengeAction::GiveUp) }
+            }
+        </>
+    }
+}
+
+/// Renders whether copying a link succeeded. Empty until the user has tried.
+fn render_copy_status(view: &Challenge<'_>) -> Html {
+    let text = view.attempt.is_link_copied.map(|copied| match copied {
+        true => (view.words.share.copied)(false),
+        false => view.words.task.not_copied,
+    });
+    ui_base::platform::announce::render_text_and_read_aloud(text.unwrap_or_default())
+}
+
+/// Returns each kind of challenge with a random seed, and whether that kind has been solved.
+pub(crate) fn random_challenges() -> impl Iterator<Item = (Task, bool)> {
+    let progress = SavedProgress::load();
+    TaskKind::ALL.into_iter().map(move |kind| {
+        (
+            actions::with_random_seed(kind),
+            progress.stored_step_count(&actions::solved_progress_key(kind)) > 0,
+        )
+    })
+}

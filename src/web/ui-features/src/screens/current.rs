@@ -1,0 +1,95 @@
+//! Says which screen is shown, and keeps the URL in step with it. The answer comes from the host alone, so
+//! the URL never waits for a render.
+
+use super::player;
+use crate::{
+    homework::version::LessonVersion,
+    tab::{self, Tab},
+};
+use article::ArticleChecker;
+use session::play::LessonSource;
+use ui_base::platform::route::{Mode, Screen};
+use ui_host::host::{Host, Session};
+
+/// Returns the screen that is shown or, while a URL is being opened, the one that it names.
+pub fn current(host: &Host) -> Screen {
+    let requested = host.screen_request().filter(|screen| match screen {
+        Screen::Start => false,
+        Screen::Tour { .. } | Screen::Playground | Screen::Catalog => host.mode() == Mode::Learn,
+        _ => true,
+    });
+    requested
+        .or_else(|| host.page())
+        .unwrap_or_else(|| session_screen(host))
+}
+
+/// Returns the tab of the Learn view that the current screen belongs to.
+pub fn current_tab(host: &Host) -> Tab {
+    match current(host) {
+        _ if host.mode() == Mode::Workbench => Tab::Lessons,
+        Screen::Custom if host.read(tab::custom_tour_style_lesson).is_some() => Tab::Tour,
+        screen => Tab::of(&screen).unwrap_or(Tab::Tour),
+    }
+}
+
+/// Returns the screen that the active session has while no page covers it.
+fn session_screen(host: &Host) -> Screen {
+    if host.mode() == Mode::Workbench {
+        return activity_screen(host).unwrap_or(Screen::Start);
+    }
+    match Tab::of_session(host) {
+        Tab::Tour if host.read(Session::is_guided) => Screen::Custom,
+        Tab::Tour => match host.staged_player().map_or(0, |player| player.index()) {
+            0 => Screen::Start,
+            stage => Screen::Tour { stage },
+        },
+        Tab::Lessons => activity_screen(host).unwrap_or(Screen::Catalog),
+        tab => tab.screen(),
+    }
+}
+
+/// Returns the screen of the lesson, article or challenge that the active session belongs to. The Learn view
+/// plays a lesson with stages in its Tour tab instead.
+pub(super) fn activity_screen(host: &Host) -> Option<Screen> {
+    let Some(version) = host.read(LessonVersion::of) else {
+        return match host.read(ArticleChecker::article_text_of) {
+            Some(_) => Some(Screen::Custom),
+            None => host
+                .read(Session::task)
+                .map(|task| Screen::Challenge(task.to_string())),
+        };
+    };
+    match &version.source {
+        LessonSource::Own(_) => {
+            let is_staged =
+                || super::library::cached(&version).is_some_and(|lesson| lesson.has_stages());
+            (host.mode() == Mode::Workbench || !is_staged()).then_some(Screen::Custom)
+        }
+        LessonSource::Course(name) if player::load_answers(&version).is_some() => {
+            Some(Screen::Homework(name.clone()))
+        }
+        LessonSource::Course(name) => Some(Screen::lesson(name, host.player_step())),
+    }
+}
+
+/// Writes the current screen to the URL. While a screen is loading or has failed to load, the URL stays, so
+/// that a reload tries again.
+pub fn update_url(host: &Host) {
+    let screen = match current(host) {
+        _ if host.screen_request().is_some() || host.screen_error().is_some() => return,
+        Screen::Catalog if host.mode() == Mode::Workbench => session_screen(host),
+        screen => screen,
+    };
+    let lacks_player = match screen {
+        Screen::Lesson { step, .. } => step.is_none(),
+        Screen::Start => {
+            host.mode() == Mode::Learn
+                && host.has_started_stages()
+                && host.staged_player().is_none()
+        }
+        _ => false,
+    };
+    if !lacks_player {
+        host.report_screen(&screen);
+    }
+}

@@ -1,0 +1,168 @@
+//! The lesson editor's page: the text on the left, and the preview or keyword reference on the right.
+
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+use super::{
+    EditorAction, EditorView, Validation, preview::render_preview, reference::render_reference,
+};
+use crate::{
+    homework::{AssignButton, Assignment},
+    screens::puzzle::custom_assignment,
+};
+use lesson::parse;
+use session::play::LessonSource;
+use ui_base::{
+    drawing::{
+        icon::{Glyph, icon},
+        memo::AlwaysEqual,
+        prose::render_prose,
+    },
+    i18n::{Language, Strings},
+    platform::{announce, browser},
+};
+
+const ERROR_LINE_ID: &str = "lesson-wrong";
+
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct Props {
+    pub words: &'static Strings,
+    pub view: EditorView,
+    pub dispatch: AlwaysEqual<EditorAction>,
+}
+
+#[component]
+pub(super) fn Editor(props: &Props) -> Html {
+    let (strings, view) = (&props.words.editor, &props.view);
+    let shows_reference = use_state_eq(|| false);
+    let (error_line, error) = match &view.validation {
+        Validation::Failed(line, message) => {
+            (*line, (props.words.lesson.line_error)(*line, message))
+        }
+        _ => (0, String::new()),
+    };
+    let warnings = &view.warnings[usize::from(props.words.language == Language::Zh)];
+    use_scroll_to_error(view);
+    let status = match view.validation {
+        Validation::InProgress => props.words.lesson.validating,
+        Validation::Passed => strings.passed,
+        Validation::Outdated | Validation::Failed(..) => "",
+    };
+    let tab = |label: &'static str, is_reference: bool| {
+        let choose = shows_reference.setter();
+        html! {
+            <button type="button" aria-pressed={(*shows_reference == is_reference).to_string()}
+                onclick={move |_| choose.set(is_reference)}>{ label }</button>
+        }
+    };
+    html! {
+        <div class="lesson-body own">
+            <header><h2>{ props.words.lesson.own_lesson }</h2>{ ui_base::manual::link("writing-lessons.md", props.words.menu.help, props.words) }</header>
+            { render_actions(props) }
+            { render_text_field(props, error_line) }
+            <div class="own-status">
+                if error_line > 0 {
+                    <p class="trouble" role="alert" aria-live="off" onclick={|_| browser::center_if_out_of_view(ERROR_LINE_ID, ".code")}>
+                        { announce::render_error_and_read_aloud(error.clone()) }
+                    </p>
+                }
+                <p role="status" aria-live="off" data-passed={(view.validation == Validation::Passed).to_string()}>
+                    { announce::render_text_and_read_aloud(status) }
+                </p>
+                if view.validation == Validation::Passed && !warnings.is_empty() {
+                    <ul class="own-warnings" data-testid="weak-checks" tabindex="0">{ for warnings.lines().map(|warning| html! { <li>{ render_prose(warning) }</li> }) }</ul>
+                    <announce::Announcement text={warnings.clone()} />
+                }
+            </div>
+            <div class="own-side">
+                <div class="segmented" role="group" aria-label={strings.side_panel}>{ tab(strings.preview, false) }{ tab(strings.reference, true) }</div>
+                <div key={shows_reference.to_string()} class="own-pages" tabindex="0" role="group" aria-label={strings.side_panel}>
+                    { if *shows_reference { render_reference(props.words) } else { render_preview(props.words, view) } }
+                </div>
+            </div>
+        </div>
+    }
+}
+
+/// Scrolls to the error of a check that the author requested. A check during typing leaves the view alone.
+#[hook]
+fn use_scroll_to_error(view: &EditorView) {
+    let handled_checks = use_mut_ref(|| 0);
+    let requested = view.requested_checks;
+    use_effect_with(
+        (requested, view.validation.clone()),
+        move |(_, validation)| {
+            if *validation != Validation::InProgress
+                && handled_checks.replace(requested) != requested
+            {
+                browser::center_if_out_of_view(ERROR_LINE_ID, ".code");
+            }
+        },
+    );
+}
+
+fn render_actions(props: &Props) -> Html {
+    let (strings, view) = (&props.words.lesson, &props.view);
+    let on_click =
+        |action: EditorAction| props.dispatch.0.reform(move |_: MouseEvent| action.clone());
+    let can_open_anyway =
+        matches!(view.validation, Validation::Failed(..)) && parse("lesson", &view.text).is_ok();
+    let text = view.text.clone();
+    html! {
+        <div class="act">
+            { for props.words.editor.examples.map(|(label, text)| html! {
+                <button type="button" class="button" data-kind="quiet" onclick={on_click(EditorAction::StartDraft(text))}>{ label }</button>
+            }) }
+            if view.has_previous_draft {
+                <button type="button" class="button" data-kind="quiet" onclick={on_click(EditorAction::RestorePreviousDraft)}>
+                    { props.words.editor.previous_draft }
+                </button>
+            }
+            if can_open_anyway {
+                <button type="button" class="button" onclick={on_click(EditorAction::OpenUnchecked)}>{ strings.open_unvalidated }</button>
+            }
+            if let (Validation::Passed, Some(lesson)) = (&view.validation, &view.lesson) {
+                <AssignButton words={props.words} assignment={match lesson.puzzle() {
+                    Some(_) => custom_assignment(&view.text),
+                    None => Assignment::Lesson(LessonSource::Own(view.text.to_string()), lesson.clone()),
+                }} />
+            }
+            <a class="button" href="#" download="lesson.story" onclick={move |event| browser::download_text_on_click(&event, &text)}>
+                { strings.save_own }
+            </a>
+            <button type="button" class="button" data-kind="main" onclick={on_click(EditorAction::CheckAndOpen)}>
+                { icon(Glyph::Play) }{ strings.validate }
+            </button>
+        </div>
+    }
+}
+
+/// Renders a transparent `textarea` on top of the numbered lines. Both wrap at the same places.
+fn render_text_field(props: &Props, error_line: usize) -> Html {
+    let oninput = props.dispatch.0.reform(|event: InputEvent| {
+        EditorAction::Edit(event.target_unchecked_into::<HtmlTextAreaElement>().value())
+    });
+    let line = |(number, text): (usize, &str)| {
+        let has_error = number == error_line;
+        let keyword_end = match text.starts_with('#') {
+            true => 0,
+            false => text.find(' ').unwrap_or(text.len()),
+        };
+        let (keyword, rest) = text.split_at(keyword_end);
+        html! {
+            <div class="code-line" data-at={has_error.then_some("wrong")} id={has_error.then_some(ERROR_LINE_ID)}
+                data-comment={text.starts_with('#').then_some("true")}>
+                <b>{ keyword }</b>{ rest }{ "\n" }
+            </div>
+        }
+    };
+    html! {
+        <div class="code">
+            <div class="code-sheet" lang="en">
+                <pre aria-hidden="true">{ for (1..).zip(props.view.text.split('\n')).map(line) }</pre>
+                <textarea aria-label={props.words.lesson.own_text} autocomplete="off" autocapitalize="off"
+                    spellcheck="false" value={props.view.text.clone()} {oninput} />
+            </div>
+        </div>
+    }
+}

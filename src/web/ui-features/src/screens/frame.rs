@@ -1,0 +1,217 @@
+//! What every screen is given, and the frame that it draws itself in: a page of the Learn view, or the
+//! Workbench's lesson panel.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::{
+    MAIN_BUTTON_ID, current::activity_screen, files, lecture::Place, navigation, pictures::Pictures,
+};
+use lesson::Reference;
+use session::play::Progress;
+use ui_base::{
+    command::{Layout, UiCommand},
+    drawing::icon::{Glyph, icon},
+    i18n::Strings,
+    platform::{
+        announce, browser,
+        route::{Mode, Screen},
+    },
+};
+use ui_host::{PanelProps, host::StableHost};
+
+/// The CSS selector for the heading that receives focus when a screen opens.
+const HEADING_SELECTOR: &str = "#player-title, .catalog-top [tabindex], .presentation-menu h1, .lesson [aria-current] h3 button, \
+     .lesson .sheet h2, .lesson .error h2, .lesson .task h2, \
+     .lesson .figures h3 button";
+
+/// The inputs that all screens have. They do not change on simulation events.
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct Context {
+    pub pane: PanelProps,
+    pub host: StableHost,
+    pub words: &'static Strings,
+    pub session_id: u32,
+    /// Changes whenever a screen is opened, even the same one again.
+    pub page_id: u32,
+    /// Whether this is the Learn view, not the Workbench.
+    pub is_in_learn: bool,
+    pub is_presenting: bool,
+    pub place: Option<Place>,
+    /// Whether the Workbench's lesson panel is only a narrow bar.
+    pub is_collapsed: bool,
+    /// Whether the app has finished its first renders, so that less urgent content can be added.
+    pub is_startup_complete: bool,
+    /// Whether the session belongs to a lesson, an article or a challenge.
+    pub has_activity: bool,
+    /// The message about a screen or file that failed to open.
+    pub error: Option<String>,
+}
+
+impl Context {
+    pub(super) fn new(stable_pane: &PanelProps, layout: Option<Layout>) -> Self {
+        let host = &stable_pane.host;
+        Self {
+            pane: stable_pane.clone(),
+            host: StableHost(host.clone()),
+            words: stable_pane.words,
+            session_id: host.session_id(),
+            page_id: host.page_id(),
+            is_in_learn: host.mode() == Mode::Learn,
+            is_presenting: browser::is_presenting(),
+            place: Place::current(),
+            is_collapsed: layout.is_some_and(|layout| layout.is_lesson_collapsed),
+            is_startup_complete: host.is_startup_complete(),
+            has_activity: activity_screen(host).is_some(),
+            error: host.screen_error(),
+        }
+    }
+
+    /// Returns a click handler that opens a screen.
+    pub(super) fn opens(&self, screen: Screen) -> Callback<MouseEvent> {
+        let host = self.host.0.clone();
+        Callback::from(move |_| navigation::open(&host, screen.clone()))
+    }
+
+    /// Returns a click handler that goes back to the session's lesson, article or challenge.
+    pub(super) fn shows_session(&self) -> Callback<MouseEvent> {
+        let host = self.host.0.clone();
+        Callback::from(move |_| navigation::show_session(&host))
+    }
+
+    pub(super) fn leaves_activity(&self) -> Callback<MouseEvent> {
+        let host = self.host.0.clone();
+        Callback::from(move |_| navigation::leave_activity(&host))
+    }
+
+    pub(super) fn render_error(&self) -> Option<Html> {
+        let text = announce::render_error_and_read_aloud(self.error.clone()?);
+        Some(html! { <p class="trouble" role="alert" aria-live="off">{ text }</p> })
+    }
+
+    /// Renders links to the sources that a lesson or a search answer cites, if there are any.
+    pub(super) fn render_references(&self, references: &[Reference]) -> Option<Html> {
+        let link = |Reference { url, title }: &Reference| {
+            html! { <li><a href={url.clone()} target="_blank" rel="noreferrer">{ title }</a></li> }
+        };
+        (!references.is_empty()).then(|| html! {
+            <div class="references"><small>{ self.words.catalog.sources }</small><ul>{ for references.iter().map(link) }</ul></div>
+        })
+    }
+}
+
+/// The parts of the frame that a screen can choose.
+#[derive(Default)]
+pub(super) struct Frame<'a> {
+    /// The title of the browser's tab, without the app's name.
+    pub title: &'a str,
+    /// Whether the Learn view shows the cluster and the terminal beside the screen.
+    pub has_cluster: bool,
+    pub is_catalog: bool,
+    /// Where the Workbench's *Lessons* button leads, if not to the catalog.
+    pub parent: Option<Screen>,
+    pub step_label: Option<String>,
+    /// The latest news for screen readers.
+    pub announcement: String,
+}
+
+impl Frame<'_> {
+    pub(super) fn render(self, context: &Context, body: Html) -> Html {
+        let words = context.words;
+        let panel = html! {
+            <aside class="panel lesson" aria-label={words.app.lesson} data-testid="story"
+                data-open={(!context.is_collapsed).to_string()} ondragover={files::allow_drop}
+                ondrop={files::text_drop_handler(&context.host.0)}>
+                <PageTitle text={words.page_title(self.title)} />
+                if !context.is_in_learn {
+                    <div class="panel-head">{ self.render_header(context) }</div>
+                } else if !self.is_catalog {
+                    <button type="button" class="player-back" data-act="catalog" onclick={context.opens(Screen::Catalog)}>
+                        { icon(Glyph::Left) }{ words.lesson.all }
+                    </button>
+                }
+                if !context.is_collapsed { { context.render_error() }{ body } }
+                { render_announcement(self.announcement) }
+            </aside>
+        };
+        if !context.is_in_learn {
+            return panel;
+        }
+        html! {
+            <main data-page={(!self.has_cluster).to_string()}>
+                { panel }
+                if self.has_cluster {
+                    <Pictures pane={context.pane.clone()} visit={context.session_id} lesson={None::<Rc<_>>}
+                        seen={Rc::<Progress>::default()} is_presenting={context.is_presenting} />
+                }
+            </main>
+        }
+    }
+
+    /// Renders the Workbench's header: the title or catalog button, the step counter, and the collapse
+    /// button.
+    fn render_header(&self, context: &Context) -> Html {
+        let (strings, is_open) = (&context.words.lesson, !context.is_collapsed);
+        let (label, glyph) = match is_open {
+            true => (strings.collapse, Glyph::Left),
+            false => (context.words.app.lesson, Glyph::Book),
+        };
+        let onclick = match self.is_catalog {
+            true => context.shows_session(),
+            false => context.opens(self.parent.clone().unwrap_or(Screen::Catalog)),
+        };
+        html! {
+            <>
+                if is_open {
+                    { icon(Glyph::Book) }
+                    if context.has_activity || !self.is_catalog {
+                        <button class="button" data-kind="quiet" aria-pressed={self.is_catalog.to_string()} {onclick}>
+                            { strings.lessons }
+                        </button>
+                    } else {
+                        <h2>{ context.words.app.lesson }</h2>
+                    }
+                    <span class="grow" />
+                    <span class="aside">{ self.step_label.clone() }</span>
+                }
+                <button class="button fold" data-kind="quiet" data-shape="square"
+                    aria-label={label} title={label}
+                    aria-description="" aria-expanded={is_open.to_string()}
+                    aria-keyshortcuts={UiCommand::TOGGLE_LESSON.shortcut()} onclick={UiCommand::TOGGLE_LESSON.on_click()}>
+                    { icon(glyph) }
+                </button>
+            </>
+        }
+    }
+}
+
+pub(super) fn render_announcement(text: String) -> Html {
+    html! { <p class="unseen" role="status" aria-live="off">{ announce::render_text_and_read_aloud(text) }</p> }
+}
+
+pub(super) fn render_loading(context: &Context) -> Html {
+    Frame::default().render(context, html! {
+        <div class="lesson-body"><p role="status" aria-live="off">{ context.words.lesson.loading }</p></div>
+    })
+}
+
+/// Focuses the screen's heading. The main button keeps the focus from step to step, and the new title is
+/// announced instead.
+pub(super) fn focus_heading() {
+    if !browser::element_exists(&format!("#{MAIN_BUTTON_ID}:focus")) {
+        browser::scroll_to_and_focus(HEADING_SELECTOR);
+    }
+}
+
+#[derive(PartialEq, Eq, Properties)]
+pub struct TitleProps {
+    pub text: String,
+}
+
+/// Sets the title of the browser's tab. It draws nothing.
+#[component]
+pub fn PageTitle(props: &TitleProps) -> Html {
+    use_effect_with(props.text.clone(), |text| browser::set_title(text));
+    Html::default()
+}

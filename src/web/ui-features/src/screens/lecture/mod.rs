@@ -1,0 +1,206 @@
+//! Plays a lecture. The URL holds the lecture and the current part, beside the parameters of the screen
+//! that is shown. So the presenter can visit any other screen, and the clicker finds the way back.
+//!
+//! Each screen handles the clicker within its part. A press that it does not handle changes the part.
+
+mod catalog;
+mod notes;
+mod opening;
+mod pages;
+mod plan;
+mod slide;
+mod texts;
+
+use std::{cell::Cell, ops::RangeInclusive};
+
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+use crate::{
+    presentation::{self, Direction},
+    tab::Tab,
+};
+pub(super) use catalog::{first_lecture_callback, is_search_for_lectures, render_lecture_list};
+use lesson::lecture::{Content, Lecture};
+pub(super) use opening::prepare_part;
+pub(super) use pages::{prepare_slide, render_plan, render_slide};
+use session::{Seek, play};
+use ui_base::{
+    command::UiCommand,
+    i18n::Strings,
+    platform::{
+        browser,
+        route::{Mode, Param, Route, Screen},
+    },
+};
+use ui_host::{
+    PanelProps,
+    host::{Host, StableHost, initial_session},
+};
+
+thread_local! {
+    static ARRIVAL: Cell<Option<Direction>> = const { Cell::new(None) };
+}
+
+/// Returns the direction in which the part was just entered, once. A part opens at its start when entered
+/// forward, and at its end when entered backward. After a detour or a reload, it resumes.
+pub(super) fn take_arrival() -> Option<Direction> {
+    ARRIVAL.take()
+}
+
+/// A lecture, and the index of its current part.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Place {
+    lecture: Lecture,
+    pub(super) index: usize,
+}
+
+impl Place {
+    pub(super) fn current() -> Option<Self> {
+        let route = presentation::is_on().then(Route::current)?;
+        let lecture = Lecture::parse(&route.get(Param::Lecture)?).ok()?;
+        let index = route
+            .index(Param::Part)
+            .unwrap_or(0)
+            .min(lecture.parts.len() - 1);
+        Some(Self { lecture, index })
+    }
+
+    fn content(&self) -> &Content {
+        &self.lecture.parts[self.index].content
+    }
+
+    pub(super) const fn is_last(&self) -> bool {
+        self.index + 1 == self.lecture.parts.len()
+    }
+
+    /// Returns the part's steps if it plays this lesson.
+    pub(super) fn steps_of(&self, lesson: &str) -> Option<RangeInclusive<usize>> {
+        match self.content() {
+            Content::Lesson { name, steps, .. } if name == lesson => Some(steps.clone()),
+            _ => None,
+        }
+    }
+
+    fn screen(&self) -> Screen {
+        match self.content() {
+            Content::Lesson { name, .. } => Screen::Lesson {
+                name: name.clone(),
+                step: None,
+            },
+            Content::Puzzle(name) => Screen::Puzzle(name.clone()),
+            Content::Playground => Screen::Playground,
+            Content::Slide(_) | Content::Text(_) | Content::Homework(_) => Screen::Slide,
+        }
+    }
+
+    /// All parts share one history entry, so that Back leaves the lecture.
+    fn open(&self, host: &Host, arrival: Option<Direction>) {
+        if *self.content() == Content::Playground && arrival.is_some() {
+            Tab::Playground.select(host);
+            host.reset_cluster(initial_session::config_from_url());
+        }
+        ARRIVAL.set(arrival.filter(|_| *self.content() != Content::Playground));
+        let route = Route::current().with(Param::Part, &(self.index + 1).to_string());
+        presentation::navigate(host, &route.with_screen(Mode::Learn, &self.screen()), false);
+    }
+
+    /// Opens the next or previous part, if there is one.
+    pub(super) fn leave(mut self, host: &Host, direction: Direction) {
+        self.index = self
+            .index
+            .wrapping_add_signed(if direction == Direction::Forward {
+                1
+            } else {
+                -1
+            });
+        if self.index < self.lecture.parts.len() {
+            self.open(host, Some(direction));
+        }
+    }
+}
+
+fn undo_in_playground(host: &Host) -> bool {
+    let position = (super::current_tab(host) == Tab::Playground)
+        .then(|| host.read(play::undo_position))
+        .flatten();
+    position
+        .inspect(|position| {
+            host.seek(Seek::At(*position));
+            host.fork();
+        })
+        .is_some()
+}
+
+/// Handles a press of the clicker, in a lecture or outside one. Returns whether the press had a meaning.
+pub fn press_clicker(host: &Host, direction: Direction) -> bool {
+    let press = || match direction {
+        Direction::Forward => UiCommand::NextSlide.send(),
+        Direction::Backward => UiCommand::PreviousSlide.send() || undo_in_playground(host),
+    };
+    let Some(place) = Place::current() else {
+        return press();
+    };
+    if host.screen_request().is_some() {
+        return true;
+    }
+    if place.screen().is_same_page(&Route::current().screen()) {
+        if !press() {
+            place.leave(host, direction);
+        }
+    } else if direction == Direction::Forward || !press() {
+        place.open(host, None);
+    }
+    true
+}
+
+/// Renders the list of parts for the top bar.
+pub fn render_navigation(pane: &PanelProps) -> Option<Html> {
+    let place = Place::current()?;
+    let is_away = Tab::of(&place.screen()) != Some(super::current_tab(&pane.host));
+    Some(
+        html! { <Navigation host={StableHost(pane.host.clone())} words={pane.words} {place} {is_away} /> },
+    )
+}
+
+#[derive(PartialEq, Properties)]
+struct NavigationProps {
+    host: StableHost,
+    words: &'static Strings,
+    place: Place,
+    is_away: bool,
+}
+
+#[component]
+fn Navigation(
+    NavigationProps {
+        host,
+        words,
+        place,
+        is_away,
+    }: &NavigationProps,
+) -> Html {
+    let (texts, parts) = (texts::use_texts(&place.lecture), &place.lecture.parts);
+    let (host, current) = (host.0.clone(), place.clone());
+    if *is_away {
+        return html! { <button type="button" class="lecture-parts" onclick={move |_| current.open(&host, None)}>{ words.lecture.resume }{ " (Page Down)" }</button> };
+    }
+    let onchange = move |event: Event| {
+        let select: HtmlSelectElement = event.target_unchecked_into();
+        // A focused list would take the clicker's arrow keys.
+        browser::call_method(&select, "blur", &wasm_bindgen::JsValue::UNDEFINED);
+        Place {
+            index: select.value().parse().unwrap_or(0),
+            ..current.clone()
+        }
+        .open(&host, Some(Direction::Forward));
+    };
+    let option = |index: usize| {
+        html! {
+            <option value={index.to_string()} selected={index == place.index}>
+                { format!("{}/{} · {} · {}", index + 1, parts.len(), texts::time_span(&place.lecture, index), texts.title(&parts[index].content, words)) }
+            </option>
+        }
+    };
+    html! { <select key={place.index} class="lecture-parts" aria-label={words.lecture.parts} {onchange}>{ for (0..parts.len()).map(option) }</select> }
+}

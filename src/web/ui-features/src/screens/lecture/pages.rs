@@ -1,0 +1,70 @@
+//! A lecture's two screens: a slide and the plan. Their state is the URL.
+
+use yew::prelude::*;
+
+use super::{Place, plan::Plan, slide::Slide};
+use crate::{
+    presentation::{self, Direction},
+    screens::{
+        catalog,
+        frame::{self, Context, Frame, PageTitle},
+        library,
+    },
+};
+use lesson::lecture::Lecture;
+use ui_base::platform::route::{Mode, Param, Route, Screen};
+use ui_host::host::Host;
+
+/// Returns the slide that a bare lecture link names. If that part is no slide, goes to its URL instead.
+pub(in crate::screens) fn prepare_slide(host: &Host) -> Option<Screen> {
+    match Place::current() {
+        Some(place) if place.screen() == Screen::Slide => return Some(Screen::Slide),
+        Some(place) => place.open(host, Some(Direction::Forward)),
+        // The plan explains what is wrong with the link.
+        None => {
+            let route = Route::current();
+            let plan = Screen::Plan(route.get(Param::Lecture).unwrap_or_default());
+            presentation::navigate(host, &route.with_screen(Mode::Learn, &plan), false);
+        }
+    }
+    None
+}
+
+pub(in crate::screens) fn render_slide(context: &Context) -> Html {
+    let Some(place) = context
+        .place
+        .clone()
+        .filter(|place| place.screen() == Screen::Slide)
+    else {
+        return frame::render_loading(context);
+    };
+    html! {
+        <main data-page="true">
+            <PageTitle key="title" text={context.words.page_title(context.words.lecture.lectures)} />
+            <Slide key={place.index} host={context.host.clone()} words={context.words} place={place.clone()} />
+        </main>
+    }
+}
+
+/// Renders a lecture's plan or, if its link is invalid, the error and the built-in lectures.
+pub(in crate::screens) fn render_plan(context: &Context, text: &str) -> Html {
+    let (host, words) = (context.host.0.clone(), context.words);
+    let body = match Lecture::parse(text) {
+        Ok(lecture) => html! {
+            <Plan host={context.host.clone()} {words} lessons={library::summaries()} {lecture} text={text.to_owned()}
+                on_change={move |text| host.set_page(Some(Screen::Plan(text)))} />
+        },
+        Err(error) => html! {
+            <div class="lesson-body lecture-plan">
+                <h1 tabindex="-1">{ words.catalog.demos }</h1>
+                if !text.is_empty() { <p class="trouble" data-testid="lecture-error">{ words.language.localize(&error) }</p> }
+                <section class="track">{ catalog::render_teacher_section(context) }</section>
+            </div>
+        },
+    };
+    Frame {
+        title: words.lecture.plan,
+        ..Frame::default()
+    }
+    .render(context, body)
+}

@@ -1,0 +1,249 @@
+//! The page on which a teacher reorders, drops and adds the parts of a lecture. The URL holds the result.
+
+use std::{cell::RefCell, rc::Rc};
+
+use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
+use yew::prelude::*;
+
+use super::{
+    catalog::{lecture_route, open_handler},
+    notes::render_notes,
+    slide::slide_source,
+    texts::{Texts, in_language, time_span, use_texts},
+};
+use crate::{class, screens::puzzle::CopyButton, share_url::public_url};
+use lesson::{
+    LessonSummary,
+    lecture::{Content, Lecture, MAX_MINUTES, MAX_PARTS, MAX_TEXT_CHARS, Part, SLIDES},
+};
+use ui_base::{
+    drawing::{
+        icon::{Glyph, icon},
+        prose::strip_markup,
+    },
+    i18n::Strings,
+    platform::{
+        browser,
+        route::{Param, Route},
+    },
+};
+use ui_host::host::StableHost;
+
+/// Many servers reject a request line of more than 8 kB.
+const MAX_QUERY_BYTES: usize = 7_000;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct Props {
+    pub host: StableHost,
+    pub words: &'static Strings,
+    pub lessons: Rc<Vec<LessonSummary>>,
+    pub lecture: Lecture,
+    /// The lecture's name, or its text if it has been changed.
+    pub text: String,
+    pub on_change: Callback<String>,
+}
+
+struct PlanView<'a> {
+    props: &'a Props,
+    texts: Texts,
+    /// The lecture's text before each change.
+    earlier: Rc<RefCell<Vec<String>>>,
+    is_too_long: UseStateHandle<bool>,
+}
+
+#[component]
+pub(super) fn Plan(props: &Props) -> Html {
+    let Props {
+        words,
+        lecture,
+        text,
+        ..
+    } = props;
+    let view = PlanView {
+        props,
+        texts: use_texts(lecture),
+        earlier: use_mut_ref(Vec::new),
+        is_too_long: use_state(|| false),
+    };
+    let (strings, earlier) = (&words.lecture, view.earlier.clone());
+    let route = Route::default()
+        .with(Param::Lang, &words.language.tag()[..2])
+        .with(Param::Lecture, text);
+    html! {
+        <div class="lesson-body lecture-plan" data-testid="lecture-plan">
+            <h1 tabindex="-1">{ strings.plan }{ " · " }{ (words.task.minutes)(lecture.minutes().into()) }</h1>
+            <p>{ strings.about }</p>
+            <div class="plan-actions">
+                <button type="button" class="button" data-kind="main" onclick={open_handler(&props.host.0, lecture_route(text))}>{ icon(Glyph::Screen) }{ strings.present }</button>
+                <CopyButton words={*words} label={strings.copy_link} text={public_url(&route).unwrap_or_else(|| route.url())} />
+                <button type="button" class="button" onclick={|_| drop(browser::window().map(|window| window.print()))}>{ strings.print }</button>
+                <button type="button" class="button" popovertarget={class::DIALOG_ID}>{ words.teaching.collect }</button>
+                <button type="button" class="button" disabled={view.earlier.borrow().is_empty()}
+                    onclick={props.on_change.reform(move |_| earlier.borrow_mut().pop().unwrap_or_default())}>{ words.course.undo }</button>
+            </div>
+            if *view.is_too_long { <p class="trouble">{ strings.too_long }</p> }
+            if view.texts.has_failed { <p class="trouble">{ words.lesson.load_failed }</p> }
+            <ol class="plan-parts" aria-label={strings.parts}>{ for (0..lecture.parts.len()).map(|index| view.render_row(index)) }</ol>
+            { view.render_additions() }
+            { render_notes(lecture, &view.texts, words) }
+        </div>
+    }
+}
+
+impl PlanView<'_> {
+    fn edit<E>(&self, change: impl Fn(&mut Vec<Part>, E) + 'static) -> Callback<E> {
+        let (text, earlier, on_change) = (
+            self.props.text.clone(),
+            self.earlier.clone(),
+            self.props.on_change.clone(),
+        );
+        let is_too_long = self.is_too_long.setter();
+        Callback::from(move |event| {
+            if let Ok(mut lecture) = Lecture::parse(&text) {
+                change(&mut lecture.parts, event);
+                let fits = lecture_route(&lecture.to_string()).to_string().len() <= MAX_QUERY_BYTES;
+                is_too_long.set(!fits);
+                if fits {
+                    earlier.borrow_mut().push(text.clone());
+                    on_change.emit(lecture.to_string());
+                }
+            }
+        })
+    }
+
+    fn render_row(&self, index: usize) -> Html {
+        let Props {
+            words,
+            lecture,
+            text,
+            ..
+        } = self.props;
+        let (strings, Part { minutes, content }) = (&words.lecture, &lecture.parts[index]);
+        let title = self.texts.title(content, words);
+        let button = |action: &'static str,
+                      label: &'static str,
+                      glyph: Html,
+                      is_enabled: bool,
+                      onclick: Callback<MouseEvent>| {
+            html! {
+                <button type="button" id={format!("plan-{action}-{index}")} class="button" data-kind="quiet" data-shape="square" aria-label={format!("{label}: {title}")} title={label}
+                    aria-disabled={(!is_enabled).to_string()} onclick={is_enabled.then_some(onclick)}>{ glyph }</button>
+            }
+        };
+        let move_button = |action, label, arrow: &str, to: usize| {
+            button(
+                action,
+                label,
+                arrow.into(),
+                to < lecture.parts.len(),
+                self.edit(move |parts, _| {
+                    parts.swap(index, to);
+                    browser::focus_by_id(&format!("plan-{action}-{to}"));
+                }),
+            )
+        };
+        let set_minutes = self.edit(move |parts, event: Event| {
+            let field: HtmlInputElement = event.target_unchecked_into();
+            parts[index].minutes = field
+                .value()
+                .parse()
+                .unwrap_or(parts[index].minutes)
+                .min(MAX_MINUTES);
+            field.set_value(&parts[index].minutes.to_string());
+        });
+        let set_text = self.edit(move |parts, event: InputEvent| {
+            parts[index].content = Content::Text(
+                event
+                    .target_unchecked_into::<HtmlTextAreaElement>()
+                    .value()
+                    .chars()
+                    .take(MAX_TEXT_CHARS)
+                    .collect(),
+            );
+        });
+        let source = slide_source(content, words);
+        let from_here = lecture_route(text).with(Param::Part, &(index + 1).to_string());
+        html! {
+            <li>
+                <small>{ time_span(lecture, index) }</small>
+                <div>
+                    if let Content::Text(text) = content {
+                        <textarea rows="4" aria-label={strings.own_slide} placeholder={strings.slide_syntax} maxlength={MAX_TEXT_CHARS.to_string()} value={text.clone()} oninput={set_text} />
+                    } else {
+                        <b>{ &title }</b>
+                        if let Content::Slide(_) = content {
+                            { button("edit", strings.edit_slide, icon(Glyph::Pen), true, self.edit(move |parts, _| parts[index].content = Content::Text(source.clone()))) }
+                        }
+                    }
+                    { self.render_step_range(index) }
+                </div>
+                <label><input type="number" min="0" max={MAX_MINUTES.to_string()} value={minutes.to_string()} onchange={set_minutes} />{ strings.minutes }</label>
+                { move_button("up", strings.move_up, "↑", index.wrapping_sub(1)) }
+                { move_button("down", strings.move_down, "↓", index + 1) }
+                { button("remove", words.teaching.remove, icon(Glyph::Cross), lecture.parts.len() > 1, self.edit(move |parts, _| drop(parts.remove(index)))) }
+                { button("present", strings.present_from, icon(Glyph::Play), true, open_handler(&self.props.host.0, from_here)) }
+            </li>
+        }
+    }
+
+    fn render_step_range(&self, index: usize) -> Option<Html> {
+        let (words, content) = (self.props.words, &self.props.lecture.parts[index].content);
+        let (Content::Lesson { name, steps, .. }, lesson) = (content, self.texts.lesson(content)?)
+        else {
+            return None;
+        };
+        let select = |label: &'static str, current: usize, is_first: bool| {
+            let onchange = self.edit(move |parts, event: Event| {
+                let chosen = event
+                    .target_unchecked_into::<HtmlSelectElement>()
+                    .value()
+                    .parse()
+                    .unwrap_or(current);
+                if let Content::Lesson { steps, .. } = &mut parts[index].content {
+                    *steps = if is_first {
+                        chosen..=chosen.max(*steps.end())
+                    } else {
+                        chosen.min(*steps.start())..=chosen
+                    };
+                }
+            });
+            // A new option is the only kind whose `selected` attribute overrides the user's earlier choice.
+            let options = lesson.steps.iter().enumerate().map(|(number, step)| html! {
+                <option key={format!("{name} {current} {number}")} value={number.to_string()} selected={number == current}>{ format!("{}. {}", number + 1, strip_markup((words.lesson.text)(&step.title))) }</option>
+            });
+            html! { <select aria-label={label} title={label} {onchange}>{ for options }</select> }
+        };
+        Some(
+            html! { <span>{ select(words.lecture.first_step, *steps.start(), true) }{ "–" }{ select(words.lecture.last_step, *steps.end(), false) }</span> },
+        )
+    }
+
+    fn render_additions(&self) -> Html {
+        let Props {
+            words,
+            lecture,
+            lessons,
+            ..
+        } = self.props;
+        let (strings, text) = (&words.lecture, words.lesson.text);
+        let onchange = self.edit(|parts, event: Event| {
+            let select: HtmlSelectElement = event.target_unchecked_into();
+            parts.extend(Part::parse(&select.value()));
+            select.set_value("");
+        });
+        let option =
+            |value: String, label: &str| html! { <option {value}>{ strip_markup(label) }</option> };
+        let listed = || lessons.iter().filter(|lesson| lesson.is_listed());
+        html! {
+            <select aria-label={strings.add} disabled={lecture.parts.len() >= MAX_PARTS} {onchange}>
+                <option value="" selected=true hidden=true>{ strings.add }</option>
+                { option("text.2".to_owned(), strings.own_slide) }
+                { option("playground.5".to_owned(), words.learn.playground) }
+                <optgroup label={words.learn.lessons}>{ for listed().map(|lesson| option(format!("lesson.{}.{}", 2 * lesson.steps, lesson.name), text(&lesson.title))) }</optgroup>
+                <optgroup label={words.learn.puzzles}>{ for self.texts.puzzles.iter().map(|level| option(format!("puzzle.7.{}", level.name), text(&level.title))) }</optgroup>
+                <optgroup label={strings.slides}>{ for SLIDES.iter().map(|slide| option(format!("slide.3.{}", slide.name), in_language(slide.title, words))) }</optgroup>
+                <optgroup label={words.teaching.homework}>{ for listed().map(|lesson| option(format!("homework.2.{}", lesson.name), text(&lesson.title))) }</optgroup>
+            </select>
+        }
+    }
+}

@@ -1,0 +1,130 @@
+//! A lecture's screens of text: a title, a question for the class, or the link to the homework.
+
+use yew::prelude::*;
+
+use super::{
+    Place, press_clicker, take_arrival,
+    texts::{in_language, use_texts},
+};
+use crate::{
+    presentation::Direction, screens::MAIN_BUTTON_ID, share::QrCodeButton, share_url::screen_url,
+};
+use lesson::lecture::{Content, Lecture};
+use ui_base::{
+    command::UiCommand,
+    drawing::{
+        icon::{Glyph, icon},
+        prose::{render_prose, strip_markup},
+    },
+    i18n::Strings,
+    platform::{announce::Announcement, route::Screen},
+};
+use ui_host::host::StableHost;
+
+/// Nobody would copy a longer link from the screen, so only its QR code is shown.
+const LONGEST_TYPED_LINK: usize = 160;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct Props {
+    pub host: StableHost,
+    pub words: &'static Strings,
+    pub place: Place,
+}
+
+/// Returns a slide's text in the form in which a teacher writes it.
+pub(super) fn slide_source(content: &Content, words: &Strings) -> String {
+    match content {
+        Content::Slide(slide) => {
+            let [title, body, answer] =
+                [slide.title, slide.body, slide.answer].map(|text| in_language(text, words));
+            format!(
+                "{title}\n{body}{}{answer}",
+                if answer.is_empty() { "" } else { "\n> " }
+            )
+        }
+        Content::Homework(name) => format!(
+            "\n{}",
+            screen_url(&Screen::Homework(name.clone())).unwrap_or_default()
+        ),
+        Content::Text(text) => text.clone(),
+        _ => String::new(),
+    }
+}
+
+/// Returns the paragraphs below a slide's title, and its answer.
+pub(super) fn split_slide(source: &str) -> (Vec<&str>, String) {
+    let lines = source
+        .lines()
+        .skip(1)
+        .map(str::trim)
+        .filter(|line| !line.is_empty());
+    let answer: Vec<_> = lines
+        .clone()
+        .filter_map(|line| Some(line.strip_prefix('>')?.trim()))
+        .collect();
+    (
+        lines.filter(|line| !line.starts_with('>')).collect(),
+        answer.join(" "),
+    )
+}
+
+fn render_paragraph(line: &str, words: &'static Strings) -> Html {
+    let is_link = line.contains("://") && !line.contains(' ');
+    html! {
+        if is_link {
+            <div class="slide-link">
+                <div><QrCodeButton {words} link={line.to_owned()} is_open=true /></div>
+                if line.len() <= LONGEST_TYPED_LINK { <code>{ line }</code> }
+            </div>
+        } else if let Some(item) = line.strip_prefix("- ") {
+            <p>{ "• " }{ render_prose(item) }</p>
+        } else {
+            <p>{ render_prose(line) }</p>
+        }
+    }
+}
+
+#[component]
+pub(super) fn Slide(Props { host, words, place }: &Props) -> Html {
+    let is_revealed = use_state(|| take_arrival() == Some(Direction::Backward));
+    let texts = use_texts(&Lecture {
+        parts: vec![place.lecture.parts[place.index].clone()],
+    });
+    let title = texts.title(place.content(), words);
+    let source = slide_source(place.content(), words);
+    let (body, answer) = split_slide(&source);
+    let (shows_answer, hides_answer) = (
+        !answer.is_empty() && *is_revealed,
+        !answer.is_empty() && !*is_revealed,
+    );
+    let toggle = Callback::from(move |()| is_revealed.set(!*is_revealed));
+    let press = |direction| {
+        let host = host.0.clone();
+        move |_| _ = press_clicker(&host, direction)
+    };
+    html! {
+        <section class="slide" data-testid="slide" aria-labelledby="slide-title">
+            <div class="slide-text">
+                <h1 id="slide-title">{ &title }</h1>
+                { for body.iter().map(|line| render_paragraph(line, words)) }
+                if shows_answer { <p class="slide-answer">{ render_prose(&answer) }{ UiCommand::PreviousSlide.bind(&toggle) }</p> }
+                if hides_answer { { UiCommand::NextSlide.bind(&toggle) } }
+            </div>
+            <Announcement text={strip_markup(&if shows_answer { answer.clone() } else { format!("{title} {}", body.join(" ")) })} />
+            <div class="slide-buttons">
+                if place.index == 0 {
+                    <small>{ words.teaching.clicker_help }</small>
+                } else {
+                    <button type="button" class="button" aria-label={words.teaching.step_back} onclick={press(Direction::Backward)}>{ icon(Glyph::Left) }</button>
+                }
+                if place.is_last() && !hides_answer {
+                    <small>{ words.lecture.end }</small>
+                } else {
+                    <button type="button" id={MAIN_BUTTON_ID} data-playing="false" onclick={press(Direction::Forward)}>
+                        { icon(Glyph::Right) }{ if hides_answer { words.lecture.show_answer } else { words.learn.next } }
+                    </button>
+                }
+            </div>
+        </section>
+    }
+}

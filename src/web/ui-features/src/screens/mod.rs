@@ -1,0 +1,123 @@
+//! The screens other than the tour and the playground, and the navigation between all of them.
+//!
+//! A [`Screen`] is the parsed URL. [`current()`] returns the one to show, and [`render_screen`] picks its
+//! component. Each component holds its own state, and reaches other screens only through [`open`].
+//! `docs/architecture.md` lists where each screen's state lives.
+
+mod article_page;
+mod catalog;
+mod challenge;
+mod current;
+mod editor;
+mod error;
+mod figure_index;
+mod files;
+mod frame;
+pub mod lecture;
+mod library;
+mod links;
+mod navigation;
+mod pictures;
+mod player;
+pub mod puzzle;
+mod saved_progress;
+mod session_local;
+mod sheet_page;
+
+use yew::prelude::*;
+
+use crate::{
+    article::open_dialog::OpenArticleDialog, class::ClassDialog, glossary_popover::GlossaryPopover,
+};
+pub use current::{current, current_tab, update_url};
+use frame::Context;
+pub use frame::PageTitle;
+pub use navigation::{open, open_url, select_tab};
+pub use player::detour_note;
+use ui_base::{command::Layout, drawing::memo::AlwaysEqual, platform::route::Screen};
+use ui_host::{PanelProps, host::Session};
+
+/// The element ID of the main button in the tour and in lessons.
+pub const MAIN_BUTTON_ID: &str = "tour-button";
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct Props {
+    pub pane: PanelProps,
+    /// Panel props that don't change on every simulation event.
+    pub stable_pane: PanelProps,
+}
+
+/// Shows the current screen: as the Learn view's main area, or in the Workbench's lesson panel.
+#[component]
+pub fn Outlet(Props { pane, stable_pane }: &Props) -> Html {
+    let context = Context::new(stable_pane, use_context::<Layout>());
+    files::use_dropped_files(&pane.host);
+    links::use_error_and_lesson_links(&pane.host);
+    let host = pane.host.clone();
+    use_effect(move || {
+        if host.screen_request().is_none() && navigation::take_focus_request() {
+            frame::focus_heading();
+        }
+    });
+    // Always render three children. If their number changed, Yew would recreate the others.
+    html! {
+        <>
+            { render_screen(current(&pane.host), context.clone(), pane) }
+            <ClassDialog words={pane.words} host={context.host.clone()} />
+            { if context.is_startup_complete { render_deferred_parts(&context) } else { Html::default() } }
+        </>
+    }
+}
+
+/// Only a screen that follows the simulation gets `pane`. The others render when their context changes.
+fn render_screen(screen: Screen, context: Context, pane: &PanelProps) -> Html {
+    let is_opening = pane.host.screen_request().is_some();
+    match screen {
+        Screen::Start
+        | Screen::Tour { .. }
+        | Screen::Playground
+        | Screen::Catalog
+        | Screen::Puzzle(_) => {
+            html! { <catalog::CatalogScreen ..context /> }
+        }
+        Screen::Slide => lecture::render_slide(&context),
+        Screen::Plan(text) => lecture::render_plan(&context, &text),
+        // The restored lesson must not take input while the URL is about to replace it.
+        _ if is_opening => frame::render_loading(&context),
+        Screen::Custom if pane.host.read(Session::lesson).is_none() => {
+            article_page::render(&context)
+        }
+        Screen::Lesson { .. } | Screen::Homework(_) | Screen::Custom => {
+            html! { <player::LessonScreen {context} pane={pane.clone()} /> }
+        }
+        Screen::Challenge(_) => html! { <challenge::ChallengeScreen ..context /> },
+        Screen::Sheet(name) => html! { <sheet_page::SheetScreen {context} {name} /> },
+        Screen::Error(name) => html! { <error::ErrorScreen {context} {name} /> },
+        Screen::Figures => html! { <figure_index::FigureIndexScreen ..context /> },
+        Screen::Editor { .. } => html! { <editor::EditorScreen ..context /> },
+    }
+}
+
+/// Renders the article dialog and the glossary popover. They are rendered late, because their code
+/// is in the part of the wasm binary that loads after startup.
+fn render_deferred_parts(context: &Context) -> Html {
+    let [text_host, file_host, lesson_host] = std::array::from_fn(|_| context.host.0.clone());
+    let text = AlwaysEqual(Callback::from(move |text: String| {
+        files::open_text(&text_host, "", &text);
+        navigation::reveal_lesson_panel();
+    }));
+    let file = AlwaysEqual(Callback::from(move |file| {
+        files::open_file(&file_host, file);
+        navigation::reveal_lesson_panel();
+    }));
+    let learn = AlwaysEqual(Callback::from(move |name: String| {
+        open(&lesson_host, Screen::lesson(&name, None));
+        navigation::reveal_lesson_panel();
+    }));
+    html! {
+        <>
+            <OpenArticleDialog words={context.words} {text} {file} />
+            <GlossaryPopover words={context.words} heads={library::summaries()} {learn} />
+        </>
+    }
+}

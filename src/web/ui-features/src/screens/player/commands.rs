@@ -1,0 +1,258 @@
+//! The card below a step's text in the Learn view: the step's commands and their Go equivalents,
+//! what it is waiting for, and the main button that advances the lesson.
+
+use yew::prelude::*;
+
+use super::{
+    actions::LessonAction,
+    chip,
+    view::{ClockState, Props},
+};
+use crate::screens::{MAIN_BUTTON_ID, lecture::Place};
+use lesson::{Lesson, LessonLine, Step};
+use ui_base::{
+    command::UiCommand,
+    drawing::{
+        command::render_command,
+        icon::{Glyph, icon},
+        prose::{self, strip_markup},
+    },
+    platform::{announce, browser, route::Screen},
+};
+
+/// The CSS selector for the command that is running or comes next.
+const CURRENT_COMMAND_SELECTOR: &str = ".player-commands [data-current]";
+
+pub(super) fn render_command_card(props: &Props, lesson: &Lesson, step: &Step) -> Html {
+    let (strings, progress) = (&props.words.player, &props.seen);
+    let is_finished = progress.is_finished();
+    let is_hidden = props.hints <= step.hints.len()
+        && !step.hints.is_empty()
+        && !progress.has_run_any_command();
+    let is_waiting = !is_finished
+        && props.time == ClockState::Running
+        && (progress.is_busy || progress.next_command().is_none());
+    let remaining = progress
+        .command_runs
+        .iter()
+        .filter(|ran| ran.is_none())
+        .count();
+    let (label, glyph, action) = match progress.next_command() {
+        _ if is_finished => finished_step_button(props, lesson),
+        _ if is_waiting => (
+            strings.skip_ahead,
+            Glyph::FastForward,
+            LessonAction::SkipAhead,
+        ),
+        _ if is_hidden && props.hints < step.hints.len() => {
+            (props.words.lesson.hint, Glyph::Eye, LessonAction::ShowHint)
+        }
+        _ if is_hidden => (
+            props.words.lesson.show_lines,
+            Glyph::Eye,
+            LessonAction::ShowHint,
+        ),
+        Some(line) if !progress.is_busy => (
+            props.words.learn.run,
+            Glyph::Play,
+            LessonAction::RunNextCommand(line),
+        ),
+        _ => (strings.resume, Glyph::Play, LessonAction::Continue),
+    };
+    let is_end = is_finished && progress.current_step == *props.step_range(lesson).end();
+    let needs_answer = props.needs_answer();
+    let proceed = if needs_answer {
+        Callback::noop()
+    } else {
+        checked_callback(props, action)
+    };
+    let shows_go = props.shows_go && !step.go.is_empty();
+    let status = match progress.awaited.filter(|_| is_waiting) {
+        Some(awaited) => (strings.waiting)(awaited),
+        None if needs_answer => props.words.teaching.answer_first,
+        None => "",
+    };
+    html! {
+        <>
+            if !is_finished && !is_hidden && !step.lines.is_empty() {
+                if shows_go {
+                    <figure class="go-comparison" tabindex="0">
+                        <figcaption>{ props.words.program.comparison }</figcaption>
+                        { for step.go.iter().map(|call| html! { <code lang="en">{ prose::render_go_call(call) }</code> }) }
+                    </figure>
+                }
+                { render_command_list(props, step) }
+            }
+            <div key="buttons" class="player-buttons">
+                <div>
+                    if props.is_presenting {
+                        <button type="button" class="button" data-clicker="back" aria-label={props.words.teaching.step_back}
+                            title={props.words.teaching.step_back} onclick={props.on_click(LessonAction::StepBack)}>{ icon(Glyph::Left) }</button>
+                    }
+                    <p role="status" aria-live="off">{ announce::render_text_and_read_aloud(status) }</p>
+                    if is_finished {
+                        if !is_end || props.place.is_none() { { render_up_next(props, lesson) } }
+                    } else if !is_waiting && !needs_answer {
+                        if !step.go.is_empty() && !is_hidden { { render_comparison_toggle(props) } }
+                        if remaining > 1 && !is_hidden && !props.shows {
+                            <button type="button" class="player-link" onclick={checked_callback(props, LessonAction::RunAllCommands).reform(drop)}>{ (strings.run_all)(remaining) }</button>
+                        } else if remaining == 0 && !step.lines.is_empty() {
+                            <button type="button" class="player-link" onclick={props.on_click(LessonAction::RestartStep)}>
+                                { props.words.lesson.repeat_step }
+                            </button>
+                        }
+                    }
+                    if is_finished || (remaining == 0 && !progress.is_busy) { { render_run_again_button(props, step) } }
+                </div>
+                <button type="button" id={MAIN_BUTTON_ID} data-testid="player-button" data-playing={is_waiting.to_string()}
+                    // A press too many on the clicker must not leave the lesson.
+                    data-clicker={(!is_end).then_some("forward")} aria-disabled={needs_answer.then_some("true")}
+                    data-finished={is_finished.to_string()} onclick={proceed.reform(drop)}>
+                    { UiCommand::Continue.bind(&proceed) }
+                    if !is_end { { UiCommand::NextSlide.bind(&proceed) } }
+                    { icon(glyph) }{ label }
+                </button>
+            </div>
+        </>
+    }
+}
+
+/// Returns a callback for `action`. It runs no command while the user's edits do not compile, so
+/// that a typo does not use up the step.
+fn checked_callback(props: &Props, action: LessonAction) -> Callback<()> {
+    let runs = matches!(
+        action,
+        LessonAction::RunCommand(_)
+            | LessonAction::RunNextCommand(_)
+            | LessonAction::RunAllCommands
+    );
+    let proceed = props.callback(action);
+    Callback::from(move |()| {
+        if !(runs && UiCommand::ShowCompileErrors.send()) {
+            proceed.emit(());
+        }
+    })
+}
+
+/// Returns the label, icon and action of the main button for a finished step. The button leads to
+/// the next step, the next lesson or the catalog.
+fn finished_step_button(props: &Props, lesson: &Lesson) -> (&'static str, Glyph, LessonAction) {
+    let next = props.seen.current_step + 1;
+    match props.next_lesson() {
+        _ if next <= *props.step_range(lesson).end() => (
+            props.words.learn.next,
+            Glyph::Right,
+            LessonAction::GoToStep(next),
+        ),
+        _ if props.place.as_ref().is_some_and(Place::is_last) => (
+            props.words.lecture.end,
+            Glyph::Check,
+            LessonAction::NextPart,
+        ),
+        _ if props.place.is_some() => (
+            props.words.lecture.next_part,
+            Glyph::Right,
+            LessonAction::NextPart,
+        ),
+        _ if props.homework.is_some() => (
+            props.words.teaching.hand_in,
+            Glyph::Share,
+            LessonAction::HandIn,
+        ),
+        _ if props.is_presenting => (
+            props.words.teaching.all_demos,
+            Glyph::Book,
+            LessonAction::Open(Screen::Catalog),
+        ),
+        Some(head) => (
+            props.words.player.next_lesson,
+            Glyph::Right,
+            LessonAction::Open(Screen::lesson(&head.name, None)),
+        ),
+        None => (
+            if props.is_course_complete {
+                props.words.course.finish
+            } else {
+                props.words.lesson.all
+            },
+            Glyph::Book,
+            LessonAction::Open(Screen::Catalog),
+        ),
+    }
+}
+
+fn render_up_next(props: &Props, lesson: &Lesson) -> Html {
+    let (label, title) = match lesson.steps.get(props.seen.current_step + 1) {
+        Some(step) => (props.words.learn.up_next, Some(&step.title)),
+        None => (
+            props.words.player.lesson_done,
+            props
+                .next_lesson()
+                .filter(|_| props.homework.is_none() && !props.is_presenting)
+                .map(|head| &head.title),
+        ),
+    };
+    let title = title.map(|title| strip_markup((props.words.lesson.text)(title)));
+    let is_last = props.seen.current_step + 1 == lesson.steps.len();
+    let prefix = (is_last && title.is_some()).then_some(props.words.player.next);
+    html! { <div class="tour-next"><small>{ label }</small>{ prefix }{ title }</div> }
+}
+
+pub(super) fn render_command_list(props: &Props, step: &Step) -> Html {
+    browser::scroll_into_view_before_paint(CURRENT_COMMAND_SELECTOR);
+    html! {
+        <ol key={props.seen.current_step} class="player-commands tour-commands" lang="en" tabindex="0" aria-label={props.words.player.commands}>
+            { for (0..step.lines.len()).map(|index| render_command_row(props, &step.lines, index)) }
+        </ol>
+    }
+}
+
+fn render_command_row(props: &Props, lines: &[LessonLine], index: usize) -> Html {
+    let (line, strings) = (&lines[index], &props.words.player);
+    let shell_before = index
+        .checked_sub(1)
+        .and_then(|before| lines[before].shell.as_ref());
+    let shell = (line.shell.as_ref() != shell_before).then(|| match &line.shell {
+        Some(shell) => (strings.in_shell)(&props.words.shell_name(shell)),
+        None => strings.in_own_shell.to_owned(),
+    });
+    let (ran, text) = (
+        props.seen.command_runs.get(index).and_then(Option::as_ref),
+        chip::command_text(props, line, index),
+    );
+    let running = props
+        .seen
+        .command_runs
+        .iter()
+        .position(|ran| ran.as_ref().is_some_and(|ran| ran.runs));
+    let is_current = running.or(props.seen.next_command()) == Some(index);
+    let mut rows = text.lines();
+    html! {
+        <li data-ran={ran.is_some_and(|ran| !ran.runs).to_string()} data-current={is_current.then_some("true")}>
+            if let Some(shell) = shell { <small>{ shell }</small> }
+            { render_command(rows.next().unwrap_or_default()) }
+            { for rows.map(|row| html! { <code class="continued">{ row }</code> }) }
+        </li>
+    }
+}
+
+fn render_comparison_toggle(props: &Props) -> Html {
+    html! {
+        <button type="button" class="go-toggle" aria-pressed={props.shows_go.to_string()}
+            onclick={props.on_click(LessonAction::ShowGo(!props.shows_go))}>{ props.words.program.compare }</button>
+    }
+}
+
+/// Renders the button that runs the step's Go program again, with the user's edits.
+fn render_run_again_button(props: &Props, step: &Step) -> Option<Html> {
+    let name = step.program.as_ref().filter(|_| step.task.is_none())?;
+    let index = step
+        .lines
+        .iter()
+        .rposition(|line| line.runs_program(name))?;
+    Some(html! {
+        <button type="button" class="player-link" onclick={checked_callback(props, LessonAction::RunCommand(index)).reform(drop)}>
+            { props.words.program.run_again }
+        </button>
+    })
+}

@@ -1,0 +1,126 @@
+//! A lesson's current step in the Learn view: its text and question scroll, and its commands stay
+//! in view below them.
+
+use yew::prelude::*;
+
+use super::{
+    actions::LessonAction, commands, detour, figure, lesson_links::LessonLinks,
+    question::render_question, step, task, view::Props,
+};
+use crate::screens::{challenge, figure_index};
+use lesson::{Lesson, Text};
+use session::play::LessonSource;
+use ui_base::{
+    command::UiCommand,
+    drawing::{
+        icon::{Glyph, icon},
+        prose::{render_prose, strip_markup},
+    },
+    platform::{announce::Announcement, route::Screen},
+};
+
+/// A step with no more text than this has room to show its commands in full.
+const BRIEF_TEXT_BYTES: usize = 240;
+
+pub(super) fn render_step_player(props: &Props, lesson: &Lesson) -> Html {
+    let (strings, index) = (&props.words.lesson, props.seen.current_step);
+    let Some(step) = lesson.steps.get(index) else {
+        return Html::default();
+    };
+    let paragraph = |text: &Text| html! { <p>{ render_prose((strings.text)(text)) }</p> };
+    let (is_finished, is_last) = (props.seen.is_finished(), index + 1 == lesson.steps.len());
+    let announcement: Vec<&Text> = match is_finished {
+        true => step.then.iter().collect(),
+        false => [&step.title]
+            .into_iter()
+            .chain(&step.says)
+            .chain(step.question.iter().map(|asked| &asked.text))
+            .chain(step.task.iter().flat_map(|task| &task.goals))
+            .collect(),
+    };
+    let announcement = announcement.into_iter().map(strings.text);
+    let hints = step
+        .hints
+        .iter()
+        .take(props.hints)
+        .filter(|_| step.task.is_none());
+    let is_brief = step.task.is_none()
+        && step.says.iter().map(|text| text.en.len()).sum::<usize>() <= BRIEF_TEXT_BYTES;
+    html! {
+        <>
+            <div key="homework">{ props.render_homework_bar().or_else(|| props.render_edition_notice()) }</div>
+            { render_progress_bar(props, lesson) }
+            <div key={format!("{} {index}", lesson.name)} class="player-text" tabindex="0" role="group"
+                aria-labelledby="player-title" data-brief={is_brief.to_string()} data-finished={is_finished.to_string()}>
+                <h1 id="player-title" tabindex="-1">
+                    if step.task.is_some() { <span class="task-badge">{ props.words.course.your_turn }</span>{ " " } }
+                    { render_prose((strings.text)(&step.title)) }
+                </h1>
+                { for step.says.iter().chain(hints).map(paragraph) }
+                { task::render_goals_and_hints(props, lesson, step) }
+                if let Some(asked) = &step.question { { render_question(props, asked, is_finished) } }
+                if is_finished || props.seen.data_loss_at.is_some() { { step::render_step_explanation(props, step) } }
+                if is_finished && props.homework.is_none() && props.seen.data_loss_at.is_none() && !step.damage.is_empty() {
+                    { figure_index::render_data_loss_button(props, lesson, strings.see_failure) }
+                }
+                if let Some(shown) = lesson.figure.as_ref().filter(|_| lesson.is_rule_disabled() || (is_last && is_finished)) {
+                    { figure::render_raft_rule_box(props, lesson, shown) }
+                }
+                if is_last && is_finished { { render_lesson_end(props, lesson) } }
+            </div>
+            <Announcement key="aloud" text={strip_markup(&announcement.collect::<Vec<_>>().join(" "))} />
+            <div key="commands" class="player-action">
+                if props.is_presenting { { UiCommand::PreviousSlide.bind(&props.callback(LessonAction::StepBack)) } }
+                <div>if step.task.is_none() { { detour::render_note(props) } }</div>
+                { detour::render_way_back(props).or_else(|| task::render_task_card(props, step)).unwrap_or_else(|| commands::render_command_card(props, lesson, step)) }
+            </div>
+        </>
+    }
+}
+
+/// Renders the bar above a step: a button back to the catalog, the lesson's title, and a button for
+/// each step.
+fn render_progress_bar(props: &Props, lesson: &Lesson) -> Html {
+    let (strings, current_step) = (&props.words.lesson, props.seen.current_step);
+    let steps = props.step_range(lesson);
+    let segment = |(index, step): (usize, &lesson::Step)| {
+        let name = (props.words.player.step)(index + 1, &strip_markup((strings.text)(&step.title)));
+        html! {
+            <li data-testid={format!("step-{}", index + 1)} data-state={props.seen.step_state_name(index)}
+                aria-current={(index == current_step).then_some("step")}>
+                <button type="button" aria-label={name.clone()} title={name} disabled={!props.can_go_to_step(index)} onclick={props.on_click(LessonAction::GoToStep(index))} />
+            </li>
+        }
+    };
+    html! {
+        <nav key="progress" class="player-progress" aria-label={props.words.player.steps}>
+            <button type="button" class="player-back" data-act="catalog" aria-label={strings.all} title={strings.all}
+                onclick={props.on_click(LessonAction::Open(Screen::Catalog))}>{ icon(Glyph::Left) }</button>
+            <p>{ strip_markup((strings.text)(&lesson.title)) }</p>
+            <small>{ format!("{}/{}", current_step + 1, steps.end() + 1) }</small>
+            <div class="player-tools">
+                if props.is_editable {
+                    <button type="button" class="button" title={strings.edit_own} onclick={props.on_click(LessonAction::EditOpenLesson)}>
+                        { icon(Glyph::Pen) }<span>{ strings.edit_own }</span>
+                    </button>
+                }
+                if let (Some(LessonSource::Course(name)), None, false) = (&props.source, &props.homework, props.is_presenting) {
+                    <LessonLinks words={props.words} name={name.clone()} step={current_step} />
+                }
+                { props.render_assign_button() }
+            </div>
+            <ol>{ for lesson.steps.iter().enumerate().filter(|(index, _)| steps.contains(index)).map(segment) }</ol>
+        </nav>
+    }
+}
+
+/// Renders the end of a finished lesson: its summary, its sources and a challenge on the same topic.
+fn render_lesson_end(props: &Props, lesson: &Lesson) -> Html {
+    html! {
+        <div class="player-ending">
+            { step::render_recap(props, lesson) }
+            { props.render_references(&lesson.references) }
+            { challenge::render_related_challenge_link(props, &lesson.name) }
+        </div>
+    }
+}

@@ -1,0 +1,318 @@
+//! The screen of a lesson, in both views.
+//!
+//! `session::play::Player` decides which step is shown and whether it is done. This module holds only
+//! UI state, such as the user's answers and the number of hints requested.
+
+mod actions;
+mod chip;
+mod clicker;
+mod commands;
+mod detour;
+mod figure;
+mod homework;
+mod learn_step;
+mod lesson_links;
+mod opening;
+mod progress;
+mod question;
+mod step;
+mod steps;
+mod task;
+mod view;
+
+use std::{cell::RefCell, rc::Rc};
+
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+use super::{
+    editor,
+    frame::{self, Context},
+    library,
+    saved_progress::SavedProgress,
+    session_local::SessionLocal,
+};
+use crate::homework::version::LessonVersion;
+use actions::{AutoplayPhase, LessonController};
+pub(super) use clicker::play_to_end_of_step;
+pub use detour::detour_note;
+pub(super) use homework::load_answers;
+use lesson::{Lesson, Picture};
+pub(super) use opening::{
+    open_custom_lesson, prepare_active_lesson, prepare_homework, prepare_lesson, show_step,
+};
+use progress::ProgressTracker;
+use session::{
+    PaneData,
+    play::{LessonSource, Progress},
+};
+pub(super) use task::render_goal;
+use ui_base::{
+    command::{InspectorTab, LayoutCommand, UiCommand},
+    drawing::memo::AlwaysEqual,
+    name_map::NameMap,
+    platform::{
+        browser,
+        route::{Param, Route, Screen},
+    },
+    prefs,
+};
+use ui_host::{
+    PanelProps,
+    host::{Host, Session},
+    visible_shells,
+};
+use view::{ClockState, LessonView};
+
+// These outlive the screen, so that a look at the catalog or at an error loses nothing.
+thread_local! {
+    /// The answer that the user chose for each question, keyed by [`question_key`].
+    static GUESSES: RefCell<NameMap<Option<usize>>> = RefCell::default();
+    /// The number of hints requested in the current step.
+    static HINTS_REQUESTED: SessionLocal<usize> = SessionLocal::default();
+}
+
+#[derive(Clone, Copy)]
+enum Focus {
+    Heading,
+    NewestHint,
+}
+
+#[derive(Default)]
+struct LessonState {
+    progress: ProgressTracker,
+    saved_progress: SavedProgress,
+    /// The index of the step whose commands are being run automatically, and the phase of that run.
+    autoplay: Option<(usize, AutoplayPhase)>,
+    /// The shell to select after the next render, and whether to show it next to the first shell.
+    pending_shell: Option<(String, bool)>,
+    pending_focus: Option<Focus>,
+    /// The finished step whose explanation was last scrolled into view.
+    revealed_step: Option<usize>,
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct Props {
+    pub context: Context,
+    /// Changes on every simulation event.
+    pub pane: PanelProps,
+}
+
+#[component]
+pub(super) fn LessonScreen(Props { context, pane }: &Props) -> Html {
+    let host = &pane.host;
+    let controller = LessonController {
+        host: host.clone(),
+        state: use_mut_ref(|| LessonState {
+            saved_progress: SavedProgress::load(),
+            ..LessonState::default()
+        }),
+        redraw: use_force_update(),
+    };
+    let open = controller.open_lesson();
+    use_player(host, open.is_some());
+    use_saved_results(&controller);
+    let shown = open
+        .as_ref()
+        .and_then(|(_, lesson, progress)| lesson.steps.get(progress.current_step));
+    let tab = shown.and_then(|step| {
+        step.shown
+            .iter()
+            .find_map(|picture| inspector_tab(*picture))
+    });
+    use_effect_with(tab, |tab| {
+        if tab.is_some() && !Route::current().has(Param::View) {
+            LayoutCommand::PreselectTab(*tab).send();
+        }
+    });
+    let rendered = controller.clone();
+    use_effect(move || {
+        update_focus_after_render(&rendered);
+        rendered.advance_autoplay();
+    });
+    let Some((version, lesson, progress)) = open else {
+        return frame::render_loading(context);
+    };
+    let (state, answers, step) = (
+        controller.state.borrow(),
+        load_answers(&version),
+        progress.current_step,
+    );
+    let dispatcher = controller.clone();
+    let props = view::Props {
+        context: context.clone(),
+        shows_go: prefs::lessons_show_go_code(),
+        heads: library::summaries(),
+        is_course_complete: state.saved_progress.is_course_complete(),
+        guess: match &answers {
+            Some(answers) => answers.choice(step),
+            None => GUESSES.with_borrow(|guesses| *guesses.get(&question_key(&lesson, step))?),
+        },
+        lesson,
+        seen: progress,
+        last_completed_step: state.progress.last_completed_step,
+        hints: controller.hints(),
+        shows: state.autoplay.is_some(),
+        is_editable: editor::editable_text(host).is_some(),
+        homework: answers,
+        source: Some(version.source),
+        past: host.read(Session::is_in_past),
+        time: ClockState::from_clock(&host.clock()),
+        act: AlwaysEqual(Callback::from(move |action| dispatcher.dispatch(action))),
+    };
+    html! { <LessonView ..props /> }
+}
+
+impl LessonController {
+    /// Returns the session's lesson and the progress in it, or `None` until its player is open.
+    fn open_lesson(&self) -> Option<(LessonVersion, Rc<Lesson>, Rc<Progress>)> {
+        let version = self
+            .host
+            .player_step()
+            .and(self.host.read(LessonVersion::of))?;
+        let (lesson, tracker) = (
+            library::cached(&version)?,
+            &mut self.state.borrow_mut().progress,
+        );
+        let progress = tracker.refresh(&self.host, lesson.steps.len());
+        Some((version, tracker.renumbered().unwrap_or(lesson), progress))
+    }
+
+    /// Stores the completed steps and, for homework, locks the answers whose results can be seen.
+    fn save_results(&self) {
+        let Some((version, lesson, progress)) = self.open_lesson() else {
+            return;
+        };
+        let steps_done = progress
+            .steps_done
+            .iter()
+            .filter(|is_done| **is_done)
+            .count();
+        if let Some(mut answers) = load_answers(&version) {
+            homework::lock_revealed_answers(&mut answers, &lesson, &progress);
+            self.host
+                .read(|session| answers.keep_if_furthest(session, steps_done));
+        }
+        let saved = &mut self.state.borrow_mut().saved_progress;
+        if let LessonSource::Course(name) = &version.source
+            && let Some(summary) = library::summaries()
+                .iter()
+                .find(|summary| summary.name == *name)
+            && !saved.is_recorded(summary, steps_done)
+        {
+            // Another browser tab may have saved progress meanwhile.
+            *saved = SavedProgress::load();
+            saved.record_lesson(summary, steps_done);
+        }
+    }
+}
+
+/// Fetches the lesson and opens its player if the session came from elsewhere, such as a share link.
+#[hook]
+fn use_player(host: &Host, is_open: bool) {
+    let host = host.clone();
+    use_effect_with(
+        (host.session_id(), is_open),
+        move |&(session_id, is_open)| {
+            if !is_open {
+                spawn_local(async move {
+                    match prepare_active_lesson(&host).await {
+                        Err(message) if host.session_id() == session_id => {
+                            // An error about the URL matters more.
+                            let message = host.screen_error().unwrap_or(message);
+                            host.set_page(Some(Screen::Catalog));
+                            host.set_screen_error(Some(message));
+                        }
+                        _ => host.notify_changed(),
+                    }
+                });
+            }
+        },
+    );
+}
+
+/// Saves the results when the session changes. That is before the render that shows them, so a reload cannot
+/// lose them.
+#[hook]
+fn use_saved_results(controller: &LessonController) {
+    let controller = controller.clone();
+    use_effect_with((), move |()| {
+        controller.save_results();
+        controller.redraw.force_update();
+        let host = controller.host.clone();
+        let id = host.subscribe(
+            PaneData::Whole,
+            Callback::from(move |_| controller.save_results()),
+        );
+        move || host.unsubscribe(id)
+    });
+}
+
+/// Applies the pending shell selection, focus and scrolling, which need the rendered DOM.
+fn update_focus_after_render(controller: &LessonController) {
+    let is_in_learn = controller.is_in_learn();
+    let (shell, focus, has_just_finished) = {
+        let mut state = controller.state.borrow_mut();
+        let progress = state.progress.latest();
+        let finished_step = if is_in_learn {
+            progress.is_finished().then_some(progress.current_step)
+        } else {
+            state.progress.last_completed_step
+        };
+        let has_just_finished = finished_step.is_some() && state.revealed_step != finished_step;
+        state.revealed_step = finished_step;
+        // The shell with the highlighted output stays in front.
+        let shows_output =
+            is_in_learn && progress.is_finished() && progress.highlighted_output.is_some();
+        (
+            state.pending_shell.take().filter(|_| !shows_output),
+            state.pending_focus.take(),
+            has_just_finished,
+        )
+    };
+    match shell {
+        Some((shell, _)) if is_in_learn => visible_shells::activate_shell(&controller.host, &shell),
+        Some((shell, beside)) => select_shell_tab(&shell, beside),
+        None => {}
+    }
+    match focus {
+        Some(Focus::Heading) => frame::focus_heading(),
+        Some(Focus::NewestHint) => browser::scroll_to_and_focus(task::NEWEST_HINT_SELECTOR),
+        None if has_just_finished && is_in_learn => {
+            browser::scroll_into_view(&format!("#{}", step::EXPLANATION_ID));
+        }
+        None if has_just_finished => {
+            browser::center_if_out_of_view(step::EXPLANATION_ID, ".lesson-body");
+        }
+        None => {}
+    }
+}
+
+/// Returns the Workbench inspector tab that corresponds to a lesson diagram, if there
+/// is one.
+const fn inspector_tab(picture: Picture) -> Option<InspectorTab> {
+    Some(match picture {
+        Picture::Store => InspectorTab::Revisions,
+        Picture::Heap => InspectorTab::Leases,
+        Picture::Votes => InspectorTab::Decisions,
+        Picture::Request => InspectorTab::Request,
+        Picture::Storage | Picture::Pages => InspectorTab::Storage,
+        Picture::Program => InspectorTab::Program,
+        Picture::Redis => InspectorTab::Redis,
+        Picture::Cluster | Picture::Log | Picture::Majorities | Picture::Terminal => return None,
+    })
+}
+
+/// Returns the key under which the answer to a step's question is stored.
+fn question_key(lesson: &Lesson, step: usize) -> String {
+    format!("{} {} {step}", lesson.name, lesson.edition())
+}
+
+/// Selects a shell's tab. If `beside` is set and the window is wide enough, also splits the
+/// terminal so that the first shell stays visible.
+fn select_shell_tab(shell: &str, beside: bool) {
+    UiCommand::SelectShell(shell.to_owned()).send();
+    if beside && browser::matches_media("(min-width: 1200px)") {
+        UiCommand::SplitTerminal.send();
+    }
+}

@@ -1,0 +1,203 @@
+//! A "Your turn" step: its goals and hints, the feedback on an attempt, and its buttons.
+
+use yew::prelude::*;
+
+use super::{
+    actions::LessonAction,
+    commands,
+    view::{ClockState, Props},
+};
+use crate::screens::MAIN_BUTTON_ID;
+use lesson::{Lesson, LessonLine, Step, Text};
+use session::play::TaskStatus;
+use ui_base::{
+    command::UiCommand,
+    drawing::{
+        icon::{Glyph, icon},
+        prose::{render_prose, strip_markup},
+    },
+    platform::announce::Announcement,
+};
+
+pub(super) const NEWEST_HINT_SELECTOR: &str = ".task-hints li:last-child";
+
+pub(crate) fn render_goal(text: &str, is_met: bool, strings: &ui_base::i18n::Strings) -> Html {
+    html! {
+        <li data-met={is_met.to_string()}>
+            <i role={is_met.then_some("img")} aria-label={is_met.then_some(strings.lesson.done)}>{ icon(Glyph::Check) }</i>
+            <span>{ render_prose(text) }</span>
+        </li>
+    }
+}
+
+/// Renders the checklist of goals and, until the task is solved, the help that the user can get.
+pub(super) fn render_goals_and_hints(props: &Props, lesson: &Lesson, step: &Step) -> Option<Html> {
+    let (task, text) = (step.task.as_ref()?, props.words.lesson.text);
+    let goal = |(index, goal): (usize, &Text)| {
+        let is_met = props
+            .seen
+            .task
+            .as_ref()
+            .is_some_and(|status| status.goals[index] && !status.is_broken);
+        render_goal(text(goal), is_met, props.words)
+    };
+    let hints = step.hints.iter().take(props.hints);
+    Some(html! {
+        <>
+            <ul class="task-goals" data-testid="task-goals" aria-label={props.words.course.goals}>
+                { for task.goals.iter().enumerate().filter(|(_, goal)| !goal.en.is_empty()).map(goal) }
+            </ul>
+            if !props.seen.is_finished() {
+                <ul class="task-hints">{ for hints.map(|hint| html! { <li tabindex="-1">{ render_prose(text(hint)) }</li> }) }</ul>
+                if step.program.is_none() { { render_examples(props, lesson) } }
+            }
+        </>
+    })
+}
+
+/// Lists the commands of the earlier steps, since the task's terminal no longer shows them.
+fn render_examples(props: &Props, lesson: &Lesson) -> Option<Html> {
+    let mut examples: Vec<&str> = Vec::new();
+    for LessonLine { text, .. } in lesson.guided_steps().iter().flat_map(|step| &step.lines) {
+        if !examples.contains(&text.as_str()) {
+            // A transaction is the hardest to type from memory, so it comes first.
+            let place = if text.contains('\n') {
+                examples.partition_point(|other| other.contains('\n'))
+            } else {
+                examples.len()
+            };
+            examples.insert(place, text);
+        }
+    }
+    let example = |text: &&str| {
+        let fill = UiCommand::FillPrompt((*text).to_owned());
+        html! { <button type="button" lang="en" onclick={fill.on_click()}>{ *text }</button> }
+    };
+    (!examples.is_empty()).then(|| html! {
+        <details class="task-examples"><summary>{ props.words.course.examples }</summary>{ for examples.iter().map(example) }
+            if examples.iter().any(|text| text.contains("<<")) { <small>{ render_prose(props.words.course.editing_lines) }</small> }
+        </details>
+    })
+}
+
+/// Renders the first line of a solved task's explanation.
+pub(super) fn render_success(props: &Props, step: &Step) -> Option<Html> {
+    let (strings, task) = (&props.words.course, step.task.as_ref()?);
+    Some(html! {
+        <p class="task-solved" data-testid="task-solved">
+            if props.hints > step.hints.len() && props.seen.has_run_any_command() {
+                { strings.solution_ran }
+                <button type="button" class="player-link" onclick={props.on_click(LessonAction::GoToStep(task.step))}>{ strings.try_yourself }</button>
+            } else {
+                { strings.solved }
+            }
+        </p>
+    })
+}
+
+/// Renders the feedback and the buttons of an unsolved task.
+pub(super) fn render_task_card(props: &Props, step: &Step) -> Option<Html> {
+    step.task.as_ref().filter(|_| !props.seen.is_finished())?;
+    let (strings, status) = (
+        &props.words.course,
+        props.seen.task.clone().unwrap_or_default(),
+    );
+    let shows_solution = props.hints > step.hints.len();
+    let is_running_solution = shows_solution && props.seen.has_run_any_command();
+    let feedback = status
+        .feedback
+        .as_ref()
+        .filter(|_| !is_running_solution)
+        .map(props.words.lesson.text);
+    let button = |label: &'static str, is_enabled: bool, action| {
+        html! {
+            <button type="button" class="player-link" disabled={!is_enabled} onclick={props.on_click(action)}>{ label }</button>
+        }
+    };
+    let run_program = step
+        .program
+        .as_ref()
+        .and_then(|name| step.lines.iter().rfind(|line| line.runs_program(name)));
+    let (label, command) = run_program.map_or((strings.wait, "sleep 5"), |line| {
+        (strings.run_program, &line.text)
+    });
+    Some(html! {
+        <>
+            <div>
+                if let Some(text) = feedback {
+                    <p class="detour" data-kind={status.is_broken.then_some("off")} data-testid="task-feedback">{ render_prose(text) }if status.is_broken { { strings.must_undo } }<Announcement text={strip_markup(text)} /></p>
+                } else if !status.has_moves && !shows_solution && run_program.is_none() {
+                    <p class="player-paused">{ strings.type_here }</p>
+                }
+                if shows_solution {
+                    if !is_running_solution { <p class="player-paused">{ strings.solution_restarts }</p> }
+                    { commands::render_command_list(props, step) }
+                }
+            </div>
+            <div class="player-buttons task-buttons">
+                <div>
+                    { button(label, !props.seen.is_busy && !status.is_broken, LessonAction::RunOwnCommand(command.to_owned())) }
+                    if !status.is_broken || shows_solution { { button(strings.undo, status.has_moves, LessonAction::UndoMove) } }
+                    { button(strings.start_over, status.has_moves, LessonAction::RetryStep) }
+                </div>
+                { render_main_button(props, step, &status) }
+            </div>
+        </>
+    })
+}
+
+fn render_main_button(props: &Props, step: &Step, status: &TaskStatus) -> Option<Html> {
+    let (words, progress) = (props.words, &props.seen);
+    let shows_solution = props.hints > step.hints.len();
+    let is_waiting = props.time == ClockState::Running
+        && (progress.is_busy || (shows_solution && progress.next_command().is_none()));
+    let hint = (words.course.hint)(props.hints + 1, step.hints.len());
+    let (label, glyph, action) = match progress.next_command() {
+        _ if progress.task.is_none() => (
+            words.course.start_task,
+            Glyph::Play,
+            LessonAction::GoToStep(progress.current_step),
+        ),
+        _ if is_waiting => (
+            words.player.skip_ahead,
+            Glyph::FastForward,
+            LessonAction::SkipAhead,
+        ),
+        _ if progress.is_busy => (words.player.resume, Glyph::Play, LessonAction::Continue),
+        Some(line) if shows_solution => (
+            words.learn.run,
+            Glyph::Play,
+            LessonAction::RunNextCommand(line),
+        ),
+        // A presenter may have spoiled the finished solution, and waiting would not repair that.
+        _ if status.is_broken || (shows_solution && props.is_presenting) => {
+            (words.course.undo, Glyph::Replay, LessonAction::UndoMove)
+        }
+        _ if shows_solution => (words.player.resume, Glyph::Play, LessonAction::Continue),
+        _ if props.hints < step.hints.len() => (hint.as_str(), Glyph::Eye, LessonAction::ShowHint),
+        // An assignment has no solution to show, even after its answers were discarded.
+        _ if props.homework.is_some()
+            || step
+                .lines
+                .iter()
+                .all(|line| line.text == lesson::REMOVED_COMMAND) =>
+        {
+            return None;
+        }
+        _ => (
+            words.course.show_solution,
+            Glyph::Eye,
+            LessonAction::ShowHint,
+        ),
+    };
+    let (is_help, press) = (action == LessonAction::ShowHint, props.callback(action));
+    Some(html! {
+        <button type="button" id={MAIN_BUTTON_ID} data-testid="player-button" data-clicker="forward" data-help={is_help.to_string()}
+            data-playing={is_waiting.to_string()} data-finished="false" onclick={press.reform(drop)}>
+            // Enter at an empty prompt must not give a hint away.
+            if shows_solution && (!status.has_moves || progress.has_run_any_command()) { { UiCommand::Continue.bind(&press) } }
+            { UiCommand::NextSlide.bind(&press) }
+            { icon(glyph) }{ label }
+        </button>
+    })
+}

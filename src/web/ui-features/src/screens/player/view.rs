@@ -1,0 +1,386 @@
+//! Draws a lesson: one step with its pictures in the Learn view, or a list of steps in the Workbench. It
+//! renders only when its props change, not on every simulation event.
+
+use std::{
+    ops::{Deref, RangeInclusive},
+    rc::Rc,
+};
+
+use yew::prelude::*;
+
+use super::{
+    actions::LessonAction,
+    figure,
+    learn_step::render_step_player,
+    question::answer_feedback,
+    step::{render_recap, render_step},
+};
+use crate::{
+    homework::{Answers, AssignButton, Assignment, HomeworkBar},
+    screens::{
+        challenge, figure_index,
+        frame::{Context, Frame, PageTitle, render_announcement},
+        pictures::Pictures,
+    },
+};
+use lesson::{Lesson, LessonSummary, base_lesson_name, current_edition};
+use session::play::{self, LessonSource, Progress};
+use ui_base::{
+    drawing::{
+        icon::{Glyph, icon},
+        memo::AlwaysEqual,
+        prose::strip_markup,
+    },
+    platform::route::{Param, Route, Screen},
+};
+use ui_host::host::PlaybackClock;
+
+/// Whether the simulation clock is running during a lesson and, if not, why.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum ClockState {
+    Running,
+    /// The clock is stopped until the next command runs.
+    Idle,
+    /// The user has paused the clock.
+    Paused,
+}
+
+impl ClockState {
+    pub(super) fn from_clock(clock: &PlaybackClock) -> Self {
+        match (clock.is_running(), clock.auto_pauses) {
+            (true, _) => Self::Running,
+            (false, true) => Self::Idle,
+            (false, false) => Self::Paused,
+        }
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct Props {
+    pub context: Context,
+    /// Whether commands are shown as their Go equivalents.
+    pub shows_go: bool,
+    /// The summaries of the built-in lessons.
+    pub heads: Rc<Vec<LessonSummary>>,
+    pub is_course_complete: bool,
+    pub lesson: Rc<Lesson>,
+    /// The user's progress through the lesson.
+    pub seen: Rc<Progress>,
+    /// The step most recently completed since this session became the current one.
+    pub last_completed_step: Option<usize>,
+    /// The index of the answer that the user chose for the current step's question.
+    pub guess: Option<usize>,
+    /// The number of hints requested in the current step.
+    pub hints: usize,
+    /// Whether the current step's commands are being run automatically.
+    pub shows: bool,
+    /// Whether the open lesson is a custom one that the user may edit.
+    pub is_editable: bool,
+    /// The student's answers, if the open lesson is homework.
+    pub homework: Option<Answers>,
+    pub source: Option<LessonSource>,
+    /// Whether the user has rewound the session and is viewing the past.
+    pub past: bool,
+    /// Whether the simulation clock is running, idle or paused.
+    pub time: ClockState,
+    /// The callback that receives the user's actions.
+    pub act: AlwaysEqual<LessonAction>,
+}
+
+impl Deref for Props {
+    type Target = Context;
+
+    fn deref(&self) -> &Context {
+        &self.context
+    }
+}
+
+impl Props {
+    /// Returns a click handler that dispatches the given action.
+    pub(super) fn on_click(&self, action: LessonAction) -> Callback<MouseEvent> {
+        self.callback(action).reform(drop)
+    }
+
+    pub(super) fn callback(&self, action: LessonAction) -> Callback<()> {
+        let AlwaysEqual(callback) = &self.act;
+        callback.reform(move |()| action.clone())
+    }
+
+    /// Returns the lesson that follows the open one in the catalog, or `None` for the last lesson
+    /// of the catalog or the core course, and for user-written ones.
+    pub(super) fn next_lesson(&self) -> Option<&LessonSummary> {
+        let name = base_lesson_name(&self.lesson.name);
+        self.heads
+            .iter()
+            .skip_while(|head| head.name != name)
+            .skip(1)
+            .find(|head| head.is_listed())
+            .filter(|_| lesson::CORE.last() != Some(&name))
+    }
+
+    /// Whether the lesson is homework, and the student must answer before running the step.
+    pub(super) fn needs_answer(&self) -> bool {
+        let step = self.seen.current_step;
+        let has_question = self
+            .lesson
+            .steps
+            .get(step)
+            .is_some_and(|step| step.question.is_some());
+        has_question
+            && self.guess.is_none()
+            && self
+                .homework
+                .as_ref()
+                .is_some_and(|answers| !answers.is_locked(step))
+    }
+
+    /// Returns the steps to play: those of the lecture's part, or else all.
+    pub(super) fn step_range(&self, lesson: &Lesson) -> RangeInclusive<usize> {
+        let steps = self
+            .place
+            .as_ref()
+            .and_then(|place| place.steps_of(&lesson.name));
+        let last = lesson.steps.len().saturating_sub(1);
+        steps
+            .filter(|steps| steps.contains(&self.seen.current_step) && *steps.end() <= last)
+            .unwrap_or(0..=last)
+    }
+
+    /// Whether the user may go to a step. Homework is done in order, because a jump would play the
+    /// earlier steps for the student.
+    pub(super) fn can_go_to_step(&self, step: usize) -> bool {
+        self.homework
+            .as_ref()
+            .is_none_or(|answers| step <= answers.most_steps_done())
+            || self.seen.steps_done.iter().take(step).all(|done| *done)
+    }
+
+    /// Renders the student's bar if the open lesson is homework.
+    pub(super) fn render_homework_bar(&self) -> Option<Html> {
+        let lesson = self.homework.as_ref().map(|_| self.lesson.clone())?;
+        let on_discard = self.on_click(LessonAction::RestartLesson);
+        Some(
+            html! { <HomeworkBar key="homework" words={self.words} host={self.host.clone()} {lesson} {on_discard} /> },
+        )
+    }
+
+    /// Offers the current edition to a user who is practicing with an earlier one.
+    pub(super) fn render_edition_notice(&self) -> Option<Html> {
+        let lesson = self.homework.is_none().then_some(&self.lesson)?;
+        let strings = &self.words.teaching;
+        if let Some(notice) = render_members_notice(self, lesson) {
+            return Some(notice);
+        }
+        if let Some(name) = lesson::merged_into(&lesson.name).filter(|_| !self.is_presenting) {
+            return Some(html! {
+                <div class="homework-bar edition-notice merged" data-testid="merged-notice">
+                    { strings.lesson_merged }
+                    <button type="button" class="button" data-kind="small"
+                        onclick={self.on_click(LessonAction::Open(Screen::lesson(name, None)))}>{ strings.open_merged_lesson }</button>
+                </div>
+            });
+        }
+        (lesson.edition() < current_edition(&lesson.name) && self.place.is_none()).then(|| html! {
+            <div class="homework-bar edition-notice" data-testid="edition-notice">
+                { strings.lesson_revised }
+                <button type="button" class="button" data-kind="small"
+                    onclick={self.on_click(LessonAction::RestartLesson)}>{ strings.start_new_edition }</button>
+            </div>
+        })
+    }
+
+    /// Renders the teacher's button, unless the open lesson is already homework.
+    pub(super) fn render_assign_button(&self) -> Option<Html> {
+        let source = self.source.clone().filter(|_| self.homework.is_none())?;
+        Some(
+            html! { <AssignButton words={self.words} assignment={Assignment::Lesson(source, self.lesson.clone())} /> },
+        )
+    }
+}
+
+#[component]
+pub(super) fn LessonView(props: &Props) -> Html {
+    let (lesson, step, words) = (&props.lesson, props.seen.current_step + 1, props.words);
+    let title = &format!(
+        "{} ({step}/{})",
+        strip_markup((words.lesson.text)(&lesson.title)),
+        lesson.steps.len()
+    );
+    let announcement = progress_announcement(props);
+    if !props.is_in_learn {
+        let frame = Frame {
+            title,
+            parent: lesson.figure.as_ref().map(|_| Screen::Figures),
+            step_label: Some((words.lesson.step)(step, lesson.steps.len())),
+            announcement,
+            ..Frame::default()
+        };
+        return frame.render(props, render_lesson(props, lesson));
+    }
+    html! {
+        <main data-page="false">
+            <PageTitle text={words.page_title(title)} />
+            <section class="player" aria-label={words.catalog.lesson} data-testid="story">
+                { props.render_error() }{ render_step_player(props, lesson) }{ render_announcement(announcement) }
+            </section>
+            <Pictures pane={props.pane.clone()} visit={props.session_id} lesson={Some(lesson.clone())}
+                seen={props.seen.clone()} is_presenting={props.is_presenting} />
+        </main>
+    }
+}
+
+/// Says so if the URL asks for a number of members that the lesson does not have.
+fn render_members_notice(props: &Props, lesson: &Lesson) -> Option<Html> {
+    let asked = Route::current().get(Param::Members)?.parse().ok()?;
+    let own = play::config(lesson).ok()?.members.len();
+    (asked != own && !props.seen.has_run_any_command()).then(|| html! {
+        <p class="detour" data-testid="members-notice">{ (props.words.lecture.own_members)(asked, own) }</p>
+    })
+}
+
+/// Returns the screen reader announcement for the step that was just completed: its title, the
+/// answer to its question, and whether the whole lesson is done.
+fn progress_announcement(props: &Props) -> String {
+    let strings = &props.words.lesson;
+    // A user who has moved on to a later step doesn't need the announcement.
+    let Some(step_index) = props
+        .last_completed_step
+        .filter(|step_index| *step_index >= props.seen.current_step)
+    else {
+        return String::new();
+    };
+    let Some(step) = props.lesson.steps.get(step_index) else {
+        return String::new();
+    };
+    let mut parts = vec![(strings.step_done_announcement)(&strip_markup((strings
+        .text)(
+        &step.title,
+    )))];
+    if step_index == props.seen.current_step
+        && let Some(verdict) = answer_feedback(props)
+    {
+        let right = step.question.as_ref().zip(props.seen.correct_answer);
+        let right = right.and_then(|(question, right)| question.choices.get(right));
+        let right = right.map(|right| strip_markup((strings.text)(&right.text)));
+        parts.push(format!("{verdict}{}", right.unwrap_or_default()));
+    }
+    if props.seen.steps_done.iter().all(|done| *done) {
+        parts.push(strings.complete.to_owned());
+    }
+    let parts = parts.iter().map(|part| part.trim_end_matches(['.', '。']));
+    parts.collect::<Vec<_>>().join(props.words.voice.full_stop)
+}
+
+/// Renders a lesson in the Workbench: its list of steps, and a footer with previous and next
+/// buttons.
+fn render_lesson(props: &Props, lesson: &Lesson) -> Html {
+    let strings = &props.words.lesson;
+    let is_complete = props.seen.steps_done.iter().all(|done| *done);
+    html! {
+        <>
+            <div class="lesson-body">
+                { props.render_homework_bar().or_else(|| props.render_edition_notice()) }
+                <h2>{ (strings.text)(&lesson.title) }</h2>
+                if let Some(shown) = &lesson.figure { { figure::render_raft_rule_box(props, lesson, shown) } }
+                <ol>{ for (0..lesson.steps.len()).map(|step_index| render_step(props, lesson, step_index)) }</ol>
+                if is_complete {
+                    { render_recap(props, lesson) }
+                    { props.render_references(&lesson.references) }
+                    { render_lesson_end(props) }
+                }
+                { props.render_assign_button() }
+                if props.is_editable {
+                    <button type="button" class="button" data-kind="small"
+                        onclick={props.on_click(LessonAction::EditOpenLesson)}>
+                        { icon(Glyph::Pen) }{ strings.edit_own }
+                    </button>
+                }
+            </div>
+            { render_clock_notice(props) }
+            <div class="lesson-foot">
+                <button class="button leave" data-kind="quiet" onclick={props.leaves_activity()}>
+                    { strings.leave }
+                </button>
+                { render_adjacent_step_button(props, lesson, props.seen.current_step.checked_sub(1)) }
+                { render_adjacent_step_button(props, lesson, Some(props.seen.current_step + 1)) }
+            </div>
+        </>
+    }
+}
+
+/// Renders the notice that says why the clock is stopped, with a button to resume. It keeps its
+/// space while hidden, so that the layout doesn't shift.
+fn render_clock_notice(props: &Props) -> Html {
+    let strings = &props.words.bar;
+    let shown = !props.past && props.time != ClockState::Running;
+    let text = match props.time {
+        ClockState::Paused => strings.paused,
+        ClockState::Running | ClockState::Idle => strings.lesson_paused,
+    };
+    html! {
+        <p class="stands" data-shown={shown.to_string()}
+            data-rests={(props.time == ClockState::Idle).to_string()}>
+            { text }
+            <button type="button" class="button" data-kind="small"
+                onclick={props.on_click(LessonAction::Play)}>
+                { icon(Glyph::Play) }{ strings.resume }
+            </button>
+        </p>
+    }
+}
+
+/// Renders the links at the end of a completed lesson: to the related challenge, if any, and to the
+/// next lesson. A lesson on the Raft paper links to the index of figures.
+fn render_lesson_end(props: &Props) -> Html {
+    let strings = &props.words.lesson;
+    if props.lesson.figure.is_some() {
+        return figure_index::render_figure_index_link(props);
+    }
+    let task = challenge::render_related_challenge_link(props, &props.lesson.name);
+    let Some(next) = props.next_lesson() else {
+        return html! { <>{ task }<p>{ strings.end }</p></> };
+    };
+    html! {
+        <>
+            { task }
+            <section class="course">
+                <p>{ strings.next }</p>
+                <button class="button" data-kind="main" onclick={props.on_click(LessonAction::Open(Screen::lesson(&next.name, None)))}>
+                    { strip_markup((strings.text)(&next.title)) }
+                </button>
+            </section>
+        </>
+    }
+}
+
+/// Renders the previous or next button that leads to the given step, or nothing if that step
+/// doesn't exist.
+fn render_adjacent_step_button(props: &Props, lesson: &Lesson, step_index: Option<usize>) -> Html {
+    let strings = &props.words.lesson;
+    let step = step_index.and_then(|step_index| Some((step_index, lesson.steps.get(step_index)?)));
+    let Some((step_index, step)) = step else {
+        return Html::default();
+    };
+    let title = (strings.text)(&step.title);
+    let is_next = step_index > props.seen.current_step;
+    let name = if is_next {
+        strings.next_step
+    } else {
+        strings.previous_step
+    };
+    // Once the current step is done, the next button becomes the primary action.
+    let is_primary = is_next && props.seen.steps_done.get(props.seen.current_step) == Some(&true);
+    html! {
+        <button class={classes!("button", if is_next { "after" } else { "before" })}
+            disabled={!props.can_go_to_step(step_index)} data-kind={is_primary.then_some("main")} aria-label={name(&strip_markup(title))}
+            onclick={props.on_click(LessonAction::SelectStep(step_index))}>
+            if !is_next {
+                { icon(Glyph::Left) }
+            }
+            { strings.back_and_next[usize::from(is_next)] }
+            if is_next {
+                { icon(Glyph::Right) }
+            }
+        </button>
+    }
+}

@@ -1,0 +1,146 @@
+//! A puzzle on a projector or as homework. Each has its own saved board, so that neither shows a solution
+//! from earlier practice.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::{
+    level::LevelScreen,
+    links::encode_moves,
+    record::Record,
+    state::{PuzzleAction, View},
+};
+use crate::{
+    homework::{Answers, HomeworkBar, version::LessonVersion},
+    presentation::{self, Direction},
+    screens::lecture,
+};
+use session::play::{LessonSource, puzzle::Game};
+use ui_base::{
+    command::UiCommand,
+    platform::route::{Param, Route, Screen},
+};
+use ui_host::host::StableHost;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Purpose {
+    Practice,
+    Presentation,
+    Homework,
+}
+
+fn version_of(game: &Game) -> LessonVersion {
+    LessonVersion::current(LessonSource::Own(
+        game.lesson().source.clone().unwrap_or_default(),
+    ))
+}
+
+impl Purpose {
+    pub(super) fn current(name: &str) -> Self {
+        let route = Route::current();
+        if route.has(Param::Assigned) && route.screen() == Screen::Puzzle(name.to_owned()) {
+            Self::Homework
+        } else if presentation::is_on() {
+            Self::Presentation
+        } else {
+            Self::Practice
+        }
+    }
+
+    pub(super) fn record_name(self, game: &Game) -> String {
+        ["", "presented.", "homework."][self as usize].to_owned() + &game.lesson().name
+    }
+
+    /// Returns the record to start with. A lecture and a new attempt at homework start afresh.
+    pub(super) fn open_record(self, game: &Game) -> Record {
+        let (name, arrival) = (
+            self.record_name(game),
+            lecture::take_arrival().filter(|_| self == Self::Presentation),
+        );
+        let is_new_attempt = self == Self::Homework && Answers::load(&version_of(game)).is_none();
+        if is_new_attempt {
+            Answers::begin(&version_of(game));
+        }
+        if is_new_attempt || arrival.is_some() {
+            Record::clear(&name);
+        }
+        if arrival == Some(Direction::Backward) {
+            Record {
+                hints: game.step().hints.len(),
+                board: encode_moves(&game.solution()),
+                ..Record::default()
+            }
+            .save(&name);
+        }
+        Record::load(&name)
+    }
+}
+
+impl LevelScreen<'_> {
+    /// Returns the clicker's next action: each hint, and then each move of the solution.
+    fn forward_action(&self) -> Option<PuzzleAction> {
+        let (moves, solution) = (self.game.moves(), self.game.solution());
+        match self.state.view {
+            View::Board if self.game.is_won() => None,
+            View::Board if self.state.record.hints < self.game.step().hints.len() => {
+                Some(PuzzleAction::Hint)
+            }
+            View::Board if solution.starts_with(&moves) && self.state.edit.is_none() => {
+                Some(PuzzleAction::Play(solution.get(moves.len())?.to_string()))
+            }
+            View::Board => Some(PuzzleAction::Rewind(
+                moves
+                    .iter()
+                    .zip(&solution)
+                    .take_while(|(own, other)| own == other)
+                    .count(),
+            )),
+            _ => Some(PuzzleAction::ShowBoard),
+        }
+    }
+
+    fn backward_action(&self) -> Option<PuzzleAction> {
+        match self.state.view {
+            View::Board => self
+                .game
+                .turns()
+                .len()
+                .checked_sub(1)
+                .map(PuzzleAction::Rewind)
+                .or((self.state.record.hints > 0).then_some(PuzzleAction::HideHint)),
+            _ => Some(PuzzleAction::ShowBoard),
+        }
+    }
+
+    /// Renders the clicker's bindings or the student's bar.
+    pub(super) fn render_classroom_controls(&self) -> Html {
+        let bind = |command: UiCommand, action: Option<PuzzleAction>| {
+            action.map(|action| command.bind(&self.act.reform(move |()| action.clone())))
+        };
+        let record = &self.state.record;
+        match self.purpose {
+            Purpose::Practice => Html::default(),
+            Purpose::Presentation => {
+                html! { <>{ bind(UiCommand::NextSlide, self.forward_action()) }{ bind(UiCommand::PreviousSlide, self.backward_action()) }</> }
+            }
+            Purpose::Homework => {
+                let is_solved = !record.attack.is_empty();
+                let puzzle = (
+                    version_of(&self.game),
+                    if is_solved {
+                        &record.attack
+                    } else {
+                        &record.board
+                    }
+                    .clone(),
+                    is_solved,
+                );
+                html! {
+                    <HomeworkBar words={self.words} host={StableHost(self.app.clone())} lesson={Rc::new((**self.game.lesson()).clone())} {puzzle}
+                        on_discard={self.on_click(PuzzleAction::Reopen)} />
+                }
+            }
+        }
+    }
+}

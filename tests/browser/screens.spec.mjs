@@ -1,0 +1,107 @@
+// Moving between screens, and what each of them keeps over a reload.
+
+import { Learner } from "./learn.mjs";
+import { expect, test } from "./playwright/fixtures.mjs";
+import { Puzzler, solutionOf } from "./puzzles.mjs";
+import { Visitor } from "./visitor.mjs";
+
+test("screens: Continue opens the lesson after a visit to the puzzles", async ({ browser, appUrl }) => {
+  const user = await Learner.open(browser, appUrl, { query: "&lesson=core-locks" });
+  const title = await user.page.locator("#player-title").innerText();
+  for (const tab of ["Puzzles", "Playground", "Lessons"]) {
+    await user.tab(tab).click();
+    await expect(user.tab(tab)).toHaveAttribute("aria-current", "page");
+  }
+  await user.byTestId("continue").click();
+  await expect(user.page.locator("#player-title")).toHaveText(title);
+  await expect(user.page).toHaveURL(/lesson=core-locks/);
+  await user.leave();
+});
+
+test("screens: the tour's URL changes before its screen", async ({ browser, appUrl }) => {
+  const user = await Learner.open(browser, appUrl, { query: "&mode=learn&stage=3", reducedMotion: "reduce" });
+  await user.atStage(2);
+  const searchAtRender = await user.page.evaluate(
+    () =>
+      new Promise((resolve) => {
+        // With a clock that jumps, Yew yields to the browser between a render and its effects.
+        const { now } = Date;
+        let offset = 0;
+        Date.now = () => now() + (offset += 17);
+        const observer = new MutationObserver(() => resolve(location.search));
+        observer.observe(document.querySelector(".tour"), { attributeFilter: ["data-stage"] });
+        document.getElementById("tour-button").click();
+      }),
+  );
+  expect(searchAtRender).toMatch(/stage=4$/);
+  await user.leave();
+});
+
+test("screens: pressing Run twice runs the command once", async ({ browser, appUrl }) => {
+  const user = await Learner.open(browser, appUrl, { query: "&lesson=core-keys" });
+  const button = user.byTestId("player-button");
+  await expect(button).toHaveText("Run");
+  await button.evaluate((element) => [element, element].forEach((same) => same.click()));
+  await user.printed("OK");
+  await expect(button).toHaveAttribute("data-playing", "false");
+  expect(await user.page.evaluate(() => window.etcdscope.state().revision)).toBe(2);
+  await user.leave();
+});
+
+test("screens: a reload keeps a puzzle's patches and trial, and the map leads to its board", async ({
+  browser,
+  appUrl,
+}) => {
+  const user = await Puzzler.open(browser, appUrl, "last-ticket");
+  await user.play(...solutionOf("last-ticket"));
+  await user.button("Choose the fix").click();
+  await user.page.reload();
+  await expect(user.byTestId("puzzle")).toHaveAttribute("data-board", "patches");
+  await user.page.getByRole("group", { name: "create revision" }).getByRole("button").click();
+  await user.page.reload();
+  await user.message("Your attack still works");
+  await user.page.getByRole("link", { name: "All puzzles" }).click();
+  await user.page.getByRole("link", { name: "The last ticket" }).click();
+  await expect(user.button("Choose the fix")).toBeVisible();
+  await user.leave();
+});
+
+test("screens: after a reload, the rest of a paste is offered with this cluster's lease", async ({
+  browser,
+  appUrl,
+}) => {
+  const user = await Visitor.open(browser, appUrl);
+  const lease = "32695410dcc0ca06";
+  await user.paste(
+    `$ etcdctl lease grant 9000\nlease ${lease} granted with TTL(9000s)\n$ read answer\n$ etcdctl put k v --lease=${lease}`,
+  );
+  await user.page.locator("#run-lines").click();
+  await expect.poll(() => user.commands()).toBe(2);
+  await user.page.reload();
+  await expect(user.page.locator(".paste ol")).toContainText("etcdctl put k v --lease=");
+  await expect(user.page.locator(".paste ol")).not.toContainText(lease);
+  await user.page.locator("#run-lines").click();
+  await user.type("yes");
+  await user.health("revision", /2$/);
+  await user.page.reload();
+  await user.health("revision", /2$/);
+  await expect(user.page.locator(".paste")).toHaveCount(0);
+  await user.leave();
+});
+
+test("storage: progress that cannot be saved is reported, and lasts until the reload", async ({ browser, appUrl }) => {
+  const prepare = (page) =>
+    page.addInitScript(() => {
+      const { setItem } = Storage.prototype;
+      Storage.prototype.setItem = function (key, value) {
+        if (key === "etcdscope.lessons") throw new DOMException("full", "QuotaExceededError");
+        setItem.call(this, key, value);
+      };
+    });
+  const user = await Learner.open(browser, appUrl, { query: "&lesson=core-keys&goto=2", prepare });
+  await expect(user.byTestId("kept")).toContainText("storage is full or blocked");
+  await user.tab("Playground").click();
+  await user.tab("Lessons").click();
+  await expect(user.byTestId("lesson-core-keys")).toHaveAttribute("data-state", "begun");
+  await user.leave();
+});
