@@ -6,7 +6,10 @@ import assert from "node:assert/strict";
 import { Visitor } from "../visitor.mjs";
 
 async function revision(visitor) {
-  return Number((await visitor.health("revision", /\d/)).replace(/\D/g, ""));
+  // The status bar is redrawn a few frames after the terminal.
+  const latest = await visitor.page.evaluate(() => window.etcdscope.state().revision);
+  await visitor.health("revision", new RegExp(`\\D${latest}$`));
+  return latest;
 }
 
 async function through(visitor, endpoint, at) {

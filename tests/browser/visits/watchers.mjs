@@ -42,7 +42,7 @@ const shown = (lang, options = {}) => async (browser, base) => {
   const event = visitor.byTestId("watchers").getByRole("button", { name: "r4" });
   await event.focus();
   await page.keyboard.press("Enter");
-  assert.equal(await event.getAttribute("aria-pressed"), "true");
+  await event.and(page.locator("[aria-pressed=true]")).waitFor();
   const wide = await page.evaluate(() => document.documentElement.scrollWidth);
   assert.ok(wide <= page.viewportSize().width, "the page scrolls sideways");
   await visitor.leave();
