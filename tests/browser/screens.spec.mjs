@@ -105,3 +105,32 @@ test("storage: progress that cannot be saved is reported, and lasts until the re
   await expect(user.byTestId("lesson-core-keys")).toHaveAttribute("data-state", "begun");
   await user.leave();
 });
+
+test("screens: a step that is typed while the catalog covers the lesson is saved", async ({ browser, appUrl }) => {
+  const user = await Learner.open(browser, appUrl, { query: "&mode=workbench&lesson=core-keys" });
+  await user.page.locator(".lesson .chips code").first().waitFor();
+  const commands = await user.page.locator(".lesson .chips code").allInnerTexts();
+  await user.byTestId("story").getByRole("button", { name: "Lessons", exact: true }).click();
+  await expect(user.byTestId("lesson-core-keys")).toHaveAttribute("data-state", "later");
+  for (const command of commands) await user.type(command);
+  await expect(user.byTestId("lesson-core-keys")).toHaveAttribute("data-state", "begun");
+  await user.leave();
+});
+
+test("screens: a search is still there after a look at an error that it found", async ({ browser, appUrl }) => {
+  const user = await Learner.open(browser, appUrl, { query: "&mode=lessons" });
+  await user.byTestId("seek").fill("etcdserver: no leader");
+  await user.byTestId("found").locator("button:has(code[lang=en])").first().click();
+  await user.button("All lessons").click();
+  await expect(user.byTestId("seek")).toHaveValue("etcdserver: no leader");
+  await user.leave();
+});
+
+test("screens: the presentation's menu survives a reload", async ({ browser, appUrl }) => {
+  const user = await Learner.open(browser, appUrl);
+  await user.page.locator("[data-act=present]").click();
+  await expect(user.page).toHaveURL(/mode=lessons/);
+  await user.page.reload();
+  await expect(user.page.locator(".presentation-menu")).toBeVisible();
+  await user.leave();
+});

@@ -6,7 +6,8 @@ use super::frame::{Context, Frame};
 use crate::article::Article;
 use article::ArticleChecker;
 
-pub(super) fn render(context: &Context) -> Html {
+#[component]
+pub(super) fn ArticleScreen(context: &Context) -> Html {
     let text = context
         .host
         .0

@@ -124,7 +124,7 @@ pub(super) fn open_text(host: &Host, name: &str, text: &str) {
     } else if let Some(progress) = SavedProgress::parse(text) {
         SavedProgress::load().merge(&progress);
         puzzle::import_progress(text);
-        host.set_page(host.page());
+        host.notify_changed();
     } else if looks_like_lesson(name, text) || lesson::parse(name, text).is_ok() {
         editor::open_with(host, text, true);
     } else {

@@ -6,7 +6,8 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::{
-    MAIN_BUTTON_ID, current::activity_screen, files, lecture::Place, navigation, pictures::Pictures,
+    MAIN_BUTTON_ID, current::activity_screen, files, lecture::Place, navigation,
+    pictures::Pictures, saved_progress::SavedProgress,
 };
 use lesson::Reference;
 use session::play::Progress;
@@ -35,6 +36,7 @@ pub(super) struct Context {
     pub session_id: u32,
     /// Changes whenever a screen is opened, even the same one again.
     pub page_id: u32,
+    pub progress_version: u32,
     /// Whether this is the Learn view, not the Workbench.
     pub is_in_learn: bool,
     pub is_presenting: bool,
@@ -58,6 +60,7 @@ impl Context {
             words: stable_pane.words,
             session_id: host.session_id(),
             page_id: host.page_id(),
+            progress_version: SavedProgress::version(),
             is_in_learn: host.mode() == Mode::Learn,
             is_presenting: browser::is_presenting(),
             place: Place::current(),

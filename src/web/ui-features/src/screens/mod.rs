@@ -1,7 +1,7 @@
 //! The screens other than the tour and the playground, and the navigation between all of them.
 //!
-//! A [`Screen`] is the parsed URL. [`current()`] returns the one to show, and [`render_screen`] picks its
-//! component. Each component holds its own state, and reaches other screens only through [`open`].
+//! A [`Screen`] is the parsed URL. [`current()`] returns the one to show, and `render_screen` picks its
+//! component. Each screen holds its own state, and reaches other screens only through [`open`].
 //! `docs/architecture.md` lists where each screen's state lives.
 
 mod article_page;
@@ -51,6 +51,7 @@ pub struct Props {
 #[component]
 pub fn Outlet(Props { pane, stable_pane }: &Props) -> Html {
     let context = Context::new(stable_pane, use_context::<Layout>());
+    let lesson = player::use_active_lesson(&pane.host);
     files::use_dropped_files(&pane.host);
     links::use_error_and_lesson_links(&pane.host);
     let host = pane.host.clone();
@@ -62,16 +63,16 @@ pub fn Outlet(Props { pane, stable_pane }: &Props) -> Html {
     // Always render three children. If their number changed, Yew would recreate the others.
     html! {
         <>
-            { render_screen(current(&pane.host), context.clone(), pane) }
+            { render_screen(current(&pane.host), context.clone(), lesson) }
             <ClassDialog words={pane.words} host={context.host.clone()} />
             { if context.is_startup_complete { render_deferred_parts(&context) } else { Html::default() } }
         </>
     }
 }
 
-/// Only a screen that follows the simulation gets `pane`. The others render when their context changes.
-fn render_screen(screen: Screen, context: Context, pane: &PanelProps) -> Html {
-    let is_opening = pane.host.screen_request().is_some();
+/// This runs on every simulation event. A component renders again only if its context has changed.
+fn render_screen(screen: Screen, context: Context, lesson: player::ActiveLesson) -> Html {
+    let is_opening = context.host.0.screen_request().is_some();
     match screen {
         Screen::Start
         | Screen::Tour { .. }
@@ -81,14 +82,14 @@ fn render_screen(screen: Screen, context: Context, pane: &PanelProps) -> Html {
             html! { <catalog::CatalogScreen ..context /> }
         }
         Screen::Slide => lecture::render_slide(&context),
-        Screen::Plan(text) => lecture::render_plan(&context, &text),
-        // The restored lesson must not take input while the URL is about to replace it.
+        Screen::Plan(text) => html! { <lecture::PlanScreen {context} {text} /> },
+        // The screens below need `prepare` to have run. A restored lesson must not take input meanwhile.
         _ if is_opening => frame::render_loading(&context),
-        Screen::Custom if pane.host.read(Session::lesson).is_none() => {
-            article_page::render(&context)
+        Screen::Custom if context.host.0.read(Session::lesson).is_none() => {
+            html! { <article_page::ArticleScreen ..context /> }
         }
         Screen::Lesson { .. } | Screen::Homework(_) | Screen::Custom => {
-            html! { <player::LessonScreen {context} pane={pane.clone()} /> }
+            player::render(&context, lesson)
         }
         Screen::Challenge(_) => html! { <challenge::ChallengeScreen ..context /> },
         Screen::Sheet(name) => html! { <sheet_page::SheetScreen {context} {name} /> },

@@ -1,12 +1,16 @@
 //! The user's progress through each lesson, saved in browser storage and exportable as a file.
 
-use std::fmt;
+use std::{cell::Cell, fmt};
 
 use lesson::{LessonSummary, Track};
 use ui_base::{name_map::NameMap, platform::storage::Key};
 
 /// The first token of a progress file, which identifies the format.
 const FILE_HEADER: &str = "etcdscope-lessons";
+
+thread_local! {
+    static WRITE_COUNT: Cell<u32> = const { Cell::new(0) };
+}
 
 /// The number of completed steps by lesson name, and the name of the lesson that was opened last.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -18,6 +22,11 @@ impl SavedProgress {
         let text = Key::LessonProgress.get();
         let Self(done, _) = text.as_deref().and_then(Self::parse).unwrap_or_default();
         Self(done, Key::LastLesson.get())
+    }
+
+    /// Returns a number that changes whenever this tab saves progress.
+    pub(super) fn version() -> u32 {
+        WRITE_COUNT.get()
     }
 
     /// Parses exported progress. Returns `None` if the text doesn't start with the file header.
@@ -85,6 +94,7 @@ impl SavedProgress {
     pub(super) fn record_step_count(&mut self, name: &str, steps: usize) {
         if steps > self.stored_step_count(name) {
             *self.0.entry(name) = steps;
+            WRITE_COUNT.set(WRITE_COUNT.get() + 1);
             Key::LessonProgress.set(&self.to_string());
         }
     }

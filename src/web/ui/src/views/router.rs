@@ -59,6 +59,7 @@ fn use_url_updates(host: &Host) {
                 (host.session_id(), host.page_id(), host.player_version()),
                 (
                     host.mode(),
+                    presentation::is_on(),
                     host.input_count() == 0,
                     host.screen_error().is_some(),
                 ),

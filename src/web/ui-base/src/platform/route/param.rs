@@ -20,7 +20,8 @@ macro_rules! params {
 }
 
 // The last column is what the parameter opens, if anything. `choice.js` needs that before the app
-// has loaded, and the test below generates its list.
+// has loaded, and the test below prints its list. "lessons" is a screen that both views have, and
+// "learn" one that only the Learn view has.
 params! {
     Lang "lang" Site "",
     Theme "theme" Site "",

@@ -76,6 +76,13 @@ impl Catalog<'_> {
 #[component]
 pub(super) fn CatalogScreen(context: &Context) -> Html {
     let search = search::use_search(context);
+    let search_error = search
+        .has_failed
+        .then(|| context.words.catalog.unavailable.to_owned());
+    let context = &Context {
+        error: context.error.clone().or(search_error),
+        ..context.clone()
+    };
     // The value of `page_id` when a presenter asked for all lessons instead of the demos.
     let all_lessons_page = use_state(|| None);
     let shows_demos = context.is_presenting && *all_lessons_page != Some(context.page_id);

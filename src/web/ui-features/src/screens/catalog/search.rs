@@ -8,7 +8,7 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use super::Catalog;
-use crate::screens::{frame::Context, navigation::open};
+use crate::screens::{frame::Context, navigation::open, session_local::SessionLocal};
 use lesson::{Answer, Hit, errors::KnownError, parse_answers, search};
 use ui_base::{
     assets,
@@ -79,37 +79,50 @@ pub(super) struct Search {
     pub(super) query: UseStateHandle<AttrValue>,
     /// `None` while the box is empty, or the index has not arrived.
     pub(super) results: Option<Vec<SearchResult>>,
+    /// Whether the index could not be fetched.
+    pub(super) has_failed: bool,
+}
+
+thread_local! {
+    /// The query to come back to from an error's page, since a log often matches several errors.
+    static KEPT_QUERY: SessionLocal<AttrValue> = SessionLocal::default();
 }
 
 #[hook]
 pub(super) fn use_search(context: &Context) -> Search {
-    let query = use_state_eq(AttrValue::default);
-    let corpus = use_state(|| None::<SearchCorpus>);
-    let is_fetching = use_mut_ref(|| false);
-    let (host, unavailable, loaded) = (
-        context.host.0.clone(),
-        context.words.catalog.unavailable,
-        corpus.clone(),
-    );
+    let host = context.host.0.clone();
+    let query = use_state_eq(|| KEPT_QUERY.with(|kept| kept.get(&host)));
+    let (corpus, has_failed) = (use_state(|| None::<SearchCorpus>), use_state_eq(|| false));
+    let is_requested = use_mut_ref(|| false);
+    let (on_corpus, on_failure) = (corpus.setter(), has_failed.setter());
     use_effect_with((*query).clone(), move |query| {
-        if !query.trim().is_empty() && loaded.is_none() && !is_fetching.replace(true) {
+        if !query.trim().is_empty() && !is_requested.replace(true) {
             spawn_local(async move {
                 let corpus = SearchCorpus::fetch().await;
-                is_fetching.replace(corpus.is_some());
-                host.set_screen_error(corpus.is_none().then(|| unavailable.to_owned()));
-                loaded.set(corpus);
+                is_requested.replace(corpus.is_some());
+                on_failure.set(corpus.is_none());
+                on_corpus.set(corpus);
             });
+        }
+        let query = query.clone();
+        move || {
+            let query = matches!(host.page(), Some(Screen::Error(_))).then_some(query);
+            KEPT_QUERY.with(|kept| kept.update(&host, |kept| *kept = query.unwrap_or_default()));
         }
     });
     let results = corpus
         .as_ref()
         .filter(|_| !query.trim().is_empty())
         .map(|corpus| corpus.search(&query));
-    Search { query, results }
+    Search {
+        query,
+        results,
+        has_failed: *has_failed,
+    }
 }
 
 pub(super) fn render_search_box(catalog: &Catalog<'_>) -> Html {
-    let (strings, Search { query, results }) = (&catalog.words.catalog, &catalog.search);
+    let (strings, Search { query, results, .. }) = (&catalog.words.catalog, &catalog.search);
     let (typed, cleared) = (query.setter(), query.setter());
     let oninput = move |event: InputEvent| {
         typed.set(

@@ -23,7 +23,7 @@ use crate::{
 pub(super) use catalog::{first_lecture_callback, is_search_for_lectures, render_lecture_list};
 use lesson::lecture::{Content, Lecture};
 pub(super) use opening::prepare_part;
-pub(super) use pages::{prepare_slide, render_plan, render_slide};
+pub(super) use pages::{PlanScreen, prepare_slide, render_slide};
 use session::{Seek, play};
 use ui_base::{
     command::UiCommand,

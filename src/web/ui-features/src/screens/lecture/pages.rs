@@ -1,4 +1,4 @@
-//! A lecture's two screens: a slide and the plan. Their state is the URL.
+//! A lecture's two screens: a slide and the plan. The URL holds the lecture and its part.
 
 use yew::prelude::*;
 
@@ -46,12 +46,19 @@ pub(in crate::screens) fn render_slide(context: &Context) -> Html {
     }
 }
 
-/// Renders a lecture's plan or, if its link is invalid, the error and the built-in lectures.
-pub(in crate::screens) fn render_plan(context: &Context, text: &str) -> Html {
+#[derive(PartialEq, Properties)]
+pub(in crate::screens) struct PlanProps {
+    pub context: Context,
+    pub text: String,
+}
+
+/// A lecture's plan or, if its link is invalid, the error and the built-in lectures.
+#[component]
+pub(in crate::screens) fn PlanScreen(PlanProps { context, text }: &PlanProps) -> Html {
     let (host, words) = (context.host.0.clone(), context.words);
     let body = match Lecture::parse(text) {
         Ok(lecture) => html! {
-            <Plan host={context.host.clone()} {words} lessons={library::summaries()} {lecture} text={text.to_owned()}
+            <Plan host={context.host.clone()} {words} lessons={library::summaries()} {lecture} text={text.clone()}
                 on_change={move |text| host.set_page(Some(Screen::Plan(text)))} />
         },
         Err(error) => html! {

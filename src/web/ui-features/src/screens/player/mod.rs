@@ -58,13 +58,12 @@ use ui_base::{
     prefs,
 };
 use ui_host::{
-    PanelProps,
     host::{Host, Session},
     visible_shells,
 };
 use view::{ClockState, LessonView};
 
-// These outlive the screen, so that a look at the catalog or at an error loses nothing.
+// These also survive a switch to the other view.
 thread_local! {
     /// The answer that the user chose for each question, keyed by [`question_key`].
     static GUESSES: RefCell<NameMap<Option<usize>>> = RefCell::default();
@@ -91,16 +90,16 @@ struct LessonState {
     revealed_step: Option<usize>,
 }
 
-#[derive(PartialEq, Properties)]
-pub(super) struct Props {
-    pub context: Context,
-    /// Changes on every simulation event.
-    pub pane: PanelProps,
+/// The active session's lesson, if it has one.
+pub(super) struct ActiveLesson {
+    controller: LessonController,
+    open: Option<(LessonVersion, Rc<Lesson>, Rc<Progress>)>,
 }
 
-#[component]
-pub(super) fn LessonScreen(Props { context, pane }: &Props) -> Html {
-    let host = &pane.host;
+/// Follows the active session's lesson. The terminal stays usable while a page covers the lesson, so progress,
+/// homework locks and *Run all* must go on there too.
+#[hook]
+pub(super) fn use_active_lesson(host: &Host) -> ActiveLesson {
     let controller = LessonController {
         host: host.clone(),
         state: use_mut_ref(|| LessonState {
@@ -120,7 +119,7 @@ pub(super) fn LessonScreen(Props { context, pane }: &Props) -> Html {
             .iter()
             .find_map(|picture| inspector_tab(*picture))
     });
-    use_effect_with(tab, |tab| {
+    use_effect_with(tab.filter(|_| !controller.is_in_learn()), |tab| {
         if tab.is_some() && !Route::current().has(Param::View) {
             LayoutCommand::PreselectTab(*tab).send();
         }
@@ -130,6 +129,11 @@ pub(super) fn LessonScreen(Props { context, pane }: &Props) -> Html {
         update_focus_after_render(&rendered);
         rendered.advance_autoplay();
     });
+    ActiveLesson { controller, open }
+}
+
+pub(super) fn render(context: &Context, ActiveLesson { controller, open }: ActiveLesson) -> Html {
+    let host = &controller.host;
     let Some((version, lesson, progress)) = open else {
         return frame::render_loading(context);
     };
@@ -211,13 +215,18 @@ impl LessonController {
 #[hook]
 fn use_player(host: &Host, is_open: bool) {
     let host = host.clone();
+    let is_missing =
+        !is_open && host.screen_request().is_none() && host.read(Session::lesson).is_some();
     use_effect_with(
-        (host.session_id(), is_open),
-        move |&(session_id, is_open)| {
-            if !is_open {
+        (host.session_id(), host.page_id(), is_missing),
+        move |&(session_id, page_id, is_missing)| {
+            if is_missing {
                 spawn_local(async move {
-                    match prepare_active_lesson(&host).await {
-                        Err(message) if host.session_id() == session_id => {
+                    let result = prepare_active_lesson(&host).await;
+                    let is_shown = (host.session_id(), host.page_id(), host.page())
+                        == (session_id, page_id, None);
+                    match result {
+                        Err(message) if is_shown => {
                             // An error about the URL matters more.
                             let message = host.screen_error().unwrap_or(message);
                             host.set_page(Some(Screen::Catalog));
