@@ -215,8 +215,12 @@ impl LessonController {
 #[hook]
 fn use_player(host: &Host, is_open: bool) {
     let host = host.clone();
-    let is_missing =
-        !is_open && host.screen_request().is_none() && host.read(Session::lesson).is_some();
+    // After a failure, the catalog shows the error until the user tries again.
+    let has_failed = host.page().is_some() && host.screen_error().is_some();
+    let is_missing = !is_open
+        && !has_failed
+        && host.screen_request().is_none()
+        && host.read(Session::lesson).is_some();
     use_effect_with(
         (host.session_id(), host.page_id(), is_missing),
         move |&(session_id, page_id, is_missing)| {
