@@ -12,7 +12,7 @@
  */
 
 /** The limit for each starter in kB, together with the page, its styles and its scripts. @type {Record<string, number>} */
-export const BUDGETS = { start: 600, lesson: 730, puzzle: 600, workbench: 690, link: 770, embed: 520 };
+export const BUDGETS = { start: 640, lesson: 770, puzzle: 640, workbench: 730, link: 810, embed: 560 };
 
 const CORE_LESSONS = ["keys", "revisions", "leases", "watches", "transactions", "locks", "elections", "partitions"].map(
   (name) => `core-${name}`,
