@@ -3,6 +3,8 @@
 //!
 //! The names are released, and some are also read by `choice.js`, `first.js`, `boot.js` and `site.js`.
 
+pub mod saved_work;
+
 use std::cell::{Cell, RefCell};
 
 use js_sys::Reflect;
@@ -50,6 +52,10 @@ pub enum Key<'a> {
     Submissions,
     LessonDraft,
     PreviousLessonDraft,
+    /// The index of [`saved_work`].
+    SavedIndex,
+    /// The contents of the item that has this line in the index.
+    SavedItem(&'a str),
     /// The open puzzle's name, and which of its screens is shown.
     PuzzleScreen,
     /// This tab's current session.
@@ -112,6 +118,8 @@ impl Key<'_> {
             Self::Submissions => ("class", "", Kind::Work),
             Self::LessonDraft => ("lesson-draft", "", Kind::Work),
             Self::PreviousLessonDraft => ("lesson-draft.previous", "", Kind::Work),
+            Self::SavedIndex => ("saved-1", "", Kind::Work),
+            Self::SavedItem(line) => ("saved-1.", line, Kind::Work),
             Self::PuzzleScreen => ("puzzle-screen", "", Kind::Tab),
             Self::Session => ("visit", "", Kind::Tab),
             Self::EarlierSessions => ("earlier", "", Kind::Tab),
