@@ -236,3 +236,25 @@ fn commands_for_a_lost_quorum_work_without_one() {
         }
     }
 }
+
+/// Without these warnings, the advice fails on real etcd in ways that the simulator cannot show.
+#[test]
+fn advice_names_the_releases_and_permissions_that_it_needs() {
+    let errors = known_errors();
+    for (name, terms) in [
+        ("no-space", &["3.5.5", "CORRUPT", "etcdutl defrag"][..]),
+        ("future-revision", &["3.5.10"]),
+        ("move-leader", &["3.4.21", "3.5.5"]),
+        ("timed-out-leader", &["slow fdatasync"]),
+        ("database-damaged", &["--experimental-corrupt-check-time"]),
+    ] {
+        let error = errors.iter().find(|error| error.name == name);
+        let why = &error.expect("the error is listed").why;
+        for term in terms {
+            assert!(
+                why.en.contains(term) && why.zh.contains(term),
+                "{name}: {term}"
+            );
+        }
+    }
+}
