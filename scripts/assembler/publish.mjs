@@ -18,6 +18,7 @@ import { transformSync } from "esbuild";
 
 import { addManifest } from "../startup/manifest.mjs";
 import { BUDGETS } from "../startup/scenarios.mjs";
+import { readWithInlineFonts } from "./fonts.mjs";
 import { KINDS } from "./kinds.mjs";
 import { zip } from "./zip.mjs";
 
@@ -99,10 +100,10 @@ function alone() {
   const given = { TEXTS: texts, PACKED: packed, GLUE: glue, ENGINE: engine };
   const lines = Object.entries(given).map(([name, it]) => `const ${name} = ${quoted(it)};\n`);
   const inline = [lines.join("") + around, read(boot)];
-  const css = read(style);
+  const css = readWithInlineFonts(dist, style);
   const policy =
     `default-src 'none'; script-src ${[choice, ...inline].map((it) => `'${digest(it)}'`).join(" ")} ` +
-    `blob: 'wasm-unsafe-eval'; style-src '${digest(css)}'; img-src data: blob:; ` +
+    `blob: 'wasm-unsafe-eval'; style-src '${digest(css)}'; font-src data:; img-src data: blob:; ` +
     `connect-src data: blob:; worker-src blob:; base-uri 'none'; form-action 'none'`;
   const meta = `<meta http-equiv="Content-Security-Policy" content="${policy}">`;
   const one = page

@@ -8,7 +8,9 @@ import { build } from "esbuild";
 import { browserslistToTargets, bundle as bundleCss } from "lightningcss";
 
 import { OLDEST_BROWSERS } from "./browsers.mjs";
+import { writeFonts } from "./fonts.mjs";
 import { ROOT } from "./paths.mjs";
+import { tokenPlugin } from "./token-values.mjs";
 
 /** Every post that uses etcdscope waits for etcd-scope.js. */
 const MAX_ELEMENT_BYTES = 6000;
@@ -45,6 +47,7 @@ export async function writeScriptsAndStyles(output, minify) {
       bundle: true,
       minify,
       target: OLDEST_BROWSERS.map((browser) => browser.join("")),
+      plugins: [tokenPlugin],
       logLevel: "warning",
       ...options,
     });
@@ -54,6 +57,7 @@ export async function writeScriptsAndStyles(output, minify) {
     bundle({ entryPoints: MODULES, format: "esm", minify: false }),
   ]);
   writeStyleSheets(output, minify);
+  writeFonts(output);
   const { size } = statSync(join(output, "etcd-scope.js"));
   if (minify && size > MAX_ELEMENT_BYTES) {
     throw new Error(`etcd-scope.js has ${size} bytes, and the limit is ${MAX_ELEMENT_BYTES}`);

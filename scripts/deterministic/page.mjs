@@ -5,6 +5,7 @@ import { fileURLToPath } from "node:url";
 
 import { chromium } from "playwright-core";
 
+import { loadFonts } from "../../src/web/ui/src/loading/fonts.js";
 import { installClock } from "./clock.browser.mjs";
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
@@ -43,6 +44,8 @@ export async function openApp(
   await page.route("**/post.html", (route) => route.fulfill({ body, contentType: "text/html" }));
   await page.goto(inIframe ? new URL("post.html", url).href : url);
   const frame = page.frames()[inIframe ? 1 : 0];
+  // Fonts arrive in real time, so they must be in place before the virtual clock starts.
+  await frame.evaluate(loadFonts);
   /** @param {string} module @param {string} name @param {unknown[]} args */
   const call = (module, name, ...args) =>
     frame

@@ -1,6 +1,6 @@
 // Lints the JavaScript and shell files that lint-exempt.txt does not list: ESLint and ShellCheck on
 // all of them, and the TypeScript checker on the JavaScript outside tests/. Prettier checks that JavaScript
-// and the style sheets.
+// and the style sheets, and Stylelint that the style sheets use the design tokens.
 //
 //   node scripts/linters/run.mjs [--fix] [ROOT]      --fix formats the files; ROOT defaults to this repository
 
@@ -12,7 +12,10 @@ import { parseArgs } from "node:util";
 
 import { ESLint } from "eslint";
 import * as prettier from "prettier";
+import stylelint from "stylelint";
 import ts from "typescript";
+
+import config, { EXEMPT_SHEETS } from "./stylelint.config.mjs";
 
 const REPOSITORY = fileURLToPath(new URL("../..", import.meta.url));
 const { values, positionals } = parseArgs({ options: { fix: { type: "boolean" } }, allowPositionals: true });
@@ -120,12 +123,23 @@ async function runPrettier(files) {
   return unformatted.join("\n");
 }
 
+/**
+ * @param {string[]} files
+ * @returns {Promise<string>} The findings, or an empty string.
+ */
+async function runStylelint(files) {
+  if (!files.length) return "";
+  const { errored, report } = await stylelint.lint({ cwd: ROOT, files, config, formatter: "unix" });
+  return errored ? `${report}Use the tokens and breakpoints of style/tokens.css.` : "";
+}
+
 const listed = readFileSync(join(ROOT, EXEMPT_LIST), "utf8").split("\n");
 const exempt = new Set(listed.filter((line) => line && !line.startsWith("#")));
 const files = listFiles("").filter((path) => !exempt.has(path));
 /** @param {ReturnType<typeof languageOf>} language */
 const filesIn = (language) => files.filter((path) => languageOf(path) === language);
 const javascript = filesIn("javascript");
+const sheets = files.filter((path) => path.endsWith(".css"));
 const shell = filesIn("shell");
 
 const findings = [
@@ -133,7 +147,8 @@ const findings = [
     .filter((path) => !existsSync(join(ROOT, path)))
     .map((path) => `${EXEMPT_LIST}: ${path} does not exist. Remove the line, or update it if the file moved.`),
   ...filesIn("node-without-extension").map((path) => `${path}: add the extension .mjs, so that it can be checked.`),
-  await runPrettier([...javascript, ...files.filter((path) => path.endsWith(".css"))]),
+  await runPrettier([...javascript, ...sheets]),
+  await runStylelint(sheets.filter((path) => !EXEMPT_SHEETS.test(path))),
   await runEslint(javascript),
   runTypeChecker(javascript.filter((path) => !path.startsWith("tests/"))),
   runShellCheck(shell),

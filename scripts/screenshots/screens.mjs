@@ -29,6 +29,9 @@ const WORKBENCH = "?mode=workbench";
 
 /** @type {Record<string, Screen>} */
 export const SCREENS = {
+  gallery: { url: "?gallery" },
+  dialog: { url: "?gallery", steps: ["click [popovertarget=gallery-dialog]"] },
+  "header-menu": { url: PLAYGROUND, steps: ["click [popovertarget=menu]"] },
   tour: { url: "?mode=learn" },
   "tour-write": { url: "?mode=learn", steps: ["press"] },
   "tour-late": { url: "?mode=learn&stage=8" },

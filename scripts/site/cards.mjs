@@ -38,6 +38,7 @@ export async function cardRenderer(page, language, siteCss) {
   await page.setContent(
     `<!doctype html><html lang="${language}" data-theme="light"><style>${css}</style><body></body></html>`,
   );
+  await page.$eval("html", (root) => Promise.all([...root.ownerDocument.fonts].map((font) => font.load())));
   /** @param {Card} card @param {string} path */
   return async ({ brand, heading, label, panel }, path) => {
     const html = `<div class="text"><div class="brand">${brand}</div>${heading}<p class="label">${label}</p></div><figure>${panel}</figure>`;

@@ -11,6 +11,7 @@ import { join } from "node:path";
 
 import { parseHTML } from "linkedom";
 
+import { readWithInlineFonts } from "../assembler/fonts.mjs";
 import { TIMEOUT_MS, launchBrowser, openApp } from "../deterministic/page.mjs";
 import { serve } from "../server.mjs";
 import { cardRenderer } from "./cards.mjs";
@@ -117,7 +118,7 @@ function pictureStyles(captures) {
 
 /** @param {Browser} browser @param {string} language @param {Page[]} pages @param {Captures} captures */
 async function writePages(browser, language, pages, captures) {
-  const renderCard = await cardRenderer(await newPage(browser), language, readFileSync(join(dist, "site.css"), "utf8"));
+  const renderCard = await cardRenderer(await newPage(browser), language, readWithInlineFonts(dist, "site.css"));
   for (const page of pages) {
     const picture = fillPage(page, captures);
     if (!picture) continue;

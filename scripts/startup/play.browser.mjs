@@ -37,6 +37,8 @@ async function click(element) {
   await point(element, "pointerover", "pointerdown", "mousedown");
   element.focus();
   await point(element, "pointerup", "click");
+  // The virtual clock withholds the browser's own event, whose timing varies.
+  if (element instanceof HTMLButtonElement) element.popoverTargetElement?.dispatchEvent(new Event("toggle"));
 }
 
 /** @param {string} key Such as `Enter`, or `^c` for Ctrl-C. */
@@ -82,6 +84,12 @@ async function lookAround() {
       .then(() => wait(800))
       .then(() => point(term, "pointerout"));
   for (const element of document.querySelectorAll(".shell")) element.dispatchEvent(new Event("scroll"));
+  const menuButton = document.querySelector(".header [popovertarget=menu]");
+  if (menuButton instanceof HTMLElement) {
+    await click(menuButton);
+    await pressKey("ArrowDown");
+    await click(menuButton);
+  }
   await click(document.body);
   for (const element of document.querySelectorAll("#command, #tour-button")) {
     if (element instanceof HTMLElement) element.focus();

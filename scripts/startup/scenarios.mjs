@@ -95,17 +95,19 @@ export const SCENARIOS = {
       query: "?stage=12",
       steps: [
         "press",
-        "click .learn-top a:nth-child(2)",
-        "click .learn-top a:nth-child(3)",
-        "click .learn-top a:nth-child(4)",
-        "click .learn-workbench",
+        "click .header a:nth-child(2)",
+        "click .header a:nth-child(3)",
+        "click .header a:nth-child(4)",
+        "click [data-act=workbench]",
       ],
     },
     {
       steps: [
-        "click .learn-top [lang]",
-        "click .learn-top > :last-child",
-        "click .learn-top a:nth-child(3)",
+        "click .header [lang]",
+        "click [popovertarget=menu]",
+        "click [data-act=theme]",
+        "click [popovertarget=menu]",
+        "click .header a:nth-child(3)",
         "click [data-testid=lesson-core-keys]",
         "press",
         ...each("$", SIMPLE),
@@ -183,7 +185,7 @@ export const SCENARIOS = {
       devices: 8,
     },
     { link: [...each("$", ORDINARY), ...WATCH], steps: ["wait 4000", "state", "look"] },
-    { link: ["click .learn-top a:nth-child(2)", ...each("$", [...SIMPLE, ...FAULTS])], steps: ["wait 2000", "look"] },
+    { link: ["click .header a:nth-child(2)", ...each("$", [...SIMPLE, ...FAULTS])], steps: ["wait 2000", "look"] },
     // On a slow device, the Workbench shows a new cluster until the link has been decoded.
     ...[2, 3, 8].map((latency) => ({
       link: each("exec", SHORT_SESSION),

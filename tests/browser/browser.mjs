@@ -76,7 +76,7 @@ export async function watchedPage(browser, base, { mode = "workbench", ...option
   page.on("requestfailed", (request) => {
     const why = request.failure()?.errorText;
     // What comes after the first answer is still on its way when a visitor reloads at once.
-    if (why === "net::ERR_ABORTED" && /\/etcdscope[^/]*\.wasm|\.screen\.json$|\.story$|\/puzzles\.txt$|_drawings\.txt$|\/errors\.txt$/.test(request.url())) return;
+    if (why === "net::ERR_ABORTED" && /\/etcdscope[^/]*\.wasm|\.screen\.json$|\.story$|\.woff2$|\/puzzles\.txt$|_drawings\.txt$|\/errors\.txt$/.test(request.url())) return;
     troubles.push(`request failed: ${request.url()} ${why}`);
   });
   page.on("request", (request) => {

@@ -21,7 +21,12 @@ export class Learner extends Visitor {
   }
 
   tab(name) {
-    return this.page.locator(".learn-top").getByRole("link", { name, exact: true });
+    return this.page.locator(".header").getByRole("link", { name, exact: true });
+  }
+
+  async chooseFromMenu(name) {
+    await this.page.locator("[popovertarget=menu]:visible").click();
+    await this.page.getByRole("menuitem", { name }).click();
   }
 
   async stage() {

@@ -132,7 +132,7 @@ export class Lecturer {
     const key = kind === 0 || kind === 2 || this.random(2) ? "PageDown" : "PageUp";
     const name = `detour ${kind} (${commands}) and ${key} at ${JSON.stringify(screen)}`;
     if (kind === 0) {
-      await this.click(".learn-top [href*='mode=playground']");
+      await this.click(".header [href*='mode=playground']");
     } else if (kind === 1 && (await this.page.run(() => Boolean(document.querySelector(".learn-member.leader"))))) {
       await this.click(".learn-member.leader");
       const { isAway } = await this.click("[role=menuitem]");

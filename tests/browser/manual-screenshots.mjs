@@ -18,11 +18,11 @@ import { Visitor } from "./visitor.mjs";
 const AREAS = [
   ["header.bar", 0.22, 0.5],
   ["header.bar + *", 0.55, 0.5],
-  [".panel.cluster", 0.1, 0.15],
+  [".legacy-panel.cluster", 0.1, 0.15],
   [".log", 0.85, 0.5],
-  [".panel.terminal", 0.85, 0.9],
-  [".panel.inspector", 0.5, 0.42],
-  [".panel.timeline", 0.92, 0.6],
+  [".legacy-panel.terminal", 0.85, 0.9],
+  [".legacy-panel.inspector", 0.5, 0.42],
+  [".legacy-panel.timeline", 0.92, 0.6],
 ];
 
 const [server, browser] = await Promise.all([serveDist(), launch()]);

@@ -61,7 +61,7 @@ export class Puzzler extends Learner {
       await this.reach(this.page.locator(`#txn-${part}`));
       await this.page.keyboard.insertText(lines.splice(0, lines.indexOf("") + 1).join("\n"));
     }
-    await this.activate(this.page.locator(".puzzle-txn .button").first());
+    await this.activate(this.page.locator(".puzzle-txn .legacy-button").first());
   }
 
   async play(...moves) {

@@ -102,7 +102,7 @@ test("storage: progress that cannot be saved is reported, and lasts until the re
   await expect(user.byTestId("kept")).toContainText("storage is full or blocked");
   await user.tab("Playground").click();
   await user.tab("Lessons").click();
-  await expect(user.byTestId("lesson-core-keys")).toHaveAttribute("data-state", "begun");
+  await expect(user.byTestId("lesson-core-keys").locator(".goal__mark--begun")).toBeVisible();
   await user.leave();
 });
 
@@ -111,9 +111,9 @@ test("screens: a step that is typed while the catalog covers the lesson is saved
   await user.page.locator(".lesson .chips code").first().waitFor();
   const commands = await user.page.locator(".lesson .chips code").allInnerTexts();
   await user.byTestId("story").getByRole("button", { name: "Lessons", exact: true }).click();
-  await expect(user.byTestId("lesson-core-keys")).toHaveAttribute("data-state", "later");
+  await expect(user.byTestId("lesson-core-keys").locator(".goal__mark")).toHaveClass("goal__mark");
   for (const command of commands) await user.type(command);
-  await expect(user.byTestId("lesson-core-keys")).toHaveAttribute("data-state", "begun");
+  await expect(user.byTestId("lesson-core-keys").locator(".goal__mark--begun")).toBeVisible();
   await user.leave();
 });
 
@@ -128,7 +128,7 @@ test("screens: a search is still there after a look at an error that it found", 
 
 test("screens: the presentation's menu survives a reload", async ({ browser, appUrl }) => {
   const user = await Learner.open(browser, appUrl);
-  await user.page.locator("[data-act=present]").click();
+  await user.chooseFromMenu("Present");
   await expect(user.page).toHaveURL(/mode=lessons/);
   await user.page.reload();
   await expect(user.page.locator(".presentation-menu")).toBeVisible();

@@ -185,7 +185,7 @@ export class Visitor {
 
   /** What is said above the panels of a visit from elsewhere; another one speaks of a kept visit. */
   notice() {
-    return this.page.locator(".notice:not([data-testid])");
+    return this.page.locator(".legacy-notice:not([data-testid])");
   }
 
   async chooseShell(name) {

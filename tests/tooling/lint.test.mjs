@@ -52,3 +52,20 @@ test("an exemption for a file that does not exist is an error", (context) => {
   assert.equal(status, 1);
   assert.match(stderr, /src\/gone\.js does not exist/);
 });
+
+test("literal font sizes, radii, colors and new breakpoints are reported, except in legacy sheets", (context) => {
+  const literals = [
+    "a { font-size: 13px }",
+    "a { font: 600 1rem var(--font-sans) }",
+    "a { border-top-left-radius: 3px }",
+    "a { border: 1px solid #abc }",
+    "a { color: red }",
+    "a { --mine: rgb(0 0 0) }",
+    "@media (max-width: 800px) {}",
+    "@media (width < 50em) {}",
+  ];
+  const allowed = "@media (max-width: 719px) { a { font: var(--text-body); border-radius: var(--radius-panel) 0 } }";
+  const sheet = [...literals, allowed].join("\n");
+  const { stderr } = lint(context, { "style/new.css": sheet, "style/legacy/old.css": sheet });
+  assert.deepEqual(new Set(stderr.match(/\w+\.css:\d+/g)), new Set(literals.map((_, index) => `new.css:${index + 1}`)));
+});

@@ -12,7 +12,7 @@ async function search(browser, base) {
   await student.tab("Lessons").click();
   const box = student.byTestId("seek");
   await box.fill("必须连接 Leader 吗");
-  await student.page.locator(".answer[data-found=any-member]").waitFor();
+  await student.page.locator(".card[data-found=any-member]").waitFor();
   await box.fill(
     '{"level":"warn","ts":"2026-02-03T02:14:07.1Z","msg":"served a response","caller":"x.go:1","error":"etcdserver: mvcc: database space exceeded"}',
   );
@@ -20,7 +20,7 @@ async function search(browser, base) {
   assert.deepEqual(await found(student), ["no-space", "space"]);
   assert.deepEqual(await violations(student.page), []);
   await box.press("Enter");
-  await student.byTestId("error-no-space").locator(".chip").first().click();
+  await student.byTestId("error-no-space").locator(".legacy-chip").first().click();
   assert.equal(await student.page.locator("#command").inputValue(), "etcdctl endpoint status --cluster -w table");
   await student.button("All lessons").click();
   await box.fill("split brain");
@@ -62,7 +62,8 @@ async function continues(browser, base) {
       localStorage.setItem("etcdscope.last-lesson", last);
     }, saved);
   const later = await Student.open(browser, base, { query: "&mode=lessons", prepare });
-  assert.match(await later.byTestId("continue").innerText(), /compare and swap.*\s+Continue at step 2 of 3/);
+  assert.match(await later.byTestId("next-lesson").innerText(), /compare and swap/);
+  assert.match(await later.byTestId("continue").innerText(), /Continue at step 2 of 3/);
   await later.byTestId("continue").click();
   await later.atStep(2);
   await later.leave();

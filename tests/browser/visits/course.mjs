@@ -12,7 +12,7 @@ const shown = (visitor) => visitor.page.locator(".lesson li[aria-current]");
 
 /** Runs the lines of the step that shows, each once the one before has ended, until it is done. */
 async function run(visitor) {
-  const chips = shown(visitor).locator(".chip");
+  const chips = shown(visitor).locator(".legacy-chip");
   await chips.first().waitFor();
   for (let at = 0; at < (await chips.count()); at += 1) {
     await chips.nth(at).click();
@@ -129,7 +129,7 @@ async function kept(browser, base) {
   await visitor.leave();
 
   const other = await Visitor.open(browser, base);
-  assert.equal(await other.byTestId("lesson-txn").getAttribute("data-state"), "later");
+  assert.equal(await other.byTestId("lesson-txn").locator(".goal__mark").getAttribute("class"), "goal__mark");
   await other.page.getByLabel("Open a file…")
     .setInputFiles({ name: "saved.txt", mimeType: "text/plain", buffer: saved });
   await other.until(

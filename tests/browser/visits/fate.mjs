@@ -101,7 +101,7 @@ async function revisionsFollowALivingMember(browser, base) {
   await visitor.chooseEndpoint("127.0.0.1:22379");
   await visitor.type("etcdctl put k new");
   await visitor.advance(100);
-  const card = visitor.page.locator(".card");
+  const card = visitor.page.locator(".legacy-card");
   await visitor.until(async () => /"new"/.test(await card.innerText()), "the newest value shows");
   const store = visitor.page.locator(".store-tools .store-of select");
   await store.selectOption("infra1");

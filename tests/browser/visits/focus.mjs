@@ -58,7 +58,7 @@ async function lesson(browser, base) {
   const visitor = await Visitor.open(browser, base);
   const { page } = visitor;
   await clicked(visitor, visitor.byTestId("continue"), "a lesson began");
-  const chip = page.locator('[data-testid="step-1"] .chip').first();
+  const chip = page.locator('[data-testid="step-1"] .legacy-chip').first();
   await chip.click();
   await visitor.until(async () => (await chip.getAttribute("data-ran")) === "true", "it did not run");
   const before = await visitor.commands();

@@ -179,7 +179,7 @@ async function lesson(browser, base) {
   const visitor = await Visitor.open(browser, base);
   await visitor.types("etcdctl put mine 1", "OK");
   await visitor.byTestId("lesson-article").click();
-  await visitor.byTestId("step-1").locator(".chip").click();
+  await visitor.byTestId("step-1").locator(".legacy-chip").click();
   const done = () => visitor.until(
     async () => (await visitor.byTestId("step-1").getAttribute("data-state")) === "done",
     "the first step is not done");

@@ -47,9 +47,9 @@ async function own(browser, base) {
   await panel.getByText(/copied/i).first().waitFor();
   await visitor.page.reload();
   await visitor.settled();
-  await visitor.page.locator(".notice .asked").getByText("Which entry was lost?").waitFor();
+  await visitor.page.locator(".legacy-notice .asked").getByText("Which entry was lost?").waitFor();
   await show(visitor);
-  await visitor.page.locator(".notice .asked").waitFor();
+  await visitor.page.locator(".legacy-notice .asked").waitFor();
   await visitor.leave();
 }
 

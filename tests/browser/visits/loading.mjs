@@ -241,7 +241,7 @@ const randomInput = (firstSeed, count) => async (browser) => {
         await page.keyboard.press("Enter");
         if (!random.below(3)) await page.keyboard.press("Escape");
         await page.mouse.move(random.below(1440), random.below(900));
-        const harmless = await page.locator(":is(.inspector [role=tab], .learn-top > :last-child):visible").all();
+        const harmless = await page.locator(":is(.inspector [role=tab], .header [data-act=language]):visible").all();
         await random.one(harmless)?.click({ force: true });
         await page.evaluate(
           (count) => window.importsUntilTrap <= 0 && (window.importsUntilTrap = count),
@@ -304,7 +304,7 @@ const blockOffline = (browser) =>
     await page.locator("etcd-scope > pre").getByText("OK").waitFor();
     assert.equal(await page.getByRole("alert").count(), 0);
     assert.equal(
-      await page.frameLocator("iframe").locator(".panel").count(),
+      await page.frameLocator("iframe").locator(".legacy-panel").count(),
       0,
       "a block without a picture has no panels",
     );

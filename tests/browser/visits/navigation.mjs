@@ -8,7 +8,7 @@ import { Student } from "../lessons.mjs";
 const keys = (user) =>
   user.page.evaluate(async () => (await window.etcdscope.exec("etcdctl get my/ --prefix --keys-only")).stdout.trim());
 const onTab = (user, name) => user.page.locator(`[data-rest=here] [data-tab=${name}]`).waitFor();
-const notices = (user) => user.page.locator(".notice[data-shown=true]").allInnerTexts();
+const notices = (user) => user.page.locator(".legacy-notice[data-shown=true]").allInnerTexts();
 
 async function backAndForward(browser, base) {
   const user = await Student.open(browser, base, { query: "&mode=playground" });
@@ -204,8 +204,8 @@ async function mergedLesson(browser, base) {
   await user.page.waitForURL(/lesson=partition/);
   await user.tab("Lessons").click();
   await user.byTestId("lesson-partition").waitFor();
-  assert.equal(await user.page.locator(".track").getByTestId("lesson-reads").count(), 0);
-  assert.ok(await user.page.locator(".merged-lessons").getByTestId("lesson-reads").isVisible());
+  assert.equal(await user.page.locator(".catalog__tracks").getByTestId("lesson-reads").count(), 0);
+  assert.ok(await user.page.locator(".catalog__merged").getByTestId("lesson-reads").isVisible());
   await user.leave();
 }
 

@@ -125,7 +125,7 @@ async function sharesReplayAndProgress(browser, base) {
     user.page.waitForEvent("download"),
     user.page.locator("[download='etcdscope-lessons.txt']").click(),
   ]);
-  await friend.page.locator(".files input[type=file]").setInputFiles(await download.path());
+  await friend.page.locator("[data-testid=own-files] input[type=file]").setInputFiles(await download.path());
   await friend.page.waitForFunction(() => localStorage.getItem("etcdscope.puzzle.dethrone").includes('"stars":3'));
   await friend.tab("Puzzles").click();
   await friend.page.getByRole("link", { name: /quiet coup/ }).click();
@@ -136,7 +136,7 @@ async function sharesReplayAndProgress(browser, base) {
 async function opensCustomPuzzle(browser, base) {
   const teacher = await Puzzler.open(browser, base, "", CLIPBOARD);
   await teacher.tab("Lessons").click();
-  await teacher.page.locator(".files textarea").evaluate(
+  await teacher.page.locator("[data-testid=own-files] textarea").evaluate(
     (field, text) => {
       field.value = text;
       field.dispatchEvent(new Event("input", { bubbles: true }));

@@ -30,7 +30,7 @@ async function markupStaysText(browser, base) {
   const { page } = learner;
   await learner.enter("etcdctl put '<b>&' '<script>'; etcdctl put bell $'\\x07'", "OK");
   await learner.byTestId("rev-3-0").waitFor();
-  await learner.button("Save a picture…").click();
+  await learner.chooseFromMenu("Save a picture…");
   await page.getByRole("dialog").waitFor();
   assert.deepEqual(await violations(page), []);
 
@@ -55,7 +55,7 @@ async function markupStaysText(browser, base) {
 async function htmlPicture(browser, base) {
   const learner = await Learner.open(browser, base, { query: "&lesson=partition&goto=3", reducedMotion: "reduce" });
   await learner.page.locator(".log-picture").getByText("put price 20").first().waitFor();
-  await learner.button("Save a picture…").click();
+  await learner.chooseFromMenu("Save a picture…");
   const { text } = await parse(learner.page, (await download(learner.page, "Save “Raft log” as SVG")).bytes);
   assert.match(text, /put price 11[^]*put price 20/);
   await learner.leave();

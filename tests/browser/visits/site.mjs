@@ -92,9 +92,9 @@ async function withoutJavaScript(browser, base) {
   // The figure follows the theme, and has a narrower drawing for phones.
   const nameColor = () =>
     cluster.locator("text", { hasText: "infra3" }).evaluate((text) => getComputedStyle(text).fill);
-  assert.equal(await nameColor(), "rgb(21, 25, 29)");
+  assert.equal(await nameColor(), "rgb(22, 24, 29)");
   await page.emulateMedia({ colorScheme: "dark" });
-  assert.equal(await nameColor(), "rgb(231, 234, 236)");
+  assert.equal(await nameColor(), "rgb(236, 238, 242)");
   await page.setViewportSize(PHONE);
   assert.equal(await cluster.getAttribute("class"), "narrow");
   assert.deepEqual(

@@ -50,7 +50,7 @@ async function everyField(browser, base) {
   await student.button("Run Go code").tap();
   await check("#command", ".terminal");
   await check(".code", ".learn-editor");
-  await student.page.locator(".learn-workbench").tap();
+  await student.chooseFromMenu("Open in the Workbench");
   await student.paste('func Greet() {\n\tfmt.Println("good", "morning")\n}');
   await check(".code", ".inspector");
   await student.button("Run").tap();

@@ -127,7 +127,7 @@ async function hide(browser, base) {
   const link = await pastLink(visitor);
   await visitor.page.evaluate((it) => etcdscope.open(it), link);
   const notice = visitor.notice();
-  const panel = () => visitor.page.locator(".panel.lesson").boundingBox();
+  const panel = () => visitor.page.locator(".legacy-panel.lesson").boundingBox();
   await visitor.button("Hide").waitFor();
   const before = await panel();
   await visitor.button("Hide").click();
@@ -156,7 +156,7 @@ async function thin(browser, base) {
     assert.ok(lines.every((it) => it <= 44), `${lang}: lines of ${lines} px`);
     const entries = visitor.page.locator('[data-testid^="entry-infra1-"]');
     const box = await entries.last().boundingBox();
-    const below = await visitor.page.locator(".panel.terminal").boundingBox();
+    const below = await visitor.page.locator(".legacy-panel.terminal").boundingBox();
     assert.ok(box.y + box.height <= below.y, `${lang}: the log is cut off`);
     await visitor.leave();
   }
@@ -235,14 +235,14 @@ async function alarm(browser, base) {
   await says(visitor, /· NOSPACE, no puts \(fix: compact, defrag, disarm\) · nothing pending$/);
   const look = () => visitor.page.locator(".banner .how").evaluate((it) => {
     const [red, box] = [document.createElement("i"), it.getBoundingClientRect()];
-    red.style.color = "var(--bad)";
+    red.style.color = "var(--color-danger)";
     it.append(red);
     const [wanted, color] = [red, it].map((part) => getComputedStyle(part).color);
     red.remove();
     return { isRed: color === wanted, isWhole: it.scrollWidth <= it.clientWidth + 1 && box.right <= innerWidth };
   });
   assert.deepEqual(await look(), { isRed: true, isWhole: true });
-  const language = visitor.page.locator(".choices .button").first();
+  const language = visitor.page.locator(".choices .legacy-button").first();
   for (const wanted of [/NOSPACE 不可写/, /NOSPACE, no puts/]) {
     await language.click();
     await says(visitor, wanted);

@@ -40,7 +40,7 @@ async function press(visitor, name, key = "Tab") {
 
 /** Runs every line of the step that shows, in their order. */
 async function runLines(visitor, words, step) {
-  const chips = step.locator(".chip");
+  const chips = step.locator(".legacy-chip");
   const count = await chips.count();
   assert.ok(count > 0, "a step has lines");
   for (let at = 0; at < count; at += 1) {
@@ -113,16 +113,16 @@ const past = async (browser, base) => {
     async () => (await step.getAttribute("data-state")) === wanted,
     `step 1 is not ${wanted}`,
   );
-  await step.locator(".chip").click();
+  await step.locator(".legacy-chip").click();
   await state("done");
   await visitor.pause();
   const { time } = await visitor.state();
   await visitor.exec("sim seek 1.6s");
   assert.ok((await visitor.state()).time < time);
   await state("current");
-  await step.locator(".chip").click();
+  await step.locator(".legacy-chip").click();
   await state("done");
-  assert.equal(await step.locator(".chip").getAttribute("aria-label"),
+  assert.equal(await step.locator(".legacy-chip").getAttribute("aria-label"),
     "Run go run client-prefix.go");
   await visitor.leave();
 };
@@ -130,7 +130,7 @@ const past = async (browser, base) => {
 /** Of two lines that are alike one run marks one; Show me runs both. */
 const twice = async (browser, base) => {
   const visitor = await Visitor.open(browser, base, { query: "&lesson=space" });
-  const chips = visitor.byTestId("step-1").locator(".chip");
+  const chips = visitor.byTestId("step-1").locator(".legacy-chip");
   await chips.first().waitFor();
   const ran = () => chips.evaluateAll((all) => all.map((it) => it.dataset.ran));
   await chips.nth(0).click();

@@ -40,7 +40,7 @@ async function firstLesson(browser, base) {
   await student.byTestId("task-solved").getByText("Solved!").waitFor();
   assert.equal(await student.byTestId("recap").locator("li").count(), 3);
   await student.button("All lessons").click();
-  assert.match(await student.byTestId("continue").innerText(), /What is a revision/);
+  assert.match(await student.byTestId("next-lesson").innerText(), /What is a revision/);
   await student.leave();
 }
 

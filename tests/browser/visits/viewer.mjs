@@ -208,7 +208,7 @@ async function phone(browser, base) {
   await parts(page);
   const name = viewer(page).getByRole("tab", { name: long }).locator("span");
   const [whole, seen] = await name.evaluate((it) => [it.scrollWidth, it.clientWidth]);
-  assert.ok(whole > seen && seen < 300, `${seen} of ${whole} are seen`);
+  assert.ok(whole > seen && seen < page.viewportSize().width, `${seen} of ${whole} are seen`);
   await viewer(page).getByText("文件只在浏览器本地读取，不会上传").waitFor();
   const body = viewer(page).locator(".viewer-body");
   const [inner, outer] = await body.evaluate((it) => [it.scrollWidth, it.clientWidth]);

@@ -1,7 +1,8 @@
-//! Browser APIs, the URL, drawing helpers, UI strings and commands for the web app.
+//! Browser APIs, the URL, components, drawing helpers, UI strings and commands for the web app.
 
 pub mod assets;
 pub mod command;
+pub mod components;
 pub mod drawing;
 pub mod go;
 pub mod i18n;

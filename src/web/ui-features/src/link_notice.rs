@@ -137,7 +137,7 @@ pub fn render_link_notice(host: &Host, strings: &'static Strings) -> Html {
     let button = |label: &'static str, action: fn(&Host)| {
         let host = host.clone();
         let onclick = Callback::from(move |_: MouseEvent| action(&host));
-        html! { <button type="button" class="button" {onclick}>{ label }</button> }
+        html! { <button type="button" class="legacy-button" {onclick}>{ label }</button> }
     };
     // The question that the link's author attached for its recipients.
     let question_text = Some(link_question(host))
@@ -161,7 +161,7 @@ pub fn render_link_notice(host: &Host, strings: &'static Strings) -> Html {
         .collect::<Vec<_>>()
         .join(" ");
     html! {
-        <div class="notice" data-shown={shown.to_string()} data-alarm={is_error.to_string()}
+        <div class="legacy-notice" data-shown={shown.to_string()} data-alarm={is_error.to_string()}
             data-calm={is_informational.to_string()}>
             <div role="status" aria-live="off">
                 <Announcement first={true} text={announcement} />
@@ -177,7 +177,7 @@ pub fn render_link_notice(host: &Host, strings: &'static Strings) -> Html {
             }
             { file_picker }
             if let Some((line, source)) = first_invalid_line(host) {
-                <button type="button" class="button" onclick={make_partial_replay_handler(host, source)}>
+                <button type="button" class="legacy-button" onclick={make_partial_replay_handler(host, source)}>
                     { (strings.open_up_to)(line) }
                 </button>
             }

@@ -5,6 +5,7 @@ use yew::prelude::*;
 
 use crate::host::{Host, Session};
 use ui_base::{
+    components::Dialog,
     drawing::formatting::format_seconds,
     i18n::Strings,
     platform::announce::{self, AnnouncementKind},
@@ -54,16 +55,11 @@ pub fn ChangesSinceButton(props: &Props) -> Html {
     };
     html! {
         <>
-            <button type="button" class="button since" data-kind="small" aria-haspopup="dialog"
+            <button type="button" class="legacy-button since" data-kind="small" aria-haspopup="dialog"
                 popovertarget={ID} {onclick}>{ strings.banner.what_changed }</button>
-            <div class="map" id={ID} popover="auto" role="dialog" aria-labelledby="since-title">
-                <div class="map-head">
-                    <h2 id="since-title">{ &content.0 }</h2>
-                    <button type="button" class="button" popovertarget={ID}
-                        popovertargetaction="hide">{ strings.menu.close }</button>
-                </div>
+            <Dialog id={ID} title={content.0.clone()} words={strings}>
                 <ul>{ for content.1.iter().map(|text| html! { <li>{ text }</li> }) }</ul>
-            </div>
+            </Dialog>
         </>
     }
 }

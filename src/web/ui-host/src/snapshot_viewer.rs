@@ -12,7 +12,7 @@ pub fn render_open_viewer_button(host: &Host, strings: &Strings) -> Html {
     let host = host.clone();
     let onclick = move |_: MouseEvent| open_snapshot_viewer(&host, &JsValue::UNDEFINED);
     html! {
-        <button type="button" class="button" data-kind="small" {onclick}>
+        <button type="button" class="legacy-button" data-kind="small" {onclick}>
             { strings.menu.database }
         </button>
     }

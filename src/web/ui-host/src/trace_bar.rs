@@ -199,7 +199,7 @@ pub fn trace_bar(pane: &PanelProps) -> Html {
                 reveal_in_panel(&destination);
             });
             html! {
-                <button type="button" class="button" data-kind="quiet" data-shape="square"
+                <button type="button" class="legacy-button" data-kind="quiet" data-shape="square"
                     aria-label={title} title={title} aria-description=""
                     disabled={*to == TraceTarget::Nothing || to == target} {onclick}>
                     <span aria-hidden="true">{ symbol }</span>
@@ -207,7 +207,7 @@ pub fn trace_bar(pane: &PanelProps) -> Html {
             }
         };
     let close = html! {
-        <button type="button" class="button" data-kind="quiet" data-shape="square"
+        <button type="button" class="legacy-button" data-kind="quiet" data-shape="square"
             aria-label={strings.stop} onclick={stop}>{ icon(Glyph::Cross) }</button>
     };
     html! {

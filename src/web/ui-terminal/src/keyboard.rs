@@ -1,4 +1,4 @@
-//! Detects the on-screen keyboard, so that `style/small-screen.css` can give the rest of the screen
+//! Detects the on-screen keyboard, so that `style/legacy/small-screen.css` can give the rest of the screen
 //! to the terminal or the Go editor.
 //!
 //! A media query is not enough, because iOS shrinks only the visual viewport. `:focus-within` is not
@@ -93,5 +93,5 @@ pub(crate) fn close() {
 
 /// Renders the button that closes the keyboard. It is visible only while the keyboard is open.
 pub(crate) fn render_done_button(strings: &Strings) -> Html {
-    html! { <button type="button" class="button typing-done" onclick={|_| close()}>{ strings.terminal.done_typing }</button> }
+    html! { <button type="button" class="legacy-button typing-done" onclick={|_| close()}>{ strings.terminal.done_typing }</button> }
 }

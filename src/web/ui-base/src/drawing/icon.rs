@@ -57,10 +57,13 @@ pub enum Glyph {
     Prompt,
     /// A circular arrow.
     Replay,
-    /// A framed landscape.
-    Picture,
     /// A projection screen.
     Screen,
+    Undo,
+    /// A light bulb.
+    Hint,
+    /// An exclamation mark in a circle.
+    Alert,
 }
 
 impl Glyph {
@@ -73,7 +76,6 @@ impl Glyph {
             Self::Plus => ("M8 3v10M3 8h10", false),
             Self::Share => ("M8 10V1.8M4.8 5L8 1.8 11.2 5M5 7.5H3v6.5h10V7.5h-2", false),
             Self::Replay => ("M3 2.5v3.5h3.5M3.3 6A5.2 5.2 0 1 1 3 9.5", false),
-            Self::Picture => ("M2 3h12v10H2zM2 11l3.5-3.5L9 11l2-2 3 3M10.5 6h.01", false),
             Self::Minus => ("M3 8h10", false),
             Self::Fit => ("M1.5 8h13M4.5 5l-3 3 3 3M11.5 5l3 3-3 3", false),
             Self::Expand => (
@@ -128,6 +130,15 @@ impl Glyph {
             Self::Script => ("M3.5 1.5h9v13h-9zM6 5h4M6 8h4M6 11h2", false),
             Self::Screen => (
                 "M1 2.5h14M2.5 2.5v8h11v-8M8 10.5v1.5M5.5 14.5L8 12l2.5 2.5",
+                false,
+            ),
+            Self::Undo => (
+                "M5.4 2.8L2.4 5.8l3 3M2.4 5.8h7.4a3.6 3.6 0 0 1 0 7.2H6.6",
+                false,
+            ),
+            Self::Hint => ("M6.4 14.2h3.2M6.2 11.6V9.8a4.1 4.1 0 1 1 3.6 0v1.8z", false),
+            Self::Alert => (
+                "M2 8a6 6 0 1 0 12 0A6 6 0 0 0 2 8M8 4.9v3.5M8 11h.01",
                 false,
             ),
             Self::Split => ("M2 3h12v10H2zM8 3v10", false),

@@ -6,6 +6,8 @@ texts! {
     heading: &'static str = "Learn etcd in one hour", "一小时学会 etcd";
     about: &'static str = "Ten short lessons. Each ends with a task that you solve yourself.", "十节短课，每节一道动手题。";
     start: &'static str = "Start the course", "开始学习";
+    your_progress: &'static str = "Your progress", "学习进度";
+    lesson_number: fn(usize) -> String = |number| format!("Lesson {number}"), |number| format!("第 {number} 课");
     finish: &'static str = "Finish", "完成";
     electives: &'static str = "Electives", "选修课";
     completed: &'static str = "You finished the course", "核心课程学完了";

@@ -20,7 +20,6 @@ texts! {
     workbench: &'static str = "Workbench", "工作台";
     /// The name of the other language, in that language.
     other_language: &'static str = "中文", "EN";
-    theme: &'static str = "Switch between light and dark", "切换浅色和深色";
 
     duration: &'static str = "5-minute tour", "5 分钟导览";
     /// The tour's progress label. Takes the step's number and the number of steps.

@@ -4,7 +4,7 @@ texts! {
     pub struct Lecture;
 
     lectures: &'static str = "Lectures", "讲座";
-    for_teachers: &'static str = "Teaching a class?", "要给学生上课？";
+    for_teachers: &'static str = "Teaching a class", "课堂教学";
     own_exercise: &'static str = "Create an exercise", "自己出题";
     plan: &'static str = "Lecture plan", "讲座计划";
     about: &'static str =

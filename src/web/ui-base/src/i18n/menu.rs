@@ -23,6 +23,10 @@ texts! {
     /// The menu item that opens the snapshot viewer.
     database: &'static str = "Open an etcd snapshot…", "打开 etcd 快照……";
 
+    for_projector: &'static str = "For a projector", "用于投影仪";
+    open_in_workbench: &'static str = "Open in the Workbench", "在工作台打开";
+    dark_theme: &'static str = "Dark theme", "深色主题";
+
     save_picture: &'static str = "Save a picture…", "保存图片……";
     save_picture_failed: &'static str =
         "Couldn't load the dialog for saving pictures. Check your connection, then reload the page.",

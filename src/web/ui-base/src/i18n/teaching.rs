@@ -3,7 +3,7 @@
 texts! {
     pub struct Teaching;
 
-    present: &'static str = "Present this view on a projector", "用投影仪演示此页面";
+    present: &'static str = "Present", "演示";
     stop_presenting: &'static str = "Exit presentation", "退出演示";
     step_back: &'static str = "Step back", "后退一步";
     all_demos: &'static str = "Demos", "演示列表";

@@ -119,7 +119,7 @@ pub fn InvariantCheck(pane: &PanelProps) -> Html {
     html! {
         <div class="judge">
             { render_check_result(&result, host, strings) }
-            <button type="button" class="button" data-kind="small" data-act="judge"
+            <button type="button" class="legacy-button" data-kind="small" data-act="judge"
                 title={strings.rules.check_intro} {onclick}>{ strings.rules.check_session }</button>
         </div>
     }

@@ -24,6 +24,7 @@ pub use settings::SETTINGS;
 use settings::render_settings_form;
 use ui_base::{
     command::{InspectorTab, LayoutCommand, PanelId},
+    components::Dialog,
     i18n::Strings,
     platform::{announce::Announcement, browser},
 };
@@ -56,7 +57,7 @@ fn render_disabled_rules_banner(
             if !disabled_rules.is_empty() {
                 <p role="status" aria-live="off">{ &message }</p>
                 { render_check_result(result, host, strings) }
-                <button type="button" class="button" data-kind="small"
+                <button type="button" class="legacy-button" data-kind="small"
                     onclick={|_: MouseEvent| scroll_to_raft_rule_switches()}>
                     { strings.rules.title[0] }
                 </button>
@@ -77,15 +78,9 @@ pub fn Rules(pane: &PanelProps) -> Html {
     html! {
         <>
             { render_disabled_rules_banner(host, strings, &disabled_rules, &result) }
-            <div class="map rules" id={SETTINGS_DIALOG_ID} popover="auto" role="dialog"
-                aria-label={strings.rules.settings}>
-                <div class="map-head">
-                    <h2>{ strings.rules.settings }</h2>
-                    <button type="button" class="button" popovertarget={SETTINGS_DIALOG_ID}
-                        popovertargetaction="hide">{ strings.menu.close }</button>
-                </div>
+            <Dialog id={SETTINGS_DIALOG_ID} title={strings.rules.settings} words={strings}>
                 { render_settings_form(host, strings, &chosen) }
-            </div>
+            </Dialog>
         </>
     }
 }

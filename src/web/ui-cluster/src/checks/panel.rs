@@ -32,7 +32,7 @@ pub fn render_checks_panel(pane: &PanelProps, search: &Search) -> Html {
                 </section>
                 <section key="rules" id="checks-rules">
                     <h3>{ strings.rules.title[1] }</h3>
-                    <button type="button" class="button" data-kind="small"
+                    <button type="button" class="legacy-button" data-kind="small"
                         popovertarget={super::SETTINGS_DIALOG_ID}>
                         { strings.checks.settings }
                     </button>

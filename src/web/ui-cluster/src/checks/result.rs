@@ -85,7 +85,7 @@ pub(super) fn render_check_result(
             let (host, to) = (host.clone(), broken.time);
             let onclick = Callback::from(move |_: MouseEvent| host.seek(Seek::To(to)));
             html! {
-                <button type="button" class="button" data-kind="small" {onclick}>
+                <button type="button" class="legacy-button" data-kind="small" {onclick}>
                     { strings.rules.go_to_violation }
                 </button>
             }

@@ -202,7 +202,7 @@ fn render_counterexample(host: &Host, found: &Counterexample, strings: &Rules) -
             <pre class="found" tabindex="0" aria-label={strings.counterexample}>
                 { notes }{ &found.script }
             </pre>
-            <button type="button" class="button" data-kind="main" data-act="open-story"
+            <button type="button" class="legacy-button" data-kind="main" data-act="open-story"
                 {onclick}>
                 { strings.open }
             </button>
@@ -225,7 +225,7 @@ pub(super) fn render_search_panel(
             <p>{ strings.find_intro }</p>
             { render_search_options(options, strings) }
             <div class="find-row">
-                <button type="button" class="button" data-kind="main" data-act="search"
+                <button type="button" class="legacy-button" data-kind="main" data-act="search"
                     onclick={on_start}>
                     { if is_running { strings.stop } else { strings.start } }
                 </button>

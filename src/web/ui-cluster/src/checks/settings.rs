@@ -4,7 +4,10 @@ use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use session::{Session, script};
-use ui_base::i18n::Strings;
+use ui_base::{
+    components::{Button, Field, Target, Variant},
+    i18n::Strings,
+};
 use ui_host::host::{Host, OpenStatus, PlaybackClock};
 use units::Release;
 
@@ -89,9 +92,11 @@ fn render_setting(
             if !can_be_set {
                 <small>{ (strings.rules.library_only_note)(name) }</small>
             }
-            <select id={format!("setting-{name}")} {onchange}>
-                { for all.into_iter().map(option) }
-            </select>
+            <Field>
+                <select id={format!("setting-{name}")} {onchange}>
+                    { for all.into_iter().map(option) }
+                </select>
+            </Field>
         </li>
     }
 }
@@ -133,10 +138,10 @@ pub(super) fn render_settings_form(
             <ul class="setting-list">
                 { for SETTINGS.iter().map(|known| render_setting(*known, chosen, &current, strings)) }
             </ul>
-            <button type="button" class="button" data-kind="main" data-act="open-new"
-                popovertarget={super::SETTINGS_DIALOG_ID} popovertargetaction="hide" {onclick}>
+            <Button variant={Variant::Primary} act="open-new"
+                target={Target::Close(super::SETTINGS_DIALOG_ID)} {onclick}>
                 { strings.rules.open_new }
-            </button>
+            </Button>
         </>
     }
 }

@@ -1,12 +1,9 @@
-//! The building blocks of the cluster diagram's menus: items, rows of compact items, and keyboard
-//! navigation.
+//! The building blocks of the cluster diagram's menus: items, and rows of compact items.
 
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use super::overlay::{MenuContext, StageAction};
-use ui_base::{drawing::popover::Popover, platform::focus::navigation::is_visible};
+use ui_base::{components::handle_menu_key, drawing::popover::Popover};
 
 /// A clickable item in a menu of the cluster diagram.
 #[derive(Clone, Debug, Default)]
@@ -68,63 +65,6 @@ pub fn render_menu_fields(fields: Vec<(&'static str, String)>, wide: bool) -> Ht
         html! { <><span>{ name }</span><b>{ value }</b></> }
     });
     html! { <div class={classes!("menu-facts", wide.then_some("wide"))}>{ for fields }</div> }
-}
-
-/// Returns whether a typed character is the first letter of an item's label or is its shortcut,
-/// ignoring case.
-fn matches_typeahead(item: &HtmlElement, typed: &str) -> bool {
-    let label = item.text_content().unwrap_or_default().to_lowercase();
-    let key = item.get_attribute("data-key").unwrap_or_default();
-    label.trim_start().starts_with(&typed.to_lowercase()) || key.eq_ignore_ascii_case(typed)
-}
-
-/// Handles a key press in a menu. Arrows, Home and End move the focus, and a character moves it to
-/// the next matching item. Delete and Backspace immediately activate the item whose shortcut is
-/// Delete, since nobody uses them to navigate. Returns `None` if the key has no effect.
-pub fn handle_menu_key(event: &KeyboardEvent) -> Option<()> {
-    let menu = event
-        .target()?
-        .dyn_into::<Element>()
-        .ok()?
-        .closest("[role=menu]")
-        .ok()??;
-    let all = menu.query_selector_all("[role^=menuitem]").ok()?;
-    let all = (0..all.length()).filter_map(|index| all.get(index)?.dyn_into::<HtmlElement>().ok());
-    // Some items are visible only on phones.
-    let items: Vec<_> = all.filter(|item| is_visible(item)).collect();
-    let count = items.len();
-    let active = menu.owner_document()?.active_element();
-    let current = items.iter().position(|item| active.as_ref() == Some(item));
-    let next = match event.key().as_str() {
-        "ArrowDown" | "ArrowRight" => current.map_or(0, |index| (index + 1) % count),
-        "ArrowUp" | "ArrowLeft" => current.map_or(count - 1, |index| (index + count - 1) % count),
-        "Home" => 0,
-        "End" => count - 1,
-        _ if event.ctrl_key() || event.meta_key() || event.alt_key() => return None,
-        "Delete" | "Backspace" => {
-            let is_delete_item = |element: &HtmlElement| {
-                element.get_attribute("data-key").as_deref() == Some("Delete")
-            };
-            let delete_item = items.iter().find(|item| is_delete_item(item))?;
-            event.prevent_default();
-            event.stop_propagation();
-            delete_item.click();
-            return Some(());
-        }
-        typed if typed.chars().count() == 1 && !typed.trim().is_empty() => {
-            event.stop_propagation();
-            let from = current.map_or(0, |index| index + 1);
-            let mut all = (0..count).map(|index| (from + index) % count);
-            all.find(|index| {
-                items
-                    .get(*index)
-                    .is_some_and(|item| matches_typeahead(item, typed))
-            })?
-        }
-        _ => return None,
-    };
-    event.prevent_default();
-    items.get(next)?.focus().ok()
 }
 
 /// Renders `children` in a popover with the ARIA role `menu`.

@@ -43,7 +43,7 @@ fn render_member_checkbox(
         }))
     });
     html! {
-        <label class="choice">
+        <label class="legacy-choice">
             <input type="checkbox" checked={selected & bit != 0} {onchange} />
             { name }
         </label>
@@ -81,7 +81,7 @@ pub fn render_partition_dialog(menu: &MenuContext<'_>, view: &Cluster, selected:
                     <p>{ strings.choose_some }</p>
                 }
             </div>
-            <button type="button" class="button" data-kind="main"
+            <button type="button" class="legacy-button" data-kind="main"
                 aria-disabled={(!is_valid).to_string()} {onclick}>
                 { strings.do_partition }
             </button>

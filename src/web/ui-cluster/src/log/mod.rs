@@ -140,7 +140,7 @@ fn render_header(
             </ul>
             <span class="grow" />
             if **scroll != Scroll::default() {
-                <button type="button" class="button" data-kind="quiet" onclick={newest}>
+                <button type="button" class="legacy-button" data-kind="quiet" onclick={newest}>
                     { strings.newest }
                 </button>
             }

@@ -59,7 +59,7 @@ pub fn render_stage_header(
             </ul>
             <span class="grow" />
             if view.members.len() > 1 {
-                <button type="button" class="button" data-kind="quiet" data-act="split"
+                <button type="button" class="legacy-button" data-kind="quiet" data-act="split"
                     aria-haspopup="dialog" aria-expanded={open.to_string()}
                     aria-keyshortcuts={UiCommand::CutLinks.shortcut()} onclick={split.reform(drop)}>
                     { UiCommand::CutLinks.bind(&split) }
@@ -67,21 +67,21 @@ pub fn render_stage_header(
                 </button>
             }
             if has_fault {
-                <button type="button" class="button" data-kind="quiet" data-act="heal"
+                <button type="button" class="legacy-button" data-kind="quiet" data-act="heal"
                     aria-keyshortcuts={UiCommand::Heal.shortcut()} onclick={heal.reform(drop)}>
                     { UiCommand::Heal.bind(&heal) }
                     { strings.heal_all }
                 </button>
             }
-            <button type="button" class="button" data-kind="quiet" data-act="rules"
+            <button type="button" class="legacy-button" data-kind="quiet" data-act="rules"
                 aria-label={rules} title={rules} aria-description=""
                 onclick={|_: MouseEvent| checks::scroll_to_raft_rule_switches()}>
                 { what_if }
             </button>
-            <button type="button" class="button" data-kind="quiet" popovertarget={legend::ID}>
+            <button type="button" class="legacy-button" data-kind="quiet" popovertarget={legend::ID}>
                 { strings.legend }
             </button>
-            <button type="button" class="button enlarge" data-kind="quiet" data-shape="square"
+            <button type="button" class="legacy-button enlarge" data-kind="quiet" data-shape="square"
                 aria-label={strings.maximize} title={strings.maximize} aria-description="" onclick={enlarge}>
                 { icon(Glyph::Fit) }
             </button>

@@ -92,7 +92,7 @@ fn render_branch_item(
                 onkeydown={on_f2}>
                 <i class="dot" />{ branch_label(branch, strings) }
             </button>
-            <button type="button" class="button" data-kind="quiet" data-shape="square"
+            <button type="button" class="legacy-button" data-kind="quiet" data-shape="square"
                 aria-label={label.clone()} title={label} aria-description="" onclick={rename}>
                 { icon(Glyph::Pen) }
             </button>

@@ -206,7 +206,7 @@ pub fn Timeline(props: &Props) -> Html {
         strings,
     };
     html! {
-        <section class="panel timeline" aria-label={strings.timeline.region}
+        <section class="legacy-panel timeline" aria-label={strings.timeline.region}
             data-testid="timeline">
             <h2 class="heard">{ strings.timeline.region }</h2>
             { sidebar::render_timeline_sidebar(&events, &lanes, strings) }

@@ -5,6 +5,7 @@ use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use ui_base::{
+    components::{Button, Dialog, Field, FileButton, Target, Variant},
     drawing::memo::AlwaysEqual,
     i18n::Strings,
     platform::{browser, file_upload},
@@ -57,24 +58,19 @@ pub(crate) fn OpenArticleDialog(props: &Props) -> Html {
         })
     };
     html! {
-        <div class="map article-door" id={DIALOG_ID} popover="auto" role="dialog"
-            aria-labelledby="article-title">
-            <div class="map-head">
-                <h2 id="article-title">{ strings.open }</h2>
-                <button type="button" class="button" popovertarget={DIALOG_ID}
-                    popovertargetaction="hide">{ props.words.menu.close }</button>
-            </div>
+        <Dialog id={DIALOG_ID} title={strings.open} words={props.words}>
             <label for={TEXTAREA_ID}>{ strings.about }</label>
-            <textarea id={TEXTAREA_ID} ref={field} rows="12" placeholder={strings.text}
-                spellcheck="false" />
-            <div class="act">
-                <button type="button" class="button" data-kind="main" {onclick}
-                    popovertarget={DIALOG_ID} popovertargetaction="hide">{ strings.check }</button>
-                <label class="button">
-                    <input type="file" accept={ACCEPTED_EXTENSIONS} class="unseen" onchange={on_file_chosen} />
+            <Field>
+                <textarea id={TEXTAREA_ID} ref={field} rows="12" placeholder={strings.text}
+                    spellcheck="false" />
+            </Field>
+            <div class="inline inline--wrap">
+                <Button variant={Variant::Primary} {onclick}
+                    target={Target::Close(DIALOG_ID)}>{ strings.check }</Button>
+                <FileButton accept={ACCEPTED_EXTENSIONS} onchange={on_file_chosen}>
                     { strings.file }
-                </label>
+                </FileButton>
             </div>
-        </div>
+        </Dialog>
     }
 }

@@ -187,7 +187,7 @@ pub(super) fn PredictionCharts(props: &Props) -> Html {
             { for charts.iter().map(|(label, measure, points)| {
                 render_scatter_plot(props.words, label, measure, points, *shows_names)
             }) }
-            <button type="button" class="button" data-kind="small"
+            <button type="button" class="legacy-button" data-kind="small"
                 aria-pressed={shows_names.to_string()} {onclick}>{ strings.names }</button>
         </section>
     }

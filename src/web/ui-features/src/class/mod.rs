@@ -22,6 +22,7 @@ use report::Report;
 use rows::{MAX_ROWS, Rows, RowsAction};
 use tables::Tables;
 use ui_base::{
+    components::{Button, Dialog, Field, FileButton, Notice, Size, Target, Tone, Variant},
     i18n::Strings,
     platform::{
         announce, browser, file_upload,
@@ -78,14 +79,10 @@ pub(crate) fn ClassDialog(props: &Props) -> Html {
         }
     };
     html! {
-        <div class="map class" id={DIALOG_ID} ref={dialog} popover="auto" role="dialog" aria-labelledby="class-title" {ontoggle}>
-            <div class="map-head">
-                <h2 id="class-title">{ props.words.sheet.class_title }</h2>
-                <button type="button" class="button" popovertarget={DIALOG_ID} popovertargetaction="hide">{ props.words.menu.close }</button>
-            </div>
+        <Dialog id={DIALOG_ID} title={props.words.sheet.class_title} words={props.words} is_wide=true content_class="class" node={dialog} {ontoggle}>
             if *has_opened { <ClassTable ..props.clone() /> }
             <p>{ ui_base::manual::link("teaching.md#collect-homework", props.words.menu.teaching_guide, props.words) }</p>
-        </div>
+        </Dialog>
     }
 }
 
@@ -144,11 +141,11 @@ fn ClassTable(props: &Props) -> Html {
         reviewed,
     };
     html! {
-        <div {ondrop}>
+        <div class="stack" {ondrop}>
             <p>{ strings.sheet.class_about }</p>
             { render_import_controls(&rows.dispatcher(), &links_field, strings) }
-            if rows.is_unsaved { <p class="trouble" role="alert" aria-live="off">{ announce::render_error_and_read_aloud(strings.teaching.not_saved) }</p> }
-            if rows.over_limit > 0 { <p class="trouble" role="alert" aria-live="off">{ announce::render_error_and_read_aloud((strings.teaching.over_limit)(rows.over_limit, MAX_ROWS)) }</p> }
+            if rows.is_unsaved { <Notice tone={Tone::Danger}><p role="alert" aria-live="off">{ announce::render_error_and_read_aloud(strings.teaching.not_saved) }</p></Notice> }
+            if rows.over_limit > 0 { <Notice tone={Tone::Danger}><p role="alert" aria-live="off">{ announce::render_error_and_read_aloud((strings.teaching.over_limit)(rows.over_limit, MAX_ROWS)) }</p></Notice> }
             if !rows.all.is_empty() {
                 { render_summary(&rows, &is_confirming, strings) }
                 { tables.render_problems() }
@@ -197,15 +194,17 @@ fn render_summary(
     };
     let cancel = is_confirming.setter();
     html! {
-        <div class="act class-summary">
+        <div class="inline inline--wrap class-summary">
             <p role="status" aria-live="off">{ announce::render_text_and_read_aloud(summary) }</p>
             // An export during the checks would lack the homework that is still waiting.
             if count(None) == 0 {
-                <a class="button" data-kind="small" href="#" download="etcdscope-submissions.csv" onclick={save}>{ strings.sheet.save_table }</a>
+                <Button size={Size::Small} target={Target::generated_file("etcdscope-submissions.csv")} onclick={save}>{ strings.sheet.save_table }</Button>
             }
-            <button type="button" class="button" data-kind="quiet" onclick={remove_all} onmouseleave={move |_| cancel.set(false)}>
-                { if **is_confirming { strings.teaching.confirm_remove_all } else { strings.teaching.remove_all } }
-            </button>
+            <span onmouseleave={move |_| cancel.set(false)}>
+                <Button variant={Variant::Quiet} onclick={remove_all}>
+                    { if **is_confirming { strings.teaching.confirm_remove_all } else { strings.teaching.remove_all } }
+                </Button>
+            </span>
         </div>
     }
 }
@@ -248,17 +247,17 @@ fn render_import_controls(
         }
     };
     html! {
-        <div class="act">
-            <label class="button">
-                <input type="file" multiple={true} class="unseen" onchange={onchange.clone()} />
+        <div class="inline inline--wrap">
+            <FileButton multiple={true} onchange={onchange.clone()}>
                 { strings.sheet.files }
-            </label>
-            <label class="button">
-                <input type="file" webkitdirectory={true} class="unseen" {onchange} />
+            </FileButton>
+            <FileButton is_directory={true} {onchange}>
                 { strings.sheet.open_directory }
-            </label>
-            <textarea rows="1" class="links" ref={links_field} aria-label={strings.sheet.links} placeholder={strings.sheet.links} {oninput} />
-            <button type="button" class="button" onclick={add.reform(|_| ())}>{ strings.teaching.add_links }</button>
+            </FileButton>
+            <Field>
+                <textarea rows="1" ref={links_field} aria-label={strings.sheet.links} placeholder={strings.sheet.links} {oninput} />
+            </Field>
+            <Button onclick={add.reform(|_| ())}>{ strings.teaching.add_links }</Button>
         </div>
     }
 }

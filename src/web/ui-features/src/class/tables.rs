@@ -11,10 +11,8 @@ use crate::sheet::{format_measurement, sheet_title, summarize_outcome};
 use lesson::Question;
 use session::sheet::{Outcome, Sheet, median};
 use ui_base::{
-    drawing::{
-        icon::{Glyph, icon},
-        prose::render_prose,
-    },
+    components::{Button, IconButton, Variant},
+    drawing::{icon::Glyph, prose::render_prose},
     i18n::Strings,
 };
 use ui_host::host::{Host, StableHost};
@@ -66,8 +64,7 @@ impl Tables<'_> {
             row.source(self.strings)
         );
         html! {
-            <button type="button" class="button" data-kind="quiet" data-shape="square" aria-label={label.clone()} title={label}
-                onclick={move |_| rows.dispatch(RowsAction::Remove(number))}>{ icon(Glyph::Cross) }</button>
+            <IconButton icon={Glyph::Cross} {label} onclick={move |_| rows.dispatch(RowsAction::Remove(number))} />
         }
     }
 
@@ -175,7 +172,7 @@ impl Tables<'_> {
         };
         cells.push(html! {
             <>
-                <button type="button" class="button" data-kind="quiet" aria-expanded={is_open.to_string()} onclick={toggle}>{ strings.review }</button>
+                <Button variant={Variant::Quiet} is_expanded={is_open} onclick={toggle}>{ strings.review }</Button>
                 { self.render_remove_button(line.row) }
             </>
         });

@@ -14,6 +14,7 @@ use lesson::{Lesson, current_edition, extract_task, is_in_course, without_soluti
 use session::play::LessonSource;
 use ui_base::{
     assets,
+    components::{Button, Dialog, Field, Notice, Tone, Variant},
     drawing::{
         icon::{Glyph, icon},
         prose::render_prose,
@@ -120,7 +121,9 @@ pub(crate) fn AssignButton(props: &Props) -> Html {
     };
     let body = match &*link {
         Link::NotRequested => Html::default(),
-        Link::Unavailable => html! { <p class="trouble">{ strings.no_assignment_link }</p> },
+        Link::Unavailable => {
+            html! { <Notice tone={Tone::Danger}><p>{ strings.no_assignment_link }</p></Notice> }
+        }
         Link::Ready(link) => {
             let messages = [strings.copy_by_hand, props.words.sheet.copied];
             let on_copied = status.setter();
@@ -129,9 +132,11 @@ pub(crate) fn AssignButton(props: &Props) -> Html {
             });
             html! {
                 <>
-                    <div class="act">
-                        <input type="text" class="field" readonly={true} aria-label={strings.assignment_link} value={link.clone()} />
-                        <button type="button" class="button" data-kind="main" onclick={copy}>{ props.words.sheet.copy }</button>
+                    <div class="inline inline--wrap">
+                        <Field>
+                            <input type="text" readonly={true} aria-label={strings.assignment_link} value={link.clone()} />
+                        </Field>
+                        <Button variant={Variant::Primary} onclick={copy}>{ props.words.sheet.copy }</Button>
                     </div>
                     <p role="status" aria-live="off">{ announce::render_text_and_read_aloud(*status) }</p>
                     <share::QrCodeButton words={props.words} link={link.clone()} />
@@ -141,19 +146,15 @@ pub(crate) fn AssignButton(props: &Props) -> Html {
     };
     html! {
         <>
-            <button type="button" class="button assign" data-kind="small" popovertarget={DIALOG_ID} title={strings.assign} onclick={choose.reform(|_| None)}>
+            <button type="button" class="legacy-button assign" data-kind="small" popovertarget={DIALOG_ID} title={strings.assign} onclick={choose.reform(|_| None)}>
                 { icon(Glyph::Script) }<span>{ strings.assign }</span>
             </button>
-            <div class="map homework-dialog" id={DIALOG_ID} popover="auto" role="dialog" aria-label={strings.assign}>
-                <div class="map-head">
-                    <h2>{ strings.assign }</h2>
-                    <button type="button" class="button" popovertarget={DIALOG_ID} popovertargetaction="hide">{ props.words.menu.close }</button>
-                </div>
+            <Dialog id={DIALOG_ID} title={strings.assign} words={props.words}>
                 <p>{ strings.assign_about }</p>
                 { render_task_choice(props, *task, &choose) }
                 { body }
                 <p>{ ui_base::manual::link("teaching.md#assign-homework", props.words.menu.teaching_guide, props.words) }</p>
-            </div>
+            </Dialog>
         </>
     }
 }
@@ -173,13 +174,13 @@ fn render_task_choice(
         Some(lesson.guided_steps().len()..lesson.steps.len()).filter(|tasks| !tasks.is_empty())?;
     let choice = |task: Option<usize>| {
         html! {
-            <label>
+            <label class="inline">
                 <input type="radio" name="assigned" checked={task == chosen} onclick={choose.reform(move |_| task)} />
                 if let Some(step) = task { { strings.only_task }{ render_prose((props.words.lesson.text)(&lesson.steps[step].title)) } } else { { strings.whole_lesson } }
             </label>
         }
     };
     Some(
-        html! { <div role="radiogroup" aria-label={strings.what_to_assign}>{ choice(None) }{ for tasks.map(Some).map(choice) }</div> },
+        html! { <div class="stack" role="radiogroup" aria-label={strings.what_to_assign}>{ choice(None) }{ for tasks.map(Some).map(choice) }</div> },
     )
 }

@@ -14,6 +14,7 @@ use session::{
     sheet::Submission,
 };
 use ui_base::{
+    components::{Button, Dialog, Field, Notice, Size, Target, Tone, Variant},
     i18n::Strings,
     platform::{announce, browser, clipboard, storage::Key},
 };
@@ -93,8 +94,10 @@ pub fn HomeworkBar(props: &Props) -> Html {
         })
     };
     let name_field = html! {
-        <input type="text" class="field" autocomplete="name" maxlength={Submission::NAME_MAX.to_string()}
-            aria-label={props.words.sheet.student} placeholder={props.words.sheet.student} value={(*name).clone()} {oninput} />
+        <Field>
+            <input type="text" autocomplete="name" maxlength={Submission::NAME_MAX.to_string()}
+                aria-label={props.words.sheet.student} placeholder={props.words.sheet.student} value={(*name).clone()} {oninput} />
+        </Field>
     };
     let ontoggle = {
         let (is_open, name) = (is_open.setter(), name.clone());
@@ -111,17 +114,13 @@ pub fn HomeworkBar(props: &Props) -> Html {
         <div class="homework-bar" data-testid="homework">
             <b>{ strings.homework }</b>
             { name_field.clone() }
-            <button type="button" class="button" data-kind="small" data-act="hand-in" popovertarget={DIALOG_ID}>{ strings.hand_in }</button>
-            <div class="map homework-dialog" id={DIALOG_ID} popover="auto" role="dialog" aria-label={strings.hand_in_title} {ontoggle}>
-                <div class="map-head">
-                    <h2>{ strings.hand_in_title }</h2>
-                    <button type="button" class="button" popovertarget={DIALOG_ID} popovertargetaction="hide">{ props.words.menu.close }</button>
-                </div>
+            <Button size={Size::Small} act="hand-in" target={Target::Dialog(DIALOG_ID)}>{ strings.hand_in }</Button>
+            <Dialog id={DIALOG_ID} title={strings.hand_in_title} words={props.words} {ontoggle}>
                 if *is_open {
-                    <div class="act">{ name_field }</div>
+                    <div class="inline inline--wrap">{ name_field }</div>
                     <HandIn bar={props.clone()} name={name.trim().to_owned()} />
                 }
-            </div>
+            </Dialog>
         </div>
     }
 }
@@ -148,8 +147,10 @@ fn HandIn(HandInProps { bar, name }: &HandInProps) -> Html {
         bar.lesson.questions().count(),
     );
     let buttons = match homework {
-        _ if name.is_empty() => html! { <p class="trouble">{ strings.name_needed }</p> },
-        None => html! { <p class="trouble">{ strings.too_long }</p> },
+        _ if name.is_empty() => {
+            html! { <Notice tone={Tone::Danger}><p>{ strings.name_needed }</p></Notice> }
+        }
+        None => html! { <Notice tone={Tone::Danger}><p>{ strings.too_long }</p></Notice> },
         Some(homework) => render_buttons(
             bar,
             &homework.with_attempt_id(answers.attempt_id()),
@@ -175,9 +176,9 @@ fn HandIn(HandInProps { bar, name }: &HandInProps) -> Html {
             <p>{ strings.hand_in_about }</p>
             { buttons }
             <p role="status" aria-live="off">{ announce::render_text_and_read_aloud(*status) }</p>
-            <button type="button" class="button" data-kind={if *is_confirming { "main" } else { "quiet" }} onclick={discard}>
+            <Button variant={if *is_confirming { Variant::Primary } else { Variant::Quiet }} onclick={discard}>
                 { if *is_confirming { strings.confirm_discard } else { strings.discard } }
-            </button>
+            </Button>
         </>
     }
 }
@@ -212,10 +213,10 @@ fn render_buttons(bar: &Props, homework: &Homework, status: UseStateSetter<&'sta
         }
     };
     html! {
-        <div class="act">
-            <a class="button" data-kind="main" href="#" download={file_name}
-                onclick={move |event| browser::download_text_on_click(&event, &text)}>{ strings.teaching.save_file }</a>
-            <button type="button" class="button" onclick={copy}>{ strings.sheet.copy }</button>
+        <div class="inline inline--wrap">
+            <Button variant={Variant::Primary} target={Target::generated_file(&file_name)}
+                onclick={move |event| browser::download_text_on_click(&event, &text)}>{ strings.teaching.save_file }</Button>
+            <Button onclick={copy}>{ strings.sheet.copy }</Button>
         </div>
     }
 }

@@ -97,11 +97,11 @@ pub fn render_restore_notice(host: &Host, strings: &'static Strings) -> Html {
     let labeled_button = |label: String, action: fn(&Host)| {
         let host = host.clone();
         let onclick = Callback::from(move |_: MouseEvent| action(&host));
-        html! { <button type="button" class="button" {onclick}>{ label }</button> }
+        html! { <button type="button" class="legacy-button" {onclick}>{ label }</button> }
     };
     let button = |label: &'static str, action| labeled_button(label.to_owned(), action);
     html! {
-        <div class="notice" data-testid="kept" data-shown={is_shown.to_string()}
+        <div class="legacy-notice" data-testid="kept" data-shown={is_shown.to_string()}
             data-quiet={matches!(status, RestoreStatus::Restored { .. }).to_string()}>
             <p role="status" aria-live="off">{ text }<Announcement first={true} text={announcement} /></p>
             if is_shown {
@@ -144,7 +144,7 @@ pub fn render_restore_notice(host: &Host, strings: &'static Strings) -> Html {
 
 fn render_download_link(label: &'static str) -> Html {
     html! {
-        <a class="button" href="#" download="etcdscope.txt" onclick={download_latest_saved_session}>{ label }</a>
+        <a class="legacy-button" href="#" download="etcdscope.txt" onclick={download_latest_saved_session}>{ label }</a>
     }
 }
 

@@ -1,4 +1,4 @@
-//! Presentation mode: the Learn view at projector size (`style/presentation.css`), driven by a
+//! Presentation mode: the Learn view at projector size (`style/legacy/presentation.css`), driven by a
 //! clicker. It is on while the URL has the parameter `present` or `lecture`, so it belongs to one
 //! browser tab and survives a reload.
 
@@ -85,5 +85,5 @@ pub fn clicker_direction(key: &str, target: &Element) -> Option<Direction> {
         "ArrowLeft" if !uses_arrows() => Direction::Backward,
         _ => return None,
     };
-    (!browser::element_exists(".map:popover-open, dialog[open]")).then_some(direction)
+    (!browser::element_exists(".dialog:popover-open, dialog[open]")).then_some(direction)
 }

@@ -52,7 +52,7 @@ fn render_explanation(context: &Context, error: &KnownError) -> Html {
     html! {
         <article class="error" data-testid={format!("error-{}", error.name)}>
             if context.has_activity {
-                <button type="button" class="button" data-kind="small"
+                <button type="button" class="legacy-button" data-kind="small"
                     onclick={context.shows_session()}>
                     { icon(Glyph::Left) }{ strings.back }
                 </button>
@@ -67,7 +67,7 @@ fn render_explanation(context: &Context, error: &KnownError) -> Html {
             }
             <ul class="chips">{ for error.lines.iter().map(|line| render_fix_command(context, line)) }</ul>
             if let Some(head) = lesson {
-                <button type="button" class="button" data-kind="small"
+                <button type="button" class="legacy-button" data-kind="small"
                     onclick={context.opens(Screen::lesson(&head.name, None))}>
                     { icon(Glyph::Book) }{ (strings.text)(&head.title) }
                 </button>
@@ -100,7 +100,7 @@ fn render_fix_command(context: &Context, fix: &Mend) -> Html {
         Callback::from(move |_: MouseEvent| browser::replace_field_text("command", &text));
     html! {
         <li>
-            <button type="button" class="chip" aria-label={label} {onclick}>
+            <button type="button" class="legacy-chip" aria-label={label} {onclick}>
                 { icon(Glyph::Pen) }<code lang="en">{ code }</code>
             </button>
         </li>

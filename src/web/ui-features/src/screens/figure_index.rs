@@ -11,10 +11,8 @@ use crate::homework::version::LessonVersion;
 use lesson::{FIGURES, Lesson, Step, is_in_course};
 use session::play::LessonSource;
 use ui_base::{
-    drawing::{
-        icon::{Glyph, icon},
-        prose::strip_markup,
-    },
+    components::{Button, Size},
+    drawing::{icon::Glyph, prose::strip_markup},
     platform::route::Screen,
 };
 
@@ -86,7 +84,7 @@ pub(super) fn render_data_loss_button(
         .disabled_rule_variant_name()
         .filter(|name| is_in_course(name))?;
     Some(html! {
-        <button class="button" data-kind="small"
+        <button class="legacy-button" data-kind="small"
             onclick={context.opens(Screen::lesson(&name, Some(usize::MAX)))}>
             { label }
         </button>
@@ -96,10 +94,6 @@ pub(super) fn render_data_loss_button(
 /// Renders the button that opens the index of the Raft paper's figures.
 pub(super) fn render_figure_index_link(context: &Context) -> Html {
     html! {
-        <p class="besides">
-            <button class="button" data-kind="small" onclick={context.opens(Screen::Figures)}>
-                { icon(Glyph::Book) }{ context.words.lesson.figures }
-            </button>
-        </p>
+        <p><Button size={Size::Small} icon={Glyph::Book} onclick={context.opens(Screen::Figures)}>{ context.words.lesson.figures }</Button></p>
     }
 }

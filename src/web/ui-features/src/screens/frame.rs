@@ -23,7 +23,7 @@ use ui_base::{
 use ui_host::{PanelProps, host::StableHost};
 
 /// The CSS selector for the heading that receives focus when a screen opens.
-const HEADING_SELECTOR: &str = "#player-title, .catalog-top [tabindex], .presentation-menu h1, .lesson [aria-current] h3 button, \
+const HEADING_SELECTOR: &str = "#player-title, .page__heading, .presentation-menu h1, .lesson [aria-current] h3 button, \
      .lesson .sheet h2, .lesson .error h2, .lesson .task h2, \
      .lesson .figures h3 button";
 
@@ -123,7 +123,7 @@ impl Frame<'_> {
     pub(super) fn render(self, context: &Context, body: Html) -> Html {
         let words = context.words;
         let panel = html! {
-            <aside class="panel lesson" aria-label={words.app.lesson} data-testid="story"
+            <aside class="legacy-panel lesson" aria-label={words.app.lesson} data-testid="story"
                 data-open={(!context.is_collapsed).to_string()} ondragover={files::allow_drop}
                 ondrop={files::text_drop_handler(&context.host.0)}>
                 <PageTitle text={words.page_title(self.title)} />
@@ -169,7 +169,7 @@ impl Frame<'_> {
                 if is_open {
                     { icon(Glyph::Book) }
                     if context.has_activity || !self.is_catalog {
-                        <button class="button" data-kind="quiet" aria-pressed={self.is_catalog.to_string()} {onclick}>
+                        <button class="legacy-button" data-kind="quiet" aria-pressed={self.is_catalog.to_string()} {onclick}>
                             { strings.lessons }
                         </button>
                     } else {
@@ -178,7 +178,7 @@ impl Frame<'_> {
                     <span class="grow" />
                     <span class="aside">{ self.step_label.clone() }</span>
                 }
-                <button class="button fold" data-kind="quiet" data-shape="square"
+                <button class="legacy-button fold" data-kind="quiet" data-shape="square"
                     aria-label={label} title={label}
                     aria-description="" aria-expanded={is_open.to_string()}
                     aria-keyshortcuts={UiCommand::TOGGLE_LESSON.shortcut()} onclick={UiCommand::TOGGLE_LESSON.on_click()}>

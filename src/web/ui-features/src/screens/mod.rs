@@ -13,6 +13,7 @@ mod error;
 mod figure_index;
 mod files;
 mod frame;
+mod gallery;
 pub mod lecture;
 mod library;
 mod links;
@@ -23,6 +24,7 @@ pub mod puzzle;
 mod saved_progress;
 mod session_local;
 mod sheet_page;
+mod thumbnail;
 
 use yew::prelude::*;
 
@@ -95,6 +97,7 @@ fn render_screen(screen: Screen, context: Context, lesson: player::ActiveLesson)
         Screen::Sheet(name) => html! { <sheet_page::SheetScreen {context} {name} /> },
         Screen::Error(name) => html! { <error::ErrorScreen {context} {name} /> },
         Screen::Figures => html! { <figure_index::FigureIndexScreen ..context /> },
+        Screen::Gallery => html! { <gallery::GalleryScreen ..context /> },
         Screen::Editor { .. } => html! { <editor::EditorScreen ..context /> },
     }
 }

@@ -14,6 +14,7 @@ use crate::{
 use session::sheet::Sheet;
 use ui_base::{
     command::{LayoutCommand, PanelId},
+    components::Target,
     i18n::{Language, Strings},
     platform::{
         browser,
@@ -237,10 +238,21 @@ pub fn open_url(host: &Host) {
 
 /// Renders a link that opens a screen without loading the page again.
 pub(super) fn render_link(host: &Host, screen: Screen, class: &'static str, content: Html) -> Html {
-    let href = Route::current()
-        .with_screen(Mode::Learn, &screen)
-        .to_string();
-    let host = host.clone();
-    let onclick = history::link_handler(Callback::from(move |_| open(&host, screen.clone())));
-    html! { <a {class} {href} data-route="" {onclick}>{ content }</a> }
+    let href = url_of(&screen);
+    html! { <a {class} {href} data-route="" onclick={link_to(host, screen).1}>{ content }</a> }
+}
+
+fn url_of(screen: &Screen) -> String {
+    Route::current()
+        .with_screen(Mode::Learn, screen)
+        .to_string()
+}
+
+/// Returns the `target` and `onclick` of a component that links to a screen.
+pub(super) fn link_to(host: &Host, screen: Screen) -> (Target, Callback<MouseEvent>) {
+    let (target, host) = (Target::Route(url_of(&screen)), host.clone());
+    (
+        target,
+        history::link_handler(Callback::from(move |_| open(&host, screen.clone()))),
+    )
 }

@@ -6,6 +6,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use ui_base::{
+    components::{Button, Field},
     i18n::Strings,
     platform::work::{Worker, WorkerMessage, WorkerRequest},
 };
@@ -56,11 +57,13 @@ pub(super) fn ClassroomOptions(props: &Props) -> Html {
     let onchange = props.remake.reform(|_: Event| ());
     html! {
         <>
-            <label class="share-row">
+            <label class="inline inline--wrap">
                 <span>{ strings.question }</span>
-                <input type="text" class="field" maxlength={MAX_QUESTION_CHARS} {oninput}
-                    {onchange}
-                    value={link_question(&props.host)} placeholder={strings.question_placeholder} />
+                <Field>
+                    <input type="text" maxlength={MAX_QUESTION_CHARS} {oninput}
+                        {onchange}
+                        value={link_question(&props.host)} placeholder={strings.question_placeholder} />
+                </Field>
             </label>
             <QrCodeButton words={props.words} link={props.link.clone()} />
         </>
@@ -82,8 +85,9 @@ pub(crate) fn QrCodeButton(props: &QrCodeProps) -> Html {
     let strings = &props.words.share;
     let is_requested = use_state_eq(|| props.is_open);
     match use_qr_code(&props.link, *is_requested) {
+        None if props.is_open => Html::default(),
         None => html! {
-            <button type="button" class="button" onclick={move |_| is_requested.set(true)}>{ strings.qr_code }</button>
+            <Button onclick={move |_| is_requested.set(true)}>{ strings.qr_code }</Button>
         },
         Some(WorkerMessage::QrCode(side, path)) => render_qr_code(side, &path, props.words),
         Some(WorkerMessage::TooLong) => html! { <p>{ strings.qr_too_long }</p> },

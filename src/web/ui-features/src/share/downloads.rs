@@ -4,7 +4,11 @@ use yew::prelude::*;
 
 use super::panel::SharedSession;
 use session::{Session, view::ExportError};
-use ui_base::{i18n::Strings, platform::browser};
+use ui_base::{
+    components::{Button, Target},
+    i18n::Strings,
+    platform::browser,
+};
 
 /// A file format that a session can be exported to.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -64,13 +68,13 @@ pub(super) fn render_export_links(
             }
         });
         let label = export_format.label(strings);
-        html! { <a class="button" href="#" download={file_name} {onclick}>{ label }</a> }
+        html! { <Button target={Target::generated_file(file_name)} {onclick}>{ label }</Button> }
     });
     html! {
-        <section aria-labelledby="take-away">
-            <h3 id="take-away">{ strings.share.export_heading }</h3>
+        <section class="stack" aria-labelledby="take-away">
+            <h3 class="card__title" id="take-away">{ strings.share.export_heading }</h3>
             <p>{ strings.share.export_note }</p>
-            <div class="share-row share-ways">{ for links }</div>
+            <div class="inline inline--wrap">{ for links }</div>
         </section>
     }
 }

@@ -36,7 +36,7 @@ pub(super) fn render_embed_files_checkbox(
         });
     });
     html! {
-        <label class="share-row">
+        <label class="inline">
             <input type="checkbox" checked={shared.embeds_files} {onchange} />
             { (strings.database_copy.embed_file)(&names.join(", ")) }
         </label>

@@ -9,6 +9,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use ui_base::{
+    components::{Button, Dialog, Target},
     i18n::Strings,
     platform::{announce, browser},
 };
@@ -71,19 +72,13 @@ pub fn OfflineDialog(props: &Props) -> Html {
         DownloadState::Missing => strings.offline_missing.to_owned(),
     };
     html! {
-        <div class="map" id={ID} ref={dialog} popover="auto" role="dialog"
-            aria-labelledby="offline-title">
-            <div class="map-head">
-                <h2 id="offline-title">{ strings.offline }</h2>
-                <button type="button" class="button" popovertarget={ID}
-                    popovertargetaction="hide">{ props.words.menu.close }</button>
-            </div>
+        <Dialog id={ID} title={strings.offline} words={props.words} node={dialog}>
             <p>{ strings.offline_about }</p>
             <p role="status" aria-live="off">{ announce::render_text_and_read_aloud(status) }</p>
             if *state == DownloadState::Saved {
-                <a class="button" href={OFFLINE_FILE_URL} download={name}>{ strings.offline_again }</a>
+                <Button target={Target::Download { url: OFFLINE_FILE_URL, name }}>{ strings.offline_again }</Button>
             }
-        </div>
+        </Dialog>
     }
 }
 

@@ -10,6 +10,7 @@ use super::{class::ClassroomOptions, downloads, files, url_for_payload};
 use crate::share_url;
 use session::script::Style;
 use ui_base::{
+    components::{Button, Dialog, Field, Target, Variant},
     drawing::{
         formatting::format_seconds,
         icon::{Glyph, icon},
@@ -201,18 +202,12 @@ pub fn ShareButton(props: &Props) -> Html {
     let title = strings.share.share;
     html! {
         <>
-            <button type="button" class="button" data-kind="quiet" data-shape="square"
+            <button type="button" class="legacy-button" data-kind="quiet" data-shape="square"
                 aria-haspopup="dialog"
                 aria-label={title} aria-description="" {title} popovertarget={ID} {onclick}>
                 { icon(Glyph::Share) }
             </button>
-            <div class="map share" id={ID} popover="auto" role="dialog"
-                aria-labelledby="share-title">
-                <div class="map-head">
-                    <h2 id="share-title">{ strings.share.title }</h2>
-                    <button type="button" class="button" popovertarget={ID}
-                        popovertargetaction="hide">{ strings.menu.close }</button>
-                </div>
+            <Dialog id={ID} title={strings.share.title} words={strings}>
                 <p>{ &state.summary }{ " " }{ link_length_message(state.link.len(), strings) }</p>
                 { render_link_field(host, &state, strings) }
                 if let Some(shared) = &state.shared {
@@ -229,7 +224,7 @@ pub fn ShareButton(props: &Props) -> Html {
                 <p role="status" aria-live="off">
                     { &state.status }<Announcement text={state.status.clone()} count={state.status_count} />
                 </p>
-            </div>
+            </Dialog>
         </>
     }
 }
@@ -288,12 +283,14 @@ fn render_link_field(
         });
     });
     html! {
-        <div class="share-row">
-            <input type="text" id={LINK_FIELD_ID} class="field" readonly={true}
-                aria-label={strings.share.link} value={state.link.clone()} />
-            <button type="button" class="button" data-kind="main" {onclick}>
+        <div class="inline inline--wrap">
+            <Field>
+                <input type="text" id={LINK_FIELD_ID} readonly={true}
+                    aria-label={strings.share.link} value={state.link.clone()} />
+            </Field>
+            <Button variant={Variant::Primary} {onclick}>
                 { strings.share.copy }
-            </button>
+            </Button>
         </div>
     }
 }
@@ -319,11 +316,11 @@ fn render_script_buttons(
         browser::download_text_on_click(&event, &to_save.readable_script());
     });
     html! {
-        <div class="share-row">
-            <button type="button" class="button" {onclick}>{ strings.share.script }</button>
-            <a class="button" href="#" download="etcdscope.txt" onclick={save}>
+        <div class="inline inline--wrap">
+            <Button {onclick}>{ strings.share.script }</Button>
+            <Button target={Target::generated_file("etcdscope.txt")} onclick={save}>
                 { strings.share.save }
-            </a>
+            </Button>
         </div>
     }
 }

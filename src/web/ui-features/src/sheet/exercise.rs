@@ -147,7 +147,7 @@ pub(crate) fn Exercise(props: &Props) -> Html {
                     { view.render_name_field(has_started || form.outcome.is_some()) }
                     if !has_started && form.outcome.is_none() {
                         <div class="act">
-                            <button class="button" data-kind="main">{ strings.sheet.begin }</button>
+                            <button class="legacy-button" data-kind="main">{ strings.sheet.begin }</button>
                         </div>
                     }
                 </form>

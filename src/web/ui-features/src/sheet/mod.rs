@@ -19,6 +19,7 @@ use crate::{share, share_url};
 use session::lesson::Released;
 use session::{sheet::Sheet, task::TaskKind};
 use ui_base::{
+    components::{Button, ListRow, Size, Target},
     drawing::icon::{Glyph, icon},
     i18n::Strings,
     platform::route::Route,
@@ -50,26 +51,23 @@ pub(crate) fn render_sheet_list(
     let row = |sheet: Sheet| {
         let mark = match sheet {
             Sheet::Task(..) => icon(Glyph::Clock),
-            _ => html! { <i class="mark" /> },
+            _ => icon(Glyph::Script),
         };
         html! {
-            <li key={sheet.name()}>
-                <button data-testid={format!("sheet-{}", sheet.name())} onclick={open(sheet)}>
-                    { mark }
-                    <span>{ sheet_title(app_strings, sheet) }</span>
-                </button>
-            </li>
+            <ListRow key={sheet.name()} test_id={format!("sheet-{}", sheet.name())} onclick={open(sheet)} lead={mark}>
+                { sheet_title(app_strings, sheet) }
+            </ListRow>
         }
     };
     let exercises = TaskKind::ALL.map(|kind| Sheet::Task(kind, None));
     html! {
-        <div class="sheets">
-            <ul>{ for Sheet::ALL.map(row) }</ul>
-            <p class="aside">{ strings.exercises }</p>
-            <ul>{ for exercises.map(row) }</ul>
-            <button class="button" data-kind="small" popovertarget={CLASS_DIALOG_ID}>
+        <div class="stack">
+            <ul class="list">{ for Sheet::ALL.map(row) }</ul>
+            <p class="text-caption">{ strings.exercises }</p>
+            <ul class="list">{ for exercises.map(row) }</ul>
+            <Button size={Size::Small} target={Target::Dialog(CLASS_DIALOG_ID)}>
                 { strings.class }
-            </button>
+            </Button>
         </div>
     }
 }

@@ -167,7 +167,7 @@ impl SheetView<'_> {
                 <p class="aside">{ (strings.runs)(RUNS_PER_EXPERIMENT) }</p>
                 if form.outcome.is_none() {
                     <div class="act">
-                        <button class="button" data-kind="main">
+                        <button class="legacy-button" data-kind="main">
                             { if form.completed_runs.is_some() { strings.stop } else { strings.run } }
                         </button>
                         <p role="status" aria-live="off">{ status }<Announcement text={announcement} /></p>
@@ -235,7 +235,7 @@ impl SheetView<'_> {
                     { self.render_submit_buttons(&submission) }
                 }
                 <div class="act">
-                    <button type="button" class="button" data-kind="quiet" onclick={reset}>
+                    <button type="button" class="legacy-button" data-kind="quiet" onclick={reset}>
                         { strings.start_over }
                     </button>
                     <p role="status" aria-live="off">
@@ -266,9 +266,9 @@ impl SheetView<'_> {
             Callback::from(move |event: MouseEvent| browser::download_text_on_click(&event, &text));
         html! {
             <div class="act">
-                <a class="button" data-kind="main" href="#" onclick={save}
+                <a class="legacy-button" data-kind="main" href="#" onclick={save}
                     download={file_name_for(&submission.name, &submission.sheet.name(), "sheet")}>{ strings.save }</a>
-                <button type="button" class="button" onclick={copy}>{ strings.copy }</button>
+                <button type="button" class="legacy-button" onclick={copy}>{ strings.copy }</button>
             </div>
         }
     }

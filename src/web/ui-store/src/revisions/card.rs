@@ -115,7 +115,7 @@ fn render_field(
     explanation: Option<(String, String)>,
 ) -> Html {
     html! {
-        <div class="field" data-field={name}>
+        <div class="legacy-field" data-field={name}>
             <dt><code>{ field_name_with_glossary(name) }</code></dt>
             <dd class="field-value">{ value }</dd>
             <dd class="field-note">{ note }
@@ -212,7 +212,7 @@ fn render_restore_button(card: &KeyValueCard) -> Html {
     let onclick = card.on_insert.reform(move |_: MouseEvent| command.clone());
     html! {
         <>
-            <button type="button" class="button" {onclick}>{ strings.restore }</button>
+            <button type="button" class="legacy-button" {onclick}>{ strings.restore }</button>
             <p class="hint">{ strings.restore_help }</p>
         </>
     }
@@ -246,7 +246,7 @@ fn render_card_header(card: &KeyValueCard, key: String) -> Html {
             </span>
             <span class="tag">{ tag }</span>
             <span class="grow" />
-            <button type="button" class="button" data-kind="quiet" aria-label={name.clone()}
+            <button type="button" class="legacy-button" data-kind="quiet" aria-label={name.clone()}
                 title={name} aria-description="" {onclick}>
                 { icon(Glyph::Copy) }<code aria-hidden="true">{ short }</code>
             </button>
@@ -265,7 +265,7 @@ pub fn render_key_value_card(card: &KeyValueCard) -> Html {
         .iter()
         .any(|row| row.revision == detail.at && row.compacted);
     html! {
-        <section class="card" aria-label={(strings.card)(&key, &detail.at.to_string())}
+        <section class="legacy-card" aria-label={(strings.card)(&key, &detail.at.to_string())}
             data-followed={card.followed.to_string()}>
             { render_card_header(card, key.clone()) }
             if is_compacted {

@@ -41,7 +41,7 @@ pub fn render_stale_data_notice(pane: &PanelProps, member_index: usize) -> Html 
         <p class="data-of" role="status" aria-live="off" data-testid="data-of">
             { text }
             if let Some(other) = other {
-                <button type="button" class="button" {onclick}>
+                <button type="button" class="legacy-button" {onclick}>
                     { (strings.show_member)(&other.name) }
                 </button>
             }

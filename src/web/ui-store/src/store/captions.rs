@@ -285,7 +285,7 @@ impl StoreDiagram<'_> {
         Some(html! {
             <div class="store-detail" data-side={side} data-testid="store-detail">
                 <h3><code>{ formatting::escape_key(&row.key) }</code></h3>
-                <button type="button" class="button" data-kind="quiet" data-shape="square"
+                <button type="button" class="legacy-button" data-kind="quiet" data-shape="square"
                     aria-label={strings.close} onclick={on_close}>{ icon(Glyph::Cross) }</button>
                 <pre tabindex="0">{ text }{ if omitted > 0 { (strings.more_bytes)(omitted) } else { String::new() } }</pre>
                 <dl>{ for fields.into_iter().chain(lease).map(field) }</dl>

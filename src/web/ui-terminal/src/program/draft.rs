@@ -212,7 +212,7 @@ pub(super) fn render_reset_sample_button(
         spawn_local(async move { browser::replace_field_text(EDITOR_ID, &text) });
     });
     Some(html! {
-        <button type="button" class="button program-reset" data-kind="quiet" {onclick}
+        <button type="button" class="legacy-button program-reset" data-kind="quiet" {onclick}
             title={strings.program.reset_help}>{ strings.program.reset }</button>
     })
 }

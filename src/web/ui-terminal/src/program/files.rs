@@ -165,7 +165,7 @@ impl FileControls<'_> {
                 <select class="program-name" aria-label={strings.program.programs} {onchange}>
                     { for others.iter().chain(&samples).map(option) }
                 </select>
-                <button type="button" class="button" data-kind="quiet" onclick={new}>
+                <button type="button" class="legacy-button" data-kind="quiet" onclick={new}>
                     { strings.program.new }
                 </button>
             </>
@@ -220,10 +220,10 @@ impl FileControls<'_> {
         html! {
             <div class="program-file" key={name.clone()} lang="en">
                 <code>{ "go run" }</code>
-                <input type="text" class="field" aria-label={strings.file_name} spellcheck="false"
+                <input type="text" class="legacy-field" aria-label={strings.file_name} spellcheck="false"
                     autocapitalize="off" autocomplete="off" value={shown}
                     oninput={on_name_input} onchange={rename} />
-                <input type="text" class="field" aria-label={strings.arguments} spellcheck="false"
+                <input type="text" class="legacy-field" aria-label={strings.arguments} spellcheck="false"
                     autocapitalize="off" autocomplete="off" placeholder={strings.arguments}
                     value={program_arguments(self.host, &name)} oninput={on_arguments_input} onkeydown={enter} />
             </div>
@@ -246,7 +246,7 @@ pub(super) fn render_export_link(host: &Host, strings: &'static Strings, draft: 
         browser::download_bytes_on_click(&event, &go::export_zip(release, &text, &members));
     });
     html! {
-        <a class="button" href="#" download={file} title={strings.program.export_help} {onclick}>
+        <a class="legacy-button" href="#" download={file} title={strings.program.export_help} {onclick}>
             { strings.program.export }
         </a>
     }

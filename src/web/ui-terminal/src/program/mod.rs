@@ -211,7 +211,7 @@ fn render_other_run_notice(context: &EditorContext<'_>, run: &GoRun) -> Html {
     html! {
         <p class="program-note">
             { (strings.program.running_differs)(&name) }
-            <button type="button" class="button" data-kind="small"
+            <button type="button" class="legacy-button" data-kind="small"
                 onclick={context.on_change.reform(move |_: MouseEvent| {
                     if *name == *draft.name {
                         files::back_up_draft(&host, &draft);
@@ -289,7 +289,7 @@ fn render_run_picker(
             }
         });
         html! {
-            <button type="button" class="button" data-kind="small" {onclick}
+            <button type="button" class="legacy-button" data-kind="small" {onclick}
                 aria-pressed={pressed.to_string()}>{ run_label(run, context.words) }</button>
         }
     };
@@ -396,14 +396,14 @@ fn render_toolbar(context: &EditorContext<'_>) -> Html {
             { files.render_program_picker() }
             { files::render_export_link(context.host, context.words, context.draft) }
             { for draft::render_reset_sample_button(context.host, context.words, context.draft) }
-            <button type="button" class="button larger" data-act="middle" onclick={LayoutCommand::ToggleInspectorCentered.on_click()}
+            <button type="button" class="legacy-button larger" data-act="middle" onclick={LayoutCommand::ToggleInspectorCentered.on_click()}
                 title={strings.larger_help}>{ strings.larger }</button>
-            <button type="button" class="button smaller" data-act="middle" onclick={LayoutCommand::ToggleInspectorCentered.on_click()}
+            <button type="button" class="legacy-button smaller" data-act="middle" onclick={LayoutCommand::ToggleInspectorCentered.on_click()}
                 title={context.words.app.restore_size_help}>{ context.words.app.restore_size }</button>
             { files.render_command_fields() }
-            <button type="button" class="button" data-kind="main" title={tooltip}
+            <button type="button" class="legacy-button" data-kind="main" title={tooltip}
                 onclick={run}>{ icon(Glyph::Play) }{ label }</button>
-            <button type="button" class="button program-stop" disabled={!is_running} onclick={stop}>
+            <button type="button" class="legacy-button program-stop" disabled={!is_running} onclick={stop}>
                 { strings.stop }
             </button>
             // Keep these buttons while any program runs, so that no other button slides under the
@@ -414,7 +414,7 @@ fn render_toolbar(context: &EditorContext<'_>) -> Html {
                 { render_step_button(context, StepSize::Into, strings.step_into, strings.step_into_help) }
                 { render_step_button(context, StepSize::Event, strings.event, strings.event_help) }
             </span>
-            <label class="button program-edit" for={draft::EDITOR_ID}>{ icon(Glyph::Pen) }{ strings.edit }</label>
+            <label class="legacy-button program-edit" for={draft::EDITOR_ID}>{ icon(Glyph::Pen) }{ strings.edit }</label>
             { keyboard::render_done_button(context.words) }
         </div>
     }
@@ -438,7 +438,7 @@ fn render_fault_buttons(context: &EditorContext<'_>) -> Html {
             }
         });
         html! {
-            <button type="button" class="button" title={tooltip} {disabled} {onclick}>{ label }</button>
+            <button type="button" class="legacy-button" title={tooltip} {disabled} {onclick}>{ label }</button>
         }
     };
     html! {
@@ -482,7 +482,7 @@ fn render_step_button(
         compile_and_run(&host, &draft, &change, true);
     });
     html! {
-        <button type="button" class="button" title={tooltip} {onclick}>{ label }</button>
+        <button type="button" class="legacy-button" title={tooltip} {onclick}>{ label }</button>
     }
 }
 
@@ -506,7 +506,7 @@ fn render_goroutine_picker(
         };
         let onclick = choose.reform(move |_: MouseEvent| looked);
         html! {
-            <button type="button" class="button" data-kind="small" {onclick}
+            <button type="button" class="legacy-button" data-kind="small" {onclick}
                 aria-pressed={pressed.to_string()}>
                 { (strings.program.goroutine)(number, line) }
                 if !goroutine.waits.is_empty() { <span class="dim">{ &goroutine.waits }</span> }

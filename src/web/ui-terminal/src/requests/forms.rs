@@ -299,7 +299,7 @@ fn render_copy_button(
         });
     });
     html! {
-        <button class="button" data-kind="quiet" data-shape="square"
+        <button class="legacy-button" data-kind="quiet" data-shape="square"
             aria-label={name.clone()} title={name}
             aria-description="" {onclick}>{ icon(Glyph::Copy) }</button>
     }

@@ -39,7 +39,7 @@ pub fn Requests(pane: &PanelProps) -> Html {
         let chosen = chosen.setter();
         let onclick = Callback::from(move |_: MouseEvent| chosen.set(number));
         html! {
-            <button type="button" class="button" data-kind="quiet"
+            <button type="button" class="legacy-button" data-kind="quiet"
                 aria-pressed={(number == call_index).to_string()} {onclick}>{ number + 1 }</button>
         }
     };

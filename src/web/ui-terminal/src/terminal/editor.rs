@@ -171,10 +171,10 @@ pub(super) fn Editor(props: &Props) -> Html {
         <div class="editor">
             <p>
                 <label for={id.clone()}>{ &props.editing.path }</label>
-                <button class="button" data-kind="main" onclick={on_save}>
+                <button class="legacy-button" data-kind="main" onclick={on_save}>
                     { strings.editor_save }
                 </button>
-                <button class="button" data-kind="quiet" onclick={on_close}>
+                <button class="legacy-button" data-kind="quiet" onclick={on_close}>
                     { strings.editor_close }
                 </button>
                 if !props.editing.is_modal { <span>{ strings.editor_keys }</span> }

@@ -102,7 +102,7 @@ fn render_find_bar(
     let button = |name: &'static str, text: &'static str, older: bool| {
         let onclick = on_step.reform(move |_: MouseEvent| older);
         html! {
-            <button class="button" data-kind="quiet" data-shape="square" aria-label={name}
+            <button class="legacy-button" data-kind="quiet" data-shape="square" aria-label={name}
                 title={name} aria-description="" {onclick}>
                 <span aria-hidden="true">{ text }</span>
             </button>
@@ -116,7 +116,7 @@ fn render_find_bar(
             <span role="status" aria-live="off">{ announce::render_text_and_read_aloud(count.to_owned()) }</span>
             { button(strings.find_older, "↑", true) }
             { button(strings.find_newer, "↓", false) }
-            <button class="button" data-kind="quiet" data-shape="square"
+            <button class="legacy-button" data-kind="quiet" data-shape="square"
                 aria-label={strings.find_close} title={strings.find_close} aria-description=""
                 onclick={close.reform(|_: MouseEvent| ())}>{ icon(Glyph::Cross) }</button>
         </div>

@@ -202,7 +202,7 @@ fn render_suggested_command_button(transcript: &Transcript<'_>, line: &str) -> H
     });
     let label = (transcript.strings.terminal.insert_command)(line);
     html! {
-        <button type="button" class="button" data-kind="small" aria-label={label} {onclick}>
+        <button type="button" class="legacy-button" data-kind="small" aria-label={label} {onclick}>
             { icon(Glyph::Pen) }<code lang="en">{ render_text_keeping_words_whole(&abbreviate_command(line), Keep::Words) }</code>
         </button>
     }

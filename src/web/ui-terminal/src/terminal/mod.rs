@@ -145,7 +145,7 @@ pub fn Terminal(pane: &PanelProps) -> Html {
     let names = [Some(&active.name), other.map(|shell| &shell.name)];
     let is_visible = |shell: &&view::Shell| names.contains(&Some(&shell.name));
     html! {
-        <section class="panel terminal" aria-label={pane.words.terminal.region}
+        <section class="legacy-panel terminal" aria-label={pane.words.terminal.region}
             data-testid="terminal" data-enlarged={is_enlarged.then_some("true")}>
             <div class="panel-head">
                 <h2 class="heard">{ pane.words.terminal.region }</h2>
@@ -238,7 +238,7 @@ fn render_split_header(
         <div class="half-head">
             <b>{ title }</b>
             <span>{ &shell.endpoint }</span>
-            <button class="button" data-kind="quiet" data-shape="square"
+            <button class="legacy-button" data-kind="quiet" data-shape="square"
                 aria-label={hide.clone()} title={hide}
                 aria-description="" {onclick}>{ icon(Glyph::Cross) }</button>
         </div>

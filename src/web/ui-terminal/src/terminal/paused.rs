@@ -45,7 +45,7 @@ pub(super) fn render_controls_while_paused(
                 { strings.paused }{ elapsed_without_response.map(|elapsed_without_response| format!(" {}", (strings.no_response)(&elapsed_without_response))) }
             </b>
             if shell.state == ShellState::Running {
-                <button type="button" class="button" data-kind="small" data-testid="run-on"
+                <button type="button" class="legacy-button" data-kind="small" data-testid="run-on"
                     onclick={run}>
                     { icon(Glyph::Play) }{ strings.run_until_response }
                     if shows_enter_key {
@@ -53,7 +53,7 @@ pub(super) fn render_controls_while_paused(
                     }
                 </button>
             }
-            <button type="button" class="button" data-kind="small" onclick={step}>
+            <button type="button" class="legacy-button" data-kind="small" onclick={step}>
                 { icon(Glyph::Step) }{ strings.one_step }
             </button>
         </>

@@ -297,7 +297,7 @@ fn render_insert_lease_button(events: &PromptEvents) -> Html {
         Callback::from(move |_: MouseEvent| events.insert_at_caret(&id))
     };
     html! {
-        <button class="button lease" data-kind="small" aria-label={name.clone()}
+        <button class="legacy-button lease" data-kind="small" aria-label={name.clone()}
             title={name} aria-description="" onclick={insert}>
             <span aria-hidden="true">{ "$LEASE " }<i>{ id }</i></span>
         </button>
@@ -311,7 +311,7 @@ fn render_touch_screen_run_button(events: &PromptEvents) -> Html {
         return Html::default();
     }
     html! {
-        <button type="button" class="button touched" data-kind="main"
+        <button type="button" class="legacy-button touched" data-kind="main"
             onclick={events.callback(PromptEvents::on_run_click)}>
             { icon(Glyph::Play) }{ events.props.words.terminal.run }
         </button>
@@ -325,7 +325,7 @@ fn render_fork_and_run_button(events: &PromptEvents) -> Html {
         return Html::default();
     }
     html! {
-        <button class="button" data-kind="main" onclick={events.callback(PromptEvents::on_run_click)}>
+        <button class="legacy-button" data-kind="main" onclick={events.callback(PromptEvents::on_run_click)}>
             { icon(Glyph::Fork) }{ events.props.words.terminal.fork_and_run }
             <kbd aria-hidden="true">{ "Enter" }</kbd>
         </button>

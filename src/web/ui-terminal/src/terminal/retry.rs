@@ -44,7 +44,7 @@ pub(super) fn render_retry_button(
     let (host, shell) = (host.clone(), shell.to_owned());
     let onclick = Callback::from(move |_: MouseEvent| retry_on_other_member(&host, &shell, &retry));
     html! {
-        <button type="button" class="button" data-kind="small" aria-keyshortcuts="Enter" {onclick}>
+        <button type="button" class="legacy-button" data-kind="small" aria-keyshortcuts="Enter" {onclick}>
             { label }<kbd aria-hidden="true">{ "↵" }</kbd>
         </button>
     }

@@ -85,7 +85,7 @@ pub(super) fn Row(props: &Props) -> Html {
                 }
                 { render_line_text(props, head, find) }
                 if rest > 0 {
-                    <button class="button" data-kind="small" lang={ui_language} onclick={show}>
+                    <button class="legacy-button" data-kind="small" lang={ui_language} onclick={show}>
                         { (props.words.terminal.show_more_characters)(rest) }
                     </button>
                 }

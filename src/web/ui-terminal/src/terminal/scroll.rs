@@ -231,7 +231,7 @@ impl Scroll {
         let scroll = self.clone();
         html! {
             <div class="below">
-                <button type="button" class="button" data-kind="small"
+                <button type="button" class="legacy-button" data-kind="small"
                     onclick={move |_| scroll.scroll_to_end_and_follow()}>
                     { label }<span aria-hidden="true">{ " ↓" }</span>
                 </button>

@@ -49,7 +49,7 @@ pub(super) fn render_next_command_suggestion(events: &PromptEvents) -> Html {
     });
     html! {
         <span class="next" data-testid="next">
-            <button type="button" class="button" data-kind="small"
+            <button type="button" class="legacy-button" data-kind="small"
                 onclick={events.callback(PromptEvents::on_suggestion_click)}
                 aria-label={runs_on_click.then(|| (strings.run_line)(&next.line))}
                 aria-keyshortcuts="ArrowRight">
@@ -57,7 +57,7 @@ pub(super) fn render_next_command_suggestion(events: &PromptEvents) -> Html {
                 <kbd aria-hidden="true">{ "→" }</kbd>
             </button>
             <span class="why">{ events.props.words.language.localize(&next.reason) }</span>
-            <button type="button" class="button" data-kind="quiet" data-shape="square"
+            <button type="button" class="legacy-button" data-kind="quiet" data-shape="square"
                 aria-label={strings.suggestions_off} title={strings.suggestions_off}
                 aria-description="" onclick={on_dismiss}>
                 { icon(Glyph::Cross) }

@@ -87,16 +87,16 @@ pub(super) fn render_tab_bar(bar: &TabBar<'_>) -> Html {
     let closable = bar.tabs.len() > 1;
     html! {
         <>
-            <div class="tabs" role="tablist" aria-label={strings.shells}
+            <div class="legacy-tabs" role="tablist" aria-label={strings.shells}
                 onkeydown={tab_navigation_handler(bar)}>
                 { for bar.tabs.iter().map(|tab| render_tab_button(bar, tab)) }
             </div>
-            <button class="button" data-kind="quiet" data-shape="square"
+            <button class="legacy-button" data-kind="quiet" data-shape="square"
                 aria-label={strings.new_shell} title={strings.new_shell}
                 aria-description="" onclick={open}>
                 { icon(Glyph::Plus) }
             </button>
-            <button class="button new-go" data-kind="quiet" aria-label={strings.new_go_shell}
+            <button class="legacy-button new-go" data-kind="quiet" aria-label={strings.new_go_shell}
                 title={strings.new_go_shell} aria-description="" onclick={open_go}>
                 { icon(Glyph::Plus) }<span aria-hidden="true">{ "Go" }</span>
             </button>
@@ -168,7 +168,7 @@ fn render_close_shell_button(bar: &TabBar<'_>, tab: &Tab) -> Html {
         Callback::from(move |_: MouseEvent| close.emit(shell.clone()))
     };
     html! {
-        <button class="button" data-kind="quiet" data-shape="square" aria-label={name.clone()}
+        <button class="legacy-button" data-kind="quiet" data-shape="square" aria-label={name.clone()}
             title={name} aria-description="" onclick={close}>
             { icon(Glyph::Cross) }
         </button>

@@ -59,7 +59,7 @@ fn render_toolbar_button(
     onclick: Callback<MouseEvent>,
 ) -> Html {
     html! {
-        <button class="button" data-kind="quiet" data-shape="square" aria-label={name}
+        <button class="legacy-button" data-kind="quiet" data-shape="square" aria-label={name}
             title={name}
             aria-description="" aria-pressed={pressed} {onclick}>{ icon(glyph) }</button>
     }

@@ -54,14 +54,14 @@ pub(super) fn render_busy_shell_status_row(
             }
             // The permanent controls come first, so that the transient ones do not shift them.
             <span class="way-out">
-                <button class="button" data-kind="small" aria-label={strings.interrupt}
+                <button class="legacy-button" data-kind="small" aria-label={strings.interrupt}
                     title={strings.interrupt} aria-description="" onclick={interrupt}>
                     <span aria-hidden="true">{ "Ctrl-C" }</span>
                 </button>
                 { interrupt_hint }
             </span>
             if shell.serves || shell.state == ShellState::Holding {
-                <button class="button type-beside" data-kind="small" onclick={split_view_handler()}>
+                <button class="legacy-button type-beside" data-kind="small" onclick={split_view_handler()}>
                     { icon(Glyph::Split) }{ strings.open_another_shell }
                 </button>
             }
@@ -180,7 +180,7 @@ fn render_jump_ahead_button(host: &Host, shell: &Shell, strings: &Terminal) -> H
         Callback::from(move |_: MouseEvent| host.fast_forward_to(goal.clone(), span))
     };
     html! {
-        <button class="button" data-kind="small" onclick={jump}>
+        <button class="legacy-button" data-kind="small" onclick={jump}>
             { icon(Glyph::FastForward) }{ label }
         </button>
     }

@@ -40,7 +40,7 @@ fn render_troubleshooting_button(strings: &'static Strings) -> Html {
         browser::reveal_when_rendered(track);
     });
     html! {
-        <button type="button" class="button" data-kind="small" {onclick}>
+        <button type="button" class="legacy-button" data-kind="small" {onclick}>
             { strings.catalog.broken }
         </button>
     }
@@ -92,7 +92,7 @@ pub(super) fn render_welcome_message(
             <p class="own-database">{ opener }</p>
             <p class="aside">{ strings.type_own_hint }</p>
             if is_go {
-                <button type="button" class="button" data-kind="small" onclick={program}>
+                <button type="button" class="legacy-button" data-kind="small" onclick={program}>
                     { strings.open_go_editor }
                 </button>
             }

@@ -158,7 +158,7 @@ fn render_show_entry_button(context: OutcomeContext<'_>, fate: &WriteOutcome) ->
         reveal_in_panel(&thing);
     });
     html! {
-        <button type="button" class="button" data-kind="small" {onclick}>{ label }</button>
+        <button type="button" class="legacy-button" data-kind="small" {onclick}>{ label }</button>
     }
 }
 

@@ -65,6 +65,6 @@ addEventListener("activate", (event) => event.waitUntil(forget()));
 addEventListener("fetch", (event) => {
   const { request } = event;
   if (request.method !== "GET" || !request.url.startsWith(registration.scope)) return;
-  const marked = /-[0-9a-f]{8,16}/.test(new URL(request.url).href.slice(registration.scope.length));
+  const marked = /-[0-9a-f]{8,16}|\.woff2$/.test(new URL(request.url).href.slice(registration.scope.length));
   event.respondWith(marked ? kept(request).then((it) => it ?? fetch(request)) : newest(request));
 });

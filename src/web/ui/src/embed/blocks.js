@@ -26,7 +26,7 @@ const PICTURE_HEIGHTS = { store: 260, members: 330, both: 340 };
 const VIEWS =
   /^(none|store|members|both|cluster|log|terminal|story|time|inspector|revisions|leases|watchers|storage|decisions|request|checks|program|redis|sides)$/;
 const MAX_HEIGHT = 760;
-/** style/embed.css stacks the two pictures below this width. */
+/** style/legacy/embed.css stacks the two pictures below this width. */
 const SIDE_BY_SIDE_WIDTH = 762;
 /** The leader looks for expired leases twice per second. */
 const EXPIRY_DELAY_MS = 600;

@@ -128,9 +128,9 @@ etcd-scope .etcdscope-code :is(pre, .highlight, table) { margin-bottom: 0 !impor
 .etcdscope-controls { display: flex; flex-wrap: wrap; align-items: center; gap: 8px; margin-top: 6px }
 .etcdscope-controls:has(:only-child)::after { content: attr(data-hint); font: 13px system-ui, sans-serif; opacity: .75 }
 etcd-scope :is(.etcdscope-controls, .etcdscope-lease) button {
-all: revert; min-height: 32px; padding: 0 14px; border: 1px solid #8888; border-radius: 6px;
+all: revert; min-height: 32px; padding: 0 14px; border: 1px solid token(--color-outline, light); border-radius: token(--radius-control);
 background: none; color: inherit; font: 14px system-ui, sans-serif; cursor: pointer;
-&:first-child { border-color: #1a66c9; background: #1a66c9; color: #fff; font-weight: 600 }
+&:first-child { border-color: token(--color-accent, light); background: token(--color-accent, light); color: token(--color-on-solid, light); font-weight: 600 }
 &[aria-busy=true] { opacity: .6; cursor: progress } }
 @media print { .etcdscope-controls { display: none } }`);
   document.adoptedStyleSheets.push(sheet);

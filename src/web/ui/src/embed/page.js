@@ -13,23 +13,23 @@ export const sheet = new CSSStyleSheet();
 // `:not(#_)` outranks the site's own rules for code blocks.
 sheet.replaceSync(`
   etcd-scope > pre:not(#_) {
-    all: revert; margin: 8px 0 0; padding: 6px 12px 8px; overflow-x: auto; border-left: 3px solid #2f81f7; border-radius: 0 6px 6px 0;
-    background: #2f81f714; font: clamp(13px, 0.85em, 16px)/1.5 ui-monospace, Menlo, Consolas, monospace; white-space: pre-wrap; overflow-wrap: anywhere;
+    all: revert; margin: 8px 0 0; padding: 6px 12px 8px; overflow-x: auto; border-left: 3px solid token(--color-accent); border-radius: 0 token(--radius-control) token(--radius-control) 0;
+    background: color-mix(in srgb, token(--color-accent) 8%, transparent); font: clamp(13px, 0.85em, 16px)/1.5 ui-monospace, Menlo, Consolas, monospace; white-space: pre-wrap; overflow-wrap: anywhere;
     &[data-table] { white-space: pre; }
     &::before { display: block; content: attr(data-label); font: 600 12px/1.7 system-ui, sans-serif; }
     &:empty::after { content: attr(data-empty); font-style: italic; }
     & b { font-weight: 700; }
   }
   etcd-scope > :is(.etcdscope-note, .etcdscope-lease, [role=alert]):not(#_) { margin: 8px 0 0; font: 14px/1.4 system-ui, sans-serif; overflow-wrap: anywhere; }
-  etcd-scope > :is([role=status], [role=alert]) { padding-left: 12px; border-left: 3px solid #d9822b; }
+  etcd-scope > :is([role=status], [role=alert]) { padding-left: 12px; border-left: 3px solid token(--color-caution); }
   .etcdscope-lease { display: grid; grid-template-columns: 1fr auto; align-items: center; gap: 2px 12px; font-variant-numeric: tabular-nums; }
-  .etcdscope-lease progress { all: revert; grid-area: 2 / 1; width: 100%; accent-color: #0f8a7e; }
+  .etcdscope-lease progress { all: revert; grid-area: 2 / 1; width: 100%; accent-color: token(--color-lease); }
   .etcdscope-lease button:not(#_) { grid-area: 1 / 2 / 3; min-width: 104px; }
   etcd-scope > .view[data-etcdscope-theme=dark] { ${COLOR_SCHEMES.dark} }
-  etcd-scope > .view { ${COLOR_SCHEMES.light} --sans: system-ui, sans-serif; --mono: ui-monospace, Menlo, Consolas, monospace; margin-top: 8px; overflow: hidden; }
-  etcd-scope > .view > svg:not(#_) { display: block; width: 100%; height: 100%; font: 14px var(--sans); letter-spacing: 0; }
+  etcd-scope > .view { ${COLOR_SCHEMES.light} --font-sans: system-ui, sans-serif; --font-mono: ui-monospace, Menlo, Consolas, monospace; margin-top: 8px; overflow: hidden; }
+  etcd-scope > .view > svg:not(#_) { display: block; width: 100%; height: 100%; font: 14px var(--font-sans); letter-spacing: 0; }
   etcd-scope > iframe { display: block; width: 100%; }
-  etcd-scope > .view, etcd-scope > iframe, iframe[title=etcdscope] { box-sizing: border-box; border: 1px solid #8886; border-radius: 6px; }
+  etcd-scope > .view, etcd-scope > iframe, iframe[title=etcdscope] { box-sizing: border-box; border: 1px solid #8886; border-radius: token(--radius-control); }
   @media print {
     etcd-scope > :is(.view:empty, .etcdscope-lease), html > iframe[title=etcdscope] { display: none; }
   }`);

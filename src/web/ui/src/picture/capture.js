@@ -110,7 +110,7 @@ export function toThemedSvg(picture, idPrefix, styles, hasBackground = false) {
       return lightColor === darkColor ? [] : [`${name}:${lightDark(lightColor, darkColor)}`];
     });
     const font = element.getAttribute("font-family");
-    if (font) declarations.push(`font-family:var(${font.includes("monospace") ? "--mono" : "--sans"})`);
+    if (font) declarations.push(`font-family:var(${font.includes("monospace") ? "--font-mono" : "--font-sans"})`);
     element.removeAttribute("font-family");
     for (const declaration of declarations) {
       styles[className(declaration)] = declaration;

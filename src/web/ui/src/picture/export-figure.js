@@ -30,7 +30,7 @@ function toHtmlFile(figure, pictureCount) {
   const style = getComputedStyle(document.documentElement);
   /** @param {string[]} names */
   const variables = (...names) => names.map((name) => `${name}: ${style.getPropertyValue(name).trim()};`).join(" ");
-  const colors = inBothThemes(() => variables("--panel", "--ink"));
+  const colors = inBothThemes(() => variables("--color-surface", "--color-text"));
   const dark = `${COLOR_SCHEMES.dark} ${colors.dark}`;
   return `<!doctype html>
 <html lang="${dialogLanguage()}">
@@ -39,11 +39,11 @@ function toHtmlFile(figure, pictureCount) {
 <title>${dialogStrings().figure} · etcdscope</title>
 <link rel="icon" href="data:,">
 <style>
-:root { ${COLOR_SCHEMES.light} ${colors.light} ${variables("--sans", "--mono")} --picture-height: calc(100vh - 108px); }
+:root { ${COLOR_SCHEMES.light} ${colors.light} ${variables("--font-sans", "--font-mono")} --picture-height: calc(100vh - 108px); }
 :root[data-theme=dark] { ${dark} }
 @media (prefers-color-scheme: dark) { :root:not([data-theme=light]) { ${dark} } }
 @media (max-width: 519px) { :root { --picture-height: calc((100vh - 126px) / ${pictureCount}); } }
-body { margin: 0; background: var(--panel); color: var(--ink); font-family: var(--sans); }
+body { margin: 0; background: var(--color-surface); color: var(--color-text); font-family: var(--font-sans); }
 main > svg { max-width: 100%; height: auto; background: #fff; }
 </style>
 <main>${figure.frames
@@ -69,15 +69,21 @@ function defaultAppUrl() {
   return document.documentElement.dataset.published ?? (protocol === "file:" ? "" : (isLocal ? "" : origin) + pathname);
 }
 
+/** @param {Element} form @param {string} textContent */
+const addField = (form, textContent) =>
+  addElement(addElement(form, "label", { className: "stack text-caption", textContent }), "span", {
+    className: "field",
+  });
+
 /** @param {Element} form @param {string} textContent @param {string[]} options @param {number} selectedIndex */
 function addSelect(form, textContent, options, selectedIndex) {
-  const select = addElement(addElement(form, "label", { textContent }), "select", { ariaLabel: textContent });
+  const select = addElement(addField(form, textContent), "select", { ariaLabel: textContent });
   select.append(...options.map((text) => new Option(text)));
   return Object.assign(select, { selectedIndex });
 }
 
-/** @param {HTMLDialogElement} dialog @param {(file: Blob) => string} urlOf */
-export function addFigureForm(dialog, urlOf) {
+/** @param {HTMLDialogElement} dialog @param {Element} body @param {(file: Blob) => string} urlOf */
+export function addFigureForm(dialog, body, urlOf) {
   const strings = dialogStrings();
   const [store, cluster] = [
     ["store", ".store"],
@@ -87,8 +93,8 @@ export function addFigureForm(dialog, urlOf) {
     element: /** @type {HTMLElement} */ (document.querySelector(`[data-tab=playground] ${selector}`)),
   }));
   const moments = store.element ? listMoments(strings.now) : [];
-  const section = addElement(dialog, "section");
-  addElement(section, "h2", { textContent: strings.figure });
+  const section = addElement(body, "section", { className: "stack" });
+  addElement(section, "h2", { className: "card__title", textContent: strings.figure });
   const help = addElement(section, "p", {
     textContent: `${strings.figureHelp} ${moments.length < 2 ? strings.needsCommands : ""} `,
   });
@@ -110,7 +116,7 @@ export function addFigureForm(dialog, urlOf) {
     ),
   );
   const to = addSelect(form, strings.to, labels, moments.length - 2);
-  const appUrl = addElement(addElement(form, "label", { textContent: strings.appUrl }), "input", {
+  const appUrl = addElement(addField(form, strings.appUrl), "input", {
     value: defaultAppUrl(),
   });
   addElement(form, "button", { className: "button", textContent: strings.record });
@@ -144,12 +150,11 @@ export function addFigureForm(dialog, urlOf) {
     if ((await gzippedSize(file)) >= MAX_GZIPPED_BYTES) return strings.tooLong;
     playFigure(addElement(result, "div"), figure);
     const download = addElement(result, "a", {
-      className: "button",
+      className: "button button--primary",
       textContent: strings.download,
       href: urlOf(file),
       download: "etcdscope-figure.html",
     });
-    download.dataset.kind = "main";
     download.focus();
     return base && !link ? strings.noLink : "";
   }

@@ -29,20 +29,20 @@ export function playFigure(root, { pieces, styles, frames, link }) {
       };
   const sheet = new CSSStyleSheet();
   sheet.replaceSync(`.animated {
-    font: 14px/1.4 var(--sans);
+    font: 14px/1.4 var(--font-sans);
     & .animated-pictures { display: flex; &[data-size=narrow] { flex-direction: column; } }
     & svg { display: block; min-width: 0; height: auto; max-height: var(--picture-height, none); }
     & [data-size=narrow] svg { width: 100%; }
     & [data-size=wide] svg { flex: auto; }
     & .animated-row { display: flex; align-items: center; gap: 12px; margin: 0; padding: 4px 12px; }
     & .animated-row:last-child { align-items: start; padding-bottom: 8px; }
-    & samp { flex: 1; min-height: 1.4em; overflow: hidden; font: 600 13px/1.4 var(--mono); text-overflow: ellipsis; white-space: nowrap; }
+    & samp { flex: 1; min-height: 1.4em; overflow: hidden; font: 600 13px/1.4 var(--font-mono); text-overflow: ellipsis; white-space: nowrap; }
     & [data-size=narrow] + * samp { height: 2.8em; white-space: normal; overflow-wrap: anywhere; }
-    & button { width: 76px; height: 32px; border: 0; border-radius: 8px; background: #1a66c9; color: #fff; font: inherit; font-weight: 600; text-align: center; cursor: pointer; }
-    & input { flex: 1; min-width: 0; height: 32px; accent-color: #2f81f7; }
+    & button { width: 76px; height: 32px; border: 0; border-radius: token(--radius-control); background: token(--color-accent, light); color: token(--color-on-solid, light); font: inherit; font-weight: 600; text-align: center; cursor: pointer; }
+    & input { flex: 1; min-width: 0; height: 32px; accent-color: token(--color-accent); }
     & time { min-width: 4em; font-variant-numeric: tabular-nums; text-align: right; }
     & details { flex: 1; min-width: 0; }
-    & :is(summary, a) { padding: 2px 0; color: var(--lightningcss-light, #1a66c9) var(--lightningcss-dark, #79b8ff); font-weight: 400; white-space: nowrap; cursor: pointer; }
+    & :is(summary, a) { padding: 2px 0; color: var(--lightningcss-light, token(--color-accent, light)) var(--lightningcss-dark, token(--color-accent, dark)); font-weight: 400; white-space: nowrap; cursor: pointer; }
     & ol { padding-left: 24px; white-space: pre-line; overflow-wrap: anywhere; }
     ${Object.entries(styles)
       .map(([name, declaration]) => `.${name}{${declaration}}`)

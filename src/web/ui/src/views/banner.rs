@@ -40,7 +40,7 @@ fn render_fork_button(host: &Host, strings: &'static Strings) -> Html {
     if let Some(offer) = host.deferred_action() {
         let accept = Callback::from(move |_: MouseEvent| fork_host.fork_and_run_deferred());
         return html! {
-            <button type="button" class="button" data-kind="main" key="offer"
+            <button type="button" class="legacy-button" data-kind="main" key="offer"
                 id="offer" onclick={accept}>
                 { icon(Glyph::Fork) }{ (strings.fork_and_run)(&deferred_action_as_command_text(host, &offer)) }
                 <kbd aria-hidden="true">{ "Enter" }</kbd>
@@ -49,7 +49,7 @@ fn render_fork_button(host: &Host, strings: &'static Strings) -> Html {
     }
     let fork = Callback::from(move |_: MouseEvent| fork_host.fork());
     html! {
-        <button type="button" class="button" data-kind="main" key="fork" onclick={fork}>
+        <button type="button" class="legacy-button" data-kind="main" key="fork" onclick={fork}>
             { icon(Glyph::Fork) }{ strings.fork }
         </button>
     }
@@ -64,7 +64,7 @@ pub(crate) fn render_fork_and_return_buttons(host: &Host, strings: &'static Stri
     html! {
         <>
             { render_fork_button(host, strings) }
-            <button type="button" class="button" key="back" onclick={back}>
+            <button type="button" class="legacy-button" key="back" onclick={back}>
                 { strings.banner.back }<kbd aria-hidden="true">{ "Esc" }</kbd>
             </button>
         </>

@@ -145,16 +145,16 @@ pub fn Inspector(pane: &PanelProps) -> Html {
         })
     };
     html! {
-        <section class="panel inspector" aria-label={pane.words.app.inspector}
+        <section class="legacy-panel inspector" aria-label={pane.words.app.inspector}
             data-testid="inspector">
             <div class="panel-head">
                 <h2 class="heard">{ pane.words.app.inspector }</h2>
-                <div class="tabs" role="tablist" aria-label={pane.words.app.inspector_tabs}
+                <div class="legacy-tabs" role="tablist" aria-label={pane.words.app.inspector_tabs}
                     onkeydown={on_keydown}>
                     { for all.iter().map(|tab| render_tab_button(pane, *tab, selected_tab)) }
                 </div>
                 <span class="grow" />
-                <button type="button" class="button smaller" data-kind="quiet" data-shape="square"
+                <button type="button" class="legacy-button smaller" data-kind="quiet" data-shape="square"
                     data-act="middle" onclick={LayoutCommand::ToggleInspectorCentered.on_click()} aria-label={pane.words.app.restore_size}
                     title={pane.words.app.restore_size_help}>{ icon(Glyph::Cross) }</button>
             </div>

@@ -3,7 +3,7 @@
 //! it.
 //!
 //! A size is a fraction of the parent container. It is stored in a CSS custom property on the root
-//! element, which `style/app.css` reads, so moving a splitter does not re-render any component.
+//! element, which `style/legacy/app.css` reads, so moving a splitter does not re-render any component.
 
 use std::{cell::Cell, rc::Rc};
 

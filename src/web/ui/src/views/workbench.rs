@@ -61,7 +61,7 @@ pub(crate) fn Workbench(props: &Props) -> Html {
             <main {ondblclick}>
                 <Outlet pane={pane.clone()} stable_pane={stable.clone()} />
                 if shown.contains(&PanelId::Lesson) { { render_splitter(&splitters, Splitter::Lesson) } }
-                <section class="panel cluster" aria-label={strings.app.cluster}
+                <section class="legacy-panel cluster" aria-label={strings.app.cluster}
                     data-testid="stage">
                     <Stage ..stable.clone() />
                     <Log ..stable.clone() />
@@ -73,7 +73,7 @@ pub(crate) fn Workbench(props: &Props) -> Html {
                     if host.is_startup_complete() {
                         <Inspector ..stable.clone() />
                     } else {
-                        <section class="panel inspector" />
+                        <section class="legacy-panel inspector" />
                     }
                     if !shown.contains(&PanelId::Inspector) { { trace_bar(&pane) } }
                 </div>
@@ -82,7 +82,7 @@ pub(crate) fn Workbench(props: &Props) -> Html {
             if host.is_startup_complete() {
                 <Timeline {pane} />
             } else {
-                <section class="panel timeline" />
+                <section class="legacy-panel timeline" />
             }
             <div class="foot">
                 { render_panel_switcher(&shown, large, strings) }

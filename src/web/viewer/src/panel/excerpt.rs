@@ -5,7 +5,12 @@ use std::rc::Rc;
 
 use database::{Query, QueryResult, Report, figures};
 use js_sys::Reflect;
-use ui_base::{drawing::prose::render_prose, i18n::Language, platform::browser};
+use ui_base::{
+    components::{Button, Field, Variant},
+    drawing::prose::render_prose,
+    i18n::Language,
+    platform::browser,
+};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Blob, Url};
@@ -139,18 +144,20 @@ pub(super) fn ExcerptPicker(props: &Props) -> Html {
             <h3>{ language.localize(&ViewerText::Rehearse) }</h3>
             <small role="status">{ status_text(&state, language, idle_message) }</small>
             <div class="controls">
-                <input type="text" aria-label={language.localize(&ViewerText::Part)}
-                    placeholder={language.localize(&ViewerText::PartPlaceholder)} spellcheck="false"
-                    autocapitalize="off" autocomplete="off" value={selection} {oninput} />
+                <Field>
+                    <input type="text" aria-label={language.localize(&ViewerText::Part)}
+                        placeholder={language.localize(&ViewerText::PartPlaceholder)} spellcheck="false"
+                        autocapitalize="off" autocomplete="off" value={selection} {oninput} />
+                </Field>
                 <span role="status">{ render_prose(&text) }</span>
             </div>
             <div class="controls">
-                <button type="button" class="button" data-kind="main" {disabled} onclick={on_play}>
+                <Button variant={Variant::Primary} {disabled} onclick={on_play}>
                     { language.localize(&ViewerText::Rehearse) }
-                </button>
-                <button type="button" class="button" {disabled} onclick={on_save}>
+                </Button>
+                <Button {disabled} onclick={on_save}>
                     { language.localize(&ViewerText::SavePart) }
-                </button>
+                </Button>
             </div>
             <small>{ language.localize(&ViewerText::SavePartAbout) }</small>
         </section>

@@ -64,7 +64,8 @@ struct Props {
 fn create_dialog() -> Option<Element> {
     let document = browser::document()?;
     let dialog = document.create_element("dialog").ok()?;
-    dialog.set_class_name("viewer");
+    dialog.set_class_name("dialog viewer");
+    dialog.set_attribute("data-density", "compact").ok()?;
     dialog
         .set_attribute("aria-labelledby", "viewer-title")
         .ok()?;

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use database::{KeyRow, Query, QueryResult, Sort, figures, text};
 use kubernetes::ObjectName;
-use ui_base::i18n::Language;
+use ui_base::{components::Field, i18n::Language};
 use yew::prelude::*;
 
 use super::{
@@ -242,9 +242,11 @@ fn render_filter_and_sort_controls(
     html! {
         <div class="controls">
             { render_filter_field(props.language, filter) }
-            <select aria-label={localize(&ViewerText::Order)} {onchange}>
-                { for SORT_OPTIONS.iter().map(option) }
-            </select>
+            <Field>
+                <select aria-label={localize(&ViewerText::Order)} {onchange}>
+                    { for SORT_OPTIONS.iter().map(option) }
+                </select>
+            </Field>
         </div>
     }
 }

@@ -5,7 +5,12 @@ use std::rc::Rc;
 use database::{Note, Query, QueryResult, Version, figures};
 use gloo::events::EventListener;
 use kubernetes::{Change, Hunk, Line};
-use ui_base::{drawing::prose::render_prose, i18n::Language, platform::browser};
+use ui_base::{
+    components::{Button, Field, Segmented, Size},
+    drawing::prose::render_prose,
+    i18n::Language,
+    platform::browser,
+};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -17,7 +22,7 @@ use super::{
 use crate::strings::ViewerText;
 
 /// The media query under which the style sheet uses a single column.
-const SINGLE_COLUMN_QUERY: &str = "(max-width: 56rem)";
+const SINGLE_COLUMN_QUERY: &str = "(max-width: 1099px)";
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct Props {
@@ -77,10 +82,10 @@ fn revision_picker(
             }
         });
         html! {
-            <button type="button" class="button" data-kind="small" disabled={to.is_none()}
+            <Button size={Size::Small} disabled={to.is_none()}
                 {onclick}>
                 { language.localize(&label) }
-            </button>
+            </Button>
         }
     };
     let option = |(index, row): (usize, &Version)| {
@@ -108,9 +113,11 @@ fn revision_picker(
     html! {
         <div class="controls">
             { step(Some(selected + 1), ViewerText::Earlier) }
-            <select aria-label={language.localize(&ViewerText::Version)} {onchange}>
-                { for rows.iter().enumerate().map(option) }
-            </select>
+            <Field>
+                <select aria-label={language.localize(&ViewerText::Version)} {onchange}>
+                    { for rows.iter().enumerate().map(option) }
+                </select>
+            </Field>
             { step(selected.checked_sub(1), ViewerText::Later) }
         </div>
     }
@@ -285,22 +292,16 @@ fn render_view_mode_and_copy_buttons(
     shows_diff: &UseStateHandle<bool>,
 ) -> Html {
     let language = props.language;
-    let mode_button = |label: &ViewerText, is_diff: bool| {
-        let set = shows_diff.setter();
-        let onclick = Callback::from(move |_: MouseEvent| set.set(is_diff));
-        html! {
-            <button type="button" class="button" data-kind="small"
-                aria-pressed={(**shows_diff == is_diff).to_string()} {onclick}>
-                { language.localize(label) }
-            </button>
-        }
-    };
+    let set_diff = shows_diff.setter();
+    let options = [ViewerText::FullValue, ViewerText::Diff]
+        .map(|text| language.localize(&text))
+        .to_vec();
     // A manifest with redacted values must not be applied.
     let manifest = manifest.filter(|manifest| manifest.is_object && !manifest.is_redacted);
     html! {
         <div class="controls">
-            { mode_button(&ViewerText::FullValue, false) }
-            { mode_button(&ViewerText::Diff, true) }
+            <Segmented label={language.localize(&ViewerText::Object)} {options} selected={usize::from(**shows_diff)}
+                onselect={move |index| set_diff.set(index == 1)} />
             <CopyButton {language} label={language.localize(&ViewerText::Copy)} text={value.text.to_owned()} />
             if let Some(manifest) = manifest {
                 <CopyButton {language} label={language.localize(&ViewerText::CopyApply)}
@@ -331,9 +332,9 @@ fn secrets_toggle(
     html! {
         <p class="covered">
             if value.is_redacted { { language.localize(&ViewerText::Redacted) } }
-            <button type="button" class="button" data-kind="small" {onclick}>
+            <Button size={Size::Small} {onclick}>
                 { language.localize(&label) }
-            </button>
+            </Button>
         </p>
     }
 }

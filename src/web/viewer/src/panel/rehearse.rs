@@ -2,7 +2,11 @@
 
 use js_sys::{Function, Promise, Reflect};
 use std::rc::Rc;
-use ui_base::{i18n::Language, platform::browser};
+use ui_base::{
+    components::{Button, Variant},
+    i18n::Language,
+    platform::browser,
+};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::Element;
@@ -113,8 +117,8 @@ pub(super) fn RehearseButton(props: &Props) -> Html {
     };
     html! {
         <div class="play">
-            <button type="button" class="button" data-kind="main"
-                disabled={*state == LoadState::Starting} {onclick}>{ language.localize(&ViewerText::Rehearse) }</button>
+            <Button variant={Variant::Primary}
+                disabled={*state == LoadState::Starting} {onclick}>{ language.localize(&ViewerText::Rehearse) }</Button>
             <small role="status">{ status_text(&state, language, ViewerText::RehearseAbout) }</small>
         </div>
     }

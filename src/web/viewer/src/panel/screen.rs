@@ -5,10 +5,8 @@ use std::rc::Rc;
 
 use database::{Report, Sort, figures, text};
 use ui_base::{
-    drawing::{
-        icon::{Glyph, icon},
-        prose::render_prose,
-    },
+    components::{Button, IconButton, Notice, Size, Tabs, Target, Tone, Variant},
+    drawing::{icon::Glyph, prose::render_prose},
     i18n::Language,
     platform::browser,
 };
@@ -98,58 +96,47 @@ fn close_dialog(event: &MouseEvent) -> Option<()> {
 /// buttons.
 fn dialog_header(props: &Props) -> Html {
     let language = props.language;
-    let tab = |(index, file): (usize, &OpenedFile)| {
-        let dispatcher = props.shelf.dispatcher();
-        let shown = !props.shelf.shows_comparison && props.shelf.selected == index;
-        let onclick =
-            Callback::from(move |_: MouseEvent| dispatcher.dispatch(ViewerAction::Show(index)));
-        html! {
-            <button type="button" class="tab" role="tab" aria-selected={shown.to_string()}
-                title={file.name.clone()} {onclick}>
-                <span>{ &file.name }</span>
-            </button>
-        }
-    };
     let onclick = Callback::from(|event: MouseEvent| {
         // If there is no dialog, it is already closed.
         let _ = close_dialog(&event);
     });
     html! {
         <header>
-            <h2 id="viewer-title">{ language.localize(&ViewerText::Title) }</h2>
-            if !props.shelf.files.is_empty() {
-                <div class="tabs" role="tablist">
-                    { for props.shelf.files.iter().enumerate().map(tab) }
-                    if props.shelf.comparison.is_some() { { comparison_tab(props) } }
-                </div>
-            }
+            <h2 id="viewer-title" class="text-title">{ language.localize(&ViewerText::Title) }</h2>
+            if !props.shelf.files.is_empty() { { render_file_tabs(props) } }
             <span class="grow" />
             if !props.shelf.files.is_empty() { { render_compare_button(language) } }
+            <Button variant={Variant::Quiet} target={Target::NewTab(language.localize(&ViewerText::HelpUrl))}>{ language.localize(&ViewerText::Help) }</Button>
             // This clicks the main app's language button, which is behind the dialog.
-            <a class="button" data-kind="quiet" href={language.localize(&ViewerText::HelpUrl)} target="_blank">{ language.localize(&ViewerText::Help) }</a>
-            <button type="button" class="button" data-kind="quiet" lang={language.toggled().tag()}
-                onclick={|_: MouseEvent| browser::click("[data-act=language]")}>
+            <Button variant={Variant::Quiet} lang={language.toggled().tag()} onclick={|_| browser::click("[data-act=language]")}>
                 { match language { Language::En => "中文", Language::Zh => "English" } }
-            </button>
-            <button type="button" class="button" data-kind="quiet" data-shape="square"
-                aria-label={language.localize(&ViewerText::Close)} title={language.localize(&ViewerText::Close)}
-                {onclick}>
-                { icon(Glyph::Cross) }
-            </button>
+            </Button>
+            <IconButton icon={Glyph::Cross} label={language.localize(&ViewerText::Close)} {onclick} />
         </header>
     }
 }
 
-/// Renders the tab for the comparison of two databases.
-fn comparison_tab(props: &Props) -> Html {
-    let dispatcher = props.shelf.dispatcher();
-    let onclick = Callback::from(move |_: MouseEvent| dispatcher.dispatch(ViewerAction::Compare));
-    html! {
-        <button type="button" class="tab" role="tab"
-            aria-selected={props.shelf.shows_comparison.to_string()} {onclick}>
-            { props.language.localize(&ViewerText::Compared) }
-        </button>
+/// Renders a tab for each file, and one for their comparison.
+fn render_file_tabs(props: &Props) -> Html {
+    let (state, language) = (&props.shelf, props.language);
+    let (file_count, dispatcher) = (state.files.len(), state.dispatcher());
+    let mut options: Vec<_> = state.files.iter().map(|file| file.name.clone()).collect();
+    if state.comparison.is_some() {
+        options.push(language.localize(&ViewerText::Compared));
     }
+    let selected = if state.shows_comparison {
+        file_count
+    } else {
+        state.selected
+    };
+    let onselect = move |index| {
+        dispatcher.dispatch(if index < file_count {
+            ViewerAction::Show(index)
+        } else {
+            ViewerAction::Compare
+        });
+    };
+    html! { <Tabs label={language.localize(&ViewerText::Title)} {options} {selected} {onselect} /> }
 }
 
 #[component]
@@ -175,7 +162,7 @@ pub(super) fn Screen(props: &Props) -> Html {
                 FileStatus::Rejected(reason) => {
                     html! {
                         <>
-                            <p class="headline" role="alert">{ render_prose(pick_translation(reason, language)) }</p>
+                            <Notice tone={Tone::Danger}><p class="headline" role="alert">{ render_prose(pick_translation(reason, language)) }</p></Notice>
                             { render_open_buttons(language) }
                         </>
                     }
@@ -219,9 +206,9 @@ fn extraction_progress(
         <p class="walk">
             <progress max={total.to_string()} value={read.to_string()} />
             { language.localize(&ViewerText::Extracting(figures::format_percent(read, total))) }
-            <button type="button" class="button" data-kind="small" {onclick}>
+            <Button size={Size::Small} {onclick}>
                 { language.localize(&ViewerText::StopExtracting) }
-            </button>
+            </Button>
         </p>
     }
 }
@@ -253,9 +240,9 @@ fn render_file_reading_progress(
         <p class="walk">
             <progress max={report.pages.to_string()} value={report.pages_read.to_string()} />
             { language.localize(&ViewerText::ReadingFile(done)) }
-            <button type="button" class="button" data-kind="small" {onclick}>
+            <Button size={Size::Small} {onclick}>
                 { language.localize(&ViewerText::Stop) }
-            </button>
+            </Button>
         </p>
     }
 }
@@ -282,13 +269,11 @@ fn Findings(props: &FindingsProps) -> Html {
     let client = props
         .desk
         .for_database(props.desk.database, u64::from(report.exact));
-    let tab = |list_tab: ListTab| {
-        let set = list.setter();
-        let onclick = Callback::from(move |_: MouseEvent| set.set(list_tab));
-        html! {
-            <button type="button" class="tab" role="tab" aria-selected={(*list == list_tab).to_string()}
-                {onclick}>{ language.localize(&list_tab.label()) }</button>
-        }
+    let set_list = list.setter();
+    let tabs = html! {
+        <Tabs label={language.localize(&ViewerText::Lists)} options={ListTab::ALL.map(|tab| language.localize(&tab.label())).to_vec()}
+            selected={ListTab::ALL.iter().position(|tab| *tab == *list).unwrap_or_default()}
+            onselect={move |index: usize| set_list.set(ListTab::ALL[index])} />
     };
     let choose = {
         let chosen = chosen.setter();
@@ -317,8 +302,8 @@ fn Findings(props: &FindingsProps) -> Html {
                 </div>
             </div>
             <div class="lists" data-chosen={chosen.is_some().to_string()}>
-                <section class="list" aria-label={language.localize(&ViewerText::Lists)}>
-                    <div class="tabs" role="tablist">{ for ListTab::ALL.map(tab) }</div>
+                <section class="key-list" aria-label={language.localize(&ViewerText::Lists)}>
+                    { tabs }
                     { render_selected_tab_list(*list, &tree_root, &client, props, &chosen, &choose) }
                 </section>
                 <section class="one" aria-label={language.localize(&ViewerText::Object)}>

@@ -2,7 +2,13 @@
 
 use database::{SNAPSHOT_COMMANDS, SnapshotCommand};
 use js_sys::{Array, Reflect};
-use ui_base::{assets, drawing::prose::render_prose, i18n::Language, platform::browser};
+use ui_base::{
+    assets,
+    components::{Button, FileButton, Variant},
+    drawing::prose::render_prose,
+    i18n::Language,
+    platform::browser,
+};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{File, HtmlInputElement};
@@ -29,25 +35,24 @@ fn open_selected_files(event: &Event) -> Option<()> {
 }
 
 /// Renders a button that opens the browser's file or directory picker.
-fn file_picker(label: String, kind: Option<&'static str>, is_directory: bool) -> Html {
+fn file_picker(label: String, variant: Variant, is_directory: bool) -> Html {
     let onchange = Callback::from(|event: Event| {
         // This fails only if the event has no input element, and then nothing was selected.
         let _ = open_selected_files(&event);
     });
     html! {
-        <label class="button" data-kind={kind}>
-            <input type="file" class="unseen" webkitdirectory={is_directory} {onchange} />
+        <FileButton {variant} is_directory={is_directory} {onchange}>
             { label }
-        </label>
+        </FileButton>
     }
 }
 
 /// Renders the "Open a file" and "Open a directory" buttons.
 pub(super) fn render_open_buttons(language: Language) -> Html {
     html! {
-        <div class="openers">
-            { file_picker(language.localize(&ViewerText::OpenFile), Some("main"), false) }
-            { file_picker(language.localize(&ViewerText::OpenFolder), None, true) }
+        <div class="inline inline--wrap">
+            { file_picker(language.localize(&ViewerText::OpenFile), Variant::Primary, false) }
+            { file_picker(language.localize(&ViewerText::OpenFolder), Variant::Normal, true) }
         </div>
     }
 }
@@ -56,7 +61,7 @@ pub(super) fn render_open_buttons(language: Language) -> Html {
 pub(super) fn render_compare_button(language: Language) -> Html {
     file_picker(
         language.localize(&ViewerText::CompareWithAnother),
-        Some("quiet"),
+        Variant::Quiet,
         false,
     )
 }
@@ -90,9 +95,9 @@ fn ExampleButton(props: &ExampleProps) -> Html {
     };
     html! {
         <>
-            <button type="button" class="button" {onclick}>
+            <Button {onclick}>
                 { props.language.localize(&ViewerText::Example) }
-            </button>
+            </Button>
             if *failed { <small role="alert">{ props.language.localize(&ViewerText::NoExample) }</small> }
         </>
     }
@@ -117,7 +122,7 @@ pub(super) fn start_screen(language: Language) -> Html {
     html! {
         <div class="empty-place">
             <p class="headline">{ render_prose(&language.localize(&ViewerText::DropPrompt)) }</p>
-            <div class="openers">
+            <div class="inline inline--wrap">
                 { render_open_buttons(language) }
                 <ExampleButton {language} />
             </div>

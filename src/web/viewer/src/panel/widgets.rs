@@ -3,7 +3,11 @@
 
 use database::figures;
 use js_sys::Reflect;
-use ui_base::{i18n::Language, platform::browser};
+use ui_base::{
+    components::{Button, Field, Size},
+    i18n::Language,
+    platform::browser,
+};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
@@ -55,10 +59,9 @@ pub(crate) fn CopyButton(props: &CopyProps) -> Html {
         })
     };
     html! {
-        <button type="button" class="button" data-kind="small" {onclick} aria-live="polite"
-            disabled={props.text.is_empty()}>
-            { label }
-        </button>
+        <Button size={Size::Small} {onclick} disabled={props.text.is_empty()}>
+            <span aria-live="polite">{ label }</span>
+        </Button>
     }
 }
 
@@ -126,9 +129,9 @@ pub(crate) fn show_more_button(
         return Html::default();
     }
     html! {
-        <button type="button" class="button" data-kind="small" {onclick}>
+        <Button size={Size::Small} {onclick}>
             { language.localize(&ViewerText::ShowMore(figures::format_count(remaining))) }
-        </button>
+        </Button>
     }
 }
 
@@ -139,9 +142,11 @@ pub(crate) fn render_filter_field(language: Language, filter: &UseStateHandle<St
         set.set(input_value(&event).unwrap_or_default());
     });
     html! {
-        <input type="text" aria-label={language.localize(&ViewerText::Filter)}
-            placeholder={language.localize(&ViewerText::FilterPlaceholder)} spellcheck="false" autocapitalize="off"
-            autocomplete="off" value={(**filter).clone()} {oninput} />
+        <Field>
+            <input type="text" aria-label={language.localize(&ViewerText::Filter)}
+                placeholder={language.localize(&ViewerText::FilterPlaceholder)} spellcheck="false" autocapitalize="off"
+                autocomplete="off" value={(**filter).clone()} {oninput} />
+        </Field>
     }
 }
 

@@ -24,7 +24,8 @@ use yew::prelude::*;
 use crate::platform::browser;
 
 /// The selector for the panels in which single-key shortcuts apply while they have the focus.
-pub const PANEL_SELECTOR: &str = ".bar, .lesson, .panel.cluster, .panel.inspector, .timeline";
+pub const PANEL_SELECTOR: &str =
+    ".bar, .lesson, .legacy-panel.cluster, .legacy-panel.inspector, .timeline";
 /// The selector for elements that leave the focus on the prompt when clicked. Marks and dots are
 /// excluded: they keep the focus, so that arrow keys can navigate from them.
 const CLICK_RETURNS_TO_PROMPT: &str = "button, summary, a[href], .scene, [data-explains]";
@@ -33,7 +34,7 @@ const POPOVER_SELECTOR: &str = "[popover]";
 /// The selector for the element that gets the focus when a menu or dialog opens.
 const POPOVER_INITIAL_FOCUS: &str = "input, button:not([aria-disabled=true])";
 /// The selector for an open dialog that covers the app.
-const OPEN_DIALOG_SELECTOR: &str = ".map:popover-open";
+const OPEN_DIALOG_SELECTOR: &str = ".dialog:popover-open";
 /// The selector for an editable text field inside a dialog.
 const DIALOG_TEXT_FIELD: &str = "input[type=text]:not([readonly]), textarea";
 /// The selector for the text field of a shell's prompt.

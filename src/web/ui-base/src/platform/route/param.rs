@@ -51,6 +51,7 @@ params! {
     Homework "homework" Page "lessons",
     Submissions "submissions" Page "lessons",
     Editor "editor" Page "lessons",
+    Gallery "gallery" Page "lessons",
 }
 
 impl Param {

@@ -55,6 +55,8 @@ pub enum Screen {
     Challenge(String),
     Sheet(String),
     Error(String),
+    /// The design system's components.
+    Gallery,
     Editor {
         from_session: bool,
     },
@@ -113,6 +115,7 @@ impl Route {
             .or_else(|| self.index(Param::Stage).map(|stage| Screen::Tour { stage }))
             .unwrap_or_else(|| match self.get(Param::Mode).as_deref() {
                 _ if self.has(Param::Door) || self.has(Param::Submissions) => Screen::Catalog,
+                _ if self.has(Param::Gallery) => Screen::Gallery,
                 Some("lessons") => Screen::Catalog,
                 Some("playground") => Screen::Playground,
                 None if self.has(Param::Lecture) => Screen::Slide,
@@ -139,6 +142,7 @@ impl Route {
                 .with(Param::Goto, &number(*step)),
             Screen::Slide => route.without(Param::Mode),
             Screen::Plan(lecture) => route.with(Param::Plan, lecture),
+            Screen::Gallery => route.with(Param::Gallery, "1"),
             Screen::Figures => route.with(Param::Lesson, FIGURES),
             Screen::Custom => route.with(Param::Lesson, CUSTOM),
             Screen::Homework(name) => route.with(Param::Homework, name),

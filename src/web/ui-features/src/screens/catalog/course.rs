@@ -2,15 +2,32 @@
 
 use yew::prelude::*;
 
-use super::{Catalog, render_lesson_row, render_link};
+use super::{Catalog, render_lesson_row};
+use crate::screens::{navigation::link_to, thumbnail::Thumbnail};
 use lesson::{CORE, LessonSummary, Track};
 use ui_base::{
+    components::{
+        Button, Card, GoalState, Size, Target, Variant, goal_mark, progress_bar, section_title,
+    },
     drawing::{
         icon::{Glyph, icon},
         prose::{render_prose, strip_markup},
     },
     platform::{browser, route::Screen},
 };
+
+const THUMBNAILS: [Thumbnail; CORE.len()] = [
+    Thumbnail::Keys,
+    Thumbnail::History,
+    Thumbnail::Lease,
+    Thumbnail::Watch,
+    Thumbnail::Transaction,
+    Thumbnail::Lock,
+    Thumbnail::Crash,
+    Thumbnail::Partition,
+    Thumbnail::Code,
+    Thumbnail::Comparison,
+];
 
 fn is_unfinished(catalog: &Catalog<'_>, summary: &LessonSummary) -> bool {
     catalog.done.completed_steps(summary) < summary.steps
@@ -23,28 +40,68 @@ fn core_lessons<'a>(catalog: &'a Catalog<'_>) -> impl Iterator<Item = &'a Lesson
         .filter(|summary| summary.track == Track::Core)
 }
 
-pub(super) fn render_course(catalog: &Catalog<'_>) -> Html {
+pub(super) fn render_progress(catalog: &Catalog<'_>) -> Html {
     let done = core_lessons(catalog)
         .filter(|summary| !is_unfinished(catalog, summary))
         .count();
-    let progress = (catalog.words.catalog.track_progress)(done, CORE.len());
     html! {
         <>
-            <section class="track core-course" aria-label={(catalog.words.catalog.track)(Track::Core)} data-complete={catalog.done.is_course_complete().to_string()}>
-                <div>
-                    if !catalog.done.is_course_complete() { { render_continue_card(catalog) } }
-                    <label><progress max={CORE.len().to_string()} value={done.to_string()} /><small>{ progress }</small></label>
-                </div>
-                <ul data-testid="track-core">{ for core_lessons(catalog).map(|summary| render_lesson_row(catalog, summary)) }</ul>
-            </section>
+            <p class="inline">{ catalog.words.course.your_progress }<span class="push">{ format!("{done} / {}", CORE.len()) }</span></p>
+            { progress_bar(done, CORE.len()) }
+        </>
+    }
+}
+
+pub(super) fn render_course(catalog: &Catalog<'_>) -> Html {
+    let entry = |(index, summary)| match catalog.is_in_learn {
+        true => render_lesson_card(catalog, index, summary),
+        false => render_lesson_row(catalog, summary),
+    };
+    html! {
+        <>
+            { section_title("course", (catalog.words.catalog.track)(Track::Core), "") }
+            <ul class={if catalog.is_in_learn { "cards catalog__course" } else { "list" }} data-testid="track-core">
+                { for core_lessons(catalog).enumerate().map(entry) }
+            </ul>
             if catalog.done.is_course_complete() { { render_next_steps(catalog) } }
         </>
     }
 }
 
-/// Renders the link to the lesson that was opened last, if it is unfinished. Otherwise, it leads to the
-/// first unfinished lesson.
-fn render_continue_card(catalog: &Catalog<'_>) -> Option<Html> {
+/// Once the course is complete, a card names the skill that its lesson taught.
+fn render_lesson_card(catalog: &Catalog<'_>, index: usize, summary: &LessonSummary) -> Html {
+    let (words, state) = (catalog.words, catalog.state_of(summary));
+    let title = summary
+        .skill()
+        .filter(|_| catalog.done.is_course_complete())
+        .unwrap_or(&summary.title);
+    let is_current = next_lesson(catalog).is_some_and(|next| next.name == summary.name);
+    html! {
+        <li>
+            <Card target={catalog.lesson_target(summary)} onclick={catalog.opens_lesson(summary)} {is_current}
+                test_id={format!("lesson-{}", summary.name)}>
+                { THUMBNAILS.get(index).map(|thumbnail| thumbnail.render()) }
+                <b>{ strip_markup((words.lesson.text)(title)) }</b>
+                <span class="card__foot inline text-caption">
+                    { (words.course.lesson_number)(index + 1) }
+                    <span class="push">
+                        if state != GoalState::Open {
+                            { goal_mark(state) }
+                        } else if is_current {
+                            <span class="accent">{ words.learn.up_next }</span>
+                        } else {
+                            { (words.task.minutes)(summary.estimated_minutes() as u64) }
+                        }
+                    </span>
+                    { catalog.describe_progress(summary) }
+                </span>
+            </Card>
+        </li>
+    }
+}
+
+/// Returns the lesson that was opened last, if it is unfinished, or else the first unfinished one.
+fn next_lesson<'a>(catalog: &'a Catalog<'_>) -> Option<&'a LessonSummary> {
     let mut unfinished = catalog
         .heads
         .iter()
@@ -52,28 +109,39 @@ fn render_continue_card(catalog: &Catalog<'_>) -> Option<Html> {
     let last = unfinished
         .clone()
         .find(|summary| Some(&summary.name) == catalog.done.last_opened());
-    let summary = last.or_else(|| unfinished.find(|summary| summary.is_listed()))?;
+    last.or_else(|| unfinished.find(|summary| summary.is_listed()))
+}
+
+pub(super) fn render_continue_button(catalog: &Catalog<'_>) -> Option<Html> {
+    let summary = next_lesson(catalog)?;
     let label = match catalog.done.completed_steps(summary) {
         0 if summary.name == CORE[0] => catalog.words.course.start.to_owned(),
         0 => catalog.words.player.resume.to_owned(),
         done => (catalog.words.catalog.resume)(done + 1, summary.steps),
     };
+    let title = strip_markup((catalog.words.lesson.text)(&summary.title));
     Some(html! {
-        <a href={catalog.lesson_href(&summary.name)} data-route="" class="catalog-card" data-testid="continue" onclick={catalog.opens_lesson(summary)}>
-            { icon(Glyph::Play) }<small>{ strip_markup((catalog.words.lesson.text)(&summary.title)) }</small><b>{ label }</b>
-        </a>
+        <>
+            <p class="text-label muted" data-testid="next-lesson">{ &title }</p>
+            <Button variant={Variant::Primary} size={Size::Large} icon={Glyph::Play} test_id="continue" {title}
+                target={catalog.lesson_target(summary)} onclick={catalog.opens_lesson(summary)}>{ label }</Button>
+        </>
     })
 }
 
 fn render_next_steps(catalog: &Catalog<'_>) -> Html {
     let [puzzles, electives, real] = catalog.words.course.next_steps;
-    let card = |glyph, [title, text]: [&'static str; 2]| html! { <>{ icon(glyph) }<b>{ title }</b><small>{ render_prose(text) }</small></> };
+    let content = |glyph, [title, text]: [&'static str; 2]| {
+        html! {
+            <><b class="inline">{ icon(glyph) }{ title }</b><span class="text-caption">{ render_prose(text) }</span></>
+        }
+    };
+    let (target, onclick) = link_to(&catalog.host.0, Screen::Puzzle(String::new()));
     html! {
-        <div class="course-ending" data-testid="course-ending">
-            { render_link(&catalog.host.0, Screen::Puzzle(String::new()), "catalog-card", card(Glyph::Diamond, puzzles)) }
-            <button type="button" class="catalog-card" onclick={|_| browser::scroll_to_and_focus("#electives")}>{ card(Glyph::Book, electives) }</button>
-            if catalog.done.last_opened().is_some_and(|name| !CORE.contains(&name.as_str())) { { render_continue_card(catalog) } }
-            <a class="catalog-card" href="https://etcd.io/docs/v3.5/install/" target="_blank" rel="noreferrer">{ card(Glyph::Prompt, real) }</a>
+        <div class="cards cards--wide catalog__ending" data-testid="course-ending">
+            <Card {target} {onclick}>{ content(Glyph::Diamond, puzzles) }</Card>
+            <Card onclick={|_| browser::scroll_to_and_focus("#electives")}>{ content(Glyph::Book, electives) }</Card>
+            <Card target={Target::NewTab("https://etcd.io/docs/v3.5/install/".to_owned())}>{ content(Glyph::Prompt, real) }</Card>
         </div>
     }
 }

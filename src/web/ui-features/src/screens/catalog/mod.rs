@@ -15,7 +15,7 @@ use super::{
     challenge,
     frame::{Context, Frame},
     lecture, library,
-    navigation::render_link,
+    navigation::link_to,
     saved_progress::SavedProgress,
 };
 use crate::sheet;
@@ -23,10 +23,8 @@ use lesson::{Door, LessonSummary, Track};
 use session::{play::LessonSource, sheet::Sheet};
 pub(super) use teaching::render_teacher_section;
 use ui_base::{
-    drawing::{
-        icon::{Glyph, icon},
-        prose::strip_markup,
-    },
+    components::{Button, GoalState, ListRow, Page, Target, Variant, goal_mark, section_title},
+    drawing::prose::strip_markup,
     platform::route::{Param, Route, Screen, history},
 };
 use ui_host::{
@@ -59,10 +57,29 @@ impl Catalog<'_> {
         matches!(&self.open_lesson, Some(LessonSource::Course(name)) if *name == summary.name)
     }
 
-    fn lesson_href(&self, name: &str) -> String {
-        Route::current()
-            .with_screen(self.host.0.mode(), &Screen::lesson(name, None))
-            .to_string()
+    fn state_of(&self, summary: &LessonSummary) -> GoalState {
+        match self.done.completed_steps(summary) {
+            0 => GoalState::Open,
+            done if done < summary.steps => GoalState::Begun,
+            _ => GoalState::Met,
+        }
+    }
+
+    /// Renders the text that screen readers get in place of a lesson's mark.
+    fn describe_progress(&self, summary: &LessonSummary) -> Option<Html> {
+        let done = Some(self.done.completed_steps(summary)).filter(|done| *done > 0)?;
+        Some(
+            html! { <span class="unseen">{ (self.words.lesson.progress)(done, summary.steps) }</span> },
+        )
+    }
+
+    fn lesson_target(&self, summary: &LessonSummary) -> Target {
+        let screen = Screen::lesson(&summary.name, None);
+        Target::Route(
+            Route::current()
+                .with_screen(self.host.0.mode(), &screen)
+                .to_string(),
+        )
     }
 
     fn opens_lesson(&self, summary: &LessonSummary) -> Callback<MouseEvent> {
@@ -139,37 +156,36 @@ fn render_catalog(catalog: &Catalog<'_>) -> Html {
         .iter()
         .filter(|summary| summary.is_listed() && summary.track != Track::Core);
     let merged = catalog.heads.iter().filter(|summary| !summary.is_listed());
-    html! {
-        <div class="lesson-body catalog" data-testid="catalog">
-            <div class="catalog-top">
-                <div>
-                    <@{ if catalog.is_in_learn { "h1" } else { "h2" } } tabindex="-1">{ heading }</@>
-                    <p>{ about }if catalog.is_in_learn { { " " }{ render_link(host, Screen::Plan(String::new()), "catalog-teach", catalog.words.lecture.for_teachers.into()) } }</p>
-                </div>
-                { search::render_search_box(catalog) }
+    let (target, onclick) = link_to(host, Screen::Plan(String::new()));
+    let has_request = catalog.search.results.is_some() || catalog.door.is_some();
+    let foot = html! {
+        // On a phone, these would push the search results or the requested track out of view.
+        <div class={classes!("stack", has_request.then_some("catalog__aside"))}>
+            { course::render_continue_button(catalog) }
+            <div class="page__tools">
+                if catalog.is_in_learn { <Button variant={Variant::Quiet} {target} {onclick}>{ catalog.words.lecture.for_teachers }</Button> }
+                <Button variant={Variant::Quiet} title={strings.stays_local} onclick={open_snapshot}>{ strings.open_snapshot }</Button>
             </div>
+        </div>
+    };
+    html! {
+        <Page test_id="catalog" is_in_panel={!catalog.is_in_learn} top={course::render_progress(catalog)} {heading} text={about}
+            guide={search::render_search_box(catalog)} {foot}>
             if let Some(found) = &catalog.search.results {
-                if lecture::is_search_for_lectures(&catalog.search.query) { <section class="track">{ teaching::render_teacher_section(catalog.context) }</section> }
+                if lecture::is_search_for_lectures(&catalog.search.query) { <section class="card">{ teaching::render_teacher_section(catalog.context) }</section> }
                 { search::render_search_results(catalog, found) }
             } else {
                 // A link to one track shows that track first.
                 if catalog.door.is_none() { { course::render_course(catalog) } }
-                <div class="catalog-electives">
-                    <div>
-                        <h2 id="electives" tabindex="-1">{ course.electives }</h2>
-                        <p>{ (strings.about)(electives.count()) }</p>
-                    </div>
-                    <button type="button" class="catalog-card own-database" onclick={open_snapshot}>
-                        { icon(Glyph::Script) }<b>{ strings.open_snapshot }</b><small>{ strings.stays_local }</small>
-                    </button>
-                </div>
-                if catalog.is_startup_complete { <div class="catalog-tracks">{ for render_sections(catalog) }</div> }
+                { section_title("electives", course.electives, &(strings.about)(electives.count())) }
+                if catalog.is_startup_complete { <div class="catalog__tracks">{ for render_sections(catalog) }</div> }
                 if catalog.door.is_some() { { course::render_course(catalog) } }
                 if catalog.is_startup_complete {
-                    <div class="merged-lessons">{ strings.merged }<ul>{ for merged.map(|summary| render_lesson_row(catalog, summary)) }</ul></div>
+                    { section_title("merged", strings.merged, "") }
+                    <ul class="catalog__merged">{ for merged.map(|summary| render_lesson_row(catalog, summary)) }</ul>
                 }
             }
-        </div>
+        </Page>
     }
 }
 
@@ -187,7 +203,7 @@ fn render_sections(catalog: &Catalog<'_>) -> impl Iterator<Item = Html> {
             )
         });
     let section = |title: &'static str, about: &'static str, body: Html| {
-        html! { <>{ render_section_heading(catalog, title, None) }<p>{ about }</p>{ body }</> }
+        html! { <>{ render_section_heading(title, None) }<p class="text-caption">{ about }</p>{ body }</> }
     };
     let open_sheet = |sheet: Sheet| catalog.opens(Screen::Sheet(sheet.name().to_string()));
     let sheets = &catalog.words.sheet;
@@ -197,7 +213,7 @@ fn render_sections(catalog: &Catalog<'_>) -> impl Iterator<Item = Html> {
             section(
                 strings.challenges,
                 strings.challenges_about,
-                html! { <div id="challenges">{ challenge::render_challenge_list(catalog, &catalog.done) }</div> },
+                challenge::render_challenge_list(catalog, &catalog.done),
             ),
         ),
         (
@@ -229,15 +245,15 @@ fn render_sections(catalog: &Catalog<'_>) -> impl Iterator<Item = Html> {
     all.arrange_by_key(|(is_requested, _)| !is_requested);
     all.into_iter().map(|(is_requested, body)| {
         html! {
-            <section class="track" data-asked={is_requested.then_some("true")}>{ body }</section>
+            <section class="card" data-asked={is_requested.then_some("true")}>{ body }</section>
         }
     })
 }
 
-fn render_section_heading(catalog: &Catalog<'_>, title: &'static str, door: Option<Door>) -> Html {
+fn render_section_heading(title: &'static str, door: Option<Door>) -> Html {
     let test_id = door.map(|door| format!("door-{}", door.as_str()));
     html! {
-        <@{ if catalog.is_in_learn { "h2" } else { "h3" } } class="track-title" tabindex="-1" data-testid={test_id}>{ title }</@>
+        <h3 class="card__title" tabindex="-1" data-testid={test_id}>{ title }</h3>
     }
 }
 
@@ -254,35 +270,21 @@ fn render_track(catalog: &Catalog<'_>, track: Track) -> Html {
         .count();
     html! {
         <>
-            { render_section_heading(catalog, (strings.track)(track), track.door()) }
-            <p>{ (strings.track_progress)(done, heads().count()) }</p>
-            <ul data-testid={format!("track-{}", track.as_str())}>{ for heads().map(|summary| render_lesson_row(catalog, summary)) }</ul>
+            <div class="inline">
+                { render_section_heading((strings.track)(track), track.door()) }
+                <span class="text-caption push catalog__count">{ (strings.track_progress)(done, heads().count()) }</span>
+            </div>
+            <ul class="list" data-testid={format!("track-{}", track.as_str())}>{ for heads().map(|summary| render_lesson_row(catalog, summary)) }</ul>
         </>
     }
 }
 
 fn render_lesson_row(catalog: &Catalog<'_>, summary: &LessonSummary) -> Html {
-    let (strings, done) = (&catalog.words.lesson, catalog.done.completed_steps(summary));
-    let state = match done {
-        0 => "later",
-        _ if done < summary.steps => "begun",
-        _ => "done",
-    };
     html! {
-        <li key={summary.name.clone()}>
-            <a href={catalog.lesson_href(&summary.name)} data-route="" data-state={state} data-testid={format!("lesson-{}", summary.name)}
-                aria-current={(catalog.is_open(summary)).then_some("true")}
-                onclick={catalog.opens_lesson(summary)}>
-                <i class="mark">
-                    if state == "done" { { icon(Glyph::Check) } }
-                </i>
-                <span>
-                    { strip_markup((strings.text)(&summary.title)) }
-                    if let Some(skill) = summary.skill() { <em>{ (strings.text)(skill) }</em> }
-                </span>
-                <small>{ (catalog.words.task.minutes)(summary.estimated_minutes() as u64) }</small>
-                if done > 0 { <i class="heard">{ (strings.progress)(done, summary.steps) }</i> }
-            </a>
-        </li>
+        <ListRow key={summary.name.clone()} target={catalog.lesson_target(summary)} onclick={catalog.opens_lesson(summary)}
+            test_id={format!("lesson-{}", summary.name)} is_current={catalog.is_open(summary)} lead={goal_mark(catalog.state_of(summary))}
+            note={(catalog.words.task.minutes)(summary.estimated_minutes() as u64)}>
+            { strip_markup((catalog.words.lesson.text)(&summary.title)) }{ catalog.describe_progress(summary) }
+        </ListRow>
     }
 }

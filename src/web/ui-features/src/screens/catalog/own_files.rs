@@ -12,7 +12,10 @@ use crate::{
         puzzle::export_progress,
     },
 };
-use ui_base::platform::{browser, file_upload, route::Screen};
+use ui_base::{
+    components::{Button, Field, FileButton, Size, Target},
+    platform::{browser, file_upload, route::Screen},
+};
 
 /// Renders the controls to write a lesson, open a file or an article, export progress, and paste
 /// text.
@@ -52,29 +55,29 @@ pub(super) fn render_import_export_controls(catalog: &Catalog<'_>) -> Html {
         })
     };
     html! {
-        <div class="files">
-            <button type="button" class="button" data-kind="small" onclick={catalog.opens(Screen::Editor { from_session: false })}>
+        <div class="inline inline--wrap" data-testid="own-files">
+            <Button size={Size::Small} onclick={catalog.opens(Screen::Editor { from_session: false })}>
                 { strings.own_lesson }
-            </button>
+            </Button>
             if !catalog.has_activity {
-                <button type="button" class="button" data-kind="small" onclick={catalog.opens(Screen::Editor { from_session: true })}>
+                <Button size={Size::Small} onclick={catalog.opens(Screen::Editor { from_session: true })}>
                     { catalog.words.editor.from_session }
-                </button>
+                </Button>
             }
-            <label class="button" data-kind="small">
-                <input type="file" class="unseen" onchange={choose} />
+            <FileButton size={Size::Small} onchange={choose}>
                 { strings.open_file }
-            </label>
-            <button type="button" class="button" data-kind="small" popovertarget={open_dialog::DIALOG_ID}>
+            </FileButton>
+            <Button size={Size::Small} target={Target::Dialog(open_dialog::DIALOG_ID)}>
                 { catalog.words.article.open }
-            </button>
-            <a class="button" data-kind="small" download="etcdscope-lessons.txt" href="#"
+            </Button>
+            <Button size={Size::Small} target={Target::generated_file("etcdscope-lessons.txt")}
                 onclick={save}>
                 { strings.save_progress }
-            </a>
-            { ui_base::manual::link("README.md", catalog.words.menu.manual, catalog.words) }
-            <textarea rows="1" aria-label={strings.paste} placeholder={strings.paste}
-                oninput={paste} />
+            </Button>
+            <Field>
+                <textarea rows="1" aria-label={strings.paste} placeholder={strings.paste}
+                    oninput={paste} />
+            </Field>
         </div>
     }
 }

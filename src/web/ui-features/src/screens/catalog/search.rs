@@ -12,10 +12,8 @@ use crate::screens::{frame::Context, navigation::open, session_local::SessionLoc
 use lesson::{Answer, Hit, errors::KnownError, parse_answers, search};
 use ui_base::{
     assets,
-    drawing::{
-        icon::{Glyph, icon},
-        prose::render_prose,
-    },
+    components::{Button, Card, Field, IconButton},
+    drawing::{icon::Glyph, prose::render_prose},
     platform::{announce, route::Screen},
 };
 use ui_host::errors;
@@ -145,24 +143,23 @@ pub(super) fn render_search_box(catalog: &Catalog<'_>) -> Html {
         }
     };
     html! {
-        <div class="seek" role="search">
-            { icon(Glyph::Find) }
-            <textarea rows="1" data-testid="seek" aria-label={strings.search} placeholder={strings.search}
-                value={(**query).clone()} spellcheck="false" {oninput} {onkeydown} />
-            if !query.is_empty() {
-                <button type="button" class="button" data-kind="quiet" data-shape="square"
-                    aria-label={strings.clear} title={strings.clear} aria-description=""
-                    onclick={move |_| cleared.set(AttrValue::default())}>{ icon(Glyph::Cross) }</button>
-            }
+        <div class="catalog__search" role="search">
+            <Field icon={Glyph::Find} is_large=true>
+                <textarea rows="1" data-testid="seek" aria-label={strings.search} placeholder={strings.search}
+                    value={(**query).clone()} spellcheck="false" {oninput} {onkeydown} />
+                if !query.is_empty() {
+                    <IconButton icon={Glyph::Cross} label={strings.clear} onclick={move |_| cleared.set(AttrValue::default())} />
+                }
+            </Field>
         </div>
     }
 }
 
 pub(super) fn render_search_results(catalog: &Catalog<'_>, found: &[SearchResult]) -> Html {
     html! {
-        <div class="search-results" data-testid="found">
-            <p role="status" aria-live="off">{ announce::render_text_and_read_aloud((catalog.words.catalog.results)(found.len())) }</p>
-            <ul>{ for found.iter().filter_map(|found| render_search_result(catalog, found)) }</ul>
+        <div class="catalog__results" data-testid="found">
+            <p class="page__section inline card__title" role="status" aria-live="off">{ announce::render_text_and_read_aloud((catalog.words.catalog.results)(found.len())) }</p>
+            <ul class="stack">{ for found.iter().filter_map(|found| render_search_result(catalog, found)) }</ul>
         </div>
     }
 }
@@ -173,9 +170,9 @@ fn render_search_result(catalog: &Catalog<'_>, found: &SearchResult) -> Option<H
     let link = |kind: &'static str, name: &str, title: Html, about: &str, screen: Screen| {
         html! {
             <li data-found={name.to_owned()}>
-                <button type="button" onclick={catalog.opens(screen)}>
-                    <small>{ kind }</small><b>{ title }</b><span>{ render_prose(about) }</span>
-                </button>
+                <Card onclick={catalog.opens(screen)}>
+                    <small class="text-caption">{ kind }</small><b>{ title }</b><span class="text-body catalog__excerpt">{ render_prose(about) }</span>
+                </Card>
             </li>
         }
     };
@@ -201,15 +198,15 @@ fn render_search_result(catalog: &Catalog<'_>, found: &SearchResult) -> Option<H
             )
         }
         SearchResult::Answer(answer) => html! {
-            <li data-found={answer.name.clone()} class="answer">
-                <small>{ strings.answer }</small>
+            <li data-found={answer.name.clone()} class="card">
+                <small class="text-caption">{ strings.answer }</small>
                 <b>{ render_prose(text(&answer.title)) }</b>
-                { for answer.says.iter().map(|say| html! { <p>{ render_prose(text(say)) }</p> }) }
+                { for answer.says.iter().map(|say| html! { <p class="text-body">{ render_prose(text(say)) }</p> }) }
                 { catalog.render_references(&answer.references) }
                 if let Some(head) = head(&answer.lesson) {
-                    <button type="button" class="button" onclick={catalog.opens(Screen::lesson(&head.name, None))}>
-                        { icon(Glyph::Book) }{ text(&head.title) }
-                    </button>
+                    <Button onclick={catalog.opens(Screen::lesson(&head.name, None))} icon={Glyph::Book}>
+                        { text(&head.title) }
+                    </Button>
                 }
             </li>
         },

@@ -10,6 +10,7 @@ use lesson::base_lesson_name;
 use session::play::{CLASSROOM_DEMOS, ClassroomDemo};
 use ui_base::{
     command::UiCommand,
+    components::{Button, ListRow, Size, Target},
     drawing::icon::{Glyph, icon},
     platform::route::Screen,
 };
@@ -21,15 +22,13 @@ fn render_demo_list(context: &Context, test_id_prefix: &str) -> Html {
         let open = context.opens(Screen::lesson(lesson, Some(step)));
         let summary = library::summary(base_lesson_name(lesson));
         html! {
-            <li key={lesson}>
-                <button type="button" data-testid={format!("{test_id_prefix}-{lesson}")} onclick={open}>
-                    { icon(Glyph::Play) }<span>{ context.words.language.localize(&demo) }</span>
-                    <small>{ summary.map(|summary| (context.words.task.minutes)(summary.estimated_minutes() as u64)) }</small>
-                </button>
-            </li>
+            <ListRow key={lesson} test_id={format!("{test_id_prefix}-{lesson}")} onclick={open} lead={icon(Glyph::Play)}
+                note={summary.map(|summary| (context.words.task.minutes)(summary.estimated_minutes() as u64)).unwrap_or_default()}>
+                { context.words.language.localize(&demo) }
+            </ListRow>
         }
     };
-    html! { <ul aria-label={context.words.lesson.demos}>{ for CLASSROOM_DEMOS.map(row) }</ul> }
+    html! { <ul class="list" aria-label={context.words.lesson.demos}>{ for CLASSROOM_DEMOS.map(row) }</ul> }
 }
 
 /// Renders the page that presentation mode shows in place of the catalog.
@@ -38,18 +37,18 @@ pub(super) fn render_presentation_menu(context: &Context, show_all: Callback<Mou
     html! {
         <div class="lesson-body presentation-menu">
             <h1 tabindex="-1">{ context.words.lecture.lectures }</h1>
-            <section class="track">{ lecture::render_lecture_list(&context.host.0, context.words) }</section>
+            <section class="card">{ lecture::render_lecture_list(&context.host.0, context.words) }</section>
             <h2>{ strings.demos }</h2>
-            <section class="track">{ render_demo_list(context, "room") }</section>
+            <section class="card">{ render_demo_list(context, "room") }</section>
             <p>{ context.words.teaching.clicker_help }{ " " }{ ui_base::manual::link("teaching.md#present-a-lecture", context.words.menu.teaching_guide, context.words) }</p>
             if context.place.is_none() { { UiCommand::NextSlide.bind(&lecture::first_lecture_callback(&context.host.0)) } }
-            <p class="besides">
-                <button type="button" class="button" data-act="all-lessons"
-                    onclick={show_all}>{ strings.all }</button>
+            <p class="inline inline--wrap">
+                <Button act="all-lessons"
+                    onclick={show_all}>{ strings.all }</Button>
                 if context.has_activity {
-                    <button type="button" class="button" onclick={context.shows_session()}>
+                    <Button onclick={context.shows_session()}>
                         { strings.to_lesson }
-                    </button>
+                    </Button>
                 }
             </p>
         </div>
@@ -61,16 +60,16 @@ pub(in crate::screens) fn render_teacher_section(context: &Context) -> Html {
     let strings = context.words;
     html! {
         <>
-            <p class="besides">
+            <p class="inline inline--wrap">
                 if !context.is_presenting {
-                    <button type="button" class="button" data-kind="small" onclick={presentation::toggle_handler(&context.host.0)}>
-                        { icon(Glyph::Screen) }{ strings.lesson.presentation_mode }
-                    </button>
+                    <Button size={Size::Small} onclick={presentation::toggle_handler(&context.host.0)} icon={Glyph::Screen}>
+                        { strings.lesson.presentation_mode }
+                    </Button>
                 }
-                <button type="button" class="button" data-kind="small" popovertarget={class::DIALOG_ID}>
+                <Button size={Size::Small} target={Target::Dialog(class::DIALOG_ID)}>
                     { strings.teaching.collect }
-                </button>
-                <button type="button" class="button" data-kind="small" onclick={context.opens(Screen::Editor { from_session: false })}>{ strings.lecture.own_exercise }</button>
+                </Button>
+                <Button size={Size::Small} onclick={context.opens(Screen::Editor { from_session: false })}>{ strings.lecture.own_exercise }</Button>
                 { ui_base::manual::link("teaching.md", strings.menu.teaching_guide, strings) }
             </p>
             { lecture::render_lecture_list(&context.host.0, context.words) }

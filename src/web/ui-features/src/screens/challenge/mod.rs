@@ -21,6 +21,7 @@ use session::{
     task::{Task, TaskKind, TaskResult},
 };
 use ui_base::{
+    components::{GoalState, ListRow, goal_mark},
     drawing::{
         icon::{Glyph, icon},
         prose::render_prose,
@@ -38,24 +39,14 @@ pub(super) fn render_challenge_list(context: &Context, done: &SavedProgress) -> 
         let minutes = Task { kind, seed: 0 }.time_limit_minutes();
         let solved = done.stored_step_count(&actions::solved_progress_key(kind)) > 0;
         html! {
-            <li key={kind.name()}>
-                <button data-state={solved.then_some("done")}
-                    data-testid={format!("task-{}", kind.name())}
-                    onclick={opens_random(context, kind)}>
-                    if solved {
-                        <i class="mark" role="img" aria-label={context.words.lesson.done}>
-                            { icon(Glyph::Check) }
-                        </i>
-                    } else {
-                        { icon(Glyph::Clock) }
-                    }
-                    <span>{ (context.words.lesson.text)(&kind.title().to_model()) }</span>
-                    <small>{ (strings.minutes)(minutes) }</small>
-                </button>
-            </li>
+            <ListRow key={kind.name()} test_id={format!("task-{}", kind.name())} onclick={opens_random(context, kind)}
+                lead={goal_mark(if solved { GoalState::Met } else { GoalState::Open })} note={(strings.minutes)(minutes)}>
+                { (context.words.lesson.text)(&kind.title().to_model()) }
+                if solved { <span class="unseen">{ context.words.lesson.done }</span> }
+            </ListRow>
         }
     };
-    html! { <ul>{ for TaskKind::ALL.map(row) }</ul> }
+    html! { <ul class="list">{ for TaskKind::ALL.map(row) }</ul> }
 }
 
 /// Renders a button that starts the challenge on a lesson's topic, or returns `None` if there is no
@@ -65,7 +56,7 @@ pub(super) fn render_related_challenge_link(context: &Context, lesson: &str) -> 
     let kind = kinds.find(|kind| kind.lesson_name() == lesson)?;
     Some(html! {
         <p class="besides">
-            <button type="button" class="button" data-testid="without-help"
+            <button type="button" class="legacy-button" data-testid="without-help"
                 onclick={opens_random(context, kind)}>
                 { icon(Glyph::Clock) }{ context.words.task.heading }
             </button>
@@ -180,7 +171,7 @@ fn render_footer(view: &Challenge<'_>, task: Task) -> Html {
     let StableHost(host) = &view.context.host;
     html! {
         <div class="lesson-foot">
-            <button class="button leave" data-kind="quiet" onclick={view.context.leaves_activity()}>
+            <button class="legacy-button leave" data-kind="quiet" onclick={view.context.leaves_activity()}>
                 { strings.leave }
             </button>
             // Hide the timer once the challenge is solved, since only the time in the result
@@ -189,7 +180,7 @@ fn render_footer(view: &Challenge<'_>, task: Task) -> Html {
                 <ChallengeTimer host={host.clone()} name={strings.time}
                     most={(strings.minutes)(task.time_limit_minutes())} />
             }
-            <button class="button after" data-kind="main"
+            <button class="legacy-button after" data-kind="main"
                 onclick={view.controller.on_click(ChallengeAction::Submit)}>{ strings.submit }</button>
         </div>
     }
@@ -247,7 +238,7 @@ fn render_action_button(
     action: ChallengeAction,
 ) -> Html {
     html! {
-        <button type="button" class="button" data-kind="small"
+        <button type="button" class="legacy-button" data-kind="small"
             onclick={view.controller.on_click(action)}>{ label }</button>
     }
 }
@@ -263,11 +254,11 @@ fn render_result_actions(view: &Challenge<'_>, task: Task) -> Html {
         <>
             <p class="besides">
                 { button(strings.try_again, ChallengeAction::Retry) }
-                <button type="button" class="button" data-kind="small" onclick={opens_random(view.context, task.kind)}>{ strings.new_variant }</button>
+                <button type="button" class="legacy-button" data-kind="small" onclick={opens_random(view.context, task.kind)}>{ strings.new_variant }</button>
                 { button(strings.share_task, ChallengeAction::ShareChallenge) }
                 { button(strings.share_result, ChallengeAction::ShareResult) }
                 if let Some(head) = head {
-                    <button type="button" class="button" data-kind="small"
+                    <button type="button" class="legacy-button" data-kind="small"
                         onclick={view.context.opens(Screen::lesson(lesson, None))}>
                         { icon(Glyph::Book) }{ (view.words.lesson.text)(&head.title) }
                     </button>

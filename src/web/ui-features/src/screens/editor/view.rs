@@ -75,7 +75,7 @@ pub(super) fn Editor(props: &Props) -> Html {
                 }
             </div>
             <div class="own-side">
-                <div class="segmented" role="group" aria-label={strings.side_panel}>{ tab(strings.preview, false) }{ tab(strings.reference, true) }</div>
+                <div class="legacy-segmented" role="group" aria-label={strings.side_panel}>{ tab(strings.preview, false) }{ tab(strings.reference, true) }</div>
                 <div key={shows_reference.to_string()} class="own-pages" tabindex="0" role="group" aria-label={strings.side_panel}>
                     { if *shows_reference { render_reference(props.words) } else { render_preview(props.words, view) } }
                 </div>
@@ -111,15 +111,15 @@ fn render_actions(props: &Props) -> Html {
     html! {
         <div class="act">
             { for props.words.editor.examples.map(|(label, text)| html! {
-                <button type="button" class="button" data-kind="quiet" onclick={on_click(EditorAction::StartDraft(text))}>{ label }</button>
+                <button type="button" class="legacy-button" data-kind="quiet" onclick={on_click(EditorAction::StartDraft(text))}>{ label }</button>
             }) }
             if view.has_previous_draft {
-                <button type="button" class="button" data-kind="quiet" onclick={on_click(EditorAction::RestorePreviousDraft)}>
+                <button type="button" class="legacy-button" data-kind="quiet" onclick={on_click(EditorAction::RestorePreviousDraft)}>
                     { props.words.editor.previous_draft }
                 </button>
             }
             if can_open_anyway {
-                <button type="button" class="button" onclick={on_click(EditorAction::OpenUnchecked)}>{ strings.open_unvalidated }</button>
+                <button type="button" class="legacy-button" onclick={on_click(EditorAction::OpenUnchecked)}>{ strings.open_unvalidated }</button>
             }
             if let (Validation::Passed, Some(lesson)) = (&view.validation, &view.lesson) {
                 <AssignButton words={props.words} assignment={match lesson.puzzle() {
@@ -127,10 +127,10 @@ fn render_actions(props: &Props) -> Html {
                     None => Assignment::Lesson(LessonSource::Own(view.text.to_string()), lesson.clone()),
                 }} />
             }
-            <a class="button" href="#" download="lesson.story" onclick={move |event| browser::download_text_on_click(&event, &text)}>
+            <a class="legacy-button" href="#" download="lesson.story" onclick={move |event| browser::download_text_on_click(&event, &text)}>
                 { strings.save_own }
             </a>
-            <button type="button" class="button" data-kind="main" onclick={on_click(EditorAction::CheckAndOpen)}>
+            <button type="button" class="legacy-button" data-kind="main" onclick={on_click(EditorAction::CheckAndOpen)}>
                 { icon(Glyph::Play) }{ strings.validate }
             </button>
         </div>

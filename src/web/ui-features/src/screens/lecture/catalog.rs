@@ -6,6 +6,7 @@ use super::texts::Texts;
 use crate::presentation;
 use lesson::lecture::{LECTURES, Lecture};
 use ui_base::{
+    components::{ListRow, Target},
     drawing::icon::{Glyph, icon},
     i18n::Strings,
     platform::route::{Mode, Param, Route, Screen, history},
@@ -51,17 +52,20 @@ pub(in crate::screens) fn render_lecture_list(host: &Host, words: &Strings) -> H
         let plan = Route::current()
             .without_presentation()
             .with_screen(Mode::Learn, &Screen::Plan(name.to_owned()));
+        let title = Texts::default().title(&lecture.parts[0].content, words);
         Some(html! {
-            <li>
-                <a href={route.to_string()} data-route="" data-testid={format!("lecture-{name}")} onclick={open_handler(host, route.clone())}>
-                    { icon(Glyph::Screen) }<span>{ Texts::default().title(&lecture.parts[0].content, words) }</span>
-                    <small>{ (words.task.minutes)(lecture.minutes().into()) }</small>
-                </a>
-                <a href={plan.to_string()} data-route="" data-testid={format!("plan-{name}")} onclick={open_handler(host, plan.clone())}>{ words.lecture.edit }</a>
-            </li>
+            <>
+                <ListRow target={Target::Route(route.to_string())} test_id={format!("lecture-{name}")} onclick={open_handler(host, route.clone())}
+                    lead={icon(Glyph::Screen)} note={(words.task.minutes)(lecture.minutes().into())}>
+                    { &title }
+                </ListRow>
+                <ListRow target={Target::Route(plan.to_string())} test_id={format!("plan-{name}")} onclick={open_handler(host, plan.clone())}>
+                    <span class="text-caption accent">{ words.lecture.edit }</span><span class="unseen">{ &title }</span>
+                </ListRow>
+            </>
         })
     };
-    html! { <ul class="lecture-list" aria-label={words.lecture.lectures}>{ for LECTURES.into_iter().filter_map(row) }</ul> }
+    html! { <ul class="list catalog__lectures" aria-label={words.lecture.lectures}>{ for LECTURES.into_iter().filter_map(row) }</ul> }
 }
 
 pub(in crate::screens) fn first_lecture_callback(host: &Host) -> Callback<()> {

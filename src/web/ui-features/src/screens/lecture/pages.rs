@@ -65,7 +65,7 @@ pub(in crate::screens) fn PlanScreen(PlanProps { context, text }: &PlanProps) ->
             <div class="lesson-body lecture-plan">
                 <h1 tabindex="-1">{ words.catalog.demos }</h1>
                 if !text.is_empty() { <p class="trouble" data-testid="lecture-error">{ words.language.localize(&error) }</p> }
-                <section class="track">{ catalog::render_teacher_section(context) }</section>
+                <section class="card">{ catalog::render_teacher_section(context) }</section>
             </div>
         },
     };

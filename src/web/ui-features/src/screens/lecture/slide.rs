@@ -115,7 +115,7 @@ pub(super) fn Slide(Props { host, words, place }: &Props) -> Html {
                 if place.index == 0 {
                     <small>{ words.teaching.clicker_help }</small>
                 } else {
-                    <button type="button" class="button" aria-label={words.teaching.step_back} onclick={press(Direction::Backward)}>{ icon(Glyph::Left) }</button>
+                    <button type="button" class="legacy-button" aria-label={words.teaching.step_back} onclick={press(Direction::Backward)}>{ icon(Glyph::Left) }</button>
                 }
                 if place.is_last() && !hides_answer {
                     <small>{ words.lecture.end }</small>

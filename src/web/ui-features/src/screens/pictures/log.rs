@@ -25,7 +25,7 @@ use ui_host::PanelProps;
 /// With more members than this, a cell has room only for the entry's term.
 const MAX_MEMBERS_WITH_LABELS: usize = 5;
 
-/// The sizes of the table's parts, in pixels, as `style/pictures.css` sets them.
+/// The sizes of the table's parts, in pixels, as `style/legacy/pictures.css` sets them.
 const NAMES_WIDTH: f64 = 62.0;
 const TERM_WIDTH: f64 = 54.0;
 const HEADER_HEIGHT: f64 = 22.0;

@@ -67,7 +67,7 @@ pub(super) fn Majorities(pane: &PanelProps) -> Html {
     );
     html! {
         <div class="majorities" data-testid="majorities">
-            <div class="segmented">{ for (3..=5).map(size_button) }</div>
+            <div class="legacy-segmented">{ for (3..=5).map(size_button) }</div>
             <div class="majorities-grid">
                 <div><span />{ for strings.groups.map(|name| html! { <b>{ name }</b> }) }</div>
                 { for (0..selection.members).map(column) }

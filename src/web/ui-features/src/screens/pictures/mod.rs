@@ -205,7 +205,7 @@ pub(super) fn Pictures(props: &Props) -> Html {
             <div class="pictures" data-count={pictures.len().to_string()}
                 data-commands={commands.to_string()} data-large-terminal={terminal_size} data-output={is_about_output.to_string()}>
                 <div key={props.visit} class="picture-cards">{ for pictures.iter().map(card) }</div>
-                <div key="tabs" class="segmented picture-tabs" role="group" aria-label={strings.pictures.tabs}>
+                <div key="tabs" class="legacy-segmented picture-tabs" role="group" aria-label={strings.pictures.tabs}>
                     { for choices.iter().map(tab) }
                 </div>
             </div>

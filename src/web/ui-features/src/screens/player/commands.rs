@@ -86,7 +86,7 @@ pub(super) fn render_command_card(props: &Props, lesson: &Lesson, step: &Step) -
             <div key="buttons" class="player-buttons">
                 <div>
                     if props.is_presenting {
-                        <button type="button" class="button" data-clicker="back" aria-label={props.words.teaching.step_back}
+                        <button type="button" class="legacy-button" data-clicker="back" aria-label={props.words.teaching.step_back}
                             title={props.words.teaching.step_back} onclick={props.on_click(LessonAction::StepBack)}>{ icon(Glyph::Left) }</button>
                     }
                     <p role="status" aria-live="off">{ announce::render_text_and_read_aloud(status) }</p>

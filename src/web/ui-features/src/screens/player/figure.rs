@@ -32,7 +32,7 @@ pub(super) fn render_raft_rule_box(props: &Props, lesson: &Lesson, figure: &Figu
                 }
             </p>
             if let Some((name, label)) = other {
-                <button class="button" data-kind="small" data-act="without"
+                <button class="legacy-button" data-kind="small" data-act="without"
                     onclick={props.on_click(LessonAction::ToggleRule(name))}>{ label }</button>
             }
             <details>
@@ -58,7 +58,7 @@ pub(super) fn render_data_loss_note(props: &Props) -> Html {
     html! {
         <p>
             <strong>{ (strings.failure_time)(&format_seconds(at)) }</strong>
-            <button class="button" data-kind="small" onclick={props.on_click(LessonAction::SeekTo(at))}>
+            <button class="legacy-button" data-kind="small" onclick={props.on_click(LessonAction::SeekTo(at))}>
                 { props.words.rules.go_to_violation }
             </button>
         </p>

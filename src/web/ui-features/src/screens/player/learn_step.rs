@@ -100,7 +100,7 @@ fn render_progress_bar(props: &Props, lesson: &Lesson) -> Html {
             <small>{ format!("{}/{}", current_step + 1, steps.end() + 1) }</small>
             <div class="player-tools">
                 if props.is_editable {
-                    <button type="button" class="button" title={strings.edit_own} onclick={props.on_click(LessonAction::EditOpenLesson)}>
+                    <button type="button" class="legacy-button" title={strings.edit_own} onclick={props.on_click(LessonAction::EditOpenLesson)}>
                         { icon(Glyph::Pen) }<span>{ strings.edit_own }</span>
                     </button>
                 }

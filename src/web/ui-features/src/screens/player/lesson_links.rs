@@ -48,9 +48,9 @@ pub(super) fn LessonLinks(props: &Props) -> Html {
     html! {
         <>
             if let Some(onclick) = on_copy {
-                <button type="button" class="button" title={strings.copy_link} {onclick}>{ icon(Glyph::Share) }<span>{ strings.copy_link }</span></button>
+                <button type="button" class="legacy-button" title={strings.copy_link} {onclick}>{ icon(Glyph::Share) }<span>{ strings.copy_link }</span></button>
             }
-            <a class="button" href={article} target="_blank" title={strings.read_article}>{ icon(Glyph::Book) }<span>{ strings.read_article }</span></a>
+            <a class="legacy-button" href={article} target="_blank" title={strings.read_article}>{ icon(Glyph::Book) }<span>{ strings.read_article }</span></a>
             if !status.is_empty() {
                 <output class="link-status" aria-live="off" data-copied={(*status == props.words.sheet.copied).to_string()}>{ announce::render_text_and_read_aloud((*status).clone()) }</output>
             }

@@ -81,7 +81,7 @@ fn render_obstacle(props: &Props, lesson: &Lesson, index: usize) -> Html {
     html! {
         <div class="skipped">
             <span>{ prose::render_prose(&text) }</span>
-            <button type="button" class="button" data-kind="small"
+            <button type="button" class="legacy-button" data-kind="small"
                 onclick={props.on_click(action)}>{ label }</button>
         </div>
     }
@@ -104,7 +104,7 @@ fn render_step_body(props: &Props, lesson: &Lesson, step: &Step, done: bool) -> 
                 </div>
             }
             if let Some(program) = &step.program {
-                <button class="button" data-kind="small" onclick={props.on_click(LessonAction::OpenProgram)}>
+                <button class="legacy-button" data-kind="small" onclick={props.on_click(LessonAction::OpenProgram)}>
                     { icon(Glyph::Script) }{ (strings.program)(program) }
                 </button>
             }
@@ -195,15 +195,15 @@ fn render_hints_and_commands(props: &Props, step: &Step, done: bool) -> Html {
                     { for chips.map(|(number, line)| render_run_command_button(props, line, number)) }
                 </ul>
                 if !done && !props.past {
-                    <button class="button" data-kind="small" data-act="show" disabled={props.shows}
+                    <button class="legacy-button" data-kind="small" data-act="show" disabled={props.shows}
                         onclick={props.on_click(show_action)}>{ strings.show_me }</button>
                 }
                 if props.seen.command_runs.iter().any(Option::is_some) {
-                    <button class="button" data-kind="small" data-act="again"
+                    <button class="legacy-button" data-kind="small" data-act="again"
                         onclick={props.on_click(LessonAction::RetryStep)}>{ strings.repeat_step }</button>
                 }
             } else {
-                <button class="button" data-kind="small" onclick={props.on_click(LessonAction::ShowHint)}>
+                <button class="legacy-button" data-kind="small" onclick={props.on_click(LessonAction::ShowHint)}>
                     { hint_label }
                 </button>
             }

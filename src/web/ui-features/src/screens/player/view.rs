@@ -175,7 +175,7 @@ impl Props {
             return Some(html! {
                 <div class="homework-bar edition-notice merged" data-testid="merged-notice">
                     { strings.lesson_merged }
-                    <button type="button" class="button" data-kind="small"
+                    <button type="button" class="legacy-button" data-kind="small"
                         onclick={self.on_click(LessonAction::Open(Screen::lesson(name, None)))}>{ strings.open_merged_lesson }</button>
                 </div>
             });
@@ -183,7 +183,7 @@ impl Props {
         (lesson.edition() < current_edition(&lesson.name) && self.place.is_none()).then(|| html! {
             <div class="homework-bar edition-notice" data-testid="edition-notice">
                 { strings.lesson_revised }
-                <button type="button" class="button" data-kind="small"
+                <button type="button" class="legacy-button" data-kind="small"
                     onclick={self.on_click(LessonAction::RestartLesson)}>{ strings.start_new_edition }</button>
             </div>
         })
@@ -290,7 +290,7 @@ fn render_lesson(props: &Props, lesson: &Lesson) -> Html {
                 }
                 { props.render_assign_button() }
                 if props.is_editable {
-                    <button type="button" class="button" data-kind="small"
+                    <button type="button" class="legacy-button" data-kind="small"
                         onclick={props.on_click(LessonAction::EditOpenLesson)}>
                         { icon(Glyph::Pen) }{ strings.edit_own }
                     </button>
@@ -298,7 +298,7 @@ fn render_lesson(props: &Props, lesson: &Lesson) -> Html {
             </div>
             { render_clock_notice(props) }
             <div class="lesson-foot">
-                <button class="button leave" data-kind="quiet" onclick={props.leaves_activity()}>
+                <button class="legacy-button leave" data-kind="quiet" onclick={props.leaves_activity()}>
                     { strings.leave }
                 </button>
                 { render_adjacent_step_button(props, lesson, props.seen.current_step.checked_sub(1)) }
@@ -321,7 +321,7 @@ fn render_clock_notice(props: &Props) -> Html {
         <p class="stands" data-shown={shown.to_string()}
             data-rests={(props.time == ClockState::Idle).to_string()}>
             { text }
-            <button type="button" class="button" data-kind="small"
+            <button type="button" class="legacy-button" data-kind="small"
                 onclick={props.on_click(LessonAction::Play)}>
                 { icon(Glyph::Play) }{ strings.resume }
             </button>
@@ -345,7 +345,7 @@ fn render_lesson_end(props: &Props) -> Html {
             { task }
             <section class="course">
                 <p>{ strings.next }</p>
-                <button class="button" data-kind="main" onclick={props.on_click(LessonAction::Open(Screen::lesson(&next.name, None)))}>
+                <button class="legacy-button" data-kind="main" onclick={props.on_click(LessonAction::Open(Screen::lesson(&next.name, None)))}>
                     { strip_markup((strings.text)(&next.title)) }
                 </button>
             </section>
@@ -371,7 +371,7 @@ fn render_adjacent_step_button(props: &Props, lesson: &Lesson, step_index: Optio
     // Once the current step is done, the next button becomes the primary action.
     let is_primary = is_next && props.seen.steps_done.get(props.seen.current_step) == Some(&true);
     html! {
-        <button class={classes!("button", if is_next { "after" } else { "before" })}
+        <button class={classes!("legacy-button", if is_next { "after" } else { "before" })}
             disabled={!props.can_go_to_step(step_index)} data-kind={is_primary.then_some("main")} aria-label={name(&strip_markup(title))}
             onclick={props.on_click(LessonAction::SelectStep(step_index))}>
             if !is_next {

@@ -118,7 +118,7 @@ impl LevelScreen<'_> {
         let (state, strings, course) = (self.state, &self.words.puzzle, &self.words.course);
         let button = |label: &str, is_enabled: bool, action| {
             html! {
-                <button type="button" class="button" aria-disabled={(!is_enabled).to_string()} onclick={is_enabled.then(|| self.on_click(action))}>{ label }</button>
+                <button type="button" class="legacy-button" aria-disabled={(!is_enabled).to_string()} onclick={is_enabled.then(|| self.on_click(action))}>{ label }</button>
             }
         };
         let (shown, hints) = (state.record.hints, self.game.step().hints.len());

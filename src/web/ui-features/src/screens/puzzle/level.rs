@@ -9,6 +9,7 @@ use super::{
     Levels,
     classroom::Purpose,
     links::linked_text,
+    record::Record,
     state::{LevelState, Notice, PuzzleAction, View},
 };
 use crate::screens::pictures::LivePicture;
@@ -30,7 +31,7 @@ use ui_host::{
 /// The time for which a playback shows each move.
 const PLAYBACK_INTERVAL_MS: i32 = 650;
 
-#[derive(Properties)]
+#[derive(Clone, Properties)]
 pub(super) struct Props {
     pub(super) app: StableHost,
     pub(super) words: &'static Strings,
@@ -74,7 +75,11 @@ impl Controller {
     fn new(start: &Game, purpose: Purpose, redraw: UseForceUpdateHandle) -> Self {
         let name = &start.lesson().name;
         let replay = linked_text(name, Param::Moves);
-        let mut state = LevelState::new(start, purpose.open_record(start), replay.as_deref());
+        let mut state = LevelState::new(
+            start,
+            Record::load(&purpose.record_name(start)),
+            replay.as_deref(),
+        );
         if let Some(code) = linked_text(name, Param::Fix) {
             state.open_shared_fix(code);
         } else if let Some((record, screen)) = Key::PuzzleScreen.text().rsplit_once(' ')
@@ -154,7 +159,7 @@ fn use_playback(act: &Callback<PuzzleAction>, playback: Option<usize>) {
 fn use_focus(screen: &LevelScreen<'_>) {
     let can_move = screen.can_move;
     use_effect_with(std::mem::discriminant(&screen.state.view), |_| {
-        browser::scroll_into_view(".learn-top");
+        browser::scroll_into_view(".header");
     });
     use_effect_with(
         (
@@ -187,8 +192,23 @@ fn use_focus(screen: &LevelScreen<'_>) {
     });
 }
 
+/// Prepares the level's record, and then shows the level. Preparing may write to storage, so it is an effect.
 #[component]
 pub(super) fn Level(props: &Props) -> Html {
+    let is_prepared = use_state(|| false);
+    let (start, purpose, on_prepared) = (props.start.clone(), props.purpose, is_prepared.setter());
+    use_effect_with((), move |()| {
+        purpose.open_record(&start);
+        on_prepared.set(true);
+    });
+    match *is_prepared {
+        true => html! { <PreparedLevel ..props.clone() /> },
+        false => UiCommand::NextSlide.bind(&Callback::noop()),
+    }
+}
+
+#[component]
+fn PreparedLevel(props: &Props) -> Html {
     let redraw = use_force_update();
     let controller = use_memo((), |()| {
         Controller::new(&props.start, props.purpose, redraw)
@@ -258,7 +278,7 @@ impl LevelScreen<'_> {
     }
 
     pub(super) fn button(&self, label: &str, action: PuzzleAction) -> Html {
-        html! { <button type="button" class="button" onclick={self.on_click(action)}>{ label }</button> }
+        html! { <button type="button" class="legacy-button" onclick={self.on_click(action)}>{ label }</button> }
     }
 
     pub(super) fn render_cluster(&self) -> Html {

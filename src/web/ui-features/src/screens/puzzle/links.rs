@@ -134,7 +134,7 @@ pub(crate) fn CopyButton(props: &CopyProps) -> Html {
         .map(|(_, is_copied)| *is_copied);
     html! {
         <>
-            <button type="button" class="button" {onclick}>{ if is_copied == Some(true) { strings.copied } else { props.label } }</button>
+            <button type="button" class="legacy-button" {onclick}>{ if is_copied == Some(true) { strings.copied } else { props.label } }</button>
             if is_copied == Some(false) { <label class="puzzle-copy">{ strings.copy_failed }<textarea readonly=true value={props.text.clone()} /></label> }
         </>
     }

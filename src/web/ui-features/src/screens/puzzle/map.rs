@@ -4,17 +4,17 @@ use yew::prelude::*;
 
 use super::{
     Levels, chapter_of, level_label,
-    links::{CopyButton, render_link, share_url},
+    links::{CopyButton, share_url},
     record::Record,
 };
-use crate::screens::challenge::random_challenges;
+use crate::screens::{challenge::random_challenges, navigation::link_to, thumbnail::Thumbnail};
 use lesson::Lesson;
 use session::{lesson::Released as _, task::Task};
 use ui_base::{
-    drawing::{
-        icon::{Glyph, icon},
-        prose::render_prose,
+    components::{
+        Button, GoalState, ListRow, Notice, Page, Size, Tone, Variant, goal_mark, section_title,
     },
+    drawing::{icon::Glyph, prose::render_prose},
     i18n::Strings,
     platform::route::Screen,
 };
@@ -22,6 +22,13 @@ use ui_host::host::StableHost;
 
 /// The number of levels at the end of each chapter that are marked as hard.
 const HARD_LEVELS: usize = 2;
+
+const THUMBNAILS: [Thumbnail; 4] = [
+    Thumbnail::History,
+    Thumbnail::Code,
+    Thumbnail::Partition,
+    Thumbnail::Crash,
+];
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
@@ -51,13 +58,11 @@ pub(super) fn LevelMap(props: &Props) -> Html {
         .collect();
     let stars = entries.iter().map(|(_, record)| record.stars()).sum();
     let total = (strings.stars)(stars, 3 * entries.len());
-    // Each chapter can be played on its own, so each has a next level.
-    let next = chapters.iter().filter_map(|chapter| {
-        chapter
-            .iter()
-            .filter(|(_, record)| record.stars() < 3)
-            .min_by_key(|(_, record)| record.stars())
-    });
+    // The main button leads to a level that was begun, or else to the first with the fewest stars.
+    let next = entries
+        .iter()
+        .filter(|(_, record)| record.stars() < 3)
+        .min_by_key(|(_, record)| (record.stars(), record.board.is_empty()));
     let squares = |chapter: &&[Entry<'_>]| {
         chapter
             .iter()
@@ -78,25 +83,48 @@ pub(super) fn LevelMap(props: &Props) -> Html {
         .chain([random_challenges()
             .map(|challenge| render_challenge(props, challenge))
             .collect()]);
-    let section = |([title, about], list): ([&'static str; 2], Html)| html! { <section class="puzzle-card"><h2>{ title }</h2><p>{ about }</p><ul>{ list }</ul></section> };
+    let section = |(([title, about], thumbnail), list): (([&'static str; 2], Thumbnail), Html)| {
+        html! {
+            <section class="card">
+                { thumbnail.render() }<h2 class="card__title">{ title }</h2><p class="text-caption">{ about }</p><ul class="list">{ list }</ul>
+            </section>
+        }
+    };
+    let top = html! { <p class="inline">{ props.words.course.your_progress }<span class="push">{ total }</span></p> };
+    let guide = html! { if props.is_link_unknown { <Notice tone={Tone::Danger}>{ strings.unknown }</Notice> } };
+    let foot = html! {
+        <>
+            { next.map(|(level, _)| render_play_button(props, level)) }
+            if stars > 0 { <CopyButton words={props.words} label={strings.copy_result} text={result} /> }
+        </>
+    };
+    let recap = |(level, _): &Entry<'_>| {
+        html! {
+            <li class="inline"><b>{ level_label(&props.levels, level) }</b><span class="text-body">{ render_prose(text(&level.about)) }</span></li>
+        }
+    };
     html! {
-        <main class="puzzle-map" data-testid="puzzle-map">
-            <div class="puzzle-map-top">
-                <div><h1>{ strings.heading }</h1><p>{ if props.is_link_unknown { strings.unknown } else { strings.about } }</p></div>
-                <b>{ total }</b>
-                <div class="puzzle-actions">
-                    { for next.map(|(level, _)| render_link(&props.app.0, Screen::Puzzle(level.name.clone()), "button", html! { { format!("{} {}", strings.play, level_label(&props.levels, level)) } })) }
-                    if stars > 0 { <CopyButton words={props.words} label={strings.copy_result} text={result} /> }
-                </div>
-            </div>
-            <div class="puzzle-chapters">{ for strings.chapters.into_iter().zip(lists).map(section) }</div>
-            if stars > 0 {
-                <section class="puzzle-card puzzle-recap">
-                    <h2>{ strings.recap }</h2>
-                    <ul>{ for solved.map(|(level, _)| html! { <li><small>{ level_label(&props.levels, level) }</small>{ render_prose(text(&level.about)) }</li> }) }</ul>
-                </section>
-            }
+        <main class="puzzle-map">
+            <Page test_id="puzzle-map" {top} heading={strings.heading} text={strings.about} {guide} {foot}>
+                <div class="cards puzzle-chapters">{ for strings.chapters.into_iter().zip(THUMBNAILS).zip(lists).map(section) }</div>
+                if stars > 0 {
+                    { section_title("recap", strings.recap, "") }
+                    <ul class="card puzzle-recap">{ for solved.map(recap) }</ul>
+                }
+            </Page>
         </main>
+    }
+}
+
+fn render_play_button(props: &Props, level: &Lesson) -> Html {
+    let (target, onclick) = link_to(&props.app.0, Screen::Puzzle(level.name.clone()));
+    html! {
+        <>
+            <p class="text-label muted">{ (props.words.lesson.text)(&level.title) }</p>
+            <Button variant={Variant::Primary} size={Size::Large} icon={Glyph::Play} {target} {onclick}>
+                { format!("{} {}", props.words.puzzle.play, level_label(&props.levels, level)) }
+            </Button>
+        </>
     }
 }
 
@@ -109,24 +137,25 @@ fn render_levels(props: &Props, chapter: &[Entry<'_>]) -> Html {
             _ if index + HARD_LEVELS >= chapter.len() => strings.hard,
             _ => "",
         };
-        let content = html! {
-            <>
-                <small>{ level_label(&props.levels, level) }</small>
-                <span>{ (props.words.lesson.text)(&level.title) }{ " " }<em>{ note }</em></span>
-                { render_stars(record.stars(), props.words) }
-            </>
-        };
-        html! { <li>{ render_link(&props.app.0, Screen::Puzzle(level.name.clone()), "", content) }</li> }
+        let (target, onclick) = link_to(&props.app.0, Screen::Puzzle(level.name.clone()));
+        let lead =
+            html! { <small class="text-caption">{ level_label(&props.levels, level) }</small> };
+        html! {
+            <ListRow {target} {onclick} {lead} note={render_stars(record.stars(), props.words)}>
+                { (props.words.lesson.text)(&level.title) }{ " " }<span class="text-caption catalog__count">{ note }</span>
+            </ListRow>
+        }
     };
     chapter.iter().enumerate().map(row).collect()
 }
 
 fn render_challenge(props: &Props, (task, is_solved): (Task, bool)) -> Html {
-    let content = html! {
-        <>
-            <span>{ (props.words.lesson.text)(&task.kind.title().to_model()) }</span>
-            if is_solved { <i role="img" aria-label={props.words.lesson.done}>{ icon(Glyph::Check) }</i> } else { <small>{ (props.words.task.minutes)(task.time_limit_minutes()) }</small> }
-        </>
-    };
-    html! { <li>{ render_link(&props.app.0, Screen::Challenge(task.to_string()), "", content) }</li> }
+    let (target, onclick) = link_to(&props.app.0, Screen::Challenge(task.to_string()));
+    html! {
+        <ListRow {target} {onclick} lead={goal_mark(if is_solved { GoalState::Met } else { GoalState::Open })}
+            note={(props.words.task.minutes)(task.time_limit_minutes())}>
+            { (props.words.lesson.text)(&task.kind.title().to_model()) }
+            if is_solved { <span class="unseen">{ props.words.lesson.done }</span> }
+        </ListRow>
+    }
 }

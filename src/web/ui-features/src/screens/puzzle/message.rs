@@ -215,7 +215,7 @@ impl LevelScreen<'_> {
 
     fn next_link(&self) -> Html {
         if self.purpose == Purpose::Homework {
-            return html! { <button type="button" class="button" popovertarget={HAND_IN_DIALOG_ID}>{ self.words.teaching.hand_in }</button> };
+            return html! { <button type="button" class="legacy-button" popovertarget={HAND_IN_DIALOG_ID}>{ self.words.teaching.hand_in }</button> };
         }
         if let Some(place) = Place::current() {
             let (app, label) = (
@@ -226,7 +226,7 @@ impl LevelScreen<'_> {
                     self.words.lecture.next_part
                 },
             );
-            return html! { <button type="button" class="button" onclick={move |_| place.clone().leave(&app, Direction::Forward)}>{ label }</button> };
+            return html! { <button type="button" class="legacy-button" onclick={move |_| place.clone().leave(&app, Direction::Forward)}>{ label }</button> };
         }
         let next = self
             .levels
@@ -239,7 +239,7 @@ impl LevelScreen<'_> {
         render_link(
             self.app,
             Screen::Puzzle(name.to_owned()),
-            "button",
+            "legacy-button",
             html! { label },
         )
     }

@@ -159,7 +159,7 @@ pub fn Puzzles(Props { pane, name }: &Props) -> Html {
         Some(Content::Failed(error)) => html! {
             <main class="puzzle-status">
                 <h1>{ error.as_deref().unwrap_or(words.puzzle.load_failed) }</h1>
-                <button type="button" class="button" onclick={move |_| attempt.set(*attempt + 1)}>{ words.puzzle.retry }</button>
+                <button type="button" class="legacy-button" onclick={move |_| attempt.set(*attempt + 1)}>{ words.puzzle.retry }</button>
             </main>
         },
         // A clicker must not skip a puzzle that is still loading.

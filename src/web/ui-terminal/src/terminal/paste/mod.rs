@@ -86,16 +86,16 @@ pub(super) fn render_paste_preview(paste: &PastePreview<'_>) -> Html {
             { render_preview_lines(paste, count) }
             { render_paste_remarks(paste) }
             <div class="buttons">
-                <button id={RUN_BUTTON_ID} class="button" data-kind="main" onclick={on(&actions.run)}>
+                <button id={RUN_BUTTON_ID} class="legacy-button" data-kind="main" onclick={on(&actions.run)}>
                     { title }<kbd>{ "Enter" }</kbd>
                 </button>
                 if changed {
-                    <button class="button" onclick={on(&actions.run_verbatim)}>
+                    <button class="legacy-button" onclick={on(&actions.run_verbatim)}>
                         { strings.paste.run_unmodified }<kbd>{ "P" }</kbd>
                     </button>
                 }
-                <button class="button" onclick={on(&actions.edit)}>{ strings.terminal.edit }</button>
-                <button class="button" onclick={on(&actions.cancel)}>
+                <button class="legacy-button" onclick={on(&actions.edit)}>{ strings.terminal.edit }</button>
+                <button class="legacy-button" onclick={on(&actions.cancel)}>
                     { strings.terminal.cancel }<kbd>{ "Esc" }</kbd>
                 </button>
             </div>
@@ -287,7 +287,7 @@ fn render_paste_remarks(paste: &PastePreview<'_>) -> Html {
             if let Some((printed, newest)) = pasted.revision_mismatch {
                 <p class="remark">
                     <span>{ (strings.paste.revision)(printed, newest) }</span>
-                    <button class="button" data-kind="small" onclick={fresh}>
+                    <button class="legacy-button" data-kind="small" onclick={fresh}>
                         { strings.paste.fresh }
                     </button>
                 </p>

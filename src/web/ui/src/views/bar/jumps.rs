@@ -115,7 +115,7 @@ fn render_jump_button(
     });
     html! {
         // The title serves as the accessible name, unless it holds a longer explanation.
-        <button type="button" class="button" aria-label={(title != name).then_some(name)}
+        <button type="button" class="legacy-button" aria-label={(title != name).then_some(name)}
             aria-keyshortcuts={command.shortcut()} {title} aria-disabled={is_disabled.to_string()}
             data-coming={is_election_pending.then_some("true")} onclick={jump.reform(drop)}>
             { command.clone().bind(&jump) }

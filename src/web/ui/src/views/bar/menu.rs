@@ -1,18 +1,18 @@
 //! The top bar's menu: keyboard shortcuts, preferences, tools, and starting a new session.
 
-use wasm_bindgen::{JsCast, JsValue};
-use web_sys::Element;
+use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
 use super::shortcuts_dialog;
 use ui_base::{
     command::{LayoutCommand, UiCommand},
+    components::{Menu, MenuItem, Target},
     drawing::icon::{Glyph, icon},
     i18n::Strings,
     platform::{announce, browser, route::history},
     prefs::Prefs,
 };
-use ui_cluster::{checks, diagram::menu::handle_menu_key};
+use ui_cluster::checks;
 use ui_features::{
     article::open_dialog, link_notice::switch_session_label, persistence, presentation,
     save_picture, share::OFFLINE,
@@ -41,11 +41,9 @@ fn render_shortcuts_toggle(
         ..prefs
     });
     html! {
-        <button type="button" role="menuitemcheckbox" tabindex="-1"
-            aria-checked={(!prefs.shortcuts_disabled).to_string()} {onclick}>
-            <span>{ strings.single_keys }</span>
-            <small>{ if prefs.shortcuts_disabled { strings.off } else { strings.on } }</small>
-        </button>
+        <MenuItem is_checked={!prefs.shortcuts_disabled} note={if prefs.shortcuts_disabled { strings.off } else { strings.on }} {onclick}>
+            { strings.single_keys }
+        </MenuItem>
     }
 }
 
@@ -67,9 +65,7 @@ fn render_verbosity_item(
         choose.emit(next);
     });
     html! {
-        <button type="button" role="menuitem" tabindex="-1" data-act="telling" {onclick}>
-            <span>{ (strings.voice.verbosity)(prefs.verbosity) }</span>
-        </button>
+        <MenuItem act="telling" {onclick}>{ (strings.voice.verbosity)(prefs.verbosity) }</MenuItem>
     }
 }
 
@@ -82,9 +78,7 @@ fn render_small_screen_items(
     let item = |label: &'static str, next: Prefs| {
         let onclick = choose.reform(move |_: MouseEvent| next);
         html! {
-            <button type="button" role="menuitem" tabindex="-1" class="small-only" {onclick}>
-                <span>{ label }</span>
-            </button>
+            <MenuItem {onclick}>{ label }</MenuItem>
         }
     };
     let language = Prefs {
@@ -96,10 +90,10 @@ fn render_small_screen_items(
         ..prefs
     };
     html! {
-        <>
+        <div class="small-only" role="none">
             { item(strings.bar.language, language) }
             { item(strings.bar.theme, theme) }
-        </>
+        </div>
     }
 }
 
@@ -112,9 +106,7 @@ fn render_swap_session_item(host: &Host, strings: &'static Strings) -> Html {
     let host = host.clone();
     let onclick = Callback::from(move |_: MouseEvent| host.swap_with_set_aside_session());
     html! {
-        <button type="button" role="menuitem" tabindex="-1" data-act="swap" {onclick}>
-            <span>{ name }</span>
-        </button>
+        <MenuItem act="swap" {onclick}>{ name }</MenuItem>
     }
 }
 
@@ -143,31 +135,14 @@ fn render_new_session_item(
         history::reload_with_new_session(members);
     });
     html! {
-        <button type="button" role="menuitem" tabindex="-1" data-act={act} {onclick}>
-            <span>{ if is_confirming { (strings.confirm_new_session)(members) } else { label } }</span>
-        </button>
+        <MenuItem {act} {onclick}>{ if is_confirming { (strings.confirm_new_session)(members) } else { label } }</MenuItem>
     }
 }
 
 /// Renders a menu item that opens a dialog.
 fn render_dialog_item(act: &'static str, dialog: &'static str, label: &'static str) -> Html {
     html! {
-        <button type="button" role="menuitem" tabindex="-1" data-act={act} popovertarget={dialog}>
-            <span>{ label }</span>
-        </button>
-    }
-}
-
-/// Closes the menu after a click on an item, unless the item called `prevent_default` to keep it
-/// open.
-fn close_menu_after_click(event: &MouseEvent) {
-    let target = event
-        .target()
-        .and_then(|target| target.dyn_into::<Element>().ok());
-    let item = target.and_then(|target| target.closest("[role=menuitem]").ok()?);
-    let menu = item.filter(|_| !event.default_prevented());
-    if let Some(Ok(Some(menu))) = menu.map(|menu| menu.closest("[popover]")) {
-        browser::call_method(&menu, "hidePopover", &JsValue::UNDEFINED);
+        <MenuItem {act} target={Target::Dialog(dialog)}>{ label }</MenuItem>
     }
 }
 
@@ -186,55 +161,38 @@ pub(super) fn render_menu(
             snapshot_viewer::open_snapshot_viewer(&host, &JsValue::UNDEFINED);
         })
     };
-    let onkeydown = Callback::from(|event: KeyboardEvent| {
-        // The menu ignores all but its navigation keys.
-        let _ = handle_menu_key(&event);
-    });
     let cancel_confirmation = {
         let pending_confirmation = pending_confirmation.setter();
         Callback::from(move |_: MouseEvent| pending_confirmation.set(None))
     };
     html! {
         <>
-            <button type="button" class="button" data-kind="quiet" data-shape="square"
+            <button type="button" class="legacy-button" data-kind="quiet" data-shape="square"
                 aria-label={strings.menu} title={strings.menu} aria-description="" aria-haspopup="menu"
                 popovertarget={MENU_ID} onclick={cancel_confirmation}>
                 { icon(Glyph::Menu) }
             </button>
-            <div class="beside menu" id={MENU_ID} popover="auto" role="menu" aria-label={strings.menu}
-                {onkeydown} onclick={|event: MouseEvent| close_menu_after_click(&event)}>
-                <button type="button" role="menuitem" tabindex="-1" aria-keyshortcuts={UiCommand::ShowShortcuts.shortcut()}
-                    popovertarget={shortcuts_dialog::DIALOG_ID}>
-                    <span>{ strings.shortcuts }</span><kbd aria-hidden="true">{ "?" }</kbd>
-                </button>
+            <Menu id={MENU_ID} label={strings.menu} is_compact=true>
+                <MenuItem shortcut={UiCommand::ShowShortcuts.shortcut()}
+                    target={Target::Dialog(shortcuts_dialog::DIALOG_ID)}>{ strings.shortcuts }</MenuItem>
                 { UiCommand::ShowShortcuts.bind(&Callback::from(|()| browser::toggle_popover(shortcuts_dialog::DIALOG_ID))) }
                 { render_shortcuts_toggle(prefs, choose, all_strings) }{ render_verbosity_item(prefs, choose, all_strings) }
                 { render_small_screen_items(prefs, choose, all_strings) }
-                <button type="button" role="menuitem" tabindex="-1" data-act="lecture" onclick={presentation::toggle_handler(host)}>
-                    <span>{ strings.presentation_mode }</span>
-                </button>
-                <button type="button" role="menuitem" tabindex="-1" data-act="panels" onclick={LayoutCommand::Reset.on_click()}>
-                    <span>{ all_strings.app.reset_panels }</span>
-                </button>
+                <MenuItem act="lecture" onclick={presentation::toggle_handler(host)}>{ strings.presentation_mode }</MenuItem>
+                <MenuItem act="panels" onclick={LayoutCommand::Reset.on_click()}>{ all_strings.app.reset_panels }</MenuItem>
                 { render_dialog_item("article", open_dialog::DIALOG_ID, all_strings.article.open) }
-                <button type="button" role="menuitem" tabindex="-1" data-act="database"
-                    onclick={open_viewer}>
-                    <span>{ strings.database }</span>
-                </button>
-                <button type="button" role="menuitem" tabindex="-1" onclick={save_picture::open_dialog_handler(host)}>
-                    <span>{ strings.save_picture }</span>
-                </button>
+                <MenuItem act="database"
+                    onclick={open_viewer}>{ strings.database }</MenuItem>
+                <MenuItem onclick={save_picture::open_dialog_handler(host)}>{ strings.save_picture }</MenuItem>
                 { render_dialog_item("offline", OFFLINE, all_strings.share.offline) }
-                <a role="menuitem" tabindex="-1" href={ui_base::manual::url("README.md", all_strings)} target="_blank">{ strings.manual }</a>
-                <a role="menuitem" tabindex="-1" href="./faithful.html" target="_blank">
-                    { strings.compatibility }
-                </a>
+                <MenuItem target={Target::NewTab(ui_base::manual::url("README.md", all_strings))}>{ strings.manual }</MenuItem>
+                <MenuItem target={Target::NewTab("./faithful.html".to_owned())}>{ strings.compatibility }</MenuItem>
                 <hr />
                 { render_swap_session_item(host, all_strings) }
                 { render_dialog_item("settings", checks::SETTINGS_DIALOG_ID, all_strings.checks.settings) }
                 { for [Some(1), Some(3), Some(5), Some(7), None]
                     .map(|members| render_new_session_item(host, pending_confirmation, all_strings, members)) }
-            </div>
+            </Menu>
             if host.is_startup_complete() { { shortcuts_dialog::render_shortcuts_dialog(all_strings) } }
         </>
     }

@@ -56,9 +56,9 @@ pub fn Bar(props: &Props) -> Html {
                 { strings.terminal.to_prompt }
             </button>
             <header class="bar">
-                <h1 class="brand">{ logo() }{ "etcdscope" }</h1>
+                <h1 class="legacy-brand">{ logo() }{ "etcdscope" }</h1>
                 if let Some(onclick) = props.on_learn.clone() {
-                    <button type="button" class="button to-learn" data-kind="quiet" {onclick}>
+                    <button type="button" class="legacy-button to-learn" data-kind="quiet" {onclick}>
                         { icon(Glyph::Left) }<span>{ strings.learn.learn }</span>
                     </button>
                 }

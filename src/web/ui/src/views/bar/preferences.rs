@@ -29,7 +29,7 @@ pub(super) fn render_language_and_theme_buttons(
     let is_selected = |language: Language| (prefs.language == language).to_string();
     html! {
         <div class="choices">
-            <button class="button" data-kind="quiet" data-act="language"
+            <button class="legacy-button" data-kind="quiet" data-act="language"
                 aria-label={strings.language} onclick={language}>
                 <span aria-hidden="true" data-chosen={is_selected(Language::En)}>{ "EN" }</span>
                 <span aria-hidden="true">{ "/" }</span>
@@ -37,7 +37,7 @@ pub(super) fn render_language_and_theme_buttons(
                     { "中文" }
                 </span>
             </button>
-            <button class="button" data-kind="quiet" data-shape="square"
+            <button class="legacy-button" data-kind="quiet" data-shape="square"
                 aria-label={strings.theme} title={strings.theme} aria-description="" onclick={theme}>
                 { icon(glyph) }
             </button>

@@ -2,7 +2,10 @@
 
 use yew::prelude::*;
 
-use ui_base::i18n::{Language, Strings, menu::SHORTCUT_HELP};
+use ui_base::{
+    components::Dialog,
+    i18n::{Language, Strings, menu::SHORTCUT_HELP},
+};
 
 /// The dialog's element ID, which buttons use as their `popovertarget`.
 pub const DIALOG_ID: &str = "keyboard-map";
@@ -18,14 +21,9 @@ pub(super) fn render_shortcuts_dialog(strings: &'static Strings) -> Html {
         html! { <><dt>{ for keys }</dt><dd>{ text }</dd></> }
     });
     html! {
-        <div class="map" id={DIALOG_ID} popover="auto" role="dialog" aria-labelledby="map-title">
-            <div class="map-head">
-                <h2 id="map-title">{ strings.menu.shortcuts }</h2>
-                <button type="button" class="button" popovertarget={DIALOG_ID}
-                    popovertargetaction="hide">{ strings.menu.close }</button>
-            </div>
+        <Dialog id={DIALOG_ID} title={strings.menu.shortcuts} words={strings}>
             <p>{ strings.menu.shortcuts_intro }</p>
-            <dl>{ for rows }</dl>
-        </div>
+            <dl class="shortcut-list">{ for rows }</dl>
+        </Dialog>
     }
 }

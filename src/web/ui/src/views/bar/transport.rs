@@ -50,18 +50,18 @@ pub(super) fn render_playback_buttons(
     };
     html! {
         <div class="group">
-            <button class="button" aria-label={strings.back} title={strings.back_title}
+            <button class="legacy-button" aria-label={strings.back} title={strings.back_title}
                 aria-keyshortcuts={UiCommand::StepBack.shortcut()} onclick={back.reform(drop)}>
                 { UiCommand::StepBack.bind(&back) }
                 { icon(Glyph::StepBack) }
             </button>
-            <button class="button" data-kind="main" aria-label={name} title={name}
+            <button class="legacy-button" data-kind="main" aria-label={name} title={name}
                 aria-description=""
                 aria-keyshortcuts={UiCommand::TogglePlayback.shortcut()} onclick={toggle.reform(drop)}>
                 { UiCommand::TogglePlayback.bind(&toggle) }
                 { icon(glyph) }
             </button>
-            <button class="button" aria-label={strings.step} title={strings.step_title}
+            <button class="legacy-button" aria-label={strings.step} title={strings.step_title}
                 aria-keyshortcuts={UiCommand::StepForward.shortcut()} onclick={step.reform(drop)}>
                 { UiCommand::StepForward.bind(&step) }
                 { icon(Glyph::Step) }

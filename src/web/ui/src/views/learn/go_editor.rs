@@ -78,7 +78,7 @@ pub(super) fn render(pane: PanelProps) -> Html {
     html! {
         <section class="learn-editor" aria-label={strings.go_editor} tabindex="-1">
             <Program ..pane />
-            <button type="button" class="button" data-kind="quiet" data-shape="square" aria-label={strings.close_editor}
+            <button type="button" class="legacy-button" data-kind="quiet" data-shape="square" aria-label={strings.close_editor}
                 onclick={move |_| set_open(&host, false)}>{ icon(Glyph::Cross) }</button>
         </section>
     }

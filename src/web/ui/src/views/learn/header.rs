@@ -1,68 +1,114 @@
-//! The Learn view's top bar.
+//! The Learn view's header and its menu.
 
+use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
-use super::{Props, Tab};
+use super::Tab;
 use ui_base::{
-    drawing::icon::{Glyph, icon, logo},
-    platform::route::{Mode, Route, history},
+    components::{Button, IconButton, Menu, MenuItem, Target, Variant},
+    drawing::icon::{Glyph, logo},
+    manual,
+    platform::route::{Mode, Route, Screen, history},
     prefs::{Prefs, Theme},
 };
-use ui_features::{presentation, save_picture, screens::lecture};
+use ui_features::{presentation, save_picture, screens};
+use ui_host::{host::StableHost, snapshot_viewer};
 
-pub(super) struct Header<'a> {
-    pub(super) props: &'a Props,
+const MENU_ID: &str = "menu";
+
+#[derive(Properties)]
+pub(super) struct Props {
+    pub(super) host: StableHost,
     pub(super) tab: Tab,
-    pub(super) on_tab: Callback<Tab>,
+    pub(super) is_presenting: bool,
+    /// The URL's settings, which the links keep.
+    pub(super) settings: Route,
+    pub(super) prefs: Prefs,
+    pub(super) on_prefs: Callback<Prefs>,
+    pub(super) on_workbench: Callback<MouseEvent>,
+    /// The list of a lecture's parts.
+    pub(super) children: Html,
 }
 
-impl Header<'_> {
-    pub(super) fn render(&self) -> Html {
-        let (props, prefs) = (self.props, self.props.prefs);
-        let strings = &props.pane.words.learn;
-        let (language, theme) = (prefs.language.toggled(), prefs.theme.opposite());
-        let on_language = props.on_prefs.reform(move |_| Prefs { language, ..prefs });
-        let on_theme = props.on_prefs.reform(move |_| Prefs { theme, ..prefs });
-        let glyph = if theme == Theme::Dark {
-            Glyph::Moon
-        } else {
-            Glyph::Sun
-        };
-        let save_label = props.pane.words.menu.save_picture;
-        let teaching = &props.pane.words.teaching;
-        let present_label = if presentation::is_on() {
-            teaching.stop_presenting
-        } else {
-            teaching.present
-        };
-        let tab_link = |label: &'static str, tab: Tab| {
-            let onclick = history::link_handler(self.on_tab.reform(move |_| tab));
-            let href = Route::current()
-                .with_screen(Mode::Learn, &tab.screen())
-                .to_string();
-            html! { <a {href} data-route="" aria-current={(self.tab == tab).then_some("page")} {onclick}>{ label }</a> }
-        };
-        html! {
-            <header class="learn-top">
-                <span class="learn-brand">{ logo() }<span>{ "etcdscope" }</span></span>
-                <nav>
-                    { tab_link(strings.tour, Tab::Tour) }
-                    { tab_link(strings.playground, Tab::Playground) }
-                    { tab_link(strings.lessons, Tab::Lessons) }
-                    { tab_link(strings.puzzles, Tab::Puzzles) }
-                </nav>
-                { lecture::render_navigation(&props.pane).unwrap_or_default() }
-                <button type="button" class="learn-workbench" title={strings.workbench_help} onclick={props.on_workbench.clone()}>
-                    { icon(Glyph::Split) }<span>{ strings.workbench }</span>
-                </button>
-                <button type="button" class="learn-present" data-act="present" title={present_label}
-                    onclick={presentation::toggle_handler(&props.pane.host)}>{ icon(Glyph::Screen) }<span>{ present_label }</span></button>
-                { ui_base::manual::link("README.md", props.pane.words.menu.manual, props.pane.words) }
-                <button type="button" class="learn-save" aria-label={save_label} title={save_label}
-                    onclick={save_picture::open_dialog_handler(&props.pane.host)}>{ icon(Glyph::Picture) }</button>
-                <button type="button" lang={language.tag()} onclick={on_language}>{ strings.other_language }</button>
-                <button type="button" aria-label={strings.theme} onclick={on_theme}>{ icon(glyph) }</button>
-            </header>
-        }
+/// The callbacks are created again on every simulation event, but always do the same.
+impl PartialEq for Props {
+    fn eq(&self, other: &Self) -> bool {
+        (self.tab, self.is_presenting, self.prefs) == (other.tab, other.is_presenting, other.prefs)
+            && self.settings == other.settings
+            && self.children == other.children
+    }
+}
+
+#[component]
+pub(super) fn Header(props: &Props) -> Html {
+    let (prefs, StableHost(host)) = (props.prefs, &props.host);
+    let (words, language) = (prefs.language.strings(), prefs.language.toggled());
+    let tab_link = |label: &'static str, tab: Tab| {
+        let host = host.clone();
+        let onclick =
+            history::link_handler(Callback::from(move |_| screens::select_tab(&host, tab)));
+        let href = props
+            .settings
+            .clone()
+            .with_screen(Mode::Learn, &tab.screen())
+            .to_string();
+        html! { <a {href} data-route="" aria-current={(props.tab == tab).then_some("page")} {onclick}>{ label }</a> }
+    };
+    html! {
+        <header class="header">
+            <span class="header__brand">{ logo() }{ "etcdscope" }</span>
+            <nav class="tabs">
+                { tab_link(words.learn.tour, Tab::Tour) }
+                { tab_link(words.learn.playground, Tab::Playground) }
+                { tab_link(words.learn.lessons, Tab::Lessons) }
+                { tab_link(words.learn.puzzles, Tab::Puzzles) }
+            </nav>
+            { props.children.clone() }
+            <span class="desktop-only">
+                if props.is_presenting {
+                    <Button act="present" onclick={presentation::toggle_handler(host)}>{ words.teaching.stop_presenting }</Button>
+                } else {
+                    <Button act="workbench" icon={Glyph::Split} title={words.learn.workbench_help} onclick={props.on_workbench.clone()}>
+                        { words.learn.workbench }
+                    </Button>
+                }
+            </span>
+            <Button variant={Variant::Quiet} act="language" lang={language.tag()}
+                onclick={props.on_prefs.reform(move |_| Prefs { language, ..prefs })}>{ words.learn.other_language }</Button>
+            <span class="desktop-only">
+                <Button variant={Variant::Quiet} icon={Glyph::Menu} target={Target::Menu(MENU_ID)}>{ words.menu.menu }</Button>
+            </span>
+            <span class="phone-only"><IconButton icon={Glyph::Menu} label={words.menu.menu} target={Target::Menu(MENU_ID)} /></span>
+            { render_menu(props) }
+        </header>
+    }
+}
+
+fn render_menu(props: &Props) -> Html {
+    let (prefs, StableHost(host)) = (props.prefs, &props.host);
+    let (words, is_dark, theme) = (
+        prefs.language.strings(),
+        prefs.theme == Theme::Dark,
+        prefs.theme.opposite(),
+    );
+    let (strings, viewer_host, teaching_host) = (&words.menu, host.clone(), host.clone());
+    html! {
+        <Menu id={MENU_ID} label={strings.menu}>
+            <MenuItem note={(!props.is_presenting).then_some(strings.for_projector)} onclick={presentation::toggle_handler(host)}>
+                { if props.is_presenting { words.teaching.stop_presenting } else { words.teaching.present } }
+            </MenuItem>
+            if !props.is_presenting { <MenuItem onclick={props.on_workbench.clone()}>{ strings.open_in_workbench }</MenuItem> }
+            <MenuItem onclick={move |_| snapshot_viewer::open_snapshot_viewer(&viewer_host, &JsValue::UNDEFINED)}>{ strings.database }</MenuItem>
+            // The dialog saves a picture of the user's own session, which a puzzle does not show.
+            if props.tab != Tab::Puzzles {
+                <MenuItem onclick={save_picture::open_dialog_handler(host)}>{ strings.save_picture }</MenuItem>
+            }
+            <hr />
+            <MenuItem act="theme" is_checked={is_dark} note={if is_dark { strings.on } else { strings.off }}
+                onclick={props.on_prefs.reform(move |_| Prefs { theme, ..prefs })}>{ strings.dark_theme }</MenuItem>
+            <hr />
+            <MenuItem target={Target::NewTab(manual::url("README.md", words))}>{ strings.manual }</MenuItem>
+            <MenuItem onclick={move |_| screens::open(&teaching_host, Screen::Plan(String::new()))}>{ words.lecture.for_teachers }</MenuItem>
+        </Menu>
     }
 }

@@ -18,7 +18,11 @@ use header::Header;
 use lesson::Lesson;
 use session::play::Player;
 use tour::Tour;
-use ui_base::{drawing::memo::AlwaysEqual, platform::route::Screen, prefs::Prefs};
+use ui_base::{
+    drawing::memo::AlwaysEqual,
+    platform::route::{Route, Screen},
+    prefs::Prefs,
+};
 use ui_cluster::cluster::{ClusterPicture, LessonOptions};
 use ui_features::{
     glossary_popover::GlossaryPopover,
@@ -27,7 +31,7 @@ use ui_features::{
 };
 use ui_host::{
     PanelProps,
-    host::{Host, Session},
+    host::{Host, Session, StableHost},
     visible_shells::TerminalLabels,
 };
 use ui_store::store::Store;
@@ -84,7 +88,6 @@ pub(crate) fn Learn(props: &Props) -> Html {
         let host = host.clone();
         Callback::from(move |chosen| screens::select_tab(&host, chosen))
     };
-    host.review_stage();
     let tour = (tab == Tab::Tour).then(|| Tour {
         pane,
         player: host
@@ -95,7 +98,6 @@ pub(crate) fn Learn(props: &Props) -> Html {
         on_lessons: on_tab.reform(|()| Tab::Lessons),
     });
     tour::use_tour_terminal(host, tour.as_ref());
-    let header = Header { props, tab, on_tab };
     let stable = || props.stable_pane.clone();
     let tour = tour.as_ref();
     let staging = tour.map(Tour::cluster_options);
@@ -103,7 +105,10 @@ pub(crate) fn Learn(props: &Props) -> Html {
     html! {
         <div class="learn" ref={root} data-testid="learn" data-tab={tab.as_str()} data-picture={tour.map(Tour::main_picture_name)}
             data-highlight={tour.map(Tour::highlighted_element_name)}>
-            { header.render() }
+            <Header host={StableHost(host.clone())} {tab} is_presenting={ui_features::presentation::is_on()} settings={Route::current().settings()}
+                prefs={props.prefs} on_prefs={&props.on_prefs} on_workbench={&props.on_workbench}>
+                { screens::lecture::render_navigation(pane).unwrap_or_default() }
+            </Header>
             { props.children.clone() }
             { tour.and_then(Tour::render_homework_bar) }
             if tab == Tab::Lessons {

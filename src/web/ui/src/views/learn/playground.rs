@@ -108,7 +108,7 @@ fn render_reset_buttons(
     };
     html! {
         <div class="learn-reset">
-            <div class="segmented">{ for CLUSTER_SIZES.map(choice) }</div>
+            <div class="legacy-segmented">{ for CLUSTER_SIZES.map(choice) }</div>
             <button type="button" onclick={reset(None)}>{ strings.reset }</button>
         </div>
     }

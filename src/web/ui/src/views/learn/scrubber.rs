@@ -74,9 +74,9 @@ fn render_past_bar(pane: &PanelProps, moment: String) -> Html {
         <div class="rewind-past" data-testid="status" data-past="true">
             <b>{ moment }</b>
             { render_cluster_facts(&pane.host.cluster(), &pane.host.read(Session::health), pane.host.now(), pane.words) }
-            <button type="button" class="button" title={strings.later_is_kept}
+            <button type="button" class="legacy-button" title={strings.later_is_kept}
                 onclick={on_click(|host| { host.fork(); host.set_clock(PlaybackClock::play); })}>{ strings.continue_from_here }</button>
-            <button type="button" class="button" data-kind="main" onclick={on_click(|host| host.seek(Seek::Now))}>{ strings.back_to_now }</button>
+            <button type="button" class="legacy-button" data-kind="main" onclick={on_click(|host| host.seek(Seek::Now))}>{ strings.back_to_now }</button>
         </div>
     }
 }

@@ -1,0 +1,30 @@
+// Keeps style sheets to the design system: fonts, radii and colors come from style/tokens.css, which also
+// lists the breakpoints.
+
+const TOKEN = String.raw`var\(--[\w-]+\)`;
+const TOKEN_OR_INHERIT = [`/^${TOKEN}$/`, "inherit"];
+
+/** The sheets that may have literal values: the tokens, the sheets that they replace, the messages for browsers that
+ * cannot read them, and the fixed-size preview image. */
+export const EXEMPT_SHEETS = /^(style\/(tokens\.css|legacy\/|boot\.css)|scripts\/site\/card\.css|tests\/)/;
+
+/** @type {import("stylelint").Config} */
+export default {
+  rules: {
+    "color-no-hex": true,
+    "color-named": "never",
+    "function-disallowed-list": ["/^(rgba?|hsla?|hwb|(ok)?(lab|lch)|color)$/i"],
+    "declaration-property-value-allowed-list": {
+      "/^font(-size|-family)?$/": TOKEN_OR_INHERIT,
+      "/^--(text|radius)-/": TOKEN_OR_INHERIT,
+      "/radius$/": [String.raw`/^((0|${TOKEN}|calc\(${TOKEN} - ${TOKEN}\))\s*)+$/`],
+    },
+    "media-feature-range-notation": "prefix",
+    "media-feature-name-value-allowed-list": {
+      "max-width": ["719px", "1099px"],
+      "min-width": ["1700px"],
+    },
+    "media-feature-name-disallowed-list": ["/height$/"],
+    "at-rule-disallowed-list": ["container"],
+  },
+};

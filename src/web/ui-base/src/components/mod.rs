@@ -1,0 +1,27 @@
+//! The design system's components. `style/components.css` styles them, and `?gallery` shows them all.
+//!
+//! A component's look is chosen by its typed properties. It has no outer margin, so its parent spaces it.
+
+mod button;
+mod card;
+mod control;
+mod dialog;
+mod field;
+mod menu;
+mod notice;
+mod page;
+mod panel;
+mod progress;
+mod tabs;
+
+pub use button::{Button, FileButton, IconButton, Size, Variant};
+pub use card::{Card, ListRow};
+pub use control::Target;
+pub use dialog::Dialog;
+pub use field::Field;
+pub use menu::{Menu, MenuItem, handle_menu_key};
+pub use notice::{Notice, Tone};
+pub use page::{Page, section_title};
+pub use panel::{Caption, Panel};
+pub use progress::{GoalState, goal_mark, progress_bar};
+pub use tabs::{Segmented, Tabs};
