@@ -218,6 +218,7 @@ impl Host {
     /// Notifies the listeners whose data passes `should_notify`. The session is not borrowed while
     /// they run.
     fn notify_matching_panels(&self, should_notify: impl Fn(PaneData) -> bool) {
+        self.review_stage();
         self.inner
             .render_schedule
             .notified_version

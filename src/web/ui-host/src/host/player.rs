@@ -88,7 +88,7 @@ impl Host {
     }
 
     /// Lets a player with stages take the reader's latest commands into account. Notifies nobody.
-    pub fn review_stage(&self) {
+    pub(super) fn review_stage(&self) {
         if let Some((session, player)) = &mut *self.inner.player.open.borrow_mut()
             && *session == self.session_id()
             && player.lesson().has_stages()
