@@ -20,7 +20,8 @@ export default defineConfig({
   forbidOnly: process.env.CI === "true",
   fullyParallel: true,
   // Pages spend much of their time waiting for their own clocks, so it takes three to fill two cores.
-  workers: 3,
+  // The full tier's walks through whole lessons wait even more.
+  workers: isFullTier ? 4 : 3,
   // The longest tests of the full tier take several minutes on a slow machine.
   timeout: isFullTier ? 900_000 : 360_000,
   expect: { timeout: 60_000 },
