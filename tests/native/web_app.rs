@@ -216,7 +216,8 @@ fn disabled_raft_rule_shows_a_warning() {
         &shown,
         &[
             warning,
-            r#"popover="auto" role="dialog" aria-label="Settings""#,
+            r#"popover="auto" role="dialog" aria-labelledby="rules-title""#,
+            r#"<h2 id="rules-title" class="text-title">Settings</h2>"#,
             "Raft rule check-log-match disabled (real etcd always follows it)",
         ],
     );
