@@ -135,7 +135,7 @@ export class Lecturer {
       await this.click(".header [href*='mode=playground']");
     } else if (kind === 1 && (await this.page.run(() => Boolean(document.querySelector(".learn-member.leader"))))) {
       await this.click(".learn-member.leader");
-      const { isAway } = await this.click("[role=menuitem]");
+      const { isAway } = await this.click("[role=menu]:not(#menu) [role=menuitem]");
       // The click ran the script's next command.
       if (!isAway) return assert.deepEqual(await this.press("PageUp"), screen, name);
     } else {

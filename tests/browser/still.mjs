@@ -10,7 +10,7 @@ const JUMP = 4;
 export const WINDOWS = [[320, 568], [390, 844], [768, 1024], [844, 390], [1024, 768], [1280, 720], [1440, 900], [2560, 1440]];
 
 /** The page from a host that keeps the program back until it is let go. */
-export async function heldDist() {
+export async function heldDist({ servesFonts = true } = {}) {
   const dist = await serveDist();
   let [go, gone] = [];
   const hold = () => {
@@ -19,6 +19,7 @@ export async function heldDist() {
   hold();
   const server = createServer(async (request, response) => {
     if (request.url.includes("_bg.wasm")) await gone;
+    if (!servesFonts && request.url.endsWith(".woff2")) return response.writeHead(404).end();
     const answer = await fetch(new URL(request.url, dist.url)).catch(() => null);
     if (!answer) return response.destroy(); // The visit is over.
     const type = answer.headers.get("content-type");
@@ -58,7 +59,8 @@ function places() {
 
 /** What jumps in one window. `open` gives a page of this size that can `go`, `run` and `until`. */
 async function jumps(open, [width, height], query) {
-  const host = await heldDist();
+  // The switch to the app's fonts comes later, and moves text by design.
+  const host = await heldDist({ servesFonts: false });
   const page = await open({ width, height, keeps: false });
   try {
     await page.go(host.url + query);
