@@ -166,7 +166,7 @@ async function seams(browser, base) {
   const visitor = await Visitor.open(browser, base);
   const { page } = visitor;
   const side = page.getByRole("separator", { name: "Terminal and inspector width" });
-  const wide = async () => (await page.locator(".legacy-panel.cluster").boundingBox()).width;
+  const wide = async () => (await visitor.byTestId("stage").boundingBox()).width;
   const first = await wide();
   await side.focus();
   await page.keyboard.press("ArrowRight");
