@@ -49,7 +49,9 @@ async function own(browser, base) {
   await visitor.settled();
   await visitor.page.locator(".legacy-notice .asked").getByText("Which entry was lost?").waitFor();
   await show(visitor);
-  await visitor.page.locator(".legacy-notice .asked").waitFor();
+  await visitor.page.waitForURL(/mode=playground/);
+  await visitor.keepDrawing(500);
+  assert.ok(await visitor.page.locator(".legacy-notice .asked").isVisible());
   await visitor.leave();
 }
 

@@ -117,11 +117,13 @@ fn make_partial_replay_handler(host: &Host, source: Rc<str>) -> Callback<MouseEv
 
 /// Returns whether to show the question that a share link's author attached for its recipients.
 /// Unless dismissed, the question is shown while viewing a shared session, or while viewing the
-/// user's own restored session if the URL contains a link.
+/// user's own restored session if the URL contains a link. Presenting that session
+/// removes the link from the URL, but the audience still needs the question.
 fn should_show_link_authors_question(host: &Host) -> bool {
     let returned = matches!(host.restore_status(), RestoreStatus::Restored { .. });
     !host.is_session_notice_dismissed()
-        && (host.is_foreign_session() || (returned && Route::current().has_session()))
+        && (host.is_foreign_session()
+            || (returned && (Route::current().has_session() || browser::is_presenting())))
 }
 
 /// Renders the notice bar. Screen readers announce its text, even though the bar starts out empty.
