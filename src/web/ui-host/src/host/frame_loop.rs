@@ -235,13 +235,15 @@ impl Host {
     /// or another goal, so that the clock stops promptly.
     fn next_time_step(&self) -> Micros {
         let clock = self.inner.clock.borrow();
-        let awaited = clock
-            .goal_run
-            .as_ref()
-            .is_some_and(|goal_run| goal_run.goal != Goal::Time);
+        let goal = clock.goal_run.as_ref().map(|goal_run| &goal_run.goal);
         if let Some(lesson_run) = &clock.lesson_run {
             FINE_CHUNK.min(lesson_run.time_to_next_check(self.now()))
-        } else if clock.slowed_for.is_some() || awaited {
+        } else if matches!(goal, Some(Goal::RevisionAfter(_) | Goal::LeaseGone(_))) {
+            // Only an event can reach these goals, so the whole milliseconds before the next one are idle.
+            let next = self.read(Session::next_event_time);
+            let idle = next.map_or(0, |time| time.since(self.now()).0 / 1_000);
+            Micros::from_ms(idle).clamp(FINE_CHUNK, MAX_CHUNK)
+        } else if clock.slowed_for.is_some() || goal.is_some_and(|goal| *goal != Goal::Time) {
             FINE_CHUNK
         } else {
             let chunk = self.inner.driver.chunk_size.get().max(FINE_CHUNK);
