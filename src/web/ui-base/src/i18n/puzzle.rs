@@ -43,8 +43,8 @@ texts! {
     skip: &'static str = "Skip", "跳过";
     playing: &'static str = "Playing…", "回放中…";
     solved: &'static str = "Solved", "过关";
-    solved_at_par: &'static str = "Solved at par", "最少步数过关";
-    beat_par: &'static str = "You beat par", "刷新了最少步数";
+    solved_at_par: &'static str = "Solved at par", "以参考步数过关";
+    beat_par: &'static str = "You beat par", "少于参考步数";
     next: &'static str = "Next puzzle", "下一关";
     share: &'static str = "Challenge a friend", "发给朋友挑战";
     demo_over: &'static str = "Watching earns no stars. Now try it yourself.", "看回放不得星，自己试试吧。";
@@ -112,7 +112,7 @@ texts! {
     ];
     /// Takes the stars earned and the stars that there are.
     stars: fn(usize, usize) -> String = |earned, all| format!("{earned} of {all} stars"), |earned, all| format!("{earned} / {all} 颗星");
-    move_count: fn(usize, usize) -> String = |moves, par| format!("Moves {moves} · par {par}"), |moves, par| format!("已走 {moves} 步 · 最少 {par} 步");
+    move_count: fn(usize, usize) -> String = |moves, par| format!("Moves {moves} · par {par}"), |moves, par| format!("已走 {moves} 步 · 参考 {par} 步");
     try_par: fn(usize) -> String = |par| format!("Try it in {par}"), |par| format!("挑战 {par} 步");
     shared: fn(usize) -> String = |moves| format!("Someone solved this. Moves: {moves}. Can you?"), |moves| format!("有人用 {moves} 步过了这一关，你呢？");
     /// Takes the order of the members.
