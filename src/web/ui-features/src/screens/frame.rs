@@ -111,6 +111,7 @@ pub(super) struct Frame<'a> {
     pub title: &'a str,
     /// Whether the Learn view shows the cluster and the terminal beside the screen.
     pub has_cluster: bool,
+    /// Whether this is the catalog, which needs no button that leads to it.
     pub is_catalog: bool,
     /// Where the Workbench's *Lessons* button leads, if not to the catalog.
     pub parent: Option<Screen>,

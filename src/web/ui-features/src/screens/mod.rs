@@ -1,7 +1,7 @@
 //! The screens other than the tour and the playground, and the navigation between all of them.
 //!
 //! A [`Screen`] is the parsed URL. [`current()`] returns the one to show, and `render_screen` picks its
-//! component. Each screen holds its own state, and reaches other screens only through [`open`].
+//! component. Each screen holds its own state, and switches to another one through [`open`].
 //! `docs/architecture.md` lists where each screen's state lives.
 
 mod article_page;
