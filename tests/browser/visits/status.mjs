@@ -172,13 +172,14 @@ async function standsStill(browser, base) {
   const place = async () => {
     const boxes = [".sentence b", ".sentence .how", ".sentence .pending", ".health"].map(
       async (it) => (await visitor.page.locator(`.banner ${it}`).boundingBox()).x);
-    return (await Promise.all(boxes)).map(Math.round);
+    return Promise.all(boxes);
   };
   await says(visitor, /, log behind by 1\b/);
   const before = await place();
   for (let count = 1; count < 12; count += 1) {
     await visitor.exec(`etcdctl put k ${count}`);
-    assert.deepEqual(await place(), before);
+    const now = await place();
+    assert.ok(now.every((x, at) => Math.abs(x - before[at]) < 0.5), `${before} became ${now}`);
   }
   await says(visitor, /, log behind by 12 · nothing pending$/);
   await visitor.leave();
