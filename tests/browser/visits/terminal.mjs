@@ -241,7 +241,7 @@ async function searchAndCopy(browser, base) {
   await keys(visitor, "Enter");
   await visitor.until(async () => (await place.innerText()) === "2/3", "did not go back");
   await keys(visitor, "Escape");
-  assert.equal(await find.count(), 0);
+  await find.waitFor({ state: "detached" });
   await visitor.button("Copy output of this shell").click();
   await visitor.page.getByRole("status").filter({ hasText: "Copied" }).waitFor();
   assert.equal(await clipboard(), [
