@@ -70,6 +70,7 @@ async function tourAndPlayground(browser, base) {
   await student.enter("put mine 1; put hello changed; echo done", /^done$/);
   await student.page.reload();
   await student.tab("Tour").click();
+  await student.page.getByRole("heading", { name: "Attach two keys" }).waitFor();
   await student.skipStage();
   await student.enter("get hello", /^etcd$/);
   await student.tab("Playground").click();
