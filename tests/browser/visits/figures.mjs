@@ -32,7 +32,9 @@ function drawnTexts(picture) {
       text.getBoundingClientRect().width,
   );
   return texts.map((text) => {
-    const { x, y } = text.getBoundingClientRect();
+    // An exported file has no web fonts, so a text has another width there, but the same anchor.
+    const { left, width, y } = text.getBoundingClientRect();
+    const x = left + width * { start: 0, middle: 0.5, end: 1 }[getComputedStyle(text).textAnchor];
     return {
       text: [...text.childNodes]
         .filter(({ localName }) => localName !== "title")
