@@ -63,6 +63,7 @@ mod syntax_errors;
 mod tasks;
 mod time_travel;
 mod tour;
+mod undo;
 mod view_models;
 mod wait_reasons;
 mod wandering;

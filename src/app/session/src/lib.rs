@@ -85,6 +85,8 @@ pub struct Session {
     navigation_count: u64,
     /// The output and exit status of the commands started with `Session::exec`, by run number.
     reports: Map<u64, terminal::exec::ReportSlot>,
+    /// What a redo restores, latest last. An input or a change of branch clears it.
+    undone: Vec<std::sync::Arc<time::Undone>>,
 }
 
 impl Session {
@@ -99,6 +101,7 @@ impl Session {
             current_branch: 0,
             navigation_count: 0,
             reports: Map::new(),
+            undone: Vec::new(),
         }
     }
 
@@ -202,6 +205,7 @@ impl Session {
                 branch.entries.push_back(entry);
                 branch.formats.push_back(format);
                 branch.record_events_and_keyframe(&mut self.scene);
+                self.undone.clear();
             }
             Action::Seek(_)
             | Action::Fork { .. }

@@ -54,4 +54,4 @@ pub use suggestions::{Reason, SuggestedCommand};
 pub use task::{TaskStatus, has_been_kept, set_up_task, task_status};
 pub(crate) use task::{is_uncheckable, task_setup_inputs};
 pub use typed::step_command_positions;
-pub use undo::undo_position;
+pub use undo::{can_redo, can_undo, command_times, redo, undo, undo_position, undone_command};

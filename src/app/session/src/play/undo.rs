@@ -1,6 +1,14 @@
-//! Finds the moment that undoing a command or a clicked fault returns to.
+//! Undoes one command or clicked fault at a time.
 
 use crate::{Action, Position, Seek, Session, view::ShellState};
+use units::Micros;
+
+const fn is_command(action: &Action) -> bool {
+    matches!(
+        action,
+        Action::Submit { .. } | Action::Run { .. } | Action::Fault(_)
+    )
+}
 
 /// Returns the position before the input at `at`, and before those that only prepared a shell for it.
 pub(super) fn before_preparations(session: &Session, mut at: Position) -> Position {
@@ -36,8 +44,49 @@ pub fn undo_position(session: &Session) -> Option<Position> {
                     copy.apply(Action::Seek(Seek::At(at))).is_ok()
                         && copy.shell_state(shell) != Some(ShellState::Reading)
                 }
-                other => matches!(other, Action::Run { .. } | Action::Fault(_)),
+                other => is_command(other),
             };
             is_start.then(|| before_preparations(session, at))
         })
+}
+
+/// Whether the playhead is in the present, and a command or a fault precedes it.
+pub fn can_undo(session: &Session) -> bool {
+    let mut entries = session.branches[session.current_branch]
+        .entries
+        .iter()
+        .rev();
+    !session.is_in_past() && entries.any(|entry| is_command(&entry.action))
+}
+
+/// Returns to the moment before the last command or fault, and removes everything after it from the
+/// branch. Returns `false` if there is nothing to undo.
+pub fn undo(session: &mut Session) -> bool {
+    let position = can_undo(session).then(|| undo_position(session)).flatten();
+    position.map(|at| session.undo_to(at)).is_some()
+}
+
+/// Whether the playhead is in the present, and no input or change of branch has followed an undo.
+pub fn can_redo(session: &Session) -> bool {
+    !session.is_in_past() && session.undone_inputs().next().is_some()
+}
+
+/// Returns to the state before the latest undo. Returns `false` if there is nothing to redo.
+pub fn redo(session: &mut Session) -> bool {
+    can_redo(session) && session.redo()
+}
+
+/// Returns the text of the command that [`redo`] would put back, if it was typed.
+pub fn undone_command(session: &Session) -> Option<String> {
+    match session.undone_inputs().find(|action| is_command(action))? {
+        Action::Submit { line, .. } => Some(line.clone()),
+        _ => None,
+    }
+}
+
+/// Returns the time of each of the branch's commands and faults. A loop is one command.
+pub fn command_times(session: &Session) -> Vec<Micros> {
+    let entries = session.branches[session.current_branch].entries.iter();
+    let commands = entries.filter(|entry| is_command(&entry.action));
+    commands.map(|entry| entry.stamp.time).collect()
 }

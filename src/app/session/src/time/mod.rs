@@ -6,7 +6,7 @@
 //!
 //! 1. The state at a position has the same hash, no matter how the position was reached.
 //! 2. Viewing the past never changes history. Acting in the past requires a new branch.
-//! 3. Seeking and forking never truncate a branch.
+//! 3. Seeking and forking never truncate a branch. Only an undo does.
 
 mod branch;
 mod chronicle;
@@ -14,12 +14,14 @@ mod keyframes;
 mod other_release;
 mod position;
 mod travel;
+mod undo;
 mod waterfall;
 
 pub(super) use branch::{Branch, INPUTS_MAX};
 pub(super) use chronicle::{Chronicle, CommitRecord, LeaseEvent, partition_point};
 pub use position::Position;
 pub(super) use travel::ReplayTarget;
+pub(super) use undo::Undone;
 
 use crate::{Action, Refusal, Session, Stamp, scene::Scene, view::Landmark};
 
@@ -79,6 +81,7 @@ impl Session {
     /// is in the past.
     pub fn discard_history(&mut self) {
         if !self.is_in_past() {
+            self.undone.clear();
             self.scene.world.free_compacted_history();
             self.branches[self.current_branch].discard_history_before(&self.scene);
         }
@@ -145,6 +148,9 @@ impl Session {
             Action::Switch { name } => self.switch_branch(name)?,
             Action::RenameBranch { from, to } => self.rename_branch(from, to)?,
             _ => return Ok(()),
+        }
+        if !matches!(action, Action::Seek(_)) {
+            self.undone.clear();
         }
         self.navigation_count += 1;
         Ok(())
@@ -214,6 +220,7 @@ impl Session {
         let mut branch = old.fork(0, old.name.clone(), &self.scene);
         branch.parent = None;
         (self.branches, self.current_branch) = (vec![branch], 0);
+        self.undone.clear();
         self.navigation_count += 1;
     }
 

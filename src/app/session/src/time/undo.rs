@@ -1,0 +1,79 @@
+//! Removes the end of the current branch, and puts it back.
+//!
+//! Unlike a fork, an undo leaves no branch behind, so no script or link contains the undone inputs.
+
+use std::sync::Arc;
+
+use super::{Branch, MAIN_BRANCH, Position, ReplayTarget};
+use crate::{Action, Session, scene::Scene};
+
+/// The session as it was before an undo.
+#[derive(Clone, Debug)]
+pub(crate) struct Undone {
+    scene: Scene,
+    branches: Vec<Branch>,
+    /// The number of inputs that the undo kept.
+    kept_inputs: usize,
+}
+
+impl Session {
+    /// Makes `at` the end of the current branch. The playhead must be in the present.
+    pub(crate) fn undo_to(&mut self, at: Position) {
+        self.undone.push(Arc::new(Undone {
+            scene: self.scene.clone(),
+            branches: self.branches.clone(),
+            kept_inputs: at.inputs,
+        }));
+        self.seek_to_target(ReplayTarget::At(at));
+        let (current, end) = (self.current_branch, self.position());
+        let old = &self.branches[current];
+        self.branches[current] = Branch {
+            parent: old.parent,
+            ..old.fork(current, old.name.clone(), &self.scene)
+        };
+        // Every branch holds its whole history, so a fork point can move back.
+        for (index, branch) in self.branches.iter_mut().enumerate() {
+            if let Some(fork) = &mut branch.parent
+                && (index == current || fork.branch == current)
+            {
+                fork.at = fork.at.min(end);
+            }
+        }
+        self.navigation_count += 1;
+    }
+
+    /// Returns to the state before the latest undo. Returns `false` if there is nothing to redo.
+    pub(crate) fn redo(&mut self) -> bool {
+        let Some(undone) = self.undone.pop().map(Arc::unwrap_or_clone) else {
+            return false;
+        };
+        (self.scene, self.branches) = (undone.scene, undone.branches);
+        self.navigation_count += 1;
+        true
+    }
+
+    /// Returns the inputs that [`Self::redo`] would put back, oldest first.
+    pub(crate) fn undone_inputs(&self) -> impl Iterator<Item = &Action> {
+        self.undone.last().into_iter().flat_map(|undone| {
+            let branch = &undone.branches[self.current_branch];
+            (undone.kept_inputs..).map_while(|index| Some(&branch.input_at(index)?.action))
+        })
+    }
+
+    /// Returns a copy that has only the current branch, with the playhead where it is.
+    #[must_use]
+    pub fn without_other_branches(&self) -> Self {
+        let mut branch = self.branches[self.current_branch].clone();
+        if branch.parent.take().is_some() {
+            MAIN_BRANCH.clone_into(&mut branch.name);
+        }
+        Self {
+            scene: self.scene.clone(),
+            branches: vec![branch],
+            current_branch: 0,
+            navigation_count: self.navigation_count,
+            reports: self.reports.clone(),
+            undone: Vec::new(),
+        }
+    }
+}
