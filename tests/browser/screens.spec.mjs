@@ -134,3 +134,26 @@ test("screens: the presentation's menu survives a reload", async ({ browser, app
   await expect(user.page.locator(".presentation-menu")).toBeVisible();
   await user.leave();
 });
+
+test("screens: returning to the tour never draws its first stage", async ({ browser, appUrl }) => {
+  const user = await Learner.open(browser, appUrl, { query: "&mode=learn&stage=3", reducedMotion: "reduce" });
+  await user.atStage(2);
+  await user.tab("Playground").click();
+  await user.byTestId("scrubber").waitFor();
+  const firstStage = await user.tab("Tour").evaluate(
+    (link) =>
+      new Promise((resolve) => {
+        const { now } = Date;
+        let offset = 0;
+        // As above, this makes Yew yield between a render and its effects.
+        Date.now = () => now() + (offset += 17);
+        new MutationObserver(() => {
+          const stage = document.querySelector(".tour")?.dataset.stage;
+          if (stage) resolve(stage);
+        }).observe(document.body, { childList: true, subtree: true });
+        link.click();
+      }),
+  );
+  expect(firstStage).toBe("2");
+  await user.leave();
+});

@@ -83,7 +83,13 @@ impl Tab {
             }
         }
         match self {
-            Self::Tour if !is_staged => switch_to_tour(host),
+            Self::Tour if !is_staged => {
+                switch_to_tour(host);
+                // Without its player, the tour would show its first stage for a moment.
+                if host.has_started_stages() && host.staged_player().is_none() {
+                    host.open_player(built_in_tour());
+                }
+            }
             Self::Playground if !is_staged => leave_lesson(host),
             _ => {}
         }
