@@ -87,21 +87,21 @@ function inspect(rootSelector) {
   }
 
   /** @type {(element: Element | null) => boolean} */
-  const isStickyHeader = (element) => {
+  const isSticky = (element) => {
     if (!element) return false;
-    const { position, top } = getComputedStyle(element);
-    return (position === "sticky" && top !== "auto") || isStickyHeader(element.parentElement);
+    const { position, top, bottom } = getComputedStyle(element);
+    return (position === "sticky" && (top !== "auto" || bottom !== "auto")) || isSticky(element.parentElement);
   };
   const shapes = [...root.querySelectorAll("svg :is(rect, circle)")]
     .filter((shape) => isPainted(shape) && !/none|rgba|\//.test(getComputedStyle(shape).fill))
     .map((shape) => ({ shape, area: shape.getBoundingClientRect() }));
   for (const [index, { element, name, box }] of lines.entries()) {
     for (const other of lines.slice(0, index)) {
-      // Text may scroll away under a header.
+      // Text may scroll away under a header or a footer.
       if (
         other.element !== element &&
         hasArea(intersect(box, other.box)) &&
-        isStickyHeader(element) === isStickyHeader(other.element)
+        isSticky(element) === isSticky(other.element)
       ) {
         problems.add(`${name} overlaps ${other.name}`);
       }
