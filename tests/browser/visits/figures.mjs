@@ -55,7 +55,7 @@ async function exportFigure(browser, base) {
       line,
     );
   const hash = await page.evaluate(() => window.etcdscope.hash());
-  await author.button("Export…").click();
+  await author.chooseFromMenu("Save a picture…");
   const choose = async (name, hasText) =>
     page
       .getByRole("combobox", { name })

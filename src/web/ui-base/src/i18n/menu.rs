@@ -32,8 +32,6 @@ texts! {
         "Couldn't load the dialog for saving pictures. Check your connection, then reload the page.",
         "无法加载保存图片的对话框。请检查网络连接，然后重新加载页面。";
 
-    export_figure: &'static str = "Export…", "导出……";
-
     /// Links to the manual.
     manual: &'static str = "Manual", "手册";
     help: &'static str = "Help", "帮助";

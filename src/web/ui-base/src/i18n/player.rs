@@ -68,6 +68,14 @@ texts! {
     later_is_kept: &'static str = "Continuing from the past starts a new timeline. The old one is kept.", "从过去继续会产生一条新的时间线，原来的那条仍然保留。";
     switch_timeline: fn(usize, usize) -> String = |number, count| format!("Switch timeline ({number}/{count})"), |number, count| format!("切换时间线（{number}/{count}）");
     back_to_now: &'static str = "Back to now", "回到现在";
+    redo: &'static str = "Redo", "重做";
+    undid_command: fn(&str) -> String =
+        |command| format!("Undid “{command}”. This rewinds the simulation; real etcd has no undo."),
+        |command| format!("已撤销“{command}”。这是让模拟回退，真实的 etcd 不能撤销。");
+    undid_action: &'static str =
+        "Undid your last action. This rewinds the simulation; real etcd has no undo.",
+        "已撤销上一步操作。这是让模拟回退，真实的 etcd 不能撤销。";
+    no_undo_with_clients: &'static str = "Undo is off while external clients can connect.", "外部客户端可以连接时，不能撤销。";
 
     waiting: fn(Awaited) -> &'static str =
         |awaited| match awaited {

@@ -13,6 +13,20 @@ texts! {
     /// The dialog's title.
     title: &'static str = "Share this session", "分享此会话";
 
+    /// The dialog's title and text on a page that does not show the user's session.
+    page_title: &'static str = "Share this page", "分享此页面";
+    page_summary: &'static str =
+        "The link opens this page, without your progress or drafts.",
+        "链接会打开此页面，但不包含你的进度和草稿。";
+
+    /// The checkbox that shares all branches. Takes the number of the others.
+    other_branches: fn(usize) -> String =
+        |count| match count {
+            1 => "Include the other branch, with the commands that you rewound".to_owned(),
+            _ => format!("Include the {count} other branches, with the commands that you rewound"),
+        },
+        |count| format!("包含另外 {count} 个分支，其中有你回退掉的命令");
+
     /// The label of the link field.
     link: &'static str = "Link", "链接";
 

@@ -16,7 +16,7 @@ pub(super) fn render_embed_files_checkbox(
     regenerate: &Callback<SharedSession>,
     strings: &'static Strings,
 ) -> Html {
-    let recording = shared.session.to_recording();
+    let recording = shared.included().to_recording();
     let borrowed = recording
         .iter()
         .flat_map(|recording| recording.borrowed_files());

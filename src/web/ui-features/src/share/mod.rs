@@ -8,10 +8,12 @@ mod downloads;
 mod files;
 mod offline;
 mod panel;
+mod view;
 
 pub(crate) use class::QrCodeButton;
 pub use offline::{ID as OFFLINE, OfflineDialog};
 pub use panel::ShareButton;
+pub use view::SharedView;
 
 /// The length, in characters, at which a session is close to being too long for a link.
 pub(crate) const LINK_WARNING_LENGTH: usize = panel::MAX_LINK_LENGTH / 4 * 3;

@@ -6,11 +6,14 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use super::{class::ClassroomOptions, downloads, files, url_for_payload};
-use crate::share_url;
-use session::script::Style;
+use super::{
+    class::{ClassroomOptions, QrCodeButton},
+    downloads, files,
+    view::SharedView,
+};
+use session::{link::fragment, script::Style};
 use ui_base::{
-    components::{Button, Dialog, Field, Target, Variant},
+    components::{Button, Dialog, Field, IconButton, Target, Variant},
     drawing::{
         formatting::format_seconds,
         icon::{Glyph, icon},
@@ -20,6 +23,7 @@ use ui_base::{
         announce::Announcement,
         browser,
         clipboard::copy_to_clipboard,
+        compression,
         route::{Route, history},
     },
 };
@@ -44,19 +48,45 @@ pub(super) struct SharedSession {
     pub(super) session: Rc<Session>,
     /// Whether the link and the script include the contents of the session's external files.
     pub(super) embeds_files: bool,
+    /// Whether they include the other branches, which hold the commands that the user rewound.
+    pub(super) has_all_branches: bool,
+    pub(super) view: SharedView,
 }
 
 impl PartialEq for SharedSession {
     fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.session, &other.session) && self.embeds_files == other.embeds_files
+        Rc::ptr_eq(&self.session, &other.session)
+            && (self.embeds_files, self.has_all_branches)
+                == (other.embeds_files, other.has_all_branches)
     }
 }
 
 impl SharedSession {
+    /// Returns the part of the session that the user chose to share.
+    pub(super) fn included(&self) -> Rc<Session> {
+        match self.has_all_branches {
+            true => self.session.clone(),
+            false => Rc::new(self.session.without_other_branches()),
+        }
+    }
+
+    /// Returns the link, or `None` if there can be none.
+    async fn link(&self, question: &str) -> Option<String> {
+        let url = self.view.url()?;
+        if self.view == SharedView::Page {
+            return Some(url);
+        }
+        let script = self.serialize(question, Style::Short)?;
+        Some(format!(
+            "{url}#{}",
+            fragment(&compression::deflate(script.as_bytes()).await?)
+        ))
+    }
+
     /// Serializes the session as a script in the given style. Returns `None` if the start of the
     /// session has been discarded.
     fn serialize(&self, selection: &str, style: Style) -> Option<String> {
-        let mut saved = self.session.save()?.with_selection(selection);
+        let mut saved = self.included().save()?.with_selection(selection);
         if self.embeds_files {
             saved = saved.with_files_inlined();
         }
@@ -65,7 +95,7 @@ impl SharedSession {
 
     fn readable_script(&self) -> String {
         let text = self.serialize("", Style::Readable);
-        text.unwrap_or_else(|| self.session.script())
+        text.unwrap_or_else(|| self.included().script())
     }
 }
 
@@ -99,6 +129,7 @@ impl DialogState {
 pub struct Props {
     pub host: Host,
     pub words: &'static Strings,
+    pub view: SharedView,
 }
 
 /// Summarizes a session for the dialog: the number of commands and branches, the current time, and
@@ -137,31 +168,33 @@ async fn copy_and_get_status_message(
     strings.share.clipboard_blocked.to_owned()
 }
 
-/// Generates the link and returns the new dialog state. A link that is short enough is also put in
-/// the address bar and copied to the clipboard.
+/// Generates the link and returns the new dialog state. A link that is short enough is copied to
+/// the clipboard. The Workbench also puts it in the address bar, where the Learn view keeps its screen.
 async fn create_and_copy_link(
     host: Host,
     shared: SharedSession,
     strings: &'static Strings,
 ) -> DialogState {
-    let summary = summarize_session(&shared.session, strings);
-    let payload = shared.serialize(&link_question(&host), Style::Short);
-    let link = url_for_payload(payload.map(String::into_bytes))
-        .await
-        .unwrap_or_default();
+    let summary = match shared.view {
+        SharedView::Page => strings.share.page_summary.to_owned(),
+        _ => summarize_session(&shared.included(), strings),
+    };
+    let link = shared.link(&link_question(&host)).await.unwrap_or_default();
     let is_usable = !link.is_empty() && link.len() <= MAX_LINK_LENGTH;
     let status = if is_usable {
         // Under `etcdscope-serve`, the link leads to another site.
-        if link.starts_with(&Route::default().url()) {
+        let is_in_address_bar =
+            shared.view == SharedView::Workbench && link.starts_with(&Route::default().url());
+        if is_in_address_bar {
             history::update(|_| Route::parse(&link));
         }
         copy_and_get_status_message(
             &link,
-            (strings.share.copied)(!browser::is_in_iframe()),
+            (strings.share.copied)(is_in_address_bar && !browser::is_in_iframe()),
             strings,
         )
         .await
-    } else if share_url::public_base_url().is_none() {
+    } else if shared.view.url().is_none() {
         strings.share.local.to_owned()
     } else {
         String::new()
@@ -191,42 +224,88 @@ pub fn ShareButton(props: &Props) -> Html {
     };
     let onclick = {
         let (host, state, regenerate) = (host.clone(), state.setter(), regenerate.clone());
+        let view = props.view.clone();
         Callback::from(move |_: MouseEvent| {
             state.set(DialogState::default());
             regenerate.emit(SharedSession {
                 session: Rc::new(host.read(Session::clone)),
                 embeds_files: false,
+                has_all_branches: false,
+                view: view.clone(),
             });
         })
     };
-    let title = strings.share.share;
+    let is_page = state
+        .shared
+        .as_ref()
+        .is_some_and(|shared| shared.view == SharedView::Page);
     html! {
         <>
-            <button type="button" class="legacy-button" data-kind="quiet" data-shape="square"
-                aria-haspopup="dialog"
-                aria-label={title} aria-description="" {title} popovertarget={ID} {onclick}>
-                { icon(Glyph::Share) }
-            </button>
-            <Dialog id={ID} title={strings.share.title} words={strings}>
-                <p>{ &state.summary }{ " " }{ link_length_message(state.link.len(), strings) }</p>
+            { render_button(&props.view, onclick, strings.share.share) }
+            <Dialog id={ID} title={if is_page { strings.share.page_title } else { strings.share.title }} words={strings}>
+                <p>{ &state.summary }{ " " }if !is_page { { link_length_message(state.link.len(), strings) } }</p>
                 { render_link_field(host, &state, strings) }
-                if let Some(shared) = &state.shared {
+                if is_page {
+                    if !state.link.is_empty() { <QrCodeButton words={strings} link={state.link.clone()} /> }
+                } else if let Some(shared) = &state.shared {
                     if !state.link.is_empty() {
                         <ClassroomOptions host={host.clone()} words={strings} link={state.link.clone()}
                             remake={make_link_refresh_callback(regenerate.clone(), shared)}
                             writes={make_status_setter(&state).reform(|()| String::new())} />
                     }
+                    { render_branches_checkbox(shared, &regenerate, strings) }
                     { files::render_embed_files_checkbox(shared, &regenerate, strings) }
                     { render_script_buttons(shared, &state, strings) }
                     { downloads::render_export_links(shared, strings, &make_status_setter(&state)) }
+                    <p>{ ui_base::manual::link("embedding.md", strings.menu.embedding_guide, strings) }</p>
                 }
-                <p>{ ui_base::manual::link("embedding.md", strings.menu.embedding_guide, strings) }</p>
                 <p role="status" aria-live="off">
                     { &state.status }<Announcement text={state.status.clone()} count={state.status_count} />
                 </p>
             </Dialog>
         </>
     }
+}
+
+fn render_button(view: &SharedView, onclick: Callback<MouseEvent>, title: &'static str) -> Html {
+    if *view == SharedView::Workbench {
+        return html! {
+            <button type="button" class="legacy-button" data-kind="quiet" data-shape="square"
+                aria-haspopup="dialog"
+                aria-label={title} aria-description="" {title} popovertarget={ID} {onclick}>
+                { icon(Glyph::Share) }
+            </button>
+        };
+    }
+    html! {
+        <>
+            <span class="desktop-only">
+                <Button icon={Glyph::Share} target={Target::Dialog(ID)} onclick={onclick.clone()}>{ title }</Button>
+            </span>
+            <span class="phone-only"><IconButton icon={Glyph::Share} label={title} target={Target::Dialog(ID)} {onclick} /></span>
+        </>
+    }
+}
+
+fn render_branches_checkbox(
+    shared: &SharedSession,
+    regenerate: &Callback<SharedSession>,
+    strings: &'static Strings,
+) -> Option<Html> {
+    let others = shared.session.branch_names().len() - 1;
+    let toggled = SharedSession {
+        has_all_branches: !shared.has_all_branches,
+        ..shared.clone()
+    };
+    let onchange = regenerate.reform(move |_: Event| toggled.clone());
+    (others > 0).then(|| {
+        html! {
+            <label class="inline">
+                <input type="checkbox" checked={shared.has_all_branches} {onchange} />
+                { (strings.share.other_branches)(others) }
+            </label>
+        }
+    })
 }
 
 /// Returns a callback that sets the dialog's status message.

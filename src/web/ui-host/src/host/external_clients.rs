@@ -102,6 +102,10 @@ impl Host {
         self.notify_changed();
     }
 
+    pub(super) fn server_status(&self) -> ServerStatus {
+        self.inner.external_clients.server_status.get()
+    }
+
     /// Returns whether the app may need to show a notice about `etcdscope-serve` and its clients,
     /// or about full browser storage. In most deployments this is always `false`.
     pub fn may_have_external_client_notice(&self) -> bool {

@@ -29,6 +29,7 @@ mod session_origin;
 mod session_switch;
 mod sessions;
 mod time_travel;
+mod undo;
 pub mod visible_shells;
 
 use std::{

@@ -1,6 +1,9 @@
 //! The writes, faults and elections of a session, for the rewind slider and for exported figures.
 
-use session::view::Span;
+use session::{
+    play,
+    view::{RecordKind, Span},
+};
 use ui_base::i18n::Strings;
 use ui_host::host::Host;
 use units::Micros;
@@ -24,9 +27,43 @@ pub(crate) struct Mark {
     pub(crate) time: Micros,
     pub(crate) kind: Kind,
     pub(crate) label: String,
+    /// The time of the commit and its revision, for a write other than the end of a lease.
+    write: Option<(Micros, u64)>,
 }
 
+/// Returns the latest marks, with one for each revision.
 pub(crate) fn find_marks(host: &Host, strings: &Strings) -> Vec<Mark> {
+    keep_latest(find_all_marks(host, strings))
+}
+
+/// Returns the latest marks, with one for all the writes of a command, so that a loop does not push
+/// earlier work out.
+pub(crate) fn find_command_marks(host: &Host, strings: &Strings) -> Vec<Mark> {
+    let commands = host.read(play::command_times);
+    let mut marks: Vec<Mark> = Vec::new();
+    // The number of commands before the last mark, and its first revision.
+    let mut group = None;
+    for mut mark in find_all_marks(host, strings) {
+        let write = mark
+            .write
+            .map(|(time, revision)| (commands.partition_point(|start| *start <= time), revision));
+        match (group, write) {
+            (Some((command, first)), Some((same, last))) if command == same => {
+                marks.pop();
+                mark.label = format!("revisions {first}–{last}");
+            }
+            _ => group = write,
+        }
+        marks.push(mark);
+    }
+    keep_latest(marks)
+}
+
+fn keep_latest(mut marks: Vec<Mark>) -> Vec<Mark> {
+    marks.split_off(marks.len().saturating_sub(MAX_MARKS))
+}
+
+fn find_all_marks(host: &Host, strings: &Strings) -> Vec<Mark> {
     let end = host.playhead_and_branch_end().1;
     let timeline = host.read(|session| {
         session.timeline(Span {
@@ -36,10 +73,15 @@ pub(crate) fn find_marks(host: &Host, strings: &Strings) -> Vec<Mark> {
         })
     });
     let mut marks: Vec<Mark> = Vec::new();
-    let mut add = |time, kind, label| {
+    let mut add = |time, kind, label, write| {
         marks.insert(
             marks.partition_point(|mark| mark.time <= time),
-            Mark { time, kind, label },
+            Mark {
+                time,
+                kind,
+                label,
+                write,
+            },
         );
     };
     for (index, commit) in timeline.commits.iter().enumerate() {
@@ -54,6 +96,7 @@ pub(crate) fn find_marks(host: &Host, strings: &Strings) -> Vec<Mark> {
                 commit.time + RESPONSE_TIME.min(until_next),
                 Kind::Write,
                 format!("revision {revision}"),
+                (commit.kind != RecordKind::LeaseRevoke).then_some((commit.time, revision)),
             );
         }
     }
@@ -62,6 +105,7 @@ pub(crate) fn find_marks(host: &Host, strings: &Strings) -> Vec<Mark> {
             fault.from,
             Kind::Fault,
             strings.language.localize(&fault.what),
+            None,
         );
     }
     for term in &timeline.terms {
@@ -69,7 +113,8 @@ pub(crate) fn find_marks(host: &Host, strings: &Strings) -> Vec<Mark> {
             term.from,
             Kind::Election,
             (strings.player.elected)(&term.leader),
+            None,
         );
     }
-    marks.split_off(marks.len().saturating_sub(MAX_MARKS))
+    marks
 }

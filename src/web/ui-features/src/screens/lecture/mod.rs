@@ -24,7 +24,7 @@ pub(super) use catalog::{first_lecture_callback, is_search_for_lectures, render_
 use lesson::lecture::{Content, Lecture};
 pub(super) use opening::prepare_part;
 pub(super) use pages::{PlanScreen, prepare_slide, render_slide};
-use session::{Seek, play};
+use session::{Seek, Session};
 use ui_base::{
     command::UiCommand,
     i18n::Strings,
@@ -121,15 +121,14 @@ impl Place {
 }
 
 fn undo_in_playground(host: &Host) -> bool {
-    let position = (super::current_tab(host) == Tab::Playground)
-        .then(|| host.read(play::undo_position))
-        .flatten();
-    position
-        .inspect(|position| {
-            host.seek(Seek::At(*position));
-            host.fork();
-        })
-        .is_some()
+    if super::current_tab(host) != Tab::Playground {
+        return false;
+    }
+    let is_rewound = host.read(Session::is_in_past);
+    if is_rewound {
+        host.seek(Seek::Now);
+    }
+    is_rewound || host.undo()
 }
 
 /// Handles a press of the clicker, in a lecture or outside one. Returns whether the press had a meaning.

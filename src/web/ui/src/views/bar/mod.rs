@@ -23,7 +23,7 @@ use ui_base::{
     i18n::Strings,
     prefs::Prefs,
 };
-use ui_features::share::ShareButton;
+use ui_features::share::{ShareButton, SharedView};
 use ui_host::host::{Host, use_host_updates};
 
 /// The properties of the top bar.
@@ -68,7 +68,7 @@ pub fn Bar(props: &Props) -> Html {
                     { render_speed_slider(host, clock, strings) }
                     { render_jump_buttons(host, &cluster, strings) }
                 </div>
-                <ShareButton host={host.clone()} words={strings} />
+                <ShareButton host={host.clone()} words={strings} view={SharedView::Workbench} />
                 { render_language_and_theme_buttons(prefs, choose, strings) }
                 { render_menu(host, prefs, choose, &pending_confirmation, strings) }
             </header>

@@ -11,7 +11,10 @@ use ui_base::{
     platform::route::{Mode, Route, Screen, history},
     prefs::{Prefs, Theme},
 };
-use ui_features::{presentation, save_picture, screens};
+use ui_features::{
+    presentation, save_picture, screens,
+    share::{ShareButton, SharedView},
+};
 use ui_host::{host::StableHost, snapshot_viewer};
 
 const MENU_ID: &str = "menu";
@@ -21,6 +24,7 @@ pub(super) struct Props {
     pub(super) host: StableHost,
     pub(super) tab: Tab,
     pub(super) is_presenting: bool,
+    pub(super) shared_view: SharedView,
     /// The URL's settings, which the links keep.
     pub(super) settings: Route,
     pub(super) prefs: Prefs,
@@ -34,6 +38,7 @@ pub(super) struct Props {
 impl PartialEq for Props {
     fn eq(&self, other: &Self) -> bool {
         (self.tab, self.is_presenting, self.prefs) == (other.tab, other.is_presenting, other.prefs)
+            && self.shared_view == other.shared_view
             && self.settings == other.settings
             && self.children == other.children
     }
@@ -73,6 +78,7 @@ pub(super) fn Header(props: &Props) -> Html {
                     </Button>
                 }
             </span>
+            <ShareButton host={host.clone()} {words} view={props.shared_view.clone()} />
             <Button variant={Variant::Quiet} act="language" lang={language.tag()}
                 onclick={props.on_prefs.reform(move |_| Prefs { language, ..prefs })}>{ words.learn.other_language }</Button>
             <span class="desktop-only">

@@ -3,7 +3,7 @@
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use super::suggestions::render_suggestions;
+use super::{suggestions::render_suggestions, undo::describe_undo};
 use ui_base::platform::{announce::Announcement, route::Screen};
 use ui_features::{
     narration::render_recent_events, reconnect::render_reconnect_button, screens, tab::Tab,
@@ -44,7 +44,10 @@ pub(super) fn PlaygroundPanel(pane: &PanelProps) -> Html {
                 Some("notice"),
                 (strings.future_watch)(watcher.first, watchers.head),
             ),
-            _ => (None, strings.introduction.to_owned()),
+            _ => match describe_undo(pane) {
+                Some(text) => (Some("notice"), text),
+                None => (None, strings.introduction.to_owned()),
+            },
         },
     };
     let is_narrated = use_state(|| false);

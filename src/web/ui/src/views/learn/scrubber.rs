@@ -7,15 +7,15 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use super::undo::render_undo_buttons;
 use crate::views::{
-    marks::{Mark, find_marks},
+    marks::{Mark, find_command_marks},
     status::{render_cluster_facts, render_status_bar},
 };
 use ui_base::drawing::{
     formatting::format_countdown,
     icon::{Glyph, icon},
 };
-use ui_features::save_picture;
 use ui_host::{
     PanelProps,
     host::{Host, PlaybackClock, Seek, Session},
@@ -117,7 +117,7 @@ pub(super) fn Scrubber(pane: &PanelProps) -> Html {
             host.navigation_count(),
             strings.now,
         ),
-        |_| find_marks(host, pane.words),
+        |_| find_command_marks(host, pane.words),
     );
     let scale = Scale::new(&marks, end);
     let value = if is_past {
@@ -177,6 +177,7 @@ pub(super) fn Scrubber(pane: &PanelProps) -> Html {
         |kind: usize| html! { <i data-mark={["write", "fault", "election"][kind]} /> };
     html! {
         <div class="learn-time">
+            { render_undo_buttons(pane) }
             <button type="button" aria-label={label} {onclick}>{ icon(glyph) }</button>
             <div class="rewind">
                 <p aria-hidden="true">
@@ -188,9 +189,6 @@ pub(super) fn Scrubber(pane: &PanelProps) -> Html {
                     aria-label={pane.words.learn.rewind} data-testid="scrubber" {oninput} {onkeydown} />
             </div>
             { render_timeline_switch(pane) }
-            if !marks.is_empty() && !is_past {
-                <button type="button" class="rewind-export" onclick={save_picture::open_dialog_handler(host)}>{ pane.words.menu.export_figure }</button>
-            }
             { if is_past { render_past_bar(pane, moment) } else { render_status_bar(host, pane.words) } }
         </div>
     }
