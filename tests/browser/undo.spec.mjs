@@ -52,3 +52,16 @@ test("undo: a loop is one mark and one step", async ({ browser, appUrl }) => {
   await revision(user).toBe(3);
   await user.leave();
 });
+
+test("undo: the only command stays undone after a reload", async ({ browser, appUrl }) => {
+  const user = await Learner.open(browser, appUrl, { query: "&mode=playground" });
+  await user.enter("put password secret", "OK");
+  await user.page.evaluate(() => document.dispatchEvent(new Event("etcdscope-save")));
+  await user.button("Undo").click();
+  await revision(user).toBe(1);
+  await user.page.reload();
+  await user.loaded();
+  await user.enter("get password; echo done", /^done$/);
+  await expect(user.page.getByRole("log")).not.toContainText("secret");
+  await user.leave();
+});

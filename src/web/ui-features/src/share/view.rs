@@ -42,8 +42,12 @@ impl SharedView {
                     .without_presentation()
                     .with_screen(Mode::Learn, screen),
             ),
-            Self::Page if route.has_session() => share_url::public_url(&route.without_fragment()),
-            Self::Page => share_url::public_url(&route),
+            // A slide exists only in its lecture.
+            Self::Page if route.screen() == Screen::Slide => share_url::public_url(&route),
+            Self::Page if route.has_session() => {
+                share_url::public_url(&route.without_presentation().without_fragment())
+            }
+            Self::Page => share_url::public_url(&route.without_presentation()),
         }
     }
 }

@@ -159,7 +159,7 @@ impl Host {
             inputs(&parked.session) > 0
                 || !(self.is_foreign_session() || parked.origin().is_foreign())
         });
-        has_new_inputs || has_drafts || has_parked
+        has_new_inputs || has_drafts || has_parked || visits.has_undone.get()
     }
 
     /// Returns the number of inputs in the active session.

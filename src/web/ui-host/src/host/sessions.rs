@@ -51,6 +51,8 @@ pub(super) struct Sessions {
     last_opened_id: Cell<Option<u32>>,
     /// The number of inputs that the session already had when it was opened from a link.
     pub(super) initial_input_count: Cell<usize>,
+    /// Whether the user has undone a command, which an earlier save may contain.
+    pub(super) has_undone: Cell<bool>,
     pub(super) restore_status: Cell<RestoreStatus>,
     pub(super) external_files: ExternalFiles,
     /// Whether the user dismissed the notice about the open session.

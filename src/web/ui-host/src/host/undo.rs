@@ -5,9 +5,11 @@ use session::play;
 
 impl Host {
     /// Whether there is a command to undo. External clients have already seen their responses, which
-    /// an undo cannot take back.
+    /// an undo cannot take back. A lesson's player goes back by itself.
     pub fn can_undo(&self) -> bool {
-        !self.serves_external_clients() && self.read(play::can_undo)
+        !self.serves_external_clients()
+            && !self.read(Session::is_guided)
+            && self.read(play::can_undo)
     }
 
     pub fn can_redo(&self) -> bool {
@@ -31,6 +33,7 @@ impl Host {
     fn change_history(&self, change: fn(&mut Session) -> bool) -> bool {
         self.discard_queued_commands();
         self.begin_navigation();
+        self.inner.sessions.has_undone.set(true);
         let has_changed = change(&mut self.inner.session.borrow_mut());
         // A jump's goal and deadline belong to the history that was just replaced.
         self.set_clock(|clock| (clock.goal_run, clock.slowed_for) = (None, None));
