@@ -66,3 +66,17 @@ test("share: the tour is shared as a page", async ({ browser, appUrl }) => {
   await expect(sender.page.getByRole("dialog", { name: "Share this page" })).toBeVisible();
   await sender.leave();
 });
+
+test("share: a link pasted into the sender's tab stays in the playground", async ({ browser, appUrl }) => {
+  const user = await Learner.open(browser, appUrl);
+  await user.tab("Playground").click();
+  await user.enter("echo shared", /^shared$/);
+  const link = await share(user);
+  await user.page.keyboard.press("Escape");
+  await user.enter("echo later", /^later$/);
+  await user.page.goto(link);
+  await user.button("Back to my session").waitFor();
+  await user.keepDrawing(300);
+  await expect(user.tab("Playground")).toHaveAttribute("aria-current", "page");
+  await user.leave();
+});

@@ -74,6 +74,20 @@ fn redo_lasts_until_the_next_input() {
 }
 
 #[test]
+fn undo_keeps_the_files_that_the_user_saved() {
+    let mut session = ready_session();
+    enter(&mut session, "put a 1");
+    let (path, bytes) = (session.resolve_path(SHELL, "notes.txt"), "mine".into());
+    session
+        .apply(Action::File { path, bytes })
+        .expect("the file is small");
+    assert!(play::undo(&mut session) && play::can_redo(&session));
+    assert_eq!(session.cluster().revision, 1);
+    assert_eq!(stdout_of(&mut session, "cat notes.txt"), "mine");
+    assert_script_replays(&mut session);
+}
+
+#[test]
 fn a_thousand_undone_writes_leave_nothing_in_the_script() {
     let mut session = ready_session();
     enter(&mut session, "put a 1");

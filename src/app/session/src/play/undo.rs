@@ -84,9 +84,11 @@ pub fn undone_command(session: &Session) -> Option<String> {
     }
 }
 
-/// Returns the time of each of the branch's commands and faults. A loop is one command.
+/// Returns the time of each of the branch's commands, faults and external requests. A loop is one command.
 pub fn command_times(session: &Session) -> Vec<Micros> {
     let entries = session.branches[session.current_branch].entries.iter();
-    let commands = entries.filter(|entry| is_command(&entry.action));
+    let commands = entries.filter(|entry| {
+        is_command(&entry.action) || matches!(entry.action, Action::Outside { .. })
+    });
     commands.map(|entry| entry.stamp.time).collect()
 }

@@ -17,13 +17,21 @@ pub(crate) struct Undone {
 }
 
 impl Session {
-    /// Makes `at` the end of the current branch. The playhead must be in the present.
+    /// Makes `at` the end of the current branch. The playhead must be in the present. Files
+    /// that the user has saved or added since then are kept, because they may be the only copy.
     pub(crate) fn undo_to(&mut self, at: Position) {
-        self.undone.push(Arc::new(Undone {
+        let mut undone = std::mem::take(&mut self.undone);
+        undone.push(Arc::new(Undone {
             scene: self.scene.clone(),
             branches: self.branches.clone(),
             kept_inputs: at.inputs,
         }));
+        let branch = &self.branches[self.current_branch];
+        let files: Vec<Action> = (at.inputs..)
+            .map_while(|index| Some(&branch.input_at(index)?.action))
+            .filter(|action| matches!(action, Action::File { .. } | Action::Borrow(_)))
+            .cloned()
+            .collect();
         self.seek_to_target(ReplayTarget::At(at));
         let (current, end) = (self.current_branch, self.position());
         let old = &self.branches[current];
@@ -39,6 +47,11 @@ impl Session {
                 fork.at = fork.at.min(end);
             }
         }
+        for file in files {
+            // A file is rejected only if it depended on an undone command, and then goes with it.
+            drop(self.apply(file));
+        }
+        self.undone = undone;
         self.navigation_count += 1;
     }
 

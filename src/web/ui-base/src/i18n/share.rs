@@ -16,8 +16,9 @@ texts! {
     /// The dialog's title and text on a page that does not show the user's session.
     page_title: &'static str = "Share this page", "分享此页面";
     page_summary: &'static str =
-        "The link opens this page, without your progress or drafts.",
-        "链接会打开此页面，但不包含你的进度和草稿。";
+        "The link opens this page, without your cluster or your progress.",
+        "链接会打开此页面，但不包含你的集群和进度。";
+    local_page: &'static str = "This URL only works on this machine.", "此 URL 只能在本机打开。";
 
     /// The checkbox that shares all branches. Takes the number of the others.
     other_branches: fn(usize) -> String =

@@ -4,6 +4,7 @@
 use super::player;
 use crate::{
     homework::version::LessonVersion,
+    share::SharedView,
     tab::{self, Tab},
 };
 use article::ArticleChecker;
@@ -30,6 +31,27 @@ pub fn current_tab(host: &Host) -> Tab {
         Screen::Custom if host.read(tab::custom_tour_style_lesson).is_some() => Tab::Tour,
         screen => Tab::of(&screen).unwrap_or(Tab::Tour),
     }
+}
+
+/// Returns what the Learn view's *Share* button shares. Homework has none, because its session is the solution.
+pub fn shared_view(host: &Host) -> Option<SharedView> {
+    let is_homework = || {
+        host.read(LessonVersion::of)
+            .is_some_and(|version| player::load_answers(&version).is_some())
+    };
+    Some(match current(host) {
+        Screen::Homework(_) => return None,
+        Screen::Custom | Screen::Playground if is_homework() => return None,
+        Screen::Playground => SharedView::Learn(Screen::Playground),
+        Screen::Start if tab::has_typed_on_first_screen(host) => {
+            SharedView::Learn(Screen::Playground)
+        }
+        // Such a session opens its own lesson or challenge.
+        Screen::Lesson { .. } | Screen::Custom | Screen::Challenge(_) => {
+            SharedView::Learn(Screen::Start)
+        }
+        screen => SharedView::Page(screen),
+    })
 }
 
 /// Returns the screen that the active session has while no page covers it.

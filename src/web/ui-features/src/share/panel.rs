@@ -73,7 +73,7 @@ impl SharedSession {
     /// Returns the link, or `None` if there can be none.
     async fn link(&self, question: &str) -> Option<String> {
         let url = self.view.url()?;
-        if self.view == SharedView::Page {
+        if self.view.is_page() {
             return Some(url);
         }
         let script = self.serialize(question, Style::Short)?;
@@ -176,7 +176,8 @@ async fn create_and_copy_link(
     strings: &'static Strings,
 ) -> DialogState {
     let summary = match shared.view {
-        SharedView::Page => strings.share.page_summary.to_owned(),
+        SharedView::Page(_) if shared.view.url().is_none() => strings.share.local_page.to_owned(),
+        SharedView::Page(_) => strings.share.page_summary.to_owned(),
         _ => summarize_session(&shared.included(), strings),
     };
     let link = shared.link(&link_question(&host)).await.unwrap_or_default();
@@ -194,7 +195,7 @@ async fn create_and_copy_link(
             strings,
         )
         .await
-    } else if shared.view.url().is_none() {
+    } else if shared.view.url().is_none() && !shared.view.is_page() {
         strings.share.local.to_owned()
     } else {
         String::new()
@@ -238,7 +239,7 @@ pub fn ShareButton(props: &Props) -> Html {
     let is_page = state
         .shared
         .as_ref()
-        .is_some_and(|shared| shared.view == SharedView::Page);
+        .is_some_and(|shared| shared.view.is_page());
     html! {
         <>
             { render_button(&props.view, onclick, strings.share.share) }

@@ -1,8 +1,7 @@
-//! Decides what a share link opens, so that the recipient sees what the sender sees.
+//! What a share link opens, so that the recipient sees what the sender sees.
 
 use crate::share_url;
 use ui_base::platform::route::{Mode, Route, Screen};
-use ui_host::host::Host;
 
 /// What the *Share* button shares.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -11,43 +10,30 @@ pub enum SharedView {
     Workbench,
     /// The session, on this screen of the Learn view.
     Learn(Screen),
-    /// A page that does not show the user's session, such as the catalog or a stage of the tour.
-    Page,
+    /// A screen that does not show the user's session, such as the catalog or a stage of the tour.
+    Page(Screen),
 }
 
 impl SharedView {
-    /// Returns what there is to share on a screen of the Learn view.
-    pub fn of_screen(host: &Host, screen: &Screen) -> Self {
-        match screen {
-            Screen::Playground => Self::Learn(Screen::Playground),
-            // The tour's first screen shows the commands that the user has typed there.
-            Screen::Start if host.input_count() > 0 && !host.has_started_stages() => {
-                Self::Learn(Screen::Playground)
-            }
-            // Such a session opens its own lesson or challenge.
-            Screen::Lesson { .. } | Screen::Custom | Screen::Challenge(_) => {
-                Self::Learn(Screen::Start)
-            }
-            _ => Self::Page,
-        }
+    pub(super) const fn is_page(&self) -> bool {
+        matches!(self, Self::Page(_))
     }
 
     /// Returns the link, without the session. Returns `None` if the app has no public URL.
     pub(super) fn url(&self) -> Option<String> {
         let route = Route::current();
-        match self {
-            Self::Workbench => share_url::public_base_url(),
-            Self::Learn(screen) => share_url::public_url(
-                &route
-                    .without_presentation()
-                    .with_screen(Mode::Learn, screen),
-            ),
+        let route = match self {
+            Self::Workbench => return share_url::public_base_url(),
             // A slide exists only in its lecture.
-            Self::Page if route.screen() == Screen::Slide => share_url::public_url(&route),
-            Self::Page if route.has_session() => {
-                share_url::public_url(&route.without_presentation().without_fragment())
+            Self::Page(Screen::Slide) => route,
+            // The URL may say more than the screen, but an iframe's does not follow the screen.
+            Self::Page(screen) if route.screen() == *screen && !route.has_session() => {
+                route.without_presentation()
             }
-            Self::Page => share_url::public_url(&route.without_presentation()),
-        }
+            Self::Learn(screen) | Self::Page(screen) => route
+                .without_presentation()
+                .with_screen(Mode::Learn, screen),
+        };
+        share_url::public_url(&route)
     }
 }

@@ -24,6 +24,17 @@ pub(crate) fn save_as_default(mode: Mode) {
     Key::Mode.set(mode.as_str());
 }
 
+/// Whether the URL is a share link that names the Learn view. Pasting one may change only the fragment,
+/// which does not load the page again.
+fn is_link_to_learn_view() -> bool {
+    let route = Route::current();
+    route.has_session()
+        && matches!(
+            route.get(Param::Mode).as_deref(),
+            Some("learn" | "playground")
+        )
+}
+
 /// Switches the mode when a dropped file or a newly opened session, such as a shared link, needs the other
 /// view.
 #[hook]
@@ -36,7 +47,10 @@ pub(crate) fn use_mode(host: &Host) {
         let host = session_host;
         if host.read(tab::custom_tour_style_lesson).is_some() {
             host.set_mode(Mode::Learn);
-        } else if host.is_newly_opened_session_active() && !*is_mode_requested {
+        } else if host.is_newly_opened_session_active()
+            && !*is_mode_requested
+            && !is_link_to_learn_view()
+        {
             host.set_mode(Mode::Workbench);
         }
     });

@@ -24,7 +24,7 @@ pub(super) struct Props {
     pub(super) host: StableHost,
     pub(super) tab: Tab,
     pub(super) is_presenting: bool,
-    pub(super) shared_view: SharedView,
+    pub(super) shared_view: Option<SharedView>,
     /// The URL's settings, which the links keep.
     pub(super) settings: Route,
     pub(super) prefs: Prefs,
@@ -78,7 +78,7 @@ pub(super) fn Header(props: &Props) -> Html {
                     </Button>
                 }
             </span>
-            <ShareButton host={host.clone()} {words} view={props.shared_view.clone()} />
+            if let Some(view) = props.shared_view.clone() { <ShareButton host={host.clone()} {words} {view} /> }
             <Button variant={Variant::Quiet} act="language" lang={language.tag()}
                 onclick={props.on_prefs.reform(move |_| Prefs { language, ..prefs })}>{ words.learn.other_language }</Button>
             <span class="desktop-only">

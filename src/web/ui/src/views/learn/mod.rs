@@ -28,7 +28,6 @@ use ui_cluster::cluster::{ClusterPicture, LessonOptions};
 use ui_features::{
     glossary_popover::GlossaryPopover,
     screens::{self, Outlet, PageTitle, puzzle::Puzzles},
-    share::SharedView,
     tab::{self, Tab, custom_tour_style_lesson},
 };
 use ui_host::{
@@ -108,7 +107,7 @@ pub(crate) fn Learn(props: &Props) -> Html {
         <div class="learn" ref={root} data-testid="learn" data-tab={tab.as_str()} data-picture={tour.map(Tour::main_picture_name)}
             data-highlight={tour.map(Tour::highlighted_element_name)}>
             <Header host={StableHost(host.clone())} {tab} is_presenting={ui_features::presentation::is_on()} settings={Route::current().settings()}
-                shared_view={SharedView::of_screen(host, &screens::current(host))}
+                shared_view={screens::shared_view(host)}
                 prefs={props.prefs} on_prefs={&props.on_prefs} on_workbench={&props.on_workbench}>
                 { screens::lecture::render_navigation(pane).unwrap_or_default() }
             </Header>

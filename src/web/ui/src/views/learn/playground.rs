@@ -20,7 +20,14 @@ pub(super) fn PlaygroundPanel(pane: &PanelProps) -> Html {
     let (strings, host) = (&pane.words.learn, pane.host.clone());
     // A button's response. It is shown until the next input or change of leader.
     let notice = use_state(|| None);
-    let moment = |host: &Host| (host.session_id(), host.input_count(), host.cluster().leader);
+    let moment = |host: &Host| {
+        (
+            host.session_id(),
+            host.input_count(),
+            host.navigation_count(),
+            host.cluster().leader,
+        )
+    };
     let on_notice = {
         let (notice, host) = (notice.setter(), host.clone());
         Callback::from(move |text: &'static str| notice.set(Some((moment(&host), text))))
