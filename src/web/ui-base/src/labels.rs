@@ -17,10 +17,10 @@ const MAX_VALUE_BYTES: usize = 240;
 const MIN_CHARS: usize = 3;
 const TINTS: [&str; 7] = [
     "tint-cyan",
-    "tint-orange",
-    "tint-pink",
+    "tint-plum",
+    "tint-teal",
     "tint-blue",
-    "tint-sand",
+    "tint-slate",
     "tint-violet",
     "tint-green",
 ];
