@@ -41,8 +41,8 @@ impl LevelScreen<'_> {
                 <h2>{ headline }</h2>
                 { render_stars(record.stars(), words) }
                 <p>{ boast }</p>
-                <QrCodeButton {words} {link} is_open=true />
                 <div class="puzzle-actions"><CopyButton {words} label={words.puzzle.copy_challenge} {text} /></div>
+                <QrCodeButton {words} {link} is_open=true />
             </div>
         }
     }
