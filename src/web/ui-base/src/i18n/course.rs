@@ -38,7 +38,7 @@ texts! {
     picked: fn(&str) -> String = |choice| format!("You picked “{choice}”. "), |choice| format!("你选了“{choice}”。");
     undo: &'static str = "Undo", "撤销";
     start_over: &'static str = "Start over", "重来";
-    wait: &'static str = "Wait 5 s", "等 5 秒";
+    skip: &'static str = "Skip 5 s", "快进 5 秒";
     run_program: &'static str = "Run program", "运行程序";
     solved: &'static str = "Solved!", "做对了！";
     solution_ran: &'static str = "That is one solution.", "这是参考答案的结果。";

@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use super::{
     actions::LessonAction,
+    task::SKIP_COMMAND,
     view::{ClockState, Props},
 };
 use crate::{reconnect::render_reconnect_button, screens::MAIN_BUTTON_ID};
@@ -95,7 +96,7 @@ pub(super) fn render_way_back(props: &Props) -> Option<Html> {
                 } else if props.seen.is_busy && props.time == ClockState::Running {
                     <button type="button" class="player-link" data-act="skip" onclick={props.on_click(LessonAction::SkipAhead)}>{ strings.skip_ahead }</button>
                 } else {
-                    <button type="button" class="player-link" onclick={props.on_click(LessonAction::RunOwnCommand("sleep 5".to_owned()))}>{ props.words.course.wait }</button>
+                    <button type="button" class="player-link" onclick={props.on_click(LessonAction::RunOwnCommand(SKIP_COMMAND.to_owned()))}>{ props.words.course.skip }</button>
                 }
             </div>
             <button type="button" id={MAIN_BUTTON_ID} data-testid="player-button" data-clicker="forward" data-playing="false" data-finished="false" onclick={go_back.reform(drop)}>

@@ -152,6 +152,7 @@ pub(super) fn render(context: &Context, ActiveLesson { controller, open }: Activ
             Some(answers) => answers.choice(step),
             None => GUESSES.with_borrow(|guesses| *guesses.get(&question_key(&lesson, step))?),
         },
+        needs_time: task::needs_time(host, &progress),
         lesson,
         seen: progress,
         last_completed_step: state.progress.last_completed_step,

@@ -9,7 +9,10 @@ use super::{
 };
 use crate::screens::MAIN_BUTTON_ID;
 use lesson::{Lesson, LessonLine, Step, Text};
-use session::play::TaskStatus;
+use session::{
+    play::{Awaited, Progress, TaskStatus},
+    view::ElectionOutlook,
+};
 use ui_base::{
     command::UiCommand,
     drawing::{
@@ -18,8 +21,28 @@ use ui_base::{
     },
     platform::announce::Announcement,
 };
+use ui_host::host::{Host, Session};
+use units::Micros;
 
 pub(super) const NEWEST_HINT_SELECTOR: &str = ".task-hints li:last-child";
+/// A lesson's clock runs only during a command.
+pub(super) const SKIP_COMMAND: &str = "sleep 5";
+/// A lease with more time left is better replaced than waited for.
+const MAX_WAIT: Micros = Micros::from_secs(30);
+
+/// Whether an attempt is waiting for an election that is about to happen, or for a lease to expire.
+pub(super) fn needs_time(host: &Host, progress: &Progress) -> bool {
+    let is_open = |status: &TaskStatus| status.has_moves && !status.is_broken;
+    if progress.is_busy || !progress.task.as_ref().is_some_and(is_open) {
+        return false;
+    }
+    let health = host.read(Session::health);
+    let is_soon = |expiry| expiry <= host.now() + MAX_WAIT;
+    matches!(
+        health.election,
+        ElectionOutlook::Coming | ElectionOutlook::Asks(_)
+    ) || (progress.awaited == Some(Awaited::Expiry) && health.expires.is_some_and(is_soon))
+}
 
 pub(crate) fn render_goal(text: &str, is_met: bool, strings: &ui_base::i18n::Strings) -> Html {
     html! {
@@ -109,7 +132,7 @@ pub(super) fn render_task_card(props: &Props, step: &Step) -> Option<Html> {
         .as_ref()
         .filter(|_| !is_running_solution)
         .map(props.words.lesson.text);
-    let button = |label: &'static str, is_enabled: bool, action| {
+    let button = |label: &str, is_enabled: bool, action| {
         html! {
             <button type="button" class="player-link" disabled={!is_enabled} onclick={props.on_click(action)}>{ label }</button>
         }
@@ -118,7 +141,9 @@ pub(super) fn render_task_card(props: &Props, step: &Step) -> Option<Html> {
         .program
         .as_ref()
         .and_then(|name| step.lines.iter().rfind(|line| line.runs_program(name)));
-    let (label, command) = run_program.map_or((strings.wait, "sleep 5"), |line| {
+    // Skipping and the help swap places while the task needs time.
+    let skips_first = props.needs_time && !shows_solution && run_program.is_none();
+    let (label, command) = run_program.map_or((strings.skip, SKIP_COMMAND), |line| {
         (strings.run_program, &line.text)
     });
     Some(html! {
@@ -136,22 +161,46 @@ pub(super) fn render_task_card(props: &Props, step: &Step) -> Option<Html> {
             </div>
             <div class="player-buttons task-buttons">
                 <div>
-                    { button(label, !props.seen.is_busy && !status.is_broken, LessonAction::RunOwnCommand(command.to_owned())) }
+                    if !skips_first {
+                        { button(label, !props.seen.is_busy && !status.is_broken, LessonAction::RunOwnCommand(command.to_owned())) }
+                    } else if let Some(label) = help_label(props, step) {
+                        { button(&label, true, LessonAction::ShowHint) }
+                    }
                     if !status.is_broken || shows_solution { { button(strings.undo, status.has_moves, LessonAction::UndoMove) } }
                     { button(strings.start_over, status.has_moves, LessonAction::RetryStep) }
                 </div>
-                { render_main_button(props, step, &status) }
+                { render_main_button(props, step, &status, skips_first) }
             </div>
         </>
     })
 }
 
-fn render_main_button(props: &Props, step: &Step, status: &TaskStatus) -> Option<Html> {
+/// Returns the label of the button that shows the next hint or the solution, if there is either.
+fn help_label(props: &Props, step: &Step) -> Option<String> {
+    let strings = &props.words.course;
+    if props.hints < step.hints.len() {
+        return Some((strings.hint)(props.hints + 1, step.hints.len()));
+    }
+    // An assignment has no solution to show, even after its answers were discarded.
+    let has_solution = props.homework.is_none()
+        && step
+            .lines
+            .iter()
+            .any(|line| line.text != lesson::REMOVED_COMMAND);
+    has_solution.then(|| strings.show_solution.to_owned())
+}
+
+fn render_main_button(
+    props: &Props,
+    step: &Step,
+    status: &TaskStatus,
+    skips_first: bool,
+) -> Option<Html> {
     let (words, progress) = (props.words, &props.seen);
     let shows_solution = props.hints > step.hints.len();
     let is_waiting = props.time == ClockState::Running
         && (progress.is_busy || (shows_solution && progress.next_command().is_none()));
-    let hint = (words.course.hint)(props.hints + 1, step.hints.len());
+    let help = help_label(props, step);
     let (label, glyph, action) = match progress.next_command() {
         _ if progress.task.is_none() => (
             words.course.start_task,
@@ -174,21 +223,12 @@ fn render_main_button(props: &Props, step: &Step, status: &TaskStatus) -> Option
             (words.course.undo, Glyph::Replay, LessonAction::UndoMove)
         }
         _ if shows_solution => (words.player.resume, Glyph::Play, LessonAction::Continue),
-        _ if props.hints < step.hints.len() => (hint.as_str(), Glyph::Eye, LessonAction::ShowHint),
-        // An assignment has no solution to show, even after its answers were discarded.
-        _ if props.homework.is_some()
-            || step
-                .lines
-                .iter()
-                .all(|line| line.text == lesson::REMOVED_COMMAND) =>
-        {
-            return None;
-        }
-        _ => (
-            words.course.show_solution,
-            Glyph::Eye,
-            LessonAction::ShowHint,
+        _ if skips_first => (
+            words.course.skip,
+            Glyph::FastForward,
+            LessonAction::RunOwnCommand(SKIP_COMMAND.to_owned()),
         ),
+        _ => (help.as_deref()?, Glyph::Eye, LessonAction::ShowHint),
     };
     let (is_help, press) = (action == LessonAction::ShowHint, props.callback(action));
     Some(html! {

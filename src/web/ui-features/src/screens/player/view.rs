@@ -83,6 +83,8 @@ pub(super) struct Props {
     pub past: bool,
     /// Whether the simulation clock is running, idle or paused.
     pub time: ClockState,
+    /// Whether the task cannot go on until time has passed.
+    pub needs_time: bool,
     /// The callback that receives the user's actions.
     pub act: AlwaysEqual<LessonAction>,
 }
