@@ -40,7 +40,7 @@ stage
 title en Write twice more
 title zh 再写两次
 say en Every server holds the whole store, but is labeled only with the last write. Give `hello` a new value, and watch what happens to the old one.
-say zh 每台服务器都有完整的“存储”，下方只标出最近一次写入。给 `hello` 写入新值，看看旧值会怎样。
+say zh 每台服务器都有完整的“存储”，标签上只显示最近一次写入。给 `hello` 写入新值，看看旧值会怎样。
 highlight key hello
 label key
 highlight value hello
