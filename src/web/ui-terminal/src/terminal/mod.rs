@@ -16,6 +16,7 @@ mod events;
 mod field;
 mod find;
 mod future;
+mod half_line;
 mod hint;
 mod history;
 mod lines;

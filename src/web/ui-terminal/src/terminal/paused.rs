@@ -19,7 +19,9 @@ pub(super) fn render_controls_while_paused(
     strings: &'static Strings,
 ) -> Html {
     let strings = &strings.bar;
-    if host.clock().is_advancing() || shell.state == ShellState::Reading {
+    // A watch waits for nothing, and only the Workbench steps through single events.
+    let is_idle_stream = host.clock().is_learn_view && shell.state == ShellState::Holding;
+    if host.clock().is_advancing() || shell.state == ShellState::Reading || is_idle_stream {
         return Html::default();
     }
     let run = {
