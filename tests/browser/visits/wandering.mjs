@@ -86,7 +86,7 @@ async function rewindSlider(browser, base) {
   await student.health("leader", /infra[23]/);
   await student.enter("echo later", /^later$/);
   const marks = await student.page
-    .locator(".rewind-marks i")
+    .locator(".time-bar__marks i")
     .evaluateAll((all) => all.map((mark) => mark.dataset.mark));
   assert.deepEqual(marks, ["election", "write", "fault", "election"]);
   await student.byTestId("scrubber").fill("605");
@@ -113,7 +113,9 @@ function clickableControls() {
     const hit = document.elementFromPoint(box.left + box.width / 2, box.top + box.height / 2);
     const isAtPrompt =
       control.textContent === document.getElementById("command")?.value && control.matches(".store-command");
-    return control.contains(hit) && !isAtPrompt && !control.matches(`:disabled, [aria-disabled=true], ${chosen}`);
+    // Skip changes only the time, which `describeScreen` ignores.
+    const excluded = `:disabled, [aria-disabled=true], [data-act=skip-time], ${chosen}`;
+    return control.contains(hit) && !isAtPrompt && !control.matches(excluded);
   });
 }
 

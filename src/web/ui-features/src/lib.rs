@@ -17,3 +17,4 @@ pub mod share;
 pub(crate) mod share_url;
 pub(crate) mod sheet;
 pub mod tab;
+pub mod time_label;

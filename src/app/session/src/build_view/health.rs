@@ -56,8 +56,7 @@ impl Session {
             leader,
             voters,
             quorum,
-            // Omit the remedy in challenges, which give no help, and in lessons, which have their
-            // own.
+            // Omit the remedy in challenges and lessons, which have their own hints.
             alarm: active_alarm(scene, !self.is_guided()),
             troubles: (0..world.nodes().len())
                 .filter_map(|index| member_problem(world, (leader, center), &connectivity, index))

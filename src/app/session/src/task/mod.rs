@@ -1,5 +1,5 @@
-//! Challenges: the user gets a broken cluster and a goal, but no hints, and the outcome is
-//! evaluated automatically.
+//! Challenges: the user gets a broken cluster and a goal, and the outcome is evaluated
+//! automatically.
 //!
 //! A seed determines which members are broken, how they are broken, and what else is wrong, so
 //! challenges differ from each other. A challenge's name, such as `replace-17`, is used as the

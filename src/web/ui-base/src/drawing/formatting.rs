@@ -11,6 +11,11 @@ pub fn format_seconds(at: Micros) -> String {
     format!("{}.{:03}", at.as_secs(), at.as_ms() % 1_000)
 }
 
+/// Formats a duration as minutes and seconds, such as `2:07`.
+pub fn format_minutes_seconds(duration: Micros) -> String {
+    format!("{}:{:02}", duration.as_secs() / 60, duration.as_secs() % 60)
+}
+
 /// Formats a duration in milliseconds with one decimal: `1.3`.
 pub fn format_millis(span: Micros) -> String {
     format!("{}.{}", span.as_ms(), span.0 % 1_000 / 100)
@@ -138,4 +143,15 @@ fn ansi_c_quote(value: &[u8]) -> String {
     }
     out.push('\'');
     out
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn minutes_and_seconds_pad_the_seconds_to_two_digits() {
+        let times = [0, 7, 60, 725].map(|secs| format_minutes_seconds(Micros::from_secs(secs)));
+        assert_eq!(times, ["0:00", "0:07", "1:00", "12:05"]);
+    }
 }

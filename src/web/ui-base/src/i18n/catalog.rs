@@ -46,8 +46,8 @@ texts! {
         |done, all| if done == 0 { format!("{all} 课") } else { format!("已完成 {done} 课，共 {all} 课") };
     challenges: &'static str = "Challenges", "挑战";
     challenges_about: &'static str =
-        "Fix a broken cluster against the clock, without hints.",
-        "限时修好一个出故障的集群，没有提示。";
+        "Fix a broken cluster against the clock.",
+        "限时修好一个出故障的集群。";
     demos: &'static str = "Lectures and classroom demos", "讲座与课堂演示";
     demos_about: &'static str =
         "Each demo starts before its fault. Any lesson can be presented, or assigned as homework.",

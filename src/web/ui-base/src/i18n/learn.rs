@@ -87,6 +87,8 @@ texts! {
     slow: &'static str = "slow", "慢";
     lossy: &'static str = "lossy", "丢包";
     slow_disk: &'static str = "slow disk", "磁盘慢";
+    empty_disk: &'static str = "no data", "没有数据";
+    damaged_log: &'static str = "damaged WAL", "WAL 损坏";
     /// A network link's accessible name. Takes its two members and whether it is cut.
     link: fn(&str, &str, bool) -> String =
         |a, b, is_cut| format!("Link between {a} and {b}{}", if is_cut { ", cut" } else { "" }),

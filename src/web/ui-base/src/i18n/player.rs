@@ -58,9 +58,11 @@ texts! {
     paused: &'static str = "Time is paused while you read.", "你阅读时，时间是暂停的。";
     recap: &'static str = "In short", "本课回顾";
 
-    rewind: &'static str = "Rewind", "回看";
-    /// The names of the slider's marks.
-    marks: [&'static str; 3] = ["write", "fault", "election"], ["写入", "故障", "选举"];
+    running_at: fn(&str) -> String = |time| format!("Running {time}"), |time| format!("运行中 {time}");
+    paused_at: fn(&str) -> String = |time| format!("Paused at {time}"), |time| format!("已暂停 {time}");
+    looking_back_at: fn(&str) -> String = |time| format!("Looking back at {time}"), |time| format!("回看 {time}");
+    paused_for_typing: &'static str = "Paused while you type", "正在输入，时间已暂停";
+    paused_until_command: &'static str = "Starts with your first command", "从第一条命令开始计时";
     elected: fn(&str) -> String = |member| format!("{member} elected"), |member| format!("{member} 当选");
     now: &'static str = "Now", "现在";
     ago: fn(&str) -> String = |seconds| format!("{seconds} s ago"), |seconds| format!("{seconds} 秒前");

@@ -1,5 +1,7 @@
 //! UI strings for challenges. A challenge's description and unmet goals come from `session::task`.
 
+use session::task::TaskKind;
+
 texts! {
     pub struct Tasks;
 
@@ -10,6 +12,34 @@ texts! {
     minutes: fn(u64) -> String =
         |minutes| format!("{minutes} min"),
         |minutes| format!("{minutes} 分钟");
+
+    limit: fn(u64) -> String =
+        |minutes| format!("Limit: {minutes} min"),
+        |minutes| format!("限时 {minutes} 分钟");
+
+    /// Says where to look, without naming the repair.
+    hint: fn(TaskKind) -> &'static str =
+        |kind| match kind {
+            TaskKind::Backup => "Read etcd's manifest in `/etc/kubernetes/manifests`. It names the certificate files, and the directory that holds the data.",
+            TaskKind::Replace => "A dead member still counts toward the cluster's size until it is removed, so the order of your steps matters.",
+            TaskKind::Full => "The current values are much smaller than the database. What else does etcd keep?",
+            TaskKind::Alone => "Check whether any failed member still has its data, before you do anything that cannot be undone.",
+            TaskKind::Damaged => "Find out why each member is down. First start any whose data shows no sign of damage.",
+            TaskKind::Slow => "One slow disk does not always slow the cluster down. What is the role of the member that has it?",
+        },
+        |kind| match kind {
+            TaskKind::Backup => "先看看 `/etc/kubernetes/manifests` 下 etcd 的清单文件，里面有证书文件和数据目录的路径。",
+            TaskKind::Replace => "成员即使已经宕机，在被移除之前也仍然计入成员总数，所以操作顺序很重要。",
+            TaskKind::Full => "当前所有值加起来，也远小于数据库的大小。etcd 还保存了什么？",
+            TaskKind::Alone => "在执行不可逆的操作之前，先确认是否还有故障成员的数据是完好的。",
+            TaskKind::Damaged => "先弄清每个成员为什么停止，优先启动没有数据损坏迹象的成员。",
+            TaskKind::Slow => "一块慢盘不一定会拖慢整个集群。慢盘所在的成员是什么角色？",
+        };
+
+    /// Takes the title of the lesson on the challenge's topic.
+    related_lesson: fn(&str) -> String =
+        |title| format!("Lesson: {title}"),
+        |title| format!("相关课程：{title}");
 
     /// The note on grading that is shown below the challenge's description.
     rules: &'static str =

@@ -247,7 +247,11 @@ impl ClusterRenderer<'_> {
         self.pane.host.read(|session| session.entry_outcome(entry))
     }
 
-    pub(super) fn render_latest_write(&self, member: usize) -> Option<Drawing> {
+    /// Renders the label under a member: its latest write or, in a challenge, its condition.
+    pub(super) fn render_member_label(&self, member: usize) -> Option<Drawing> {
+        if let Some(task) = self.pane.host.read(session::Session::task) {
+            return self.render_condition(task.kind, member);
+        }
         let entry = self.last_write_to_display(member)?;
         let at = self.layout.members[member].translated(0.0, self.layout.radius + 5.0);
         Some(self.render_boxed_entry_label(entry, at, self.is_committed(member, entry)))
@@ -257,7 +261,7 @@ impl ClusterRenderer<'_> {
     /// also shows the end of its log.
     pub(super) fn render_member_log(&self, index: usize, member: &Member) -> Html {
         let font = self.layout.font_size;
-        let mut parts = Vec::from_iter(self.render_latest_write(index).map(|(label, _)| label));
+        let mut parts = Vec::from_iter(self.render_member_label(index).map(|(label, _)| label));
         let entries = self
             .logs
             .iter()

@@ -160,7 +160,7 @@ impl ClusterRenderer<'_> {
         for (index, at) in self.layout.members.iter().enumerate() {
             areas.push(Rect::centered(*at, Size::new(font * 4.6, font * 2.4)));
             areas.extend(self.slow_disk_label_area(index));
-            areas.extend(self.render_latest_write(index).and_then(|(_, area)| area));
+            areas.extend(self.render_member_label(index).and_then(|(_, area)| area));
         }
         for (actor, at) in self.actors.iter().zip(client_positions) {
             let size = client_size(self.layout, &self.client_label(actor));

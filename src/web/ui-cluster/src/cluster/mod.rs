@@ -2,6 +2,7 @@
 //! `diagram`.
 
 mod commit_animation;
+mod condition;
 mod members;
 mod messages;
 pub mod status_line;

@@ -1,4 +1,4 @@
-//! Chooses the line below the cluster diagram: an election, the latest write, or the connectivity.
+//! Chooses the line below the cluster diagram: an election, an alarm, the latest write, or the connectivity.
 
 use raft::Role;
 
@@ -28,6 +28,13 @@ pub fn status_line(
     let votes = candidates.map(|member| member.votes.len().max(1)).max();
     if let Some(votes) = votes.filter(|_| cluster.leader.is_none() || !health.quorum) {
         return ("election", votes, (strings.votes)(votes, voters));
+    }
+    // In a challenge, the alarm is the problem to solve, and matters more than the latest write.
+    if let Some(alarm) = health.alarm
+        && health.quorum
+        && session.task().is_some()
+    {
+        return ("rejected", 0, words.language.localize(&alarm));
     }
     let log = logs.iter().find(|log| Some(log.member) == cluster.leader);
     let entries = log.map_or(&[][..], |log| &log.entries);

@@ -13,10 +13,23 @@ use ui_base::{
     i18n::{self, Strings},
     platform::{announce::Announcement, browser, route::history},
 };
-use ui_host::host::{Host, ReplayOutcome, RestoreStatus, Session};
+use ui_host::host::{Host, ReplayOutcome, RestoreStatus};
 
 fn is_in_learn() -> bool {
     browser::root_attribute("data-mode").as_deref() == Some("learn")
+}
+
+/// Whether the session has just been restored exactly as it was, which leaves the user nothing to decide.
+pub fn is_restored_unchanged(host: &Host) -> bool {
+    let RestoreStatus::Restored {
+        outcome: ReplayOutcome::Identical,
+        has_other_saved: false,
+        inputs,
+    } = host.restore_status()
+    else {
+        return false;
+    };
+    inputs == host.input_count() && !host.is_newly_opened_session_active()
 }
 
 /// Returns the message that describes the state of the restore, or `None` if there is nothing to
@@ -40,15 +53,9 @@ fn status_message(
         {
             return None;
         }
-        // A lesson or an embed that comes back as it was needs no explanation.
-        RestoreStatus::Restored {
-            outcome: ReplayOutcome::Identical,
-            has_other_saved: false,
-            ..
-        } if browser::is_in_iframe()
-            || (is_in_learn()
-                && (host.read(Session::is_guided) || host.staged_player().is_some())) =>
-        {
+        // An embed or a lesson that comes back as it was needs no explanation, and the playground
+        // has a sentence of its own.
+        _ if is_restored_unchanged(host) && (browser::is_in_iframe() || is_in_learn()) => {
             return None;
         }
         RestoreStatus::Idle | RestoreStatus::Abandoned | RestoreStatus::NeedsFile => return None,

@@ -1,7 +1,7 @@
 //! Says which screen is shown, and keeps the URL in step with it. The answer comes from the host alone, so
 //! the URL never waits for a render.
 
-use super::player;
+use super::{challenge, player};
 use crate::{
     homework::version::LessonVersion,
     share::SharedView,
@@ -30,6 +30,16 @@ pub fn current_tab(host: &Host) -> Tab {
         _ if host.mode() == Mode::Workbench => Tab::Lessons,
         Screen::Custom if host.read(tab::custom_tour_style_lesson).is_some() => Tab::Tour,
         screen => Tab::of(&screen).unwrap_or(Tab::Tour),
+    }
+}
+
+/// Returns the tab that the header highlights. A challenge stays under the tab that it was opened in.
+pub fn highlighted_tab(host: &Host) -> Tab {
+    match current(host) {
+        Screen::Challenge(_) if host.mode() == Mode::Learn && challenge::is_from_puzzles(host) => {
+            Tab::Puzzles
+        }
+        _ => current_tab(host),
     }
 }
 

@@ -6,9 +6,15 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::{
-    MAIN_BUTTON_ID, current::activity_screen, files, lecture::Place, navigation,
-    pictures::Pictures, saved_progress::SavedProgress,
+    MAIN_BUTTON_ID,
+    current::{activity_screen, highlighted_tab},
+    files,
+    lecture::Place,
+    navigation,
+    pictures::Pictures,
+    saved_progress::SavedProgress,
 };
+use crate::tab::Tab;
 use lesson::Reference;
 use session::play::Progress;
 use ui_base::{
@@ -123,6 +129,10 @@ pub(super) struct Frame<'a> {
 impl Frame<'_> {
     pub(super) fn render(self, context: &Context, body: Html) -> Html {
         let words = context.words;
+        let (parent, parent_label) = match highlighted_tab(&context.host.0) {
+            Tab::Puzzles => (Tab::Puzzles.screen(), words.puzzle.all_puzzles),
+            _ => (Screen::Catalog, words.lesson.all),
+        };
         let panel = html! {
             <aside class="legacy-panel lesson" aria-label={words.app.lesson} data-testid="story"
                 data-open={(!context.is_collapsed).to_string()} ondragover={files::allow_drop}
@@ -131,8 +141,8 @@ impl Frame<'_> {
                 if !context.is_in_learn {
                     <div class="panel-head">{ self.render_header(context) }</div>
                 } else if !self.is_catalog {
-                    <button type="button" class="player-back" data-act="catalog" onclick={context.opens(Screen::Catalog)}>
-                        { icon(Glyph::Left) }{ words.lesson.all }
+                    <button type="button" class="player-back" data-act="catalog" onclick={context.opens(parent)}>
+                        { icon(Glyph::Left) }{ parent_label }
                     </button>
                 }
                 if !context.is_collapsed { { context.render_error() }{ body } }

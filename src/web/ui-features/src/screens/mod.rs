@@ -31,7 +31,7 @@ use yew::prelude::*;
 use crate::{
     article::open_dialog::OpenArticleDialog, class::ClassDialog, glossary_popover::GlossaryPopover,
 };
-pub use current::{current, current_tab, shared_view, update_url};
+pub use current::{current, current_tab, highlighted_tab, shared_view, update_url};
 use frame::Context;
 pub use frame::PageTitle;
 pub use navigation::{open, open_url, select_tab};

@@ -175,8 +175,12 @@ pub(super) fn switch_session(
 
 /// Leaves a lesson, challenge or article for the user's own session.
 pub(super) fn leave_activity(host: &Host) {
+    let tab = super::highlighted_tab(host);
     tab::leave_lesson(host);
-    show_session(host);
+    match tab {
+        Tab::Puzzles => show(host, Some(tab.screen()), false),
+        _ => show_session(host),
+    }
 }
 
 /// Brings the Workbench's lesson panel into view. Phones show the cluster by default.
@@ -188,6 +192,9 @@ pub(super) fn reveal_lesson_panel() {
 pub fn select_tab(host: &Host, tab: Tab) {
     match (super::current_tab(host), tab) {
         (Tab::Lessons, Tab::Lessons) | (_, Tab::Puzzles) => show(host, Some(tab.screen()), false),
+        (_, Tab::Lessons) if challenge::is_from_puzzles(host) => {
+            show(host, Some(tab.screen()), false);
+        }
         _ => tab.select(host),
     }
 }

@@ -119,8 +119,8 @@ impl Host {
             self.process_input_queues();
             let is_unthrottled =
                 self.clock().is_fast_forwarding() || self.should_fast_forward_queue();
-            let is_paused = !self.clock().is_advancing() && !is_unthrottled;
-            if is_paused || (remaining == Micros::ZERO && !is_unthrottled) {
+            let is_paused = !self.clock().is_advancing() || self.reason_to_wait().is_some();
+            if (is_paused || remaining == Micros::ZERO) && !is_unthrottled {
                 return;
             }
             let chunk = if is_unthrottled {

@@ -28,6 +28,7 @@ mod second_shell;
 mod session_origin;
 mod session_switch;
 mod sessions;
+mod time_state;
 mod time_travel;
 mod undo;
 pub mod visible_shells;
@@ -57,6 +58,7 @@ pub use saved::{ReplayedSession, SessionSlot};
 pub use session::{Action, Seek, Session};
 pub use session_origin::SessionOrigin;
 pub use sessions::OpenStatus;
+pub use time_state::TimeState;
 pub use time_travel::DeferredAction;
 
 /// Identifies a state of the session for caching: the session ID, its version and the virtual time.
@@ -68,6 +70,7 @@ struct HostState {
     session: RefCell<Session>,
     clock: RefCell<PlaybackClock>,
     typed: RefCell<input_queue::TerminalState>,
+    typing: time_state::Typing,
     fork_offer: RefCell<Option<DeferredAction>>,
     sessions: sessions::Sessions,
     navigation: navigation::Navigation,
@@ -131,6 +134,7 @@ impl Host {
             session: RefCell::new(session),
             clock: RefCell::default(),
             typed: RefCell::default(),
+            typing: time_state::Typing::default(),
             fork_offer: RefCell::default(),
             sessions: sessions::Sessions::default(),
             navigation: navigation::Navigation::default(),

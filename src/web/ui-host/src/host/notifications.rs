@@ -93,7 +93,7 @@ impl Host {
     /// Returns whether virtual time is advancing, driven either by the clock or by a call that
     /// holds an `AdvanceGuard`.
     pub(super) fn is_time_advancing(&self) -> bool {
-        self.inner.clock.borrow().is_advancing()
+        (self.inner.clock.borrow().is_advancing() && self.reason_to_wait().is_none())
             || self.inner.render_schedule.active_advances.get() > 0
     }
 

@@ -9,7 +9,7 @@ use yew::prelude::*;
 use super::{
     assist::{CompletionPopup, HistorySearch, PromptAssist},
     completion::{complete_go_name, complete_line},
-    field::PromptField,
+    field::{PromptField, is_typing_command},
     memory::PromptMemory,
     pasting::LONG_LINE_BYTES,
     prompt::Props,
@@ -37,7 +37,14 @@ pub(super) struct PromptEvents {
 impl PromptEvents {
     pub(super) fn callback<E: 'static>(&self, handler: fn(&Self, E)) -> Callback<E> {
         let events = self.clone();
-        Callback::from(move |event: E| handler(&events, event))
+        Callback::from(move |event: E| {
+            handler(&events, event);
+            events.report_typing();
+        })
+    }
+
+    pub(super) fn report_typing(&self) {
+        self.props.host.set_typing(is_typing_command());
     }
 
     pub(super) fn on_keydown(&self, event: KeyboardEvent) {

@@ -1,5 +1,6 @@
 //! Reads and writes the prompt's textarea. The browser owns the text, not Yew.
 
+use wasm_bindgen::JsCast;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
@@ -7,6 +8,17 @@ use ui_base::platform::{browser, focus};
 
 /// The maximum height of the textarea, in rows.
 const MAX_ROWS: u32 = 12;
+
+/// Whether the focus is in a prompt that contains text. That stays true while the user reads another window.
+/// The partial wasm modules do not contain the code that pauses the clock, so they always return `false`.
+pub(super) fn is_typing_command() -> bool {
+    browser::document()
+        .filter(|_| !browser::is_partly_loaded())
+        .and_then(|document| document.active_element())
+        .filter(|element| focus::closest(element, ".prompt-field").is_some())
+        .and_then(|element| element.dyn_into::<HtmlTextAreaElement>().ok())
+        .is_some_and(|field| !field.value().trim().is_empty())
+}
 
 /// A handle to the prompt's textarea, which may not be mounted yet.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -86,10 +86,19 @@ fn use_fill_command(events: &PromptEvents) {
         UiCommand::FillPrompt(text) if events.props.id == "command" => {
             events.set_text(&text, "");
             events.field.focus();
+            events.report_typing();
             true
         }
         _ => false,
     }));
+}
+
+/// Tells the host about text that no input event reports, such as a restored draft.
+#[hook]
+fn use_typing_report(events: &PromptEvents) {
+    let (events, host) = (events.clone(), events.props.host.clone());
+    use_effect(move || events.report_typing());
+    use_effect_with((), move |()| move || host.set_typing(false));
 }
 
 /// The prompt of a visible shell.
@@ -139,6 +148,7 @@ pub(super) fn Prompt(props: &Props) -> Html {
     let needs_notes = props.words.language == Language::Zh && events.aid.borrow().popup.is_some();
     use_chinese_notes(needs_notes, &events.redraw);
     use_fill_command(&events);
+    use_typing_report(&events);
     use_native_listeners(&events);
     use_popup_position(&events, &list);
     let prompt_symbol = match props.state {
@@ -191,7 +201,8 @@ fn render_prompt_textarea(events: &PromptEvents, placeholder: Option<&'static st
             autocomplete="off" autocapitalize="off" spellcheck="false"
             data-gramm="false" enterkeyhint="go"
             onkeydown={events.callback(PromptEvents::on_keydown)} oninput={events.callback(PromptEvents::on_input)}
-            onpaste={events.callback(PromptEvents::on_paste)} onblur={events.callback(PromptEvents::on_blur)} />
+            onpaste={events.callback(PromptEvents::on_paste)} onblur={events.callback(PromptEvents::on_blur)}
+            onfocus={events.callback(|_, _: FocusEvent| {})} />
     }
 }
 

@@ -1,4 +1,4 @@
-//! The writes, faults and elections of a session, for the rewind slider and for exported figures.
+//! The writes, faults and elections of a session, for the time bar and for exported figures.
 
 use session::{
     play,
@@ -15,14 +15,27 @@ const TIME_COLUMNS: u32 = 200_000;
 /// A write's mark is this long after its commit, so that the client has its response.
 const RESPONSE_TIME: Micros = Micros::from_ms(20);
 
-/// The order is that of the `marks` strings.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Kind {
     Write,
+    /// The deletion of a lease's keys.
+    LeaseEnd,
     Fault,
     Election,
 }
 
+impl Kind {
+    pub(crate) const fn as_str(self) -> &'static str {
+        match self {
+            Self::Write => "write",
+            Self::LeaseEnd => "lease",
+            Self::Fault => "fault",
+            Self::Election => "election",
+        }
+    }
+}
+
+#[derive(PartialEq, Eq)]
 pub(crate) struct Mark {
     pub(crate) time: Micros,
     pub(crate) kind: Kind,
@@ -92,11 +105,15 @@ fn find_all_marks(host: &Host, strings: &Strings) -> Vec<Mark> {
                 next.time.since(commit.time + Micros(1))
             });
         if let Some(revision) = commit.revision {
+            let kind = match commit.kind {
+                RecordKind::LeaseRevoke => Kind::LeaseEnd,
+                _ => Kind::Write,
+            };
             add(
                 commit.time + RESPONSE_TIME.min(until_next),
-                Kind::Write,
+                kind,
                 format!("revision {revision}"),
-                (commit.kind != RecordKind::LeaseRevoke).then_some((commit.time, revision)),
+                (kind == Kind::Write).then_some((commit.time, revision)),
             );
         }
     }

@@ -7,12 +7,14 @@ use yew::prelude::*;
 
 use crate::{
     screens::{
+        current::highlighted_tab,
         frame::Context,
         navigation::{Origin, Prepared, reveal_lesson_panel, words},
         saved_progress::SavedProgress,
         session_local::SessionLocal,
     },
     share, share_url,
+    tab::Tab,
 };
 use session::{
     Seek,
@@ -26,6 +28,9 @@ use ui_base::{
     },
 };
 use ui_host::host::{Host, PlaybackClock, Session};
+
+/// The key under which the tab that a challenge was opened in is saved with its session.
+const ORIGIN_STATE_KEY: &str = "challenge";
 
 /// Returns the key in the saved progress that records that a challenge of this kind was solved.
 pub(super) fn solved_progress_key(kind: TaskKind) -> String {
@@ -47,6 +52,7 @@ pub(super) struct Attempt {
     result_payload: Option<Rc<Vec<u8>>>,
     /// The number of times that the challenge was graded.
     gradings: u32,
+    pub(super) shows_hint: bool,
     /// Whether the user has revealed the solution.
     pub(super) gave_up: bool,
     /// Whether copying a link succeeded, or `None` if the user hasn't tried.
@@ -61,6 +67,7 @@ thread_local! {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum ChallengeAction {
     Submit,
+    ToggleHint,
     /// Reveals a solution. Solving the challenge afterward is not recorded as progress.
     GiveUp,
     /// Restarts the challenge on a new branch.
@@ -130,6 +137,7 @@ impl Controller {
                 }
                 self.should_focus_result.replace(true);
             }
+            ChallengeAction::ToggleHint => self.update(|attempt| attempt.shows_hint ^= true),
             ChallengeAction::GiveUp => self.update(|attempt| attempt.gave_up = true),
             ChallengeAction::Retry => {
                 host.seek(Seek::To(START_TIME));
@@ -185,9 +193,16 @@ pub(in crate::screens) async fn prepare(host: &Host, name: &str, origin: Origin)
         Origin::History => false,
     };
     if let Some(task) = Task::from_name(name).filter(is_new) {
+        let tab = highlighted_tab(host);
         open_session(host, task).await?;
+        host.set_panel_state(ORIGIN_STATE_KEY, tab.as_str().to_owned());
     }
     Ok(None)
+}
+
+/// Whether the active session's challenge was opened in the Puzzles tab. The catalog lists challenges too.
+pub(in crate::screens) fn is_from_puzzles(host: &Host) -> bool {
+    host.panel_state(ORIGIN_STATE_KEY) == Tab::Puzzles.as_str()
 }
 
 /// Opens a new session for a challenge, fetching its database if needed. If the current session

@@ -1,8 +1,7 @@
-//! Renders challenges, which the user solves without help: the instructions, the timer, and the
-//! result after submitting.
+//! Renders challenges, in which the user repairs a cluster against the clock: the instructions, the
+//! help, the timer, and the result after submitting.
 
 mod actions;
-mod clock;
 
 use yew::prelude::*;
 
@@ -11,20 +10,20 @@ use super::{
     library, navigation,
     saved_progress::SavedProgress,
 };
-use crate::sheet::Exercise;
-pub(super) use actions::prepare;
+use crate::{sheet::Exercise, time_label::TimeLabel};
 use actions::{Attempt, ChallengeAction, Controller, use_controller};
-use clock::{ChallengeTimer, format_minutes_seconds};
+pub(super) use actions::{is_from_puzzles, prepare};
 use session::{
     lesson::Released,
     sheet::Sheet,
-    task::{Task, TaskKind, TaskResult},
+    task::{START_TIME, Task, TaskKind, TaskResult},
 };
 use ui_base::{
-    components::{GoalState, ListRow, goal_mark},
+    components::{Button, GoalState, ListRow, Notice, Size, goal_mark},
     drawing::{
+        formatting::format_minutes_seconds,
         icon::{Glyph, icon},
-        prose::render_prose,
+        prose::{render_prose, strip_markup},
     },
     i18n::Strings,
     platform::{announce::Announcement, route::Screen},
@@ -110,6 +109,7 @@ pub(super) fn ChallengeScreen(context: &Context) -> Html {
             <div class="lesson-body task" data-testid="task">
                 <h2 tabindex="-1">{ (view.words.lesson.text)(&task.kind.title().to_model()) }</h2>
                 { render_instructions(view, task) }
+                { render_help(view, task) }
                 if let Some(result) = &view.attempt.result {
                     { render_result(view, task, result, render_result_actions(view, task)) }
                 }
@@ -125,7 +125,7 @@ pub(super) struct SheetProps {
     pub sheet: Sheet,
 }
 
-/// A lab sheet that contains a challenge. Unlike a standalone challenge, it does not offer the solution.
+/// A lab sheet that contains a challenge. Unlike a standalone challenge, it offers no help and no solution.
 #[component]
 pub(super) fn ChallengeInSheet(SheetProps { context, sheet }: &SheetProps) -> Html {
     let view = &Challenge::new(context, use_controller(context));
@@ -165,6 +165,25 @@ fn render_instructions(view: &Challenge<'_>, task: Task) -> Html {
     }
 }
 
+/// Renders the hint and the link to the related lesson.
+fn render_help(view: &Challenge<'_>, task: Task) -> Option<Html> {
+    let lesson = library::summary(task.kind.lesson_name())?;
+    let (words, shows_hint) = (view.words, view.attempt.shows_hint);
+    let hint = (words.task.hint)(task.kind);
+    let title = (words.task.related_lesson)((words.lesson.text)(&lesson.title));
+    let screen = Screen::lesson(&lesson.name, None);
+    Some(html! {
+        <div class="stack challenge-help">
+            <p class="inline">
+                <Button size={Size::Small} icon={Glyph::Hint} is_expanded={shows_hint}
+                    onclick={view.controller.on_click(ChallengeAction::ToggleHint)}>{ words.lesson.hint }</Button>
+                { navigation::render_link(&view.context.host.0, screen, "accent", title.into()) }
+            </p>
+            if shows_hint { <Notice>{ render_prose(hint) }<Announcement first={true} text={strip_markup(hint)} /></Notice> }
+        </div>
+    })
+}
+
 /// Renders the challenge's footer: the leave button, the timer and the submit button.
 fn render_footer(view: &Challenge<'_>, task: Task) -> Html {
     let strings = &view.words.task;
@@ -177,8 +196,10 @@ fn render_footer(view: &Challenge<'_>, task: Task) -> Html {
             // Hide the timer once the challenge is solved, since only the time in the result
             // counts.
             if view.attempt.result.as_ref().is_none_or(|verdict| !verdict.solved) {
-                <ChallengeTimer host={host.clone()} name={strings.time}
-                    most={(strings.minutes)(task.time_limit_minutes())} />
+                <span class="challenge-timer" role="timer" aria-label={strings.time}>
+                    <TimeLabel host={host.clone()} words={view.words} start={START_TIME} />
+                    <small class="text-caption">{ (strings.limit)(task.time_limit_minutes()) }</small>
+                </span>
             }
             <button class="legacy-button after" data-kind="main"
                 onclick={view.controller.on_click(ChallengeAction::Submit)}>{ strings.submit }</button>
@@ -248,8 +269,6 @@ fn render_result_actions(view: &Challenge<'_>, task: Task) -> Html {
     let strings = &view.words.task;
     let button =
         |label: &'static str, action: ChallengeAction| render_action_button(view, label, action);
-    let lesson = task.kind.lesson_name();
-    let head = library::summary(lesson);
     html! {
         <>
             <p class="besides">
@@ -257,12 +276,6 @@ fn render_result_actions(view: &Challenge<'_>, task: Task) -> Html {
                 <button type="button" class="legacy-button" data-kind="small" onclick={opens_random(view.context, task.kind)}>{ strings.new_variant }</button>
                 { button(strings.share_task, ChallengeAction::ShareChallenge) }
                 { button(strings.share_result, ChallengeAction::ShareResult) }
-                if let Some(head) = head {
-                    <button type="button" class="legacy-button" data-kind="small"
-                        onclick={view.context.opens(Screen::lesson(lesson, None))}>
-                        { icon(Glyph::Book) }{ (view.words.lesson.text)(&head.title) }
-                    </button>
-                }
             </p>
             <p class="aside" role="status" aria-live="off">{ render_copy_status(view) }</p>
             if view.attempt.gave_up || view.attempt.result.as_ref().is_some_and(|verdict| verdict.solved) {

@@ -106,7 +106,7 @@ fn render_menu(props: &Props) -> Html {
             if !props.is_presenting { <MenuItem onclick={props.on_workbench.clone()}>{ strings.open_in_workbench }</MenuItem> }
             <MenuItem onclick={move |_| snapshot_viewer::open_snapshot_viewer(&viewer_host, &JsValue::UNDEFINED)}>{ strings.database }</MenuItem>
             // The dialog saves a picture of the user's own session, which a puzzle does not show.
-            if props.tab != Tab::Puzzles {
+            if !matches!(props.shared_view, Some(SharedView::Page(Screen::Puzzle(_)))) {
                 <MenuItem onclick={save_picture::open_dialog_handler(host)}>{ strings.save_picture }</MenuItem>
             }
             <hr />

@@ -6,8 +6,8 @@ mod go_editor;
 mod header;
 mod playground;
 mod preview;
-mod scrubber;
 mod suggestions;
+mod time_bar;
 mod tour;
 mod undo;
 
@@ -106,7 +106,7 @@ pub(crate) fn Learn(props: &Props) -> Html {
     html! {
         <div class="learn" ref={root} data-testid="learn" data-tab={tab.as_str()} data-picture={tour.map(Tour::main_picture_name)}
             data-highlight={tour.map(Tour::highlighted_element_name)}>
-            <Header host={StableHost(host.clone())} {tab} is_presenting={ui_features::presentation::is_on()} settings={Route::current().settings()}
+            <Header host={StableHost(host.clone())} tab={screens::highlighted_tab(host)} is_presenting={ui_features::presentation::is_on()} settings={Route::current().settings()}
                 shared_view={screens::shared_view(host)}
                 prefs={props.prefs} on_prefs={&props.on_prefs} on_workbench={&props.on_workbench}>
                 { screens::lecture::render_navigation(pane).unwrap_or_default() }
@@ -128,7 +128,7 @@ pub(crate) fn Learn(props: &Props) -> Html {
                     <ContextProvider<TerminalLabels> context={labels}>
                         <Terminal key={host.session_id()} ..stable() />
                     </ContextProvider<TerminalLabels>>
-                    if tour.is_none() { <scrubber::Scrubber ..pane.clone() /> }
+                    if tour.is_none() { <time_bar::TimeBar ..pane.clone() /> }
                 </main>
                 // `Outlet` has its own popover, which also links to lessons.
                 if host.is_startup_complete() {

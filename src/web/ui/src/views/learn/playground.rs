@@ -6,7 +6,8 @@ use yew::prelude::*;
 use super::{suggestions::render_suggestions, undo::describe_undo};
 use ui_base::platform::{announce::Announcement, route::Screen};
 use ui_features::{
-    narration::render_recent_events, reconnect::render_reconnect_button, screens, tab::Tab,
+    narration::render_recent_events, persistence::is_restored_unchanged, presentation,
+    reconnect::render_reconnect_button, screens, tab::Tab,
 };
 use ui_host::{
     PanelProps,
@@ -39,23 +40,27 @@ pub(super) fn PlaygroundPanel(pane: &PanelProps) -> Html {
         .all
         .iter()
         .find(|watcher| watcher.first > watchers.head + 1);
+    let warning = match (&reconnection, future_watch) {
+        _ if !health.quorum => Some((strings.no_quorum)(
+            health.reachable_voter_count(),
+            health.voters.len(),
+        )),
+        (Some((member, _)), _) => Some((strings.endpoint_down)(member)),
+        (_, Some(watcher)) => Some((strings.future_watch)(watcher.first, watchers.head)),
+        _ => None,
+    };
+    let event = describe_undo(pane).or_else(|| {
+        (is_restored_unchanged(&host) && !presentation::is_on())
+            .then(|| pane.words.saved_session.restored.to_owned())
+    });
+    let sentences: Vec<String> = event.into_iter().chain(warning).collect();
     let (kind, text) = match *notice {
         Some((at, text)) if at == moment(&host) => (Some("notice"), text.to_owned()),
-        _ if !health.quorum => (
-            Some("alarm"),
-            (strings.no_quorum)(health.reachable_voter_count(), health.voters.len()),
+        _ if sentences.is_empty() => (None, strings.introduction.to_owned()),
+        _ => (
+            Some(if health.quorum { "notice" } else { "alarm" }),
+            sentences.join(pane.words.voice.sentence_separator),
         ),
-        _ => match (&reconnection, future_watch) {
-            (Some((member, _)), _) => (Some("notice"), (strings.endpoint_down)(member)),
-            (_, Some(watcher)) => (
-                Some("notice"),
-                (strings.future_watch)(watcher.first, watchers.head),
-            ),
-            _ => match describe_undo(pane) {
-                Some(text) => (Some("notice"), text),
-                None => (None, strings.introduction.to_owned()),
-            },
-        },
     };
     let is_narrated = use_state(|| false);
     let toggle_narration = {

@@ -1,0 +1,63 @@
+//! What is wrong with a member. A challenge shows this under the member, instead of its latest write.
+
+use super::{ClusterRenderer, messages::Drawing};
+use session::task::TaskKind;
+use ui_base::{
+    drawing::{
+        geometry::{Point, Rect, Size, text::sans_width},
+        svg,
+    },
+    platform::route::Screen,
+};
+
+const BYTES_PER_KB: u64 = 1_000;
+const FONT_SIZE: f64 = 12.0;
+const LABEL_HEIGHT: f64 = 20.0;
+
+impl ClusterRenderer<'_> {
+    pub(super) fn render_condition(&self, kind: TaskKind, member: usize) -> Option<Drawing> {
+        // A lab sheet is graded, and finding the problem is part of it.
+        if let Some(Screen::Sheet(_)) = self.pane.host.page() {
+            return None;
+        }
+        let disk = self.cluster.members[member].disk;
+        let (label, filled) = match kind {
+            TaskKind::Full => self.describe_database_size(member)?,
+            _ if disk.wiped => (self.words.empty_disk.to_owned(), 0.0),
+            _ if disk.damaged => (self.words.damaged_log.to_owned(), 0.0),
+            _ => return None,
+        };
+        let size = Size::new(sans_width(&label, FONT_SIZE) + 14.0, LABEL_HEIGHT);
+        let (at, margin) = (self.layout.members[member], size.w / 2.0 + 2.0);
+        let center = Point::new(
+            at.x.min(self.layout.size.w - margin).max(margin),
+            at.y + self.layout.radius + 5.0,
+        );
+        let area = Rect::centered(center, size);
+        let gauge = Rect {
+            w: area.w * filled,
+            ..area
+        };
+        let class = match kind == TaskKind::Full && filled <= 0.5 {
+            true => "member-condition",
+            false => "member-condition member-condition--bad",
+        };
+        let parts = vec![
+            svg::rect("member-condition__box", area, 4.0),
+            svg::rect("member-condition__gauge", gauge, 4.0),
+            svg::text("middle", center, FONT_SIZE, label),
+        ];
+        Some((svg::group(class, parts), Some(area)))
+    }
+
+    /// Returns a label with the size of the member's database, and the share of the quota that it uses.
+    fn describe_database_size(&self, member: usize) -> Option<(String, f64)> {
+        let (size, quota) = self.pane.host.read(|session| {
+            let world = session.world();
+            let size = world.node(member)?.state().file_bytes();
+            Some((size, world.config().flags.quota()))
+        })?;
+        let label = format!("{} / {} kB", size / BYTES_PER_KB, quota / BYTES_PER_KB);
+        Some((label, (size as f64 / quota as f64).min(1.0)))
+    }
+}

@@ -1,0 +1,105 @@
+//! Whether time is passing, including the two cases in which a playing clock waits for the user.
+
+use std::cell::Cell;
+
+use super::{Host, Session, visible_shells::active_shell_name};
+use session::{
+    play,
+    task::START_TIME,
+    view::{ElectionOutlook, ShellState, Traffic},
+};
+
+/// What the clock is doing, in the terms that the time label uses.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TimeState {
+    Running,
+    Paused,
+    /// A command is being typed, and a lease must not expire meanwhile.
+    WaitingForTyping,
+    /// A challenge's timer starts with its first command.
+    WaitingForFirstCommand,
+    Past,
+}
+
+#[derive(Default)]
+pub(super) struct Typing {
+    /// Whether the screen makes the clock wait while the user types.
+    pauses_clock: Cell<bool>,
+    /// Whether the focused prompt contains text.
+    is_active: Cell<bool>,
+}
+
+impl Host {
+    pub fn time_state(&self) -> TimeState {
+        if self.read(Session::is_in_past) {
+            TimeState::Past
+        } else if !self.inner.clock.borrow().is_advancing() {
+            TimeState::Paused
+        } else {
+            self.reason_to_wait().unwrap_or(TimeState::Running)
+        }
+    }
+
+    /// Sets whether the clock waits while the user types. A screen that turns this on must show the time label.
+    pub fn set_pauses_for_typing(&self, pauses: bool) {
+        self.inner.typing.pauses_clock.set(pauses);
+        self.request_frame();
+    }
+
+    /// Records whether the focused prompt contains text.
+    pub fn set_typing(&self, is_typing: bool) {
+        let typing = &self.inner.typing;
+        if typing.is_active.replace(is_typing) != is_typing && typing.pauses_clock.get() {
+            self.notify_changed();
+            self.request_frame();
+        }
+    }
+
+    /// Returns why a playing clock stands still, if it does. It never waits during a jump, or with
+    /// external clients, which run in real time.
+    pub(super) fn reason_to_wait(&self) -> Option<TimeState> {
+        let (clock, typing) = (self.inner.clock.borrow(), &self.inner.typing);
+        if !clock.is_learn_view
+            || !clock.playing
+            || clock.goal_run.is_some()
+            || clock.has_external_clients
+        {
+            None
+        } else if typing.pauses_clock.get() && typing.is_active.get() {
+            (self.are_input_queues_empty() && self.read(is_at_rest))
+                .then_some(TimeState::WaitingForTyping)
+        } else {
+            // An editor is not an input until it saves.
+            (self.read(is_untouched_challenge)
+                && !self.is_app_handling_input(&active_shell_name(self)))
+            .then_some(TimeState::WaitingForFirstCommand)
+        }
+    }
+}
+
+/// Whether the earlier commands have had all their effects, and none of them is reading the typed text.
+fn is_at_rest(session: &Session) -> bool {
+    !session.has_work_in_progress()
+        && session.traffic() == Traffic::Quiet
+        && matches!(
+            session.health().election,
+            ElectionOutlook::None | ElectionOutlook::Idle
+        )
+        && !play::is_delivering_events(session)
+        && session
+            .shells()
+            .iter()
+            .all(|shell| shell.state != ShellState::Reading)
+}
+
+/// The clock stops just after `START_TIME`, so that rewinding to that time takes back every command.
+fn is_untouched_challenge(session: &Session) -> bool {
+    session.now() > START_TIME
+        && session.task().is_some()
+        && session
+            .journal()
+            .entries
+            .iter()
+            .next_back()
+            .is_none_or(|entry| entry.stamp.time < START_TIME)
+}

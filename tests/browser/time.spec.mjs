@@ -1,0 +1,132 @@
+// The time bar and its label, and the cases in which the clock waits for the user.
+
+import { violations } from "./axe.mjs";
+import { Learner } from "./learn.mjs";
+import { Student } from "./lessons.mjs";
+import { expect, test } from "./playwright/fixtures.mjs";
+
+const PHONE = { width: 390, height: 664 };
+
+const openPlayground = (browser, appUrl, options) =>
+  Learner.open(browser, appUrl, { query: "&mode=playground", reducedMotion: "reduce", ...options });
+
+/** Returns the simulated microseconds that pass during the next 20 animation frames. */
+const elapsedTime = (user) =>
+  user.page.evaluate(async () => {
+    const start = window.etcdscope.position().end;
+    for (let frame = 0; frame < 20; frame += 1) await new Promise(requestAnimationFrame);
+    return window.etcdscope.position().end - start;
+  });
+
+test("time: the playground's clock waits while a command is typed", async ({ browser, appUrl }) => {
+  const user = await openPlayground(browser, appUrl);
+  const label = user.byTestId("time-label");
+  await user.enter("lease grant 60", "granted");
+  await expect(label).toHaveText(/^Running \d+:\d\d$/);
+  await user.prompt().pressSequentially("put a 1 --lease=$LEASE");
+  await expect(label).toHaveText("Paused while you type");
+  expect(await elapsedTime(user)).toBe(0);
+
+  await user.prompt().blur();
+  await expect(label).toHaveText(/^Running/);
+  await user.prompt().focus();
+  await expect(label).toHaveText("Paused while you type");
+  await user.page.evaluate(() => window.etcdscope.exec("etcdctl put from-api 1"));
+  await user.prompt().press("Enter");
+  await expect(user.byTestId("health-revision")).toHaveText("r3");
+  await expect(label).toHaveText(/^Running/);
+
+  await user.enter("sim kill infra1", "infra1 killed");
+  await user.prompt().pressSequentially("g");
+  await user.health("leader", /infra[23]/);
+  await expect(label).toHaveText("Paused while you type");
+  await user.leave();
+});
+
+test("time: the clock waits neither for a running command's input nor in the Workbench", async ({
+  browser,
+  appUrl,
+}) => {
+  const user = await openPlayground(browser, appUrl);
+  await user.enter("read name; echo got $name", "read");
+  await user.prompt().pressSequentially("Ann");
+  expect(await elapsedTime(user)).toBeGreaterThan(0);
+  await user.prompt().press("Enter");
+  await user.printed(/^got Ann$/);
+  await user.button("Workbench").click();
+  await user.page.locator(".app #command").pressSequentially("put a");
+  expect(await elapsedTime(user)).toBeGreaterThan(0);
+  await user.leave();
+});
+
+test("time: Skip advances a paused clock, and an expiry gets a named mark", async ({ browser, appUrl }) => {
+  const user = await openPlayground(browser, appUrl);
+  await user.button("Pause time").click();
+  await user.page.evaluate(async () => {
+    await window.etcdscope.exec("etcdctl lease grant 3");
+    await window.etcdscope.exec("etcdctl put a 1 --lease=$LEASE");
+  });
+  const before = await user.page.evaluate(() => window.etcdscope.position().end);
+  await user.button("Skip 5 s").click();
+  await expect.poll(() => user.page.evaluate(() => window.etcdscope.position().end)).toBe(before + 5_000_000);
+  await expect(user.byTestId("time-label")).toHaveText(/^Paused at \d+:\d\d$/);
+  await user.page.locator("[data-mark=lease]").hover({ force: true });
+  await expect(user.byTestId("scrubber")).toHaveAttribute("title", "revision 3");
+  expect(await violations(user.page)).toEqual([]);
+  await user.leave();
+});
+
+test("time: a restored session says so without covering the way back from the past", async ({ browser, appUrl }) => {
+  const user = await openPlayground(browser, appUrl);
+  await user.enter("put a 1", "OK");
+  await user.page.reload();
+  await expect(user.byTestId("playground-note")).toHaveText("Your last session was restored.");
+  await user.byTestId("scrubber").press("ArrowLeft");
+  await user.button("Back to now").click({ timeout: 10_000 });
+  await expect(user.byTestId("status")).toHaveAttribute("data-past", "false");
+  await user.leave();
+});
+
+test("time: a phone shows the picture of the latest write or fault, above the prompt", async ({ browser, appUrl }) => {
+  const user = await openPlayground(browser, appUrl, { viewport: PHONE });
+  const [store, cluster] = [user.byTestId("store"), user.byTestId("stage")];
+  await expect(user.prompt()).toBeInViewport({ ratio: 1 });
+  await user.button("Kill the leader").click();
+  await expect(cluster).toBeInViewport({ ratio: 1 });
+  await expect(store).toBeHidden();
+  await user.health("leader", /infra[23]/);
+  await user.button("Write a key").click();
+  await expect(store).toBeVisible();
+  await user.button("What happened").click();
+  await user.byTestId("narration").scrollIntoViewIfNeeded();
+  await expect(user.byTestId("narration").getByText("is committed")).toBeInViewport({ ratio: 1 });
+  await user.button("Cluster").click();
+  await expect(cluster).toBeVisible();
+  await expect(user.byTestId("health-quorum")).toBeVisible();
+  expect(await violations(user.page)).toEqual([]);
+  await user.button("Run Go code").click();
+  await expect(user.page.locator(".learn-editor")).toBeInViewport({ ratio: 0.9 });
+  expect((await user.page.locator(".learn-editor").boundingBox()).width).toBeGreaterThan(PHONE.width - 40);
+  await user.leave();
+});
+
+const WAITING_TASKS = {
+  "core-elections": ["sim kill infra2", "put a 1", "sim kill infra1", "sim restart infra2"],
+  "core-leases": ["lease grant 3", "put api/addr host2 --lease=$LEASE", "put api/load 7 --lease=$LEASE"],
+};
+
+for (const [lesson, commands] of Object.entries(WAITING_TASKS)) {
+  test(`time: Skip becomes the main button once the task of ${lesson} needs time`, async ({ browser, appUrl }) => {
+    const student = await Student.open(browser, appUrl, { query: `&mode=learn&lesson=${lesson}&goto=4` });
+    await student.byTestId("task-goals").waitFor();
+    for (const command of commands) {
+      await expect(student.mainButton()).toHaveText("Hint 1/2");
+      await student.enter(command, command);
+    }
+    await expect(student.mainButton()).toHaveText("Skip 5 s");
+    await expect(student.button("Hint 1/2")).toBeEnabled();
+    await student.mainButton().click();
+    await expect(student.byTestId("task-solved")).toHaveText("Solved!");
+    await student.leave();
+  });
+}
