@@ -54,7 +54,7 @@ fn status_message(
             return None;
         }
         // An embed or a lesson that comes back as it was needs no explanation, and the playground
-        // has a sentence of its own.
+        // reports the restore in its guide.
         _ if is_restored_unchanged(host) && (browser::is_in_iframe() || is_in_learn()) => {
             return None;
         }

@@ -93,7 +93,7 @@ fn use_fill_command(events: &PromptEvents) {
     }));
 }
 
-/// Tells the host about text that no input event reports, such as a restored draft.
+/// Updates the typing state after each render, because a restored draft fires no input event.
 #[hook]
 fn use_typing_report(events: &PromptEvents) {
     let (events, host) = (events.clone(), events.props.host.clone());

@@ -72,8 +72,8 @@ pub(super) fn describe_moment(pane: &PanelProps, marks: &[Mark]) -> String {
     }
 }
 
-/// Returns the index of the mark that is nearest to the pointer. The slider covers the marks, so they get no
-/// pointer events of their own.
+/// Returns the index of the mark that is nearest to the pointer. The slider covers the marks, so they receive
+/// no pointer events.
 fn nearest_mark(event: &PointerEvent, count: usize) -> Option<usize> {
     let width = event.target_dyn_into::<HtmlInputElement>()?.client_width();
     let (width, x) = (
