@@ -248,8 +248,21 @@ async function missingCode(page) {
   }
 }
 
+async function stalledDownload(page) {
+  const host = await serveFaulty({ rest: ["stall"] });
+  try {
+    await page.go(`${host.url}?mode=playground&lang=en`);
+    await page.until(() => document.documentElement.dataset.rest === "here");
+    await page.click("button", "Pause time");
+    assert.equal(host.requests.filter((it) => it === "_start_rest.wasm-patch.xz").length, 2);
+  } finally {
+    host.close();
+  }
+}
+
 export const visits = [
   ["commands wait for missing code", missingCode],
+  ["a stalled download starts again", stalledDownload],
   ["the tour", tour],
   ["a first put", firstPut],
   ["the course, in Chinese", course],

@@ -41,6 +41,22 @@ export const importModule = (url) => import(url).catch(() => import(`${url}#${Da
  * @property {AbortSignal} [signal]
  */
 
+/**
+ * Passes a stream to `read`. Firefox logs an error if the body of a Response fails, so an aborted
+ * download rejects the result and leaves the body unfinished.
+ * @template Result
+ * @param {ReadableStream} stream @param {Download<Result>["read"]} read @param {AbortSignal} signal
+ */
+async function readStream(stream, read, signal) {
+  const { readable, writable } = new TransformStream();
+  const copied = stream.pipeTo(writable, { preventAbort: true }).catch((error) => {
+    signal.throwIfAborted();
+    return writable.abort(error);
+  });
+  const [result] = await Promise.all([read(new Response(readable, { headers: WASM_HEADERS })), copied]);
+  return result;
+}
+
 /** @template Result @param {Download<Result>} file @param {number} attempt @param {AbortController} stall */
 async function downloadOnce({ url, read, size, decoder, readAfter, signal }, attempt, stall) {
   let [timer, received] = [0, 0];
@@ -74,7 +90,7 @@ async function downloadOnce({ url, read, size, decoder, readAfter, signal }, att
         flush: () => clearTimeout(timer),
       }),
     );
-    return await read(new Response(module ? new module.default(body) : body, { headers: WASM_HEADERS }));
+    return await readStream(module ? new module.default(body) : body, read, stall.signal);
   } finally {
     clearTimeout(timer);
   }
