@@ -176,9 +176,9 @@ texts! {
         },
         |at, left| match left {
             Some((seconds, member)) => {
-                format!("{at} 的 put 将 key 绑定到该租约。{member} 上显示还剩 {seconds} 秒。")
+                format!("{at} 的 put 将 key 关联到该租约。{member} 上显示还剩 {seconds} 秒。")
             }
-            None => format!("{at} 的 put 将 key 绑定到该租约。当前没有 Leader 为其计时。"),
+            None => format!("{at} 的 put 将 key 关联到该租约。当前没有 Leader 为其计时。"),
         };
 
     /// Explains an empty `lease` field. Takes the revision of the put, and the previous version's
@@ -192,7 +192,7 @@ texts! {
             None => format!("The put at {at} didn't specify a lease, so the key never expires."),
         },
         |at, before| match before {
-            Some(lease) => format!("{at} 的 put 没有指定租约，因此 key 已与租约 {lease} 解绑。"),
+            Some(lease) => format!("{at} 的 put 没有指定租约，因此 key 已与租约 {lease} 解除关联。"),
             None => format!("{at} 的 put 没有指定租约，因此 key 不会到期。"),
         };
 }

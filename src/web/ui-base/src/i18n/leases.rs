@@ -154,7 +154,7 @@ texts! {
     /// Follows `next_expiry` if the lease has no keys.
     revoke_without_keys: &'static str =
         "No keys are attached to the lease, so revoking it doesn't create a revision.",
-        "该租约没有绑定 key，撤销时不会产生新的 revision。";
+        "该租约没有关联的 key，撤销时不会产生新的 revision。";
 
     /// Explains that a new leader extended every lease. Takes the leader and the time.
     promoted: fn(&str, &str) -> String =
