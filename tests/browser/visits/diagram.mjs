@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { LAPTOP, PHONE } from "../lessons.mjs";
 
 /** Runs in the page. Lists the parts of the diagram that overlap, are clipped or are too small. */
-function findLayoutProblems(svg) {
+export function findLayoutProblems(svg) {
   const panel = svg.getBoundingClientRect();
   const find = (selector) =>
     [...svg.querySelectorAll(selector)].map((element) => ({

@@ -116,10 +116,6 @@ texts! {
     repair_link: &'static str = "Repair this link", "修复这条链路";
     /// Labels the end of a member's Raft log.
     log: &'static str = "log", "日志";
-    /// The legend for the information below each member in the playground.
-    legend: &'static str =
-        "Squares: each server’s latest log entries. Gray: no key. Dashed: unconfirmed. ×:\u{a0}dropped.",
-        "每个方块是日志里的一次变更，颜色与 key 相同。虚线表示它还不知道已提交，× 表示已丢弃。";
     /// The connectivity status. Takes the number of voters that can reach each other, the total
     /// number of voters and the quorum size.
     connected: fn(usize, usize, usize) -> String =

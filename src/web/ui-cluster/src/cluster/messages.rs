@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::ClusterRenderer;
+use super::{CROWDED_WIDTH, ClusterRenderer};
 use crate::diagram::{
     client::{client_size, render_client_body},
     flight::{FlightPath, Timing},
@@ -28,7 +28,7 @@ use ui_base::{
 };
 use units::Micros;
 
-const MAX_CLIENTS: usize = 4;
+const MAX_CLIENTS: usize = 5;
 const ORIGIN: Point = Point::new(0.0, 0.0);
 /// The number of heartbeats that one moving dot represents. Ten heartbeats a second are too many to
 /// follow.
@@ -70,17 +70,14 @@ fn shorten_key(key: &[u8], max_chars: usize) -> String {
 
 impl ClusterRenderer<'_> {
     fn label_for_put(&self, key: &[u8], value: &[u8]) -> String {
-        let max_chars = if self.layout.members.len() > 3 && self.layout.size.w < 500.0 {
-            5
-        } else if self.layout.members.len() <= 3 && self.layout.size.w > 600.0 {
-            15
-        } else {
-            9
-        };
-        let value = text::elide_middle(
-            &formatting::truncate_and_escape_bytes(value, 40).0,
-            max_chars - 1,
-        );
+        let (members, width) = (self.layout.members.len(), self.layout.size.w);
+        let value = formatting::truncate_and_escape_bytes(value, 40).0;
+        // A few letters each of the key and the value would identify neither.
+        if members > 3 && width < CROWDED_WIDTH {
+            return text::elide_middle(&value, if self.layout.is_phone_sized() { 8 } else { 13 });
+        }
+        let max_chars = if members <= 3 && width > 600.0 { 15 } else { 9 };
+        let value = text::elide_middle(&value, max_chars - 1);
         let label = format!("{} = {value}", shorten_key(key, max_chars));
         // Two labels must fit side by side.
         let fits =

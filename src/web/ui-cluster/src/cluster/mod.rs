@@ -47,6 +47,8 @@ use units::Micros;
 
 /// The size assumed for the diagram until its element has been measured.
 const DEFAULT_SIZE: Size = Size::new(860.0, 400.0);
+/// The width below which a diagram with more than three members shows less.
+const CROWDED_WIDTH: f64 = 500.0;
 /// The number of entries read from the end of each member's log.
 const LOG_TAIL_LEN: u64 = 10;
 
@@ -141,7 +143,11 @@ pub fn ClusterPicture(props: &Props) -> Html {
     let spotlight = use_spotlight();
     let (open, on_act) = use_overlay(&pane.host);
     let cluster = pane.host.cluster();
-    let has_second_row = props.staging.is_none() || measured.h > 300.0;
+    let has_second_row = match props.staging {
+        Some(_) => measured.h > 300.0,
+        // In a narrow ring of five, the links would run through the logs.
+        None => cluster.members.len() <= 3 || measured.w >= CROWDED_WIDTH,
+    };
     let layout = Layout::new(
         cluster.members.len(),
         measured,
@@ -207,7 +213,6 @@ pub fn ClusterPicture(props: &Props) -> Html {
                 </svg>
             </div>
             <p data-kind={kind} data-testid="cluster-summary">{ for (0..cluster.voters).map(dot) }{ summary }</p>
-            if props.staging.is_none() { <small>{ picture.words.legend }</small> }
             { landing }
             if let (Some(moves), Overlay::Member(member)) = (picture.moves(), open) {
                 { render_move_menu(&MenuContext { open, strings: pane.words, stage: &section, on_action: &on_act, in_challenge: false }, &cluster, member, moves) }

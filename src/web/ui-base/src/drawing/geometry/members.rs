@@ -76,7 +76,7 @@ pub const ROLE_RADIUS: f64 = 27.0;
 const MIN_RADIUS: f64 = 20.0;
 /// The radius at which a member switches to the smallest font.
 const SMALL_RADIUS: f64 = 23.0;
-const LOG_ROW_SIZE: Size = Size::new(96.0, 14.0);
+pub(super) const LOG_ROW_SIZE: Size = Size::new(96.0, 14.0);
 
 /// The canvas size that shows all details of a cluster with up to three members.
 const NATURAL_SIZE: Size = Size::new(560.0, 230.0);
