@@ -18,12 +18,13 @@ const LOW = 240;
 /** Windows that the Learn view is drawn for, with the sizes of its store and cluster pictures there.
     The first whose query matches is used. Its drawings are scaled to fit until the app has loaded. */
 const LEARN_WINDOWS = [
-  ["(max-width: 620px)", [364, 170], [364, 415]],
-  ["(max-width: 999px)", [742, 270], [742, 595]],
-  ["(max-width: 1199px)", [382, 250], [570, 475]],
-  ["(min-width: 1800px) and (min-height: 900px)", [598, 360], [1233, 690]],
-  ["(min-height: 800px)", [459, 330], [909, 580]],
-  ["all", [435, 140], [859, 388]],
+  ["(max-width: 620px) and (max-height: 749px)", [364, 170], [356, 199]],
+  ["(max-width: 620px)", [364, 170], [356, 379]],
+  ["(max-width: 999px)", [742, 270], [734, 597]],
+  ["(max-width: 1279px)", [662, 136], [654, 290]],
+  ["(min-width: 1800px) and (min-height: 900px)", [486, 693], [802, 706]],
+  ["(min-height: 800px)", [363, 570], [598, 592]],
+  ["all", [343, 375], [565, 397]],
 ];
 
 const later = setTimeout;

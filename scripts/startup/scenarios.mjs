@@ -121,7 +121,12 @@ export const SCENARIOS = {
     ...COMMON_LESSONS.map((name) => ({ query: `?lesson=${name}`, steps: ["wait 1000", "press", "look"] })),
     {
       query: "?lesson=leases",
-      steps: ["click .go-toggle", "press", "click [data-testid=step-3] button", "click [data-act=catalog]"],
+      steps: [
+        "click .guide__tools [aria-pressed]",
+        "press",
+        "click [data-testid=step-3] button",
+        "click [data-act=catalog]",
+      ],
     },
     { query: "?mode=learn&lesson=partition&goto=3", inIframe: true, steps: ["press"] },
     ...["?mode=playground", WORKBENCH].map((query) => ({
@@ -155,7 +160,7 @@ export const SCENARIOS = {
     { query: "?mode=learn&lesson=core-leases&lang=en&theme=dark", inIframe: true, steps: ["press", "look"] },
     ...["core-keys", "leases"].map((name) => ({
       query: `?lesson=${name}`,
-      steps: ["click button.player-link", "wait 6000"],
+      steps: ["click .guide__tools button:not([aria-pressed])", "wait 6000"],
     })),
     { query: "?mode=lessons", steps: ["wait 500", "look", "click [data-testid=lesson-core-keys]", "press"] },
   ],

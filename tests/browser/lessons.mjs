@@ -133,7 +133,7 @@ export class Student extends Learner {
       const choices = this.page.getByRole("radio");
       if (await choices.count()) await choices.first().check();
       await this.finishStep(async () => {
-        const current = ".player-commands [data-current]";
+        const current = ".command-card [data-current]";
         // The list disappears when the step finishes, which can happen between the two counts.
         if ((await this.inView(current)) < (await this.page.locator(current).count()))
           problem("the command is not in view");

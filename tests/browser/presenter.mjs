@@ -12,14 +12,14 @@ async function settledScreen() {
     stillFrames = isPlaying ? 0 : stillFrames + 1;
     await new Promise(requestAnimationFrame);
   }
-  const text = document.querySelector(".player-text");
+  const text = document.querySelector(".player .guide__body");
   const all = (selector, read) => [...document.querySelectorAll(selector)].map(read);
   return {
     title: text.querySelector("h1").innerText,
     text: text.innerText,
     isFinished: text.dataset.finished === "true",
     isLast: button().dataset.clicker === undefined,
-    commandsRun: all(".player-commands [data-ran=true]", () => 1).length,
+    commandsRun: all(".command-card [data-ran=true]", () => 1).length,
     members: all(".learn-member", (member) => member.textContent),
     log: all(".log-picture tbody tr", (row) => row.textContent),
   };

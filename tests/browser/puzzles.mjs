@@ -61,7 +61,7 @@ export class Puzzler extends Learner {
       await this.reach(this.page.locator(`#txn-${part}`));
       await this.page.keyboard.insertText(lines.splice(0, lines.indexOf("") + 1).join("\n"));
     }
-    await this.activate(this.page.locator(".puzzle-txn .legacy-button").first());
+    await this.activate(this.page.locator(".puzzle-txn .button").first());
   }
 
   async play(...moves) {
@@ -75,7 +75,7 @@ export class Puzzler extends Learner {
   }
 
   stars(count) {
-    return this.page.locator(`.puzzle-links .puzzle-stars[aria-label^="${count} "]`).waitFor();
+    return this.page.locator(`.guide__top .puzzle-stars[aria-label^="${count} "]`).waitFor();
   }
 
   listedMoves() {

@@ -13,7 +13,7 @@ for (const [lesson, lang] of [
     await student.atStep(3);
     const answers = student.page.locator(".question label");
     await expect(answers).toHaveCount(3);
-    const buttonCard = await student.page.locator(".player-action").boundingBox();
+    const buttonCard = await student.page.locator(".guide__foot").boundingBox();
     for (const answer of await answers.all()) {
       await expect(answer).toBeInViewport({ ratio: 0.99 });
       const { y, height } = await answer.boundingBox();

@@ -26,7 +26,7 @@ async function search(browser, base) {
   await box.fill("split brain");
   await student.page.locator("[data-found=partition]").waitFor();
   await box.press("Enter");
-  await student.page.locator(".player-progress").getByText("Can etcd have a split brain?").waitFor();
+  await student.page.locator(".guide__top").getByText("Can etcd have a split brain?").waitFor();
   await student.leave();
 }
 

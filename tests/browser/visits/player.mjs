@@ -41,7 +41,7 @@ async function quiz(browser, base) {
 
 async function waits(browser, base) {
   const student = await Student.open(browser, base, { query: "&lesson=article&step=11" });
-  const status = student.page.locator(".player-buttons [role=status]");
+  const status = student.page.locator(".guide__foot [role=status]");
   await student.button("Run all 3").click();
   await status.getByText("Waiting for the lease to expire").waitFor();
   const { time } = await student.state();

@@ -26,7 +26,7 @@ async function firstLesson(browser, base) {
   await type(student, "");
   await type(student, "etcdctl del user/1 --prefix");
   await student.byTestId("task-feedback").getByText("User 10").first().waitFor();
-  assert.equal(await student.page.locator(".player-commands, .task-hints li").count(), 0);
+  assert.equal(await student.page.locator(".command-card, .task-hints li").count(), 0);
   assert.deepEqual(await violations(student.page), []);
   await student.page.reload();
   await student.byTestId("task-feedback").waitFor();

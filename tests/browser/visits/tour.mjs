@@ -80,7 +80,7 @@ async function election(browser, base) {
     const { width, height } = await learner.byTestId(id).boundingBox();
     return width * height;
   };
-  assert.ok((await area("stage")) > 2 * (await area("store")));
+  assert.ok((await area("stage")) > 1.5 * (await area("store")));
   await learner.page.locator(".heartbeat").first().waitFor();
   const stage = await learner.stage();
   await learner.byTestId("node-infra1").click();
@@ -162,7 +162,7 @@ async function byKeyboard(browser, base) {
 /** Runs in the page: finds what scrolls although it should fit. */
 function overflowing() {
   const found = [];
-  const caption = document.querySelector(".tour-caption");
+  const caption = document.querySelector(".tour .guide__body");
   if (caption.scrollHeight > caption.clientHeight + 1) found.push("the caption does not fit");
   const root = document.documentElement;
   if (root.scrollWidth > innerWidth || root.scrollHeight > innerHeight) found.push("the page scrolls");

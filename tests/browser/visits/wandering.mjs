@@ -31,7 +31,7 @@ async function ownWrite(browser, base) {
   await student.mainButton().click();
   await student.atStep(5);
   await student.page.reload();
-  await student.page.locator(".player-commands").getByText("--rev=7").waitFor();
+  await student.page.locator(".command-card").getByText("--rev=7").waitFor();
   await student.finishStep();
   assert.match(await student.page.locator("#step-then").innerText(), /Your put created revision 9/);
   await student.leave();
@@ -128,7 +128,7 @@ function describeScreen() {
   ];
   const text = [
     ...document.querySelectorAll(".tour, .player, .terminal, button, [role=menu], [role=dialog], [role=tooltip]"),
-  ].map((part) => part.textContent + part.ariaLabel);
+  ].map((part) => part.textContent.replace(part.querySelector(".time-label")?.textContent ?? "", "") + part.ariaLabel);
   const scrolls = [...document.querySelectorAll("main *")]
     .map((element) => element.scrollTop + element.scrollLeft)
     .filter(Boolean);

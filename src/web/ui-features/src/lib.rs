@@ -4,6 +4,7 @@
 pub mod article;
 pub mod class;
 pub mod glossary_popover;
+pub mod guide;
 pub mod homework;
 pub mod link_notice;
 pub mod narration;

@@ -3,7 +3,10 @@
 use yew::prelude::*;
 
 use session::{Action, Session, view::Power};
-use ui_base::i18n::Strings;
+use ui_base::{
+    components::{Button, Size},
+    i18n::Strings,
+};
 use ui_host::host::Host;
 
 /// If a shell's member is down, returns its name and a button that moves its shells to the leader.
@@ -28,6 +31,6 @@ pub fn render_reconnect_button(host: &Host, words: &Strings) -> Option<(String, 
     };
     Some((
         down.name.clone(),
-        html! { <button type="button" {onclick}>{ (words.learn.use_member)(&leader.name) }</button> },
+        html! { <Button size={Size::Small} {onclick}>{ (words.learn.use_member)(&leader.name) }</Button> },
     ))
 }

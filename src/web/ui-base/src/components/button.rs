@@ -50,6 +50,11 @@ pub struct ButtonProps {
     pub onclick: Option<Callback<MouseEvent>>,
     #[prop_or_default]
     pub disabled: bool,
+    /// Looks disabled, but keeps the keyboard focus. `onclick` is still called.
+    #[prop_or_default]
+    pub is_unavailable: bool,
+    #[prop_or_default]
+    pub is_pressed: Option<bool>,
     #[prop_or_default]
     pub is_expanded: Option<bool>,
     #[prop_or_default]
@@ -72,6 +77,8 @@ pub fn Button(props: &ButtonProps) -> Html {
         target: props.target,
         onclick: props.onclick,
         disabled: props.disabled,
+        is_unavailable: props.is_unavailable,
+        is_pressed: props.is_pressed,
         is_expanded: props.is_expanded,
         title: props.title,
         lang: props.lang,
@@ -91,6 +98,8 @@ pub struct IconButtonProps {
     pub onclick: Option<Callback<MouseEvent>>,
     /// The accessible name and the tooltip.
     pub label: AttrValue,
+    #[prop_or_default]
+    pub act: Option<AttrValue>,
 }
 
 /// A button without text. Use it only for close, remove, back and the phone's menu.
@@ -103,6 +112,7 @@ pub fn IconButton(props: &IconButtonProps) -> Html {
         onclick: props.onclick,
         label: Some(props.label.clone()),
         title: Some(props.label),
+        act: props.act,
         ..Control::default()
     }
     .render(icon(props.icon))

@@ -47,6 +47,8 @@ pub(super) struct Control {
     pub is_checked: Option<bool>,
     pub is_current: bool,
     pub disabled: bool,
+    pub is_unavailable: bool,
+    pub is_pressed: Option<bool>,
 }
 
 impl Control {
@@ -73,6 +75,7 @@ impl Control {
                 aria-label={self.label} aria-description={description} title={self.title} lang={self.lang}
                 aria-keyshortcuts={self.shortcut} aria-expanded={self.is_expanded.map(as_text)}
                 aria-checked={self.is_checked.map(as_text)} aria-current={self.is_current.then_some("true")}
+                aria-pressed={self.is_pressed.map(as_text)} aria-disabled={self.is_unavailable.then_some("true")}
                 data-testid={self.test_id} data-act={self.act} disabled={self.disabled} onclick={self.onclick}>
                 { children }
             </@>

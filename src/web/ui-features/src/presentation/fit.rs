@@ -46,7 +46,7 @@ fn find(selector: &str) -> Option<HtmlElement> {
 }
 
 fn fit_text() -> Option<()> {
-    let text = find(".player-text, .puzzle-guide, .slide-text")?;
+    let text = find(":is(.player, .puzzle) .guide__body, .slide-text")?;
     // Each attempt costs a layout, and the pictures change on every frame.
     let key = format!(
         "{} {} {}",

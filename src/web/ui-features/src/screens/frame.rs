@@ -6,7 +6,6 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::{
-    MAIN_BUTTON_ID,
     current::{activity_screen, highlighted_tab},
     files,
     lecture::Place,
@@ -14,7 +13,10 @@ use super::{
     pictures::Pictures,
     saved_progress::SavedProgress,
 };
-use crate::tab::Tab;
+use crate::{
+    guide::{MAIN_BUTTON_ID, Top},
+    tab::Tab,
+};
 use lesson::Reference;
 use session::play::Progress;
 use ui_base::{
@@ -133,17 +135,21 @@ impl Frame<'_> {
             Tab::Puzzles => (Tab::Puzzles.screen(), words.puzzle.all_puzzles),
             _ => (Screen::Catalog, words.lesson.all),
         };
+        let back = html! {
+            <button type="button" class="guide__back" data-act="catalog" onclick={context.opens(parent)}>
+                { icon(Glyph::Left) }{ parent_label }
+            </button>
+        };
         let panel = html! {
             <aside class="legacy-panel lesson" aria-label={words.app.lesson} data-testid="story"
-                data-open={(!context.is_collapsed).to_string()} ondragover={files::allow_drop}
+                data-open={(!context.is_collapsed).to_string()} data-density={(!context.is_in_learn).then_some("compact")}
+                ondragover={files::allow_drop}
                 ondrop={files::text_drop_handler(&context.host.0)}>
                 <PageTitle text={words.page_title(self.title)} />
                 if !context.is_in_learn {
                     <div class="panel-head">{ self.render_header(context) }</div>
                 } else if !self.is_catalog {
-                    <button type="button" class="player-back" data-act="catalog" onclick={context.opens(parent)}>
-                        { icon(Glyph::Left) }{ parent_label }
-                    </button>
+                    <>{ Top { label: back, ..Top::default() }.render() }</>
                 }
                 if !context.is_collapsed { { context.render_error() }{ body } }
                 { render_announcement(self.announcement) }

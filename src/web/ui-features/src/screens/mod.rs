@@ -39,9 +39,6 @@ pub use player::detour_note;
 use ui_base::{command::Layout, drawing::memo::AlwaysEqual, platform::route::Screen};
 use ui_host::{PanelProps, host::Session};
 
-/// The element ID of the main button in the tour and in lessons.
-pub const MAIN_BUTTON_ID: &str = "tour-button";
-
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
     pub pane: PanelProps,

@@ -10,7 +10,11 @@ use super::{
     library, navigation,
     saved_progress::SavedProgress,
 };
-use crate::{sheet::Exercise, time_label::TimeLabel};
+use crate::{
+    guide::{Foot, render_tool},
+    sheet::Exercise,
+    time_label::TimeLabel,
+};
 use actions::{Attempt, ChallengeAction, Controller, use_controller};
 pub(super) use actions::{is_from_puzzles, prepare};
 use session::{
@@ -19,7 +23,7 @@ use session::{
     task::{START_TIME, Task, TaskKind, TaskResult},
 };
 use ui_base::{
-    components::{Button, GoalState, ListRow, Notice, Size, goal_mark},
+    components::{Button, GoalState, ListRow, Notice, Size, Variant, goal_mark},
     drawing::{
         formatting::format_minutes_seconds,
         icon::{Glyph, icon},
@@ -106,8 +110,8 @@ pub(super) fn ChallengeScreen(context: &Context) -> Html {
     };
     frame.render(context, html! {
         <>
-            <div class="lesson-body task" data-testid="task">
-                <h2 tabindex="-1">{ (view.words.lesson.text)(&task.kind.title().to_model()) }</h2>
+            <div class="lesson-body guide__body task" data-testid="task">
+                <h2 class="text-title" tabindex="-1">{ (view.words.lesson.text)(&task.kind.title().to_model()) }</h2>
                 { render_instructions(view, task) }
                 { render_help(view, task) }
                 if let Some(result) = &view.attempt.result {
@@ -160,7 +164,7 @@ fn render_instructions(view: &Challenge<'_>, task: Task) -> Html {
     html! {
         <>
             <p class="wanted">{ render_prose((view.words.lesson.text)(&task.statement().to_model())) }</p>
-            <p class="aside">{ view.words.task.rules }</p>
+            <p class="aside text-caption">{ view.words.task.rules }</p>
         </>
     }
 }
@@ -188,23 +192,28 @@ fn render_help(view: &Challenge<'_>, task: Task) -> Option<Html> {
 fn render_footer(view: &Challenge<'_>, task: Task) -> Html {
     let strings = &view.words.task;
     let StableHost(host) = &view.context.host;
-    html! {
-        <div class="lesson-foot">
-            <button class="legacy-button leave" data-kind="quiet" onclick={view.context.leaves_activity()}>
-                { strings.leave }
-            </button>
-            // Hide the timer once the challenge is solved, since only the time in the result
-            // counts.
-            if view.attempt.result.as_ref().is_none_or(|verdict| !verdict.solved) {
+    // Once the challenge is solved, only the time in the result counts.
+    let is_open = view
+        .attempt
+        .result
+        .as_ref()
+        .is_none_or(|verdict| !verdict.solved);
+    let foot = Foot {
+        main: html! {
+            <Button variant={Variant::Primary} size={Size::Large} onclick={view.controller.on_click(ChallengeAction::Submit)}>{ strings.submit }</Button>
+        },
+        tools: render_tool(strings.leave, Some(view.context.leaves_activity())),
+        time: html! {
+            if is_open {
                 <span class="challenge-timer" role="timer" aria-label={strings.time}>
                     <TimeLabel host={host.clone()} words={view.words} start={START_TIME} />
                     <small class="text-caption">{ (strings.limit)(task.time_limit_minutes()) }</small>
                 </span>
             }
-            <button class="legacy-button after" data-kind="main"
-                onclick={view.controller.on_click(ChallengeAction::Submit)}>{ strings.submit }</button>
-        </div>
-    }
+        },
+        ..Foot::default()
+    };
+    html! { <div class="challenge-foot">{ foot.render() }</div> }
 }
 
 /// Renders the result of a submitted challenge: whether it is solved, the time taken, unmet goals
@@ -258,10 +267,7 @@ fn render_action_button(
     label: &'static str,
     action: ChallengeAction,
 ) -> Html {
-    html! {
-        <button type="button" class="legacy-button" data-kind="small"
-            onclick={view.controller.on_click(action)}>{ label }</button>
-    }
+    html! { <Button size={Size::Small} onclick={view.controller.on_click(action)}>{ label }</Button> }
 }
 
 /// Renders the buttons below a challenge result, such as retry, share and show the solution.
@@ -273,7 +279,7 @@ fn render_result_actions(view: &Challenge<'_>, task: Task) -> Html {
         <>
             <p class="besides">
                 { button(strings.try_again, ChallengeAction::Retry) }
-                <button type="button" class="legacy-button" data-kind="small" onclick={opens_random(view.context, task.kind)}>{ strings.new_variant }</button>
+                <Button size={Size::Small} onclick={opens_random(view.context, task.kind)}>{ strings.new_variant }</Button>
                 { button(strings.share_task, ChallengeAction::ShareChallenge) }
                 { button(strings.share_result, ChallengeAction::ShareResult) }
             </p>

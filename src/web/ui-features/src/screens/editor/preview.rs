@@ -5,6 +5,7 @@ use yew::prelude::*;
 use super::{EditorView, Validation};
 use lesson::{Question, Step, Text};
 use ui_base::{
+    components::Notice,
     drawing::{
         icon::{Glyph, icon},
         prose::render_prose,
@@ -67,7 +68,7 @@ fn render_step(strings: &Strings, index: usize, step: &Step, transcript: Option<
             if let Some(task) = &step.task {
                 <p><span class="task-badge">{ strings.course.your_turn }</span></p>
                 <ul>{ for task.goals.iter().filter(|goal| !goal.en.is_empty()).map(|goal| html! { <li>{ prose(goal) }</li> }) }</ul>
-                { for task.rules.iter().chain(&task.mistakes).map(|check| html! { <p class="detour">{ prose(&check.feedback) }</p> }) }
+                <div class="stack">{ for task.rules.iter().chain(&task.mistakes).map(|check| html! { <Notice>{ prose(&check.feedback) }</Notice> }) }</div>
             }
             { step.question.as_ref().map(question) }
             <pre lang="en">{ transcript.cloned().unwrap_or_else(commands) }</pre>

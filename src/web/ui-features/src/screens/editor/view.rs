@@ -13,6 +13,7 @@ use crate::{
 use lesson::parse;
 use session::play::LessonSource;
 use ui_base::{
+    components::Segmented,
     drawing::{
         icon::{Glyph, icon},
         memo::AlwaysEqual,
@@ -48,12 +49,9 @@ pub(super) fn Editor(props: &Props) -> Html {
         Validation::Passed => strings.passed,
         Validation::Outdated | Validation::Failed(..) => "",
     };
-    let tab = |label: &'static str, is_reference: bool| {
+    let on_side = {
         let choose = shows_reference.setter();
-        html! {
-            <button type="button" aria-pressed={(*shows_reference == is_reference).to_string()}
-                onclick={move |_| choose.set(is_reference)}>{ label }</button>
-        }
+        move |index| choose.set(index == 1)
     };
     html! {
         <div class="lesson-body own">
@@ -75,7 +73,10 @@ pub(super) fn Editor(props: &Props) -> Html {
                 }
             </div>
             <div class="own-side">
-                <div class="legacy-segmented" role="group" aria-label={strings.side_panel}>{ tab(strings.preview, false) }{ tab(strings.reference, true) }</div>
+                <div>
+                    <Segmented label={strings.side_panel} options={vec![strings.preview.to_owned(), strings.reference.to_owned()]}
+                        selected={usize::from(*shows_reference)} onselect={on_side} />
+                </div>
                 <div key={shows_reference.to_string()} class="own-pages" tabindex="0" role="group" aria-label={strings.side_panel}>
                     { if *shows_reference { render_reference(props.words) } else { render_preview(props.words, view) } }
                 </div>

@@ -7,13 +7,17 @@ use super::{
     texts::{in_language, use_texts},
 };
 use crate::{
-    presentation::Direction, screens::MAIN_BUTTON_ID, share::QrCodeButton, share_url::screen_url,
+    guide::{MainButton, Purpose},
+    presentation::Direction,
+    share::QrCodeButton,
+    share_url::screen_url,
 };
 use lesson::lecture::{Content, Lecture};
 use ui_base::{
     command::UiCommand,
+    components::IconButton,
     drawing::{
-        icon::{Glyph, icon},
+        icon::Glyph,
         prose::{render_prose, strip_markup},
     },
     i18n::Strings,
@@ -100,7 +104,21 @@ pub(super) fn Slide(Props { host, words, place }: &Props) -> Html {
     let toggle = Callback::from(move |()| is_revealed.set(!*is_revealed));
     let press = |direction| {
         let host = host.0.clone();
-        move |_| _ = press_clicker(&host, direction)
+        Callback::from(move |()| _ = press_clicker(&host, direction))
+    };
+    let forward = MainButton {
+        label: if hides_answer {
+            words.lecture.show_answer
+        } else {
+            words.learn.next
+        },
+        glyph: Glyph::Right,
+        purpose: Purpose::Advance,
+        test_id: "slide-button",
+        is_finished: false,
+        has_clicker: true,
+        on_press: press(Direction::Forward),
+        bindings: Html::default(),
     };
     html! {
         <section class="slide" data-testid="slide" aria-labelledby="slide-title">
@@ -115,14 +133,12 @@ pub(super) fn Slide(Props { host, words, place }: &Props) -> Html {
                 if place.index == 0 {
                     <small>{ words.teaching.clicker_help }</small>
                 } else {
-                    <button type="button" class="legacy-button" aria-label={words.teaching.step_back} onclick={press(Direction::Backward)}>{ icon(Glyph::Left) }</button>
+                    <IconButton icon={Glyph::Left} label={words.teaching.step_back} onclick={press(Direction::Backward).reform(drop)} />
                 }
                 if place.is_last() && !hides_answer {
                     <small>{ words.lecture.end }</small>
                 } else {
-                    <button type="button" id={MAIN_BUTTON_ID} data-playing="false" onclick={press(Direction::Forward)}>
-                        { icon(Glyph::Right) }{ if hides_answer { words.lecture.show_answer } else { words.learn.next } }
-                    </button>
+                    { forward.render() }
                 }
             </div>
         </section>

@@ -3,10 +3,13 @@
 use yew::prelude::*;
 
 use ui_base::{
+    components::Segmented,
     drawing::icon::{Glyph, icon},
     platform::announce,
 };
 use ui_host::PanelProps;
+
+const CLUSTER_SIZES: [usize; 3] = [3, 4, 5];
 
 /// The number of members, and the two groups as bit sets.
 #[derive(Clone, Copy, PartialEq)]
@@ -56,10 +59,9 @@ pub(super) fn Majorities(pane: &PanelProps) -> Html {
         let is_shared = selection.contains(0, member) && selection.contains(1, member);
         html! { <div data-shared={is_shared.to_string()}><span>{ &name }</span>{ cell(0) }{ cell(1) }</div> }
     };
-    let size_button = |members| {
-        html! {
-            <button type="button" aria-pressed={(members == selection.members).to_string()} onclick={select(Selection::new(members))}>{ (strings.members)(members) }</button>
-        }
+    let on_size = {
+        let state = state.setter();
+        move |index: usize| state.set(Selection::new(CLUSTER_SIZES[index]))
     };
     let result = minority.map_or_else(
         || (strings.overlap)(sizes[0], sizes[1], selection.members),
@@ -67,7 +69,8 @@ pub(super) fn Majorities(pane: &PanelProps) -> Html {
     );
     html! {
         <div class="majorities" data-testid="majorities">
-            <div class="legacy-segmented">{ for (3..=5).map(size_button) }</div>
+            <Segmented label={pane.words.learn.cluster} options={Vec::from(CLUSTER_SIZES.map(strings.members))}
+                selected={selection.members - CLUSTER_SIZES[0]} onselect={on_size} />
             <div class="majorities-grid">
                 <div><span />{ for strings.groups.map(|name| html! { <b>{ name }</b> }) }</div>
                 { for (0..selection.members).map(column) }

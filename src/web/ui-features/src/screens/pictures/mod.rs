@@ -16,7 +16,7 @@ use yew::prelude::*;
 
 use lesson::{Highlight, Lesson, Picture, Step, Target};
 use session::{PaneData, play::Progress};
-use ui_base::{drawing::spotlight::Spotlight, platform::browser};
+use ui_base::{components::Segmented, drawing::spotlight::Spotlight, platform::browser};
 use ui_cluster::{
     cluster::{ClusterPicture, LessonOptions},
     redis::RedisPanel,
@@ -190,24 +190,23 @@ pub(super) fn Pictures(props: &Props) -> Html {
             </div>
         }
     };
-    let tab = |picture: &Picture| {
-        let (chosen, picture) = (chosen.setter(), *picture);
-        html! {
-            <button type="button" aria-pressed={(current == Some(picture)).to_string()}
-                onclick={move |_| chosen.set(Some((step_id, picture)))}>
-                { (strings.pictures.title)(picture) }
-            </button>
-        }
-    };
+    let titles: Vec<String> = choices
+        .iter()
+        .map(|picture| (strings.pictures.title)(*picture).to_owned())
+        .collect();
+    let selected = choices
+        .iter()
+        .position(|picture| current == Some(*picture))
+        .unwrap_or(choices.len());
+    let choose = chosen.setter();
+    let onselect = move |index: usize| choose.set(Some((step_id, choices[index])));
     let labels = LessonOptions::terminal_labels(Some(&props.cluster_options()), strings);
     html! {
         <ContextProvider<Spotlight> context={spotlight.clone()}>
             <div class="pictures" data-count={pictures.len().to_string()}
                 data-commands={commands.to_string()} data-large-terminal={terminal_size} data-output={is_about_output.to_string()}>
                 <div key={props.visit} class="picture-cards">{ for pictures.iter().map(card) }</div>
-                <div key="tabs" class="legacy-segmented picture-tabs" role="group" aria-label={strings.pictures.tabs}>
-                    { for choices.iter().map(tab) }
-                </div>
+                <div key="tabs" class="picture-tabs"><Segmented label={strings.pictures.tabs} options={titles} {selected} {onselect} /></div>
             </div>
             <ContextProvider<TerminalLabels> context={labels}>
                 <Terminal key={props.visit} ..props.pane.clone() />

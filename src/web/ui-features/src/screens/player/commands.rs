@@ -1,4 +1,4 @@
-//! The card below a step's text in the Learn view: the step's commands and their Go equivalents,
+//! The foot of a guided step in the Learn view: the step's commands and their Go equivalents,
 //! what it is waiting for, and the main button that advances the lesson.
 
 use yew::prelude::*;
@@ -8,22 +8,26 @@ use super::{
     chip,
     view::{ClockState, Props},
 };
-use crate::screens::{MAIN_BUTTON_ID, lecture::Place};
+use crate::{
+    guide::{self, Foot, MainButton, Purpose, render_tool},
+    screens::lecture::Place,
+};
 use lesson::{Lesson, LessonLine, Step};
 use ui_base::{
     command::UiCommand,
+    components::{Button, IconButton, Variant},
     drawing::{
         command::render_command,
-        icon::{Glyph, icon},
+        icon::Glyph,
         prose::{self, strip_markup},
     },
     platform::{announce, browser, route::Screen},
 };
 
 /// The CSS selector for the command that is running or comes next.
-const CURRENT_COMMAND_SELECTOR: &str = ".player-commands [data-current]";
+const CURRENT_COMMAND_SELECTOR: &str = ".command-card [data-current]";
 
-pub(super) fn render_command_card(props: &Props, lesson: &Lesson, step: &Step) -> Html {
+pub(super) fn command_foot(props: &Props, lesson: &Lesson, step: &Step) -> Foot {
     let (strings, progress) = (&props.words.player, &props.seen);
     let is_finished = progress.is_finished();
     let is_hidden = props.hints <= step.hints.len()
@@ -72,7 +76,25 @@ pub(super) fn render_command_card(props: &Props, lesson: &Lesson, step: &Step) -
         None if needs_answer => props.words.teaching.answer_first,
         None => "",
     };
-    html! {
+    let is_unanswered =
+        step.question.is_some() && props.guess.is_none() && !progress.has_run_any_command();
+    let main = MainButton {
+        label,
+        glyph,
+        purpose: match () {
+            () if is_waiting => Purpose::Skip,
+            () if needs_answer => Purpose::Blocked,
+            () if is_unanswered && !is_finished => Purpose::AdvanceEarly,
+            () => Purpose::Advance,
+        },
+        test_id: "player-button",
+        is_finished,
+        // A press too many on the clicker must not leave the lesson.
+        has_clicker: !is_end,
+        bindings: html! { <>{ UiCommand::Continue.bind(&proceed) }if !is_end { { UiCommand::NextSlide.bind(&proceed) } }</> },
+        on_press: proceed,
+    };
+    let lead = html! {
         <>
             if !is_finished && !is_hidden && !step.lines.is_empty() {
                 if shows_go {
@@ -83,37 +105,31 @@ pub(super) fn render_command_card(props: &Props, lesson: &Lesson, step: &Step) -
                 }
                 { render_command_list(props, step) }
             }
-            <div key="buttons" class="player-buttons">
-                <div>
-                    if props.is_presenting {
-                        <button type="button" class="legacy-button" data-clicker="back" aria-label={props.words.teaching.step_back}
-                            title={props.words.teaching.step_back} onclick={props.on_click(LessonAction::StepBack)}>{ icon(Glyph::Left) }</button>
-                    }
-                    <p role="status" aria-live="off">{ announce::render_text_and_read_aloud(status) }</p>
-                    if is_finished {
-                        if !is_end || props.place.is_none() { { render_up_next(props, lesson) } }
-                    } else if !is_waiting && !needs_answer {
-                        if !step.go.is_empty() && !is_hidden { { render_comparison_toggle(props) } }
-                        if remaining > 1 && !is_hidden && !props.shows {
-                            <button type="button" class="player-link" onclick={checked_callback(props, LessonAction::RunAllCommands).reform(drop)}>{ (strings.run_all)(remaining) }</button>
-                        } else if remaining == 0 && !step.lines.is_empty() {
-                            <button type="button" class="player-link" onclick={props.on_click(LessonAction::RestartStep)}>
-                                { props.words.lesson.repeat_step }
-                            </button>
-                        }
-                    }
-                    if is_finished || (remaining == 0 && !progress.is_busy) { { render_run_again_button(props, step) } }
-                </div>
-                <button type="button" id={MAIN_BUTTON_ID} data-testid="player-button" data-playing={is_waiting.to_string()}
-                    // A press too many on the clicker must not leave the lesson.
-                    data-clicker={(!is_end).then_some("forward")} aria-disabled={needs_answer.then_some("true")}
-                    data-finished={is_finished.to_string()} onclick={proceed.reform(drop)}>
-                    { UiCommand::Continue.bind(&proceed) }
-                    if !is_end { { UiCommand::NextSlide.bind(&proceed) } }
-                    { icon(glyph) }{ label }
-                </button>
-            </div>
+            if is_finished && (!is_end || props.place.is_none()) { { render_up_next(props, lesson) } }
+            <p class="guide__status" role="status" aria-live="off">{ announce::render_text_and_read_aloud(status) }</p>
         </>
+    };
+    let tools = html! {
+        <>
+            if props.is_presenting {
+                <IconButton icon={Glyph::Left} label={props.words.teaching.step_back} onclick={props.on_click(LessonAction::StepBack)} />
+            }
+            if !is_finished && !is_waiting && !needs_answer {
+                if !step.go.is_empty() && !is_hidden { { render_comparison_toggle(props) } }
+                if remaining > 1 && !is_hidden && !props.shows {
+                    { render_tool(&(strings.run_all)(remaining), Some(checked_callback(props, LessonAction::RunAllCommands).reform(drop))) }
+                } else if remaining == 0 && !step.lines.is_empty() {
+                    { render_tool(props.words.lesson.repeat_step, Some(props.on_click(LessonAction::RestartStep))) }
+                }
+            }
+            if is_finished || (remaining == 0 && !progress.is_busy) { { render_run_again_button(props, step) } }
+        </>
+    };
+    Foot {
+        lead,
+        main: main.render(),
+        tools,
+        ..Foot::default()
     }
 }
 
@@ -195,13 +211,16 @@ fn render_up_next(props: &Props, lesson: &Lesson) -> Html {
     let title = title.map(|title| strip_markup((props.words.lesson.text)(title)));
     let is_last = props.seen.current_step + 1 == lesson.steps.len();
     let prefix = (is_last && title.is_some()).then_some(props.words.player.next);
-    html! { <div class="tour-next"><small>{ label }</small>{ prefix }{ title }</div> }
+    guide::render_up_next(
+        label,
+        &[prefix.unwrap_or_default(), &title.unwrap_or_default()].concat(),
+    )
 }
 
 pub(super) fn render_command_list(props: &Props, step: &Step) -> Html {
     browser::scroll_into_view_before_paint(CURRENT_COMMAND_SELECTOR);
     html! {
-        <ol key={props.seen.current_step} class="player-commands tour-commands" lang="en" tabindex="0" aria-label={props.words.player.commands}>
+        <ol key={props.seen.current_step} class="command-card" lang="en" tabindex="0" aria-label={props.words.player.commands}>
             { for (0..step.lines.len()).map(|index| render_command_row(props, &step.lines, index)) }
         </ol>
     }
@@ -238,8 +257,9 @@ fn render_command_row(props: &Props, lines: &[LessonLine], index: usize) -> Html
 
 fn render_comparison_toggle(props: &Props) -> Html {
     html! {
-        <button type="button" class="go-toggle" aria-pressed={props.shows_go.to_string()}
-            onclick={props.on_click(LessonAction::ShowGo(!props.shows_go))}>{ props.words.program.compare }</button>
+        <Button variant={Variant::Quiet} is_pressed={props.shows_go} onclick={props.on_click(LessonAction::ShowGo(!props.shows_go))}>
+            { props.words.program.compare }
+        </Button>
     }
 }
 
@@ -250,9 +270,6 @@ fn render_run_again_button(props: &Props, step: &Step) -> Option<Html> {
         .lines
         .iter()
         .rposition(|line| line.runs_program(name))?;
-    Some(html! {
-        <button type="button" class="player-link" onclick={checked_callback(props, LessonAction::RunCommand(index)).reform(drop)}>
-            { props.words.program.run_again }
-        </button>
-    })
+    let onclick = checked_callback(props, LessonAction::RunCommand(index)).reform(drop);
+    Some(render_tool(props.words.program.run_again, Some(onclick)))
 }

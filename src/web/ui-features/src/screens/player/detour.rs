@@ -7,12 +7,16 @@ use super::{
     task::SKIP_COMMAND,
     view::{ClockState, Props},
 };
-use crate::{reconnect::render_reconnect_button, screens::MAIN_BUTTON_ID};
+use crate::{
+    guide::{self, Foot, MainButton, Purpose, render_tool},
+    reconnect::render_reconnect_button,
+};
 use session::{Session, play::Standing};
 use ui_base::{
     command::UiCommand,
+    components::{Button, Size, Variant},
     drawing::{
-        icon::{Glyph, icon},
+        icon::Glyph,
         prose::{render_prose, strip_markup},
     },
     i18n::Strings,
@@ -44,41 +48,48 @@ pub(super) fn render_note(props: &Props) -> Html {
         let (words, host) = (props.words, &props.host.0);
         let reconnection =
             render_reconnect_button(host, words).filter(|_| host.read(Session::health).quorum);
-        return html! {
-            <p key="what-if" class="detour" data-kind="what-if" data-testid="detour">
-                <b>{ words.lecture.what_if }</b>{ " " }
-                if let Some((member, button)) = reconnection { { (words.learn.endpoint_down)(&member) }{ " " }{ button } } else { { words.lecture.what_if_help } }
-            </p>
-        };
+        return guide::render_note(
+            "what-if",
+            "detour",
+            html! {
+                <>
+                    <b>{ words.lecture.what_if }</b>{ " " }
+                    if let Some((member, button)) = reconnection { { (words.learn.endpoint_down)(&member) }{ " " }{ button } } else { { words.lecture.what_if_help } }
+                </>
+            },
+        );
     }
     if progress.can_restore_improvisation {
-        return html! { <button key="restore" type="button" class="player-link" onclick={props.on_click(LessonAction::RestoreImprovisation)}>{ props.words.lecture.restore }</button> };
+        return html! { <Button key="restore" size={Size::Small} onclick={props.on_click(LessonAction::RestoreImprovisation)}>{ props.words.lecture.restore }</Button> };
     }
     if progress.is_exploring {
-        return html! {
-            <p key="running" class="detour" data-kind="running">
-                { strings.still_running }
-                <button type="button" class="player-link" onclick={props.on_click(LessonAction::StopOwnCommands)}>{ strings.stop_command }</button>
-            </p>
-        };
+        return guide::render_note(
+            "running",
+            "still-running",
+            html! {
+                <>{ strings.still_running }{ " " }<Button size={Size::Small} onclick={props.on_click(LessonAction::StopOwnCommands)}>{ strings.stop_command }</Button></>
+            },
+        );
     }
     let has_reached_goal = progress
         .has_reached_goal_early
         .then(|| ("own", strings.goal_reached.to_owned()));
     match detour_note(props.words, &progress.standing, progress.has_rewound).or(has_reached_goal) {
-        Some((kind, text)) => html! {
-            <p key="note" class="detour" data-kind={kind} data-testid="detour">{ render_prose(&text) }<Announcement text={strip_markup(&text)} /></p>
-        },
-        // A countdown that stands still needs an explanation.
+        Some((kind, text)) => guide::render_note(
+            kind,
+            "detour",
+            html! { <>{ render_prose(&text) }<Announcement text={strip_markup(&text)} /></> },
+        ),
+        // A countdown that stands still needs an explanation, also where the time label has no room.
         None if progress.lease.is_some() && !props.lesson.flows => {
-            html! { <p key="paused" class="player-paused">{ strings.paused }</p> }
+            html! { <p key="paused" class="guide__paused text-caption">{ strings.paused }</p> }
         }
         None => Html::default(),
     }
 }
 
-/// Renders the button that replaces a step's commands while they cannot work, or the presenter improvises.
-pub(super) fn render_way_back(props: &Props) -> Option<Html> {
+/// Returns the foot that replaces a step's commands while they cannot work, or the presenter improvises.
+pub(super) fn way_back(props: &Props) -> Option<Foot> {
     let (strings, is_improvising) = (
         &props.words.player,
         props.is_presenting && props.seen.improvisation.is_some(),
@@ -88,21 +99,36 @@ pub(super) fn render_way_back(props: &Props) -> Option<Html> {
     } else {
         LessonAction::ReturnToScript
     });
-    (is_improvising || matches!(props.seen.standing, Standing::OffScript(..))).then(|| html! {
-        <div class="player-buttons">
-            <div>
-                if !is_improvising {
-                    <small class="tour-next">{ strings.kept_as_branch }</small>{ UiCommand::Continue.bind(&go_back) }
-                } else if props.seen.is_busy && props.time == ClockState::Running {
-                    <button type="button" class="player-link" data-act="skip" onclick={props.on_click(LessonAction::SkipAhead)}>{ strings.skip_ahead }</button>
-                } else {
-                    <button type="button" class="player-link" onclick={props.on_click(LessonAction::RunOwnCommand(SKIP_COMMAND.to_owned()))}>{ props.words.course.skip }</button>
-                }
-            </div>
-            <button type="button" id={MAIN_BUTTON_ID} data-testid="player-button" data-clicker="forward" data-playing="false" data-finished="false" onclick={go_back.reform(drop)}>
-                { UiCommand::NextSlide.bind(&if is_improvising { props.callback(LessonAction::SkipOrEndImprovisation) } else { go_back.clone() }) }
-                { icon(Glyph::Replay) }{ strings.back_to_script }
-            </button>
-        </div>
-    })
+    if !is_improvising && !matches!(props.seen.standing, Standing::OffScript(..)) {
+        return None;
+    }
+    let main = MainButton {
+        label: strings.back_to_script,
+        glyph: Glyph::Replay,
+        purpose: Purpose::Advance,
+        test_id: "player-button",
+        is_finished: false,
+        has_clicker: true,
+        bindings: html! {
+            if is_improvising {
+                { UiCommand::NextSlide.bind(&props.callback(LessonAction::SkipOrEndImprovisation)) }
+            } else {
+                { UiCommand::Continue.bind(&go_back) }{ UiCommand::NextSlide.bind(&go_back) }
+            }
+        },
+        on_press: go_back,
+    };
+    let mut foot = Foot {
+        main: main.render(),
+        ..Foot::default()
+    };
+    if !is_improvising {
+        foot.lead = html! { <p class="text-caption">{ strings.kept_as_branch }</p> };
+    } else if props.seen.is_busy && props.time == ClockState::Running {
+        foot.tools = html! { <Button variant={Variant::Quiet} act="skip" onclick={props.on_click(LessonAction::SkipAhead)}>{ strings.skip_ahead }</Button> };
+    } else {
+        let skip = props.on_click(LessonAction::RunOwnCommand(SKIP_COMMAND.to_owned()));
+        foot.tools = render_tool(props.words.course.skip, Some(skip));
+    }
+    Some(foot)
 }

@@ -7,11 +7,16 @@ use super::{
     actions::LessonAction, commands, detour, figure, lesson_links::LessonLinks,
     question::render_question, step, task, view::Props,
 };
-use crate::screens::{challenge, figure_index};
+use crate::{
+    guide::{Foot, Top},
+    screens::{challenge, figure_index},
+    time_label::TimeLabel,
+};
 use lesson::{Lesson, Text};
 use session::play::LessonSource;
 use ui_base::{
     command::UiCommand,
+    components::IconButton,
     drawing::{
         icon::{Glyph, icon},
         prose::{render_prose, strip_markup},
@@ -46,13 +51,29 @@ pub(super) fn render_step_player(props: &Props, lesson: &Lesson) -> Html {
         .filter(|_| step.task.is_none());
     let is_brief = step.task.is_none()
         && step.says.iter().map(|text| text.en.len()).sum::<usize>() <= BRIEF_TEXT_BYTES;
+    let foot = detour::way_back(props)
+        .or_else(|| task::task_foot(props, step))
+        .unwrap_or_else(|| commands::command_foot(props, lesson, step));
+    let foot = Foot {
+        lead: html! {
+            <>
+                <div>
+                    if props.is_presenting { { UiCommand::PreviousSlide.bind(&props.callback(LessonAction::StepBack)) } }
+                    if step.task.is_none() { { detour::render_note(props) } }
+                </div>
+                { foot.lead }
+            </>
+        },
+        time: html! { <TimeLabel host={props.host.0.clone()} words={props.words} /> },
+        ..foot
+    };
     html! {
         <>
             <div key="homework">{ props.render_homework_bar().or_else(|| props.render_edition_notice()) }</div>
             { render_progress_bar(props, lesson) }
-            <div key={format!("{} {index}", lesson.name)} class="player-text" tabindex="0" role="group"
+            <div key={format!("{} {index}", lesson.name)} class="guide__body" tabindex="0" role="group"
                 aria-labelledby="player-title" data-brief={is_brief.to_string()} data-finished={is_finished.to_string()}>
-                <h1 id="player-title" tabindex="-1">
+                <h1 id="player-title" class="text-title" tabindex="-1">
                     if step.task.is_some() { <span class="task-badge">{ props.words.course.your_turn }</span>{ " " } }
                     { render_prose((strings.text)(&step.title)) }
                 </h1>
@@ -69,11 +90,7 @@ pub(super) fn render_step_player(props: &Props, lesson: &Lesson) -> Html {
                 if is_last && is_finished { { render_lesson_end(props, lesson) } }
             </div>
             <Announcement key="aloud" text={strip_markup(&announcement.collect::<Vec<_>>().join(" "))} />
-            <div key="commands" class="player-action">
-                if props.is_presenting { { UiCommand::PreviousSlide.bind(&props.callback(LessonAction::StepBack)) } }
-                <div>if step.task.is_none() { { detour::render_note(props) } }</div>
-                { detour::render_way_back(props).or_else(|| task::render_task_card(props, step)).unwrap_or_else(|| commands::render_command_card(props, lesson, step)) }
-            </div>
+            { foot.render() }
         </>
     }
 }
@@ -88,16 +105,21 @@ fn render_progress_bar(props: &Props, lesson: &Lesson) -> Html {
         html! {
             <li data-testid={format!("step-{}", index + 1)} data-state={props.seen.step_state_name(index)}
                 aria-current={(index == current_step).then_some("step")}>
-                <button type="button" aria-label={name.clone()} title={name} disabled={!props.can_go_to_step(index)} onclick={props.on_click(LessonAction::GoToStep(index))} />
+                <button type="button" aria-label={name.clone()} title={name} disabled={!props.can_go_to_step(index)} onclick={props.on_click(LessonAction::GoToStep(index))}>
+                    <i class={classes!("progress__step", (index == current_step).then_some("progress__step--reached"))} />
+                </button>
             </li>
         }
     };
-    html! {
-        <nav key="progress" class="player-progress" aria-label={props.words.player.steps}>
-            <button type="button" class="player-back" data-act="catalog" aria-label={strings.all} title={strings.all}
-                onclick={props.on_click(LessonAction::Open(Screen::Catalog))}>{ icon(Glyph::Left) }</button>
+    let label = html! {
+        <>
+            <IconButton icon={Glyph::Left} act="catalog" label={strings.all} onclick={props.on_click(LessonAction::Open(Screen::Catalog))} />
             <p>{ strip_markup((strings.text)(&lesson.title)) }</p>
-            <small>{ format!("{}/{}", current_step + 1, steps.end() + 1) }</small>
+        </>
+    };
+    let position = html! {
+        <>
+            <span>{ format!("{}/{}", current_step + 1, steps.end() + 1) }</span>
             <div class="player-tools">
                 if props.is_editable {
                     <button type="button" class="legacy-button" title={strings.edit_own} onclick={props.on_click(LessonAction::EditOpenLesson)}>
@@ -109,9 +131,22 @@ fn render_progress_bar(props: &Props, lesson: &Lesson) -> Html {
                 }
                 { props.render_assign_button() }
             </div>
-            <ol>{ for lesson.steps.iter().enumerate().filter(|(index, _)| steps.contains(index)).map(segment) }</ol>
-        </nav>
+        </>
+    };
+    let shown = lesson
+        .steps
+        .iter()
+        .enumerate()
+        .filter(|(index, _)| steps.contains(index));
+    let progress = html! {
+        <nav aria-label={props.words.player.steps}><ol class="progress guide__steps">{ for shown.map(segment) }</ol></nav>
+    };
+    Top {
+        label,
+        position,
+        progress,
     }
+    .render()
 }
 
 /// Renders the end of a finished lesson: its summary, its sources and a challenge on the same topic.

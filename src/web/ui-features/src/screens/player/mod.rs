@@ -46,7 +46,6 @@ use session::{
     PaneData,
     play::{LessonSource, Progress},
 };
-pub(super) use task::render_goal;
 use ui_base::{
     command::{InspectorTab, LayoutCommand, UiCommand},
     drawing::memo::AlwaysEqual,

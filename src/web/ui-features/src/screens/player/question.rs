@@ -71,12 +71,12 @@ fn render_choice(props: &Props, choice: &Choice, index: usize, right: Option<usi
         .is_some_and(|answers| answers.is_locked(props.seen.current_step));
     let name = format!("guess-{}", props.seen.current_step);
     html! {
-        <label key={index} data-right={right.map(|yes| yes.to_string())}>
+        <label key={index} class="choice" data-right={right.map(|yes| yes.to_string())}>
             <input type="radio" {name} checked={guessed} disabled={right.is_some() || is_locked}
                 onclick={props.on_click(LessonAction::ChooseAnswer(index))} />
             <span>{ prose::render_prose((strings.text)(&choice.text)) }</span>
             if right == Some(true) {
-                <i class="mark" role="img" aria-label={strings.right}>{ icon(Glyph::Check) }</i>
+                <i class="choice__mark" role="img" aria-label={strings.right}>{ icon(Glyph::Check) }</i>
             }
         </label>
     }

@@ -112,7 +112,7 @@ fn render_step_body(props: &Props, lesson: &Lesson, step: &Step, done: bool) -> 
             if props.seen.data_loss_at.is_some() { { render_step_explanation(props, step) } }
             if step.task.is_some() {
                 { task::render_goals_and_hints(props, lesson, step) }
-                { task::render_task_card(props, step) }
+                { task::task_foot(props, step).map(crate::guide::Foot::render) }
             } else {
                 { render_hints_and_commands(props, step, done) }
             }

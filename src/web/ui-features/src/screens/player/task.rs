@@ -7,7 +7,7 @@ use super::{
     commands,
     view::{ClockState, Props},
 };
-use crate::screens::MAIN_BUTTON_ID;
+use crate::guide::{self, Foot, MainButton, Purpose, render_goal, render_hints, render_tool};
 use lesson::{Lesson, LessonLine, Step, Text};
 use session::{
     play::{Awaited, Progress, TaskStatus},
@@ -15,8 +15,9 @@ use session::{
 };
 use ui_base::{
     command::UiCommand,
+    components::{Button, Size},
     drawing::{
-        icon::{Glyph, icon},
+        icon::Glyph,
         prose::{render_prose, strip_markup},
     },
     platform::announce::Announcement,
@@ -44,15 +45,6 @@ pub(super) fn needs_time(host: &Host, progress: &Progress) -> bool {
     ) || (progress.awaited == Some(Awaited::Expiry) && health.expires.is_some_and(is_soon))
 }
 
-pub(crate) fn render_goal(text: &str, is_met: bool, strings: &ui_base::i18n::Strings) -> Html {
-    html! {
-        <li data-met={is_met.to_string()}>
-            <i role={is_met.then_some("img")} aria-label={is_met.then_some(strings.lesson.done)}>{ icon(Glyph::Check) }</i>
-            <span>{ render_prose(text) }</span>
-        </li>
-    }
-}
-
 /// Renders the checklist of goals and, until the task is solved, the help that the user can get.
 pub(super) fn render_goals_and_hints(props: &Props, lesson: &Lesson, step: &Step) -> Option<Html> {
     let (task, text) = (step.task.as_ref()?, props.words.lesson.text);
@@ -67,11 +59,11 @@ pub(super) fn render_goals_and_hints(props: &Props, lesson: &Lesson, step: &Step
     let hints = step.hints.iter().take(props.hints);
     Some(html! {
         <>
-            <ul class="task-goals" data-testid="task-goals" aria-label={props.words.course.goals}>
+            <ul class="task-goals stack" data-testid="task-goals" aria-label={props.words.course.goals}>
                 { for task.goals.iter().enumerate().filter(|(_, goal)| !goal.en.is_empty()).map(goal) }
             </ul>
             if !props.seen.is_finished() {
-                <ul class="task-hints">{ for hints.map(|hint| html! { <li tabindex="-1">{ render_prose(text(hint)) }</li> }) }</ul>
+                { render_hints(hints.map(text)) }
                 if step.program.is_none() { { render_examples(props, lesson) } }
             }
         </>
@@ -110,7 +102,7 @@ pub(super) fn render_success(props: &Props, step: &Step) -> Option<Html> {
         <p class="task-solved" data-testid="task-solved">
             if props.hints > step.hints.len() && props.seen.has_run_any_command() {
                 { strings.solution_ran }
-                <button type="button" class="player-link" onclick={props.on_click(LessonAction::GoToStep(task.step))}>{ strings.try_yourself }</button>
+                <Button size={Size::Small} onclick={props.on_click(LessonAction::GoToStep(task.step))}>{ strings.try_yourself }</Button>
             } else {
                 { strings.solved }
             }
@@ -118,8 +110,8 @@ pub(super) fn render_success(props: &Props, step: &Step) -> Option<Html> {
     })
 }
 
-/// Renders the feedback and the buttons of an unsolved task.
-pub(super) fn render_task_card(props: &Props, step: &Step) -> Option<Html> {
+/// Returns the feedback and the buttons of an unsolved task.
+pub(super) fn task_foot(props: &Props, step: &Step) -> Option<Foot> {
     step.task.as_ref().filter(|_| !props.seen.is_finished())?;
     let (strings, status) = (
         &props.words.course,
@@ -133,9 +125,7 @@ pub(super) fn render_task_card(props: &Props, step: &Step) -> Option<Html> {
         .filter(|_| !is_running_solution)
         .map(props.words.lesson.text);
     let button = |label: &str, is_enabled: bool, action| {
-        html! {
-            <button type="button" class="player-link" disabled={!is_enabled} onclick={props.on_click(action)}>{ label }</button>
-        }
+        render_tool(label, is_enabled.then(|| props.on_click(action)))
     };
     let run_program = step
         .program
@@ -146,32 +136,38 @@ pub(super) fn render_task_card(props: &Props, step: &Step) -> Option<Html> {
     let (label, command) = run_program.map_or((strings.skip, SKIP_COMMAND), |line| {
         (strings.run_program, &line.text)
     });
-    Some(html! {
+    let lead = html! {
         <>
-            <div>
-                if let Some(text) = feedback {
-                    <p class="detour" data-kind={status.is_broken.then_some("off")} data-testid="task-feedback">{ render_prose(text) }if status.is_broken { { strings.must_undo } }<Announcement text={strip_markup(text)} /></p>
-                } else if !status.has_moves && !shows_solution && run_program.is_none() {
-                    <p class="player-paused">{ strings.type_here }</p>
-                }
-                if shows_solution {
-                    if !is_running_solution { <p class="player-paused">{ strings.solution_restarts }</p> }
-                    { commands::render_command_list(props, step) }
-                }
-            </div>
-            <div class="player-buttons task-buttons">
-                <div>
-                    if !skips_first {
-                        { button(label, !props.seen.is_busy && !status.is_broken, LessonAction::RunOwnCommand(command.to_owned())) }
-                    } else if let Some(label) = help_label(props, step) {
-                        { button(&label, true, LessonAction::ShowHint) }
-                    }
-                    if !status.is_broken || shows_solution { { button(strings.undo, status.has_moves, LessonAction::UndoMove) } }
-                    { button(strings.start_over, status.has_moves, LessonAction::RetryStep) }
-                </div>
-                { render_main_button(props, step, &status, skips_first) }
-            </div>
+            if let Some(text) = feedback {
+                { guide::render_note(if status.is_broken { "off" } else { "feedback" }, "task-feedback", html! {
+                    <>{ render_prose(text) }if status.is_broken { { strings.must_undo } }<Announcement text={strip_markup(text)} /></>
+                }) }
+            } else if !status.has_moves && !shows_solution && run_program.is_none() {
+                <p class="text-caption">{ strings.type_here }</p>
+            }
+            if shows_solution {
+                if !is_running_solution { <p class="text-caption">{ strings.solution_restarts }</p> }
+                { commands::render_command_list(props, step) }
+            }
         </>
+    };
+    let tools = html! {
+        <span class="task-buttons">
+            if !skips_first {
+                { button(label, !props.seen.is_busy && !status.is_broken, LessonAction::RunOwnCommand(command.to_owned())) }
+            } else if let Some(label) = help_label(props, step) {
+                { button(&label, true, LessonAction::ShowHint) }
+            }
+            if !status.is_broken || shows_solution { { button(strings.undo, status.has_moves, LessonAction::UndoMove) } }
+            { button(strings.start_over, status.has_moves, LessonAction::RetryStep) }
+        </span>
+    };
+    let main = render_main_button(props, step, &status, skips_first).unwrap_or_default();
+    Some(Foot {
+        lead,
+        main,
+        tools,
+        ..Foot::default()
     })
 }
 
@@ -230,14 +226,28 @@ fn render_main_button(
         ),
         _ => (help.as_deref()?, Glyph::Eye, LessonAction::ShowHint),
     };
-    let (is_help, press) = (action == LessonAction::ShowHint, props.callback(action));
-    Some(html! {
-        <button type="button" id={MAIN_BUTTON_ID} data-testid="player-button" data-clicker="forward" data-help={is_help.to_string()}
-            data-playing={is_waiting.to_string()} data-finished="false" onclick={press.reform(drop)}>
-            // Enter at an empty prompt must not give a hint away.
-            if shows_solution && (!status.has_moves || progress.has_run_any_command()) { { UiCommand::Continue.bind(&press) } }
-            { UiCommand::NextSlide.bind(&press) }
-            { icon(glyph) }{ label }
-        </button>
-    })
+    let purpose = match action {
+        LessonAction::SkipAhead => Purpose::Skip,
+        LessonAction::ShowHint => Purpose::Help,
+        _ => Purpose::Advance,
+    };
+    let press = props.callback(action);
+    let main = MainButton {
+        label,
+        glyph,
+        purpose,
+        test_id: "player-button",
+        is_finished: false,
+        has_clicker: true,
+        bindings: html! {
+            <>
+                // Enter at an empty prompt must not give a hint away.
+                if shows_solution && (!status.has_moves || progress.has_run_any_command()) { { UiCommand::Continue.bind(&press) } }
+                { UiCommand::NextSlide.bind(&press) }
+            </>
+        },
+        on_press: press,
+    };
+    // A new element drops the focus of the previous step's button, so that one more Enter shows no hint.
+    Some(html! { <div class="stack">{ main.render() }</div> })
 }

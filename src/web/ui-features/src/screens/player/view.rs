@@ -16,6 +16,7 @@ use super::{
     step::{render_recap, render_step},
 };
 use crate::{
+    guide,
     homework::{Answers, AssignButton, Assignment, HomeworkBar},
     screens::{
         challenge, figure_index,
@@ -222,7 +223,7 @@ pub(super) fn LessonView(props: &Props) -> Html {
     html! {
         <main data-page="false">
             <PageTitle text={words.page_title(title)} />
-            <section class="player" aria-label={words.catalog.lesson} data-testid="story">
+            <section class="guide player" aria-label={words.catalog.lesson} data-testid="story">
                 { props.render_error() }{ render_step_player(props, lesson) }{ render_announcement(announcement) }
             </section>
             <Pictures pane={props.pane.clone()} visit={props.session_id} lesson={Some(lesson.clone())}
@@ -235,8 +236,9 @@ pub(super) fn LessonView(props: &Props) -> Html {
 fn render_members_notice(props: &Props, lesson: &Lesson) -> Option<Html> {
     let asked = Route::current().get(Param::Members)?.parse().ok()?;
     let own = play::config(lesson).ok()?.members.len();
-    (asked != own && !props.seen.has_run_any_command()).then(|| html! {
-        <p class="detour" data-testid="members-notice">{ (props.words.lecture.own_members)(asked, own) }</p>
+    (asked != own && !props.seen.has_run_any_command()).then(|| {
+        let text = (props.words.lecture.own_members)(asked, own);
+        guide::render_note("members", "members-notice", text.into())
     })
 }
 

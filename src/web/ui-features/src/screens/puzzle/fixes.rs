@@ -5,6 +5,7 @@ use yew::prelude::*;
 
 use super::{level::LevelScreen, state::PuzzleAction, trial::Fix};
 use lesson::puzzle::Patch;
+use ui_base::components::Button;
 use ui_terminal::program::snippet::{self, render_lines};
 
 /// Returns the lines of a unified diff: `-` with an index in `old`, or `+` or nothing with one in `new`.
@@ -54,7 +55,7 @@ impl LevelScreen<'_> {
                 <div class="puzzle-card puzzle-patch" role="group" aria-label={(self.words.lesson.text)(&patch.title).to_owned()}>
                     <div>
                         <h2>{ self.prose(&patch.title) }</h2>
-                        <div class="puzzle-actions">{ self.button(self.words.puzzle.apply, PuzzleAction::Apply(Fix::Patch(index))) }</div>
+                        <Button onclick={self.on_click(PuzzleAction::Apply(Fix::Patch(index)))}>{ self.words.puzzle.apply }</Button>
                     </div>
                     <div class="puzzle-code">{ for diff[first..end].iter().map(line) }</div>
                 </div>

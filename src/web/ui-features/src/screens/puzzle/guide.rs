@@ -11,10 +11,17 @@ use super::{
     state::{PuzzleAction, View},
     trial::Fix,
 };
-use crate::{homework::AssignButton, narration::render_event, screens::player::render_goal};
+use crate::{
+    guide::{Foot, Top, render_goal, render_hints, render_tool},
+    homework::AssignButton,
+    narration::render_event,
+};
 use lesson::puzzle::LEVELS;
 use ui_base::{
-    drawing::prose::strip_markup,
+    drawing::{
+        icon::{Glyph, icon},
+        prose::strip_markup,
+    },
     platform::{announce::Announcement, route::Screen},
 };
 use units::Say as _;
@@ -47,11 +54,11 @@ impl LevelScreen<'_> {
                 name: level.lesson.to_owned(),
                 step: None,
             });
-        html! {
-            <div class="puzzle-guide">
-                { self.render_classroom_controls() }
-                <div class="puzzle-links">
-                    { render_link(self.app, Screen::Puzzle(String::new()), "puzzle-link", html! { { format!("← {}", strings.all_puzzles) } }) }
+        let back = html! { <>{ icon(Glyph::Left) }{ strings.all_puzzles }</> };
+        let top = Top {
+            label: render_link(self.app, Screen::Puzzle(String::new()), "guide__back", back),
+            position: html! {
+                <>
                     if let Some(screen) = related {
                         { render_link(self.app, screen, "puzzle-link", html! { strings.lesson }) }
                     } else {
@@ -61,18 +68,24 @@ impl LevelScreen<'_> {
                         <div class="player-tools"><AssignButton words={self.words} assignment={assignment(&lesson.name, custom_text(&lesson.name).as_deref())} /></div>
                     }
                     { render_stars(self.state.record.stars(), self.words) }
-                </div>
-                <h1><small>{ level_label(self.levels, lesson) }</small>{ " " }{ self.prose(&lesson.title) }</h1>
+                </>
+            },
+            ..Top::default()
+        };
+        let body = html! {
+            <div class="guide__body" tabindex="0" role="group" aria-labelledby="puzzle-title">
+                <h1 id="puzzle-title" class="text-title"><span class="muted">{ level_label(self.levels, lesson) }</span>{ " " }{ self.prose(&lesson.title) }</h1>
                 if let Some(title) = fix_title {
                     <p><strong>{ title }</strong></p><p>{ strings.attack_needs }</p>
                 } else {
                     { for paragraphs.iter().map(|text| html! { <p>{ self.prose(text) }</p> }) }
                 }
-                if !is_fixing { <ul class="task-goals" aria-label={self.words.course.goals}>{ for self.render_goals() }</ul> }
-                <ul class="task-hints">{ for hints.iter().map(|hint| html! { <li>{ self.prose(hint) }</li> }) }</ul>
+                if !is_fixing { <ul class="task-goals stack" aria-label={self.words.course.goals}>{ for self.render_goals() }</ul> }
+                { render_hints(hints.iter().map(self.words.lesson.text)) }
                 <Announcement text={hints.last().map(self.words.lesson.text).map(strip_markup).unwrap_or_default()} />
             </div>
-        }
+        };
+        html! { <div class="guide">{ self.render_classroom_controls() }{ top.render() }{ body }</div> }
     }
 
     fn render_goals(&self) -> Vec<Html> {
@@ -117,9 +130,7 @@ impl LevelScreen<'_> {
     pub(super) fn render_footer(&self) -> Html {
         let (state, strings, course) = (self.state, &self.words.puzzle, &self.words.course);
         let button = |label: &str, is_enabled: bool, action| {
-            html! {
-                <button type="button" class="legacy-button" aria-disabled={(!is_enabled).to_string()} onclick={is_enabled.then(|| self.on_click(action))}>{ label }</button>
-            }
+            render_tool(label, is_enabled.then(|| self.on_click(action)))
         };
         let (shown, hints) = (state.record.hints, self.game.step().hints.len());
         let help = match state.view {
@@ -152,25 +163,28 @@ impl LevelScreen<'_> {
             .iter()
             .map(|event| strip_markup(&event.say(self.words.language.speech())))
             .collect();
-        html! {
-            <div class="puzzle-footer">
+        let lead = html! {
+            <>
                 // A phone has the store and the list of moves out of sight.
                 <div class="puzzle-latest" aria-hidden="true">{ self.render_current_values() }{ for events[events.len().saturating_sub(3)..].iter().map(|event| render_event(event, self.words)) }</div>
                 <Announcement text={spoken.join(" ")} />
                 { self.render_message() }
-                <div class="puzzle-buttons">
-                    if let View::Board = state.view {
-                        <b data-testid="move-count">{ (strings.move_count)(state.game().move_count(), self.game.par()) }</b>
-                    } else {
-                        { self.button(strings.back_to_board, PuzzleAction::ShowBoard) }
-                    }
-                    if state.is_editable() {
-                        { button(course.undo, state.can_undo(), PuzzleAction::Undo) }
-                        { button(strings.reset, !state.game().turns().is_empty(), PuzzleAction::Reset) }
-                    }
-                    { help }
-                </div>
-            </div>
-        }
+            </>
+        };
+        let tools = html! {
+            <>
+                if let View::Board = state.view {
+                    <b data-testid="move-count">{ (strings.move_count)(state.game().move_count(), self.game.par()) }</b>
+                } else {
+                    { button(strings.back_to_board, true, PuzzleAction::ShowBoard) }
+                }
+                if state.is_editable() {
+                    { button(course.undo, state.can_undo(), PuzzleAction::Undo) }
+                    { button(strings.reset, !state.game().turns().is_empty(), PuzzleAction::Reset) }
+                }
+                { help }
+            </>
+        };
+        html! { <div class="puzzle-footer">{ Foot { lead, tools, ..Foot::default() }.render() }</div> }
     }
 }

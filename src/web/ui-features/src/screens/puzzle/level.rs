@@ -277,10 +277,6 @@ impl LevelScreen<'_> {
         self.act.reform(move |_| action.clone())
     }
 
-    pub(super) fn button(&self, label: &str, action: PuzzleAction) -> Html {
-        html! { <button type="button" class="legacy-button" onclick={self.on_click(action)}>{ label }</button> }
-    }
-
     pub(super) fn render_cluster(&self) -> Html {
         let mut moves = self.game.offered_moves();
         moves.retain(|offered| self.can_move && self.game.is_possible(offered));

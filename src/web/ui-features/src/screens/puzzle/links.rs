@@ -7,6 +7,7 @@ pub(super) use crate::screens::navigation::render_link;
 use crate::{homework::Assignment, screens::open, share_url::public_url};
 use lesson::puzzle::{LEVELS, Move, Puzzle};
 use ui_base::{
+    components::Button,
     i18n::Strings,
     platform::{
         clipboard,
@@ -134,7 +135,7 @@ pub(crate) fn CopyButton(props: &CopyProps) -> Html {
         .map(|(_, is_copied)| *is_copied);
     html! {
         <>
-            <button type="button" class="legacy-button" {onclick}>{ if is_copied == Some(true) { strings.copied } else { props.label } }</button>
+            <Button {onclick}>{ if is_copied == Some(true) { strings.copied } else { props.label } }</Button>
             if is_copied == Some(false) { <label class="puzzle-copy">{ strings.copy_failed }<textarea readonly=true value={props.text.clone()} /></label> }
         </>
     }

@@ -5,20 +5,30 @@ use yew::prelude::*;
 use super::{
     classroom::Purpose,
     level::LevelScreen,
-    links::render_link,
     map::render_stars,
     state::{Notice, PuzzleAction, View},
     trial::{Attacker, Fix, Phase, Trial},
 };
-use crate::{homework::HAND_IN_DIALOG_ID, presentation::Direction, screens::lecture::Place};
+use crate::{
+    homework::HAND_IN_DIALOG_ID,
+    presentation::Direction,
+    screens::{lecture::Place, navigation::link_to},
+};
 use lesson::puzzle::Chapter;
 use session::play::puzzle::MoveError;
 use ui_base::{
+    components::{Button, Target, Variant},
     drawing::prose::{render_prose, strip_markup},
     platform::{announce::Announcement, route::Screen},
 };
 use ui_terminal::program::snippet::parse_compile_errors;
 use units::Say as _;
+
+struct Action {
+    label: String,
+    target: Target,
+    onclick: Option<Callback<MouseEvent>>,
+}
 
 #[derive(Default)]
 struct Message {
@@ -29,11 +39,11 @@ struct Message {
     text: String,
     details: Html,
     /// The first is the main one.
-    buttons: Vec<Html>,
+    buttons: Vec<Action>,
 }
 
 impl Message {
-    fn new(title: &'static str, text: &str, buttons: Vec<Html>) -> Self {
+    fn new(title: &'static str, text: &str, buttons: Vec<Action>) -> Self {
         Self {
             title,
             text: text.to_owned(),
@@ -68,12 +78,29 @@ impl LevelScreen<'_> {
             details,
             buttons,
         } = self.message();
+        // The patches are the main choice, so their message has none.
+        let has_main = !matches!(self.state.view, View::Patches { .. });
+        let button = |(
+            index,
+            Action {
+                label,
+                target,
+                onclick,
+            },
+        ): (usize, Action)| {
+            let variant = if index == 0 && has_main {
+                Variant::Primary
+            } else {
+                Variant::Normal
+            };
+            html! { <Button {variant} {target} {onclick}>{ label }</Button> }
+        };
         html! {
             <div id="puzzle-message" class="puzzle-message" tabindex="-1" data-tone={tone}>
                 if !title.is_empty() { <h2>{ stars.map(|stars| render_stars(stars, self.words)) }{ title }</h2> }
                 if !text.is_empty() { <p>{ render_prose(&text) }</p> }
                 { details }
-                if !buttons.is_empty() { <div key={title} class="puzzle-actions">{ for buttons }</div> }
+                if !buttons.is_empty() { <div key={title} class="puzzle-actions">{ for buttons.into_iter().enumerate().map(button) }</div> }
                 <Announcement text={strip_markup(format!("{title} {text}").trim())} />
             </div>
         }
@@ -209,13 +236,25 @@ impl LevelScreen<'_> {
         .good(self.state.win_stars() + usize::from(self.state.record.has_patch_star))
     }
 
-    fn share_button(&self) -> Html {
+    fn button(&self, label: &str, action: PuzzleAction) -> Action {
+        Action {
+            label: label.to_owned(),
+            target: Target::None,
+            onclick: Some(self.on_click(action)),
+        }
+    }
+
+    fn share_button(&self) -> Action {
         self.button(self.words.puzzle.share, PuzzleAction::Share)
     }
 
-    fn next_link(&self) -> Html {
+    fn next_link(&self) -> Action {
         if self.purpose == Purpose::Homework {
-            return html! { <button type="button" class="legacy-button" popovertarget={HAND_IN_DIALOG_ID}>{ self.words.teaching.hand_in }</button> };
+            return Action {
+                label: self.words.teaching.hand_in.to_owned(),
+                target: Target::Dialog(HAND_IN_DIALOG_ID),
+                onclick: None,
+            };
         }
         if let Some(place) = Place::current() {
             let (app, label) = (
@@ -226,7 +265,12 @@ impl LevelScreen<'_> {
                     self.words.lecture.next_part
                 },
             );
-            return html! { <button type="button" class="legacy-button" onclick={move |_| place.clone().leave(&app, Direction::Forward)}>{ label }</button> };
+            let onclick = Callback::from(move |_| place.clone().leave(&app, Direction::Forward));
+            return Action {
+                label: label.to_owned(),
+                target: Target::None,
+                onclick: Some(onclick),
+            };
         }
         let next = self
             .levels
@@ -236,12 +280,12 @@ impl LevelScreen<'_> {
         let (name, label) = next.map_or(("", self.words.puzzle.all_puzzles), |level| {
             (&level.name, self.words.puzzle.next)
         });
-        render_link(
-            self.app,
-            Screen::Puzzle(name.to_owned()),
-            "legacy-button",
-            html! { label },
-        )
+        let (target, onclick) = link_to(self.app, Screen::Puzzle(name.to_owned()));
+        Action {
+            label: label.to_owned(),
+            target,
+            onclick: Some(onclick),
+        }
     }
 
     fn editor_message(&self, output: &str) -> Message {

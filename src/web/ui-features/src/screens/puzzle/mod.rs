@@ -33,7 +33,7 @@ use lesson::{
 pub(crate) use links::{CopyButton, custom_assignment, open_custom, render_link_from_lesson};
 pub(crate) use record::{export_progress, import_progress};
 use session::play::puzzle::{Game, Variant};
-use ui_base::{assets, command::UiCommand, go};
+use ui_base::{assets, command::UiCommand, components::Button, go};
 use ui_host::{PanelProps, host::StableHost};
 
 /// The built-in levels, in the order of the map.
@@ -159,7 +159,7 @@ pub fn Puzzles(Props { pane, name }: &Props) -> Html {
         Some(Content::Failed(error)) => html! {
             <main class="puzzle-status">
                 <h1>{ error.as_deref().unwrap_or(words.puzzle.load_failed) }</h1>
-                <button type="button" class="legacy-button" onclick={move |_| attempt.set(*attempt + 1)}>{ words.puzzle.retry }</button>
+                <Button onclick={move |_| attempt.set(*attempt + 1)}>{ words.puzzle.retry }</Button>
             </main>
         },
         // A clicker must not skip a puzzle that is still loading.

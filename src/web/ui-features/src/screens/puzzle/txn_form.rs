@@ -5,6 +5,7 @@ use yew::prelude::*;
 
 use super::state::PuzzleAction;
 use ui_base::{
+    components::{Button, Variant},
     drawing::prose::render_prose,
     i18n::Strings,
     platform::{announce::Announcement, browser},
@@ -138,8 +139,8 @@ pub(super) fn TxnForm(props: &Props) -> Html {
             { for (1..3).map(field) }
             if *lacks_quotes { <p class="narrated" data-tone="bad">{ render_prose(strings.needs_quotes) }<Announcement text={strings.needs_quotes.to_owned()} /></p> }
             <div class="puzzle-actions">
-                <button type="button" class="legacy-button" title="Ctrl+Enter" {onclick}>{ props.words.learn.run }</button>
-                <button type="button" class="legacy-button" onclick={props.act.reform(|_| PuzzleAction::Cancel)}>{ strings.cancel }</button>
+                <Button variant={Variant::Primary} title="Ctrl+Enter" {onclick}>{ props.words.learn.run }</Button>
+                <Button onclick={props.act.reform(|_| PuzzleAction::Cancel)}>{ strings.cancel }</Button>
             </div>
         </div>
     }

@@ -123,7 +123,6 @@ pub(crate) fn Learn(props: &Props) -> Html {
                     { tour.map_or_else(|| html! { <playground::PlaygroundPanel ..pane.clone() /> }, Tour::render_panel) }
                     <ClusterPicture pane={stable()} {staging} />
                     <Store pane={stable()} presentation={tour.map(Tour::store_presentation)} />
-                    { tour.filter(|tour| tour.has_run_no_commands()).map(|_| preview::render_tour_preview(&pane.words.learn)).unwrap_or_default() }
                     if tour.is_none() && go_editor::is_open(host) { { go_editor::render(stable()) } }
                     <ContextProvider<TerminalLabels> context={labels}>
                         <Terminal key={host.session_id()} ..stable() />

@@ -4,7 +4,10 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::{suggestions::render_suggestions, undo::describe_undo};
-use ui_base::platform::{announce::Announcement, route::Screen};
+use ui_base::{
+    components::{Button, Segmented, Size, Variant},
+    platform::{announce::Announcement, route::Screen},
+};
 use ui_features::{
     narration::render_recent_events, persistence::is_restored_unchanged, presentation,
     reconnect::render_reconnect_button, screens, tab::Tab,
@@ -72,7 +75,7 @@ pub(super) fn PlaygroundPanel(pane: &PanelProps) -> Html {
     };
     html! {
         <section class="learn-guide" aria-label={strings.playground}>
-            <h1>{ strings.playground }</h1>
+            <h1 class="text-title">{ strings.playground }</h1>
             { render_reset_buttons(pane, health.voters.len(), &on_notice) }
             <p data-testid="playground-note" data-kind={kind}>{ &text }{ reconnection.map(|(_, button)| button) }</p>
             <Announcement text={kind.map(|_| text).unwrap_or_default()} />
@@ -93,9 +96,9 @@ fn render_reset_buttons(
     on_notice: &Callback<&'static str>,
 ) -> Html {
     let strings = &pane.words.learn;
-    let reset = |members: Option<usize>| {
+    let reset = {
         let host = pane.host.clone();
-        on_notice.reform(move |_: MouseEvent| {
+        on_notice.reform(move |members: Option<usize>| {
             if members == Some(size) {
                 return strings.same_size;
             }
@@ -114,17 +117,15 @@ fn render_reset_buttons(
             }
         })
     };
-    let choice = |members: usize| {
-        html! {
-            <button type="button" aria-pressed={(members == size).to_string()} onclick={reset(Some(members))}>
-                { (strings.servers)(members) }
-            </button>
-        }
-    };
+    let selected = CLUSTER_SIZES
+        .iter()
+        .position(|members| *members == size)
+        .unwrap_or(CLUSTER_SIZES.len());
     html! {
         <div class="learn-reset">
-            <div class="legacy-segmented">{ for CLUSTER_SIZES.map(choice) }</div>
-            <button type="button" onclick={reset(None)}>{ strings.reset }</button>
+            <Segmented label={strings.cluster} options={Vec::from(CLUSTER_SIZES.map(strings.servers))} {selected}
+                onselect={reset.reform(|index: usize| Some(CLUSTER_SIZES[index]))} />
+            <Button variant={Variant::Quiet} size={Size::Small} onclick={reset.reform(|_| None)}>{ strings.reset }</Button>
         </div>
     }
 }

@@ -1,4 +1,4 @@
-//! The strip on the first screen that shows what the tour will cover.
+//! The pictures on the first screen that show what the tour will cover.
 
 use yew::prelude::*;
 
@@ -77,9 +77,9 @@ pub(super) fn render_tour_preview(strings: &Words) -> Html {
         html! { <span><svg viewBox="0 0 60 40" aria-hidden="true">{ for drawing }</svg>{ label }</span> }
     };
     html! {
-        <p class="tour-preview">
-            <small>{ strings.coming_up }</small>
+        <div class="tour-preview">
+            <p class="text-caption">{ strings.coming_up }</p>
             { for topic_icons().into_iter().zip(strings.topics).map(topic) }
-        </p>
+        </div>
     }
 }

@@ -8,7 +8,7 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-use super::Tab;
+use super::{Tab, preview::render_tour_preview};
 use lesson::{Lesson, Stage, StageAction, Target, Text};
 use session::{
     FIRST_SHELL, Refusal,
@@ -17,18 +17,21 @@ use session::{
 };
 use ui_base::{
     command::UiCommand,
+    components::{Button, progress_bar},
     drawing::{
         command::render_command,
-        icon::{Glyph, icon},
+        icon::Glyph,
         prose::{render_prose, strip_markup},
     },
     platform::{announce::Announcement, browser},
 };
 use ui_cluster::cluster::LessonOptions;
 use ui_features::{
+    guide::{self, Foot, MainButton, Purpose, Top, render_tool, render_up_next},
     homework::{Answers, HomeworkBar, version::LessonVersion},
-    screens::{MAIN_BUTTON_ID, detour_note},
+    screens::detour_note,
     tab,
+    time_label::TimeLabel,
 };
 use ui_host::{
     PanelProps,
@@ -77,7 +80,7 @@ impl Tour<'_> {
     }
 
     /// Whether this is the tour's first screen, before anything has run.
-    pub(super) fn has_run_no_commands(&self) -> bool {
+    fn has_run_no_commands(&self) -> bool {
         self.pane.host.input_count() == 0
     }
 
@@ -141,38 +144,28 @@ impl Tour<'_> {
         })
     }
 
-    fn render_progress(&self) -> Html {
-        let (strings, steps, current) = (
+    fn render_top(&self) -> Html {
+        let (strings, steps, step) = (
             &self.pane.words.learn,
-            &self.lesson.steps,
-            self.player.step(),
+            self.lesson.steps.len(),
+            self.player.step() + 1,
         );
-        let segment = |step: usize| {
-            let stages = self
-                .lesson
-                .stages()
-                .enumerate()
-                .filter(|(_, (of, _))| *of == step);
-            html! { <i>{ for stages.map(|(index, _)| html! { <b data-done={(index <= self.player.index()).to_string()} /> }) }</i> }
-        };
-        let tool = |label: &'static str, glyph, action: Callback<()>| {
-            let onclick = action.reform(drop);
-            html! { <button type="button" data-clicker={(glyph == Glyph::Left).then_some("back")} aria-label={label} title={label} {onclick}>{ icon(glyph) }</button> }
-        };
-        let label = match self.is_first_screen() {
-            true => strings.duration.to_owned(),
-            false => (strings.progress)(current + 1, steps.len()),
-        };
+        Top {
+            label: strings.duration.into(),
+            position: html! { if !self.is_first_screen() { <span data-testid="tour-progress">{ (strings.progress)(step, steps) }</span> } },
+            progress: progress_bar(step, steps),
+        }
+        .render()
+    }
+
+    fn render_tools(&self) -> Html {
+        let (strings, back) = (&self.pane.words.learn, self.player_callback(Player::back));
         html! {
-            <div class="tour-progress">
-                <span aria-hidden="true">{ for (0..steps.len()).map(segment) }</span>
-                <p data-testid="tour-progress">{ label }</p>
-                if !self.is_first_screen() {
-                    { UiCommand::PreviousSlide.bind(&self.player_callback(Player::back)) }
-                    { tool(strings.back, Glyph::Left, self.player_callback(Player::back)) }
-                    { tool(strings.replay, Glyph::Replay, self.player_callback(Player::replay)) }
-                }
-            </div>
+            if !self.is_first_screen() {
+                { UiCommand::PreviousSlide.bind(&back) }
+                { render_tool(strings.back, Some(back.reform(drop))) }
+                <span class="tour-replay">{ render_tool(strings.replay, Some(self.player_callback(Player::replay).reform(drop))) }</span>
+            }
         }
     }
 
@@ -213,16 +206,16 @@ impl Tour<'_> {
         let next = self.lesson.stages().nth(self.player.index() + 1);
         match next {
             _ if !lines.is_empty() && *self.player.standing() != Standing::OwnWay => {
-                html! { <div class="tour-commands">{ for lines }</div> }
+                html! { <div class="command-card">{ for lines }</div> }
             }
-            Some((_, next)) if self.stage().button.is_none() => html! {
-                <div class="tour-next"><small>{ strings.up_next }</small>{ strip_markup(&self.localize(&next.title)) }</div>
-            },
-            _ => html! { <div /> },
+            Some((_, next)) if self.stage().button.is_none() => {
+                render_up_next(strings.up_next, &strip_markup(&self.localize(&next.title)))
+            }
+            _ => Html::default(),
         }
     }
 
-    fn render_action_bar(&self, note: Option<(&'static str, String)>) -> Html {
+    fn render_foot(&self, note: Option<(&'static str, String)>) -> Html {
         let (strings, stage) = (&self.pane.words.learn, self.stage());
         let has_commands = stage.runs_commands() && *self.player.standing() != Standing::OwnWay;
         let is_off_script =
@@ -259,28 +252,43 @@ impl Tour<'_> {
                 self.player_callback(Player::press),
             ),
         };
-        let is_wide = !has_commands && stage.button.is_some() && !is_off_script;
-        html! {
-            <div class="tour-action" data-wide={is_wide.to_string()}>
-                if let Some((kind, text)) = note { <p class="detour" data-kind={kind} data-testid="tour-note">{ render_prose(&text) }</p> }
+        let main = MainButton {
+            label: &label,
+            glyph,
+            purpose: if self.player.is_playing() {
+                Purpose::Skip
+            } else {
+                Purpose::Advance
+            },
+            test_id: "tour-button",
+            is_finished: false,
+            has_clicker: !self.player.is_at_end(),
+            bindings: html! { <>{ UiCommand::Continue.bind(&proceed) }if !self.player.is_at_end() { { UiCommand::NextSlide.bind(&proceed) } }</> },
+            on_press: proceed,
+        };
+        let lead = html! {
+            <>
+                if let Some((kind, text)) = note { { guide::render_note(kind, "tour-note", render_prose(&text)) } }
                 if is_off_script {
-                    <div class="tour-next"><small>{ self.pane.words.player.kept_as_branch }</small></div>
+                    <p class="text-caption">{ self.pane.words.player.kept_as_branch }</p>
                 } else if self.player.is_at_end() {
                     <div class="tour-more">
-                        <button type="button" onclick={self.on_playground.reform(drop)}>{ strings.to_playground }</button>
-                        <button type="button" onclick={self.player_callback(Player::restart).reform(drop)}>{ strings.start_over }</button>
+                        <Button onclick={self.on_playground.reform(drop)}>{ strings.to_playground }</Button>
+                        <Button onclick={self.player_callback(Player::restart).reform(drop)}>{ strings.start_over }</Button>
                     </div>
                 } else {
                     { self.render_upcoming_commands_or_title() }
                 }
-                <button type="button" id={MAIN_BUTTON_ID} data-testid={MAIN_BUTTON_ID} data-playing={self.player.is_playing().to_string()}
-                    data-clicker={(!self.player.is_at_end()).then_some("forward")} onclick={proceed.reform(drop)}>
-                    { UiCommand::Continue.bind(&proceed) }
-                    if !self.player.is_at_end() { { UiCommand::NextSlide.bind(&proceed) } }
-                    { icon(glyph) }{ label }
-                </button>
-            </div>
+            </>
+        };
+        let time = html! { if !self.has_run_no_commands() { <TimeLabel host={self.pane.host.clone()} words={self.pane.words} /> } };
+        Foot {
+            lead,
+            main: main.render(),
+            tools: self.render_tools(),
+            time,
         }
+        .render()
     }
 
     /// Renders the student's bar if this is a custom lesson that was assigned as homework.
@@ -314,16 +322,17 @@ impl Tour<'_> {
             paragraphs.join(" ")
         ));
         html! {
-            <section class="tour" aria-label={strings.tour} data-first={self.is_first_screen().to_string()}
+            <section class="guide tour" aria-label={strings.tour}
                 data-stage={self.player.index().to_string()} data-untouched={self.has_run_no_commands().to_string()} data-testid="tour">
-                <div class="tour-caption">
-                    { self.render_progress() }
-                    <h1>{ render_prose(&title) }</h1>
+                { self.render_top() }
+                <div class="guide__body">
+                    <h1 class={if self.is_first_screen() { "text-display" } else { "text-title" }}>{ render_prose(&title) }</h1>
                     <div class="tour-text" data-list={(paragraphs.len() > 2).to_string()}>
                         { for paragraphs.iter().map(|text| html! { <p>{ render_prose(text) }</p> }) }
                     </div>
+                    if self.has_run_no_commands() { { render_tour_preview(strings) } }
                 </div>
-                { self.render_action_bar(note) }
+                { self.render_foot(note) }
                 if self.pane.host.staged_player().is_none() { { UiCommand::StayInTour.bind(&stay) } }
                 <Announcement text={announcement} />
             </section>

@@ -1,0 +1,48 @@
+// The guide that the tour, lessons, puzzles and challenges share.
+
+import { LAPTOP, Student } from "./lessons.mjs";
+import { expect, test } from "./playwright/fixtures.mjs";
+
+test("guide: the main button has one place in the tour, a lesson and a challenge", async ({ browser, appUrl }) => {
+  const places = [];
+  for (const query of ["", "&lesson=core-keys", "&task=full-1"]) {
+    const user = await Student.open(browser, appUrl, { query, viewport: LAPTOP });
+    const { x, y, height } = await user.page.locator(".guide__main > button").boundingBox();
+    places.push([x, y, height].map(Math.round));
+    await user.leave();
+  }
+  expect(places).toEqual([places[0], places[0], places[0]]);
+});
+
+test("guide: a lesson's time label shows the time that a task skips", async ({ browser, appUrl }) => {
+  const student = await Student.open(browser, appUrl, { query: "&lesson=core-keys&step=4", viewport: LAPTOP });
+  await student.atStep(4);
+  const label = student.byTestId("time-label");
+  await expect(label).toHaveText("Paused at 0:02");
+  await student.button("Skip 5 s").click();
+  await expect(label).toHaveText("Paused at 0:07");
+  await student.leave();
+});
+
+test("guide: Undo keeps the keyboard focus when nothing is left to undo", async ({ browser, appUrl }) => {
+  const student = await Student.open(browser, appUrl, { query: "&lesson=core-keys&step=4", viewport: LAPTOP });
+  await student.atStep(4);
+  await student.enter("etcdctl put note 1", "OK");
+  const undo = student.button("Undo");
+  await expect(undo).toBeEnabled();
+  await undo.press("Enter");
+  await expect(undo).toBeDisabled();
+  expect(await student.page.evaluate(() => document.activeElement.tagName)).not.toBe("BODY");
+  await student.leave();
+});
+
+test("guide: one more Enter at the start of a task shows no hint", async ({ browser, appUrl }) => {
+  const student = await Student.open(browser, appUrl, { query: "&lesson=core-keys&step=3", viewport: LAPTOP });
+  await student.atStep(3);
+  await student.finishStep();
+  await student.mainButton().press("Enter");
+  await student.atStep(4);
+  await expect(student.mainButton()).toHaveText("Hint 1/2");
+  await expect(student.mainButton()).not.toBeFocused();
+  await student.leave();
+});
