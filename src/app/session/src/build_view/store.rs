@@ -96,6 +96,10 @@ impl Session {
                 .i64(watching.next)
                 .flag(watching.member.and(watching.served).is_some());
         }
+        // A watch can start and end between two calls, and its row outlives it.
+        for record in &self.scene.watch_log {
+            record.hash_into(&mut hash);
+        }
         hash.finish()
     }
 

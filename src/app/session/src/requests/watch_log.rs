@@ -9,6 +9,7 @@ use crate::{
 };
 use etcd::{StreamKey, api::WatchCreateRequest};
 use sim::ClientWatcher;
+use units::StateHash;
 
 /// The maximum number of open watches that the store diagram shows.
 pub(crate) const WATCHES_MAX: usize = 8;
@@ -46,6 +47,15 @@ impl WatchRecord {
             self.status,
             WatchStatus::Connected | WatchStatus::Connecting
         )
+    }
+
+    /// Adds the record to the fingerprint by which the store diagram notices changes.
+    pub(crate) fn hash_into(&self, hash: &mut StateHash) {
+        hash.u64(self.run)
+            .flag(self.is_active())
+            .flag(matches!(self.status, WatchStatus::Compacted { .. }))
+            .len(self.connections.len())
+            .u64(self.connections.last().map_or(0, |last| last.next));
     }
 
     pub(crate) fn delivery_of(&self, revision: u64) -> EventDelivery {
