@@ -33,7 +33,7 @@ async function settledScreen() {
   const all = (selector, read) => [...document.querySelectorAll(selector)].map(read);
   const deadline = Date.now() + 60_000;
   const describe = () => {
-    const text = find(".guide__body, .slide-text, .learn-guide h1");
+    const text = find(".player .guide__body, .puzzle .guide__body, .slide-text, .learn-guide h1");
     const skip = find("#tour-button[data-playing=true], [data-act=skip]");
     skip?.click();
     if (!text || !history.state || skip || /· …/.test(text.textContent)) return undefined;
@@ -42,7 +42,10 @@ async function settledScreen() {
     return {
       part: Number(new URLSearchParams(location.search).get("part") ?? 1),
       // A task's explanation names who solved it, which is unknown when a step is entered from its end.
-      text: all(":is(.guide__body, .slide-text) :is(h1, li, p:not(.task-solved))", (it) => it.textContent).join("\n"),
+      text: all(
+        ":is(.player .guide__body, .puzzle .guide__body, .slide-text) :is(h1, li, p:not(.task-solved))",
+        (it) => it.textContent,
+      ).join("\n"),
       commands: all(".command-card li", (it) => it.dataset.ran),
       moves: all(".puzzle-moves li b", (it) => it.textContent),
       hash: find(".player") ? window.etcdscope.hash() : null,
@@ -61,7 +64,7 @@ async function settledScreen() {
 
 /** Runs in the page: lists what the audience would have to scroll to. */
 function layoutProblems() {
-  const text = document.querySelector(".guide__body, .slide-text");
+  const text = document.querySelector(".player .guide__body, .puzzle .guide__body, .slide-text");
   const { height } = document.querySelector(".learn").getBoundingClientRect();
   return [
     text?.scrollHeight > text?.clientHeight + 1 && "the text does not fit",
