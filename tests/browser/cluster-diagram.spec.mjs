@@ -8,7 +8,7 @@ import { findLayoutProblems } from "./visits/diagram.mjs";
 const PORTS = [2379, 22379, 32379];
 
 for (const members of [3, 5]) {
-  test(`diagram: five clients cover nothing beside ${members} members`, async ({ browser, appUrl }) => {
+  test(`diagram: five clients overlap no member or label, with ${members} members`, async ({ browser, appUrl }) => {
     const query = `&mode=playground&members=${members}`;
     const user = await Learner.open(browser, appUrl, { query, viewport: LAPTOP, reducedMotion: "reduce" });
     const svg = user.page.locator(".learn-cluster > div > svg");
