@@ -10,7 +10,10 @@ use super::{
     storage,
 };
 use session::script::{Playback, ScriptError};
-use ui_base::{assets, platform::browser};
+use ui_base::{
+    assets,
+    platform::{browser, route::history},
+};
 use ui_host::host::{
     FRAME_BUDGET_MS, Host, ReplayOutcome, ReplayedSession, RestoreStatus, links, missing_file,
 };
@@ -197,6 +200,13 @@ fn finish_restore(host: &Host, restorer: Restorer, before_first_render: bool) {
             RestoreStatus::RestoredInBackground
         };
     host.set_restore_status(status);
+    // The router would do this only after the session that was saved last has been shown.
+    if !before_first_render
+        && host.is_screen_request_waiting()
+        && let Some(entry) = history::current_entry()
+    {
+        host.resume_session(&entry.session_key);
+    }
 }
 
 impl Restorer {
