@@ -360,7 +360,7 @@ fn has_prompt(part: &PieceKind) -> bool {
 /// a command rather than output.
 fn starts_with_subcommand(rows: &[Row]) -> bool {
     let word = rows.first().and_then(|row| row.1.split_whitespace().next());
-    ctl::command_names().any(|command| Some(command) == word)
+    word.is_some_and(ctl::is_bare_command)
 }
 
 fn is_blank(rows: &[Row]) -> bool {

@@ -50,7 +50,7 @@ pub(super) fn to_bash_command(text: &str) -> Option<String> {
         if UNEXPORTABLE_COMMANDS.contains(&word) {
             return None;
         }
-        if ctl::command_names().any(|command| command == word) {
+        if ctl::is_bare_command(word) {
             offsets.push(position.start);
         }
     }
@@ -140,6 +140,7 @@ mod tests {
     fn bare_subcommands_get_an_etcdctl_prefix() {
         for (typed, expected) in [
             ("put a 1", "etcdctl put a 1"),
+            ("compact 1", "etcdctl compact 1"),
             ("etcdctl put put get", "etcdctl put put get"),
             (
                 "put a 'del b' && get a | grep get",

@@ -44,6 +44,12 @@ pub fn command_names() -> impl Iterator<Item = &'static str> {
     tree::top_level_command_names()
 }
 
+/// Whether a word runs as a subcommand without `etcdctl` in front. etcdctl accepts any unambiguous prefix of
+/// a name, but only `compact` is common enough not to be taken for another program.
+pub fn is_bare_command(word: &str) -> bool {
+    word == "compact" || command_names().any(|command| command == word)
+}
+
 /// Returns the program (etcdctl or etcdutl) that the first argument names, with or without a path,
 /// and the remaining arguments. If the first argument names neither program, returns etcdctl and
 /// all of `args`.

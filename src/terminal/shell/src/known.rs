@@ -49,7 +49,7 @@ pub fn is_known_command(word: &str) -> bool {
 
 /// Whether a word is a subcommand of etcdctl, which runs here without `etcdctl` in front.
 pub(crate) fn is_etcdctl_command(word: &str) -> bool {
-    ctl::command_names().any(|command| command == word)
+    ctl::is_bare_command(word)
 }
 
 /// Programs that run another command, and take that command as their only operand.

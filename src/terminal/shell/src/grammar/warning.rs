@@ -31,8 +31,7 @@ impl Code {
         if !self.is_pipeline() {
             return None;
         }
-        let is_etcdctl =
-            |word: &String| word == "etcdctl" || ctl::command_names().any(|name| name == word);
+        let is_etcdctl = |word: &String| word == "etcdctl" || ctl::is_bare_command(word);
         let is_single_etcdctl = self.programs.len() == 1 && self.programs.iter().any(is_etcdctl);
         let mut at_word_start = false;
         for (index, op) in self.ops.iter().enumerate() {

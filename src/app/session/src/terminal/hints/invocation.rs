@@ -95,7 +95,7 @@ impl<'a> Invocation<'a> {
         let (program, words) = ctl::resolve_program(scene.release(), &begun.argv);
         let has_program_name = words.len() < begun.argv.len();
         let first = String::from_utf8_lossy(words.first()?).into_owned();
-        if !has_program_name && !ctl::command_names().any(|command| command == first) {
+        if !has_program_name && !ctl::is_bare_command(&first) {
             return None;
         }
         let found = tree::find(program, words).ok();
