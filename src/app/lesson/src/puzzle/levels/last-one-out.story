@@ -8,7 +8,7 @@ step
 puzzle
 moves commands
 say en A key on a **lease** expires with it. Lease `$A` exists, and your next one is `$B`. Time passes only when you `sleep`.
-say zh 绑定了**租约**的 key 会随租约过期。租约 `$A` 已经存在，你新建的叫 `$B`。只有 `sleep` 才会让时间流逝。
+say zh 关联了**租约**的 key 会随租约过期。租约 `$A` 已经存在，你新建的叫 `$B`。只有 `sleep` 才会让时间流逝。
 setup
 $ lease grant 20
 $ put ann in --lease=$LEASE

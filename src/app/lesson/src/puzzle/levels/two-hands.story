@@ -8,7 +8,7 @@ step
 puzzle
 moves step pause cut crash wait
 say en The lock is a key on a 10-second lease, which its holder renews in the background. Each worker even checks it again before writing.
-say zh 锁是一个绑定 10 秒租约的 key，持有者在后台自动续约。写入之前，进程还会再检查一次。
+say zh 锁是一个关联了 10 秒租约的 key，持有者在后台自动续约。写入之前，进程还会再检查一次。
 process A save infra2
 process B save infra3
 code
