@@ -6,14 +6,17 @@
  */
 
 /**
- * Runs in the page. Text that the user can scroll to vertically is not clipped. Sideways scrolling
- * is accepted only for code and terminal output, whose lines must not wrap.
+ * Runs in the page. Text that the user can scroll to vertically is not clipped, but only the page itself
+ * may cut through a line or hide an answer. Sideways scrolling is accepted only for code and terminal
+ * output, whose lines must not wrap.
  *
  * @param {string} rootSelector
  * @returns {string[]}
  */
 function inspect(rootSelector) {
   const SCROLLS_SIDEWAYS = "pre, code, [role=log], .code-line";
+  const PAGE = "html, body, main";
+  const OPEN_ANSWER = ".question:not(:has([data-right])) label";
   const TOLERANCE = 1.5;
   /** @type {Set<string>} */
   const problems = new Set();
@@ -40,15 +43,32 @@ function inspect(rootSelector) {
     for (let /** @type {Element | null} */ parent = element; parent; parent = parent.parentElement) {
       const { overflowX, overflowY, display, clipPath, textOverflow } = getComputedStyle(parent);
       if (clipPath === "inset(50%)") return new DOMRect();
+      // whole-lines.js hides a line that the edge of its box cuts through.
+      const insets = /^inset\((\S+)px -9999px(?: (\S+)px)?/.exec(clipPath);
+      if (insets) {
+        const { top, bottom } = parent.getBoundingClientRect();
+        const shown = { ...visible, top: top + Number(insets[1]), bottom: bottom - Number(insets[2] ?? insets[1]) };
+        if (!hasArea(intersect(visible, shown)) && !element.closest(OPEN_ANSWER)) return new DOMRect();
+      }
       const isWindow = parent === document.documentElement;
       if (!isWindow && (overflowX === "visible" || display === "contents")) continue;
       const area = isWindow ? new DOMRect(0, 0, innerWidth, innerHeight) : parent.getBoundingClientRect();
+      // Text scrolls away under a sticky title.
+      const title = parent.firstElementChild;
+      if (!isWindow && title && !title.contains(element) && getComputedStyle(title).position === "sticky") {
+        const covered = title.getBoundingClientRect().bottom - area.top;
+        [area.y, area.height] = [area.y + covered, area.height - covered];
+      }
       const part = intersect(visible, area);
       // Screen reader text is in a box of one pixel.
       if (!hasArea(area)) return part;
       const lostWidth = visible.right - visible.left - (part.right - part.left);
       const lostHeight = visible.bottom - visible.top - (part.bottom - part.top);
       const [scrollsX, scrollsY] = [overflowX, overflowY].map((overflow) => ["auto", "scroll"].includes(overflow));
+      if (scrollsY && !parent.matches(PAGE) && lostHeight > TOLERANCE) {
+        if (element.closest(OPEN_ANSWER)) problems.add(`the answer ${name} is hidden in a scrolling box`);
+        else if (hasArea(part)) problems.add(`${name} is a half line in .${parent.classList[0]}`);
+      }
       if (!hasArea(part) && (scrollsX || scrollsY)) return part;
       // A label of any length, such as a command, may end in an ellipsis if its tooltip has all of it.
       const tooltip = textOverflow === "ellipsis" && element.closest("[title]")?.getAttribute("title");

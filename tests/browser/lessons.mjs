@@ -8,7 +8,7 @@ import { illegibleText } from "./legibility.mjs";
 const COURSE = new URL("../../src/app/lesson/src/course/", import.meta.url);
 
 export const LAPTOP = { width: 1366, height: 650 };
-export const PHONE = { width: 390, height: 844 };
+export const PHONE = { width: 390, height: 664 };
 
 export const LESSONS = readdirSync(COURSE)
   .filter((file) => file.endsWith(".story"))
@@ -50,12 +50,13 @@ function highlightsOf(lesson) {
 }
 
 /** Runs in the page: counts the elements whose beginning no scroll container or window edge hides. */
-function countInView(selector) {
+function countInView([selector, mayScrollPage]) {
   return [...document.querySelectorAll(selector)].filter((element) => {
     const box = element.getBoundingClientRect();
     const [x, y] = [box.left + Math.min(box.width / 2, 60), box.top + Math.min(box.height / 2, 20)];
     const contains = (area) => x >= area.left && x <= area.right && y >= area.top && y <= area.bottom;
     for (let parent = element.parentElement; parent; parent = parent.parentElement) {
+      if (mayScrollPage && parent.matches("main") && getComputedStyle(parent).overflowY === "auto") return true;
       if (getComputedStyle(parent).overflow !== "visible" && !contains(parent.getBoundingClientRect())) return false;
     }
     return box.height > 0 && contains(new DOMRect(0, 0, innerWidth, innerHeight));
@@ -76,8 +77,9 @@ export class Student extends Learner {
     return this.page.locator(`.player [data-testid="step-${number}"][aria-current]`).waitFor();
   }
 
-  inView(selector) {
-    return this.page.evaluate(countInView, selector);
+  /** With `mayScrollPage`, an element also counts if scrolling a phone's page shows it. */
+  inView(selector, mayScrollPage = false) {
+    return this.page.evaluate(countInView, [selector, mayScrollPage]);
   }
 
   /** Presses the main button until the step is finished. `beforeRun` is called before each command. */
@@ -105,7 +107,7 @@ export class Student extends Learner {
     const seen = [];
     for (const [selector, count] of Object.entries(wanted)) {
       for (let frames = 0; frames < 30 && !seen.includes(selector); frames += 1) {
-        if ((await this.inView(selector)) >= count) seen.push(selector);
+        if ((await this.inView(selector, true)) >= count) seen.push(selector);
         else if (
           frames > 3 &&
           !(await this.page.locator(selector.replace(" mark", "")).count()) &&
@@ -129,13 +131,14 @@ export class Student extends Learner {
         await this.byTestId("program-code").waitFor({ state: "attached" });
       const before = await this.marksInView(wanted);
       (await illegibleText(this.page)).forEach(problem);
+      if (!(await this.inView("#player-title"))) problem("the title is not in view");
       await onScreen(index + 1, "before");
       const choices = this.page.getByRole("radio");
       if (await choices.count()) await choices.first().check();
       await this.finishStep(async () => {
         const current = ".command-card [data-current]";
         // The list disappears when the step finishes, which can happen between the two counts.
-        if ((await this.inView(current)) < (await this.page.locator(current).count()))
+        if ((await this.inView(current, true)) < (await this.page.locator(current).count()))
           problem("the command is not in view");
         if (!(await this.inView("#tour-button"))) problem("the button is not in view");
       });

@@ -1,19 +1,10 @@
 // What the terminal shows when it has little room.
 
 import { Learner } from "./learn.mjs";
+import { illegibleText } from "./legibility.mjs";
 import { expect, test } from "./playwright/fixtures.mjs";
 
-/** Runs in the page: returns the text of each line whose letters the shell's top edge cuts through. */
-function halfLines() {
-  const edge = document.querySelector(".shell").getBoundingClientRect().top;
-  return [...document.querySelectorAll(".shell .row")].flatMap((row) => {
-    const { left, top, bottom, height } = row.getBoundingClientRect();
-    const isCut = top + height / 5 < edge && bottom - height / 5 > edge;
-    return isCut && row.contains(document.elementFromPoint(left + 30, edge + 1)) ? [row.textContent] : [];
-  });
-}
-
-test("terminal: the top line is whole at every height, and scrolling up shows all lines", async ({
+test("terminal: the top line is whole at every height, and scrolling up shows the first lines", async ({
   browser,
   appUrl,
 }) => {
@@ -25,10 +16,10 @@ test("terminal: the top line is whole at every height, and scrolling up shows al
   for (const height of [650, 675, 700]) {
     await user.page.setViewportSize({ width: 1366, height });
     await expect(user.prompt()).toBeInViewport({ ratio: 1 });
-    await expect.poll(() => user.page.evaluate(halfLines), { timeout: 10_000 }).toEqual([]);
+    await expect.poll(() => illegibleText(user.page, ".shell"), { timeout: 10_000 }).toEqual([]);
   }
   await user.page.locator(".shell").evaluate((shell) => shell.scrollTo(0, 0));
-  await expect(user.page.locator(".shell .row[style*=clip-path]")).toHaveCount(0);
+  await expect(user.page.locator(".shell .row:nth-child(-n + 4) [style*=clip-path]")).toHaveCount(0);
   await user.leave();
 });
 

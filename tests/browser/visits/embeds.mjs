@@ -219,6 +219,11 @@ async function swipes(browser) {
       [fraction, 1],
       [fraction, -1],
     ])) {
+      // A step that is longer than the iframe scrolls to its edge first.
+      await page
+        .frameLocator("[lesson] iframe")
+        .locator("main")
+        .evaluate((step, direction) => step.scrollBy(0, -direction * step.scrollHeight), direction);
       const before = await page.locator(selector).evaluate(async (element, fraction) => {
         scrollBy(0, element.getBoundingClientRect().y + fraction * element.clientHeight - 375);
         for (let frames = 0; frames < 3; frames += 1) await new Promise(requestAnimationFrame);

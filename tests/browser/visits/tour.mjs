@@ -206,7 +206,7 @@ async function accessible(browser, base, lang, theme) {
 
 const WINDOWS = [
   [1366, 650],
-  [390, 844],
+  [390, 664],
   [1440, 900],
   [1920, 1080],
 ];

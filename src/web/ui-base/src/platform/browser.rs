@@ -199,13 +199,33 @@ pub fn scroll_into_view(selector: &str) {
     }
 }
 
-/// Like [`scroll_into_view`], for an element that is being rendered. Call it while rendering.
+/// Like [`scroll_into_view`], but scrolls only the element's own panel. On a phone, the page stays where the
+/// user is reading.
+pub fn scroll_within_panel(selector: &str) {
+    let page = query_selector(PAGE_SELECTOR).map(|page| (page.scroll_top(), page));
+    scroll_into_view(selector);
+    if let Some((top, page)) = page.filter(|(top, page)| page.scroll_top() != *top) {
+        page.set_scroll_top(top);
+    }
+}
+
+/// Like [`scroll_within_panel`], for an element that is being rendered. Call it while rendering.
 ///
 /// An effect can be a frame late, because Yew yields to the browser between a slow render and its
 /// effects. A microtask runs once Yew has updated the DOM, and before the browser paints.
-pub fn scroll_into_view_before_paint(selector: &'static str) {
+pub fn scroll_within_panel_before_paint(selector: &'static str) {
     if IS_BROWSER {
-        wasm_bindgen_futures::spawn_local(async move { scroll_into_view(selector) });
+        wasm_bindgen_futures::spawn_local(async move { scroll_within_panel(selector) });
+    }
+}
+
+/// The element that scrolls when a lesson's step is longer than a phone's screen.
+const PAGE_SELECTOR: &str = "main";
+
+/// Scrolls the page to its top or to its end.
+pub fn scroll_page_to_edge(is_end: bool) {
+    if let Some(element) = query_selector(PAGE_SELECTOR) {
+        element.set_scroll_top(if is_end { element.scroll_height() } else { 0 });
     }
 }
 

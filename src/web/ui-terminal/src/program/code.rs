@@ -80,9 +80,9 @@ pub(super) fn Code(props: &Props) -> Html {
                 // Leave the caret in view.
             } else if !marked.is_empty() {
                 // Show the call after the highlight too, if both fit.
-                browser::scroll_into_view("#program-spot");
-                browser::scroll_into_view(".code-line[data-spot] ~ [data-called]");
-                browser::scroll_into_view(".code-line[data-spot]");
+                browser::scroll_within_panel("#program-spot");
+                browser::scroll_within_panel(".code-line[data-spot] ~ [data-called]");
+                browser::scroll_within_panel(".code-line[data-spot]");
             } else if *follows {
                 browser::center_if_out_of_view("program-now", ".code");
             }

@@ -16,7 +16,6 @@ mod events;
 mod field;
 mod find;
 mod future;
-mod half_line;
 mod hint;
 mod history;
 mod lines;

@@ -9,7 +9,7 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::{half_line::HalfLine, lines::VisibleLines};
+use super::lines::VisibleLines;
 use session::view::LineKind;
 use ui_base::{
     drawing::{geometry::Size, measure::use_size},
@@ -46,7 +46,6 @@ struct State {
     /// The line ID of the last command, and the first line ID that the user has not yet scrolled
     /// to.
     seen: (Option<u64>, u64),
-    half_line: HalfLine,
 }
 
 /// The scroll position of one shell.
@@ -148,7 +147,6 @@ impl Scroll {
         }
         let top = top.filter(|_| is_idle);
         scroller.set_scroll_top(top.unwrap_or_else(|| scroller.scroll_height()));
-        state.half_line.hide(&scroller);
         state.last_scroll_top = scroller.scroll_top();
         state.last_scroll_height = scroller.scroll_height();
         state.anchor = top.map_or(Anchor::End, |_| Anchor::OutputTop);
@@ -198,7 +196,6 @@ impl Scroll {
                     && (top == state.last_scroll_top || (is_resized && shows_new_output))
             };
             if !is_own {
-                scroll.state.borrow_mut().half_line.show();
                 let below = scroller.scroll_height() - top - scroller.client_height();
                 let is_at_end = below <= END_TOLERANCE_PX;
                 scroll.set_anchor(if is_at_end { Anchor::End } else { Anchor::Free });

@@ -250,12 +250,12 @@ fn use_scroll_to_highlights(props: &Props, current: Option<Picture>) {
             let shows_output = output.is_some();
             spawn_local(async move {
                 browser::sleep_ms(SCROLL_DELAY_MS).await;
-                browser::scroll_into_view(".picture :is(td, tr)[data-spot]");
+                browser::scroll_within_panel(".picture :is(td, tr)[data-spot]");
                 if shows_output {
-                    browser::scroll_into_view(".terminal [data-spot] mark");
+                    browser::scroll_within_panel(".terminal [data-spot] mark");
                 } else if is_fresh {
                     // An earlier highlight may have scrolled the terminal sideways.
-                    browser::scroll_into_view(".terminal .half:not([data-beside]) .prompt");
+                    browser::scroll_within_panel(".terminal .half:not([data-beside]) .prompt");
                 }
             });
         },

@@ -218,7 +218,7 @@ fn render_up_next(props: &Props, lesson: &Lesson) -> Html {
 }
 
 pub(super) fn render_command_list(props: &Props, step: &Step) -> Html {
-    browser::scroll_into_view_before_paint(CURRENT_COMMAND_SELECTOR);
+    browser::scroll_within_panel_before_paint(CURRENT_COMMAND_SELECTOR);
     html! {
         <ol key={props.seen.current_step} class="command-card" lang="en" tabindex="0" aria-label={props.words.player.commands}>
             { for (0..step.lines.len()).map(|index| render_command_row(props, &step.lines, index)) }
