@@ -98,7 +98,8 @@ export const SCENARIOS = {
         "click .header a:nth-child(2)",
         "click .header a:nth-child(3)",
         "click .header a:nth-child(4)",
-        "click [data-act=workbench]",
+        "click [popovertarget=menu]",
+        "click [data-act=other-view]",
       ],
     },
     {

@@ -16,8 +16,8 @@ import { Visitor } from "./visitor.mjs";
  * for its marker, as fractions of its width and height.
  */
 const AREAS = [
-  ["header.bar", 0.22, 0.5],
-  ["header.bar + *", 0.55, 0.5],
+  [".time-bar", 0.7, 0.5],
+  [".banner", 0.55, 0.5],
   [".legacy-panel.cluster", 0.1, 0.15],
   [".log", 0.85, 0.5],
   [".legacy-panel.terminal", 0.85, 0.9],

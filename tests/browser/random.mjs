@@ -97,7 +97,7 @@ const hasStarted = () => Boolean(window.etcdscope?.fetch) && document.querySelec
 
 /** Returns to the Workbench, because only it has the Pause button that this test needs. */
 const stands = () => {
-  document.querySelector("[data-presenting=true] [data-act=present], [data-presenting=false] [data-act=workbench]")?.click();
+  document.querySelector("[data-presenting=true] [data-act=present], [data-presenting=false] .learn [data-act=other-view]")?.click();
   return Boolean(window.etcdscope?.fetch) && document.querySelector('.app [data-testid="health-leader"]') !== null;
 };
 

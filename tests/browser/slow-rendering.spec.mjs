@@ -50,11 +50,12 @@ test("slow rendering: a paste that directly follows another gets the focus", asy
 test("slow rendering: switching views updates the URL and resumes the tour", async ({ browser, appUrl }) => {
   const learner = await Learner.open(browser, appUrl, { prepare });
   await learner.skipStage();
-  await learner.button("Workbench").click();
+  await learner.button("Menu").click();
+  await learner.page.getByRole("menuitem", { name: "Open in the Workbench" }).click();
   await expect(learner.page).toHaveURL(/mode=workbench/);
   await learner.page.reload();
   await learner.health("revision", /r2/);
-  await learner.button("Learn").click();
+  await learner.button("Simple view").click();
   await learner.atStage(1);
   await expect(learner.page).not.toHaveURL(/mode=workbench/);
   await learner.leave();

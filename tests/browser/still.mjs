@@ -46,7 +46,7 @@ function places() {
     const leaf = !element.children.length || element.matches("svg g, svg text");
     const seen = leaf && width * height > 0 && element.checkVisibility({ visibilityProperty: true, opacityProperty: true });
     // What shows time moves with it, messages fly, and two panels are empty at first.
-    if (!seen || element.closest(".clock, .messages, .ring, .state, [role=status], .inspector, .timeline")) continue;
+    if (!seen || element.closest(".time-label, .messages, .ring, .state, [role=status], .inspector, .timeline")) continue;
     // The Learn view's drawings are scaled from the nearest prerendered size.
     if (element.closest(".store svg, .learn-cluster svg")) continue;
     const region = element.closest("[aria-label]")?.getAttribute("aria-label");

@@ -130,3 +130,35 @@ for (const [lesson, commands] of Object.entries(WAITING_TASKS)) {
     await student.leave();
   });
 }
+
+test("time bar: the speed menu sets the speed, which does not follow the user into a lesson", async ({
+  browser,
+  appUrl,
+}) => {
+  const user = await Learner.open(browser, appUrl, { query: "&mode=playground" });
+  await user.page.locator("[data-act=speed]").click();
+  await user.page.getByRole("menuitemcheckbox", { name: "1/100×" }).click();
+  await expect(user.page.getByRole("menu", { name: "Speed" })).toBeHidden();
+  await user.button("Workbench").click();
+  await expect(user.byTestId("speed")).toHaveText("1/100×");
+  await user.button("Simple view").click();
+  await user.tab("Lessons").click();
+  await user.byTestId("catalog").waitFor();
+  await user.tab("Playground").click();
+  await expect(user.byTestId("speed")).toHaveText("1×");
+  await user.leave();
+});
+
+test("time bar: the Workbench undoes a command, and its tabs lead to the other screens", async ({ browser, appUrl }) => {
+  const user = await Learner.open(browser, appUrl, { query: "&mode=workbench" });
+  await user.exec("etcdctl put a 1");
+  await user.exec("compact 2");
+  expect((await user.exec("etcdctl get a --rev=1")).stderr).toContain("has been compacted");
+  await user.exec("etcdctl put a 2");
+  await user.button("Undo").click();
+  await expect(user.byTestId("health-revision")).toHaveText("r2");
+  await expect(user.byTestId("status")).toContainText("etcdctl put a 2");
+  await user.tab("Puzzles").click();
+  await expect(user.page.locator(".puzzle-map")).toBeVisible();
+  await user.leave();
+});

@@ -184,7 +184,7 @@ async function clicker(browser, base) {
     .fill(SLOW);
   await visitor.byTestId("step-1").waitFor();
   await visitor.button("Menu").click();
-  await visitor.page.getByRole("menuitem", { name: "Toggle presentation mode" }).click();
+  await visitor.page.getByRole("menuitem", { name: /^Present/ }).click();
   await visitor.page.locator("[data-clicker=forward]").waitFor();
   await visitor.page.keyboard.press("PageDown");
   await visitor.page.locator("#tour-button[data-playing=true]").waitFor();
@@ -231,11 +231,9 @@ async function minute(browser, base) {
   await visitor.pause();
   await enter(visitor, "etcdctl --endpoints=https://127.0.0.1:2379 watch a");
   await visitor.page.locator(".row.waiting").getByText("Simulation paused.").waitFor();
-  await visitor.page.evaluate(() => {
-    const slider = document.querySelector(".speed input");
-    slider.value = slider.max;
-    slider.dispatchEvent(new InputEvent("input", { bubbles: true }));
-  });
+  await visitor.page.locator("[data-act=speed]").click();
+  await visitor.page.getByRole("menuitemcheckbox", { name: "100×", exact: true }).click();
+  await visitor.prompt().focus();
   const { time } = await visitor.state();
   await visitor.page.keyboard.press("Enter");
   await visitor.page.getByText("No response after 60 s.").waitFor();

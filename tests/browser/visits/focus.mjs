@@ -95,7 +95,7 @@ async function clicks(browser, base) {
   const { end } = await page.evaluate(() => window.etcdscope.position());
   await page.evaluate((at) => window.etcdscope.seek(at), end - 300_000);
   await clicked(visitor, page.getByRole("button", { name: /^Return to now/ }), "the way back to now");
-  for (const name of ["Pause", "Play", "Step", "Theme"]) {
+  for (const name of ["Pause", "Play", "Step", "Skip 5 s"]) {
     await clicked(visitor, visitor.button(name), name);
   }
   await clicked(visitor, page.getByRole("tab", { name: "Leases" }), "a tab of the inspector");
@@ -108,7 +108,7 @@ async function clicks(browser, base) {
   await visitor.byTestId("playhead").click({ position: { x: 5, y: 5 } });
   await typed(visitor, "the time axis");
   await page.keyboard.press("Escape");
-  await page.locator("footer").click({ position: { x: 5, y: 5 } });
+  await page.locator(".header__brand").click({ position: { x: 5, y: 5 } });
   await keyboardIsPrompts(visitor, "a click on nothing");
   // A list that was chosen from by mouse takes no letters either.
   await visitor.byTestId("endpoint").click();
@@ -221,7 +221,7 @@ async function reach(browser, base) {
   await visitor.pause();
   const wanted = await page.evaluate(() => {
     const all = document.querySelectorAll(
-      "button:not([popover] *, .heard), summary, select, textarea, a[href]:not([popover] *), [role=slider], " +
+      "button:not([popover] *, .heard, :disabled), summary, select, textarea, a[href]:not([popover] *), [role=slider], " +
       ".member-hit, .link, .wall, .scene .message",
     );
     const shown = [...all].filter(

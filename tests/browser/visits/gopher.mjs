@@ -38,7 +38,7 @@ async function speaks(browser, base) {
   const field = visitor.page.getByRole("textbox", { name: "源代码", exact: true });
   const says = (wanted) => visitor.until(async () => wanted.test(await field.inputValue()), `no ${wanted}`);
   await says(/^\/\/ 服务发现/);
-  await visitor.page.locator(".language, [aria-label^='语言']").first().click();
+  await visitor.page.locator("[data-act=language]").first().click();
   visitor.speaks("en");
   const english = visitor.page.getByRole("textbox", { name: "Source code", exact: true });
   await visitor.until(async () => /^\/\/ Service discovery/.test(await english.inputValue()), "it stays Chinese");

@@ -7,7 +7,7 @@ import { Visitor } from "../visitor.mjs";
 /** Shows the page to a room. */
 async function show(visitor) {
   await visitor.button("Menu").click();
-  await visitor.page.getByRole("menuitem", { name: "Toggle presentation mode" }).click();
+  await visitor.page.getByRole("menuitem", { name: /^Present/ }).click();
   await visitor.page.locator("[data-presenting=true] .learn").first().waitFor();
 }
 

@@ -48,7 +48,7 @@ async function members(browser, base) {
     by several presses. */
 async function closes(browser, base) {
   const visitor = await Visitor.open(browser, base);
-  const items = menu(visitor).locator("[role=menuitem]:not([data-act^=members], [data-act=reset], [data-act=telling])");
+  const items = menu(visitor).locator("[role=menuitem]:not([data-act^=members], [data-act=reset], [data-act=telling], [data-act=other-view])");
   await open(visitor);
   const names = await items.evaluateAll((all) => all.map((it) => it.checkVisibility() && it.innerText));
   assert.ok(names.filter(Boolean).length >= 5, `only ${names}`);
@@ -64,7 +64,7 @@ async function closes(browser, base) {
       await visitor.page.waitForTimeout(200);
       visitor.troubles.length = 0;
     }
-    if (/presentation/.test(name)) await visitor.button("Exit presentation").click();
+    if (/^Present/.test(name)) await visitor.button("Exit presentation").click();
     // What it opens is fetched first.
     if (/snapshot/.test(name)) await visitor.page.locator("dialog[open]").waitFor();
     assert.ok(!(await menu(visitor).isVisible()), `it stays open behind "${name}"`);

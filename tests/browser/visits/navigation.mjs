@@ -6,7 +6,7 @@ import { violations } from "../axe.mjs";
 import { Student } from "../lessons.mjs";
 
 const keys = (user) =>
-  user.page.evaluate(async () => (await window.etcdscope.exec("etcdctl get my/ --prefix --keys-only")).stdout.trim());
+  user.page.evaluate(async () => (await (await window.etcdscopeReady).exec("etcdctl get my/ --prefix --keys-only")).stdout.trim());
 const onTab = (user, name) => user.page.locator(`[data-rest=here] [data-tab=${name}]`).waitFor();
 const notices = (user) => user.page.locator(".legacy-notice[data-shown=true]").allInnerTexts();
 
@@ -77,9 +77,12 @@ async function links(browser, base) {
     "the whole page scrolls",
   );
   await row.click();
-  await user.button("Copy link").click();
-  await user.page.locator(".link-status").waitFor();
-  assert.equal(await user.page.evaluate(() => navigator.clipboard.readText()), `${base}?mode=learn&lesson=leases`);
+  await user.page.locator(".player").waitFor();
+  await user.button("Share").click();
+  await user.page.getByRole("textbox", { name: "Link", exact: true }).waitFor();
+  await user.button("Copy a link to this step only").click();
+  const copied = () => user.page.evaluate(() => navigator.clipboard.readText());
+  await user.until(async () => (await copied()) === `${base}?mode=learn&lesson=leases`, "the link was not copied");
   const article = await user.page.getByRole("link", { name: "Read as an article" }).evaluate((link) => link.href);
   assert.ok((await fetch(article)).ok, article);
   await user.leave();

@@ -69,13 +69,14 @@ async function everySize(browser, base) {
 async function switching(browser, base) {
   const learner = await Learner.open(browser, base);
   await learner.skipStage();
-  await learner.button("Workbench").click();
+  await learner.button("Menu").click();
+  await learner.page.getByRole("menuitem", { name: "Open in the Workbench" }).click();
   await isWorkbench(learner);
   await learner.types("etcdctl get hello", "hello", "world");
   await learner.page.reload();
   await isWorkbench(learner);
   await learner.health("revision", /r2/);
-  await learner.button("Learn").click();
+  await learner.button("Simple view").click();
   await learner.atStage(1);
   await learner.tab("Lessons").click();
   await learner.byTestId("door-see").waitFor();

@@ -62,7 +62,7 @@ async function fromWorkbench(browser, base) {
   const visitor = await Visitor.open(browser, base, { viewport: LARGE });
   await visitor.types("etcdctl put price 11", "OK");
   await visitor.button("Menu").click();
-  await visitor.page.getByRole("menuitem", { name: "Toggle presentation mode" }).click();
+  await visitor.page.getByRole("menuitem", { name: /^Present/ }).click();
   const name = visitor.page.locator(".learn .learn-name", { hasText: "infra1" });
   assert.ok((await name.boundingBox()).height >= 24);
   assert.doesNotMatch(await visitor.page.evaluate(() => window.etcdscope.link()), /present/);

@@ -75,9 +75,9 @@ async function judged(browser, base) {
     async () => /Invariant violated at \d+\.\d+: /.test(await said.innerText()), "nobody says what broke");
   const at = /Invariant violated at (\d+\.\d+)/.exec(await said.innerText())[1];
   await said.getByRole("button", { name: "Go to violation" }).click();
-  const clock = () => visitor.byTestId("clock").innerText();
+  const clock = () => visitor.byTestId("time-label").innerText();
   await visitor.until(
-    async () => (await clock()).replace(/\s/g, "").startsWith(at), `the clock is not at ${at}`);
+    async () => (await clock()).includes(` at ${at.slice(0, at.indexOf(".") + 4)} s`), `the clock is not at ${at}`);
   await visitor.leave();
 }
 

@@ -114,7 +114,7 @@ async function everySize(browser, base, sizes, query = "") {
 }
 
 /** Buttons that a tap would miss, for something lies over them. */
-const covered = (visitor) => visitor.page.locator(".bar button, .places button").evaluateAll((all) =>
+const covered = (visitor) => visitor.page.locator(".header button, .foot button").evaluateAll((all) =>
   all.filter((it) => {
     const { x, y, width, height } = it.getBoundingClientRect();
     return width && !it.contains(document.elementFromPoint(x + width / 2, y + height / 2));

@@ -35,7 +35,7 @@ async function isolated(browser, base) {
   await visitor.health("quorum", /1\/3$/, 5_000);
   const jump = visitor.button("Jump to next election");
   assert.equal(await jump.getAttribute("aria-disabled"), "false");
-  await says(visitor, new RegExp(`^PAUSED at [\\d.]+ s · ${leader} has lost quorum`));
+  await says(visitor, new RegExp(`^${leader} has lost quorum`));
   await jump.click();
   // Before the vote: somebody asks, nobody new leads.
   await visitor.until(async () => (await roles(visitor)).some((it) => /candidate/.test(it)),
@@ -75,7 +75,7 @@ async function pauseMeansPause(browser, base) {
   const answered = (await visitor.state()).time;
   await visitor.keepDrawing(200);
   assert.equal((await visitor.state()).time, answered, "it stands again");
-  await says(visitor, /^PAUSED at/);
+  await visitor.byTestId("time-label").getByText(/^Paused at \d+\.\d{3} s$/).waitFor();
   await visitor.leave();
 }
 
@@ -165,12 +165,12 @@ async function thin(browser, base) {
 /** Nothing jumps: while entries pile up for a member that is cut off, each part keeps its place. */
 async function standsStill(browser, base) {
   const visitor = await Visitor.open(browser, base);
-  await says(visitor, /^LIVE, playing · infra\d is leader, all connected · nothing pending$/);
+  await says(visitor, /^infra\d is leader, all connected · nothing pending$/);
   await visitor.exec("sim isolate infra3");
-  await says(visitor, /^LIVE, playing · infra3 cut off/);
+  await says(visitor, /^infra3 cut off/);
   await visitor.exec("etcdctl put k 0");
   const place = async () => {
-    const boxes = [".sentence b", ".sentence .how", ".sentence .pending", ".health"].map(
+    const boxes = [".sentence .how", ".sentence .pending", ".health"].map(
       async (it) => (await visitor.page.locator(`.banner ${it}`).boundingBox()).x);
     return Promise.all(boxes);
   };
@@ -233,7 +233,7 @@ async function alarm(browser, base) {
   await visitor.type("dd if=/dev/zero of=big bs=1000 count=300");
   // Its size is known once it is on disk.
   await visitor.type("for i in 1 2 3 4 5; do etcdctl put page < big; done; sleep 1; etcdctl put page < big");
-  await says(visitor, /· NOSPACE, no puts \(fix: compact, defrag, disarm\) · nothing pending$/);
+  await says(visitor, /^NOSPACE, no puts \(fix: compact, defrag, disarm\) · nothing pending$/);
   const look = () => visitor.page.locator(".banner .how").evaluate((it) => {
     const [red, box] = [document.createElement("i"), it.getBoundingClientRect()];
     red.style.color = "var(--color-danger)";
@@ -243,7 +243,7 @@ async function alarm(browser, base) {
     return { isRed: color === wanted, isWhole: it.scrollWidth <= it.clientWidth + 1 && box.right <= innerWidth };
   });
   assert.deepEqual(await look(), { isRed: true, isWhole: true });
-  const language = visitor.page.locator(".choices .legacy-button").first();
+  const language = visitor.page.locator("[data-act=language]");
   for (const wanted of [/NOSPACE 不可写/, /NOSPACE, no puts/]) {
     await language.click();
     await says(visitor, wanted);

@@ -187,7 +187,7 @@ const early = (press, options) => async (browser) => {
   const context = await browser.newContext(options);
   const page = await context.newPage();
   const host = await serveFaulty({ rest: "stall" });
-  await page.goto(`${host.url}?mode=playground&lang=en`);
+  await page.goto(`${host.url}?mode=workbench&lang=en`);
   const quorum = page.locator('[data-explains="quorum"]:visible').first();
   await quorum[press]();
   assert.equal(await page.locator("html[data-rest]").count(), 0, "it was not early");

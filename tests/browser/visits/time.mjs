@@ -203,7 +203,7 @@ async function letters(browser, base) {
   await it.press("F6");
   assert.ok(!(await visitor.prompt().evaluate((field) => field === document.activeElement)));
   await visitor.button(words.menu).click();
-  await page.getByRole("menuitemcheckbox").click();
+  await page.getByRole("menuitemcheckbox", { name: /^Single-key/ }).click();
   await it.press("Escape");
   await it.slider.focus();
   await it.press("Space");

@@ -9,6 +9,7 @@ use yew::prelude::*;
 use crate::persistence::database_copy;
 use session::{link::LinkError, script::ScriptError};
 use ui_base::{
+    components::Button,
     i18n::Strings,
     platform::{announce::Announcement, browser, route::Route},
 };
@@ -139,7 +140,7 @@ pub fn render_link_notice(host: &Host, strings: &'static Strings) -> Html {
     let button = |label: &'static str, action: fn(&Host)| {
         let host = host.clone();
         let onclick = Callback::from(move |_: MouseEvent| action(&host));
-        html! { <button type="button" class="legacy-button" {onclick}>{ label }</button> }
+        html! { <Button {onclick}>{ label }</Button> }
     };
     // The question that the link's author attached for its recipients.
     let question_text = Some(link_question(host))
@@ -179,9 +180,9 @@ pub fn render_link_notice(host: &Host, strings: &'static Strings) -> Html {
             }
             { file_picker }
             if let Some((line, source)) = first_invalid_line(host) {
-                <button type="button" class="legacy-button" onclick={make_partial_replay_handler(host, source)}>
+                <Button onclick={make_partial_replay_handler(host, source)}>
                     { (strings.open_up_to)(line) }
-                </button>
+                </Button>
             }
             if shown && !is_loading {
                 { button(strings.dismiss, Host::dismiss_session_notice) }

@@ -4,10 +4,8 @@ use yew::prelude::*;
 
 use session::play::narration::{Event, narrate};
 use ui_base::{
-    drawing::{
-        icon::{Glyph, icon},
-        prose::render_prose,
-    },
+    components::IconButton,
+    drawing::{icon::Glyph, prose::render_prose},
     i18n::Strings,
 };
 use ui_host::PanelProps;
@@ -28,7 +26,7 @@ pub fn render_recent_events(pane: &PanelProps, on_close: Callback<MouseEvent>) -
     let recent = &events[events.len().saturating_sub(MAX_EVENTS_SHOWN)..];
     html! {
         <div class="narration" data-testid="narration">
-            <h2>{ title }<button type="button" class="legacy-button" data-kind="quiet" data-shape="square" aria-label={pane.words.puzzle.close} onclick={on_close}>{ icon(Glyph::Cross) }</button></h2>
+            <h2>{ title }<IconButton icon={Glyph::Cross} label={pane.words.puzzle.close} onclick={on_close} /></h2>
             <div role="group" aria-label={title} tabindex="0"><div>{ for recent.iter().map(|(_, event)| render_event(event, pane.words)) }</div></div>
         </div>
     }

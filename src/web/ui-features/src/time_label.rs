@@ -2,8 +2,12 @@
 
 use yew::prelude::*;
 
-use ui_base::{drawing::formatting::format_minutes_seconds, i18n::Strings, platform::browser};
-use ui_host::host::{Host, TimeState, motion::use_animation};
+use ui_base::{
+    drawing::formatting::{format_minutes_seconds, format_seconds},
+    i18n::Strings,
+    platform::browser,
+};
+use ui_host::host::{Host, Speed, TimeState, motion::use_animation};
 use units::Micros;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -13,6 +17,9 @@ pub struct Props {
     /// The time that is shown as 0:00.
     #[prop_or_default]
     pub start: Micros,
+    /// Shows milliseconds, unless they pass too quickly to read.
+    #[prop_or_default]
+    pub is_precise: bool,
 }
 
 /// The text follows the animation frames, so the parent need not render again when the clock changes.
@@ -30,12 +37,19 @@ pub fn TimeLabel(props: &Props) -> Html {
     html! { <span ref={node} class="time-label" data-testid="time-label">{ (*initial_text).clone() }</span> }
 }
 
-fn describe_time(Props { host, words, start }: &Props) -> String {
-    let (strings, time) = (
-        &words.player,
-        format_minutes_seconds(host.now().since(*start)),
-    );
-    match host.time_state() {
+fn describe_time(props: &Props) -> String {
+    let (host, strings) = (&props.host, &props.words.player);
+    let (state, elapsed) = (host.time_state(), host.now().since(props.start));
+    let is_slow = || {
+        let clock = host.clock();
+        !clock.is_advancing() || clock.effective_speed() < Speed::REAL_TIME
+    };
+    let time = if props.is_precise && is_slow() {
+        format!("{} s", format_seconds(elapsed))
+    } else {
+        format_minutes_seconds(elapsed)
+    };
+    match state {
         TimeState::Running => (strings.running_at)(&time),
         TimeState::Paused => (strings.paused_at)(&time),
         TimeState::WaitingForTyping => strings.paused_for_typing.to_owned(),

@@ -55,7 +55,7 @@ pub fn ChangesSinceButton(props: &Props) -> Html {
     };
     html! {
         <>
-            <button type="button" class="legacy-button since" data-kind="small" aria-haspopup="dialog"
+            <button type="button" class="button button--small since" aria-haspopup="dialog"
                 popovertarget={ID} {onclick}>{ strings.banner.what_changed }</button>
             <Dialog id={ID} title={content.0.clone()} words={strings}>
                 <ul>{ for content.1.iter().map(|text| html! { <li>{ text }</li> }) }</ul>

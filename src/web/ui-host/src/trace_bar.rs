@@ -11,9 +11,10 @@ use crate::{
 use session::view::RecordKind;
 use ui_base::{
     command::{InspectorTab, LayoutCommand, UiCommand},
+    components::IconButton,
     drawing::{
         formatting::{format_seconds, short_command_label},
-        icon::{Glyph, icon},
+        icon::Glyph,
         lookup,
     },
     i18n::Strings,
@@ -199,7 +200,7 @@ pub fn trace_bar(pane: &PanelProps) -> Html {
                 reveal_in_panel(&destination);
             });
             html! {
-                <button type="button" class="legacy-button" data-kind="quiet" data-shape="square"
+                <button type="button" class="icon-button"
                     aria-label={title} title={title} aria-description=""
                     disabled={*to == TraceTarget::Nothing || to == target} {onclick}>
                     <span aria-hidden="true">{ symbol }</span>
@@ -207,8 +208,7 @@ pub fn trace_bar(pane: &PanelProps) -> Html {
             }
         };
     let close = html! {
-        <button type="button" class="legacy-button" data-kind="quiet" data-shape="square"
-            aria-label={strings.stop} onclick={stop}>{ icon(Glyph::Cross) }</button>
+        <IconButton icon={Glyph::Cross} label={strings.stop} onclick={stop} />
     };
     html! {
         <>

@@ -1,4 +1,4 @@
-//! Builds the view model for the top bar and the cluster diagram: members, links, messages and
+//! Builds the view model for the status bar and the cluster diagram: members, links, messages and
 //! clients.
 
 use super::go_run::shell_title;
@@ -14,7 +14,7 @@ use sim::{MemberSchedule, MembershipState, Node, Owner, World, normalized_host_p
 use units::{Micros, NodeId};
 
 impl Session {
-    /// Returns the view model for the top bar and the cluster diagram.
+    /// Returns the view model for the status bar and the cluster diagram.
     pub fn cluster(&self) -> Cluster {
         let scene = &self.scene;
         let world = scene.world();

@@ -1,10 +1,10 @@
-//! View models for the top bar and the cluster diagram. See [`super`].
+//! View models for the status bar and the cluster diagram. See [`super`].
 
 use raft::Role;
 use sim::{Delay, Exit, MembershipState, Power};
 use units::{Index, Micros, NodeId, Term};
 
-/// The state of the cluster as shown in the top bar and the cluster diagram.
+/// The state of the cluster as shown in the status bar and the cluster diagram.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Cluster {
     /// The virtual time that this view shows.

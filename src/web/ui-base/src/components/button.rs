@@ -59,6 +59,11 @@ pub struct ButtonProps {
     pub is_expanded: Option<bool>,
     #[prop_or_default]
     pub title: Option<AttrValue>,
+    /// The accessible name, if the text is shorter or can be hidden.
+    #[prop_or_default]
+    pub label: Option<AttrValue>,
+    #[prop_or_default]
+    pub shortcut: Option<AttrValue>,
     #[prop_or_default]
     pub lang: Option<&'static str>,
     #[prop_or_default]
@@ -81,6 +86,8 @@ pub fn Button(props: &ButtonProps) -> Html {
         is_pressed: props.is_pressed,
         is_expanded: props.is_expanded,
         title: props.title,
+        label: props.label,
+        shortcut: props.shortcut,
         lang: props.lang,
         test_id: props.test_id,
         act: props.act,

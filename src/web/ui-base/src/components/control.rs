@@ -63,7 +63,7 @@ impl Control {
         let href = href.filter(|_| !self.disabled);
         let (is_button, is_new_tab) = (href.is_none(), matches!(self.target, Target::NewTab(_)));
         // An empty description keeps screen readers from repeating the tooltip.
-        let description = self.label.as_ref().map(|_| "");
+        let description = (self.label.is_some() && self.label == self.title).then_some("");
         let as_text = |flag: bool| if flag { "true" } else { "false" };
         html! {
             <@{ if is_button { "button" } else { "a" } } type={is_button.then_some("button")} class={self.class}

@@ -100,7 +100,6 @@ pub fn handle_menu_key(event: &KeyboardEvent) -> Option<()> {
         .ok()??;
     let all = menu.query_selector_all("[role^=menuitem]").ok()?;
     let all = (0..all.length()).filter_map(|index| all.get(index)?.dyn_into::<HtmlElement>().ok());
-    // Some items are visible only on phones.
     let items: Vec<_> = all.filter(|item| is_visible(item)).collect();
     let count = items.len();
     let active = menu.owner_document()?.active_element();

@@ -71,7 +71,6 @@ terms! {
     Unsynced "unsynced"
     Victim "victim"
     Progress "progress"
-    Slowing "slowing"
     MsgApp "MsgApp"
     MsgAppResp "MsgAppResp"
     MsgHeartbeat "MsgHeartbeat"
@@ -158,7 +157,6 @@ impl FieldTerm {
             Self::Wal
             | Self::ConsistentIndex
             | Self::TreeIndex
-            | Self::Slowing
             | Self::ClusterId
             | Self::Addresses
             | Self::Bucket

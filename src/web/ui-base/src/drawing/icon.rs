@@ -50,6 +50,7 @@ pub enum Glyph {
     Script,
     /// A rectangle divided into left and right halves.
     Split,
+    Down,
     Left,
     Right,
     /// Two right-pointing triangles, for skipping ahead.
@@ -143,6 +144,7 @@ impl Glyph {
             ),
             Self::Split => ("M2 3h12v10H2zM8 3v10", false),
             Self::StepBack => ("M12.5 3v10L6 8zM3 3h2v10H3z", true),
+            Self::Down => ("M3 6l5 5 5-5", false),
             Self::Left => ("M10 3L5 8l5 5", false),
             Self::Right => ("M6 3l5 5-5 5", false),
             Self::Prompt => ("M2.5 3.5L7 8l-4.5 4.5M8.5 12.5h5", false),

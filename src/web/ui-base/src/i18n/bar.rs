@@ -1,16 +1,10 @@
-//! The text of the top bar and its playback controls.
+//! The text of the playback controls.
 
 texts! {
     pub struct Bar;
 
     /// The accessible name of the playback toolbar.
     time: &'static str = "Virtual time", "虚拟时间";
-
-    /// The accessible name of the clock.
-    clock: &'static str = "Virtual clock", "虚拟时钟";
-
-    /// The unit that follows the clock's value.
-    seconds: &'static str = "s", "s";
 
     back: &'static str = "Step back", "后退一步";
 
@@ -30,11 +24,11 @@ texts! {
     jump: &'static str = "Jump to next", "跳到下一个";
 
     /// The short label of the button that jumps to the next commit.
-    commit: &'static str = "commit", "提交";
+    commit: &'static str = "Next commit", "下一次提交";
 
-    election: &'static str = "election", "选举";
+    election: &'static str = "Next election", "下一次选举";
 
-    expiry: &'static str = "expiry", "到期";
+    expiry: &'static str = "Next lease expiry", "下一次租约到期";
 
     next_commit: &'static str = "Jump to next commit", "跳到下一次提交";
 
@@ -93,25 +87,11 @@ texts! {
     /// The button that advances by one event.
     one_step: &'static str = "One step", "走一步";
 
-    /// The accessible name of the speed slider.
     speed: &'static str = "Speed", "速度";
 
-    /// Shown next to the speed while it is reduced for a command. Keep it no longer than
-    /// `auto_slow_on`, so that the layout does not shift.
-    until_response: &'static str = "until response", "等待响应中";
-
-    /// The toggle that slows the simulation while a command is running.
-    auto_slow_on: &'static str = "auto slow-mo on", "执行命令时放慢";
-
-    auto_slow_off: &'static str = "auto slow-mo off", "执行命令时不减速";
+    auto_slow: &'static str = "Slow down while a command runs", "执行命令时放慢";
 
     /// The label shown in place of the playback speed while the simulation fast-forwards to an
     /// event.
     fast_forward: &'static str = "fast-forward", "快进中";
-
-    /// The label of the language switch.
-    language: &'static str = "Language, EN/中文", "语言，EN/中文";
-
-    /// The label of the switch between the light and dark themes.
-    theme: &'static str = "Theme", "主题";
 }

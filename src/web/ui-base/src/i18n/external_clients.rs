@@ -76,7 +76,7 @@ texts! {
             _ => format!("{seconds} 秒后，客户端会认为租约 {lease} 已到期。"),
         };
 
-    /// The tooltip of the disabled speed slider.
+    /// The tooltip of the disabled speed menu.
     fixed_speed: &'static str =
         "Speed is fixed at 1× while external clients are connected, because they run in real time",
         "外部客户端按真实时间运行，因此连接期间速度固定为 1×";

@@ -13,7 +13,7 @@ texts! {
     puzzles: &'static str = "Puzzles", "闯关";
     narration: &'static str = "What happened", "发生了什么";
     /// The button that switches from the Workbench to the Learn view.
-    learn: &'static str = "Learn", "学习";
+    simple_view: &'static str = "Simple view", "简洁视图";
     workbench_help: &'static str =
         "Open this cluster in the full view, with all panels",
         "在包含全部面板的完整视图中打开此集群";

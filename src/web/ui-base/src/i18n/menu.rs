@@ -17,9 +17,6 @@ texts! {
 
     off: &'static str = "off", "关";
 
-    /// The menu item that toggles presentation mode, which shows the Learn view at projector size.
-    presentation_mode: &'static str = "Toggle presentation mode", "切换演示模式";
-
     /// The menu item that opens the snapshot viewer.
     database: &'static str = "Open an etcd snapshot…", "打开 etcd 快照……";
 

@@ -96,7 +96,7 @@ pub struct Strings {
     pub app: app::App,
     /// Strings for the article checker.
     pub article: article::Article,
-    /// Strings for the top bar.
+    /// Strings for the playback controls.
     pub bar: bar::Bar,
     pub terminal: terminal::Terminal,
     /// Strings for the preview of pasted commands.

@@ -10,7 +10,7 @@ texts! {
     step: fn(usize, &str) -> String =
         |number, title| format!("Step {number}: {title}"),
         |number, title| format!("第 {number} 步：{title}");
-    copy_link: &'static str = "Copy link", "复制链接";
+    copy_link: &'static str = "Copy a link to this step only", "只复制这一步的链接";
     read_article: &'static str = "Read as an article", "阅读文章版";
     commands: &'static str = "Commands", "命令";
     in_shell: fn(&str) -> String = |shell| format!("In the shell “{shell}”"), |shell| format!("在“{shell}”中");

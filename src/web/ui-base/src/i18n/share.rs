@@ -7,7 +7,7 @@ use units::Say;
 texts! {
     pub struct Share;
 
-    /// The label of the Share button in the top bar.
+    /// The label of the Share button in the header.
     share: &'static str = "Share", "分享";
 
     /// The dialog's title.

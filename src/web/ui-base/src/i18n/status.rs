@@ -1,19 +1,7 @@
-//! The text of the status bar: playback state, cluster health, pending requests and key metrics.
+//! The text of the status bar: cluster health, pending requests and key metrics.
 
 use session::view::{ElectionOutlook, Health, MemberCondition, MemberProblem};
 use units::{Between, Say as _, Term, sentences};
-
-/// The playback state.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum PlaybackStatus {
-    /// Playing at the present.
-    Live,
-    /// Paused at the present. Holds the time in seconds.
-    Paused(String),
-    /// The user is viewing the past. Holds the formatted time before the present, and whether
-    /// playback is running.
-    Past(String, bool),
-}
 
 /// A function that returns a member's name, given its index.
 pub type NameLookup<'a> = &'a dyn Fn(usize) -> String;
@@ -21,24 +9,8 @@ pub type NameLookup<'a> = &'a dyn Fn(usize) -> String;
 texts! {
     pub struct Status;
 
-    /// Returns the playback state's label and the detail that follows it.
-    time: fn(&PlaybackStatus) -> (&'static str, String) =
-        |time| match time {
-            PlaybackStatus::Live => ("LIVE", ", playing".to_owned()),
-            PlaybackStatus::Paused(at) => ("PAUSED", format!(" at {at} s")),
-            PlaybackStatus::Past(span, flows) => {
-                let plays = if *flows { "playing" } else { "paused" };
-                ("PAST", format!(" · {span} ago, {plays}"))
-            }
-        },
-        |time| match time {
-            PlaybackStatus::Live => ("运行中", String::new()),
-            PlaybackStatus::Paused(at) => ("已暂停", format!("（{at} 秒）")),
-            PlaybackStatus::Past(span, flows) => {
-                let plays = if *flows { "播放中" } else { "已暂停" };
-                ("过去", format!(" · 比现在早 {span}，{plays}"))
-            }
-        };
+    /// Says how long before the present the viewed moment is.
+    ago: fn(&str) -> String = |span| format!("{span} ago"), |span| format!("比现在早 {span}");
 
     /// Formats a one-line summary of the cluster's health.
     cluster: fn(&Health, NameLookup<'_>) -> String =

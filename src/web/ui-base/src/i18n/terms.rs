@@ -158,10 +158,6 @@ sentences! {
         "A watch response with no events. It confirms that the watcher has received every event up \
          to the reported revision.",
         "不带事件的监听响应，确认监听已收到所报告的 revision 及之前的所有事件。";
-    Slowing:
-        "Runs the simulation at 1/20 speed while a command waits for its response. Click to turn \
-         this on or off.",
-        "命令等待响应期间，模拟以 1/20 的速度运行，方便观察。点击可开启或关闭。";
     MsgApp:
         "The leader sends new log entries and its commit index.",
         "Leader 发送新的日志条目和提交索引。";

@@ -7,9 +7,12 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::result::{CheckResult, render_check_result};
-use ui_base::platform::{
-    browser,
-    work::{Worker, WorkerRequest},
+use ui_base::{
+    components::{Button, Size},
+    platform::{
+        browser,
+        work::{Worker, WorkerRequest},
+    },
 };
 use ui_host::{
     PanelProps,
@@ -119,8 +122,7 @@ pub fn InvariantCheck(pane: &PanelProps) -> Html {
     html! {
         <div class="judge">
             { render_check_result(&result, host, strings) }
-            <button type="button" class="legacy-button" data-kind="small" data-act="judge"
-                title={strings.rules.check_intro} {onclick}>{ strings.rules.check_session }</button>
+            <Button size={Size::Small} act="judge" title={strings.rules.check_intro} {onclick}>{ strings.rules.check_session }</Button>
         </div>
     }
 }

@@ -24,7 +24,7 @@ pub use settings::SETTINGS;
 use settings::render_settings_form;
 use ui_base::{
     command::{InspectorTab, LayoutCommand, PanelId},
-    components::Dialog,
+    components::{Button, Dialog, Size},
     i18n::Strings,
     platform::{announce::Announcement, browser},
 };
@@ -57,10 +57,9 @@ fn render_disabled_rules_banner(
             if !disabled_rules.is_empty() {
                 <p role="status" aria-live="off">{ &message }</p>
                 { render_check_result(result, host, strings) }
-                <button type="button" class="legacy-button" data-kind="small"
-                    onclick={|_: MouseEvent| scroll_to_raft_rule_switches()}>
+                <Button size={Size::Small} onclick={|_: MouseEvent| scroll_to_raft_rule_switches()}>
                     { strings.rules.title[0] }
-                </button>
+                </Button>
             }
         </div>
     }

@@ -7,7 +7,11 @@ use super::{
     switches::render_rule_switches,
 };
 use proof::checkers::Invariant;
-use ui_base::{drawing::pieces::IncrementalChildren, i18n::Strings};
+use ui_base::{
+    components::{Button, Size, Target},
+    drawing::pieces::IncrementalChildren,
+    i18n::Strings,
+};
 use ui_host::PanelProps;
 
 /// Renders the Checks tab. The caller owns `search`, so that a search continues while the tab is
@@ -32,10 +36,9 @@ pub fn render_checks_panel(pane: &PanelProps, search: &Search) -> Html {
                 </section>
                 <section key="rules" id="checks-rules">
                     <h3>{ strings.rules.title[1] }</h3>
-                    <button type="button" class="legacy-button" data-kind="small"
-                        popovertarget={super::SETTINGS_DIALOG_ID}>
+                    <Button size={Size::Small} target={Target::Dialog(super::SETTINGS_DIALOG_ID)}>
                         { strings.checks.settings }
-                    </button>
+                    </Button>
                     { render_rule_switches(host, strings, &disabled_rules) }
                 </section>
                 <section key="find">

@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use session::Seek;
 use ui_base::{
+    components::{Button, Size},
     drawing::formatting::format_seconds,
     i18n::Strings,
     platform::{
@@ -85,9 +86,9 @@ pub(super) fn render_check_result(
             let (host, to) = (host.clone(), broken.time);
             let onclick = Callback::from(move |_: MouseEvent| host.seek(Seek::To(to)));
             html! {
-                <button type="button" class="legacy-button" data-kind="small" {onclick}>
+                <Button size={Size::Small} {onclick}>
                     { strings.rules.go_to_violation }
-                </button>
+                </Button>
             }
         }
         _ => Html::default(),

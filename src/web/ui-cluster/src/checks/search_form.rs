@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use raft::Rules as Known;
 use ui_base::{
+    components::{Button, Variant},
     i18n::{Strings, rules::Rules},
     platform::{
         announce::Announcement,
@@ -202,10 +203,9 @@ fn render_counterexample(host: &Host, found: &Counterexample, strings: &Rules) -
             <pre class="found" tabindex="0" aria-label={strings.counterexample}>
                 { notes }{ &found.script }
             </pre>
-            <button type="button" class="legacy-button" data-kind="main" data-act="open-story"
-                {onclick}>
+            <Button variant={Variant::Primary} act="open-story" {onclick}>
                 { strings.open }
-            </button>
+            </Button>
         </>
     }
 }
@@ -225,10 +225,9 @@ pub(super) fn render_search_panel(
             <p>{ strings.find_intro }</p>
             { render_search_options(options, strings) }
             <div class="find-row">
-                <button type="button" class="legacy-button" data-kind="main" data-act="search"
-                    onclick={on_start}>
+                <Button variant={Variant::Primary} act="search" onclick={on_start}>
                     { if is_running { strings.stop } else { strings.start } }
-                </button>
+                </Button>
                 <p role="status" aria-live="off" data-testid="hunt">
                     { status_text(state, strings) }
                     // Announce only the result to screen readers, not each progress update.

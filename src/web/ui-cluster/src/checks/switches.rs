@@ -31,7 +31,7 @@ fn render_rule_switch(
                 <small>{ rule_source(name) }</small>
                 // The lesson panel handles clicks on this button.
                 if let Some(lesson) = lesson_for_rule(name) {
-                    <button type="button" class="legacy-button" data-kind="small" data-story={name}
+                    <button type="button" class="button button--small" data-story={name}
                         data-loss={lesson}
                         aria-label={format!("{}: {name}", strings.rules.without)}>
                         { strings.rules.without }

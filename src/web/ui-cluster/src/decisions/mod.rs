@@ -41,7 +41,7 @@ pub fn Decisions(pane: &PanelProps) -> Html {
         let onclick = LayoutCommand::ShowDecisions(member).on_click();
         let mark = member.map_or_else(|| "all".to_owned(), |member| member.to_string());
         html! {
-            <button type="button" class="legacy-button" data-kind="quiet" data-whose={mark}
+            <button type="button" class="button button--quiet" data-whose={mark}
                 aria-pressed={chosen.to_string()} {onclick}>{ name.to_owned() }</button>
         }
     };

@@ -10,7 +10,10 @@ use super::{
     overlay::{MenuContext, Overlay, StageAction},
 };
 use session::view::Cluster;
-use ui_base::platform::announce;
+use ui_base::{
+    components::{Button, Variant},
+    platform::announce,
+};
 
 /// Splits the member indexes by the bitmask `selected`: first the unselected members, then the
 /// selected ones. An empty side is omitted.
@@ -81,10 +84,9 @@ pub fn render_partition_dialog(menu: &MenuContext<'_>, view: &Cluster, selected:
                     <p>{ strings.choose_some }</p>
                 }
             </div>
-            <button type="button" class="legacy-button" data-kind="main"
-                aria-disabled={(!is_valid).to_string()} {onclick}>
+            <Button variant={Variant::Primary} is_unavailable={!is_valid} {onclick}>
                 { strings.do_partition }
-            </button>
+            </Button>
         </div>
     };
     render_menu_popover(menu, "dialog", strings.cut_links.to_owned(), children)

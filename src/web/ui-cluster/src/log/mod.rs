@@ -14,13 +14,16 @@ use session::{
     PaneData,
     view::{self, Entry},
 };
-use ui_base::drawing::{
-    geometry::{
-        Size,
-        log_grid::{ColumnLayout, MAX_COLUMNS, RowLayout, canvas_heights, log_canvas_sizes},
+use ui_base::{
+    components::{Button, Variant},
+    drawing::{
+        geometry::{
+            Size,
+            log_grid::{ColumnLayout, MAX_COLUMNS, RowLayout, canvas_heights, log_canvas_sizes},
+        },
+        glossary::{FieldTerm, render_glossary_term},
+        measure::use_size,
     },
-    glossary::{FieldTerm, render_glossary_term},
-    measure::use_size,
 };
 use ui_host::{PanelProps, follow::TraceTarget, use_panel_updates};
 use units::{Index, Term};
@@ -140,9 +143,9 @@ fn render_header(
             </ul>
             <span class="grow" />
             if **scroll != Scroll::default() {
-                <button type="button" class="legacy-button" data-kind="quiet" onclick={newest}>
+                <Button variant={Variant::Quiet} onclick={newest}>
                     { strings.newest }
-                </button>
+                </Button>
             }
             if let Some(leader) = leader {
                 <span class="log-view">{ leader }</span>

@@ -14,6 +14,7 @@ use crate::diagram::{
 use session::view::{Cluster, MessageKind};
 use ui_base::{
     command::{LayoutCommand, PanelId, UiCommand},
+    components::{Button, Target, Variant},
     drawing::icon::{Glyph, icon},
     i18n::Strings,
 };
@@ -59,7 +60,7 @@ pub fn render_stage_header(
             </ul>
             <span class="grow" />
             if view.members.len() > 1 {
-                <button type="button" class="legacy-button" data-kind="quiet" data-act="split"
+                <button type="button" class="button button--quiet" data-act="split"
                     aria-haspopup="dialog" aria-expanded={open.to_string()}
                     aria-keyshortcuts={UiCommand::CutLinks.shortcut()} onclick={split.reform(drop)}>
                     { UiCommand::CutLinks.bind(&split) }
@@ -67,21 +68,21 @@ pub fn render_stage_header(
                 </button>
             }
             if has_fault {
-                <button type="button" class="legacy-button" data-kind="quiet" data-act="heal"
+                <button type="button" class="button button--quiet" data-act="heal"
                     aria-keyshortcuts={UiCommand::Heal.shortcut()} onclick={heal.reform(drop)}>
                     { UiCommand::Heal.bind(&heal) }
                     { strings.heal_all }
                 </button>
             }
-            <button type="button" class="legacy-button" data-kind="quiet" data-act="rules"
+            <button type="button" class="button button--quiet" data-act="rules"
                 aria-label={rules} title={rules} aria-description=""
                 onclick={|_: MouseEvent| checks::scroll_to_raft_rule_switches()}>
                 { what_if }
             </button>
-            <button type="button" class="legacy-button" data-kind="quiet" popovertarget={legend::ID}>
+            <Button variant={Variant::Quiet} target={Target::Dialog(legend::ID)}>
                 { strings.legend }
-            </button>
-            <button type="button" class="legacy-button enlarge" data-kind="quiet" data-shape="square"
+            </Button>
+            <button type="button" class="icon-button enlarge"
                 aria-label={strings.maximize} title={strings.maximize} aria-description="" onclick={enlarge}>
                 { icon(Glyph::Fit) }
             </button>

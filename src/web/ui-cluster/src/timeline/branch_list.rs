@@ -7,11 +7,7 @@ use yew::prelude::*;
 
 use super::{branches::branch_label, events::TimelineEvents};
 use session::{Action, view::BranchSummary};
-use ui_base::{
-    drawing::icon::{Glyph, icon},
-    i18n::Strings,
-    platform::browser,
-};
+use ui_base::{components::IconButton, drawing::icon::Glyph, i18n::Strings, platform::browser};
 
 /// The DOM ID of the branch list popover.
 pub const BRANCH_LIST_ID: &str = "branches";
@@ -92,10 +88,7 @@ fn render_branch_item(
                 onkeydown={on_f2}>
                 <i class="dot" />{ branch_label(branch, strings) }
             </button>
-            <button type="button" class="legacy-button" data-kind="quiet" data-shape="square"
-                aria-label={label.clone()} title={label} aria-description="" onclick={rename}>
-                { icon(Glyph::Pen) }
-            </button>
+            <IconButton icon={Glyph::Pen} label={label.clone()} onclick={rename} />
         </>
     }
 }

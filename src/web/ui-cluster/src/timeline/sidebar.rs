@@ -17,7 +17,7 @@ use ui_base::{
 
 fn render_zoom_button(name: &'static str, glyph: Glyph, onclick: Callback<MouseEvent>) -> Html {
     html! {
-        <button type="button" class="legacy-button" data-kind="quiet" aria-label={name} title={name}
+        <button type="button" class="icon-button" aria-label={name} title={name}
             aria-description=""
             {onclick}>
             { icon(glyph) }

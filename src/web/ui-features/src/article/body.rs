@@ -46,7 +46,7 @@ impl ArticleView<'_> {
                     { for blocks }
                 </div>
                 <div class="lesson-foot">
-                    <button class="legacy-button leave" data-kind="quiet"
+                    <button class="button button--quiet leave"
                         onclick={self.props.leave.clone()}>{ strings.leave }</button>
                     if steps > 0 {
                         { self.render_run_button(0..steps, strings.run_all, true) }
@@ -276,7 +276,7 @@ impl ArticleView<'_> {
             redraw.force_update();
         });
         html! {
-            <button type="button" class="legacy-button" data-kind={if is_primary { "main" } else { "small" }}
+            <button type="button" class={classes!("button", if is_primary { "button--primary" } else { "button--small" })}
                 {onclick}>
                 if !is_running { { icon(Glyph::Play) } }
                 { if is_running { strings.stop } else { name } }

@@ -6,7 +6,10 @@ use yew::prelude::*;
 use super::rows::{Check, Row, Rows, Work};
 use crate::sheet::{axis_maximum, format_measurement};
 use session::sheet::{Measure, Sheet, median};
-use ui_base::i18n::Strings;
+use ui_base::{
+    components::{Button, Size},
+    i18n::Strings,
+};
 
 const WIDTH: u64 = 380;
 const HEIGHT: u64 = 250;
@@ -187,8 +190,7 @@ pub(super) fn PredictionCharts(props: &Props) -> Html {
             { for charts.iter().map(|(label, measure, points)| {
                 render_scatter_plot(props.words, label, measure, points, *shows_names)
             }) }
-            <button type="button" class="legacy-button" data-kind="small"
-                aria-pressed={shows_names.to_string()} {onclick}>{ strings.names }</button>
+            <Button size={Size::Small} is_pressed={*shows_names} {onclick}>{ strings.names }</Button>
         </section>
     }
 }

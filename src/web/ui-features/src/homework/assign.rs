@@ -146,7 +146,7 @@ pub(crate) fn AssignButton(props: &Props) -> Html {
     };
     html! {
         <>
-            <button type="button" class="legacy-button assign" data-kind="small" popovertarget={DIALOG_ID} title={strings.assign} onclick={choose.reform(|_| None)}>
+            <button type="button" class="button button--quiet button--small assign" popovertarget={DIALOG_ID} title={strings.assign} onclick={choose.reform(|_| None)}>
                 { icon(Glyph::Script) }<span>{ strings.assign }</span>
             </button>
             <Dialog id={DIALOG_ID} title={strings.assign} words={props.words}>

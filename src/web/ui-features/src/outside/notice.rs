@@ -5,6 +5,7 @@
 use yew::prelude::*;
 
 use ui_base::{
+    components::Button,
     drawing::lookup::abbreviate_lease_id,
     i18n::{
         Strings,
@@ -68,12 +69,12 @@ pub fn render_external_clients_notice(host: &Host, strings: &'static Strings) ->
         <div class="legacy-notice" data-testid="outside" data-shown="true">
             <p role="status" aria-live="off">{ text }<Announcement text={announcement} /></p>
             if is_too_large && programs.size_warning != SizeWarning::HistoryDiscarded {
-                <a class="legacy-button" href="#" download="etcdscope.txt" onclick={save}>
+                <a class="button" href="#" download="etcdscope.txt" onclick={save}>
                     { strings.external_clients.save }
                 </a>
             }
             if is_too_large || (programs.disconnected_by_rewind && programs.pause_impact.is_none()) {
-                <button type="button" class="legacy-button" {onclick}>{ strings.external_clients.dismiss }</button>
+                <Button {onclick}>{ strings.external_clients.dismiss }</Button>
             }
         </div>
     }

@@ -10,6 +10,7 @@ use super::{
 };
 use crate::persistence::database_copy;
 use ui_base::{
+    components::Button,
     i18n::{self, Strings},
     platform::{announce::Announcement, browser, route::history},
 };
@@ -104,7 +105,7 @@ pub fn render_restore_notice(host: &Host, strings: &'static Strings) -> Html {
     let labeled_button = |label: String, action: fn(&Host)| {
         let host = host.clone();
         let onclick = Callback::from(move |_: MouseEvent| action(&host));
-        html! { <button type="button" class="legacy-button" {onclick}>{ label }</button> }
+        html! { <Button {onclick}>{ label }</Button> }
     };
     let button = |label: &'static str, action| labeled_button(label.to_owned(), action);
     html! {
@@ -151,7 +152,7 @@ pub fn render_restore_notice(host: &Host, strings: &'static Strings) -> Html {
 
 fn render_download_link(label: &'static str) -> Html {
     html! {
-        <a class="legacy-button" href="#" download="etcdscope.txt" onclick={download_latest_saved_session}>{ label }</a>
+        <a class="button" href="#" download="etcdscope.txt" onclick={download_latest_saved_session}>{ label }</a>
     }
 }
 

@@ -9,6 +9,7 @@ use super::{
 };
 use lesson::errors::{KnownError, Mend};
 use ui_base::{
+    components::{Button, Size},
     drawing::{
         icon::{Glyph, icon},
         prose::{render_command_line, render_prose},
@@ -52,10 +53,9 @@ fn render_explanation(context: &Context, error: &KnownError) -> Html {
     html! {
         <article class="error" data-testid={format!("error-{}", error.name)}>
             if context.has_activity {
-                <button type="button" class="legacy-button" data-kind="small"
-                    onclick={context.shows_session()}>
+                <Button size={Size::Small} onclick={context.shows_session()}>
                     { icon(Glyph::Left) }{ strings.back }
-                </button>
+                </Button>
             }
             <h2 tabindex="-1" lang="en">
                 <code>{ announce::render_text_and_read_aloud(error.title().to_owned()) }</code>
@@ -67,10 +67,9 @@ fn render_explanation(context: &Context, error: &KnownError) -> Html {
             }
             <ul class="chips">{ for error.lines.iter().map(|line| render_fix_command(context, line)) }</ul>
             if let Some(head) = lesson {
-                <button type="button" class="legacy-button" data-kind="small"
-                    onclick={context.opens(Screen::lesson(&head.name, None))}>
+                <Button size={Size::Small} onclick={context.opens(Screen::lesson(&head.name, None))}>
                     { icon(Glyph::Book) }{ (strings.text)(&head.title) }
-                </button>
+                </Button>
             }
             <p class="aside">
                 { render_prose(&(strings.source)(&error.source)) }{ " · " }

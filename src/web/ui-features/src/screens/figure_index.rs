@@ -84,10 +84,9 @@ pub(super) fn render_data_loss_button(
         .disabled_rule_variant_name()
         .filter(|name| is_in_course(name))?;
     Some(html! {
-        <button class="legacy-button" data-kind="small"
-            onclick={context.opens(Screen::lesson(&name, Some(usize::MAX)))}>
+        <Button size={Size::Small} onclick={context.opens(Screen::lesson(&name, Some(usize::MAX)))}>
             { label }
-        </button>
+        </Button>
     })
 }
 

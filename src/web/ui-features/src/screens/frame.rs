@@ -21,6 +21,7 @@ use lesson::Reference;
 use session::play::Progress;
 use ui_base::{
     command::{Layout, UiCommand},
+    components::{Button, Variant},
     drawing::icon::{Glyph, icon},
     i18n::Strings,
     platform::{
@@ -186,16 +187,16 @@ impl Frame<'_> {
                 if is_open {
                     { icon(Glyph::Book) }
                     if context.has_activity || !self.is_catalog {
-                        <button class="legacy-button" data-kind="quiet" aria-pressed={self.is_catalog.to_string()} {onclick}>
+                        <Button variant={Variant::Quiet} is_pressed={self.is_catalog} {onclick}>
                             { strings.lessons }
-                        </button>
+                        </Button>
                     } else {
                         <h2>{ context.words.app.lesson }</h2>
                     }
                     <span class="grow" />
                     <span class="aside">{ self.step_label.clone() }</span>
                 }
-                <button class="legacy-button fold" data-kind="quiet" data-shape="square"
+                <button class="icon-button fold"
                     aria-label={label} title={label}
                     aria-description="" aria-expanded={is_open.to_string()}
                     aria-keyshortcuts={UiCommand::TOGGLE_LESSON.shortcut()} onclick={UiCommand::TOGGLE_LESSON.on_click()}>

@@ -6,6 +6,7 @@
 mod class;
 mod downloads;
 mod files;
+mod lesson_links;
 mod offline;
 mod panel;
 mod view;

@@ -9,15 +9,13 @@ use yew::prelude::*;
 use super::{
     class::{ClassroomOptions, QrCodeButton},
     downloads, files,
+    lesson_links::render_lesson_links,
     view::SharedView,
 };
 use session::{link::fragment, script::Style};
 use ui_base::{
     components::{Button, Dialog, Field, IconButton, Target, Variant},
-    drawing::{
-        formatting::format_seconds,
-        icon::{Glyph, icon},
-    },
+    drawing::{formatting::format_seconds, icon::Glyph},
     i18n::Strings,
     platform::{
         announce::Announcement,
@@ -242,7 +240,7 @@ pub fn ShareButton(props: &Props) -> Html {
         .is_some_and(|shared| shared.view.is_page());
     html! {
         <>
-            { render_button(&props.view, onclick, strings.share.share) }
+            { render_button(onclick, strings.share.share) }
             <Dialog id={ID} title={if is_page { strings.share.page_title } else { strings.share.title }} words={strings}>
                 <p>{ &state.summary }{ " " }if !is_page { { link_length_message(state.link.len(), strings) } }</p>
                 { render_link_field(host, &state, strings) }
@@ -255,6 +253,7 @@ pub fn ShareButton(props: &Props) -> Html {
                             writes={make_status_setter(&state).reform(|()| String::new())} />
                     }
                     { render_branches_checkbox(shared, &regenerate, strings) }
+                    { render_lesson_links(host, &make_status_setter(&state), strings) }
                     { files::render_embed_files_checkbox(shared, &regenerate, strings) }
                     { render_script_buttons(shared, &state, strings) }
                     { downloads::render_export_links(shared, strings, &make_status_setter(&state)) }
@@ -268,16 +267,7 @@ pub fn ShareButton(props: &Props) -> Html {
     }
 }
 
-fn render_button(view: &SharedView, onclick: Callback<MouseEvent>, title: &'static str) -> Html {
-    if *view == SharedView::Workbench {
-        return html! {
-            <button type="button" class="legacy-button" data-kind="quiet" data-shape="square"
-                aria-haspopup="dialog"
-                aria-label={title} aria-description="" {title} popovertarget={ID} {onclick}>
-                { icon(Glyph::Share) }
-            </button>
-        };
-    }
+fn render_button(onclick: Callback<MouseEvent>, title: &'static str) -> Html {
     html! {
         <>
             <span class="desktop-only">

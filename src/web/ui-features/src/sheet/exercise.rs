@@ -10,7 +10,7 @@ use yew::prelude::*;
 use super::{
     form::{FormAction, SheetForm},
     sheet_title,
-    worksheet::SheetView,
+    worksheet::{FORM_ID, SheetView, render_submit_foot},
 };
 use session::{
     sheet::{Attempt, Experiment, Outcome, Sheet},
@@ -140,16 +140,11 @@ pub(crate) fn Exercise(props: &Props) -> Html {
     };
     html! {
         <>
-            <div class="lesson-body sheet task" data-testid="sheet">
-                <h2 tabindex="-1">{ sheet_title(strings, sheet) }</h2>
+            <div class="lesson-body guide__body task sheet" data-testid="sheet">
+                <h2 class="text-title" tabindex="-1">{ sheet_title(strings, sheet) }</h2>
                 <p class="claim">{ render_prose(paper.claim) }</p>
-                <form {onsubmit}>
+                <form id={FORM_ID} {onsubmit}>
                     { view.render_name_field(has_started || form.outcome.is_some()) }
-                    if !has_started && form.outcome.is_none() {
-                        <div class="act">
-                            <button class="legacy-button" data-kind="main">{ strings.sheet.begin }</button>
-                        </div>
-                    }
                 </form>
                 if has_started { { props.told.clone() } }
                 <p role="status" aria-live="off">{ &error_message }<Announcement text={error_message.clone()} /></p>
@@ -158,7 +153,11 @@ pub(crate) fn Exercise(props: &Props) -> Html {
                     { view.render_explanation() }
                 }
             </div>
-            if has_started { { props.foot.clone() } }
+            if has_started {
+                { props.foot.clone() }
+            } else if form.outcome.is_none() {
+                { render_submit_foot(strings.sheet.begin, Html::default()) }
+            }
         </>
     }
 }

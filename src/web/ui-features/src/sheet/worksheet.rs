@@ -8,8 +8,10 @@ use super::{
     dot_plot, file_name_for,
     form::{FormAction, SheetForm},
 };
+use crate::guide::Foot;
 use session::sheet::{Attempt, Measure, Outcome, RUNS_PER_EXPERIMENT, Sheet, Submission};
 use ui_base::{
+    components::{Button, Field, Variant},
     drawing::prose::render_prose,
     i18n::Strings,
     platform::{
@@ -18,6 +20,8 @@ use ui_base::{
         work::{Worker, WorkerMessage, WorkerRequest},
     },
 };
+
+pub(super) const FORM_ID: &str = "sheet-form";
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct Props {
@@ -67,16 +71,25 @@ pub(crate) fn Worksheet(props: &Props) -> Html {
     };
     let paper = strings.sheet.text_for(sheet);
     html! {
-        <div class="lesson-body sheet" data-testid="sheet">
-            <h2 tabindex="-1">{ paper.title }</h2>
-            <p class="claim">{ render_prose(paper.claim) }</p>
-            <form {onsubmit}>{ view.render_predictions() }{ view.render_run_section() }</form>
-            if let Some(outcome) = &form.outcome {
-                { view.render_measurements(outcome) }
-                { view.render_explanation() }
-            }
-        </div>
+        <>
+            <div class="lesson-body guide__body task sheet" data-testid="sheet">
+                <h2 class="text-title" tabindex="-1">{ paper.title }</h2>
+                <p class="claim">{ render_prose(paper.claim) }</p>
+                <form id={FORM_ID} {onsubmit}>{ view.render_predictions() }{ view.render_run_section() }</form>
+                if let Some(outcome) = &form.outcome {
+                    { view.render_measurements(outcome) }
+                    { view.render_explanation() }
+                }
+            </div>
+            if form.outcome.is_none() { { view.render_run_foot() } }
+        </>
     }
+}
+
+/// Renders the guide's foot, whose main button submits the sheet's form.
+pub(super) fn render_submit_foot(label: &str, lead: Html) -> Html {
+    let main = html! { <button form={FORM_ID} class="button button--primary button--large">{ label }</button> };
+    html! { <div class="challenge-foot">{ Foot { lead, main, ..Foot::default() }.render() }</div> }
 }
 
 /// Returns the value of the field that fired an input event.
@@ -123,9 +136,9 @@ impl SheetView<'_> {
         html! {
             <label>
                 <span>{ self.strings.sheet.student }</span>
-                <input type="text" required={true} readonly={is_locked} pattern=".*\\S.*"
+                <Field><input type="text" required={true} readonly={is_locked} pattern=".*\\S.*"
                     maxlength={Submission::NAME_MAX.to_string()} autocomplete="name"
-                    value={self.form.name.clone()} oninput={self.input_callback(FormAction::Name)} />
+                    value={self.form.name.clone()} oninput={self.input_callback(FormAction::Name)} /></Field>
             </label>
         }
     }
@@ -135,10 +148,10 @@ impl SheetView<'_> {
             <label key={index}>
                 <span>{ label }</span>
                 <span class="amount">
-                    <input type="number" required={true} readonly={self.is_prediction_locked()} min="0" step="1"
+                    <Field><input type="number" required={true} readonly={self.is_prediction_locked()} min="0" step="1"
                         max={measure.max_value().to_string()}
                         value={self.form.predicted[index].clone()}
-                        oninput={self.input_callback(move |text| FormAction::Predict(index, text))} />
+                        oninput={self.input_callback(move |text| FormAction::Predict(index, text))} /></Field>
                     if measure.most.is_none() {
                         { " ms" }
                     }
@@ -147,8 +160,19 @@ impl SheetView<'_> {
         }
     }
 
-    /// Renders the description of the experiment and the button that starts or stops it.
     fn render_run_section(&self) -> Html {
+        let strings = &self.strings.sheet;
+        html! {
+            <>
+                <h3>{ strings.run }</h3>
+                <p>{ render_prose(strings.text_for(self.form.sheet).procedure) }</p>
+                <p class="aside">{ (strings.runs)(RUNS_PER_EXPERIMENT) }</p>
+            </>
+        }
+    }
+
+    /// Renders the button that starts or stops the experiment, and its progress.
+    fn render_run_foot(&self) -> Html {
         let (strings, form) = (&self.strings.sheet, self.form);
         let status = match form.completed_runs {
             Some(done) => (strings.progress)(done, RUNS_PER_EXPERIMENT),
@@ -160,21 +184,14 @@ impl SheetView<'_> {
             Some(_) => (strings.progress)(0, RUNS_PER_EXPERIMENT),
             None => status.clone(),
         };
-        html! {
-            <>
-                <h3>{ strings.run }</h3>
-                <p>{ render_prose(strings.text_for(form.sheet).procedure) }</p>
-                <p class="aside">{ (strings.runs)(RUNS_PER_EXPERIMENT) }</p>
-                if form.outcome.is_none() {
-                    <div class="act">
-                        <button class="legacy-button" data-kind="main">
-                            { if form.completed_runs.is_some() { strings.stop } else { strings.run } }
-                        </button>
-                        <p role="status" aria-live="off">{ status }<Announcement text={announcement} /></p>
-                    </div>
-                }
-            </>
-        }
+        render_submit_foot(
+            if form.completed_runs.is_some() {
+                strings.stop
+            } else {
+                strings.run
+            },
+            html! { <p role="status" aria-live="off">{ status }<Announcement text={announcement} /></p> },
+        )
     }
 
     /// Renders the results of each measure: a summary sentence, and a dot plot if the student had
@@ -228,16 +245,16 @@ impl SheetView<'_> {
             <>
                 <h3>{ strings.explain }</h3>
                 <p>{ render_prose(strings.text_for(form.sheet).question) }</p>
-                <textarea rows="5" aria-label={strings.explanation}
+                <Field><textarea rows="5" aria-label={strings.explanation}
                     maxlength={Submission::TEXT_MAX.to_string()} value={form.explanation.clone()}
-                    oninput={self.input_callback(FormAction::Explain)} />
+                    oninput={self.input_callback(FormAction::Explain)} /></Field>
                 if let Some(submission) = form.to_submission() {
                     { self.render_submit_buttons(&submission) }
                 }
                 <div class="act">
-                    <button type="button" class="legacy-button" data-kind="quiet" onclick={reset}>
+                    <Button variant={Variant::Quiet} onclick={reset}>
                         { strings.start_over }
-                    </button>
+                    </Button>
                     <p role="status" aria-live="off">
                         { announce::render_text_and_read_aloud(status.unwrap_or_default()) }
                     </p>
@@ -266,9 +283,9 @@ impl SheetView<'_> {
             Callback::from(move |event: MouseEvent| browser::download_text_on_click(&event, &text));
         html! {
             <div class="act">
-                <a class="legacy-button" data-kind="main" href="#" onclick={save}
+                <a class="button button--primary" href="#" onclick={save}
                     download={file_name_for(&submission.name, &submission.sheet.name(), "sheet")}>{ strings.save }</a>
-                <button type="button" class="legacy-button" onclick={copy}>{ strings.copy }</button>
+                <Button onclick={copy}>{ strings.copy }</Button>
             </div>
         }
     }

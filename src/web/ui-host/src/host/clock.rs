@@ -10,8 +10,8 @@ use units::{Index, LeaseId, Micros};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Speed(pub u64);
 
-/// The speeds that the slider can select: each power of ten, with two stops in between.
-const SLIDER_STOPS: [u64; 13] = [
+/// The speeds that the keyboard shortcuts step through: each power of ten, with two presets in between.
+const PRESETS: [u64; 13] = [
     10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000,
 ];
 
@@ -25,19 +25,19 @@ impl Speed {
     const LEARN_COMMAND: Self = Self(20);
     /// The reduced speed while vote messages are in flight in the Learn view.
     const LEARN_ELECTION: Self = Self(8);
-    /// The index of the slider's fastest stop.
-    pub const LAST_SLIDER_STOP: usize = SLIDER_STOPS.len() - 1;
+    /// The index of the fastest preset.
+    const LAST_PRESET: usize = PRESETS.len() - 1;
 
-    /// Returns the speed at a slider stop. An index past the end selects the last stop.
+    /// Returns the speed of a preset. An index past the end selects the last preset.
     #[must_use]
-    pub fn from_slider_stop(stop: usize) -> Self {
-        Self(SLIDER_STOPS[stop.min(Self::LAST_SLIDER_STOP)])
+    pub fn from_preset(index: usize) -> Self {
+        Self(PRESETS[index.min(Self::LAST_PRESET)])
     }
 
-    /// Returns the index of the fastest slider stop that does not exceed this speed, or 0 if all
+    /// Returns the index of the fastest preset that does not exceed this speed, or 0 if all
     /// do.
-    pub fn slider_stop(self) -> usize {
-        SLIDER_STOPS
+    pub fn preset_index(self) -> usize {
+        PRESETS
             .iter()
             .rposition(|number| *number <= self.0)
             .unwrap_or(0)
@@ -361,11 +361,11 @@ mod tests {
     }
 
     #[test]
-    fn slider_stops_round_trip_through_speed() {
-        for stop in 0..=Speed::LAST_SLIDER_STOP {
-            assert_eq!(Speed::from_slider_stop(stop).slider_stop(), stop);
+    fn presets_round_trip_through_speed() {
+        for stop in 0..=Speed::LAST_PRESET {
+            assert_eq!(Speed::from_preset(stop).preset_index(), stop);
         }
-        assert_eq!(Speed(1).slider_stop(), 0);
+        assert_eq!(Speed(1).preset_index(), 0);
     }
 
     #[test]

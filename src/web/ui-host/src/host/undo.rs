@@ -1,4 +1,4 @@
-//! *Undo* and *Redo* in the playground.
+//! *Undo* and *Redo*.
 
 use super::{Host, ServerStatus, Session};
 use session::play;

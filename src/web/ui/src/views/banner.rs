@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use session::{Seek, commands::format_fault};
 use ui_base::{
+    components::{Button, Variant},
     drawing::{
         formatting::format_precise_time,
         icon::{Glyph, icon},
@@ -40,7 +41,7 @@ fn render_fork_button(host: &Host, strings: &'static Strings) -> Html {
     if let Some(offer) = host.deferred_action() {
         let accept = Callback::from(move |_: MouseEvent| fork_host.fork_and_run_deferred());
         return html! {
-            <button type="button" class="legacy-button" data-kind="main" key="offer"
+            <button type="button" class="button button--primary" key="offer"
                 id="offer" onclick={accept}>
                 { icon(Glyph::Fork) }{ (strings.fork_and_run)(&deferred_action_as_command_text(host, &offer)) }
                 <kbd aria-hidden="true">{ "Enter" }</kbd>
@@ -49,9 +50,9 @@ fn render_fork_button(host: &Host, strings: &'static Strings) -> Html {
     }
     let fork = Callback::from(move |_: MouseEvent| fork_host.fork());
     html! {
-        <button type="button" class="legacy-button" data-kind="main" key="fork" onclick={fork}>
+        <Button variant={Variant::Primary} key="fork" onclick={fork}>
             { icon(Glyph::Fork) }{ strings.fork }
-        </button>
+        </Button>
     }
 }
 
@@ -64,9 +65,9 @@ pub(crate) fn render_fork_and_return_buttons(host: &Host, strings: &'static Stri
     html! {
         <>
             { render_fork_button(host, strings) }
-            <button type="button" class="legacy-button" key="back" onclick={back}>
+            <Button key="back" onclick={back}>
                 { strings.banner.back }<kbd aria-hidden="true">{ "Esc" }</kbd>
-            </button>
+            </Button>
         </>
     }
 }

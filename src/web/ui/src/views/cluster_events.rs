@@ -86,7 +86,7 @@ fn describe_changes(
     if previous.playing != now.playing
         && !now.past
         && !waits_for_lesson
-        && !browser::element_exists(".time :focus")
+        && !browser::element_exists(".time-bar--workbench :focus")
     {
         let text = if now.playing {
             strings.voice.running

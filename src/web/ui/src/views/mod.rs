@@ -2,10 +2,10 @@
 
 pub mod app;
 pub mod banner;
-pub mod bar;
 mod cluster_events;
 mod embedded;
 pub mod frame;
+mod header;
 pub mod inspector;
 pub(crate) mod learn;
 pub(crate) mod marks;
@@ -13,6 +13,8 @@ pub(crate) mod mode;
 pub mod panel_switcher;
 mod router;
 pub mod shortcuts;
+mod shortcuts_dialog;
 pub mod splitters;
 pub mod status;
+mod time_bar;
 pub(crate) mod workbench;

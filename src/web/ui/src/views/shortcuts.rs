@@ -31,8 +31,8 @@ fn handle_global_command(host: &Host, command: &UiCommand) -> bool {
             focus::focus_prompt();
         }
         UiCommand::ChangeSpeed(by) => host.set_clock(|clock| {
-            let stop = clock.speed.slider_stop().saturating_add_signed(by);
-            clock.speed = Speed::from_slider_stop(stop);
+            let stop = clock.speed.preset_index().saturating_add_signed(by);
+            clock.speed = Speed::from_preset(stop);
         }),
         UiCommand::Fork => host.fork(),
         _ => return false,

@@ -3,20 +3,31 @@
 use yew::prelude::*;
 
 use crate::views::{
-    bar::Bar,
     frame::{panel_of_title_bar, shown_panel_names, use_layout_state},
+    header::Header,
     inspector::Inspector,
     panel_switcher::render_panel_switcher,
+    shortcuts_dialog::render_shortcuts_dialog,
     splitters::{Splitters, render_splitter},
     status::render_status_bar,
+    time_bar::WorkbenchTimeBar,
 };
 use ui_base::{
-    command::{Layout, LayoutCommand, PanelId, Splitter},
+    command::{Layout, LayoutCommand, PanelId, Splitter, UiCommand},
+    platform::route::{Mode, Route},
     prefs::Prefs,
 };
 use ui_cluster::{checks::Rules, log::Log, stage::Stage, timeline::Timeline};
-use ui_features::{screens::Outlet, share::OfflineDialog};
-use ui_host::{PanelProps, trace_bar::trace_bar};
+use ui_features::{
+    screens::Outlet,
+    share::{OfflineDialog, SharedView},
+    tab::Tab,
+};
+use ui_host::{
+    PanelProps,
+    host::{Session, StableHost},
+    trace_bar::trace_bar,
+};
 use ui_terminal::terminal::Terminal;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -51,13 +62,22 @@ pub(crate) fn Workbench(props: &Props) -> Html {
     let shown = layout.panels.visible_panels(layout.shape);
     let large = layout.maximized_panel();
     let (pane, stable) = (props.pane.clone(), &props.stable_pane);
+    let tab = if host.read(Session::is_guided) {
+        Tab::Lessons
+    } else {
+        Tab::Playground
+    };
     let app = html! {
-        <div class="app" data-shape={layout.shape.as_str()} data-shown={shown_panel_names(layout)}
+        <div class="app" data-density="compact" data-shape={layout.shape.as_str()} data-shown={shown_panel_names(layout)}
             data-large={large.is_some().to_string()}>
-            <Bar host={stable.host.clone()} words={strings} prefs={props.prefs} choose={props.on_prefs.clone()}
-                on_learn={props.on_learn.clone()} />
+            // A skip link, so that keyboard users reach the prompt quickly.
+            <button type="button" class="heard" onclick={UiCommand::FocusPrompt.on_click()}>{ strings.terminal.to_prompt }</button>
+            <Header host={StableHost(stable.host.clone())} mode={Mode::Workbench} {tab} is_presenting=false shared_view={SharedView::Workbench}
+                settings={Route::current().settings()} prefs={props.prefs} on_prefs={&props.on_prefs} on_switch={props.on_learn.clone()} />
             { render_status_bar(host, strings) }{ props.children.clone() }
-            if host.is_startup_complete() { <Rules ..stable.clone() /><OfflineDialog words={strings} /> }
+            if host.is_startup_complete() {
+                <Rules ..stable.clone() /><OfflineDialog words={strings} />{ render_shortcuts_dialog(strings) }
+            }
             <main {ondblclick}>
                 <Outlet pane={pane.clone()} stable_pane={stable.clone()} />
                 if shown.contains(&PanelId::Lesson) { { render_splitter(&splitters, Splitter::Lesson) } }
@@ -84,10 +104,10 @@ pub(crate) fn Workbench(props: &Props) -> Html {
             } else {
                 <section class="legacy-panel timeline" />
             }
-            <div class="foot">
+            <footer class="foot">
                 { render_panel_switcher(&shown, large, strings) }
-                <footer>{ strings.app.footer }</footer>
-            </div>
+                <WorkbenchTimeBar host={stable.host.clone()} words={strings} on_learn={props.on_learn.clone()} />
+            </footer>
         </div>
     };
     html! { <ContextProvider<Layout> context={layout}>{ app }</ContextProvider<Layout>> }

@@ -55,7 +55,7 @@ pub(crate) fn missing_file_prompt(
         }
     });
     let picker = html! {
-        <label class="legacy-button" data-testid="borrowed" {ondrop} {ondragover}>
+        <label class="button" data-testid="borrowed" {ondrop} {ondragover}>
             <input type="file" class="unseen" {onchange} />
             { strings.database_copy.choose }
         </label>

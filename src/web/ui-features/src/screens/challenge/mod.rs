@@ -59,10 +59,9 @@ pub(super) fn render_related_challenge_link(context: &Context, lesson: &str) -> 
     let kind = kinds.find(|kind| kind.lesson_name() == lesson)?;
     Some(html! {
         <p class="besides">
-            <button type="button" class="legacy-button" data-testid="without-help"
-                onclick={opens_random(context, kind)}>
+            <Button test_id="without-help" onclick={opens_random(context, kind)}>
                 { icon(Glyph::Clock) }{ context.words.task.heading }
-            </button>
+            </Button>
         </p>
     })
 }

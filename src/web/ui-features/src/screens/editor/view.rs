@@ -13,7 +13,7 @@ use crate::{
 use lesson::parse;
 use session::play::LessonSource;
 use ui_base::{
-    components::Segmented,
+    components::{Button, Segmented, Variant},
     drawing::{
         icon::{Glyph, icon},
         memo::AlwaysEqual,
@@ -112,15 +112,15 @@ fn render_actions(props: &Props) -> Html {
     html! {
         <div class="act">
             { for props.words.editor.examples.map(|(label, text)| html! {
-                <button type="button" class="legacy-button" data-kind="quiet" onclick={on_click(EditorAction::StartDraft(text))}>{ label }</button>
+                <Button variant={Variant::Quiet} onclick={on_click(EditorAction::StartDraft(text))}>{ label }</Button>
             }) }
             if view.has_previous_draft {
-                <button type="button" class="legacy-button" data-kind="quiet" onclick={on_click(EditorAction::RestorePreviousDraft)}>
+                <Button variant={Variant::Quiet} onclick={on_click(EditorAction::RestorePreviousDraft)}>
                     { props.words.editor.previous_draft }
-                </button>
+                </Button>
             }
             if can_open_anyway {
-                <button type="button" class="legacy-button" onclick={on_click(EditorAction::OpenUnchecked)}>{ strings.open_unvalidated }</button>
+                <Button onclick={on_click(EditorAction::OpenUnchecked)}>{ strings.open_unvalidated }</Button>
             }
             if let (Validation::Passed, Some(lesson)) = (&view.validation, &view.lesson) {
                 <AssignButton words={props.words} assignment={match lesson.puzzle() {
@@ -128,12 +128,12 @@ fn render_actions(props: &Props) -> Html {
                     None => Assignment::Lesson(LessonSource::Own(view.text.to_string()), lesson.clone()),
                 }} />
             }
-            <a class="legacy-button" href="#" download="lesson.story" onclick={move |event| browser::download_text_on_click(&event, &text)}>
+            <a class="button" href="#" download="lesson.story" onclick={move |event| browser::download_text_on_click(&event, &text)}>
                 { strings.save_own }
             </a>
-            <button type="button" class="legacy-button" data-kind="main" onclick={on_click(EditorAction::CheckAndOpen)}>
+            <Button variant={Variant::Primary} onclick={on_click(EditorAction::CheckAndOpen)}>
                 { icon(Glyph::Play) }{ strings.validate }
-            </button>
+            </Button>
         </div>
     }
 }

@@ -153,7 +153,7 @@ pub fn press_clicker(host: &Host, direction: Direction) -> bool {
     true
 }
 
-/// Renders the list of parts for the top bar.
+/// Renders the list of parts for the header.
 pub fn render_navigation(pane: &PanelProps) -> Option<Html> {
     let place = Place::current()?;
     let is_away = Tab::of(&place.screen()) != Some(super::current_tab(&pane.host));

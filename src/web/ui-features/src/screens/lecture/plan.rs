@@ -17,6 +17,7 @@ use lesson::{
     lecture::{Content, Lecture, MAX_MINUTES, MAX_PARTS, MAX_TEXT_CHARS, Part, SLIDES},
 };
 use ui_base::{
+    components::{Button, Target, Variant},
     drawing::{
         icon::{Glyph, icon},
         prose::strip_markup,
@@ -74,12 +75,11 @@ pub(super) fn Plan(props: &Props) -> Html {
             <h1 tabindex="-1">{ strings.plan }{ " · " }{ (words.task.minutes)(lecture.minutes().into()) }</h1>
             <p>{ strings.about }</p>
             <div class="plan-actions">
-                <button type="button" class="legacy-button" data-kind="main" onclick={open_handler(&props.host.0, lecture_route(text))}>{ icon(Glyph::Screen) }{ strings.present }</button>
+                <Button variant={Variant::Primary} onclick={open_handler(&props.host.0, lecture_route(text))}>{ icon(Glyph::Screen) }{ strings.present }</Button>
                 <CopyButton words={*words} label={strings.copy_link} text={public_url(&route).unwrap_or_else(|| route.url())} />
-                <button type="button" class="legacy-button" onclick={|_| drop(browser::window().map(|window| window.print()))}>{ strings.print }</button>
-                <button type="button" class="legacy-button" popovertarget={class::DIALOG_ID}>{ words.teaching.collect }</button>
-                <button type="button" class="legacy-button" disabled={view.earlier.borrow().is_empty()}
-                    onclick={props.on_change.reform(move |_| earlier.borrow_mut().pop().unwrap_or_default())}>{ words.course.undo }</button>
+                <Button onclick={|_| drop(browser::window().map(|window| window.print()))}>{ strings.print }</Button>
+                <Button target={Target::Dialog(class::DIALOG_ID)}>{ words.teaching.collect }</Button>
+                <Button disabled={view.earlier.borrow().is_empty()} onclick={props.on_change.reform(move |_| earlier.borrow_mut().pop().unwrap_or_default())}>{ words.course.undo }</Button>
             </div>
             if *view.is_too_long { <p class="trouble">{ strings.too_long }</p> }
             if view.texts.has_failed { <p class="trouble">{ words.lesson.load_failed }</p> }
@@ -126,7 +126,7 @@ impl PlanView<'_> {
                       is_enabled: bool,
                       onclick: Callback<MouseEvent>| {
             html! {
-                <button type="button" id={format!("plan-{action}-{index}")} class="legacy-button" data-kind="quiet" data-shape="square" aria-label={format!("{label}: {title}")} title={label}
+                <button type="button" id={format!("plan-{action}-{index}")} class="icon-button" aria-label={format!("{label}: {title}")} title={label}
                     aria-disabled={(!is_enabled).to_string()} onclick={is_enabled.then_some(onclick)}>{ glyph }</button>
             }
         };

@@ -4,7 +4,10 @@ use yew::prelude::*;
 
 use super::{actions::LessonAction, view::Props};
 use lesson::{Figure, Lesson, base_lesson_name, is_in_course};
-use ui_base::drawing::{formatting::format_seconds, prose::render_prose};
+use ui_base::{
+    components::{Button, Size},
+    drawing::{formatting::format_seconds, prose::render_prose},
+};
 
 /// Renders the Raft rule that a lesson is about, a button to toggle the rule, and where etcd
 /// implements it.
@@ -32,8 +35,7 @@ pub(super) fn render_raft_rule_box(props: &Props, lesson: &Lesson, figure: &Figu
                 }
             </p>
             if let Some((name, label)) = other {
-                <button class="legacy-button" data-kind="small" data-act="without"
-                    onclick={props.on_click(LessonAction::ToggleRule(name))}>{ label }</button>
+                <Button size={Size::Small} act="without" onclick={props.on_click(LessonAction::ToggleRule(name))}>{ label }</Button>
             }
             <details>
                 <summary>{ strings.in_etcd }</summary>
@@ -58,9 +60,9 @@ pub(super) fn render_data_loss_note(props: &Props) -> Html {
     html! {
         <p>
             <strong>{ (strings.failure_time)(&format_seconds(at)) }</strong>
-            <button class="legacy-button" data-kind="small" onclick={props.on_click(LessonAction::SeekTo(at))}>
+            <Button size={Size::Small} onclick={props.on_click(LessonAction::SeekTo(at))}>
                 { props.words.rules.go_to_violation }
-            </button>
+            </Button>
         </p>
     }
 }

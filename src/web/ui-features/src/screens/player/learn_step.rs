@@ -4,8 +4,8 @@
 use yew::prelude::*;
 
 use super::{
-    actions::LessonAction, commands, detour, figure, lesson_links::LessonLinks,
-    question::render_question, step, task, view::Props,
+    actions::LessonAction, commands, detour, figure, question::render_question, step, task,
+    view::Props,
 };
 use crate::{
     guide::{Foot, Top},
@@ -13,12 +13,11 @@ use crate::{
     time_label::TimeLabel,
 };
 use lesson::{Lesson, Text};
-use session::play::LessonSource;
 use ui_base::{
     command::UiCommand,
     components::IconButton,
     drawing::{
-        icon::{Glyph, icon},
+        icon::Glyph,
         prose::{render_prose, strip_markup},
     },
     platform::{announce::Announcement, route::Screen},
@@ -122,12 +121,7 @@ fn render_progress_bar(props: &Props, lesson: &Lesson) -> Html {
             <span>{ format!("{}/{}", current_step + 1, steps.end() + 1) }</span>
             <div class="player-tools">
                 if props.is_editable {
-                    <button type="button" class="legacy-button" title={strings.edit_own} onclick={props.on_click(LessonAction::EditOpenLesson)}>
-                        { icon(Glyph::Pen) }<span>{ strings.edit_own }</span>
-                    </button>
-                }
-                if let (Some(LessonSource::Course(name)), None, false) = (&props.source, &props.homework, props.is_presenting) {
-                    <LessonLinks words={props.words} name={name.clone()} step={current_step} />
+                    <IconButton icon={Glyph::Pen} label={strings.edit_own} onclick={props.on_click(LessonAction::EditOpenLesson)} />
                 }
                 { props.render_assign_button() }
             </div>

@@ -11,7 +11,6 @@ mod detour;
 mod figure;
 mod homework;
 mod learn_step;
-mod lesson_links;
 mod opening;
 mod progress;
 mod question;
@@ -87,6 +86,8 @@ struct LessonState {
     pending_focus: Option<Focus>,
     /// The finished step whose explanation was last scrolled into view.
     revealed_step: Option<usize>,
+    /// The step that was last rendered, whether any of its commands had run, and whether it was finished.
+    rendered_step: Option<(usize, bool, bool)>,
 }
 
 /// The active session's lesson, if it has one.
@@ -261,9 +262,28 @@ fn use_saved_results(controller: &LessonController) {
     });
 }
 
+/// On a phone, a long step scrolls. It opens at its text, and moves on to its picture when it is played.
+fn scroll_page(controller: &LessonController) {
+    let mut state = controller.state.borrow_mut();
+    let progress = state.progress.latest();
+    let now @ (step, has_run, is_finished) = (
+        progress.current_step,
+        progress.has_run_any_command(),
+        progress.is_finished(),
+    );
+    let before = state.rendered_step.replace(now);
+    if before != Some(now) {
+        let is_same_step = before.is_some_and(|(before, ..)| before == step);
+        browser::scroll_page_to_edge(is_same_step && (has_run || is_finished));
+    }
+}
+
 /// Applies the pending shell selection, focus and scrolling, which need the rendered DOM.
 fn update_focus_after_render(controller: &LessonController) {
     let is_in_learn = controller.is_in_learn();
+    if is_in_learn {
+        scroll_page(controller);
+    }
     let (shell, focus, has_just_finished) = {
         let mut state = controller.state.borrow_mut();
         let progress = state.progress.latest();

@@ -14,9 +14,12 @@ use super::{
 use crate::screens::figure_index;
 use lesson::{Lesson, Step, Text};
 use session::play::Standing;
-use ui_base::drawing::{
-    icon::{Glyph, icon},
-    prose,
+use ui_base::{
+    components::{Button, Size},
+    drawing::{
+        icon::{Glyph, icon},
+        prose,
+    },
 };
 
 /// The element ID of the explanation that appears when a step is done.
@@ -81,8 +84,7 @@ fn render_obstacle(props: &Props, lesson: &Lesson, index: usize) -> Html {
     html! {
         <div class="skipped">
             <span>{ prose::render_prose(&text) }</span>
-            <button type="button" class="legacy-button" data-kind="small"
-                onclick={props.on_click(action)}>{ label }</button>
+            <Button size={Size::Small} onclick={props.on_click(action)}>{ label }</Button>
         </div>
     }
 }
@@ -104,9 +106,9 @@ fn render_step_body(props: &Props, lesson: &Lesson, step: &Step, done: bool) -> 
                 </div>
             }
             if let Some(program) = &step.program {
-                <button class="legacy-button" data-kind="small" onclick={props.on_click(LessonAction::OpenProgram)}>
+                <Button size={Size::Small} onclick={props.on_click(LessonAction::OpenProgram)}>
                     { icon(Glyph::Script) }{ (strings.program)(program) }
-                </button>
+                </Button>
             }
             // The data loss is the point of the lesson, so show it above the commands.
             if props.seen.data_loss_at.is_some() { { render_step_explanation(props, step) } }
@@ -195,17 +197,15 @@ fn render_hints_and_commands(props: &Props, step: &Step, done: bool) -> Html {
                     { for chips.map(|(number, line)| render_run_command_button(props, line, number)) }
                 </ul>
                 if !done && !props.past {
-                    <button class="legacy-button" data-kind="small" data-act="show" disabled={props.shows}
-                        onclick={props.on_click(show_action)}>{ strings.show_me }</button>
+                    <Button size={Size::Small} act="show" disabled={props.shows} onclick={props.on_click(show_action)}>{ strings.show_me }</Button>
                 }
                 if props.seen.command_runs.iter().any(Option::is_some) {
-                    <button class="legacy-button" data-kind="small" data-act="again"
-                        onclick={props.on_click(LessonAction::RetryStep)}>{ strings.repeat_step }</button>
+                    <Button size={Size::Small} act="again" onclick={props.on_click(LessonAction::RetryStep)}>{ strings.repeat_step }</Button>
                 }
             } else {
-                <button class="legacy-button" data-kind="small" onclick={props.on_click(LessonAction::ShowHint)}>
+                <Button size={Size::Small} onclick={props.on_click(LessonAction::ShowHint)}>
                     { hint_label }
-                </button>
+                </Button>
             }
         </>
     }

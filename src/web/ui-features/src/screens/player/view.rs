@@ -27,6 +27,7 @@ use crate::{
 use lesson::{Lesson, LessonSummary, base_lesson_name, current_edition};
 use session::play::{self, LessonSource, Progress};
 use ui_base::{
+    components::{Button, Size, Variant},
     drawing::{
         icon::{Glyph, icon},
         memo::AlwaysEqual,
@@ -178,16 +179,14 @@ impl Props {
             return Some(html! {
                 <div class="homework-bar edition-notice merged" data-testid="merged-notice">
                     { strings.lesson_merged }
-                    <button type="button" class="legacy-button" data-kind="small"
-                        onclick={self.on_click(LessonAction::Open(Screen::lesson(name, None)))}>{ strings.open_merged_lesson }</button>
+                    <Button size={Size::Small} onclick={self.on_click(LessonAction::Open(Screen::lesson(name, None)))}>{ strings.open_merged_lesson }</Button>
                 </div>
             });
         }
         (lesson.edition() < current_edition(&lesson.name) && self.place.is_none()).then(|| html! {
             <div class="homework-bar edition-notice" data-testid="edition-notice">
                 { strings.lesson_revised }
-                <button type="button" class="legacy-button" data-kind="small"
-                    onclick={self.on_click(LessonAction::RestartLesson)}>{ strings.start_new_edition }</button>
+                <Button size={Size::Small} onclick={self.on_click(LessonAction::RestartLesson)}>{ strings.start_new_edition }</Button>
             </div>
         })
     }
@@ -294,15 +293,14 @@ fn render_lesson(props: &Props, lesson: &Lesson) -> Html {
                 }
                 { props.render_assign_button() }
                 if props.is_editable {
-                    <button type="button" class="legacy-button" data-kind="small"
-                        onclick={props.on_click(LessonAction::EditOpenLesson)}>
+                    <Button size={Size::Small} onclick={props.on_click(LessonAction::EditOpenLesson)}>
                         { icon(Glyph::Pen) }{ strings.edit_own }
-                    </button>
+                    </Button>
                 }
             </div>
             { render_clock_notice(props) }
             <div class="lesson-foot">
-                <button class="legacy-button leave" data-kind="quiet" onclick={props.leaves_activity()}>
+                <button class="button button--quiet leave" onclick={props.leaves_activity()}>
                     { strings.leave }
                 </button>
                 { render_adjacent_step_button(props, lesson, props.seen.current_step.checked_sub(1)) }
@@ -325,10 +323,9 @@ fn render_clock_notice(props: &Props) -> Html {
         <p class="stands" data-shown={shown.to_string()}
             data-rests={(props.time == ClockState::Idle).to_string()}>
             { text }
-            <button type="button" class="legacy-button" data-kind="small"
-                onclick={props.on_click(LessonAction::Play)}>
+            <Button size={Size::Small} onclick={props.on_click(LessonAction::Play)}>
                 { icon(Glyph::Play) }{ strings.resume }
-            </button>
+            </Button>
         </p>
     }
 }
@@ -349,9 +346,9 @@ fn render_lesson_end(props: &Props) -> Html {
             { task }
             <section class="course">
                 <p>{ strings.next }</p>
-                <button class="legacy-button" data-kind="main" onclick={props.on_click(LessonAction::Open(Screen::lesson(&next.name, None)))}>
+                <Button variant={Variant::Primary} onclick={props.on_click(LessonAction::Open(Screen::lesson(&next.name, None)))}>
                     { strip_markup((strings.text)(&next.title)) }
-                </button>
+                </Button>
             </section>
         </>
     }
@@ -375,8 +372,8 @@ fn render_adjacent_step_button(props: &Props, lesson: &Lesson, step_index: Optio
     // Once the current step is done, the next button becomes the primary action.
     let is_primary = is_next && props.seen.steps_done.get(props.seen.current_step) == Some(&true);
     html! {
-        <button class={classes!("legacy-button", if is_next { "after" } else { "before" })}
-            disabled={!props.can_go_to_step(step_index)} data-kind={is_primary.then_some("main")} aria-label={name(&strip_markup(title))}
+        <button class={classes!("button", is_primary.then_some("button--primary"), if is_next { "after" } else { "before" })}
+            disabled={!props.can_go_to_step(step_index)}  aria-label={name(&strip_markup(title))}
             onclick={props.on_click(LessonAction::SelectStep(step_index))}>
             if !is_next {
                 { icon(Glyph::Left) }

@@ -28,7 +28,7 @@ impl LevelScreen<'_> {
             )
         });
         html! {
-            <button type="button" class="legacy-button puzzle-move" data-move={offered.to_string()} data-repair={offered.is_repair().to_string()}
+            <button type="button" class={classes!("button", "puzzle-move", offered.is_repair().then_some("button--primary"))} data-move={offered.to_string()} data-repair={offered.is_repair().to_string()}
                 aria-label={name.clone()} title={name} aria-disabled={(!is_enabled).to_string()}
                 onclick={is_enabled.then(|| self.on_click(PuzzleAction::Play(offered.to_string())))}>{ short.unwrap_or(label) }</button>
         }

@@ -3,25 +3,22 @@
 //! implemented in `ui_features`.
 
 mod go_editor;
-mod header;
 mod playground;
 mod preview;
 mod suggestions;
-mod time_bar;
 mod tour;
-mod undo;
 
 use std::{rc::Rc, sync::Arc};
 
 use yew::prelude::*;
 
-use header::Header;
+use super::{header::Header, time_bar::PlaygroundTimeBar};
 use lesson::Lesson;
 use session::play::Player;
 use tour::Tour;
 use ui_base::{
     drawing::memo::AlwaysEqual,
-    platform::route::{Route, Screen},
+    platform::route::{Mode, Route, Screen},
     prefs::Prefs,
 };
 use ui_cluster::cluster::{ClusterPicture, LessonOptions};
@@ -99,6 +96,7 @@ pub(crate) fn Learn(props: &Props) -> Html {
         on_lessons: on_tab.reform(|()| Tab::Lessons),
     });
     tour::use_tour_terminal(host, tour.as_ref());
+    let is_presenting = ui_features::presentation::is_on();
     let stable = || props.stable_pane.clone();
     let tour = tour.as_ref();
     let staging = tour.map(Tour::cluster_options);
@@ -106,9 +104,9 @@ pub(crate) fn Learn(props: &Props) -> Html {
     html! {
         <div class="learn" ref={root} data-testid="learn" data-tab={tab.as_str()} data-picture={tour.map(Tour::main_picture_name)}
             data-highlight={tour.map(Tour::highlighted_element_name)}>
-            <Header host={StableHost(host.clone())} tab={screens::highlighted_tab(host)} is_presenting={ui_features::presentation::is_on()} settings={Route::current().settings()}
+            <Header host={StableHost(host.clone())} mode={Mode::Learn} tab={screens::highlighted_tab(host)} {is_presenting} settings={Route::current().settings()}
                 shared_view={screens::shared_view(host)}
-                prefs={props.prefs} on_prefs={&props.on_prefs} on_workbench={&props.on_workbench}>
+                prefs={props.prefs} on_prefs={&props.on_prefs} on_switch={props.on_workbench.clone()}>
                 { screens::lecture::render_navigation(pane).unwrap_or_default() }
             </Header>
             { props.children.clone() }
@@ -127,7 +125,9 @@ pub(crate) fn Learn(props: &Props) -> Html {
                     <ContextProvider<TerminalLabels> context={labels}>
                         <Terminal key={host.session_id()} ..stable() />
                     </ContextProvider<TerminalLabels>>
-                    if tour.is_none() { <time_bar::TimeBar ..pane.clone() /> }
+                    if tour.is_none() {
+                        <PlaygroundTimeBar pane={pane.clone()} on_workbench={(!is_presenting).then(|| props.on_workbench.clone())} />
+                    }
                 </main>
                 // `Outlet` has its own popover, which also links to lessons.
                 if host.is_startup_complete() {

@@ -3,7 +3,8 @@
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use super::{suggestions::render_suggestions, undo::describe_undo};
+use super::suggestions::render_suggestions;
+use crate::views::time_bar::describe_undo;
 use ui_base::{
     components::{Button, Segmented, Size, Variant},
     platform::{announce::Announcement, route::Screen},
@@ -52,7 +53,7 @@ pub(super) fn PlaygroundPanel(pane: &PanelProps) -> Html {
         (_, Some(watcher)) => Some((strings.future_watch)(watcher.first, watchers.head)),
         _ => None,
     };
-    let event = describe_undo(pane).or_else(|| {
+    let event = describe_undo(&host, pane.words).or_else(|| {
         (is_restored_unchanged(&host) && !presentation::is_on())
             .then(|| pane.words.saved_session.restored.to_owned())
     });

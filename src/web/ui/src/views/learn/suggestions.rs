@@ -6,6 +6,7 @@ use yew::prelude::*;
 use super::go_editor;
 use session::view::{Cluster, Power, ShellState};
 use sim::MembershipState;
+use ui_base::components::Button;
 use ui_host::{PanelProps, host::Session};
 
 /// The values that the playground's write button stores. Each click puts the next one.
@@ -64,14 +65,14 @@ pub(super) fn render_suggestions(pane: &PanelProps, on_notice: &Callback<&'stati
             Ok(commands) => host.run_lines(commands),
             Err(reason) => on_notice.emit(reason),
         };
-        html! { <li><button type="button" aria-disabled={disabled.to_string()} {onclick}>{ label }</button></li> }
+        html! { <li><Button is_unavailable={disabled} {onclick}>{ label }</Button></li> }
     };
     let (host, is_open) = (pane.host.clone(), go_editor::is_open(&pane.host));
     html! {
         <ul class="learn-suggestions" aria-label={strings.suggestions}>
             { for buttons.map(button) }
             <li>
-                <button type="button" class="learn-go" aria-expanded={is_open.to_string()}
+                <button type="button" class="button learn-go" aria-expanded={is_open.to_string()}
                     onclick={move |_| go_editor::set_open(&host, !is_open)}>{ strings.run_go }</button>
             </li>
         </ul>

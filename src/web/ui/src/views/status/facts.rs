@@ -12,14 +12,11 @@ use ui_base::{
 };
 use units::Micros;
 
-/// Renders the leader, term, revision and quorum, preceded by the time until the next lease
-/// expires, if one will.
-pub(crate) fn render_cluster_facts(
-    cluster: &Cluster,
-    health: &Health,
-    now: Micros,
-    strings: &'static Strings,
-) -> Html {
+/// A figure's glossary term, its label, whether it shows a problem, and its value.
+type Fact = (FieldTerm, &'static str, bool, Html);
+
+/// Returns the leader, term, revision and quorum.
+fn list_facts(cluster: &Cluster, health: &Health, strings: &'static Strings) -> [Fact; 4] {
     let strings = &strings.status;
     let leader = health.leader.and_then(|leader| cluster.members.get(leader));
     // A stale leader is not the leader of the term that is displayed next to it.
@@ -28,29 +25,74 @@ pub(crate) fn render_cluster_facts(
         Some(member) => html! { <>{ icon(Glyph::Hexagon) }{ &member.name }</> },
         None => html! { strings.no_leader },
     };
-    // Round down, as the lease's bar and `etcdctl lease timetolive` do.
-    let seconds_left = health.expires.map(|at| at.since(now.min(at)).as_secs());
-    let (term, revision) = (cluster.term.to_string(), format!("r{}", cluster.revision));
+    [
+        (
+            FieldTerm::Leader,
+            strings.leader,
+            leader.is_none(),
+            leader_label,
+        ),
+        (
+            FieldTerm::Term,
+            strings.term,
+            false,
+            html! { cluster.term.to_string() },
+        ),
+        (
+            FieldTerm::Revision,
+            strings.revision,
+            false,
+            html! { format!("r{}", cluster.revision) },
+        ),
+        (
+            FieldTerm::Quorum,
+            strings.quorum,
+            !health.quorum,
+            render_quorum_dots(health),
+        ),
+    ]
+}
+
+/// Renders the figures, preceded by the time until the next lease expires, if one will.
+pub(super) fn render_cluster_facts(
+    cluster: &Cluster,
+    health: &Health,
+    now: Micros,
+    strings: &'static Strings,
+) -> Html {
+    let lease = health.expires.map(|at| {
+        // Round down, as the lease's bar and `etcdctl lease timetolive` do.
+        let seconds_left = at.since(now.min(at)).as_secs();
+        let value = html! { <>{ icon(Glyph::Clock) }{ format!("{seconds_left} s") }</> };
+        (FieldTerm::Lease, strings.status.lease, false, value)
+    });
+    let explained =
+        |fact @ (term, label, ..): Fact| render_fact(render_glossary_term(term, label), fact);
     html! {
-        <dl class="health" aria-label={strings.health}>
-            if let Some(seconds_left) = seconds_left {
-                { render_fact(FieldTerm::Lease, strings.lease, false, html! {
-                    <>{ icon(Glyph::Clock) }{ format!("{seconds_left} s") }</>
-                }) }
-            }
-            { render_fact(FieldTerm::Leader, strings.leader, leader.is_none(), leader_label) }
-            { render_fact(FieldTerm::Term, strings.term, false, html! { term }) }
-            { render_fact(FieldTerm::Revision, strings.revision, false, html! { revision }) }
-            { render_fact(FieldTerm::Quorum, strings.quorum, !health.quorum, render_quorum_dots(health)) }
+        <dl class="health" aria-label={strings.status.health}>
+            { lease.map(explained) }{ for list_facts(cluster, health, strings).map(explained) }
         </dl>
     }
 }
 
-fn render_fact(term: FieldTerm, label: &'static str, alarm: bool, value: Html) -> Html {
+/// Renders the figures for screen readers and scripts, on a screen whose pictures show them.
+pub(crate) fn render_unseen_facts(
+    cluster: &Cluster,
+    health: &Health,
+    strings: &'static Strings,
+) -> Html {
+    html! {
+        <dl class="unseen" aria-label={strings.status.health}>
+            { for list_facts(cluster, health, strings).map(|fact @ (_, label, ..)| render_fact(html! { label }, fact)) }
+        </dl>
+    }
+}
+
+fn render_fact(label: Html, (term, _, is_alarm, value): Fact) -> Html {
     let id = term.name();
     html! {
-        <div class="fact" data-fact={id} data-alarm={alarm.to_string()}>
-            <dt>{ render_glossary_term(term, label) }</dt>
+        <div class="fact" data-fact={id} data-alarm={is_alarm.to_string()}>
+            <dt>{ label }</dt>
             <dd data-testid={format!("health-{id}")}>{ value }</dd>
         </div>
     }

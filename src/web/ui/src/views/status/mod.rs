@@ -1,4 +1,4 @@
-//! The status bar. It summarizes the clock, the cluster's health and the pending requests in one
+//! The status bar. It summarizes the cluster's health and the pending requests in one
 //! sentence, followed by key figures. While the user is viewing the past, it also has time travel
 //! buttons.
 //!
@@ -10,26 +10,16 @@ mod facts;
 
 use yew::prelude::*;
 
-use crate::views::banner::render_fork_and_return_buttons;
-pub(super) use facts::render_cluster_facts;
+use crate::views::{banner::render_fork_and_return_buttons, time_bar::describe_undo};
+use facts::render_cluster_facts;
+pub(super) use facts::render_unseen_facts;
 use ui_base::{
     drawing::formatting::{format_countdown, format_millis},
-    i18n::{Strings, status::PlaybackStatus},
+    i18n::Strings,
+    platform::announce::Announcement,
 };
 use ui_host::host::{Host, Session};
 use units::Micros;
-
-/// Returns the clock state to display: live, paused, or viewing the past.
-fn clock_status(host: &Host) -> PlaybackStatus {
-    let (at, end) = host.playhead_and_branch_end();
-    if host.read(Session::is_in_past) {
-        PlaybackStatus::Past(format_duration(end.since(at)), host.clock().is_advancing())
-    } else if host.clock().is_advancing() {
-        PlaybackStatus::Live
-    } else {
-        PlaybackStatus::Paused(format_countdown(at))
-    }
-}
 
 /// Formats a duration. Durations under a second are shown in milliseconds, because steps from one
 /// message to the next are that short.
@@ -43,8 +33,10 @@ fn format_duration(duration: Micros) -> String {
 /// Renders the status bar.
 pub fn render_status_bar(host: &Host, app_strings: &'static Strings) -> Html {
     let (cluster, health) = (host.cluster(), host.read(Session::health));
-    let time = clock_status(host);
-    let past = matches!(time, PlaybackStatus::Past(..));
+    let (past, (at, end)) = (
+        host.read(Session::is_in_past),
+        host.playhead_and_branch_end(),
+    );
     let strings = &app_strings.status;
     let state = if health.leader.is_some() && health.quorum && health.alarm.is_none() {
         if health.troubles.is_empty() {
@@ -55,7 +47,10 @@ pub fn render_status_bar(host: &Host, app_strings: &'static Strings) -> Html {
     } else {
         "stuck"
     };
-    let (clock_state, clock_detail) = (strings.time)(&time);
+    let undone = describe_undo(host, app_strings);
+    let lead = past
+        .then(|| (strings.ago)(&format_duration(end.since(at))))
+        .or_else(|| undone.clone());
     let cluster_summary =
         (strings.cluster)(&health, &|index| cluster.member_name(index).to_owned());
     html! {
@@ -63,7 +58,7 @@ pub fn render_status_bar(host: &Host, app_strings: &'static Strings) -> Html {
             <details class="sentence">
                 <summary>
                     <span class="state">
-                        <b>{ clock_state }<span class="when">{ clock_detail }</span></b><i>{ "·" }</i>
+                        if let Some(lead) = lead { <b>{ lead }</b><i>{ "·" }</i> }
                         <span class="how">{ cluster_summary }</span>
                     </span>
                     <span class="waits">
@@ -76,7 +71,8 @@ pub fn render_status_bar(host: &Host, app_strings: &'static Strings) -> Html {
                 </summary>
                 <p>{ (strings.reachable_voters)(&health) }</p>
             </details>
-            { render_cluster_facts(&cluster, &health, host.playhead_and_branch_end().0, app_strings) }
+            { render_cluster_facts(&cluster, &health, at, app_strings) }
+            <Announcement text={undone.unwrap_or_default()} />
             if past {
                 { render_fork_and_return_buttons(host, app_strings) }
             }

@@ -1,4 +1,4 @@
-//! The playground's *Undo* and *Redo* buttons.
+//! The *Undo* and *Redo* buttons.
 
 use yew::prelude::*;
 
@@ -6,17 +6,18 @@ use session::play;
 use ui_base::{
     components::{Button, Variant},
     drawing::icon::Glyph,
+    i18n::Strings,
     platform::browser,
 };
-use ui_host::{PanelProps, host::Host};
+use ui_host::host::Host;
 
 const UNDO_SELECTOR: &str = "[data-act=undo]";
 const REDO_SELECTOR: &str = "[data-act=redo]";
 /// The number of characters of a command that the message quotes.
 const MAX_QUOTED_CHARS: usize = 48;
 
-pub(super) fn render_undo_buttons(pane: &PanelProps) -> Html {
-    let (host, strings) = (&pane.host, &pane.words.player);
+pub(super) fn render_undo_buttons(host: &Host, words: &'static Strings) -> Html {
+    let strings = &words.player;
     let undo = click_handler(
         host,
         Host::undo,
@@ -29,13 +30,14 @@ pub(super) fn render_undo_buttons(pane: &PanelProps) -> Html {
         Host::can_redo,
         [REDO_SELECTOR, UNDO_SELECTOR],
     );
-    let reason = host
-        .serves_external_clients()
-        .then_some(strings.no_undo_with_clients);
+    let title = match host.serves_external_clients() {
+        true => strings.no_undo_with_clients,
+        false => words.course.undo,
+    };
     html! {
-        <span class="inline">
-            <Button variant={Variant::Quiet} icon={Glyph::Undo} act="undo" title={reason} disabled={!host.can_undo()} onclick={undo}>
-                { pane.words.course.undo }
+        <span class="time-bar__undo">
+            <Button variant={Variant::Quiet} icon={Glyph::Undo} act="undo" {title} disabled={!host.can_undo()} onclick={undo}>
+                <span>{ words.course.undo }</span>
             </Button>
             if host.can_redo() { <Button variant={Variant::Quiet} act="redo" onclick={redo}>{ strings.redo }</Button> }
         </span>
@@ -59,8 +61,8 @@ fn click_handler(
 }
 
 /// Says what was undone, for as long as it can be redone.
-pub(super) fn describe_undo(pane: &PanelProps) -> Option<String> {
-    let (host, strings) = (&pane.host, &pane.words.player);
+pub(crate) fn describe_undo(host: &Host, words: &Strings) -> Option<String> {
+    let strings = &words.player;
     host.can_redo()
         .then(|| match host.read(play::undone_command) {
             Some(command) => (strings.undid_command)(&shorten(&command)),

@@ -1,43 +1,50 @@
 //! The playground's time bar: undo, playback, the rewind slider and the time label. On a phone, it also
 //! chooses which picture is shown.
 
-mod slider;
-
 use yew::prelude::*;
 
-use super::undo::render_undo_buttons;
+use super::{
+    on_click, render_clock,
+    slider::{Slider, describe_moment},
+    undo::render_undo_buttons,
+};
 use crate::views::{
     marks::{Kind, Mark, find_command_marks},
-    status::render_cluster_facts,
+    status::render_unseen_facts,
 };
 use lesson::Picture;
-use slider::{Slider, describe_moment};
 use ui_base::{
     components::{Button, Segmented, Size, Variant},
     drawing::icon::Glyph,
+    platform::route::Mode,
 };
-use ui_features::time_label::TimeLabel;
 use ui_host::{
     PanelProps,
-    host::{Goal, Host, PlaybackClock, Seek, Session},
+    host::{Host, PlaybackClock, Seek, Session, Speed},
 };
-use units::Micros;
 
-const SKIP_DURATION: Micros = Micros::from_secs(5);
 const PICTURES: [Picture; 2] = [Picture::Store, Picture::Cluster];
 
-fn on_click(host: &Host, act: fn(&Host)) -> Callback<MouseEvent> {
-    let host = host.clone();
-    Callback::from(move |_| act(&host))
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct Props {
+    pub(crate) pane: PanelProps,
+    /// Opens the Workbench. `None` in presentation mode, which has no Workbench.
+    pub(crate) on_workbench: Option<Callback<MouseEvent>>,
 }
 
 #[component]
-pub(super) fn TimeBar(pane: &PanelProps) -> Html {
+pub(crate) fn PlaygroundTimeBar(Props { pane, on_workbench }: &Props) -> Html {
     let (host, words) = (&pane.host, pane.words);
     let clock_host = host.clone();
     use_effect_with((), move |()| {
         clock_host.set_pauses_for_typing(true);
-        move || clock_host.set_pauses_for_typing(false)
+        move || {
+            clock_host.set_pauses_for_typing(false);
+            // The other tabs have no speed menu.
+            if clock_host.mode() == Mode::Learn {
+                clock_host.set_clock(|clock| clock.speed = Speed::REAL_TIME);
+            }
+        }
     });
     let marks = use_memo(
         (
@@ -53,20 +60,23 @@ pub(super) fn TimeBar(pane: &PanelProps) -> Html {
     let is_past = host.read(Session::is_in_past);
     let summary = (words.status.cluster)(&health, &|index| cluster.member_name(index).to_owned());
     html! {
-        <div class="time-bar" role="region" aria-label={words.bar.time} data-testid="status"
+        <div class="time-bar time-bar--playground" role="region" aria-label={words.bar.time} data-testid="status"
             data-past={is_past.to_string()} data-shows={PICTURES[picture].as_str()}>
             <span class="phone-only">
                 <Segmented label={words.pictures.tabs} selected={picture} onselect={on_picture}
                     options={Vec::from(PICTURES.map(|picture| (words.pictures.title)(picture).to_owned()))} />
             </span>
-            <span class="time-bar__undo">{ render_undo_buttons(pane) }</span>
+            { render_undo_buttons(host, words) }
+            if let Some(onclick) = on_workbench.clone() {
+                <span class="time-bar__view"><Button act="workbench" title={words.learn.workbench_help} {onclick}>{ words.learn.workbench }</Button></span>
+            }
             <span class="time-bar__play">{ render_play_button(pane) }</span>
             <Slider pane={pane.clone()} marks={marks.clone()} />
             { render_timeline_switch(pane) }
             <div class="time-bar__state">
-                if is_past { { render_past(pane, &marks) } } else { { render_present(pane) } }
+                if is_past { { render_past(pane, &marks) } } else { { render_clock(host, words, false) } }
                 <p class="unseen">{ summary }</p>
-                { render_cluster_facts(&cluster, &health, host.now(), words) }
+                { render_unseen_facts(&cluster, &health, words) }
             </div>
         </div>
     }
@@ -104,19 +114,6 @@ fn render_play_button(pane: &PanelProps) -> Html {
         ),
     };
     html! { <Button variant={Variant::Quiet} {icon} {onclick}><span>{ label }</span></Button> }
-}
-
-fn render_present(pane: &PanelProps) -> Html {
-    let (host, words) = (&pane.host, pane.words);
-    let is_fixed = host.clock().has_external_clients;
-    html! {
-        <>
-            <TimeLabel host={host.clone()} {words} />
-            <Button variant={Variant::Quiet} icon={Glyph::FastForward} act="skip-time" disabled={is_fixed}
-                title={is_fixed.then_some(words.external_clients.fixed_speed)}
-                onclick={on_click(host, |host| host.fast_forward_to(Goal::Time, SKIP_DURATION))}>{ words.course.skip }</Button>
-        </>
-    }
 }
 
 fn render_past(pane: &PanelProps, marks: &[Mark]) -> Html {

@@ -8,7 +8,7 @@ use ui_base::{
 };
 
 /// The dialog's element ID, which buttons use as their `popovertarget`.
-pub const DIALOG_ID: &str = "keyboard-map";
+pub(super) const DIALOG_ID: &str = "keyboard-map";
 
 /// Renders the keyboard shortcuts dialog. Escape or a click outside closes it.
 pub(super) fn render_shortcuts_dialog(strings: &'static Strings) -> Html {

@@ -115,7 +115,7 @@ fn render_jump_button(
     });
     html! {
         // The title serves as the accessible name, unless it holds a longer explanation.
-        <button type="button" class="legacy-button" aria-label={(title != name).then_some(name)}
+        <button type="button" class="button button--quiet" aria-label={(title != name).then_some(name)}
             aria-keyshortcuts={command.shortcut()} {title} aria-disabled={is_disabled.to_string()}
             data-coming={is_election_pending.then_some("true")} onclick={jump.reform(drop)}>
             { command.clone().bind(&jump) }
@@ -141,7 +141,7 @@ pub(super) fn render_jump_buttons(
     };
     let kinds = [Landmark::Commit, Landmark::Election, Landmark::Expiry];
     html! {
-        <div class="group jumps" role="group" aria-label={strings.bar.jump}>
+        <div class="time-bar__jumps" role="group" aria-label={strings.bar.jump}>
             { for kinds.into_iter().map(|landmark| render_jump_button(&context, strings, landmark)) }
         </div>
     }

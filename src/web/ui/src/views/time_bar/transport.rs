@@ -5,7 +5,8 @@ use yew::prelude::*;
 
 use ui_base::{
     command::UiCommand,
-    drawing::icon::{Glyph, icon},
+    components::{Button, Variant},
+    drawing::icon::Glyph,
     i18n::Strings,
 };
 use ui_host::host::{Host, PlaybackClock, Session};
@@ -49,23 +50,13 @@ pub(super) fn render_playback_buttons(
         (strings.play, Glyph::Play)
     };
     html! {
-        <div class="group">
-            <button class="legacy-button" aria-label={strings.back} title={strings.back_title}
-                aria-keyshortcuts={UiCommand::StepBack.shortcut()} onclick={back.reform(drop)}>
-                { UiCommand::StepBack.bind(&back) }
-                { icon(Glyph::StepBack) }
-            </button>
-            <button class="legacy-button" data-kind="main" aria-label={name} title={name}
-                aria-description=""
-                aria-keyshortcuts={UiCommand::TogglePlayback.shortcut()} onclick={toggle.reform(drop)}>
-                { UiCommand::TogglePlayback.bind(&toggle) }
-                { icon(glyph) }
-            </button>
-            <button class="legacy-button" aria-label={strings.step} title={strings.step_title}
-                aria-keyshortcuts={UiCommand::StepForward.shortcut()} onclick={step.reform(drop)}>
-                { UiCommand::StepForward.bind(&step) }
-                { icon(Glyph::Step) }
-            </button>
-        </div>
+        <>
+            <Button variant={Variant::Quiet} icon={Glyph::StepBack} label={strings.back} title={strings.back_title}
+                shortcut={UiCommand::StepBack.shortcut()} onclick={back.reform(drop)}>{ UiCommand::StepBack.bind(&back) }</Button>
+            <Button icon={glyph} label={name} title={name}
+                shortcut={UiCommand::TogglePlayback.shortcut()} onclick={toggle.reform(drop)}>{ UiCommand::TogglePlayback.bind(&toggle) }</Button>
+            <Button variant={Variant::Quiet} icon={Glyph::Step} label={strings.step} title={strings.step_title}
+                shortcut={UiCommand::StepForward.shortcut()} onclick={step.reform(drop)}>{ UiCommand::StepForward.bind(&step) }</Button>
+        </>
     }
 }

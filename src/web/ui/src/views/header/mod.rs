@@ -1,9 +1,10 @@
-//! The Learn view's header and its menu.
+//! The header of every screen, and its menu.
+
+mod workbench_items;
 
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
-use super::Tab;
 use ui_base::{
     components::{Button, IconButton, Menu, MenuItem, Target, Variant},
     drawing::icon::{Glyph, logo},
@@ -14,14 +15,17 @@ use ui_base::{
 use ui_features::{
     presentation, save_picture, screens,
     share::{ShareButton, SharedView},
+    tab::Tab,
 };
 use ui_host::{host::StableHost, snapshot_viewer};
+use workbench_items::{SessionItems, ToolItems};
 
 const MENU_ID: &str = "menu";
 
 #[derive(Properties)]
 pub(super) struct Props {
     pub(super) host: StableHost,
+    pub(super) mode: Mode,
     pub(super) tab: Tab,
     pub(super) is_presenting: bool,
     pub(super) shared_view: Option<SharedView>,
@@ -29,8 +33,10 @@ pub(super) struct Props {
     pub(super) settings: Route,
     pub(super) prefs: Prefs,
     pub(super) on_prefs: Callback<Prefs>,
-    pub(super) on_workbench: Callback<MouseEvent>,
+    /// Switches to the other view. A Workbench in an iframe has no other view, and no tabs.
+    pub(super) on_switch: Option<Callback<MouseEvent>>,
     /// The list of a lecture's parts.
+    #[prop_or_default]
     pub(super) children: Html,
 }
 
@@ -38,6 +44,7 @@ pub(super) struct Props {
 impl PartialEq for Props {
     fn eq(&self, other: &Self) -> bool {
         (self.tab, self.is_presenting, self.prefs) == (other.tab, other.is_presenting, other.prefs)
+            && self.mode == other.mode
             && self.shared_view == other.shared_view
             && self.settings == other.settings
             && self.children == other.children
@@ -48,10 +55,18 @@ impl PartialEq for Props {
 pub(super) fn Header(props: &Props) -> Html {
     let (prefs, StableHost(host)) = (props.prefs, &props.host);
     let (words, language) = (prefs.language.strings(), prefs.language.toggled());
+    let is_workbench = props.mode == Mode::Workbench;
     let tab_link = |label: &'static str, tab: Tab| {
-        let host = host.clone();
-        let onclick =
-            history::link_handler(Callback::from(move |_| screens::select_tab(&host, tab)));
+        let (host, on_learn) = (
+            host.clone(),
+            props.on_switch.clone().filter(|_| is_workbench),
+        );
+        let onclick = history::link_handler(Callback::from(move |event| {
+            if let Some(on_learn) = &on_learn {
+                on_learn.emit(event);
+            }
+            screens::select_tab(&host, tab);
+        }));
         let href = props
             .settings
             .clone()
@@ -62,22 +77,21 @@ pub(super) fn Header(props: &Props) -> Html {
     html! {
         <header class="header">
             <span class="header__brand">{ logo() }{ "etcdscope" }</span>
-            <nav class="tabs">
-                { tab_link(words.learn.tour, Tab::Tour) }
-                { tab_link(words.learn.playground, Tab::Playground) }
-                { tab_link(words.learn.lessons, Tab::Lessons) }
-                { tab_link(words.learn.puzzles, Tab::Puzzles) }
-            </nav>
+            if is_workbench { <h1 class="unseen">{ "etcdscope" }</h1> }
+            if props.on_switch.is_some() {
+                <nav class="tabs">
+                    { tab_link(words.learn.tour, Tab::Tour) }
+                    { tab_link(words.learn.playground, Tab::Playground) }
+                    { tab_link(words.learn.lessons, Tab::Lessons) }
+                    { tab_link(words.learn.puzzles, Tab::Puzzles) }
+                </nav>
+            }
             { props.children.clone() }
-            <span class="desktop-only">
-                if props.is_presenting {
+            if props.is_presenting {
+                <span class="desktop-only">
                     <Button act="present" onclick={presentation::toggle_handler(host)}>{ words.teaching.stop_presenting }</Button>
-                } else {
-                    <Button act="workbench" icon={Glyph::Split} title={words.learn.workbench_help} onclick={props.on_workbench.clone()}>
-                        { words.learn.workbench }
-                    </Button>
-                }
-            </span>
+                </span>
+            }
             if let Some(view) = props.shared_view.clone() { <ShareButton host={host.clone()} {words} {view} /> }
             <Button variant={Variant::Quiet} act="language" lang={language.tag()}
                 onclick={props.on_prefs.reform(move |_| Prefs { language, ..prefs })}>{ words.learn.other_language }</Button>
@@ -98,13 +112,22 @@ fn render_menu(props: &Props) -> Html {
         prefs.theme.opposite(),
     );
     let (strings, viewer_host, teaching_host) = (&words.menu, host.clone(), host.clone());
+    let is_workbench = props.mode == Mode::Workbench;
+    let other_view = if is_workbench {
+        words.learn.simple_view
+    } else {
+        strings.open_in_workbench
+    };
     html! {
-        <Menu id={MENU_ID} label={strings.menu}>
-            <MenuItem note={(!props.is_presenting).then_some(strings.for_projector)} onclick={presentation::toggle_handler(host)}>
+        <Menu id={MENU_ID} label={strings.menu} is_compact={is_workbench}>
+            if is_workbench { <ToolItems {prefs} on_prefs={&props.on_prefs} /><hr /> }
+            <MenuItem act="lecture" note={(!props.is_presenting).then_some(strings.for_projector)} onclick={presentation::toggle_handler(host)}>
                 { if props.is_presenting { words.teaching.stop_presenting } else { words.teaching.present } }
             </MenuItem>
-            if !props.is_presenting { <MenuItem onclick={props.on_workbench.clone()}>{ strings.open_in_workbench }</MenuItem> }
-            <MenuItem onclick={move |_| snapshot_viewer::open_snapshot_viewer(&viewer_host, &JsValue::UNDEFINED)}>{ strings.database }</MenuItem>
+            if let Some(onclick) = props.on_switch.clone().filter(|_| !props.is_presenting) {
+                <MenuItem act="other-view" {onclick}>{ other_view }</MenuItem>
+            }
+            <MenuItem act="database" onclick={move |_| snapshot_viewer::open_snapshot_viewer(&viewer_host, &JsValue::UNDEFINED)}>{ strings.database }</MenuItem>
             // The dialog saves a picture of the user's own session, which a puzzle does not show.
             if !matches!(props.shared_view, Some(SharedView::Page(Screen::Puzzle(_)))) {
                 <MenuItem onclick={save_picture::open_dialog_handler(host)}>{ strings.save_picture }</MenuItem>
@@ -112,9 +135,17 @@ fn render_menu(props: &Props) -> Html {
             <hr />
             <MenuItem act="theme" is_checked={is_dark} note={if is_dark { strings.on } else { strings.off }}
                 onclick={props.on_prefs.reform(move |_| Prefs { theme, ..prefs })}>{ strings.dark_theme }</MenuItem>
+            if is_workbench {
+                <hr />
+                <SessionItems host={host.clone()} {words} />
+            }
             <hr />
             <MenuItem target={Target::NewTab(manual::url("README.md", words))}>{ strings.manual }</MenuItem>
-            <MenuItem onclick={move |_| screens::open(&teaching_host, Screen::Plan(String::new()))}>{ words.lecture.for_teachers }</MenuItem>
+            <MenuItem target={Target::NewTab("./faithful.html".to_owned())}>{ strings.compatibility }</MenuItem>
+            if props.on_switch.is_some() {
+                <MenuItem onclick={move |_| screens::open(&teaching_host, Screen::Plan(String::new()))}>{ words.lecture.for_teachers }</MenuItem>
+            }
+            <p class="header__about text-caption" role="none">{ words.app.footer }</p>
         </Menu>
     }
 }
