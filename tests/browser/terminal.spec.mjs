@@ -19,7 +19,7 @@ test("terminal: the top line is whole at every height, and scrolling up shows th
     await expect.poll(() => illegibleText(user.page, ".shell"), { timeout: 10_000 }).toEqual([]);
   }
   await user.page.locator(".shell").evaluate((shell) => shell.scrollTo(0, 0));
-  await expect(user.page.locator(".shell .row:nth-child(-n + 4) [style*=clip-path]")).toHaveCount(0);
+  await expect(user.page.locator(".shell .row:nth-child(-n + 4)[style*=clip-path]")).toHaveCount(0);
   await user.leave();
 });
 

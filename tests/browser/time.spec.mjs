@@ -149,7 +149,10 @@ test("time bar: the speed menu sets the speed, which does not follow the user in
   await user.leave();
 });
 
-test("time bar: the Workbench undoes a command, and its tabs lead to the other screens", async ({ browser, appUrl }) => {
+test("time bar: the Workbench undoes a command, and its tabs lead to the other screens", async ({
+  browser,
+  appUrl,
+}) => {
   const user = await Learner.open(browser, appUrl, { query: "&mode=workbench" });
   await user.exec("etcdctl put a 1");
   await user.exec("compact 2");

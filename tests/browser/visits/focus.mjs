@@ -221,7 +221,7 @@ async function reach(browser, base) {
   await visitor.pause();
   const wanted = await page.evaluate(() => {
     const all = document.querySelectorAll(
-      "button:not([popover] *, .heard, :disabled), summary, select, textarea, a[href]:not([popover] *), [role=slider], " +
+      "button:not([popover] *, .heard), summary, select, textarea, a[href]:not([popover] *), [role=slider], " +
       ".member-hit, .link, .wall, .scene .message",
     );
     const shown = [...all].filter(
@@ -269,8 +269,9 @@ async function reach(browser, base) {
       await walk(keys.split(" ").map((it) => `Arrow${it}`));
     }
   }
+  // Undo is disabled once the arrow keys have moved the timeline into the past.
   const missed = await page.evaluate((reached) =>
-    [...document.querySelectorAll("[data-reach]")].filter((it) => !reached.includes(it.dataset.reach))
+    [...document.querySelectorAll("[data-reach]:not([data-act=undo]:disabled)")].filter((it) => !reached.includes(it.dataset.reach))
       .map((it) => it.getAttribute("aria-label") ?? it.textContent.trim()), [...reached]);
   assert.deepEqual(missed, []);
   await visitor.leave();

@@ -6,7 +6,9 @@ import { violations } from "../axe.mjs";
 import { Student } from "../lessons.mjs";
 
 const keys = (user) =>
-  user.page.evaluate(async () => (await (await window.etcdscopeReady).exec("etcdctl get my/ --prefix --keys-only")).stdout.trim());
+  user.page.evaluate(async () =>
+    (await (await window.etcdscopeReady).exec("etcdctl get my/ --prefix --keys-only")).stdout.trim(),
+  );
 const onTab = (user, name) => user.page.locator(`[data-rest=here] [data-tab=${name}]`).waitFor();
 const notices = (user) => user.page.locator(".legacy-notice[data-shown=true]").allInnerTexts();
 

@@ -7,7 +7,7 @@ const BOXES = [
 ]
   .map((name) => `.${name}`)
   .join();
-/** The share of a line's height that is blank above its letters, and below them. */
+/** The share of a line's height that is blank above its letters. */
 const BLANK_SHARE = 1 / 6;
 /** While the user scrolls, lines would pop in and out. They are clipped again after this pause. */
 const SCROLL_PAUSE_MS = 200;
@@ -41,8 +41,10 @@ function* linesAt(parent, block, edge) {
       const range = new Range();
       range.selectNode(node);
       for (const line of range.getClientRects()) {
-        const blank = line.height * BLANK_SHARE;
-        if (line.top + blank < edge && line.bottom - blank > edge) yield [block, line];
+        // A terminal row can have a background, which goes with its text.
+        if (line.top + line.height * BLANK_SHARE < edge && line.bottom - 1 > edge) {
+          yield [block.closest("div.row") ?? block, line];
+        }
       }
     }
   }
@@ -135,7 +137,12 @@ export function keepLinesWhole() {
       updateBeforePaint(target);
       for (const node of addedNodes) if (node instanceof HTMLElement) observeBoxes(node);
     }
-  }).observe(document.body, { subtree: true, childList: true, characterData: true });
+  }).observe(document.body, {
+    subtree: true,
+    childList: true,
+    characterData: true,
+    attributeFilter: ["viewBox", "y", "transform"],
+  });
   const options = { capture: true, passive: true };
   addEventListener("beforeprint", () => observed.forEach(showAllLines));
   addEventListener("wheel", onUserScroll, options);
