@@ -16,7 +16,7 @@ import { Visitor } from "./visitor.mjs";
  * for its marker, as fractions of its width and height.
  */
 const AREAS = [
-  [".time-bar", 0.68, 0.5],
+  [".time-bar", 0.22, -0.2],
   [".banner", 0.55, 0.5],
   [".legacy-panel.cluster", 0.1, 0.24],
   [".log", 0.85, 0.5],

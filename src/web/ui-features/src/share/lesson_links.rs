@@ -2,22 +2,21 @@
 
 use yew::prelude::*;
 
-use crate::{screens, share_url};
+use crate::share_url;
 use lesson::base_lesson_name;
 use ui_base::{
     components::{Button, Target},
     i18n::Strings,
     platform::{clipboard, route::Screen},
 };
-use ui_host::host::Host;
 
-/// Renders nothing unless a lesson of the course is open.
+/// Renders nothing unless `screen` is a lesson of the course.
 pub(super) fn render_lesson_links(
-    host: &Host,
+    screen: Screen,
     on_status: &Callback<String>,
     words: &'static Strings,
 ) -> Option<Html> {
-    let Screen::Lesson { name, step } = screens::current(host) else {
+    let Screen::Lesson { name, step } = screen else {
         return None;
     };
     let article = format!(

@@ -22,7 +22,7 @@ use ui_base::{
         browser,
         clipboard::copy_to_clipboard,
         compression,
-        route::{Route, history},
+        route::{Route, Screen, history},
     },
 };
 use ui_host::host::{Host, Session, links::link_question};
@@ -128,6 +128,8 @@ pub struct Props {
     pub host: Host,
     pub words: &'static Strings,
     pub view: SharedView,
+    /// Returns the screen, which changes with a lesson's step while `view` does not.
+    pub current_screen: Callback<(), Screen>,
 }
 
 /// Summarizes a session for the dialog: the number of commands and branches, the current time, and
@@ -253,7 +255,7 @@ pub fn ShareButton(props: &Props) -> Html {
                             writes={make_status_setter(&state).reform(|()| String::new())} />
                     }
                     { render_branches_checkbox(shared, &regenerate, strings) }
-                    { render_lesson_links(host, &make_status_setter(&state), strings) }
+                    { render_lesson_links(props.current_screen.emit(()), &make_status_setter(&state), strings) }
                     { files::render_embed_files_checkbox(shared, &regenerate, strings) }
                     { render_script_buttons(shared, &state, strings) }
                     { downloads::render_export_links(shared, strings, &make_status_setter(&state)) }

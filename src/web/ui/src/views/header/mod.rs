@@ -56,6 +56,8 @@ pub(super) fn Header(props: &Props) -> Html {
     let (prefs, StableHost(host)) = (props.prefs, &props.host);
     let (words, language) = (prefs.language.strings(), prefs.language.toggled());
     let is_workbench = props.mode == Mode::Workbench;
+    let screen_host = host.clone();
+    let current_screen = Callback::from(move |()| screens::current(&screen_host));
     let tab_link = |label: &'static str, tab: Tab| {
         let (host, on_learn) = (
             host.clone(),
@@ -92,7 +94,7 @@ pub(super) fn Header(props: &Props) -> Html {
                     <Button act="present" onclick={presentation::toggle_handler(host)}>{ words.teaching.stop_presenting }</Button>
                 </span>
             }
-            if let Some(view) = props.shared_view.clone() { <ShareButton host={host.clone()} {words} {view} /> }
+            if let Some(view) = props.shared_view.clone() { <ShareButton host={host.clone()} {words} {view} {current_screen} /> }
             <Button variant={Variant::Quiet} act="language" lang={language.tag()}
                 onclick={props.on_prefs.reform(move |_| Prefs { language, ..prefs })}>{ words.learn.other_language }</Button>
             <span class="desktop-only">
