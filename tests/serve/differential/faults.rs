@@ -4,7 +4,7 @@
 use std::{cell::RefCell, path::Path, time::Duration};
 
 use futures_util::future::{LocalBoxFuture, join_all};
-use tokio::{sync::watch, time::timeout};
+use tokio::{net::TcpStream, sync::watch, time::timeout};
 
 use super::{
     Outcome,
@@ -172,9 +172,15 @@ impl Fault {
         for role in self.targets {
             cluster.signal(members[*role], self.signal).await;
         }
+        // A request can fail while the listener is still closing, and a probe would then connect.
+        let refuses = async || {
+            TcpStream::connect(("127.0.0.1", cluster.ports[probed]))
+                .await
+                .is_err()
+        };
         let has_taken_effect = async || match self.targets {
             [role] if *role == self.probed => {
-                self.signal == Signal::Freeze || leader().await.is_none()
+                self.signal == Signal::Freeze || (leader().await.is_none() && refuses().await)
             }
             [LEADER] => ![Some(0), old_leader].contains(&leader().await),
             [_] => true,
