@@ -16,8 +16,8 @@ export function installClock({ frameMs, readingMs, latency = 1 }) {
   const timers = new Map();
   /** @type {Map<number, FrameRequestCallback>} */
   const frames = new Map();
-  /** @type {Map<Element, {size: string, notify: Function}>} */
-  const observed = new Map();
+  /** For each `ResizeObserver`, the last size of each element. @type {Map<Function, Map<Element, string>>} */
+  const observers = new Map();
   /** @type {{result: Promise<unknown>, deliver: () => void}[]} */
   const pending = [];
   const scrollPositions = new WeakMap();
@@ -51,9 +51,11 @@ export function installClock({ frameMs, readingMs, latency = 1 }) {
     cancelAnimationFrame: (/** @type {number} */ id) => frames.delete(id),
     fetch: (/** @type {string} */ url) => (url.includes(".wasm") ? realFetch(url) : inTurn(realFetch(url))),
     ResizeObserver: function (/** @type {Function} */ notify) {
+      const sizes = new Map();
+      observers.set(notify, sizes);
       return {
-        observe: (/** @type {Element} */ target) => observed.set(target, { size: "", notify }),
-        unobserve: observed.delete.bind(observed),
+        observe: (/** @type {Element} */ target) => sizes.set(target, ""),
+        unobserve: sizes.delete.bind(sizes),
       };
     },
   });
@@ -100,11 +102,14 @@ export function installClock({ frameMs, readingMs, latency = 1 }) {
       if (frames.delete(id)) run(now);
       await runMicrotasks();
     }
-    for (const [target, observation] of [...observed]) {
-      const rect = contentRect(target);
-      const size = `${rect.width} ${rect.height}`;
-      if (size !== observation.size) observation.notify([{ target, contentRect: rect }]);
-      observation.size = size;
+    for (const [notify, sizes] of observers) {
+      for (const [target, before] of [...sizes]) {
+        const rect = contentRect(target);
+        const size = `${rect.width} ${rect.height}`;
+        if (size === before || !sizes.has(target)) continue;
+        sizes.set(target, size);
+        notify([{ target, contentRect: rect }]);
+      }
     }
   }
 

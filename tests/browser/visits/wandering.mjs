@@ -127,7 +127,9 @@ function describeScreen() {
     ),
   ];
   const text = [
-    ...document.querySelectorAll(".tour, .player, .terminal, .own-status, button, [role=menu], [role=dialog], [role=tooltip]"),
+    ...document.querySelectorAll(
+      ".tour, .player, .terminal, .own-status, button, [role=menu], [role=dialog], [role=tooltip]",
+    ),
   ].map((part) => part.textContent.replace(part.querySelector(".time-label")?.textContent ?? "", "") + part.ariaLabel);
   const scrolls = [...document.querySelectorAll("main *")]
     .map((element) => element.scrollTop + element.scrollLeft)
