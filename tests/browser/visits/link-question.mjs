@@ -42,7 +42,7 @@ async function own(browser, base) {
   const asks = visitor.page.getByLabel("Your question");
   await asks.fill("Which entry was lost?");
   const panel = visitor.page.locator("#share");
-  await visitor.until(async () => !/copied/i.test(await panel.innerText()), "what was copied doesn't ask this");
+  await visitor.until(async () => !/copied/i.test(await panel.innerText()), "the dialog still says Copied after the question was edited");
   await panel.getByRole("button", { name: "Copy link" }).click();
   await panel.getByText(/copied/i).first().waitFor();
   await visitor.page.reload();

@@ -17,10 +17,6 @@ pub enum Glyph {
     /// Two arrows that point inward.
     Shrink,
     Cross,
-    /// A sun, for the light theme.
-    Sun,
-    /// A moon, for the dark theme.
-    Moon,
     /// An eye. It marks a shell that is running a watch, among other uses.
     Eye,
     /// A filled hexagon, which marks the leader.
@@ -88,16 +84,6 @@ impl Glyph {
                 false,
             ),
             Self::Cross => ("M4 4l8 8M12 4l-8 8", false),
-            Self::Sun => (
-                "M8 5.2a2.8 2.8 0 1 0 0 5.6 2.8 2.8 0 0 0 0-5.6z\
-                 M8 1v1.6M8 13.4V15M1 8h1.6M13.4 8H15\
-                 M3.05 3.05l1.1 1.1M11.85 11.85l1.1 1.1M12.95 3.05l-1.1 1.1M4.15 11.85l-1.1 1.1",
-                false,
-            ),
-            Self::Moon => (
-                "M13.2 9.6A5.6 5.6 0 0 1 6.4 2.8a5.6 5.6 0 1 0 6.8 6.8z",
-                false,
-            ),
             Self::Eye => (
                 "M1.5 8S4 3.6 8 3.6 14.5 8 14.5 8 12 12.4 8 12.4 1.5 8 1.5 8z\
                  M8 6.2a1.8 1.8 0 1 0 0 3.6 1.8 1.8 0 0 0 0-3.6z",
