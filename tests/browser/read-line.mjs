@@ -1,52 +1,66 @@
-// Measures the main thread's CPU time per frame while the read line is dragged over a large store.
+// Measures the main thread's CPU time per frame while the user works on the playground's store picture.
 //
-//   node tests/browser/read-line.mjs [REVISIONS] [KEYS]     default: 100,000 revisions of 10,000 keys
+//   node tests/browser/read-line.mjs [KEYS...]     default: 50, 500 and 5,000 keys
 //
-// It drags twice: with the keys' common prefix open, which draws the most rows, and with it closed.
+// Each store has two revisions per key and a dozen leases. The script moves the selection with the arrow keys,
+// drags the handle through the past, and drags it through a future that has already been simulated.
 
 import { cpus, loadavg } from "node:os";
-
 import { launch, serveDist } from "./browser.mjs";
+import { Learner } from "./learn.mjs";
 import { measure } from "./trace.mjs";
-import { Visitor } from "./visitor.mjs";
 
-const revisions = Number(process.argv[2] ?? 100_000);
-const keys = Number(process.argv[3] ?? 10_000);
+const sizes = process.argv.length > 2 ? process.argv.slice(2).map(Number) : [50, 500, 5_000];
 const MOVES = 120;
 
 const server = await serveDist();
 const browser = await launch();
 console.log(`machine: ${cpus().length} × ${cpus()[0].model}, load ${loadavg()[0].toFixed(1)}`);
-const visitor = await Visitor.open(browser, server.url, { query: "&view=revisions" });
-const { page } = visitor;
-const filled = await visitor.exec(`sim fill ${keys} keys ${revisions} revisions seed 7`);
-console.log(filled.stdout.trim() || filled.stderr);
-await visitor.pause();
-const handle = visitor.byTestId("read-line");
 
-/** Drags back and forth across the history, one move per frame. */
-async function drag() {
-  const { x, y, width, height } = await handle.boundingBox();
-  const [right, reach] = [x + width / 2, x * 0.6];
-  await page.mouse.move(right, y + height / 2);
-  await page.mouse.down();
-  for (let move = 1; move <= MOVES; move += 1) {
-    await page.mouse.move(right - reach * (1 - Math.abs((move % 30) / 15 - 1)), y + height / 2);
-    await page.evaluate(() => new Promise(requestAnimationFrame));
-  }
-  await page.mouse.up();
-}
+for (const keys of sizes) {
+  const user = await Learner.open(browser, server.url, { query: "&mode=playground&clock=manual" });
+  const { page } = user;
+  const filled = await user.exec(`sim fill ${keys} keys ${2 * keys} revisions seed 7`);
+  if (filled.stderr) throw new Error(filled.stderr);
+  await user.exec(
+    "for i in $(seq 12); do etcdctl lease grant $((i * 5)); etcdctl put /services/$i up --lease=$LEASE; done",
+  );
+  await user.exec(`for i in $(seq 8); do etcdctl put /config '{"db":"pg-1","pool":'$i',"timeout":30}'; done`);
+  const handle = user.byTestId("read-line");
+  const nextFrame = () => page.evaluate(() => new Promise(requestAnimationFrame));
 
-async function report(name) {
+  /** Drags back and forth between two x coordinates, one move per frame. */
+  const drag = (from, to) => async () => {
+    const { y } = await handle.boundingBox();
+    await page.mouse.move(from, y + 10);
+    await page.mouse.down();
+    for (let move = 1; move <= MOVES; move += 1) {
+      await page.mouse.move(from + (to - from) * (1 - Math.abs((move % 30) / 15 - 1)), y + 10);
+      await nextFrame();
+    }
+    await page.mouse.up();
+  };
+  const select = async () => {
+    for (let move = 0; move < MOVES; move += 1) {
+      await page.keyboard.press(move % 8 < 4 ? "ArrowDown" : "ArrowUp");
+      await nextFrame();
+    }
+  };
+  const report = async (name, work) => {
+    const { median, p95 } = await measure(browser, page, work);
+    console.log(`${keys} keys, ${name}: median ${median.toFixed(1)} ms, p95 ${p95.toFixed(1)} ms`);
+  };
+
+  await page.locator(".store-body").press("ArrowDown");
+  await report("selecting", select);
+  await page.keyboard.press("Escape");
+  const [store, now] = [await user.byTestId("store").boundingBox(), await page.locator(".store-now-tag").boundingBox()];
+  await report("dragging left", drag(now.x, store.x + store.width * 0.3));
   await handle.press("End");
-  const rows = await page.locator(".store [data-key]").count();
-  const { median, p95, frames } = await measure(browser, page, drag);
-  console.log(`${name}, ${rows} rows: median ${median.toFixed(1)} ms, p95 ${p95.toFixed(1)} ms of ${frames} frames`);
+  await page.mouse.click(store.x + store.width - 4, (await handle.boundingBox()).y + 10);
+  await user.byTestId("store-sentence").getByText("will be gone").waitFor();
+  await report("dragging right", drag(store.x + store.width - 8, now.x + now.width + 30));
+  await user.leave();
 }
-
-await report("open");
-await page.locator('.store [data-open="true"] .store-name').first().dispatchEvent("click");
-await page.locator('.store [data-open="false"]').waitFor();
-await report("closed");
 await browser.close();
 server.close();

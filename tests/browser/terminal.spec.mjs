@@ -25,7 +25,7 @@ test("terminal: the top line is whole at every height, and scrolling up shows th
 
 test("terminal: a paused watch has no notice in the Learn view", async ({ browser, appUrl }) => {
   const user = await Learner.open(browser, appUrl, { query: "&mode=playground" });
-  await user.button("Watch a key").click();
+  await user.enter("etcdctl watch hello", "watch");
   await user.page.getByPlaceholder("Runs in a second shell").waitFor();
   await user.button("Pause time").click();
   await expect(user.byTestId("time-label")).toHaveText(/^Paused at/);

@@ -95,7 +95,7 @@ test("time: a phone shows the picture of the latest write or fault, above the pr
   await expect(cluster).toBeInViewport({ ratio: 1 });
   await expect(store).toBeHidden();
   await user.health("leader", /infra[23]/);
-  await user.button("Write a key").click();
+  await user.exec("etcdctl put hello world --endpoints=127.0.0.1:22379");
   await expect(store).toBeVisible();
   await user.button("What happened").click();
   await user.byTestId("narration").scrollIntoViewIfNeeded();

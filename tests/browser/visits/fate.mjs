@@ -101,16 +101,16 @@ async function revisionsFollowALivingMember(browser, base) {
   await visitor.chooseEndpoint("127.0.0.1:22379");
   await visitor.type("etcdctl put k new");
   await visitor.advance(100);
-  const card = visitor.page.locator(".legacy-card");
-  await visitor.until(async () => /"new"/.test(await card.innerText()), "the newest value shows");
+  const card = visitor.page.getByTestId("selection");
+  await visitor.until(async () => /\bnew\b/.test(await card.innerText()), "the newest value shows");
   const store = visitor.page.locator(".store-tools .store-of select");
   await store.selectOption("infra1");
   const notice = visitor.byTestId("data-of");
   await notice.waitFor();
   assert.match(await notice.innerText(), /infra1 is down. Its data ends at r2; the cluster is at r3/);
-  assert.doesNotMatch(await card.innerText(), /current value/);
+  assert.doesNotMatch(await card.innerText(), /\bnow\b/);
   await notice.getByRole("button").click();
-  await visitor.until(async () => /"new"/.test(await card.innerText()), "and back");
+  await visitor.until(async () => /\bnew\b/.test(await card.innerText()), "and back");
   await visitor.leave();
 }
 

@@ -23,19 +23,19 @@ async function deletedKey(browser, base) {
   await filter.fill("flag");
   await filter.press("Enter");
   const gone = region(visitor, "/cfg/flag at r5");
-  await gone.getByText("deleted at r5").waitFor();
-  await gone.getByRole("button", { name: "r2", exact: true }).click();
+  await gone.getByText("Deleted in revision 5.").waitFor();
+  await gone.getByRole("button", { name: /^rev 2/ }).click();
   const old = region(visitor, "/cfg/flag at r2");
-  await old.locator('[data-field="value"]').getByText('"on it"').waitFor();
+  await old.locator('[data-field="value"]').getByText("on it").waitFor();
 
   // Why: a disclosure that the keyboard opens.
-  await old.locator('summary[aria-label="Explain create_revision"]').press("Enter");
+  await old.getByText("What these fields mean").press("Enter");
   await old.getByText("r2: the revision at which this key was created (generation 1).").waitFor();
 
   // A restore is written at the prompt and runs nothing.
-  await old.getByRole("button", { name: "Insert restore command", exact: true }).press("Enter");
+  await old.getByRole("button", { name: "Restore", exact: true }).press("Enter");
   await visitor.until(async () => (await prepared(visitor)) !== "", "nothing at the prompt");
-  assert.equal(await prepared(visitor), "etcdctl put /cfg/flag 'on it'");
+  assert.match(await prepared(visitor), /^etcdctl txn <<'EOF'\nmod\("\/cfg\/flag"\) = "0"\n\nput \/cfg\/flag "on it"\n/);
   assert.equal(await visitor.commands(), before, "nothing ran");
   assert.match(await visitor.health("revision"), /5$/);
   await visitor.page.keyboard.press("Enter");
@@ -52,10 +52,10 @@ async function readCursor(browser, base) {
   await region(visitor, "k at r4").waitFor();
   await cursor.press("ArrowLeft");
   await cursor.press("ArrowLeft");
-  await region(visitor, "k at r2").getByText('"one"').first().waitFor();
-  await visitor.button("Copy etcdctl get k --rev=2 -w json").waitFor();
+  await region(visitor, "k at r2").locator('[data-field="value"]').getByText("one").waitFor();
+  await visitor.button("Read at revision 2").waitFor();
   // Choosing another version takes the read line along.
-  await region(visitor, "k at r2").getByRole("button", { name: "r3", exact: true }).click();
+  await region(visitor, "k at r2").getByRole("button", { name: /^rev 3/ }).click();
   await region(visitor, "k at r3").waitFor();
   assert.equal(await cursor.getAttribute("aria-valuenow"), "3");
   await visitor.leave();

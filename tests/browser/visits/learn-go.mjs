@@ -30,7 +30,7 @@ async function pastedSnippets(browser, base) {
     await editor.getByRole("button", { name: "Run" }).click();
     await student.printed(output);
   }
-  await student.button("Write a key").click();
+  await student.enter("etcdctl put hello world", "OK");
   await student.printed("got 1");
   for (const panel of [".code", ".terminal", ".store", ".learn-cluster"])
     assert.equal(await student.inView(panel), 1, panel);

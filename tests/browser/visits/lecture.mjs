@@ -55,7 +55,7 @@ async function whatIf(browser, base) {
   assert.notDeepEqual(await lecturer.press("PageDown"), start, "an open menu blocks the clicker");
 
   await teacher.tab("Playground").click();
-  await teacher.button("Write a key").click();
+  await teacher.enter("etcdctl put hello world", "OK");
   await teacher.enter("sim partition infra1 infra5 / infra2 infra3 infra4; etcdctl put x 1; echo finished", "finished");
   assert.equal(await teacher.page.locator(".learn-member").count(), 5);
   assert.deepEqual(await lecturer.problems(), []);

@@ -36,9 +36,10 @@ async function faultsAndRewind(browser, base) {
   await learner.tab("Playground").click();
   await learner.byTestId("scrubber").waitFor();
   await learner.byTestId("node-infra1").click();
-  await page.getByRole("menuitem", { name: "Kill" }).click();
+  await learner.button("Kill").dblclick();
   await page.getByText("Vote for me?").first().waitFor();
   await learner.health("leader", /infra[23]/);
+  await learner.button("Close the inspector").click();
   await learner.button("Link between infra2 and infra3").click();
   await page.getByRole("menuitem", { name: "Cut this link" }).click();
   await learner.health("quorum", /1\/3/);
@@ -53,7 +54,7 @@ async function faultsAndRewind(browser, base) {
 async function everySize(browser, base) {
   for (const members of [1, 2, 7]) {
     const learner = await Learner.open(browser, base, { query: `&mode=learn&members=${members}` });
-    await learner.button("Write a key").click();
+    await learner.enter("etcdctl put hello world", "OK");
     await learner.byTestId("cluster-summary").getByText(`saved on all ${members}`).waitFor();
     const shapes = learner.page.locator(".learn-member .learn-shape");
     const boxes = await shapes.evaluateAll((all) => all.map((shape) => shape.getBoundingClientRect().toJSON()));
@@ -150,11 +151,11 @@ async function secondShell(browser, base) {
   await watcher.getByText("typed", { exact: true }).waitFor();
   await second.locator("textarea:focus").waitFor();
   await learner.button("Close shell 2").click();
-  await learner.button("Write a key").click();
-  await second.getByText("OK").waitFor();
-  await watcher.getByText("etcd", { exact: true }).waitFor();
-  await learner.button("Watch a key").dispatchEvent("click");
-  await learner.byTestId("playground-note").getByText("already watching").waitFor();
+  await learner.page.locator('.store [data-key="hello"] .store-name').click();
+  await learner.button("Delete").dblclick();
+  await second.getByText("1", { exact: true }).waitFor();
+  await watcher.getByText("DELETE", { exact: true }).waitFor();
+
   await learner.enter("read name; echo got $name", "read");
   await learner.enter("input", "got input");
   assert.equal(await learner.shellTabs().count(), 2);
@@ -183,19 +184,22 @@ async function leaseLabel(browser, base) {
 
 async function resetAndQuorum(browser, base) {
   const learner = await openPlayground(browser, base);
-  const earlier = learner.page.getByRole("combobox", { name: "Earlier clusters" });
+  const choose = async (name) => {
+    await learner.button("Scenes").click();
+    await learner.page.getByRole("menuitem", { name }).click();
+  };
   await learner.enter("put mine kept", "OK");
-  await learner.button("5 servers").click();
-  await learner.button("Watch a key").click();
+  await choose("Empty cluster, 5 servers");
+  await learner.enter("watch hello", "watch");
   await learner.enter("sim kill 1; sim kill 2; sim kill 3", "infra3");
   await learner.byTestId("playground-note").getByText("3 of 5 servers, but can reach 2").waitFor();
-  await learner.button("Reset").click();
+  await learner.button("Start over").click();
   await learner.health("quorum", /5\/5/);
   await learner.page.reload();
-  await earlier.selectOption({ label: "3 servers · revision 2" });
+  await choose("Earlier cluster, 3 servers, revision 2");
   await learner.health("quorum", /3\/3/);
   await learner.enter("get mine", /^kept$/);
-  await earlier.selectOption({ label: "5 servers · revision 1" });
+  await choose("Earlier cluster, 5 servers, revision 1");
   await learner.health("quorum", /2\/5/);
   await learner.leave();
 }
@@ -204,7 +208,7 @@ export const visits = [
   ["playground: commands and buttons use a second shell during a watch", secondShell],
   ["playground: a command does not queue behind a lock that is starting", startingLock, { full: true }],
   ["playground: a lease's label leads to its ID", leaseLabel, { full: true }],
-  ["playground: Reset keeps every cluster, and a lost quorum is explained", resetAndQuorum, { full: true }],
+  ["playground: Start over keeps every cluster, and a lost quorum is explained", resetAndQuorum, { full: true }],
   ["playground: a command through the API opens it, with the documented test IDs", throughTheApi],
   ["playground: members and links offer faults, and the scrubber rewinds", faultsAndRewind],
   ["playground: one to seven members", everySize, { full: true }],

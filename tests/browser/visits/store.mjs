@@ -104,7 +104,7 @@ async function selection(browser, base) {
   const visitor = await Visitor.open(browser, base, { query: "&mode=playground" });
   const long = "x".repeat(300);
   await run(visitor, `put a ${long}`, "put b 1", "put a 2", "del b");
-  const detail = visitor.byTestId("store-detail");
+  const detail = visitor.byTestId("selection");
   const fields = texts(detail.locator("pre, dd"));
   await visitor.byTestId("rev-2-0").click();
   await becomes(visitor, fields, [long, "2", "2", "1"]);
@@ -113,8 +113,9 @@ async function selection(browser, base) {
   await lanes(visitor).press("ArrowDown");
   await becomes(visitor, fields, ["1", "3", "3", "1"]);
   await lanes(visitor).press("ArrowRight");
-  await caption(visitor, "b was deleted in revision 5.");
+  await detail.getByText("Deleted in revision 5.").waitFor();
   await lanes(visitor).press("Escape");
+  await detail.waitFor({ state: "detached" });
   await caption(visitor, "Revision 5 deleted 1 key.");
   await visitor.leave();
 }
@@ -149,7 +150,7 @@ async function folding(browser, base) {
   const fill = "for i in $(seq 50); do etcdctl put /pods/$i v; done";
   const visitor = await open(browser, base, {}, "put gone 1", "del gone", fill, "put $'na\\rme' v");
   const keys = () => visitor.page.locator(".store [data-key]").evaluateAll((all) => all.map((it) => it.dataset.key));
-  await becomes(visitor, keys, ["/pods/", "na\\rme"]);
+  await becomes(visitor, keys, ["/pods/", "gone", "na\\rme"]);
   await lanes(visitor).press("ArrowDown");
   await visitor.page.locator(".store-target.selected").waitFor();
   await lanes(visitor).press("Enter");
@@ -160,7 +161,6 @@ async function folding(browser, base) {
   await becomes(visitor, keys, ["/pods/5", "/pods/50"]);
   await filter.fill("nothing like it");
   await visitor.page.getByText("No key matches").waitFor();
-  // A key that was deleted before the window is found, and the window moves to it.
   await filter.fill("gone");
   await becomes(visitor, keys, ["gone"]);
   await filter.press("Enter");

@@ -3,19 +3,20 @@
 use std::collections::BTreeSet;
 
 use super::*;
-use crate::ui_panels::{english_strings, store::render_with_activity};
+use crate::ui_panels::{english_strings, store::render_store_diagram};
 use etcdscope::session::{
+    model::{ModelQuery, StoreModel},
     script,
-    view::{EntryAction, EventDelivery, RequestOutcome, StoreQuery, StoreView},
+    view::{EntryAction, EventDelivery, RequestOutcome},
 };
 use ui_cluster::cluster::status_line::status_line;
 use ui_store::store::state::DiagramState;
 
-fn whole_store(session: &Session) -> StoreView {
-    session.store_view(&StoreQuery {
+fn whole_store(session: &Session) -> StoreModel {
+    session.store_model(&ModelQuery {
         member: session.best_informed_member(),
         span: 50,
-        ..StoreQuery::default()
+        ..ModelQuery::default()
     })
 }
 
@@ -63,13 +64,7 @@ fn check_write(session: &mut Session, line: &str) -> String {
     let (kind, ..) = status_line(session, &session.cluster(), &logs, english_strings(), false);
     assert_eq!(kind, in_cluster, "{line} printed {printed}");
 
-    let activity = session.store_activity(session.best_informed_member(), &view);
-    let html = render_with_activity(
-        &view,
-        &activity,
-        &DiagramState::default(),
-        english_strings(),
-    );
+    let html = render_store_diagram(&view, &DiagramState::default(), english_strings());
     assert!(
         html.contains(&format!("data-kind=\"{in_store}\"")),
         "{line} printed {printed}: {html}"
@@ -81,7 +76,7 @@ fn check_write(session: &mut Session, line: &str) -> String {
             let outcome = session
                 .entry_outcome(entry)
                 .or(Some(RequestOutcome::Applied));
-            assert_eq!(outcome, activity.outcome, "{line}");
+            assert_eq!(outcome, view.activity.outcome, "{line}");
         }
     }
     printed.to_owned()
@@ -178,9 +173,7 @@ fn events_drawn_as_delivered_are_the_ones_that_the_watcher_printed() {
                 _ => drop(run(&mut session, &format!("put k v{}.", revision + 1))),
             }
             let (view, printed) = (whole_store(&session), terminal_text(&session));
-            let lanes = session
-                .store_activity(session.best_informed_member(), &view)
-                .watches;
+            let lanes = &view.activity.watches;
             assert_eq!(lanes.len(), 1, "seed {seed}");
             assert_eq!(
                 lanes[0].events.len() as u64,

@@ -6,7 +6,6 @@ use etcdscope::session::{
     Seek,
     view::{DiffKind, RevisionsQuery, diff},
 };
-use ui_store::revisions::shell_commands;
 
 const NEWEST: Revision = Revision {
     main: u64::MAX,
@@ -137,34 +136,6 @@ fn many_keys_are_grouped_by_prefix_with_revision_counts() {
         60,
         "a group counts its keys"
     );
-}
-
-#[test]
-fn generated_restore_command_round_trips_arbitrary_bytes() {
-    let mut session = ready_session();
-    let values: [&[u8]; 8] = [
-        b"plain",
-        b"two words",
-        b"it's \"quoted\"",
-        b"line\nbreak\ttab\r",
-        b"\x00\xff\xfe raw",
-        b"back\\slash \\n",
-        "你好 $HOME `x` *".as_bytes(),
-        b"-dash",
-    ];
-    for value in values {
-        let line = shell_commands::put_command(b"a key\xff", value)
-            .expect("the value is short enough for a command");
-        assert!(!line.contains('\n'), "{line}");
-        stdout_of(&mut session, &line);
-        let detail = session.key_detail(0, b"a key\xff", NEWEST);
-        assert_eq!(detail.expect("the key was written").value, value, "{line}");
-    }
-    assert_eq!(
-        shell_commands::put_command(b"hello", b"world").as_deref(),
-        Some("etcdctl put hello world")
-    );
-    assert_eq!(shell_commands::put_command(b"k", &[b'x'; 10_000]), None);
 }
 
 #[test]

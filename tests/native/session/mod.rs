@@ -37,6 +37,7 @@ mod members;
 mod missing_programs;
 mod pipes;
 mod player;
+mod playground;
 mod program_faults;
 mod puzzle_programs;
 mod puzzle_records;

@@ -189,8 +189,7 @@ fn store_diagram_collapses_many_keys_into_one_summary_row_per_prefix() {
             )
         })
         .collect();
-    let expected: [(&[u8], _, _, &[u64]); 3] = [
-        (b"/p/", 18, true, &[]),
+    let expected: [(&[u8], _, _, &[u64]); 2] = [
         (b"/p/a/", 9, false, &[18]),
         (b"/p/b/", 9, false, &[19, 20, 21]),
     ];
@@ -200,7 +199,7 @@ fn store_diagram_collapses_many_keys_into_one_summary_row_per_prefix() {
         .iter()
         .map(|bar| (Some(bar.id), bar.ttl.as_secs()))
         .collect();
-    assert_eq!(bars, [(view.rows[2].lease, 30)]);
+    assert_eq!(bars, [(view.rows[1].lease, 30)]);
 }
 
 #[test]

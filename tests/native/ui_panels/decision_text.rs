@@ -148,7 +148,7 @@ fn wait_descriptions_include_their_numbers() {
     let description = quorum.to_string();
     assert_eq!(
         description,
-        "Proposed as entry #29, 1 of 2 acks, waiting for infra1."
+        "Proposed as entry #29, 1 confirmed, 2 needed, waiting for infra1."
     );
     let old = Wait::OwnTerm {
         index,

@@ -1,9 +1,20 @@
 //! Tests for the store diagram: rendering from fixed views, and keyboard navigation.
 
 use bytes::Bytes;
-use etcdscope::session::view::{Ending, KeyVersion, StoreActivity, StoreRow, StoreView};
+use etcdscope::{
+    session::{
+        model::{LeaseModel, Row, StoreModel},
+        view::{Ending, KeyVersion},
+    },
+    units::LeaseId,
+};
+use inspect::Subject;
 use ui_base::{drawing::geometry::Size, i18n::Strings};
-use ui_store::store::{StoreDiagram, layout::StoreLayout, state::DiagramState};
+use ui_store::store::{
+    StoreDiagram,
+    layout::{LayoutOptions, StoreLayout},
+    state::DiagramState,
+};
 
 use super::{chinese_strings, count_matches, english_strings, render_html};
 
@@ -11,7 +22,7 @@ use super::{chinese_strings, count_matches, english_strings, render_html};
 /// did.
 type VersionSpec = (&'static str, u64, u32, Option<(u64, Ending)>);
 
-fn store_row(key: &'static str, values: &[VersionSpec]) -> StoreRow {
+fn store_row(key: &'static str, values: &[VersionSpec]) -> Row {
     let version = |&(value, mod_revision, sub, end): &VersionSpec| KeyVersion {
         value: Bytes::from(value),
         mod_revision,
@@ -20,21 +31,22 @@ fn store_row(key: &'static str, values: &[VersionSpec]) -> StoreRow {
         end_sub_revision: sub,
         ..KeyVersion::default()
     };
-    StoreRow {
+    Row {
         key: Bytes::from(key),
         values: values.iter().map(version).collect(),
-        ..StoreRow::default()
+        ..Row::default()
     }
 }
 
 /// Returns a store in which a transaction writes `a` and `b` in revision 2, both expire in revision
 /// 5, and `hello` is written twice.
-fn sample_store() -> StoreView {
+fn sample_store() -> StoreModel {
     let expired = Some((5, Ending::Expired));
-    StoreView {
+    StoreModel {
         revision: 5,
         oldest: 1,
         window: (1, 5),
+        columns: (1..=5).collect(),
         rows: vec![
             store_row("a", &[("1", 2, 0, expired)]),
             store_row("b", &[("2", 2, 1, expired)]),
@@ -46,37 +58,36 @@ fn sample_store() -> StoreView {
                 ],
             ),
         ],
-        ..StoreView::default()
+        ..StoreModel::default()
     }
 }
 
-fn render_store_diagram(
-    view: &StoreView,
-    state: &DiagramState,
-    strings: &'static Strings,
-) -> String {
-    render_with_activity(view, &StoreActivity::default(), state, strings)
+fn version_of(key: &'static str, revision: u64) -> Option<Subject> {
+    Some(Subject::Key {
+        key: Bytes::from(key),
+        revision: Some(revision),
+    })
 }
 
-pub(crate) fn render_with_activity(
-    view: &StoreView,
-    activity: &StoreActivity,
+pub(crate) fn render_store_diagram(
+    view: &StoreModel,
     state: &DiagramState,
     strings: &'static Strings,
 ) -> String {
     let picture = StoreDiagram {
         view,
-        activity,
+        activity: &view.activity,
         is_past: false,
         layout: &StoreLayout::new(
             view,
-            activity,
             &strings.store,
             Size::new(860.0, 300.0),
-            false,
+            LayoutOptions::default(),
         ),
         strings: &strings.store,
         read: state.read,
+        can_look_ahead: false,
+        future: None,
         selected: state.selected.as_ref(),
         is_filtered: false,
         presentation: None,
@@ -116,7 +127,7 @@ fn store_diagram_connects_changes_of_one_revision_and_outlines_only_deletions() 
 
 #[test]
 fn store_diagram_caption_describes_the_data_at_the_chosen_revision() {
-    let selected = |key: &'static str, revision| Some((Bytes::from(key), revision));
+    let selected = version_of;
     for (read, selected, strings, expected) in [
         (
             3,
@@ -177,30 +188,68 @@ fn arrow_keys_move_the_store_diagram_selection_and_stop_at_its_edges() {
             is_used,
             "{key} to {name}"
         );
-        assert_eq!(state.selected, Some((Bytes::from(name), revision)));
+        assert_eq!(state.selected, version_of(name, revision));
     }
 }
 
 #[test]
 fn diagram_scrolls_only_when_the_read_revision_leaves_the_window() {
-    let view = StoreView {
+    let view = StoreModel {
         revision: 100,
         oldest: 10,
         window: (47, 50),
-        ..StoreView::default()
+        columns: (47..=50).collect(),
+        ..StoreModel::default()
     };
     let mut state = DiagramState::default();
     for (revision, end) in [(47, 50), (50, 50), (46, 49), (51, 51), (1, 13)] {
         state.set_read_revision(revision, &view);
-        assert_eq!(state.window_end(4, 100), Some(end), "read at {revision}");
+        assert_eq!(state.until, Some(end), "read at {revision}");
     }
-    // A lesson step sets only the read revision, not the window.
-    let state = DiagramState {
-        read: Some(2),
+}
+
+#[test]
+fn arrow_keys_lead_from_a_key_to_its_lease_and_back() {
+    let (mut view, lease) = (sample_store(), LeaseId(7));
+    view.rows[2].lease = Some(lease);
+    view.leases.push(LeaseModel {
+        id: lease,
+        ..LeaseModel::default()
+    });
+    let mut state = DiagramState {
+        selected: version_of("hello", 4),
         ..DiagramState::default()
     };
-    assert_eq!(
-        (state.window_end(4, 9), state.window_end(4, 5)),
-        (Some(5), None)
-    );
+    state.handle_key_press_on_rows("ArrowRight", &view);
+    assert_eq!(state.selected, Some(Subject::Lease(lease)));
+    state.handle_key_press_on_rows("ArrowLeft", &view);
+    assert_eq!(state.selected, version_of("hello", 4));
+}
+
+#[test]
+fn the_handle_steps_by_column_and_continues_into_the_future() {
+    let view = StoreModel {
+        revision: 45,
+        oldest: 1,
+        window: (1, 45),
+        columns: vec![1, 2, 44, 45],
+        ..StoreModel::default()
+    };
+    let mut state = DiagramState::default();
+    for (key, read, ahead) in [
+        ("ArrowLeft", Some(44), None),
+        ("ArrowLeft", Some(2), None),
+        ("End", None, None),
+        ("ArrowRight", None, Some(600)),
+        ("PageUp", None, Some(3_600)),
+        ("ArrowLeft", None, Some(3_000)),
+        ("Escape", None, None),
+    ] {
+        assert!(state.handle_slider_key(key, &view, Some(600)));
+        assert_eq!(
+            (state.read, state.ahead, state.until),
+            (read, ahead, None),
+            "{key}"
+        );
+    }
 }

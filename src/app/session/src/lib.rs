@@ -35,6 +35,8 @@ mod kubelet;
 pub mod lesson;
 pub mod link;
 #[doc(hidden)]
+pub mod model;
+#[doc(hidden)]
 pub mod play;
 mod requests;
 mod scene;

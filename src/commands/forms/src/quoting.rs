@@ -18,26 +18,42 @@ pub fn shell_quote(arg: &[u8]) -> Result<String, Unrepresentable> {
     let text = std::str::from_utf8(arg);
     match text {
         Ok(text) if !arg.is_empty() && arg.iter().all(is_safe) => Ok(text.to_owned()),
-        Ok(text) if !text.contains(char::is_control) => {
+        Ok(text) if !text.contains(is_unprintable) => {
             Ok(format!("'{}'", text.replace('\'', "'\\''")))
         }
         _ => Ok(ansi_c_quote(arg)),
     }
 }
 
-/// Quotes an argument with bash's `$'…'` syntax, escaping bytes that are not printable ASCII.
+/// Whether a character is a control character or invisible, such as a zero-width space.
+#[doc(hidden)]
+pub fn is_unprintable(ch: char) -> bool {
+    ch.is_control()
+        || matches!(ch, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}'
+            | '\u{2060}'..='\u{206f}' | '\u{feff}')
+}
+
+/// Quotes an argument with bash's `$'…'` syntax, escaping control characters and invalid UTF-8.
 fn ansi_c_quote(arg: &[u8]) -> String {
     let mut out = String::from("$'");
-    for byte in arg {
-        match byte {
-            b'\n' => out.push_str("\\n"),
-            b'\t' => out.push_str("\\t"),
-            b'\r' => out.push_str("\\r"),
-            b'\\' => out.push_str("\\\\"),
-            b'\'' => out.push_str("\\'"),
-            b' '..=b'~' => out.push(char::from(*byte)),
-            _ => write!(out, "\\x{byte:02x}").expect("writing to a String cannot fail"),
+    let escape = |out: &mut String, bytes: &[u8]| {
+        for byte in bytes {
+            write!(out, "\\x{byte:02x}").expect("writing to a String cannot fail");
         }
+    };
+    for chunk in arg.utf8_chunks() {
+        for ch in chunk.valid().chars() {
+            match ch {
+                '\n' => out.push_str("\\n"),
+                '\t' => out.push_str("\\t"),
+                '\r' => out.push_str("\\r"),
+                '\\' => out.push_str("\\\\"),
+                '\'' => out.push_str("\\'"),
+                _ if is_unprintable(ch) => escape(&mut out, ch.encode_utf8(&mut [0; 4]).as_bytes()),
+                _ => out.push(ch),
+            }
+        }
+        escape(&mut out, chunk.invalid());
     }
     out.push('\'');
     out

@@ -16,6 +16,13 @@ pub fn render_reconnect_button(host: &Host, words: &Strings) -> Option<(String, 
         .members
         .get(cluster.leader?)
         .filter(|_| !host.read(Session::is_in_past))?;
+    // A running job keeps its own endpoints, so another one would not help it.
+    let jobs = host.read(Session::jobs);
+    shells.retain(|shell| {
+        !jobs
+            .iter()
+            .any(|job| job.shell == shell.name && !job.is_background)
+    });
     let down = cluster.members.iter().find(|member| {
         member.power == Power::Down && shells.iter().any(|shell| shell.endpoint == member.client)
     })?;

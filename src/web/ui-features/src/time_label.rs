@@ -54,6 +54,7 @@ fn describe_time(props: &Props) -> String {
         TimeState::Paused => (strings.paused_at)(&time),
         TimeState::WaitingForTyping => strings.paused_for_typing.to_owned(),
         TimeState::WaitingForFirstCommand => strings.paused_until_command.to_owned(),
+        TimeState::LookingAhead => strings.looking_ahead.to_owned(),
         TimeState::Past => (strings.looking_back_at)(&time),
     }
 }

@@ -7,6 +7,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+pub use inspect::Subject;
 pub use session::view::{RequestTrace, TraceTarget};
 
 /// The selected item and member that all panels share, with the callbacks that change them.
@@ -29,6 +30,10 @@ pub struct SharedSelection {
     /// A callback that selects the member whose store is shown. Passing `None` restores the
     /// default.
     pub select_member: Callback<Option<usize>>,
+    /// What the inspector shows. Selecting an item in another panel of the Workbench changes it too.
+    pub subject: Option<Subject>,
+    /// A callback that opens the inspector on a subject, or closes it.
+    pub inspect: Callback<Option<Subject>>,
 }
 
 /// The maximum number of items in the selection history.
@@ -134,6 +139,35 @@ pub fn selected_revision(follow: &SharedSelection) -> Option<KeyRevision> {
         | TraceTarget::Line { .. }
         | TraceTarget::Entry(..)
         | TraceTarget::Lease(_) => follow.trace.changes.first().cloned(),
+    }
+}
+
+/// Returns the subject that stands for the selected item, if any.
+pub fn subject_of_item(follow: &SharedSelection) -> Option<Subject> {
+    match follow.selected {
+        TraceTarget::Lease(lease) => Some(Subject::Lease(lease)),
+        _ => selected_revision(follow).map(|(key, at)| Subject::Key {
+            key,
+            revision: Some(at.main),
+        }),
+    }
+}
+
+/// Returns the item that the other panels highlight for a subject in the store of `member`.
+pub fn item_of_subject(
+    session: &session::Session,
+    member: usize,
+    subject: Option<&Subject>,
+) -> TraceTarget {
+    match subject {
+        Some(Subject::Lease(lease)) => TraceTarget::Lease(*lease),
+        Some(Subject::Key { key, revision }) => {
+            inspect::facts::key_at(session, member, key, *revision)
+                .map_or(TraceTarget::Nothing, |detail| {
+                    TraceTarget::Revision(detail.key, detail.at)
+                })
+        }
+        _ => TraceTarget::Nothing,
     }
 }
 

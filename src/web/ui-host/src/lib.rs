@@ -21,7 +21,7 @@
 //!   `NodeRef`s. Don't use `style=` in `html!`.
 //! * The selection that several panels share lives in [`follow::SharedSelection`]. Each panel
 //!   highlights its own part of the request trace.
-//! * To suggest a command, put it at the prompt with [`ui_base::platform::browser::replace_field_text`]. No
+//! * To suggest a command, put it at the prompt with [`ui_base::command::UiCommand::ProposeCommand`]. No
 //!   panel runs a command that changes the cluster without a user action.
 //! * Only [`ui_base::platform::focus`] decides where the keyboard focus goes after an action. Buttons don't
 //!   move the focus themselves.
@@ -31,6 +31,7 @@ pub mod changes_since;
 pub mod errors;
 pub mod follow;
 pub mod host;
+pub mod jobs;
 pub mod snapshot_viewer;
 pub mod trace_bar;
 

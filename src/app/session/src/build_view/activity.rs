@@ -2,6 +2,7 @@
 
 use crate::{
     Session,
+    model::StaleRead,
     requests::{outcomes::ENTRIES_MAX, watch_log::WatchRecord},
     view::{
         EntryAction, EventDelivery, LaneEvent, LogEntry, RequestOutcome, StoreActivity, StoreView,
@@ -20,13 +21,43 @@ const ENDED_WATCH_REVISIONS: u64 = 12;
 impl Session {
     /// Returns the client activity to draw over `view`, which shows the store of `member`.
     pub fn store_activity(&self, member: usize, view: &StoreView) -> StoreActivity {
+        let store = self
+            .scene
+            .world()
+            .node(member)
+            .map(|node| &node.state().store);
+        let last = view.window.1.min(store.map_or(0, Store::revision));
+        let columns: Vec<u64> = (view.window.0.min(last)..=last).collect();
+        self.activity_at_columns(member, &columns)
+    }
+
+    /// Returns the records of the watches. An input, such as Ctrl-C, can have ended one since the
+    /// last simulation event.
+    pub(super) fn current_watch_records(&self) -> Vec<WatchRecord> {
+        self.scene.updated_watch_log(self.scene.watch_log.clone())
+    }
+
+    /// Returns the latest read if it returned a stale value, until the next request or change.
+    #[doc(hidden)]
+    pub fn stale_read(&self) -> Option<StaleRead> {
+        let (index, _) = self.scene.outcomes.read.as_ref()?;
+        self.scene
+            .outcomes
+            .stale_read
+            .clone()
+            .filter(|_| self.is_unchanged_since(*index))
+    }
+
+    /// Returns the client activity for a diagram of the store of `member` with these revisions. A
+    /// watch event belongs to the first column that is not before it.
+    #[doc(hidden)]
+    pub fn activity_at_columns(&self, member: usize, columns: &[u64]) -> StoreActivity {
         let Some(node) = self.scene.world().node(member) else {
             return StoreActivity::default();
         };
-        // An input, such as Ctrl-C, can have ended a watch since the last simulation event.
-        let records = self.scene.updated_watch_log(self.scene.watch_log.clone());
-        let lane = |record| watch_lane(record, &node.state().store, view);
-        let is_up_to_date = view.revision == self.scene.highest_applied_revision();
+        let (records, store) = (self.current_watch_records(), &node.state().store);
+        let lane = |record| watch_lane(record, store, columns);
+        let is_up_to_date = store.revision() == self.scene.highest_applied_revision();
         let read = self.scene.outcomes.read.clone();
         StoreActivity {
             watches: records.iter().filter_map(lane).collect(),
@@ -82,8 +113,8 @@ impl Session {
 
 /// Returns the lane of a watch, or `None` if the watch ended before the window's last revision,
 /// unless it ended recently and has missed a change.
-fn watch_lane(record: &WatchRecord, store: &Store, view: &StoreView) -> Option<WatchLane> {
-    let (first, last) = view.window;
+fn watch_lane(record: &WatchRecord, store: &Store, columns: &[u64]) -> Option<WatchLane> {
+    let (first, last) = (*columns.first()?, *columns.last()?);
 
     let mut watch = WatchRow {
         key: record.request.key.clone(),
@@ -92,24 +123,35 @@ fn watch_lane(record: &WatchRecord, store: &Store, view: &StoreView) -> Option<W
         received: Vec::new(),
     };
     let mut events: Vec<LaneEvent> = Vec::new();
+    // The first revision of the last event's column that changed a watched key, and its number of events.
+    let mut in_column = (0, 0);
     for change in store.changes_in_revision_range(first..=last) {
         let (revision, is_delete) = (change.revision().main, change.is_tombstone());
         // The filter NOPUT is 0, and NODELETE is 1.
         let is_wanted = revision >= record.start
             && watch.covers(change.key())
             && !record.request.filters.contains(&i32::from(is_delete));
-        if is_wanted && events.last().is_none_or(|last| last.revision < revision) {
-            let delivery = record.delivery_of(revision);
-            if matches!(delivery, EventDelivery::Live | EventDelivery::Replayed) {
-                watch.received.push(revision);
-            }
-            events.push(LaneEvent {
-                revision,
-                is_delete,
-                delivery,
-                count: None,
-            });
+        if !is_wanted {
+            continue;
         }
+        let delivery = record.delivery_of(revision);
+        if let Some(event) = events.last_mut().filter(|event| event.revision >= revision) {
+            in_column.1 += 1;
+            event.count = (revision > in_column.0).then_some(in_column.1);
+            event.delivery = delivery;
+            continue;
+        }
+        in_column = (revision, 1);
+        let column = columns[columns.partition_point(|column| *column < revision)];
+        if matches!(delivery, EventDelivery::Live | EventDelivery::Replayed) {
+            watch.received.push(column);
+        }
+        events.push(LaneEvent {
+            revision: column,
+            is_delete,
+            delivery,
+            count: None,
+        });
     }
     if !record.is_active() {
         let closed = record.connections.last()?.closed?;

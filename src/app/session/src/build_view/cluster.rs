@@ -233,7 +233,29 @@ pub(super) fn shell_client_view(scene: &Scene, shell: &Shell) -> Client {
     let run = shell.running.as_ref().map(|running| Owner(running.run));
     let call_member = run.and_then(|run| world.pending_calls_of(run).find_map(|call| call.member));
     let stream_member = || run.and_then(|run| world.streams_of(run).find_map(|index| index.member));
-    let endpoint_member = || world.member_at(&shell.endpoint);
+    // A stream keeps its own endpoints, and an exported variable overrides the shell's.
+    let endpoint_member = || {
+        let of_stream = run.and_then(|run| world.stream_endpoints_of(run).first());
+        let exported = shell
+            .memory
+            .variables
+            .get("ETCDCTL_ENDPOINTS")
+            .filter(|variable| variable.exported);
+        let exported = exported.and_then(|_| shell.variable("ETCDCTL_ENDPOINTS"));
+        let endpoints = of_stream
+            .map(String::as_str)
+            .or(exported)
+            .unwrap_or(&shell.endpoint);
+        let mut members = endpoints
+            .split(',')
+            .filter_map(|endpoint| world.member_at(endpoint));
+        let is_up = |member: &usize| {
+            world
+                .node(*member)
+                .is_some_and(|node| node.power() == Power::Up)
+        };
+        members.clone().find(is_up).or_else(|| members.next())
+    };
     Client {
         shell: Some(shell.name.clone()),
         // The diagram has space for only the first word of the title.

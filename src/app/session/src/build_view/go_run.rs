@@ -60,7 +60,7 @@ pub(super) fn is_running_healthy_go_program(scene: &Scene, shell: &Shell) -> boo
 /// Returns the arguments that distinguish a program from the other running programs, starting at
 /// the first one that differs. `--flag=value` is shortened to its value. If nothing differs, the
 /// file name and all arguments are returned.
-fn distinguishing_args(scene: &Scene, run: u64, start: &ProgramSpec) -> Vec<String> {
+pub(super) fn distinguishing_args(scene: &Scene, run: u64, start: &ProgramSpec) -> Vec<String> {
     let others = running_programs(scene).filter(|(other, _)| *other != run);
     let same = |other: &GoProgram| {
         let pairs = start.words.iter().zip(&other.spec().words);

@@ -2,67 +2,173 @@
 
 use bytes::Bytes;
 
-use super::tree::{self, KeyRow};
+use super::{
+    store_columns::Coverage,
+    store_rows::{PlannedRow, Planner, flat_rows},
+    tree,
+};
 use crate::{
     Session,
-    analysis::{best_informed_member, watchers::first_revision},
-    requests::watch_log::WATCHES_MAX,
-    view::{Ending, KeyVersion, LeaseBar, PrefixRow, StoreQuery, StoreRow, StoreView, WatchRow},
+    analysis::{MemberLog, best_informed_member},
+    model::{LeaseModel, ModelQuery, Row, StoreModel},
+    view::{Ending, KeyVersion},
 };
 use etcd::store::{Change, Store};
 use sim::{Node, Owner};
-use units::{LeaseId, Micros, Revision, StateHash};
+use units::{Arrange, Index, LeaseId, Micros, Revision, StateHash};
 
 /// The number of keys above which rows are grouped by prefix.
-const FOLD_ABOVE: usize = 16;
-const ROWS_MAX: usize = 100;
+const FOLD_ABOVE: usize = 12;
 const KEYLESS_LEASES_MAX: usize = 6;
+
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Columns {
+    EveryRevision,
+    /// Runs of similar revisions share a column.
+    Squeezed,
+}
 
 impl Session {
     /// Returns the store diagram's view model. Takes time linear in the number of keys.
-    pub fn store_view(&self, query: &StoreQuery) -> StoreView {
+    #[doc(hidden)]
+    pub fn store_model(&self, query: &ModelQuery) -> StoreModel {
         let Some(node) = self.scene.world().node(query.member) else {
-            return StoreView::default();
+            return StoreModel {
+                columns: vec![0],
+                ..StoreModel::default()
+            };
         };
+        let mut model = self.build_store_model(node, query, Columns::Squeezed);
+        if let Some(pinned) = query
+            .pinned_revision
+            .filter(|pinned| model.oldest.max(*pinned) < model.window.0)
+        {
+            let until = Some(pinned + query.span.max(1) - 1);
+            model = self.build_store_model(
+                node,
+                &ModelQuery {
+                    until,
+                    ..query.clone()
+                },
+                Columns::Squeezed,
+            );
+        }
+        model.activity = self.activity_at_columns(query.member, &model.columns);
+        model
+    }
+
+    pub(super) fn build_store_model(
+        &self,
+        node: &Node,
+        query: &ModelQuery,
+        columns: Columns,
+    ) -> StoreModel {
         let store = &node.state().store;
         let oldest = store.compacted().max(1).cast_unsigned();
         let span = query.span.max(1);
         // A window that is moved to the oldest revision keeps its width.
-        let last = query.until.unwrap_or(u64::MAX).max(oldest + span - 1);
-        let last = last.min(store.revision());
-        let window = ((last + 1).saturating_sub(span).max(oldest), last);
+        let last = query
+            .until
+            .unwrap_or(u64::MAX)
+            .max(oldest.saturating_add(span - 1))
+            .min(store.revision());
+        let first = (last + 1).saturating_sub(span).max(oldest).min(last);
 
-        let keys = tree::matching_keys(store, &query.filter);
+        let matching: Vec<&Bytes> = tree::matching_keys(store, &query.filter).collect();
         // A filter also finds keys that were deleted before the window.
-        let has_row =
-            |key: &&Bytes| !query.filter.is_empty() || key_exists_in_window(store, key, window);
-        let keys: Vec<&Bytes> = keys.filter(has_row).collect();
-        let is_folded = keys.len() > FOLD_ABOVE;
-        let mut layouts = tree::lay_out_rows(&keys, is_folded.then_some(&query.toggled));
-        layouts.truncate(ROWS_MAX);
-        let covered = |layout: &KeyRow| {
-            if layout.open {
-                0
-            } else {
-                layout.group_size.max(1)
-            }
+        let keys_since = |first: u64| -> Vec<&Bytes> {
+            let has_row = |key: &&Bytes| {
+                !query.filter.is_empty() || key_exists_in_window(store, key, (first, last))
+            };
+            matching.iter().copied().filter(has_row).collect()
         };
-        let covered: usize = layouts.iter().map(covered).sum();
-        let row = |layout| self.store_row(node, layout, window);
-        let mut rows: Vec<StoreRow> = layouts.into_iter().map(row).collect();
-        self.summarize_prefixes(&mut rows, store, window);
-        StoreView {
+        let mut keys = keys_since(first);
+        let is_folded = keys.len() > FOLD_ABOVE;
+        let mut pinned = query.pinned_keys.clone();
+        pinned.extend(
+            only_key_changed_in(store, store.revision()).filter(|_| columns == Columns::Squeezed),
+        );
+        pinned.arrange();
+        pinned.dedup();
+        let plan = |keys: &[&Bytes]| plan_rows(keys, is_folded.then_some(&query.toggled), &pinned);
+
+        let columns = if columns == Columns::Squeezed && (is_folded || !query.filter.is_empty()) {
+            let breaks = self.column_breaks(query);
+            let choose = |keys: &[&Bytes], oldest| {
+                Coverage::new(keys, &plan(keys)).columns(store, (oldest, last), span, &breaks)
+            };
+            // The window decides which deleted keys have rows, and the rows decide which revisions
+            // have columns. The second choice can only shorten the window.
+            let estimate = choose(&matching, oldest);
+            keys = keys_since(estimate[0]);
+            if keys.len() == matching.len() {
+                estimate
+            } else {
+                choose(&keys, estimate[0])
+            }
+        } else {
+            (first..=last).collect()
+        };
+
+        let window = (columns[0], last);
+        let planned = plan(&keys);
+        let coverage = Coverage::new(&keys, &planned);
+        let exists: Vec<bool> = keys
+            .iter()
+            .map(|key| key_exists_at(store, key, last))
+            .collect();
+        let count = |exists: &[bool]| exists.iter().filter(|exists| **exists).count();
+        let fill = |(mut row, range): PlannedRow| {
+            match &mut row.group {
+                Some(group) => group.keys = count(&exists[range]),
+                None => self.fill_key_row(node, &mut row, window),
+            }
+            row
+        };
+        let mut rows: Vec<Row> = planned.into_iter().map(fill).collect();
+        coverage.count_group_steps(store, &columns, &mut rows);
+        self.count_group_leases(&coverage, &mut rows);
+        let latest = self.latest_store_event(node);
+        StoreModel {
             revision: store.revision(),
             oldest,
             window,
-            key_count: keys.len(),
-            omitted_keys: keys.len() - covered,
+            columns,
+            key_count: count(&exists),
+            omitted_keys: (0..keys.len())
+                .filter(|index| exists[*index] && coverage.is_omitted(*index))
+                .count(),
             is_folded,
-            watches: self.watch_rows(store, window),
-            leases: self.lease_bars(&rows),
-            latest: self.latest_store_event(node).map(|(_, event)| event),
+            leases: self.lease_models(&rows),
+            lease_count: self.lease_count(),
+            leases_restarted_by: self
+                .leader_elected_after(latest.as_ref().map(|(index, _)| *index)),
+            latest: latest.map(|(_, event)| event),
             rows,
+            ..StoreModel::default()
         }
+    }
+
+    /// Returns the revisions that must not be squeezed: the pinned one, and those at which a watch
+    /// began or ended, so that the events of a column were all delivered in the same way.
+    fn column_breaks(&self, query: &ModelQuery) -> Vec<u64> {
+        let mut breaks = Vec::from_iter(query.pinned_revision);
+        for record in self.current_watch_records() {
+            breaks.push(record.start.saturating_sub(1));
+            for connection in &record.connections {
+                breaks.push(connection.opened);
+                breaks.extend(connection.closed);
+            }
+        }
+        breaks
+    }
+
+    /// Returns the leader's name if there are leases, and it was elected after the entry at `index`.
+    fn leader_elected_after(&self, index: Option<Index>) -> Option<String> {
+        let node = self.lessor_node()?;
+        let lessor = &node.state().lessor;
+        let is_later = MemberLog::new(node).get(index?)?.term < node.server()?.raft().term();
+        (is_later && lessor.primary() && !lessor.is_empty()).then(|| node.member().name.clone())
     }
 
     /// Returns the key and revision of a member's last change at or before revision `until`.
@@ -91,6 +197,9 @@ impl Session {
                 .flag(self.has_recent_expiry(node));
             node.state().lessor.hash_into(&mut hash);
         }
+        for job in self.jobs() {
+            hash.len(job.leases.len()).flag(job.is_stalled);
+        }
         for watching in self.scene.world().client_watchers() {
             hash.u64(watching.key.0)
                 .i64(watching.next)
@@ -103,31 +212,16 @@ impl Session {
         hash.finish()
     }
 
-    fn store_row(&self, node: &Node, layout: KeyRow, window: (u64, u64)) -> StoreRow {
-        let mut row = StoreRow {
-            key: layout.key,
-            depth: layout.depth,
-            shown_above: layout.parent_prefix_len,
-            ..StoreRow::default()
-        };
-        if layout.group_size > 0 {
-            row.prefix = Some(PrefixRow {
-                keys: layout.group_size,
-                is_open: layout.open,
-                writes: Vec::new(),
-            });
-        } else {
-            row.values = self.key_versions(node, &row.key, window);
-            let newest = node
-                .state()
-                .store
-                .changes_newest_first(&row.key, u64::MAX)
-                .next();
-            row.newest = newest.map(|change| change.revision());
-            let lease = node.state().lessor.lease_of(&row.key);
-            row.lease = (lease != LeaseId::NONE).then_some(lease);
-        }
-        row
+    fn fill_key_row(&self, node: &Node, row: &mut Row, window: (u64, u64)) {
+        row.values = self.key_versions(node, &row.key, window);
+        let newest = node
+            .state()
+            .store
+            .changes_newest_first(&row.key, u64::MAX)
+            .next();
+        row.newest = newest.map(|change| change.revision());
+        let lease = node.state().lessor.lease_of(&row.key);
+        row.lease = (lease != LeaseId::NONE).then_some(lease);
     }
 
     /// Returns the versions of a key that exist in the revision window or are deleted in it, oldest
@@ -177,67 +271,31 @@ impl Session {
         trail.is_some_and(|trail| trail.owner == Owner::UNTRACED)
     }
 
-    /// Fills in each collapsed prefix row with the revisions that wrote its keys and the lease that
-    /// expires first.
-    fn summarize_prefixes(&self, rows: &mut [StoreRow], store: &Store, (first, last): (u64, u64)) {
-        let is_closed = |row: &StoreRow| row.prefix.as_ref().is_some_and(|prefix| !prefix.is_open);
-        if !rows.iter().any(is_closed) {
-            return;
-        }
-        // Keys under a collapsed prefix have no rows, so the prefix is the last row before them.
-        let row_of = |rows: &[StoreRow], key: &Bytes| {
-            let index = rows.partition_point(|row| row.key <= *key).checked_sub(1)?;
-            (is_closed(&rows[index]) && key.starts_with(&rows[index].key)).then_some(index)
-        };
-        for change in store.changes_in_revision_range(first..=last) {
-            let revision = change.revision().main;
-            let prefix = row_of(rows, change.key()).and_then(|index| rows[index].prefix.as_mut());
-            if let Some(prefix) = prefix.filter(|prefix| prefix.writes.last() != Some(&revision)) {
-                prefix.writes.push(revision);
-            }
-        }
+    /// Fills in each collapsed group with the number of its leases, and the one that expires first.
+    fn count_group_leases(&self, coverage: &Coverage<'_>, rows: &mut [Row]) {
         let Some(lessor) = self.lessor_node().map(|node| &node.state().lessor) else {
             return;
         };
         for (id, lease) in lessor.iter() {
-            for key in lease.keys.iter() {
-                let is_sooner = |other: LeaseId| lessor.expiry(id) < lessor.expiry(other);
-                if let Some(index) = row_of(rows, key)
-                    && rows[index].lease.is_none_or(is_sooner)
+            let mut groups: Vec<usize> = lease
+                .keys
+                .iter()
+                .filter_map(|key| coverage.group_of(key))
+                .collect();
+            groups.dedup();
+            for index in groups {
+                let row = &mut rows[index];
+                if row
+                    .lease
+                    .is_none_or(|other| lessor.expiry(id) < lessor.expiry(other))
                 {
-                    rows[index].lease = Some(id);
+                    row.lease = Some(id);
+                }
+                if let Some(group) = &mut row.group {
+                    group.lease_count += 1;
                 }
             }
         }
-    }
-
-    fn watch_rows(&self, store: &Store, (first, last): (u64, u64)) -> Vec<WatchRow> {
-        let watching = self.scene.world().client_watchers().take(WATCHES_MAX);
-        let revisions = self
-            .scene
-            .world()
-            .nodes()
-            .map(|node| node.state().store.revision());
-        let newest = revisions.max().unwrap_or(0);
-        let row = |watching: sim::ClientWatcher<'_>| {
-            let next = watching.next.max(1).cast_unsigned();
-            // After a restore, a watch can be ahead of the whole cluster. It misses the revisions
-            // before its position.
-            let start = first_revision(&watching).filter(|_| next <= newest + 1);
-            let mut row = WatchRow {
-                key: watching.asked.key.clone(),
-                range_end: watching.asked.range_end.clone(),
-                start: start.unwrap_or(next),
-                received: Vec::new(),
-            };
-            let changes =
-                store.changes_in_revision_range(first.max(row.start)..=last.min(next - 1));
-            let changes = changes.filter(|change| row.covers(change.key()));
-            row.received = changes.map(|change| change.revision().main).collect();
-            row.received.dedup();
-            row
-        };
-        watching.map(row).collect()
     }
 
     /// Returns the member whose leases are shown: the leader or, without a leader, the most
@@ -246,33 +304,86 @@ impl Session {
         self.scene.world().node(best_informed_member(&self.scene))
     }
 
-    fn lease_bars(&self, rows: &[StoreRow]) -> Vec<LeaseBar> {
+    fn lease_models(&self, rows: &[Row]) -> Vec<LeaseModel> {
         let Some(node) = self.lessor_node() else {
             return Vec::new();
         };
-        let lessor = &node.state().lessor;
         let mut ids: Vec<LeaseId> = Vec::new();
-        let keyless = lessor.iter().filter(|(_, lease)| lease.keys.is_empty());
+        let keyless = node
+            .state()
+            .lessor
+            .iter()
+            .filter(|(_, lease)| lease.keys.is_empty());
         let keyless = keyless.map(|(id, _)| id).take(KEYLESS_LEASES_MAX);
         for id in rows.iter().filter_map(|row| row.lease).chain(keyless) {
             if !ids.contains(&id) {
                 ids.push(id);
             }
         }
+        self.lease_models_of(&ids)
+    }
+
+    /// Describes those of the leases that still exist.
+    #[doc(hidden)]
+    pub fn lease_models_of(&self, ids: &[LeaseId]) -> Vec<LeaseModel> {
+        let Some(node) = self.lessor_node().filter(|_| !ids.is_empty()) else {
+            return Vec::new();
+        };
+        let (lessor, jobs) = (&node.state().lessor, self.jobs());
         let counts_down = lessor.primary() && node.server().is_some();
-        let bar = |id: LeaseId| {
+        let model = |&id: &LeaseId| {
             let lease = lessor.get(id)?;
             let expires = lessor.expiry(id).filter(|_| counts_down);
-            Some(LeaseBar {
+            Some(LeaseModel {
                 id,
                 letter: self.lease_letter(id),
                 ttl: Micros::from_secs(lease.ttl.max(0).cast_unsigned()),
                 expires: expires.map(|at| node.clock().true_time_of(at)),
                 key_count: lease.keys.len(),
+                renewal: self.renewal_of(id, &jobs),
             })
         };
-        ids.into_iter().filter_map(bar).collect()
+        ids.iter().filter_map(model).collect()
     }
+}
+
+/// Returns the rows for sorted keys. They are grouped if `toggled` is given.
+fn plan_rows(keys: &[&Bytes], toggled: Option<&Vec<Bytes>>, pinned: &[Bytes]) -> Vec<PlannedRow> {
+    let rows = toggled.map_or_else(
+        || flat_rows(keys),
+        |toggled| {
+            Planner {
+                keys,
+                toggled,
+                pinned,
+            }
+            .rows()
+        },
+    );
+    // A pinned key keeps the rows of its groups, which show the start of its name.
+    let is_pinned = |row: &Row| {
+        pinned
+            .iter()
+            .any(|key| *key == row.key || (row.group.is_some() && key.starts_with(&row.key)))
+    };
+    let kept = rows
+        .into_iter()
+        .enumerate()
+        .filter(|(index, (row, _))| *index < StoreModel::ROWS_MAX || is_pinned(row));
+    kept.map(|(_, row)| row).collect()
+}
+
+fn only_key_changed_in(store: &Store, revision: u64) -> Option<Bytes> {
+    let mut changes = store.changes_in_revision_range(revision..=revision);
+    let key = changes.next()?.key().clone();
+    changes.next().is_none().then_some(key)
+}
+
+fn key_exists_at(store: &Store, key: &[u8], revision: u64) -> bool {
+    store
+        .changes_newest_first(key, revision)
+        .next()
+        .is_some_and(|change| !change.is_tombstone())
 }
 
 /// Returns whether a key has a value at some revision in the window, or is deleted in it.

@@ -138,29 +138,6 @@ pub(super) fn matching_keys<'a>(
     store.keys(b"").filter(move |key| filter.matches(key))
 }
 
-/// Returns the display rows for the sorted `keys`. If `opened` is `None`, each key gets a row.
-/// Otherwise keys are grouped by prefix, and the prefixes in `opened` are expanded. For a prefix
-/// that all keys share, this is reversed: listing it in `opened` collapses it.
-pub(super) fn lay_out_rows(keys: &[&Bytes], opened: Option<&Vec<Bytes>>) -> Vec<KeyRow> {
-    let Some(opened) = opened else {
-        return keys.iter().map(|key| leaf_row(key, 0, 0)).collect();
-    };
-    let group = |toggled: &[Bytes]| {
-        let mut rows = Vec::new();
-        PrefixGrouper {
-            toggled,
-            open_by_default: false,
-        }
-        .group_keys(keys, 0, 0, &mut rows);
-        rows
-    };
-    match &group(&[])[..] {
-        [root] if opened.contains(&root.key) => group(&[]),
-        [root] => group(&[opened, std::slice::from_ref(&root.key)].concat()),
-        _ => group(opened),
-    }
-}
-
 fn leaf_row(key: &Bytes, depth: usize, parent_prefix_len: usize) -> KeyRow {
     KeyRow {
         key: key.clone(),

@@ -3,7 +3,8 @@
 
 use crate::{
     Session,
-    view::{EntryAction, KeyVersion, LineKind, LogEntry, RequestDetail, StoreQuery, TraceTarget},
+    model::ModelQuery,
+    view::{EntryAction, KeyVersion, LineKind, LogEntry, RequestDetail, TraceTarget},
 };
 use lesson::{Step, Target};
 
@@ -12,6 +13,16 @@ pub const LOG_ENTRIES_SHOWN: u64 = 12;
 
 /// The maximum number of revisions that the store diagram shows in a lesson.
 pub const REVISIONS_SHOWN: u64 = 12;
+
+/// Returns the key whose row a target is in. The store diagram does not fold that row away.
+pub fn highlighted_key(target: &Target) -> Option<bytes::Bytes> {
+    match target {
+        Target::Key(key) | Target::Value(key) | Target::OldValue(key) | Target::Deletion(key) => {
+            Some(key.clone().into())
+        }
+        _ => None,
+    }
+}
 
 pub fn matches_entry(target: &Target, entry: &LogEntry) -> bool {
     match (target, &entry.action) {
@@ -50,17 +61,17 @@ impl Session {
 /// step's program.
 pub fn is_target_visible(session: &Session, step: &Step, target: &Target, program: &str) -> bool {
     let store = || {
-        session.store_view(&StoreQuery {
+        session.store_model(&ModelQuery {
             member: session.best_informed_member(),
             filter: step.filter.clone(),
-            until: None,
             span: REVISIONS_SHOWN,
-            toggled: Vec::new(),
+            pinned_keys: Vec::from_iter(highlighted_key(target)),
+            ..ModelQuery::default()
         })
     };
     let has_lane = |key: &String, is_enough: fn(&[KeyVersion]) -> bool| {
         let mut rows = store().rows.into_iter();
-        rows.any(|row| row.key == *key && row.prefix.is_none() && is_enough(&row.values))
+        rows.any(|row| row.key == *key && row.group.is_none() && is_enough(&row.values))
     };
     let is_member = |name: &String| {
         let mut members = session.cluster().members.into_iter();
@@ -77,7 +88,7 @@ pub fn is_target_visible(session: &Session, step: &Step, target: &Target, progra
             (view.oldest..=view.revision).contains(revision)
         }
         Target::Lease(letter) => store().leases.iter().any(|lease| lease.letter == *letter),
-        Target::Watch => !store().watches.is_empty(),
+        Target::Watch => session.watcher_count() > 0,
         Target::Leader => session.cluster().leader.is_some(),
         Target::Member(name) => is_member(name),
         Target::Link(one, other) => one != other && is_member(one) && is_member(other),

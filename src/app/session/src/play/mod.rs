@@ -38,7 +38,9 @@ pub use awaited::{Awaited, awaited};
 pub use demos::{CLASSROOM_DEMOS, ClassroomDemo};
 pub use detour::{Difference, progress_with_own_numbers};
 pub use expectations::{are_met, correct_choice, has_happened};
-pub use highlights::{LOG_ENTRIES_SHOWN, REVISIONS_SHOWN, is_target_visible, matches_entry};
+pub use highlights::{
+    LOG_ENTRIES_SHOWN, REVISIONS_SHOWN, highlighted_key, is_target_visible, matches_entry,
+};
 pub use player::{
     Improvisation, Outcome, Player, Progress, Standing, Variables, is_delivering_events,
     play_stage, time_to_next_poll, wait_until_met,

@@ -6,14 +6,15 @@ use std::sync::Arc;
 
 use super::exchange::MAX_STORED_KEYS;
 use crate::{
-    analysis::MemberLog,
+    analysis::{MemberLog, newest_state},
+    model::StaleRead,
     scene::Scene,
     view::{ReadResult, RequestOutcome},
 };
-use etcd::api::{Error, KeyValue, Request, Response};
+use etcd::api::{Error, KeyValue, RangeResponse, Request, Response};
 use forms::ClientRequest;
 use sim::{Owner, Trail};
-use units::{Index, Term};
+use units::{Index, NodeId, Term};
 
 /// More log entries than any diagram shows.
 pub(crate) const ENTRIES_MAX: usize = 64;
@@ -28,6 +29,8 @@ pub(crate) struct Outcomes {
     pub(crate) write: Option<(Index, RequestOutcome)>,
     /// The latest read's result, and the applied index at that time.
     pub(crate) read: Option<(Index, ReadResult)>,
+    /// Set along with `read` if that result was stale.
+    pub(crate) stale_read: Option<StaleRead>,
 }
 
 const fn is_write(request: &ClientRequest) -> bool {
@@ -74,7 +77,8 @@ impl Scene {
     /// Forgets the results that a new request supersedes.
     pub(crate) fn supersede_outcomes(&mut self, request: &ClientRequest) {
         if self.outcomes.read.is_some() {
-            self.outcomes_mut().read = None;
+            let outcomes = self.outcomes_mut();
+            (outcomes.read, outcomes.stale_read) = (None, None);
         }
         if is_write(request) {
             self.outcomes_mut().write = None;
@@ -117,13 +121,31 @@ impl Scene {
                     .map(version)
                     .collect(),
             };
-            self.outcomes_mut().read = Some((applied, read));
+            let stale_read = self.find_stale_value(range, exchange.revision_at_send);
+            let outcomes = self.outcomes_mut();
+            (outcomes.read, outcomes.stale_read) = (Some((applied, read)), stale_read);
         }
+    }
+
+    /// Returns a value in the response that the cluster had replaced or deleted by `revision`.
+    fn find_stale_value(&self, range: &RangeResponse, revision: u64) -> Option<StaleRead> {
+        let header = range
+            .header
+            .filter(|header| header.revision.cast_unsigned() < revision)?;
+        let store = &newest_state(self)?.store;
+        let is_stale = |kv: &&KeyValue| {
+            let newest = store.changes_newest_first(&kv.key, revision).next();
+            newest.is_some_and(|change| change.revision().main > header.revision.cast_unsigned())
+        };
+        Some(StaleRead {
+            member: self.world.member_index(NodeId(header.member_id))?,
+            value: range.kvs.iter().find(is_stale)?.value.clone(),
+        })
     }
 
     /// Returns whether the command line of `run` has this argument. It tells a request that the user
     /// asked for from one that a lock or an election makes internally.
-    pub(super) fn has_command_argument(&self, run: u64, argument: &str) -> bool {
+    pub(crate) fn has_command_argument(&self, run: u64, argument: &str) -> bool {
         self.command_of_run(run)
             .is_some_and(|command| command.text.split(' ').any(|word| word == argument))
     }

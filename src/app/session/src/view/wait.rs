@@ -150,8 +150,8 @@ pub enum Waiting {
 
 sentences! { Wait:
     Self::Quorum { acks, needed, missing, .. } => [acks, needed, missing]
-        "{acks} of {needed} acks, waiting for {missing}",
-        "确认 {acks}/{needed}，等待 {missing}";
+        "{acks} confirmed, {needed} needed, waiting for {missing}",
+        "已确认 {acks} 台，至少需 {needed} 台，等待 {missing}";
     Self::OwnTerm { term, own, .. } => [term, own]
         "stored on a majority. This entry is from term t{term}, so the leader must first commit \
          one from term t{own}",

@@ -29,7 +29,13 @@ pub enum UiCommand {
     FocusPrompt,
     /// Replaces the text at the active shell's prompt, without running it.
     FillPrompt(String),
-    /// Opens this source code in the Learn view's Go editor.
+    /// Puts an action's command at the prompt of a shell that can run it. Other text there moves to the history.
+    ProposeCommand(inspect::Command),
+    /// Runs the text at the prompt. It counts as handled only if that is this text.
+    RunProposedCommand(String),
+    /// Ends the store diagram's look into the future.
+    LeaveFuture,
+    /// Opens this source code in the Go editor.
     OpenGoProgram(String),
     /// Marks the compile errors in the Go editor. It counts as handled only if there are any.
     ShowCompileErrors,

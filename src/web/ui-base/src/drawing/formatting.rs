@@ -45,7 +45,7 @@ pub fn escape_bytes(value: &[u8]) -> String {
                 '\n' => out.push_str("\\n"),
                 '\t' => out.push_str("\\t"),
                 '\r' => out.push_str("\\r"),
-                ch if ch.is_control() || is_invisible(ch) => {
+                ch if forms::quoting::is_unprintable(ch) => {
                     for byte in ch.encode_utf8(&mut [0; 4]).bytes() {
                         out.push_str(&format!("\\x{byte:02x}"));
                     }
@@ -58,13 +58,6 @@ pub fn escape_bytes(value: &[u8]) -> String {
         }
     }
     out
-}
-
-/// Whether a character is invisible, such as a zero-width character or a bidirectional text
-/// control.
-fn is_invisible(ch: char) -> bool {
-    matches!(ch, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}'
-        | '\u{2060}'..='\u{206f}' | '\u{feff}')
 }
 
 /// Formats a key for display like `escape_bytes`, and shows leading and trailing spaces as `␣`.
@@ -90,6 +83,19 @@ pub fn truncate_and_escape_bytes(value: &[u8], max_bytes: usize) -> (String, usi
     (escape_bytes(&value[..cut]), value.len() - cut)
 }
 
+/// Formats a value in at most `max_columns` columns, with its real start and end.
+pub fn elide_value(value: &[u8], max_columns: usize) -> String {
+    // A character takes at most four bytes, so each end gets more than it can show.
+    let reach = 4 * max_columns;
+    match value.len() > 2 * reach {
+        true => elide_middle(
+            &escape_bytes(&[&value[..reach], &value[value.len() - reach..]].concat()),
+            max_columns,
+        ),
+        false => elide_middle(&escape_bytes(value), max_columns),
+    }
+}
+
 /// The maximum length of a command's label, in characters.
 const MAX_COMMAND_CHARS: usize = 24;
 
@@ -113,36 +119,6 @@ pub fn short_command_label(text: &str) -> String {
 /// Formats a time in seconds, to a tenth of a millisecond: `15.6995`.
 pub fn format_precise_time(at: Micros) -> String {
     format!("{}{}", format_seconds(at), at.0 / 100 % 10)
-}
-
-/// Quotes bytes as one shell argument. Uses no quotes if all bytes are safe, single quotes for
-/// printable text that contains none, and `$'…'` escapes otherwise.
-pub fn shell_quote(value: &[u8]) -> String {
-    let is_safe = |byte: &u8| byte.is_ascii_alphanumeric() || b"/._-:=,@%+".contains(byte);
-    match str::from_utf8(value) {
-        Ok(text) if !text.is_empty() && value.iter().all(is_safe) => text.to_owned(),
-        Ok(text) if !text.contains('\'') && escape_bytes(value).replace("\\\\", "\\") == text => {
-            format!("'{text}'")
-        }
-        Ok(_) | Err(_) => ansi_c_quote(value),
-    }
-}
-
-/// Quotes bytes with bash's `$'…'` syntax. Printable text other than single quotes and backslashes
-/// is left unescaped.
-fn ansi_c_quote(value: &[u8]) -> String {
-    let mut out = String::from("$'");
-    for chunk in value.utf8_chunks() {
-        for ch in chunk.valid().chars() {
-            match ch {
-                '\'' => out.push_str("\\'"),
-                ch => out.push_str(&escape_bytes(ch.encode_utf8(&mut [0; 4]).as_bytes())),
-            }
-        }
-        out.push_str(&escape_bytes(chunk.invalid()));
-    }
-    out.push('\'');
-    out
 }
 
 #[cfg(test)]

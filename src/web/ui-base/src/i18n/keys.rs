@@ -4,97 +4,13 @@ texts! {
     /// Strings for key details.
     pub struct Keys;
 
-    /// Formats the heading of one generation of a key (its life from creation to deletion). Takes
-    /// the generation's number, if known, and its create revision.
-    generation: fn(Option<usize>, &str) -> String =
-        |nth, create| match nth {
-            Some(nth) => format!("generation {nth} · created at {create}"),
-            None => format!("created at {create}"),
-        },
-        |nth, create| match nth {
-            Some(nth) => format!("第 {nth} 代 · 创建于 {create}"),
-            None => format!("创建于 {create}"),
-        };
-
-    /// Formats the label that says how many versions a key had in one generation, such as "3
-    /// versions".
-    versions: fn(usize) -> String =
-        |count| {
-            if count == 1 {
-                "1 version".to_owned()
-            } else {
-                format!("{count} versions")
-            }
-        },
-        |count| format!("{count} 次写入");
-
-    /// Formats the "deleted at" label of a key's generation. Takes the revision of the delete.
-    ended: fn(&str) -> String = |at| format!("deleted at {at}"), |at| format!("删除于 {at}");
-
     /// Shown in the source column for a delete caused by lease expiry.
     lease_expired: &'static str = "lease expired", "租约到期";
-
-    /// The heading of the column that names the shell or event that made a change.
-    source: &'static str = "source", "来源";
-
-    /// Heading of the diff between two versions.
-    changes: &'static str = "What changed", "变更内容";
-
-    /// Label of the dropdown that selects the version to compare with.
-    compared: &'static str = "compared with", "对比";
-
-    /// Shown instead of the diff if both values are equal.
-    same: &'static str = "The values are identical.", "两个值完全相同。";
-
-    /// Button that inserts a `put` with an old value at the prompt.
-    restore: &'static str = "Insert restore command", "填入恢复命令";
-
-    /// Help text for the button that inserts a restore command.
-    restore_help: &'static str =
-        "Inserts a put command with this value into the terminal. Press Enter to run it. If other \
-         clients also write this key, a txn that compares mod_revision is safer.",
-        "在终端中填入写回该值的 put 命令，按 Enter 后才会执行。\
-         如果其他客户端也在写这个 key，用 txn 先比较 mod_revision 更安全。";
-
-    /// Shown instead of the restore button for the key's current value.
-    current_value: &'static str = "current value", "当前值";
-
-    /// Formats the label shown instead of `current_value` when the member's data may be stale.
-    /// Takes the member's name.
-    latest_on_member: fn(&str) -> String =
-        |member| format!("latest value on {member}; other members may have a newer one"),
-        |member| format!("{member} 上的最新值；其他成员可能有更新的值");
-
-    /// Shown if the value is too long for a command. The parameter is a command that reads it.
-    too_long: fn(&str) -> String =
-        |command| format!("Value too long to restore from the terminal. To read it: {command}"),
-        |command| format!("值太长，无法在终端中恢复。可用 {command} 读取");
-
-    /// The label of the button that copies the given command.
-    copy: fn(&str) -> String =
-        |command| format!("Copy {command}"),
-        |command| format!("复制 {command}");
-
-    /// Confirms that the command was copied.
-    copied: &'static str = "copied", "已复制";
 
     /// Heading of the changes that come later on a timeline branch.
     later_changes: fn(&str) -> String =
         |branch| format!("Later changes on {branch}"),
         |branch| format!("{branch} 上的后续变更");
-
-    /// Formats the label that says how many seconds after the viewed moment a later change happens.
-    after: fn(&str) -> String =
-        |seconds| format!("{seconds} s later"),
-        |seconds| format!("{seconds} 秒后");
-
-    /// Note on the future delete of a key that is attached to a lease.
-    on_lease_expiry: &'static str = "when the lease expires", "租约到期时";
-
-    /// Button that explains a field's value. The parameter is the field's name.
-    explain: fn(&str) -> String =
-        |field| format!("Explain {field}"),
-        |field| format!("解释 {field}");
 
     /// Explains `create_revision`. Takes its value, the preceding tombstone's revision and the
     /// generation number.

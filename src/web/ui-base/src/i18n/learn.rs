@@ -5,8 +5,9 @@ texts! {
 
     playground: &'static str = "Playground", "自由练习";
     introduction: &'static str =
-        "Click a server and choose Kill. Do writes work with two servers down?",
-        "点一台服务器，选“杀掉进程”。坏一台还能写入吗？坏两台呢？";
+        "Type a command, or open a scene. Then select a key, a lease or a server to work on it.",
+        "输入命令，或打开一个场景。再选中 key、租约或服务器，就能直接操作它。";
+
     placeholder: &'static str = "Type any etcdctl command", "输入任意 etcdctl 命令";
     tour: &'static str = "Tour", "导览";
     lessons: &'static str = "Lessons", "课程";
@@ -48,18 +49,11 @@ texts! {
 
     /// The accessible name of the list of suggested actions.
     suggestions: &'static str = "Things to try", "可以试试";
-    write: &'static str = "Write a key", "写入 key";
-    grant: &'static str = "Grant a lease", "创建租约";
     kill: &'static str = "Kill the leader", "杀掉 Leader";
-    cut: &'static str = "Cut off the leader", "隔离 Leader";
     repair: &'static str = "Repair everything", "全部修复";
-    watch: &'static str = "Watch a key", "监听 key";
     run_go: &'static str = "Run Go code", "运行 Go 代码";
     go_editor: &'static str = "Go editor", "Go 编辑器";
     close_editor: &'static str = "Close the Go editor", "关闭 Go 编辑器";
-    already_watching: &'static str =
-        "You are already watching hello. Write a key to see an event arrive.",
-        "已经在监听 hello 了。点“写入 key”就能看到事件。";
     needs_leader: &'static str =
         "There is no leader right now. Electing one takes a majority of the servers.",
         "现在没有 Leader。多数服务器连通时，才能选出新的 Leader。";
@@ -67,15 +61,6 @@ texts! {
     no_quorum: fn(usize, usize) -> String =
         |count, all| format!("Writes fail: they need a majority, {} of {all} servers, but can reach {count}.", all / 2 + 1),
         |count, all| format!("无法写入：需要多数派（{all} 台中的 {} 台）确认，现在连通的只有 {count} 台。", all / 2 + 1);
-    servers: fn(usize) -> String = |count| format!("{count} servers"), |count| format!("{count} 台");
-    reset: &'static str = "Reset", "重置";
-    same_size: &'static str = "The cluster already has that many servers.", "集群现在就是这个规模。";
-    new_cluster: &'static str = "This is a new, empty cluster.", "这是一个全新的空集群。";
-    reset_and_kept: &'static str =
-        "This is a new cluster. Your last one is kept under “Earlier clusters”.",
-        "已换成新集群。原来的集群保留在“之前的集群”里。";
-    earlier_clusters: &'static str = "Earlier clusters", "之前的集群";
-
     cluster: &'static str = "The cluster", "集群";
     you: &'static str = "you", "你";
     leader: &'static str = "leader", "Leader";

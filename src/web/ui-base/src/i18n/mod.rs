@@ -38,6 +38,7 @@ pub mod editor;
 pub mod errors;
 pub mod external_clients;
 pub mod follow;
+pub mod inspector;
 pub mod invariants;
 pub mod keys;
 pub mod learn;
@@ -57,6 +58,7 @@ pub mod requests;
 pub mod revisions;
 pub mod rules;
 pub mod saved_session;
+pub mod scenes;
 pub mod share;
 pub mod sheet;
 pub mod stage;
@@ -111,6 +113,8 @@ pub struct Strings {
     pub revisions: revisions::Revisions,
     pub learn: learn::Learn,
     pub store: store::Store,
+    pub inspector: inspector::Inspector,
+    pub scenes: scenes::Scenes,
     pub leases: leases::Leases,
     pub lesson: lesson::Lesson,
     pub catalog: catalog::Catalog,
@@ -189,6 +193,8 @@ static EN: Strings = Strings {
     revisions: revisions::EN,
     learn: learn::EN,
     store: store::EN,
+    inspector: inspector::EN,
+    scenes: scenes::EN,
     leases: leases::EN,
     lesson: lesson::EN,
     catalog: catalog::EN,
@@ -240,6 +246,8 @@ static ZH: Strings = Strings {
     revisions: revisions::ZH,
     learn: learn::ZH,
     store: store::ZH,
+    inspector: inspector::ZH,
+    scenes: scenes::ZH,
     leases: leases::ZH,
     lesson: lesson::ZH,
     catalog: catalog::ZH,

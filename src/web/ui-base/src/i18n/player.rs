@@ -61,6 +61,8 @@ texts! {
     running_at: fn(&str) -> String = |time| format!("Running {time}"), |time| format!("运行中 {time}");
     paused_at: fn(&str) -> String = |time| format!("Paused at {time}"), |time| format!("已暂停 {time}");
     looking_back_at: fn(&str) -> String = |time| format!("Looking back at {time}"), |time| format!("回看 {time}");
+    looking_ahead: &'static str = "Paused while you look ahead", "查看未来时暂停";
+
     paused_for_typing: &'static str = "Paused while you type", "正在输入，时间已暂停";
     paused_until_command: &'static str = "Starts with your first command", "从第一条命令开始计时";
     elected: fn(&str) -> String = |member| format!("{member} elected"), |member| format!("{member} 当选");

@@ -29,14 +29,6 @@ texts! {
     /// Shown on the card of a compacted revision.
     is_compacted: &'static str = "compacted: no longer readable", "已压缩，不能再读取";
 
-    /// Note on `create_revision` if this write created the key.
-    created_here: &'static str = "created by this write", "由这次写入创建";
-
-    /// Note on `create_revision` if an earlier write created the key.
-    created_at: fn(&str) -> String =
-        |revision| format!("key created at {revision}"),
-        |revision| format!("key 创建于 {revision}");
-
     /// Names the log entry that produced the revision. Takes its index and term.
     entry: fn(&str, &str) -> String =
         |index, term| format!("log entry {index}, term {term}"),
@@ -53,53 +45,15 @@ texts! {
         |time| format!("lease expired at {time}"),
         |time| format!("租约于 {time} 到期");
 
-    /// Formats the note next to the `version` field, which says how many writes the key has had
-    /// since it was created.
-    nth_write: fn(u64) -> String =
-        |version| match version {
-            1 => "1 write since key creation".to_owned(),
-            _ => format!("{version} writes since key creation"),
-        },
-        |version| format!("key 创建以来的第 {version} 次写入");
-
-    /// Describes the key's previous value. Takes the value and its revision.
-    previous_value: fn(&str, &str) -> String =
-        |value, revision| format!("was \"{value}\" at {revision}"),
-        |value, revision| format!("{revision} 时为 \"{value}\"");
-
     /// Shown if the value equals the previous one. The parameter is the previous revision.
     same_value: fn(&str) -> String =
         |revision| format!("unchanged since {revision}"),
         |revision| format!("与 {revision} 时相同");
 
-    /// Formats the label for the time left on a key's lease, such as "5 s left".
-    time_left: fn(&str) -> String =
-        |seconds| format!("{seconds} s left"),
-        |seconds| format!("剩余 {seconds} 秒");
-
-    /// Shown in the lease field if the key has no lease.
-    no_lease: &'static str = "none", "无";
-
     /// Formats the "and N more bytes" note after a truncated value.
     more_bytes: fn(usize) -> String =
         |bytes| format!("and {bytes} more bytes"),
         |bytes| format!("另有 {bytes} 字节");
-
-    history: &'static str = "History of this key", "此 key 的历史";
-
-    /// The label of a history row in which the key was created.
-    created: &'static str = "created", "创建";
-
-    /// The label of a history row in which the key was updated.
-    changed: &'static str = "changed", "修改";
-
-    /// The column headings of a key's history, for screen readers.
-    columns: [&'static str; 4] =
-        ["revision", "version", "value", "what happened"],
-        ["revision", "version", "值", "操作"];
-
-    /// Heading of the time column, for screen readers.
-    time: &'static str = "time", "时间";
 
     legend: &'static str = "Revisions", "revision";
 

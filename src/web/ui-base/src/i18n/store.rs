@@ -1,7 +1,7 @@
 //! Strings for the key-value store diagram.
 
 /// Formats a number of keys in English, such as `1 key` or `2 keys`.
-fn format_key_count(count: usize) -> String {
+pub(super) fn format_key_count(count: usize) -> String {
     format!("{count} key{}", if count == 1 { "" } else { "s" })
 }
 
@@ -57,6 +57,91 @@ texts! {
         |revision| format!("etcd 从历史中补发了截至 revision {revision} 的修改。");
 
     rejected: &'static str = "rejected", "被拒绝";
+
+    /// Names the shell with this number.
+    shell: fn(&str) -> String = super::terminal::EN.shell, super::terminal::ZH.shell;
+
+    /// The long and the short label of a value that equals the one of an earlier revision.
+    same_as: fn(u64) -> [String; 2] =
+        |revision| [format!("same as rev {revision}"), format!("= rev {revision}")],
+        |revision| [format!("与 rev {revision} 相同"), format!("= rev {revision}")];
+
+    keys: fn(usize) -> String = format_key_count, |count| format!("{count} 个 key");
+
+    keys_deleted: fn(usize) -> String = |count| format!("{count} deleted"), |count| format!("已删除 {count} 个");
+
+    lease_count: fn(usize) -> String =
+        |count| format!("{count} lease{}", if count == 1 { "" } else { "s" }),
+        |count| format!("{count} 个租约");
+
+    /// The title of the lease area if some leases have no bar. Takes the number of bars and of leases.
+    some_leases: fn(usize, usize) -> String =
+        |shown, all| format!("{shown} of {all} leases"),
+        |shown, all| format!("租约：显示 {shown}/{all}");
+
+    /// The tooltip of a gap in the axis. Takes the first and last revision without a column.
+    skipped: fn(u64, u64) -> String =
+        |first, last| format!("Revisions {first} to {last} are drawn together with the next one"),
+        |first, last| format!("revision {first} 至 {last} 与下一个合并显示");
+
+    more_rows: fn(usize) -> String = |count| format!("{count} more"), |count| format!("还有 {count} 行");
+
+    /// Takes the last revision shown and the newest one.
+    showing_past: fn(u64, u64) -> String =
+        |last, newest| format!("This is the past, up to revision {last}. The store is at revision {newest}."),
+        |last, newest| format!("这是截至 revision {last} 的历史，存储已到 revision {newest}。");
+
+    back_to_now: &'static str = "Back to now", "回到现在";
+
+    /// The name of a job that renews the lease with this label.
+    renewing: fn(&str) -> String = |letter| format!("Renewing lease {letter}"), |letter| format!("正在续约 {letter}");
+
+    renewal_stalled: fn(&str) -> String =
+        |letter| format!("The renewals of lease {letter} no longer get through. Select the lease to see why."),
+        |letter| format!("租约 {letter} 的续约请求已无法送达。选中它查看原因。");
+
+    leases_restarted: fn(&str) -> String =
+        |leader| format!("{leader} is the new leader, so every lease's countdown started again."),
+        |leader| format!("{leader} 成为新的 Leader，所有租约重新开始倒计时。");
+
+    /// Takes how far the user looks ahead.
+    simulating: fn(&str) -> String = |time| format!("Simulating the next {time}…"), |time| format!("正在模拟接下来的 {time}……");
+
+    /// Takes how far the user looks ahead, the number of keys that will be gone, the number of leases that
+    /// will have ended, and the label of the first.
+    will_expire: fn(&str, usize, usize, &str) -> String =
+        |time, keys, leases, letter| {
+            let ended = if leases == 1 { format!("lease {letter}") } else { format!("{leases} leases") };
+            match (keys, leases) {
+                (0, 0) => format!("In {time}, nothing will have expired."),
+                (_, 0) => format!("In {time}, {} will be gone.", format_key_count(keys)),
+                (0, _) => format!("In {time}, {ended} will be gone."),
+                _ => format!("In {time}, {ended} and {} will be gone.", format_key_count(keys)),
+            }
+        },
+        |time, keys, leases, letter| {
+            let ended = if leases == 1 { format!("租约 {letter}") } else { format!("{leases} 个租约") };
+            match (keys, leases) {
+                (0, 0) => format!("{time}后，没有租约到期。"),
+                (_, 0) => format!("{time}后，{keys} 个 key 将消失。"),
+                (0, _) => format!("{time}后将消失：{ended}。"),
+                _ => format!("{time}后将消失：{ended}、{keys} 个 key。"),
+            }
+        };
+
+    will_be_written: fn(usize) -> String =
+        |count| format!(" Running commands will have written {}.", format_key_count(count)),
+        |count| format!("正在运行的命令还会写入 {count} 个 key。");
+
+    will_lack_quorum: &'static str = " Without a quorum, no lease can be revoked.", "没有多数派，就无法撤销任何租约。";
+
+    horizon: &'static str = " You can look at most one hour ahead.", "最多只能向后看一小时。";
+
+    skip: fn(&str) -> String = |time| format!("Skip {time}"), |time| format!("快进 {time}");
+
+    stale_read: fn(&str, &str) -> String =
+        |member, value| format!("{member} returned the stale value {value}"),
+        |member, value| format!("{member} 返回了过时的值 {value}");
     write_rejected: &'static str = "Write rejected", "写入被拒绝";
     saved_with_error: &'static str = "Saved despite an error", "虽然报错，但已写入";
     deleted_nothing: &'static str = "No key matched: nothing deleted", "没有匹配的 key，未删除任何内容";
@@ -170,14 +255,6 @@ texts! {
         |revision| format!("Compacted: revisions before {revision} can no longer be read."),
         |revision| format!("已压缩：revision {revision} 之前的历史无法再读取。");
 
-    created_in: &'static str = "Created in", "创建于";
-    written_in: &'static str = "Written in", "写入于";
-    write_number: &'static str = "Write number", "第几次写入";
-    attached_to: &'static str = "Attached to", "关联到";
-    close: &'static str = "Close the value", "关闭这个值";
-    more_bytes: fn(usize) -> String =
-        |count| format!("… and {count} more bytes"),
-        |count| format!("……还有 {count} 字节");
     /// Summarizes one version of a key. Takes the key, the value and the revision.
     value_summary: fn(&str, &str, u64) -> String =
         |key, value, revision| format!("{key}: {value}, written in revision {revision}"),

@@ -25,7 +25,9 @@ use ui_base::{
         },
         svg::{self, centered_rect},
     },
+    platform::browser,
 };
+use ui_host::follow::Subject;
 use units::Index;
 
 /// The horizontal distance between entries in the miniature log under a member.
@@ -63,12 +65,18 @@ impl ClusterRenderer<'_> {
             Some(only) => StageAction::RunCommands(vec![only.to_string()]),
             None => StageAction::Open(open),
         };
-        let has_menu = !continues && matches!(action, StageAction::Open(_));
+        let subject = member.filter(|_| self.opens_inspector).map(Subject::Member);
+        let has_menu = !continues && subject.is_none() && matches!(action, StageAction::Open(_));
+        let is_selected = subject.is_some() && subject == self.pane.follow.subject;
         let on_press = {
-            let on_act = self.on_act.clone();
-            Callback::from(move |()| match continues {
-                true => _ = UiCommand::Continue.send(),
-                false => on_act.emit(action.clone()),
+            let (on_act, inspect) = (self.on_act.clone(), self.pane.follow.inspect.clone());
+            Callback::from(move |()| match &subject {
+                _ if continues => _ = UiCommand::Continue.send(),
+                Some(subject) => {
+                    inspect.emit(Some(subject.clone()));
+                    browser::reveal_when_rendered(".subject".to_owned());
+                }
+                None => on_act.emit(action.clone()),
             })
         };
         let onclick = on_press.reform(|_| ());
@@ -90,7 +98,7 @@ impl ClusterRenderer<'_> {
                     .all(|end| one == name(*end) || other == name(*end)),
                 _ => false,
             });
-        if let Some(index) = member.filter(|_| highlight.is_some()) {
+        if let Some(index) = member.filter(|_| highlight.is_some() || is_selected) {
             let (at, half) = (self.layout.members[index], self.layout.ring_radius() + 3.0);
             children.insert(
                 0,

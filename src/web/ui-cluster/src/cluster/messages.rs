@@ -10,7 +10,7 @@ use crate::diagram::{
 };
 use session::{
     FIRST_SHELL,
-    view::{ClientActor, ClientContent, EntryAction, LogEntry, Message, MessageKind, Power},
+    view::{ClientContent, EntryAction, LogEntry, Message, MessageKind, Power},
 };
 use ui_base::{
     drawing::{
@@ -28,7 +28,6 @@ use ui_base::{
 };
 use units::Micros;
 
-const MAX_CLIENTS: usize = 5;
 const ORIGIN: Point = Point::new(0.0, 0.0);
 /// The number of heartbeats that one moving dot represents. Ten heartbeats a second are too many to
 /// follow.
@@ -71,13 +70,16 @@ fn shorten_key(key: &[u8], max_chars: usize) -> String {
 impl ClusterRenderer<'_> {
     fn label_for_put(&self, key: &[u8], value: &[u8]) -> String {
         let (members, width) = (self.layout.members.len(), self.layout.size.w);
-        let value = formatting::truncate_and_escape_bytes(value, 40).0;
+
         // A few letters each of the key and the value would identify neither.
         if members > 3 && width < CROWDED_WIDTH {
-            return text::elide_middle(&value, if self.layout.is_phone_sized() { 8 } else { 13 });
+            return formatting::elide_value(
+                value,
+                if self.layout.is_phone_sized() { 8 } else { 13 },
+            );
         }
         let max_chars = if members <= 3 && width > 600.0 { 15 } else { 9 };
-        let value = text::elide_middle(&value, max_chars - 1);
+        let value = formatting::elide_value(value, max_chars - 1);
         let label = format!("{} = {value}", shorten_key(key, max_chars));
         // Two labels must fit side by side.
         let fits =
@@ -159,8 +161,8 @@ impl ClusterRenderer<'_> {
             areas.extend(self.slow_disk_label_area(index));
             areas.extend(self.render_member_label(index).and_then(|(_, area)| area));
         }
-        for (actor, at) in self.actors.iter().zip(client_positions) {
-            let size = client_size(self.layout, &self.client_label(actor));
+        for (label, at) in self.client_labels.iter().zip(client_positions) {
+            let size = client_size(self.layout, label);
             areas.push(Rect::centered(*at, Size::new(size.w - 8.0, font + 4.0)));
         }
         areas
@@ -228,36 +230,19 @@ impl ClusterRenderer<'_> {
         members.iter().enumerate().filter_map(flight).collect()
     }
 
-    fn client_label(&self, actor: &ClientActor) -> String {
-        match self.staging {
-            _ if actor.shell == FIRST_SHELL
-                && (self.staging.is_some()
-                    || self
-                        .pane
-                        .host
-                        .read(|session| session.shell_state("shell 2").is_none())) =>
-            {
-                self.words.you.to_owned()
-            }
-            Some(staging) if !actor.shell.starts_with("shell ") => {
-                staging.client_name(&actor.shell)
-            }
-            _ => text::elide_middle(&self.pane.words.shell_name(&actor.shell), 12),
-        }
-    }
-
     pub(super) fn client_positions(&self) -> Vec<Point> {
-        let width = |actor| client_size(self.layout, &self.client_label(actor)).w;
-        let actors = self.actors.iter().take(MAX_CLIENTS);
-        let clients: Vec<_> = actors.map(|actor| (actor.member, width(actor))).collect();
+        let actors = self.actors.iter().zip(&self.client_labels);
+        let clients: Vec<_> = actors
+            .map(|(actor, label)| (actor.member, client_size(self.layout, label).w))
+            .collect();
         place_clients(self.layout, &clients)
             .into_iter()
             .flatten()
             .collect()
     }
 
-    pub(super) fn render_client(&self, actor: &ClientActor, at: Point) -> Html {
-        let font = self.layout.font_size;
+    pub(super) fn render_client(&self, index: usize, at: Point) -> Html {
+        let (actor, font) = (&self.actors[index], self.layout.font_size);
         let has_crashed =
             actor.is_interrupted && self.staging.is_some() && actor.shell != FIRST_SHELL;
         let is_cut_off = actor
@@ -270,7 +255,8 @@ impl ClusterRenderer<'_> {
             false => "learn-client",
         };
         let member = actor.member.filter(|_| !has_crashed);
-        let mut parts = render_client_body(self.layout, at, self.client_label(actor), member);
+        let mut parts =
+            render_client_body(self.layout, at, self.client_labels[index].clone(), member);
         let note = match has_crashed {
             true => Some(self.words.crashed),
             false => actor.has_timed_out.then_some(self.words.timed_out),

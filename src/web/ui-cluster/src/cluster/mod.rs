@@ -1,6 +1,7 @@
 //! The Learn view's cluster panel. It adds writes, votes and a status line to the parts in
 //! `diagram`.
 
+mod clients;
 mod commit_animation;
 mod condition;
 mod members;
@@ -38,10 +39,7 @@ use ui_base::{
     i18n::learn::Learn as Words,
 };
 use ui_host::{
-    PanelProps,
-    host::{Session, motion::use_animation},
-    use_panel_updates,
-    visible_shells::TerminalLabels,
+    PanelProps, host::motion::use_animation, use_panel_updates, visible_shells::TerminalLabels,
 };
 use units::Micros;
 
@@ -103,6 +101,9 @@ struct ClusterRenderer<'a> {
     staging: Option<&'a LessonOptions>,
     cluster: &'a Cluster,
     actors: Vec<ClientActor>,
+    /// The label of each actor.
+    client_labels: Vec<String>,
+    opens_inspector: bool,
     logs: Vec<LogTail>,
     layout: &'a Layout,
     on_act: Callback<StageAction>,
@@ -113,6 +114,9 @@ struct ClusterRenderer<'a> {
 pub struct Props {
     pub pane: PanelProps,
     pub staging: Option<LessonOptions>,
+    /// Whether a click on a member opens the inspector instead of a menu.
+    #[prop_or_default]
+    pub opens_inspector: bool,
 }
 
 /// Returns the messages to animate. The simulation doesn't record when a client message was sent,
@@ -145,6 +149,10 @@ pub fn ClusterPicture(props: &Props) -> Html {
     let cluster = pane.host.cluster();
     let has_second_row = match props.staging {
         Some(_) => measured.h > 300.0,
+        // Next to the terminal, the clients need the room.
+        None if props.opens_inspector && pane.follow.subject.is_some() && measured.h < 260.0 => {
+            false
+        }
         // In a narrow ring of five, the links would run through the logs.
         None => cluster.members.len() <= 3 || measured.w >= CROWDED_WIDTH,
     };
@@ -157,12 +165,17 @@ pub fn ClusterPicture(props: &Props) -> Html {
             Detail::Writes
         },
     );
+    let (actors, client_labels) = clients::choose_clients(pane, props.staging.as_ref())
+        .into_iter()
+        .unzip();
     let picture = ClusterRenderer {
         pane,
         words: &pane.words.learn,
         staging: props.staging.as_ref(),
         cluster: &cluster,
-        actors: pane.host.read(Session::client_actors),
+        actors,
+        client_labels,
+        opens_inspector: props.opens_inspector,
         logs: pane.host.read(|session| session.log_tails(LOG_TAIL_LEN)),
         layout: &layout,
         on_act: on_act.clone(),
@@ -203,7 +216,7 @@ pub fn ClusterPicture(props: &Props) -> Html {
         <section class="learn-cluster" ref={section.clone()} aria-label={picture.words.cluster} data-testid="stage">
             <div ref={body}>
                 <svg viewBox={format!("0 0 {} {}", svg_number(measured.w), svg_number(measured.h))}>
-                    <g aria-hidden="true">{ for picture.actors.iter().zip(&client_positions).map(|(actor, at)| picture.render_client(actor, *at)) }</g>
+                    <g aria-hidden="true">{ for client_positions.iter().enumerate().map(|(index, at)| picture.render_client(index, *at)) }</g>
                     <g>{ for pairs.map(|(a, b)| picture.render_link(a, b)) }</g>
                     <g>{ for members().map(|(index, member)| picture.render_member(index, member)) }</g>
                     <g aria-hidden="true">

@@ -1,4 +1,4 @@
-//! Chooses the line below the cluster diagram: an election, an alarm, the latest write, or the connectivity.
+//! Chooses the line below the cluster diagram: a stale read, an election, an alarm, the latest write, or the connectivity.
 
 use raft::Role;
 
@@ -7,7 +7,7 @@ use session::{
     Session,
     view::{Cluster, EntryAction, LogEntry, LogTail, Power, RequestOutcome},
 };
-use ui_base::{i18n::Strings, labels};
+use ui_base::{drawing::formatting::elide_value, i18n::Strings, labels};
 
 /// Returns the status line's `data-kind`, the number of voter dots to fill, and its text. Only a
 /// lesson names the winner of an election.
@@ -20,6 +20,14 @@ pub fn status_line(
 ) -> (&'static str, usize, String) {
     let (strings, health) = (&words.learn, session.health());
     let (voters, reachable) = (health.voters.len(), health.reachable_voter_count());
+    if let Some(read) = session.stale_read() {
+        let value = elide_value(&read.value, 12);
+        return (
+            "warning",
+            0,
+            (words.store.stale_read)(cluster.member_name(read.member), &value),
+        );
+    }
     let running = cluster
         .members
         .iter()

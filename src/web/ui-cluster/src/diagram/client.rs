@@ -12,6 +12,9 @@ use ui_base::drawing::{
     svg,
 };
 
+/// The font size of a label that has two lines.
+const WRAPPED_FONT: f64 = 12.0;
+
 fn font_size(layout: &Layout) -> f64 {
     if layout.detail == Detail::Protocol {
         11.0
@@ -22,7 +25,12 @@ fn font_size(layout: &Layout) -> f64 {
 
 /// Returns the size of the box around this label.
 pub fn client_size(layout: &Layout, label: &str) -> Size {
-    let width = text::sans_width(label, font_size(layout)) + 18.0;
+    let width = match label.split_once('\n') {
+        Some((first, second)) => {
+            text::sans_width(first, WRAPPED_FONT).max(text::sans_width(second, WRAPPED_FONT)) + 10.0
+        }
+        None => text::sans_width(label, font_size(layout)) + 18.0,
+    };
     Size::new(width.max(48.0), client_height(layout))
 }
 
@@ -42,13 +50,21 @@ pub fn render_client_body(
     };
     let end = member.map(|to| to.lerp(at, inset / to.distance(at).max(1.0)));
     let mut parts = Vec::from_iter(end.map(|end| svg::line("learn-wire client-thread", at, end)));
-    parts.extend([
-        svg::rect(
-            "learn-shape",
-            Rect::centered(at, client_size(layout, &label)),
-            8.0,
-        ),
-        svg::text("learn-name middle", at, font_size(layout), label),
-    ]);
+    parts.push(svg::rect(
+        "learn-shape",
+        Rect::centered(at, client_size(layout, &label)),
+        8.0,
+    ));
+    match label.split_once('\n') {
+        Some((first, second)) => parts.extend([(first, -6.5), (second, 6.5)].map(|(line, dy)| {
+            svg::text(
+                "learn-name middle",
+                at.translated(0.0, dy),
+                WRAPPED_FONT,
+                line.to_owned(),
+            )
+        })),
+        None => parts.push(svg::text("learn-name middle", at, font_size(layout), label)),
+    }
     parts
 }

@@ -11,6 +11,7 @@ use crate::{
     presentation,
     tab::{self, Tab},
 };
+use inspect::scene::Scene;
 use session::sheet::Sheet;
 use ui_base::{
     command::{LayoutCommand, PanelId},
@@ -21,7 +22,7 @@ use ui_base::{
         route::{Mode, Param, Route, Screen, history},
     },
 };
-use ui_host::host::{Host, Session};
+use ui_host::host::{Host, Session, initial_session};
 
 /// How the user got to a screen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -221,7 +222,9 @@ pub fn open_url(host: &Host) {
         (Mode::Learn, Screen::Custom) if host.read(tab::custom_tour_style_lesson).is_some() => {
             return Tab::Tour.select(host);
         }
-        (Mode::Learn, Screen::Playground) => return Tab::Playground.select(host),
+        (Mode::Learn, Screen::Playground) => {
+            return open_playground(host, route.get(Param::Scene).filter(|_| !is_resumed));
+        }
         (_, screen) => screen,
     };
     let has_content = !matches!(
@@ -241,6 +244,19 @@ pub fn open_url(host: &Host) {
             Origin::Url
         },
     );
+}
+
+/// Shows the playground, with the scene of this name if one is given.
+fn open_playground(host: &Host, scene: Option<String>) {
+    Tab::Playground.select(host);
+    match scene.map(|name| Scene::from_name(&name).ok_or(name)) {
+        Some(Ok(scene)) => {
+            host.open_scene(scene, initial_session::config_from_url());
+            Tab::Playground.select(host);
+        }
+        Some(Err(name)) => host.set_screen_error(Some((words().scenes.unknown)(&name))),
+        None => {}
+    }
 }
 
 /// Renders a link that opens a screen without loading the page again.

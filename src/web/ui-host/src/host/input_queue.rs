@@ -281,6 +281,10 @@ impl Host {
         self.apply(Action::Interrupt {
             shell: shell.to_owned(),
         });
+        // A lock releases its key before it exits.
+        if self.scene().is_some() {
+            self.run_lesson_clock_for_command();
+        }
     }
 
     /// Returns whether a shell has enough queued commands that time should advance as fast as

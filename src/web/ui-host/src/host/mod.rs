@@ -52,7 +52,7 @@ pub use external_files::missing_file;
 pub use frame_loop::FRAME_BUDGET_MS;
 pub use input_queue::{Drafts, LocalLine, navigation_action};
 pub use notifications::use_host_updates;
-pub use programs::PROGRAM_DRAFT_PREFIX;
+pub use programs::{ARGUMENTS_DRAFT_PREFIX, PROGRAM_DRAFT_PREFIX};
 pub use saved::{ReplayOutcome, RestoreStatus};
 pub use saved::{ReplayedSession, SessionSlot};
 pub use session::{Action, Seek, Session};
@@ -70,7 +70,7 @@ struct HostState {
     session: RefCell<Session>,
     clock: RefCell<PlaybackClock>,
     typed: RefCell<input_queue::TerminalState>,
-    typing: time_state::Typing,
+    attention: time_state::Attention,
     fork_offer: RefCell<Option<DeferredAction>>,
     sessions: sessions::Sessions,
     navigation: navigation::Navigation,
@@ -134,7 +134,7 @@ impl Host {
             session: RefCell::new(session),
             clock: RefCell::default(),
             typed: RefCell::default(),
-            typing: time_state::Typing::default(),
+            attention: time_state::Attention::default(),
             fork_offer: RefCell::default(),
             sessions: sessions::Sessions::default(),
             navigation: navigation::Navigation::default(),

@@ -144,6 +144,13 @@ impl Host {
         } else {
             route.with_screen(mode, screen)
         };
+        let route = match self
+            .scene()
+            .filter(|_| *screen == Screen::Playground && !route.has_session())
+        {
+            Some(scene) => route.with(Param::Scene, scene.name()),
+            None => route.without(Param::Scene),
+        };
         let entry = Entry {
             mode,
             session_key: self.session_key(),

@@ -7,7 +7,43 @@ use ui_base::go;
 /// the key for the program that is open in the editor.
 pub const PROGRAM_DRAFT_PREFIX: &str = "go/";
 
+/// The key prefix under which a program's command-line arguments are stored among the drafts.
+pub const ARGUMENTS_DRAFT_PREFIX: &str = "arguments/";
+
 impl Host {
+    /// Returns the drafts that give another session the same Go programs and arguments.
+    pub(super) fn program_drafts(&self) -> Vec<(String, String)> {
+        let names = self
+            .read(|session| session.files().list(b"."))
+            .unwrap_or_default();
+        let names = names
+            .iter()
+            .map(|name| String::from_utf8_lossy(name).into_owned());
+        let files = names.filter(|name| name.ends_with(".go"));
+        let mut all: Vec<_> = files
+            .filter_map(|name| {
+                Some((
+                    format!("{PROGRAM_DRAFT_PREFIX}{name}"),
+                    self.read_text_file(&name)?,
+                ))
+            })
+            .collect();
+        // Unsaved edits come last, so that they win.
+        let is_program = |(key, text): &&(String, String)| {
+            !text.is_empty()
+                && (key.starts_with(PROGRAM_DRAFT_PREFIX)
+                    || key.starts_with(ARGUMENTS_DRAFT_PREFIX))
+        };
+        all.extend(self.drafts().borrow().iter().filter(is_program).cloned());
+        all
+    }
+
+    pub(super) fn add_drafts(&self, drafts: Vec<(String, String)>) {
+        for (key, text) in drafts {
+            *self.drafts().borrow_mut().entry(&key) = text;
+        }
+    }
+
     /// Returns the file name and source of each program with edits that are not yet saved to a
     /// file.
     pub fn edited_programs(&self) -> Vec<(String, String)> {

@@ -57,6 +57,21 @@ impl Host {
         shell
     }
 
+    /// Returns the shell at whose prompt to put a command, which is `active` if that can run it. In
+    /// the Learn view, a shell that is occupied passes the command on when it is entered.
+    pub fn shell_for_proposal(&self, active: &str) -> String {
+        let mut shells = self.read(Session::shells).into_iter();
+        let can_run = |shell: &Shell| {
+            shell.kind == ShellKind::Etcdctl
+                && shell.state != ShellState::Reading
+                && (self.clock().is_learn_view || !self.is_occupied(shell))
+        };
+        match shells.any(|shell| shell.name == active && can_run(&shell)) {
+            true => active.to_owned(),
+            false => self.show_available_shell(),
+        }
+    }
+
     /// Shows a shell that is idle or soon will be, opening one if needed, and returns its name.
     /// Shells with a custom name are left to the lesson or script that opened them.
     pub(super) fn show_available_shell(&self) -> String {

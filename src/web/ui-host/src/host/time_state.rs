@@ -1,4 +1,4 @@
-//! Whether time is passing, including the two cases in which a playing clock waits for the user.
+//! Whether time is passing, including the cases in which a playing clock waits for the user.
 
 use std::cell::Cell;
 
@@ -18,21 +18,27 @@ pub enum TimeState {
     WaitingForTyping,
     /// A challenge's timer starts with its first command.
     WaitingForFirstCommand,
+    /// The store diagram shows the future, which is computed from this moment.
+    LookingAhead,
     Past,
 }
 
+/// What the user is doing that the clock waits for.
 #[derive(Default)]
-pub(super) struct Typing {
+pub(super) struct Attention {
     /// Whether the screen makes the clock wait while the user types.
     pauses_clock: Cell<bool>,
     /// Whether the focused prompt contains text.
     is_active: Cell<bool>,
+    is_looking_ahead: Cell<bool>,
 }
 
 impl Host {
     pub fn time_state(&self) -> TimeState {
         if self.read(Session::is_in_past) {
             TimeState::Past
+        } else if self.inner.attention.is_looking_ahead.get() {
+            TimeState::LookingAhead
         } else if !self.inner.clock.borrow().is_advancing() {
             TimeState::Paused
         } else {
@@ -42,24 +48,34 @@ impl Host {
 
     /// Sets whether the clock waits while the user types. A screen that turns this on must show the time label.
     pub fn set_pauses_for_typing(&self, pauses: bool) {
-        self.inner.typing.pauses_clock.set(pauses);
+        self.inner.attention.pauses_clock.set(pauses);
         self.request_frame();
     }
 
     /// Records whether the focused prompt contains text.
     pub fn set_typing(&self, is_typing: bool) {
-        let typing = &self.inner.typing;
+        let typing = &self.inner.attention;
         if typing.is_active.replace(is_typing) != is_typing && typing.pauses_clock.get() {
             self.notify_changed();
             self.request_frame();
         }
     }
 
+    /// Stops the clock while the user looks into the future. It notifies no panel, so that it can be
+    /// called during a render.
+    pub fn set_looking_ahead(&self, is_looking: bool) {
+        self.inner.attention.is_looking_ahead.set(is_looking);
+        self.request_frame();
+    }
+
     /// Returns why a playing clock stands still, if it does. It never waits during a jump, or with
     /// external clients, which run in real time.
     pub(super) fn reason_to_wait(&self) -> Option<TimeState> {
-        let (clock, typing) = (self.inner.clock.borrow(), &self.inner.typing);
-        if !clock.is_learn_view
+        let (clock, typing) = (self.inner.clock.borrow(), &self.inner.attention);
+        if typing.is_looking_ahead.get() && clock.goal_run.is_none() && !clock.has_external_clients
+        {
+            Some(TimeState::LookingAhead)
+        } else if !clock.is_learn_view
             || !clock.playing
             || clock.goal_run.is_some()
             || clock.has_external_clients

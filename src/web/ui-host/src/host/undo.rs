@@ -9,20 +9,29 @@ impl Host {
     pub fn can_undo(&self) -> bool {
         !self.serves_external_clients()
             && !self.read(Session::is_guided)
-            && self.read(play::can_undo)
+            && (self.read(play::can_undo) || self.has_just_started_over())
     }
 
     pub fn can_redo(&self) -> bool {
-        !self.serves_external_clients() && self.read(play::can_redo)
+        !self.serves_external_clients()
+            && (self.read(play::can_redo) || self.undone_start().is_some())
     }
 
-    /// Takes back the last command or fault. Returns whether there was one.
+    /// Takes back the last command or fault, or else the switch to this cluster. Returns whether there was one.
     pub fn undo(&self) -> bool {
+        if self.can_undo() && self.has_just_started_over() {
+            self.undo_start();
+            return true;
+        }
         self.can_undo() && self.change_history(play::undo)
     }
 
     /// Reverses the latest undo. Returns whether there was one.
     pub fn redo(&self) -> bool {
+        if let Some(key) = self.undone_start().filter(|_| self.can_redo()) {
+            self.redo_start(&key);
+            return true;
+        }
         self.can_redo() && self.change_history(play::redo)
     }
 

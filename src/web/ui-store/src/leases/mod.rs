@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::{
     revisions::stale_notice::render_stale_data_notice,
-    store::{Store, workbench::WorkbenchOptions},
+    store::{Store, inspector::Inspector, workbench::WorkbenchOptions},
 };
 use ui_host::{PanelProps, follow::TraceTarget};
 use units::{Micros, Term};
@@ -36,7 +36,7 @@ pub fn Leases(pane: &PanelProps) -> Html {
         .promoted_at
         .filter(|_| cluster.term > FIRST_LEADER_TERM);
     let notice = render_stale_data_notice(pane, view.member);
-    let is_empty = view.leases.is_empty();
+    let (is_empty, inspected) = (view.leases.is_empty(), view.member);
     let workbench = WorkbenchOptions {
         member: view.member,
         tools: None,
@@ -64,7 +64,12 @@ pub fn Leases(pane: &PanelProps) -> Html {
             { notice }
             <div class="store-tab leases" data-empty={is_empty.to_string()}>
                 <Store pane={pane.clone()} {workbench} />
-                <div class="lease-details">{ panel }</div>
+                <div class="lease-details">
+                    { panel }
+                    if let Some(subject) = pane.follow.subject.clone() {
+                        <Inspector pane={pane.clone()} {subject} member={inspected} on_select={&pane.follow.inspect} has_actions=true />
+                    }
+                </div>
             </div>
         </>
     }

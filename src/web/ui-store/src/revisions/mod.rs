@@ -1,92 +1,35 @@
-//! The Revisions tab: the store diagram of one member, and a card with the selected `KeyValue`, its
-//! history and its differences from other versions.
-
-use std::rc::Rc;
+//! The Revisions tab: the store diagram of one member, and the inspector.
 
 use yew::prelude::*;
 
-use crate::store::{Store, workbench::WorkbenchOptions};
-use ui_base::{
-    drawing::{formatting, pieces::render_empty_state},
-    platform::browser,
-};
-use ui_host::{
-    PanelProps,
-    follow::{TraceTarget, selected_revision},
-};
-use units::Revision;
+use crate::store::{Store, inspector::Inspector, workbench::WorkbenchOptions};
+use inspect::Subject;
+use ui_base::drawing::pieces::render_empty_state;
+use ui_host::PanelProps;
 
-pub mod card;
-pub mod diff;
-pub mod explanations;
-pub mod history;
 pub mod picker;
-pub mod shell_commands;
 pub mod stale_notice;
 
-use card::KeyValueCard;
-
-/// Returns the name of the inspected member if it is behind the cluster and can't reach a quorum to
-/// catch up.
-fn stale_member_name(pane: &PanelProps) -> Option<AttrValue> {
-    let cluster = pane.host.cluster();
-    let member_index = pane.follow.member;
-    let stale = stale_notice::is_member_stale(pane, &cluster, member_index);
-    stale.then(|| cluster.members[member_index].name.clone().into())
-}
-
-/// Renders the card for the selected revision, or else for the last change at or before the
-/// revision being read. `read` is `None` when reading at `head`.
-#[hook]
-fn use_key_value_card(pane: &PanelProps, read: Option<u64>, head: u64) -> Html {
-    let (base, copied) = (use_state_eq(|| None), use_state_eq(|| None));
+/// Renders the inspector for the selection, or else for the last change. A key is shown as it was at
+/// the revision being read, if there is one.
+fn render_inspector(pane: &PanelProps, read: Option<u64>, head: u64) -> Option<Html> {
     let (member, read) = (pane.follow.member, read.filter(|main| *main < head));
     let last_change = || {
-        pane.host
-            .read(|session| session.last_change(member, read.unwrap_or(head)))
+        Some(Subject::latest(
+            pane.host
+                .read(|session| session.last_change(member, read.unwrap_or(head)))?
+                .0,
+        ))
     };
-    let Some((key, at)) = selected_revision(&pane.follow).or_else(last_change) else {
-        return Html::default();
+    let subject = match pane.follow.subject.clone().or_else(last_change)? {
+        Subject::Key { key, revision } => Subject::Key {
+            key,
+            revision: read.or(revision),
+        },
+        other => other,
     };
-    let at = read.map_or(at, |main| Revision {
-        main,
-        sub: u32::MAX,
-    });
-    let Some(detail) = pane
-        .host
-        .read(|session| session.key_detail(member, &key, at))
-    else {
-        let text =
-            (pane.words.store.read_not_yet)(read.unwrap_or(head), &formatting::escape_key(&key));
-        return html! { <p class="hint">{ text }</p> };
-    };
-    card::render_key_value_card(&KeyValueCard {
-        words: pane.words,
-        followed: pane.follow.trace.revision == Some(detail.at.main),
-        detail: Rc::new(detail),
-        read_revision: read,
-        head_revision: head,
-        now: pane.host.now(),
-        stale_member: stale_member_name(pane),
-        branch: pane
-            .host
-            .read(|session| session.branch_name().to_owned())
-            .into(),
-        diff_base: *base,
-        copied_command: (*copied).clone(),
-        on_select_diff_base: Callback::from(move |revision| base.set(revision)),
-        on_insert: Callback::from(|command: String| {
-            browser::replace_field_text("command", &command);
-        }),
-        on_copy: Callback::from(move |command: String| {
-            browser::copy_to_clipboard(&command);
-            copied.set(Some(command));
-        }),
-        on_select_revision: pane
-            .follow
-            .select
-            .reform(|(key, at)| TraceTarget::Revision(key, at)),
-        on_select_lease: pane.follow.select.reform(TraceTarget::Lease),
+    Some(html! {
+        <Inspector pane={pane.clone()} {subject} on_select={&pane.follow.inspect} has_actions=true can_close={pane.follow.subject.is_some()} />
     })
 }
 
@@ -99,7 +42,7 @@ pub fn Revisions(pane: &PanelProps) -> Html {
         .members
         .get(member)
         .map_or(0, |member| member.revision);
-    let card = use_key_value_card(pane, *read, head);
+
     let names: Vec<AttrValue> = cluster
         .members
         .iter()
@@ -124,7 +67,7 @@ pub fn Revisions(pane: &PanelProps) -> Html {
                     { render_empty_state(strings.revisions.empty_state, strings.revisions.run_this,
                         "etcdctl put hello world", &pane.host.make_run_line_callback()) }
                 } else {
-                    { card }
+                    { render_inspector(pane, *read, head) }
                 }
             </div>
         </>

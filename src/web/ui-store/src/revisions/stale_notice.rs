@@ -7,7 +7,7 @@ use ui_host::{PanelProps, host::Session};
 
 /// Whether a member is behind the cluster's revision and can't catch up, because it is not running
 /// or can't reach a quorum.
-pub(super) fn is_member_stale(pane: &PanelProps, cluster: &Cluster, member_index: usize) -> bool {
+fn is_member_stale(pane: &PanelProps, cluster: &Cluster, member_index: usize) -> bool {
     let is_behind = |member: &Member| member.revision < cluster.revision;
     cluster.members.get(member_index).is_some_and(is_behind)
         && !pane

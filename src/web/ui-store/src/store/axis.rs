@@ -5,6 +5,7 @@
 use yew::prelude::*;
 
 use super::{StoreDiagram, layout::LeaseScale};
+use inspect::forecast::HORIZON_SECS;
 use ui_base::{
     drawing::{
         geometry::{Point, text::sans_width},
@@ -22,6 +23,21 @@ impl StoreDiagram<'_> {
     pub(super) fn numbered_revisions(&self) -> Vec<u64> {
         let (first, last) = self.view.window;
         let needed = sans_width(&last.to_string(), 14.0) + 10.0;
+        if self.view.columns.len() as u64 <= last - first {
+            let mut free_until = f64::MAX;
+            let has_room = |revision: &u64| {
+                let x = self.layout.revision_x(*revision);
+                (x <= free_until).then(|| free_until = x - needed).is_some()
+            };
+            return self
+                .view
+                .columns
+                .iter()
+                .rev()
+                .copied()
+                .filter(has_room)
+                .collect();
+        }
         let mut strides = [1, 2, 5, 10, 20].into_iter();
         let stride = strides.find(|stride| *stride as f64 * self.layout.step >= needed);
         (first..=last)
@@ -45,7 +61,7 @@ impl StoreDiagram<'_> {
 
     pub fn render_axis(&self) -> Html {
         let (layout, y) = (self.layout, self.numbers_y());
-        let handle_x = layout.revision_x(self.read_revision());
+        let handle_x = self.handle_x();
         let half_number = sans_width(&self.view.window.1.to_string(), 14.0) / 2.0;
         let clearance = self.handle_width() / 2.0 + half_number;
         let mut parts: Vec<Html> = layout
@@ -80,6 +96,28 @@ impl StoreDiagram<'_> {
                 parts.push(svg::text(class, at, 14.0, revision.to_string()));
             }
         }
+        for pair in self
+            .view
+            .columns
+            .windows(2)
+            .filter(|pair| pair[0] + 1 < pair[1])
+        {
+            let at = Point::new(
+                layout
+                    .revision_x(pair[0])
+                    .midpoint(layout.revision_x(pair[1])),
+                y,
+            );
+            if !self.shows_read_revision_handle()
+                || (at.x - handle_x).abs() > self.handle_width() / 2.0 + 5.0
+            {
+                let mark = svg::path(
+                    "store-arrow",
+                    format!("M{}m-5 5l4 -10m2 10l4 -10", at.to_svg_coords()),
+                );
+                parts.push(html! { <g class="store-gap"><title>{ (self.strings.skipped)(pair[0] + 1, pair[1] - 1) }</title>{ mark }</g> });
+            }
+        }
         if self.shows_now_line() {
             let label = if self.is_past {
                 self.strings.past
@@ -108,10 +146,12 @@ impl StoreDiagram<'_> {
         if self.has_title_row() {
             let at = Point::new(layout.now_x + 32.0, TITLE_Y);
             let fits = at.x + sans_width(self.strings.leases, 13.0) + 6.0 <= layout.size.w;
-            let title = if fits {
-                self.strings.leases
-            } else {
-                self.strings.leases_short
+            let (shown, all) = (self.view.leases.len(), self.view.lease_count);
+            let title = match (shown < all && self.presentation.is_none(), fits) {
+                (true, true) => (self.strings.some_leases)(shown, all),
+                (true, false) => format!("{shown}/{all}"),
+                (false, true) => self.strings.leases.to_owned(),
+                (false, false) => self.strings.leases_short.to_owned(),
             };
             parts.push(svg::text("store-lease-title", at, 13.0, title));
         }
@@ -122,6 +162,11 @@ impl StoreDiagram<'_> {
             .filter(|time| self.has_title_row() || *time > Micros::ZERO)
         {
             let at = Point::new(scale.left + scale.bar_length(time), self.numbers_y());
+            if self.future.is_some()
+                && (at.x - self.handle_x()).abs() < self.handle_width() / 2.0 + 36.0
+            {
+                continue;
+            }
             let (class, at) = match time == scale.span {
                 true => ("store-note end", at.translated(6.0, 0.0)),
                 false => ("store-note middle", at),
@@ -140,34 +185,53 @@ impl StoreDiagram<'_> {
     /// handle is hidden if the store has no earlier revision, or if the lesson has not introduced
     /// the handle yet.
     pub(super) fn shows_read_revision_handle(&self) -> bool {
-        self.view.revision > self.view.oldest
+        (self.view.revision > self.view.oldest || self.can_look_ahead)
             && self.presentation.is_none_or(|step| step.has_handle)
     }
 
-    fn handle_width(&self) -> f64 {
-        sans_width(&self.read_revision().to_string(), 14.0) + 38.0
+    fn handle_label(&self) -> String {
+        self.future.map_or_else(
+            || self.read_revision().to_string(),
+            |future| format!("+{}", self.format_ahead(future)),
+        )
     }
 
+    fn handle_width(&self) -> f64 {
+        sans_width(&self.handle_label(), 14.0) + 38.0
+    }
+
+    fn handle_x(&self) -> f64 {
+        let rightmost = self.layout.size.w - self.handle_width() / 2.0 - 3.0;
+        self.future_x().map_or_else(
+            || self.layout.revision_x(self.read_revision()),
+            |x| x.min(rightmost),
+        )
+    }
+
+    /// Renders the handle. To a screen reader, its range continues past the newest revision, in seconds.
     pub fn render_read_handle(&self, onkeydown: Callback<KeyboardEvent>) -> Html {
-        let revision = self.read_revision();
+        let value = self.read_revision() + self.future.map_or(0, |future| future.seconds);
+        let max = self.view.revision + if self.can_look_ahead { HORIZON_SECS } else { 0 };
         let half = self.handle_width() / 2.0;
-        let line = self.layout.revision_x(revision);
-        let at = Point::new(line.max(half + 3.0), self.numbers_y());
+        let at = Point::new(self.handle_x().max(half + 3.0), self.numbers_y());
         let arrows = format!(
             "M{}l-4 4l4 4M{}l4 4l-4 4",
             at.translated(12.0 - half, -4.0).to_svg_coords(),
             at.translated(half - 12.0, -4.0).to_svg_coords()
         );
+        let line = self
+            .read
+            .map(|_| ("store-read-line", self.handle_x()))
+            .or(self.future_x().map(|x| ("store-future-line", x)));
         html! {
-            <g class={classes!("store-handle", self.read.map(|_| "reading"))} role="slider"
+            <g class={classes!("store-handle", self.read.map(|_| "reading"), self.future.map(|_| "ahead"))} role="slider"
                 tabindex="0" aria-label={self.strings.read_at} data-testid="read-line"
-                aria-valuemin={self.view.oldest.to_string()}
-                aria-valuemax={self.view.revision.to_string()}
-                aria-valuenow={revision.to_string()} aria-valuetext={self.read_slider_value_text()} {onkeydown}>
-                if self.read.is_some() { { svg::vertical_line("store-read-line", line, at.y, self.axis_height()) } }
+                aria-valuemin={self.view.oldest.to_string()} aria-valuemax={max.to_string()}
+                aria-valuenow={value.to_string()} aria-valuetext={self.read_slider_value_text()} {onkeydown}>
+                { line.map(|(class, x)| svg::vertical_line(class, x, at.y, self.axis_height())) }
                 { svg::rect("store-grip", centered_rect(at.x - half, at.x + half, at.y, 26.0), 13.0) }
                 { svg::path("store-arrow", arrows) }
-                { svg::text("store-number middle", at, 14.0, revision.to_string()) }
+                { svg::text("store-number middle", at, 14.0, self.handle_label()) }
             </g>
         }
     }

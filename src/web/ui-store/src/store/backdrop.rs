@@ -4,14 +4,14 @@
 use yew::prelude::*;
 
 use super::{StoreDiagram, layout::COMPACTED_WIDTH};
-use session::view::{Ending, StoreRow};
+use session::{model::Row, view::Ending};
 use ui_base::drawing::{
     geometry::{Point, svg_number, text::sans_width},
     svg::{self, centered_rect},
 };
 
 /// Returns how `revision` deleted the row's key, or `None` if it did not delete the key.
-fn deletion_kind_at(row: &StoreRow, revision: u64) -> Option<Ending> {
+fn deletion_kind_at(row: &Row, revision: u64) -> Option<Ending> {
     let mut ends = row.values.iter().filter_map(|value| value.end);
     let (_, ending) = ends.find(|(end, _)| *end == revision)?;
     (ending != Ending::Overwritten).then_some(ending)
@@ -70,12 +70,11 @@ impl StoreDiagram<'_> {
     /// rows.
     pub(super) fn render_multi_key_revisions(&self) -> Html {
         let (layout, rows) = (self.layout, &self.view.rows);
-        let mut changed = vec![Vec::new(); (self.view.window.1 - self.view.window.0 + 1) as usize];
+        let mut changed = vec![Vec::new(); self.view.columns.len()];
         for (index, row) in rows.iter().enumerate() {
             for change in row.changes() {
-                let column = change.main.checked_sub(self.view.window.0);
-                if let Some(column) = column.and_then(|column| changed.get_mut(column as usize)) {
-                    column.push(index);
+                if let Ok(column) = self.view.columns.binary_search(&change.main) {
+                    changed[column].push(index);
                 }
             }
         }
@@ -109,7 +108,7 @@ impl StoreDiagram<'_> {
                 </g>
             })
         };
-        let revisions = (self.view.window.0..).zip(changed);
+        let revisions = self.view.columns.iter().copied().zip(changed);
         svg::group("store-shared", revisions.filter_map(joined).collect())
     }
 

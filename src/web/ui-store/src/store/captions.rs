@@ -1,35 +1,30 @@
-//! The text that accompanies the store diagram: a sentence about the latest change, the details of
-//! the selected value, and a table for screen readers.
+//! The text that accompanies the store diagram: a sentence about the latest change, and a
+//! table for screen readers.
 
 use yew::prelude::*;
 
 use super::StoreDiagram;
-use session::view::{
-    EntryAction, EventDelivery, KeyVersion, RequestOutcome, StoreRow, WatchStatus,
+use forms::quoting::shell_quote;
+use inspect::{Command, Subject};
+use session::{
+    model::{Renewal, Row},
+    view::{EntryAction, EventDelivery, KeyVersion, ReadResult, RequestOutcome, WatchStatus},
 };
 use ui_base::{
-    drawing::{
-        formatting::{self, shell_quote},
-        geometry::text::elide_middle,
-        icon::{Glyph, icon},
-    },
+    command::UiCommand,
+    drawing::{formatting, geometry::text::elide_middle},
     labels,
-    platform::browser,
 };
-use units::LeaseId;
-
-/// The maximum number of bytes shown of a selected value. `etcdctl get` prints the whole value.
-const MAX_DETAIL_BYTES: usize = 64 * 1024;
 
 fn short_key(key: &[u8]) -> String {
     elide_middle(&formatting::escape_key(key), 40)
 }
 
-fn short_value(value: &[u8]) -> String {
-    elide_middle(&formatting::truncate_and_escape_bytes(value, 200).0, 32)
-}
-
 impl StoreDiagram<'_> {
+    fn short_value(&self, value: &[u8]) -> String {
+        formatting::elide_value(value, if self.layout.size.w < 800.0 { 32 } else { 56 })
+    }
+
     /// Returns a sentence about the latest change to the store, or an empty string if there was
     /// none.
     pub fn describe_latest_change(&self) -> String {
@@ -39,7 +34,7 @@ impl StoreDiagram<'_> {
         let (revision, count) = (latest.revision.unwrap_or(0), latest.changed);
         match &latest.action {
             EntryAction::Put { key, value } => {
-                (strings.was_put)(revision, &short_key(key), &short_value(value))
+                (strings.was_put)(revision, &short_key(key), &self.short_value(value))
             }
             EntryAction::Delete { .. } => (strings.were_deleted)(revision, count),
             EntryAction::Grant { letter, id, ttl } => {
@@ -101,42 +96,87 @@ impl StoreDiagram<'_> {
 
     /// Returns the `data-kind` and the sentence for the latest read, write outcome or watch.
     fn describe_activity(&self) -> Option<(&'static str, String)> {
-        let read = self.activity.read.as_ref();
-        read.map(|read| ("returned", (self.strings.read_returned)(read.count)))
+        self.latest_read()
+            .map(|read| ("returned", (self.strings.read_returned)(read.count)))
             .or_else(|| self.describe_outcome())
             .or_else(|| self.describe_watches())
+            .or_else(|| {
+                Some((
+                    "lease",
+                    (self.strings.leases_restarted)(self.view.leases_restarted_by.as_ref()?),
+                ))
+            })
+    }
+
+    /// Returns the result of the latest `etcdctl get`. The Workbench marks the selected request instead.
+    pub(super) fn latest_read(&self) -> Option<&ReadResult> {
+        self.activity
+            .read
+            .as_ref()
+            .filter(|_| self.followed.is_none())
+    }
+
+    /// Returns the row of the latest `etcdctl get`, if it returned just one old value, and the handle is at that value.
+    pub(super) fn row_of_latest_read(&self) -> Option<&Row> {
+        let ([(key, written)], read) = (&self.latest_read()?.versions[..], self.read?) else {
+            return None;
+        };
+        let row = self
+            .view
+            .rows
+            .iter()
+            .find(|row| row.key == key && row.group.is_none())?;
+        row.value_at(read)
+            .is_some_and(|value| value.mod_revision == *written && value.end.is_some())
+            .then_some(row)
+    }
+
+    /// Returns the sentence about a lease that will expire although a job is renewing it.
+    fn describe_stalled_renewal(&self) -> Option<(&'static str, String)> {
+        let mut leases = self
+            .view
+            .leases
+            .iter()
+            .filter(|_| self.presentation.is_none());
+        let lease =
+            leases.find(|lease| lease.renewal == Renewal::Stalled && lease.expires.is_some())?;
+        Some(("warning", (self.strings.renewal_stalled)(&lease.letter)))
     }
 
     /// Returns the row of the key that the caption describes when reading at a past revision. This
-    /// is the only row, or else the selected one, or else the one that the lesson's first label
-    /// points at. Returns `None` if there is no such row, or if it is a prefix row.
-    fn row_to_read(&self) -> Option<&StoreRow> {
+    /// is the only row, or else the selected one, or that of the latest read, or the one that the
+    /// lesson's first label points at. Returns `None` if there is no such row, or if it is a prefix row.
+    fn row_to_read(&self) -> Option<&Row> {
         let row = match &self.view.rows[..] {
             [row] => Some(row),
-            rows => self.selected_row().or_else(|| {
-                let callout = self.presentation?.callouts.first()?;
-                rows.iter().find(|row| row.key == callout.key)
-            }),
+            rows => self
+                .selected_row()
+                .map(|(row, _)| row)
+                .or_else(|| self.row_of_latest_read())
+                .or_else(|| {
+                    let callout = self.presentation?.callouts.first()?;
+                    rows.iter().find(|row| row.key == callout.key)
+                }),
         };
-        row.filter(|row| row.prefix.is_none())
+        row.filter(|row| row.group.is_none())
     }
 
     /// Returns a sentence that describes the result of a read at `revision`.
     fn describe_read(&self, revision: u64) -> String {
         let (view, strings) = (self.view, self.strings);
         let Some(row) = self.row_to_read() else {
-            if view.is_folded || self.is_filtered {
-                return (strings.reading)(revision);
-            }
-            let values = view.rows.iter().filter_map(|row| row.value_at(revision));
-            return (strings.read_count)(revision, values.count());
+            let count = view.key_count_at(revision).filter(|_| !self.is_filtered);
+            return count.map_or_else(
+                || (strings.reading)(revision),
+                |count| (strings.read_count)(revision, count),
+            );
         };
         let key = short_key(&row.key);
         // Say "not yet created" only if the whole history is visible. Otherwise the key may have
         // been deleted earlier.
         let is_new = view.window.0 == 1 && row.changes().all(|change| change.main > revision);
         match row.value_at(revision) {
-            Some(value) => (strings.read_value)(revision, &key, &short_value(&value.value)),
+            Some(value) => (strings.read_value)(revision, &key, &self.short_value(&value.value)),
             None if is_new => (strings.read_not_yet)(revision, &key),
             None => (strings.read_absent)(revision, &key),
         }
@@ -145,11 +185,12 @@ impl StoreDiagram<'_> {
     /// Returns the `etcdctl get` command that reads the key being described, or else all keys, at
     /// `revision`.
     fn get_command_at_revision(&self, revision: u64) -> String {
-        match self.row_to_read() {
-            Some(row) if row.key.starts_with(b"-") => {
-                format!("etcdctl get --rev={revision} -- {}", shell_quote(&row.key))
-            }
-            Some(row) => format!("etcdctl get {} --rev={revision}", shell_quote(&row.key)),
+        match self
+            .row_to_read()
+            .and_then(|row| Some((row.key.starts_with(b"-"), shell_quote(&row.key).ok()?)))
+        {
+            Some((true, key)) => format!("etcdctl get --rev={revision} -- {key}"),
+            Some((false, key)) => format!("etcdctl get {key} --rev={revision}"),
             None => format!("etcdctl get '' --prefix --rev={revision}"),
         }
     }
@@ -157,6 +198,9 @@ impl StoreDiagram<'_> {
     /// Returns the screen reader text for the value of the slider that picks the revision to read
     /// at.
     pub(super) fn read_slider_value_text(&self) -> String {
+        if let Some(future) = self.future {
+            return self.describe_future(future);
+        }
         match self.read_revision() {
             revision if revision == self.view.revision && !self.is_past => {
                 (self.strings.reading_now)(revision)
@@ -170,9 +214,21 @@ impl StoreDiagram<'_> {
     /// activity or change.
     pub fn render_caption(&self) -> Html {
         let latest = self.view.latest.as_ref().map(|latest| &latest.action);
-        let activity = self.describe_activity();
+        let activity = self
+            .describe_stalled_renewal()
+            .or_else(|| self.describe_activity());
+        let other_time = match self.future {
+            Some(future) => Some(("future", self.describe_future(future))),
+            None => self.shows_past_window().then(|| {
+                (
+                    "past",
+                    (self.strings.showing_past)(self.view.window.1, self.view.revision),
+                )
+            }),
+        };
         let (kind, text) = match (self.read, self.describe_selected_deletion(), latest) {
             (Some(revision), ..) => ("read", self.describe_read(revision)),
+            _ if other_time.is_some() => other_time.unwrap_or_default(),
             (_, Some(text), _) => ("delete", text),
             _ if activity.is_some() => activity.unwrap_or_default(),
             (
@@ -191,8 +247,7 @@ impl StoreDiagram<'_> {
         };
         let command = self.read.map(|revision| {
             let command = self.get_command_at_revision(revision);
-            let command_text = command.clone();
-            let onclick = move |_| browser::replace_field_text("command", &command_text);
+            let onclick = UiCommand::ProposeCommand(Command::new(command.clone())).on_click();
             html! {
                 <button type="button" class="store-command" title={self.strings.insert_command} {onclick}>
                     <code>{ command }</code>
@@ -207,96 +262,74 @@ impl StoreDiagram<'_> {
         }
     }
 
-    fn selected_row(&self) -> Option<&StoreRow> {
-        let (key, _) = self.selected?;
-        let mut rows = self.view.rows.iter();
-        rows.find(|row| row.key == key && row.prefix.is_none())
-    }
-
     /// Returns a sentence about the selected deletion, or `None` if the selection is not a
     /// deletion.
     fn describe_selected_deletion(&self) -> Option<String> {
-        let (row, (key, revision)) = (self.selected_row()?, self.selected?);
+        let (row, revision) = self.selected_row()?;
         let mut deletions = row.values.iter().filter_map(KeyVersion::deletion);
-        let is_deletion = deletions.any(|deletion| deletion.main == *revision);
-        is_deletion.then(|| (self.strings.deletion_summary)(&short_key(key), *revision))
+        let deletion = deletions.find(|deletion| Some(deletion.main) == revision)?;
+        // The latest change has a sentence of its own, which also says whether a lease expired.
+        (deletion.main < self.view.revision)
+            .then(|| (self.strings.deletion_summary)(&short_key(&row.key), deletion.main))
     }
 
-    fn selected_value(&self) -> Option<(&StoreRow, &KeyVersion)> {
-        let (row, (_, revision)) = (self.selected_row()?, self.selected?);
-        let mut values = row.values.iter();
-        Some((row, values.find(|value| value.mod_revision == *revision)?))
-    }
-
-    /// Returns the text that screen readers announce for the selected value, prefix or deletion.
+    /// Returns the text that screen readers announce for the selection.
     pub(super) fn selection_summary(&self) -> String {
-        if let Some((row, value)) = self.selected_value() {
-            let text = formatting::truncate_and_escape_bytes(&value.value, 200).0;
-            return (self.strings.value_summary)(
-                &formatting::escape_key(&row.key),
-                &text,
+        let strings = self.strings;
+        let Some((row, revision)) = self.selected_row() else {
+            let lease = self
+                .view
+                .leases
+                .iter()
+                .find(|lease| self.selected == Some(&Subject::Lease(lease.id)));
+            let watch = self
+                .activity
+                .watches
+                .iter()
+                .find(|lane| self.selected == Some(&Subject::of_watch(lane)));
+            let lease = lease.map(|lease| {
+                format!(
+                    "{}, {}",
+                    (strings.lease)(&lease.letter),
+                    (strings.keys)(lease.key_count)
+                )
+            });
+            let watch = watch.map(|lane| {
+                format!(
+                    "{}, {}",
+                    labels::watch_key_label(&lane.watch),
+                    super::watches::describe_status(lane, strings).1
+                )
+            });
+            return lease.or(watch).unwrap_or_default();
+        };
+        let key = formatting::escape_key(&row.key);
+        match (
+            &row.group,
+            row.values
+                .iter()
+                .find(|value| Some(value.mod_revision) == revision),
+        ) {
+            (Some(group), _) => (strings.prefix_summary)(&key, group.keys),
+            (_, Some(value)) => (strings.value_summary)(
+                &key,
+                &formatting::truncate_and_escape_bytes(&value.value, 200).0,
                 value.mod_revision,
-            );
+            ),
+            _ => (strings.deletion_summary)(&key, revision.unwrap_or_default()),
         }
-        let row = self.view.rows.iter().find(|row| self.is_selected(row, 0));
-        let summary = row.and_then(|row| {
-            Some((self.strings.prefix_summary)(
-                &formatting::escape_key(&row.key),
-                row.prefix.as_ref()?.keys,
-            ))
-        });
-        summary
-            .or_else(|| self.describe_selected_deletion())
-            .unwrap_or_default()
-    }
-
-    pub(super) fn render_value_details(&self, on_close: Callback<MouseEvent>) -> Option<Html> {
-        let ((row, value), strings) = (self.selected_value()?, self.strings);
-        let (text, omitted) = formatting::truncate_and_escape_bytes(&value.value, MAX_DETAIL_BYTES);
-        let lease = (value.lease != LeaseId::NONE)
-            .then(|| (strings.attached_to, "lease", value.lease.to_string()));
-        let fields = [
-            (
-                strings.created_in,
-                "create_revision",
-                value.create_revision.to_string(),
-            ),
-            (
-                strings.written_in,
-                "mod_revision",
-                value.mod_revision.to_string(),
-            ),
-            (strings.write_number, "version", value.version.to_string()),
-        ];
-        let field = |(label, name, value): (&'static str, &'static str, String)| {
-            html! { <div data-field={name}><dt>{ label }{ " " }<code>{ name }</code></dt><dd>{ value }</dd></div> }
-        };
-        // Show the details over the half of the diagram that does not contain the selected row.
-        let index = self
-            .view
-            .rows
-            .iter()
-            .position(|other| other.key == row.key)?;
-        let side = if self.layout.rows[index] > self.layout.size.h / 2.0 + 1.0 {
-            "top"
-        } else {
-            "bottom"
-        };
-        Some(html! {
-            <div class="store-detail" data-side={side} data-testid="store-detail">
-                <h3><code>{ formatting::escape_key(&row.key) }</code></h3>
-                <button type="button" class="legacy-button" data-kind="quiet" data-shape="square"
-                    aria-label={strings.close} onclick={on_close}>{ icon(Glyph::Cross) }</button>
-                <pre tabindex="0">{ text }{ if omitted > 0 { (strings.more_bytes)(omitted) } else { String::new() } }</pre>
-                <dl>{ for fields.into_iter().chain(lease).map(field) }</dl>
-            </div>
-        })
     }
 
     /// Renders a table of the values at the read revision, which is visible only to screen readers.
     pub(super) fn render_accessible_table(&self) -> Html {
         let revision = self.read_revision();
-        let row = |row: &StoreRow| {
+        let row = |row: &Row| {
+            if let Some(group) = row.group.as_ref().filter(|group| !group.is_open) {
+                let count = (self.strings.keys)(group.keys_at(revision));
+                return Some(
+                    html! { <tr><th scope="row">{ formatting::escape_key(&row.key) }</th><td colspan="3">{ count }</td></tr> },
+                );
+            }
             let value = row.value_at(revision)?;
             let lease = self
                 .view

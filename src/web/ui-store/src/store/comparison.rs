@@ -4,7 +4,10 @@ use bytes::Bytes;
 use yew::prelude::*;
 
 use super::StoreDiagram;
-use session::view::{EventDelivery, StoreActivity, StoreRow, StoreView};
+use session::{
+    model::{Row, StoreModel},
+    view::EventDelivery,
+};
 use ui_base::drawing::svg;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -20,20 +23,20 @@ pub struct ComparedStore {
 
 impl ComparedStore {
     /// Leaves only what the puzzle compares: how many events each watch got, but not when.
-    pub(super) fn simplify(&self, activity: &mut StoreActivity, view: &mut StoreView) {
+    pub(super) fn simplify(&self, view: &mut StoreModel) {
         for key in &self.keys {
             if let Err(place) = view.rows.binary_search_by(|row| row.key.cmp(key)) {
                 view.rows.insert(
                     place,
-                    StoreRow {
+                    Row {
                         key: key.clone(),
-                        ..StoreRow::default()
+                        ..Row::default()
                     },
                 );
             }
         }
-        activity.has_recent_expiry = false;
-        for lane in &mut activity.watches {
+        view.activity.has_recent_expiry = false;
+        for lane in &mut view.activity.watches {
             for event in &mut lane.events {
                 let rows = view
                     .rows

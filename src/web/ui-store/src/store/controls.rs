@@ -1,52 +1,59 @@
 //! The store diagram's event handlers, and the controls that choose what it shows: the key filter,
 //! the overview slider, and the buttons that page through the history.
 
-use std::rc::Rc;
+use std::{cell::RefCell, rc::Rc};
 
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 use super::{
+    StoreDiagram,
     layout::StoreLayout,
-    state::{DiagramState, Selection, nearest_change},
+    state::{DiagramState, change_of, nearest_change},
     workbench::WorkbenchOptions,
 };
-use session::view::StoreView;
+use inspect::Subject;
+use session::model::StoreModel;
 use ui_base::{
+    components::{Button, Size, Variant},
     drawing::icon::{Glyph, icon},
     i18n::store::Store as Words,
-    platform::focus,
+    platform::{browser, focus},
 };
-use ui_host::follow::{SharedSelection, TraceTarget};
-use units::LeaseId;
+use ui_host::host::{Goal, Host};
+use units::{LeaseId, Micros};
 
 /// The toolbar shows the overview slider, which scrolls through the history, when the store has
 /// more readable revisions than this.
 const OVERVIEW_MIN_REVISIONS: u64 = 50;
 
+/// The diagram's UI state. Several changes between two renders build on each other.
 #[derive(Clone)]
-pub(super) struct StoreControls {
-    pub(super) state: UseStateHandle<DiagramState>,
-    pub(super) view: Rc<StoreView>,
-    /// The selection that the panels of the Workbench view share, so that selecting a revision
-    /// highlights it everywhere. `None` in other views.
-    pub(super) follow: Option<SharedSelection>,
+pub(super) struct StateHandle {
+    pub(super) state: Rc<RefCell<DiagramState>>,
+    pub(super) redraw: UseForceUpdateHandle,
 }
 
-/// Converts a selection in the store diagram to the target that all panels should highlight. No
-/// selection gives `TraceTarget::Nothing`. Returns `None` if the selection is not a revision in the
-/// view, as for a prefix row.
-fn trace_target_for_selection(
-    selection: Option<&Selection>,
-    view: &StoreView,
-) -> Option<TraceTarget> {
-    let Some((key, main)) = selection else {
-        return Some(TraceTarget::Nothing);
-    };
-    let rows = view.rows.iter().filter(|row| row.key == key);
-    let mut changes = rows.flat_map(|row| row.changes().chain(row.newest));
-    let change = changes.find(|change| change.main == *main)?;
-    Some(TraceTarget::Revision(key.clone(), change))
+impl StateHandle {
+    pub(super) fn update(&self, change: impl FnOnce(&mut DiagramState)) {
+        let mut next = self.state.borrow().clone();
+        change(&mut next);
+        if self.state.replace(next.clone()) != next {
+            self.redraw.force_update();
+        }
+    }
+}
+
+#[derive(Clone)]
+pub(super) struct StoreControls {
+    pub(super) handle: StateHandle,
+    pub(super) view: Rc<StoreModel>,
+    pub(super) layout: Rc<StoreLayout>,
+    /// Tells the screen's inspector about a new selection. `None` if the diagram has its own.
+    pub(super) inspect: Option<Callback<Option<Subject>>>,
+    /// Whether the inspector shows the revision that the user reads at, unless something else is selected.
+    pub(super) inspects_revisions: bool,
+    pub(super) can_look_ahead: bool,
 }
 
 /// Parses an attribute of the event's target or of its nearest ancestor that has it.
@@ -63,42 +70,41 @@ fn input_value(event: &InputEvent) -> String {
 }
 
 impl StoreControls {
-    /// Returns a callback that applies `change` to the diagram's UI state.
-    pub(super) fn state_updater<E: 'static>(
-        &self,
-        change: impl Fn(&mut DiagramState, &StoreView, E) + 'static,
-    ) -> Callback<E> {
-        let Self { state, view, .. } = self.clone();
-        Callback::from(move |event| {
-            let mut next = (*state).clone();
-            change(&mut next, &view, event);
-            state.set(next);
-        })
-    }
-
-    /// Returns a callback that applies `change` to the diagram's UI state. If that changes the
-    /// selection, the other panels highlight the new selection too.
-    pub(super) fn state_updater_that_shares_selection<E: 'static>(
-        &self,
-        change: impl Fn(&mut DiagramState, &StoreView, E) + 'static,
-    ) -> Callback<E> {
-        let follow = self.follow.clone();
-        self.state_updater(move |state, view, event| {
-            let before = state.selected.clone();
-            change(state, view, event);
-            if let Some(follow) = follow.as_ref().filter(|_| state.selected != before)
-                && let Some(target) = trace_target_for_selection(state.selected.as_ref(), view)
+    /// Applies `change` to the diagram's UI state, and passes a new selection on.
+    pub(super) fn update(&self, change: impl FnOnce(&mut DiagramState, &StoreModel)) {
+        let mut changed = None;
+        self.handle.update(|state| {
+            let before = state.clone();
+            change(state, &self.view);
+            let has_moved = (state.read, state.is_dragging) != (before.read, before.is_dragging);
+            if self.inspects_revisions
+                && has_moved
+                && !state.is_dragging
+                && matches!(state.selected, None | Some(Subject::Revision(_)))
             {
-                follow.select.emit(target);
+                state.selected = state.read.map(Subject::Revision);
             }
-        })
+            changed = (state.selected != before.selected).then(|| state.selected.clone());
+        });
+        if let Some((inspect, subject)) = self.inspect.as_ref().zip(changed) {
+            inspect.emit(subject);
+        }
     }
 
-    pub(super) fn keydown_handler(
+    /// Returns a callback that calls [`Self::update`].
+    pub(super) fn updater<E: 'static>(
         &self,
-        handle: fn(&mut DiagramState, &str, &StoreView) -> bool,
+        change: impl Fn(&mut DiagramState, &StoreModel, E) + 'static,
+    ) -> Callback<E> {
+        let controls = self.clone();
+        Callback::from(move |event| controls.update(|state, view| change(state, view, event)))
+    }
+
+    fn keydown_handler(
+        &self,
+        handle: impl Fn(&mut DiagramState, &str, &StoreModel) -> bool + 'static,
     ) -> Callback<KeyboardEvent> {
-        self.state_updater_that_shares_selection(move |state, view, event: KeyboardEvent| {
+        self.updater(move |state, view, event: KeyboardEvent| {
             let has_modifier = event.alt_key() || event.ctrl_key() || event.meta_key();
             if !has_modifier && handle(state, &event.key(), view) {
                 event.prevent_default();
@@ -106,15 +112,37 @@ impl StoreControls {
         })
     }
 
-    /// Returns the pointer handler that lets the user drag along the axis to pick the revision to
-    /// read at.
-    pub(super) fn axis_drag_handler(
-        &self,
-        header: &NodeRef,
-        layout: &Rc<StoreLayout>,
-    ) -> Callback<PointerEvent> {
-        let (header, layout) = (header.clone(), layout.clone());
-        self.state_updater(move |state, view, event: PointerEvent| {
+    fn future_step(&self) -> Option<u64> {
+        self.layout
+            .scale
+            .filter(|_| self.can_look_ahead)
+            .map(|scale| scale.step_secs())
+    }
+
+    pub(super) fn slider_key_handler(&self) -> Callback<KeyboardEvent> {
+        let future_step = self.future_step();
+        self.keydown_handler(move |state, key, view| {
+            state.handle_slider_key(key, view, future_step)
+        })
+    }
+
+    /// Enter on a selected item moves the focus into the inspector.
+    pub(super) fn rows_key_handler(&self) -> Callback<KeyboardEvent> {
+        self.keydown_handler(|state, key, view| {
+            let is_handled = state.handle_key_press_on_rows(key, view);
+            let enters = !is_handled && matches!(key, "Enter" | " ") && state.selected.is_some();
+            if enters {
+                browser::reveal_when_rendered(".subject".to_owned());
+            }
+            is_handled || enters
+        })
+    }
+
+    /// Returns the pointer handler that lets the user drag the handle along the axis.
+    pub(super) fn axis_drag_handler(&self, header: &NodeRef) -> Callback<PointerEvent> {
+        let (header, layout) = (header.clone(), self.layout.clone());
+        let future_scale = layout.scale.filter(|_| self.can_look_ahead);
+        self.updater(move |state, view, event: PointerEvent| {
             let Some(header) = header.cast::<Element>() else {
                 return;
             };
@@ -126,29 +154,57 @@ impl StoreControls {
             let area = header.get_bounding_client_rect();
             let x = (f64::from(event.client_x()) - area.x()) * layout.size.w / area.width();
             state.is_dragging = true;
-            state.set_read_revision(layout.revision_at(x), view);
+            match future_scale.filter(|scale| x > scale.left && view.window.1 == view.revision) {
+                Some(scale) => state.look_ahead(scale.seconds_at(x.min(layout.size.w))),
+                None => state.set_read_revision(layout.revision_at(x), view),
+            }
         })
     }
 
     pub(super) fn diagram_click_handler(&self) -> Callback<MouseEvent> {
-        let toggle = self.follow.as_ref().map(SharedSelection::toggle_callback);
-        self.state_updater_that_shares_selection(move |state, view, event: MouseEvent| {
-            if let Some((toggle, id)) = toggle
-                .as_ref()
-                .zip(parse_closest_attribute(&event, "data-lease"))
+        self.updater(move |state, view, event: MouseEvent| {
+            let index = |name| parse_closest_attribute::<usize>(&event, name);
+            if let Some(id) = parse_closest_attribute(&event, "data-lease") {
+                state.toggle_selection(Subject::Lease(LeaseId(id)));
+            } else if let Some(lane) =
+                index("data-watch").and_then(|index| view.activity.watches.get(index))
             {
-                return toggle.emit(TraceTarget::Lease(LeaseId(id)));
+                state.toggle_selection(Subject::of_watch(lane));
+            } else if let Some(row) = index("data-row").and_then(|index| view.rows.get(index)) {
+                if row.group.is_some() && index("data-toggles").is_some() {
+                    return state.toggle_group(&row.key);
+                }
+                let clicked = parse_closest_attribute(&event, "data-revision")
+                    .map(|revision| change_of(row, revision));
+                state.toggle_selection(
+                    clicked.unwrap_or_else(|| {
+                        nearest_change(row, state.read.unwrap_or(view.window.1))
+                    }),
+                );
+            } else {
+                state.selected = None;
             }
-            let row = parse_closest_attribute::<usize>(&event, "data-row")
-                .and_then(|index| view.rows.get(index));
-            let Some(row) = row else {
-                return state.selected = None;
-            };
-            let revision = parse_closest_attribute(&event, "data-revision");
-            let at_read_line = || nearest_change(row, state.read.unwrap_or(view.window.1)).1;
-            let revision = revision.unwrap_or_else(at_read_line);
-            state.toggle_row(row, revision);
         })
+    }
+
+    /// Renders the buttons next to a sentence about another time: the way back, and the skip to the future.
+    pub(super) fn render_time_buttons(&self, host: &Host, diagram: &StoreDiagram<'_>) -> Html {
+        let skip = diagram.future.map(|future| {
+            let (host, span) = (host.clone(), Micros::from_secs(future.seconds));
+            let onclick = self.updater(move |state, _, _| {
+                state.look_ahead(0);
+                host.fast_forward_to(Goal::Time, span);
+            });
+            html! { <Button size={Size::Small} act="skip-to-future" {onclick}>{ (diagram.strings.skip)(&diagram.format_ahead(future)) }</Button> }
+        });
+        html! {
+            <>
+                if diagram.shows_past_window() || (skip.is_some() && !self.layout.is_narrow) {
+                    <Button variant={Variant::Quiet} size={Size::Small} onclick={self.updater(|state, _, _| state.look_ahead(0))}>{ diagram.strings.back_to_now }</Button>
+                }
+                { skip }
+            </>
+        }
     }
 
     /// Renders the buttons that move to earlier revisions or to the newest one. Each appears only
@@ -156,8 +212,7 @@ impl StoreControls {
     fn render_pager(&self, strings: &'static Words) -> Html {
         let (first, last) = self.view.window;
         let button = |label: &'static str, glyph: Glyph, until: u64| {
-            let onclick =
-                self.state_updater(move |state, view, _| state.set_window_end(until, view));
+            let onclick = self.updater(move |state, view, _| state.set_window_end(until, view));
             html! {
                 <button type="button" class="store-page" aria-label={label} {onclick}>
                     { icon(glyph) }<span>{ label }</span>
@@ -177,27 +232,25 @@ impl StoreControls {
         &self,
         title: &'static str,
         strings: &'static Words,
-        layout: &StoreLayout,
+        tools: Option<Html>,
     ) -> Html {
         let shows_all_revisions = self.view.window == (self.view.oldest, self.view.revision);
         html! {
             <div class="store-heading">
                 <b>{ title }</b>
-                if layout.has_names_above && shows_all_revisions { <span>{ strings.revision }</span> }
+                if self.layout.has_names_above && shows_all_revisions { <span>{ strings.revision }</span> }
                 { self.render_pager(strings) }
+                { tools }
             </div>
         }
     }
 
     fn render_filter(&self, strings: &'static Words) -> Html {
-        let oninput = self.state_updater(|state, _, event| state.filter = input_value(&event));
+        let oninput = self.updater(|state, _, event| state.filter = input_value(&event));
         let onkeydown = self.keydown_handler(|state, key, view| match key {
             "Enter" => {
-                let mut rows = view.rows.iter();
-                if let Some(first) = rows.find_map(|row| Some((row.key.clone(), row.newest?.main)))
-                {
-                    state.select_and_reveal(first, view);
-                }
+                let first = view.rows.iter().find(|row| row.group.is_none());
+                state.select_and_reveal(first.map(|row| Subject::latest(row.key.clone())), view);
                 true
             }
             "Escape" => !std::mem::take(&mut state.filter).is_empty(),
@@ -207,7 +260,7 @@ impl StoreControls {
             <>
                 <input type="text" aria-label={strings.filter} placeholder={strings.filter}
                     title={strings.filter_help} spellcheck="false" autocomplete="off"
-                    autocapitalize="off" value={self.state.filter.clone()} {oninput} {onkeydown} />
+                    autocapitalize="off" value={self.handle.state.borrow().filter.clone()} {oninput} {onkeydown} />
                 <span>{ (strings.key_count)(self.view.key_count, self.view.omitted_keys) }</span>
             </>
         }
@@ -215,7 +268,7 @@ impl StoreControls {
 
     fn render_overview_slider(&self, strings: &'static Words) -> Html {
         let (view, (first, last)) = (&self.view, self.view.window);
-        let oninput = self.state_updater(|state, view, event| {
+        let oninput = self.updater(|state, view, event| {
             if let Ok(until) = input_value(&event).parse() {
                 state.set_window_end(until, view);
             }
@@ -224,7 +277,7 @@ impl StoreControls {
         html! {
             <>
                 <input type="range" aria-label={strings.overview} aria-valuetext={range.clone()}
-                    min={(view.oldest + last - first).to_string()} max={view.revision.to_string()}
+                    min={(view.oldest + view.columns.len() as u64 - 1).to_string()} max={view.revision.to_string()}
                     value={last.to_string()} {oninput} />
                 <span class="store-range">{ range }</span>
             </>
@@ -234,17 +287,19 @@ impl StoreControls {
     /// Renders the toolbar with the key filter and the overview slider. It appears only if the
     /// store has many keys or revisions, a filter is set, or a Workbench tab supplies its own
     /// controls.
-    pub(super) fn render_toolbar(
+    pub(super) fn render_tools(
         &self,
         strings: &'static Words,
         workbench: Option<&WorkbenchOptions>,
-    ) -> Html {
+    ) -> Option<Html> {
         let view = &self.view;
         let tools = workbench.and_then(|workbench| workbench.tools.clone());
-        let has_filter = tools.is_some() || view.is_folded || !self.state.filter.is_empty();
-        let has_overview = view.revision - view.oldest >= OVERVIEW_MIN_REVISIONS;
-        html! {
-            if has_filter || has_overview {
+        let has_filter =
+            tools.is_some() || view.is_folded || !self.handle.state.borrow().filter.is_empty();
+        let has_overview = view.revision - view.oldest >= OVERVIEW_MIN_REVISIONS
+            && view.window != (view.oldest, view.revision);
+        (has_filter || has_overview).then(|| {
+            html! {
                 <div class="store-tools">
                     { tools.unwrap_or_default() }
                     if has_filter { { self.render_filter(strings) } }
@@ -252,6 +307,6 @@ impl StoreControls {
                     if has_overview { { self.render_overview_slider(strings) } }
                 </div>
             }
-        }
+        })
     }
 }

@@ -3,14 +3,21 @@
 
 use yew::prelude::*;
 
-use super::{StoreInternals, callouts::LessonPresentation, layout::StoreLayout, state::Selection};
-use session::view::{RequestTrace, StoreActivity, StoreRow, StoreView};
+use super::{
+    StoreInternals, callouts::LessonPresentation, future::Future, layout::StoreLayout,
+    state::find_row,
+};
+use inspect::Subject;
+use session::{
+    model::{Row, StoreModel},
+    view::{RequestTrace, StoreActivity},
+};
 use ui_base::{drawing::svg, i18n::store::Store as Words};
 
 /// All inputs for drawing the store diagram. They do not include the current time, because the
 /// `motion` module positions the parts that move with time.
 pub struct StoreDiagram<'a> {
-    pub view: &'a StoreView,
+    pub view: &'a StoreModel,
     pub activity: &'a StoreActivity,
     /// Whether the user has rewound to an earlier moment.
     pub is_past: bool,
@@ -19,7 +26,10 @@ pub struct StoreDiagram<'a> {
     /// The past revision that the user is reading at, which is within the visible range. `None`
     /// means the current revision.
     pub read: Option<u64>,
-    pub selected: Option<&'a Selection>,
+    /// Whether the handle can be dragged into the future.
+    pub can_look_ahead: bool,
+    pub future: Option<&'a Future>,
+    pub selected: Option<&'a Subject>,
     pub is_filtered: bool,
     /// The settings of the lesson step that presents the store, or `None` outside a lesson.
     pub presentation: Option<&'a LessonPresentation>,
@@ -35,9 +45,28 @@ impl StoreDiagram<'_> {
         self.read.unwrap_or(self.view.window.1)
     }
 
-    pub(super) fn is_selected(&self, row: &StoreRow, revision: u64) -> bool {
-        self.selected
-            .is_some_and(|(key, at)| *key == row.key && *at == revision)
+    /// Returns the selected row and, for a key, the revision of its selected change.
+    pub(super) fn selected_row(&self) -> Option<(&Row, Option<u64>)> {
+        let (index, revision) = find_row(self.view, self.selected?)?;
+        Some((&self.view.rows[index], revision))
+    }
+
+    /// Whether the row is selected, at this change if it is a key's.
+    pub(super) fn is_selected(&self, row: &Row, change: Option<u64>) -> bool {
+        match self.selected {
+            Some(Subject::Key { key, revision }) => {
+                *key == row.key
+                    && change.is_some()
+                    && revision.or(row.newest.map(|newest| newest.main)) == change
+            }
+            Some(Subject::Prefix(prefix)) => *prefix == row.key && row.group.is_some(),
+            _ => false,
+        }
+    }
+
+    /// Whether the user has scrolled away from the newest revision, and is not reading at another.
+    pub(super) const fn shows_past_window(&self) -> bool {
+        self.view.window.1 < self.view.revision && self.read.is_none()
     }
 
     pub(super) fn followed_revision(&self) -> Option<u64> {
@@ -49,8 +78,20 @@ impl StoreDiagram<'_> {
     /// root, or the key that changed last.
     pub(super) fn most_relevant_row_y(&self) -> Option<f64> {
         let (view, layout, mut rows) = (self.view, self.layout, self.view.rows.iter());
-        if let Some((key, _)) = self.selected {
-            return Some(layout.rows[rows.position(|row| row.key == key)?]);
+        if let Some(subject) = self.selected {
+            let watch = self
+                .activity
+                .watches
+                .iter()
+                .position(|lane| Subject::of_watch(lane) == *subject);
+            let lease = view
+                .leases
+                .iter()
+                .position(|lease| Subject::Lease(lease.id) == *subject);
+            let row = find_row(view, subject).map(|(index, _)| layout.rows[index]);
+            return row
+                .or(watch.map(|index| layout.watches[index]))
+                .or(lease.map(|index| layout.leases[index]));
         }
         if let Some(highlight) = self
             .highlight_areas()
@@ -66,7 +107,14 @@ impl StoreDiagram<'_> {
             .or(root.map(|root| root.lease));
         match view.leases.iter().position(|bar| Some(bar.id) == lease) {
             Some(index) => Some(layout.leases[index]),
-            None => Some(layout.rows[rows.position(|row| row.is_changed_in(view.revision))?]),
+            None => {
+                // A key's own row comes after that of its collapsed group.
+                let first = rows.position(|row| row.is_changed_in(view.revision))?;
+                let is_own = rows.next().is_some_and(|row| {
+                    row.is_in_collapsed_group && row.is_changed_in(view.revision)
+                });
+                Some(layout.rows[first + usize::from(is_own)])
+            }
         }
     }
 
@@ -110,13 +158,16 @@ impl StoreDiagram<'_> {
             Some(self.render_multi_key_revisions()),
             Some(svg::group(
                 "store-lanes",
-                (0..view.rows.len())
-                    .map(|index| self.render_key_row(index))
+                self.row_names()
+                    .iter()
+                    .enumerate()
+                    .map(|(index, name)| self.render_key_row(index, name))
                     .collect(),
             )),
             Some(self.render_watches()),
             self.shows_now_line()
                 .then(|| svg::vertical_line("store-now", layout.now_x, 0.0, height)),
+            self.render_future_line(),
             layout.scale.map(|scale| self.render_lease_bars(scale)),
             self.presentation
                 .map(|step| self.render_callouts(&step.callouts)),

@@ -1,18 +1,22 @@
-//! Draws the leader's lease expiry heap below the lease bars. A node's x coordinate is its
-//! remaining time, on the same scale as the bars, and its y coordinate is its depth in the heap.
-//! The `motion` module moves the nodes to their [`node_positions`].
+//! Draws the leader's lease expiry heap. A node's y coordinate is its depth in the heap. Below the
+//! lease bars, its x coordinate is its remaining time, on the scale of the bars. Elsewhere, the heap
+//! is an ordinary tree. The `motion` module moves the nodes to their [`node_positions`].
 
 use yew::prelude::*;
 
 use super::{StoreDiagram, StoreInternals, layout::LeaseScale};
-use ui_base::drawing::{
-    geometry::{Point, text::sans_width},
-    svg,
+use session::{Session, view::Leases};
+use ui_base::{
+    drawing::{
+        geometry::{Point, text::sans_width},
+        svg,
+    },
+    i18n::store::Store as Words,
 };
 use units::{LeaseId, Micros};
 
 /// The maximum number of heap entries to draw, which is four full levels.
-pub(super) const MAX_HEAP_ENTRIES: usize = 15;
+const MAX_HEAP_ENTRIES: usize = 15;
 const NODE_RADIUS: f64 = 10.5;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -30,6 +34,44 @@ impl HeapEntry {
     }
 }
 
+#[derive(Clone, Copy)]
+pub(super) enum HeapShape {
+    ByTime(LeaseScale),
+    Tree { width: f64 },
+}
+
+/// Returns the entries to draw, in array order, and the number of further ones. Only a leader has any.
+pub(super) fn read_heap(session: &Session, leases: &Leases) -> (Vec<HeapEntry>, usize) {
+    if !leases.primary {
+        return (Vec::new(), 0);
+    }
+    let entries = leases
+        .heap
+        .iter()
+        .take(MAX_HEAP_ENTRIES)
+        .map(|node| HeapEntry {
+            lease: node.lease,
+            letter: session.lease_letter(node.lease),
+            expires: (!leases.is_revoke_retry_entry(node)).then_some(node.expires),
+        });
+    (
+        entries.collect(),
+        leases
+            .heap
+            .len()
+            .max(leases.count)
+            .saturating_sub(MAX_HEAP_ENTRIES),
+    )
+}
+
+const fn level_pitch(entries: usize) -> f64 {
+    if entries > 7 { 22.0 } else { 31.0 }
+}
+
+pub(super) fn tree_height(entries: usize) -> f64 {
+    34.0 + f64::from(heap_level(entries.saturating_sub(1))) * level_pitch(entries)
+}
+
 /// Returns the depth of a heap index. The root is at level 0.
 fn heap_level(index: usize) -> u32 {
     (index + 1).ilog2()
@@ -41,13 +83,22 @@ pub(super) fn parent_index(index: usize) -> Option<usize> {
 
 /// Returns the center of each heap node. Nodes on the same level that would overlap are moved
 /// apart.
-pub(super) fn node_positions(heap: &[HeapEntry], scale: LeaseScale, now: Micros) -> Vec<Point> {
-    let pitch = if heap.len() > 7 { 22.0 } else { 31.0 };
+pub(super) fn node_positions(heap: &[HeapEntry], shape: HeapShape, now: Micros) -> Vec<Point> {
     let position = |(index, entry): (usize, &HeapEntry)| {
-        let x = scale.left + scale.bar_length(entry.time_left(now));
-        Point::new(x, 17.0 + f64::from(heap_level(index)) * pitch)
+        let slots = 1_usize << heap_level(index);
+        let x = match shape {
+            HeapShape::ByTime(scale) => scale.left + scale.bar_length(entry.time_left(now)),
+            HeapShape::Tree { width } => width * ((index + 1 - slots) as f64 + 0.5) / slots as f64,
+        };
+        Point::new(
+            x,
+            17.0 + f64::from(heap_level(index)) * level_pitch(heap.len()),
+        )
     };
     let mut points: Vec<Point> = heap.iter().enumerate().map(position).collect();
+    let HeapShape::ByTime(scale) = shape else {
+        return points;
+    };
     for level in points.chunk_by_mut(|current, next| (current.y - next.y).abs() < 1.0) {
         let gap = (2.0 * NODE_RADIUS + 1.0).min(scale.width / (level.len() - 1).max(1) as f64);
         let mut from_left: Vec<&mut Point> = Vec::new();
@@ -63,31 +114,46 @@ pub(super) fn node_positions(heap: &[HeapEntry], scale: LeaseScale, now: Micros)
     points
 }
 
-impl StoreDiagram<'_> {
-    pub(super) fn render_lease_heap(&self, internals: &StoreInternals) -> Html {
-        let (strings, origin) = (self.strings, Point::new(0.0, 0.0));
-        let kind = |index: usize| match (internals.heap[index].expires, index) {
-            (None, _) => "retry",
-            (_, 0) => "root",
+fn node_kind(heap: &[HeapEntry], index: usize) -> &'static str {
+    match (heap[index].expires, index) {
+        (None, _) => "retry",
+        (_, 0) => "root",
+        _ => "",
+    }
+}
+
+/// Renders the edges and the nodes, and marks the node of the `selected` lease.
+pub(super) fn render_nodes(heap: &[HeapEntry], selected: Option<LeaseId>, strings: &Words) -> Html {
+    let origin = Point::new(0.0, 0.0);
+    let node = |(index, entry): (usize, &HeapEntry)| {
+        let kind = node_kind(heap, index);
+        let note = match kind {
+            "retry" => strings.retry,
+            "root" => strings.root,
             _ => "",
         };
-        let node = |(index, entry): (usize, &HeapEntry)| {
-            let note = match kind(index) {
-                "retry" => strings.retry,
-                "root" => strings.root,
-                _ => "",
-            };
-            html! {
-                <g class={classes!("store-heap-node", kind(index))}>
-                    { svg::circle("store-heap-disc", origin, NODE_RADIUS) }
-                    { svg::text("store-heap-text middle", origin, 12.0, entry.letter.clone()) }
-                    { svg::text("store-note end on-left", origin.translated(-16.0, 0.0), 12.0, note) }
-                    { svg::text("store-note on-right", origin.translated(16.0, -5.0), 12.0, note) }
-                </g>
-            }
-        };
-        let indexes = || 0..internals.heap.len();
-        let drop = |index| html! { <path class={classes!("store-heap-drop", kind(index))} /> };
+        html! {
+            <g class={classes!("store-heap-node", kind, (selected == Some(entry.lease)).then_some("selected"))}>
+                { svg::circle("store-heap-disc", origin, NODE_RADIUS) }
+                { svg::text("store-heap-text middle", origin, 12.0, entry.letter.clone()) }
+                { svg::text("store-note end on-left", origin.translated(-16.0, 0.0), 12.0, note) }
+                { svg::text("store-note on-right", origin.translated(16.0, -5.0), 12.0, note) }
+            </g>
+        }
+    };
+    html! {
+        <>
+            <g>{ for heap.iter().skip(1).map(|_| svg::path("store-heap-edge", String::new())) }</g>
+            <g>{ for heap.iter().enumerate().map(node) }</g>
+        </>
+    }
+}
+
+impl StoreDiagram<'_> {
+    pub(super) fn render_lease_heap(&self, internals: &StoreInternals) -> Html {
+        let (strings, heap) = (self.strings, &internals.heap);
+        let drop =
+            |index| html! { <path class={classes!("store-heap-drop", node_kind(heap, index))} /> };
         let title = Point::new(self.layout.now_x + 10.0, internals.height() - 12.0);
         let note = match internals.hidden_heap_entries {
             0 => strings.heap_order.to_owned(),
@@ -100,9 +166,8 @@ impl StoreDiagram<'_> {
                 if beside.x + sans_width(&note, 12.0) <= self.layout.size.w {
                     { svg::text("store-note", beside, 12.0, note) }
                 }
-                <g>{ for indexes().map(drop) }</g>
-                <g>{ for indexes().skip(1).map(|_| svg::path("store-heap-edge", String::new())) }</g>
-                <g>{ for internals.heap.iter().enumerate().map(node) }</g>
+                <g>{ for (0..heap.len()).map(drop) }</g>
+                { render_nodes(heap, None, strings) }
             </g>
         }
     }

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::{
     StoreDiagram,
-    heap::{HeapEntry, MAX_HEAP_ENTRIES},
+    heap::{self, HeapEntry},
 };
 use session::{
     Session,
@@ -42,7 +42,7 @@ pub struct StoreInternals {
 }
 
 impl StoreInternals {
-    /// Reads the first `MAX_HEAP_ENTRIES` entries of the lease heap, and as many of the latest Raft
+    /// Reads the first entries of the lease heap, and as many of the latest Raft
     /// log entries as fit into `width` pixels.
     pub fn from_session(session: &Session, width: f64) -> Self {
         let mut tails = session.log_tails(((width - NAMES_WIDTH) / ENTRY_WIDTH).max(1.0) as u64);
@@ -55,32 +55,15 @@ impl StoreInternals {
             let node = session.world().node(tail.member).filter(|_| !agree);
             node.map_or_else(String::new, |node| node.member().name.clone())
         };
-        let leases = session.leases();
-        let heap = leases
-            .heap
-            .iter()
-            .filter(|_| leases.primary)
-            .take(MAX_HEAP_ENTRIES);
-        let heap = heap.map(|node| HeapEntry {
-            lease: node.lease,
-            letter: session.lease_letter(node.lease),
-            expires: (!leases.is_revoke_retry_entry(node)).then_some(node.expires),
-        });
+        let (heap, hidden_heap_entries) = heap::read_heap(session, &session.leases());
         let entries = tails.iter().flat_map(|tail| &tail.entries);
         Self {
             member_count,
             outcomes: entries
                 .filter_map(|entry| Some((entry.clone(), session.entry_outcome(entry)?)))
                 .collect(),
-            hidden_heap_entries: match leases.primary {
-                true => leases
-                    .heap
-                    .len()
-                    .max(leases.count)
-                    .saturating_sub(MAX_HEAP_ENTRIES),
-                false => 0,
-            },
-            heap: heap.collect(),
+            hidden_heap_entries,
+            heap,
             logs: tails.into_iter().map(|tail| (name(&tail), tail)).collect(),
         }
     }
@@ -97,8 +80,37 @@ impl StoreInternals {
 }
 
 impl StoreDiagram<'_> {
+    /// Whether the heap is drawn alone, as a tree across the whole width. A narrow lesson has no room
+    /// for the Raft log next to it.
+    pub(super) const fn shows_heap_as_tree(&self) -> bool {
+        self.layout.is_narrow && self.presentation.is_some()
+    }
+
+    pub(super) fn internals_height(&self, internals: &StoreInternals) -> f64 {
+        if self.shows_heap_as_tree() {
+            heap::tree_height(internals.heap.len().max(2))
+        } else {
+            internals.height()
+        }
+    }
+
     /// Renders the Internals section: the Raft log and, if there is a lease area, the lease heap.
     pub fn render_internals(&self, internals: &StoreInternals) -> Html {
+        if self.shows_heap_as_tree() {
+            let title = svg::text(
+                "store-title",
+                Point::new(self.layout.margin, 15.0),
+                12.5,
+                self.strings.min_heap,
+            );
+            return svg::group(
+                "store-internals",
+                vec![
+                    title,
+                    heap::render_nodes(&internals.heap, None, self.strings),
+                ],
+            );
+        }
         let mut parts = vec![svg::group("store-log", self.render_raft_log(internals))];
         if let Some(scale) = self.layout.scale {
             parts.push(self.render_lease_area(scale, internals.height()));
@@ -177,8 +189,9 @@ impl StoreDiagram<'_> {
     /// Renders an arrow from the top of a log entry to its revision's column. Returns `None` if the
     /// revision is outside the visible window.
     fn render_revision_arrow(&self, x: f64, revision: u64) -> Option<Html> {
-        let (first, last) = self.view.window;
-        let tip = (first..=last)
+        let tip = self
+            .view
+            .columns
             .contains(&revision)
             .then(|| self.layout.revision_x(revision))?;
         let [from, bend, turn, to] = [(x, LOG_TOP + 1.0), (x, 14.0), (tip, 22.0), (tip, 7.0)]

@@ -8,7 +8,10 @@
 use yew::prelude::*;
 
 use super::StoreDiagram;
-use session::view::{Ending, KeyVersion, PrefixRow, StoreRow};
+use session::{
+    model::Row,
+    view::{Ending, KeyVersion},
+};
 use ui_base::{
     drawing::{
         formatting,
@@ -25,6 +28,16 @@ use units::Revision;
 /// The minimum distance between revisions, in pixels, at which writes are drawn as dots rather than
 /// thin ticks.
 const MIN_STEP_FOR_DOTS: f64 = 22.0;
+
+/// The place of a value's bar and of its text.
+struct Bar {
+    /// `None` if the value was written before the first visible revision.
+    dot: Option<Point>,
+    left: f64,
+    right: f64,
+    right_edge: SpanEdge,
+    text_at: Point,
+}
 
 /// The shape of one end of the bar that represents a value.
 #[derive(Clone, Copy, PartialEq)]
@@ -77,34 +90,78 @@ impl StoreDiagram<'_> {
         (revision == self.view.revision).then_some("fresh")
     }
 
-    pub(super) fn render_key_row(&self, index: usize) -> Html {
-        let (row, y) = (&self.view.rows[index], self.layout.rows[index]);
-        let content = match &row.prefix {
-            Some(prefix) if prefix.is_open => Vec::new(),
-            Some(prefix) => vec![self.render_collapsed_prefix(prefix, y)],
-            None => {
-                let changes = |value_index| {
-                    [
-                        self.render_value(row, &row.values[value_index], y),
-                        self.render_deletion(row, value_index, y),
-                    ]
-                };
-                (0..row.values.len()).flat_map(changes).flatten().collect()
-            }
+    /// Returns the label of each row, shortened to its room.
+    pub(super) fn row_names(&self) -> Vec<String> {
+        let name = |row: &Row| {
+            let (start, end) = self.name_extent(row);
+            (
+                labels::row_name(row),
+                end - start - labels::name_indent(row) - labels::key_count_width(row),
+            )
         };
-        let is_open = row.prefix.as_ref().map(|prefix| prefix.is_open.to_string());
+        labels::shorten_names(
+            &Vec::from_iter(self.view.rows.iter().map(name)),
+            self.layout.name_font(),
+        )
+    }
+
+    pub(super) fn render_key_row(&self, index: usize, name: &str) -> Html {
+        let (row, y) = (&self.view.rows[index], self.layout.rows[index]);
+        let content = match &row.group {
+            Some(group) if group.is_open => Vec::new(),
+            Some(group) => self.render_collapsed_group(row, group, y),
+            None => self.render_changes(index),
+        };
+        let is_open = row.group.as_ref().map(|group| group.is_open.to_string());
         html! {
             <g key={format!("{:?}{}", row.key, is_open.is_some())} class={labels::tint_class(&row.key)}
                 data-row={index.to_string()} data-key={formatting::escape_key(&row.key)} data-open={is_open}>
-                { self.render_row_name(row, y) }
+                { self.render_row_name(row, name, y) }
                 <g>{ for content }</g>
             </g>
         }
     }
 
+    fn render_changes(&self, index: usize) -> Vec<Html> {
+        let (row, y, labels) = (
+            &self.view.rows[index],
+            self.layout.rows[index],
+            &self.layout.value_labels[index],
+        );
+        let bars: Vec<Bar> = row
+            .values
+            .iter()
+            .map(|value| self.place_bar(value, y))
+            .collect();
+        // A value is shown in a smaller font before it is shortened.
+        let room = |(bar, label): (&Bar, &labels::ValueLabel)| {
+            let width = bar.right - bar.text_at.x - 3.0;
+            (
+                width,
+                (width / label.whole_width().max(0.1) - 0.1).clamp(12.0, self.layout.font),
+            )
+        };
+        let room: Vec<(f64, f64)> = bars.iter().zip(labels).map(room).collect();
+        let mut parts = Vec::new();
+        for (index, text) in labels::fit_value_labels(labels, &room)
+            .into_iter()
+            .enumerate()
+        {
+            let (value, bar, (width, font)) = (&row.values[index], &bars[index], room[index]);
+            let text = match value.value.is_empty() {
+                true => (sans_width(self.strings.empty_value, 12.0) <= width)
+                    .then(|| svg::text("store-note", bar.text_at, 12.0, self.strings.empty_value)),
+                false => text.map(|text| svg::text("store-text", bar.text_at, font, text)),
+            };
+            parts.extend(self.render_value(row, value, bar, text));
+            parts.extend(self.render_deletion(row, index, y));
+        }
+        parts
+    }
+
     /// Returns the x coordinate of a key's name when the name is drawn above the key's values. The
     /// name starts over the first value, and shifts left if it would not fit.
-    fn name_start_x(&self, row: &StoreRow) -> f64 {
+    fn name_start_x(&self, row: &Row) -> f64 {
         let layout = self.layout;
         let first = row.values.first().filter(|_| !self.view.is_folded);
         let start = first.map_or(0.0, |value| {
@@ -116,31 +173,35 @@ impl StoreDiagram<'_> {
             .max(layout.key_row_left_x() + 2.0)
     }
 
-    fn render_row_name(&self, row: &StoreRow, y: f64) -> Html {
-        let (layout, font) = (self.layout, self.layout.name_font());
-        let (start, y, end) = match layout.has_names_above {
-            true => (
-                self.name_start_x(row),
-                y - layout.lane_height / 2.0 - 9.0,
-                layout.now_x,
-            ),
-            false => (layout.margin, y, layout.history_left - layout.name_gap()),
+    /// Returns the x coordinates between which a row's name can be drawn.
+    fn name_extent(&self, row: &Row) -> (f64, f64) {
+        let layout = self.layout;
+        match layout.has_names_above {
+            true => (self.name_start_x(row), layout.now_x),
+            false => (layout.margin, layout.history_left - layout.name_gap()),
+        }
+    }
+
+    fn render_row_name(&self, row: &Row, name: &str, y: f64) -> Html {
+        let (layout, font, (start, end)) =
+            (self.layout, self.layout.name_font(), self.name_extent(row));
+        let y = if layout.has_names_above {
+            y - layout.lane_height / 2.0 - 9.0
+        } else {
+            y
         };
         let at = Point::new(start + labels::name_indent(row), y);
-        let available_width = end - at.x - labels::key_count_width(row);
-        let name = labels::shorten_name_to_fit(&labels::row_name(row), available_width, font);
         let mut parts = vec![html! { <title>{ formatting::escape_key(&row.key) }</title> }];
         let read = self.read_revision();
-        let class = match &row.prefix {
-            Some(prefix) => {
-                let arrow = if prefix.is_open {
+        let class = match &row.group {
+            Some(group) => {
+                let arrow = if group.is_open {
                     "m-12 -2l4 4l4 -4"
                 } else {
                     "m-10 -4l4 4l-4 4"
                 };
-                let count = at.translated(mono_width(&name, font) + 8.0, 0.0);
                 let target = centered_rect(start - 4.0, end + 4.0, y, layout.lane_height.min(28.0));
-                let class = if self.is_selected(row, 0) {
+                let class = if self.is_selected(row, None) {
                     "store-target selected"
                 } else {
                     "store-target"
@@ -148,10 +209,18 @@ impl StoreDiagram<'_> {
                 parts.extend([
                     svg::rect(class, target, 6.0),
                     svg::path("store-arrow", format!("M{}{arrow}", at.to_svg_coords())),
-                    svg::text("store-note", count, 12.0, prefix.keys.to_string()),
                 ]);
+                if group.is_open && self.read.is_none() {
+                    parts.push(svg::text(
+                        "store-note",
+                        at.translated(mono_width(name, font) + 8.0, 0.0),
+                        12.0,
+                        group.keys.to_string(),
+                    ));
+                }
                 "store-key"
             }
+            None if self.will_be_gone(&row.key) => "store-key deleted",
             None if row.value_at(read).is_some() => "store-key",
             None if row
                 .changes()
@@ -172,12 +241,12 @@ impl StoreDiagram<'_> {
                 <tspan>{ directory }</tspan>{ leaf }
             </text>
         });
-        svg::group("store-name", parts)
+        html! { <g class="store-name" data-toggles={row.group.as_ref().map(|_| "1")}>{ for parts }</g> }
     }
 
     /// Returns the shape of the left end of a value that was written before the first visible
     /// revision.
-    fn left_edge_before_window(&self) -> SpanEdge {
+    pub(super) fn left_edge_before_window(&self) -> SpanEdge {
         match self.layout.shows_compaction {
             true => SpanEdge::Flat,
             false => SpanEdge::Pointed,
@@ -189,17 +258,20 @@ impl StoreDiagram<'_> {
         centered_rect(x - 1.0, x + 1.5, y, self.layout.lane_height)
     }
 
-    fn render_collapsed_prefix(&self, prefix: &PrefixRow, y: f64) -> Html {
-        let layout = self.layout;
-        let area = centered_rect(layout.key_row_left_x(), layout.now_x, y, layout.lane_height);
-        let tick = |revision: &u64| svg::rect("store-dot", self.tick_rect(*revision, y), 1.0);
-        let mut parts = vec![render_value_bar(
-            area,
-            self.left_edge_before_window(),
-            SpanEdge::Flat,
-        )];
-        parts.extend(prefix.writes.iter().map(tick));
-        svg::group("store-value old", parts)
+    /// Renders the mark of a put: a dot, or a thin tick if the revisions are close together.
+    pub(super) fn render_put_mark(&self, revision: u64, y: f64) -> Html {
+        let (x, radius) = (
+            self.layout.revision_x(revision),
+            (self.layout.font * 0.24).max(3.0),
+        );
+        match self.layout.step >= MIN_STEP_FOR_DOTS {
+            true => svg::rect(
+                "store-dot",
+                centered_rect(x - radius, x + radius, y, 2.0 * radius),
+                radius,
+            ),
+            false => svg::rect("store-dot", self.tick_rect(revision, y), 1.0),
+        }
     }
 
     /// Returns how far a value's bar extends to the left of its dot, in pixels.
@@ -212,13 +284,13 @@ impl StoreDiagram<'_> {
 
     /// Returns the x coordinate at which a value's bar ends, for a value that was deleted at
     /// `revision`.
-    fn deleted_span_end_x(&self, revision: u64) -> f64 {
+    pub(super) fn deleted_span_end_x(&self, revision: u64) -> f64 {
         self.layout.revision_x(revision)
             - self.deletion_radius()
             - (self.layout.step / 5.0).min(5.0)
     }
 
-    fn render_value(&self, row: &StoreRow, value: &KeyVersion, y: f64) -> Option<Html> {
+    fn place_bar(&self, value: &KeyVersion, y: f64) -> Bar {
         let (layout, (first, last)) = (self.layout, self.view.window);
         let has_dots = layout.step >= MIN_STEP_FOR_DOTS;
         let dot = (value.mod_revision >= first)
@@ -235,33 +307,60 @@ impl StoreDiagram<'_> {
             Some((revision, _)) => (self.deleted_span_end_x(revision), SpanEdge::Round),
             None => (layout.now_x, SpanEdge::Flat),
         };
-        if dot.is_none() && right < left + 4.0 {
+        let text_at = Point::new(
+            dot.map_or(left + 12.0, |dot| dot.x + layout.text_offset()),
+            y,
+        );
+        Bar {
+            dot,
+            left,
+            right,
+            right_edge,
+            text_at,
+        }
+    }
+
+    fn render_value(
+        &self,
+        row: &Row,
+        value: &KeyVersion,
+        bar: &Bar,
+        text: Option<Html>,
+    ) -> Option<Html> {
+        if bar.dot.is_none() && bar.right < bar.left + 4.0 {
             return None;
         }
-        let left_edge = dot.map_or(self.left_edge_before_window(), |_| SpanEdge::Round);
-        let area = centered_rect(left, right.max(left + 2.0), y, layout.lane_height);
-        let radius = (layout.font * 0.24).max(3.0);
-        let mark = dot.map(|dot| {
-            let (area, corner) = match has_dots {
-                true => (centered_rect(dot.x - radius, dot.x + radius, y, 2.0 * radius), radius),
-                false => (self.tick_rect(value.mod_revision, y), 1.0),
-            };
-            html! { <g data-testid={revision_test_id(value.revision())}>{ svg::rect("store-dot", area, corner) }</g> }
-        });
-        let start = dot.map_or(left + 12.0, |dot| dot.x + layout.text_offset());
-        let text = self.render_value_text(row, value, Point::new(start, y), right - start - 3.0);
-        let mut returned = self.activity.read.iter().flat_map(|read| &read.versions);
+        let left_edge = bar
+            .dot
+            .map_or(self.left_edge_before_window(), |_| SpanEdge::Round);
+        let area = centered_rect(
+            bar.left,
+            bar.right.max(bar.left + 2.0),
+            bar.text_at.y,
+            self.layout.lane_height,
+        );
+        let mark = bar.dot.map(|dot| html! { <g data-testid={revision_test_id(value.revision())}>{ self.render_put_mark(value.mod_revision, dot.y) }</g> });
+        let mut returned = self
+            .latest_read()
+            .into_iter()
+            .flat_map(|read| &read.versions);
         let is_returned =
             returned.any(|(key, revision)| *key == row.key && *revision == value.mod_revision);
         let state = match self.read {
-            Some(read) if value.exists_at(read) => "read",
+            Some(read)
+                if value.exists_at(read)
+                    && (is_returned || self.row_of_latest_read().is_none()) =>
+            {
+                "read"
+            }
             Some(_) => "faded",
-            None if is_returned => "read",
+            None if value.end.is_none() && self.will_be_gone(&row.key) => "doomed",
+            None if is_returned && self.future.is_none() => "read",
             None if value.end.is_none() => "current",
             None => "old",
         };
         let parts = [
-            Some(render_value_bar(area, left_edge, right_edge)),
+            Some(render_value_bar(area, left_edge, bar.right_edge)),
             mark,
             text,
         ];
@@ -271,12 +370,14 @@ impl StoreDiagram<'_> {
     /// Wraps the shapes of a put or a deletion in a selectable SVG group.
     fn render_change_group(
         &self,
-        row: &StoreRow,
+        row: &Row,
         revision: Revision,
         class: Classes,
         parts: [Option<Html>; 3],
     ) -> Html {
-        let selected = self.is_selected(row, revision.main).then_some("selected");
+        let selected = self
+            .is_selected(row, Some(revision.main))
+            .then_some("selected");
         let is_followed = self.followed_revision() == Some(revision.main);
         html! {
             <g key={revision.to_string()} class={classes!(class, selected, self.css_class_if_newest(revision.main))}
@@ -286,29 +387,7 @@ impl StoreDiagram<'_> {
         }
     }
 
-    /// Renders a value's text, in a smaller font if needed to fit. Returns `None` if there is too
-    /// little space.
-    fn render_value_text(
-        &self,
-        row: &StoreRow,
-        value: &KeyVersion,
-        at: Point,
-        available_width: f64,
-    ) -> Option<Html> {
-        if value.value.is_empty() {
-            let fits = sans_width(self.strings.empty_value, 12.0) <= available_width;
-            return fits.then(|| svg::text("store-note", at, 12.0, self.strings.empty_value));
-        }
-        let text_width = mono_width(
-            &formatting::truncate_and_escape_bytes(&value.value, 64).0,
-            1.0,
-        );
-        let font = (available_width / text_width - 0.1).clamp(12.0, self.layout.font);
-        let text = labels::shorten_value_to_fit(value, &row.values, available_width, font)?;
-        Some(svg::text("store-text", at, font, text))
-    }
-
-    fn render_deletion(&self, row: &StoreRow, value_index: usize, y: f64) -> Option<Html> {
+    fn render_deletion(&self, row: &Row, value_index: usize, y: f64) -> Option<Html> {
         let (layout, value) = (self.layout, &row.values[value_index]);
         let revision = value
             .deletion()

@@ -1,11 +1,14 @@
 //! Computes the positions in the store diagram. Left of the *now* line, the x axis shows revisions.
 //! Right of it, the x axis shows the time until a lease expires.
 
-use session::view::{EntryAction, StoreActivity, StoreView, WatchLane};
+use session::{
+    model::StoreModel,
+    view::{EntryAction, WatchLane},
+};
 use ui_base::{
     drawing::geometry::{Size, text},
     i18n::store::Store as Words,
-    labels,
+    labels::{self, ValueLabel},
 };
 use units::Micros;
 
@@ -30,6 +33,16 @@ const LEASE_SCALES_SECS: [u64; 10] = [5, 10, 30, 60, 120, 300, 600, 1_800, 3_600
 /// The axis ignores leases that are this many times longer than the shortest, whose bar would be a sliver.
 const MAX_TTL_RATIO: u64 = 10;
 
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct LayoutOptions {
+    pub has_heap: bool,
+    /// Whether a long value gets the room to name the field that changed. A lesson keeps more
+    /// revisions instead, because its text refers to them.
+    pub names_changed_fields: bool,
+    /// The row whose values get the spare width.
+    pub selected_row: Option<usize>,
+}
+
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct StoreLayout {
     pub size: Size,
@@ -48,8 +61,11 @@ pub struct StoreLayout {
     pub watch_height: f64,
     /// Whether the visible range starts at the compacted revision.
     pub shows_compaction: bool,
-    window: (u64, u64),
+    /// The revision of each column.
+    revisions: Vec<u64>,
     first_x: f64,
+    /// The labels of each row's values.
+    pub(super) value_labels: Vec<Vec<ValueLabel>>,
     /// The font size at which the longest name fills the name column.
     fitting_name_font: f64,
     /// The distance from each visible revision to the next one.
@@ -81,6 +97,21 @@ impl LeaseScale {
         self.width * (time.0 as f64 / self.span.0 as f64).min(1.0)
     }
 
+    /// Returns the number of seconds by which the handle moves through the future.
+    pub const fn step_secs(&self) -> u64 {
+        match self.span.as_secs() {
+            ..=120 => 1,
+            121..=600 => 5,
+            _ => 60,
+        }
+    }
+
+    /// Returns the time at the coordinate `x` in seconds, rounded up to a step of the handle.
+    pub fn seconds_at(&self, x: f64) -> u64 {
+        let seconds = (x - self.left) / self.width * self.span.as_secs() as f64;
+        (seconds / self.step_secs() as f64).ceil() as u64 * self.step_secs()
+    }
+
     /// Returns the times that get a grid line and a label: zero, the end of the scale, and the
     /// midpoint if it is a round number and there is space.
     pub fn ticks(&self) -> Vec<Micros> {
@@ -108,7 +139,7 @@ pub fn visible_revision_count(width: f64) -> u64 {
 /// Returns the revision and the lease's letter if the latest change was a lease expiry. Returns
 /// `None` otherwise, or if the expiry created no revision, or if its revision is after the visible
 /// range.
-pub fn latest_expiry(view: &StoreView) -> Option<(u64, &str)> {
+pub fn latest_expiry(view: &StoreModel) -> Option<(u64, &str)> {
     let latest = view.latest.as_ref()?;
     let revision = latest
         .revision
@@ -123,29 +154,49 @@ impl StoreLayout {
     /// Lays out a store view in the `available` size. The resulting layout is taller if the rows do
     /// not fit.
     pub fn new(
-        view: &StoreView,
-        activity: &StoreActivity,
+        view: &StoreModel,
         strings: &Words,
         available: Size,
-        has_heap: bool,
+        options: LayoutOptions,
     ) -> Self {
         let is_narrow = available.w < NARROW_WIDTH_THRESHOLD;
+        let value_labels = |row: &session::model::Row| {
+            let values: Vec<_> = row
+                .values
+                .iter()
+                .map(|value| (value.mod_revision, &value.value[..]))
+                .collect();
+            ValueLabel::for_values(&values, strings)
+        };
         let mut layout = Self {
             size: available,
             is_narrow,
             margin: if is_narrow { 12.0 } else { MARGIN },
             shows_compaction: view.oldest > 1 && view.window.0 == view.oldest,
-            window: view.window,
+            revisions: view.columns.clone(),
+            value_labels: view.rows.iter().map(value_labels).collect(),
             ..Self::default()
         };
-        layout.place_rows(view, &activity.watches);
-        layout.place_areas(view, activity, strings, has_heap);
-        layout.place_columns(layout.needed_column_widths(view, activity, strings));
+        // Taller rows have larger names, which would take the width that structured values need.
+        let has_fields = options.names_changed_fields
+            && layout
+                .value_labels
+                .iter()
+                .flatten()
+                .any(|label| label.field_width().is_some());
+        layout.place_rows(
+            view,
+            &view.activity.watches,
+            if has_fields { 48.0 } else { 128.0 },
+        );
+        layout.place_areas(view, strings, options.has_heap);
+        layout.place_columns(view, strings, options);
         layout
     }
 
+    /// Returns the x coordinate of the column that shows the changes of `revision`.
     pub fn revision_x(&self, revision: u64) -> f64 {
-        let steps = revision.saturating_sub(self.window.0) as usize;
+        let steps = self.revisions.partition_point(|column| *column < revision);
         let beyond = steps.saturating_sub(self.columns.len()) as f64 * self.step;
         self.first_x + self.columns.iter().take(steps).sum::<f64>() + beyond
     }
@@ -167,10 +218,10 @@ impl StoreLayout {
     /// Returns the visible revision that is nearest to the coordinate `x`.
     pub fn revision_at(&self, x: f64) -> u64 {
         let distance = |revision: &u64| (self.revision_x(*revision) - x).abs();
-        let revisions = self.window.0..=self.window.1;
+        let revisions = self.revisions.iter().copied();
         revisions
             .min_by(|a, b| distance(a).total_cmp(&distance(b)))
-            .unwrap_or(self.window.1)
+            .unwrap_or_default()
     }
 
     /// Returns the x coordinate of the left end of each key's row of values. Values older than the
@@ -200,7 +251,7 @@ impl StoreLayout {
         self.size.w * if self.is_narrow { 0.35 } else { 0.28 }
     }
 
-    fn place_rows(&mut self, view: &StoreView, watches: &[WatchLane]) {
+    fn place_rows(&mut self, view: &StoreModel, watches: &[WatchLane], max_pitch: f64) {
         let keyless = view.leases.iter().filter(|lease| lease.key_count == 0);
         let (rows, lanes) = (
             (view.rows.len() + keyless.count()) as f64,
@@ -222,7 +273,7 @@ impl StoreLayout {
         let watch_pitch = even.clamp(WATCH_PITCH.0, WATCH_PITCH.1);
         let available = (self.size.h - 8.0 - lanes * watch_pitch) / rows.max(1.0);
         let name_above = if self.has_names_above { 16.0 } else { 0.0 };
-        let pitch = available.clamp(MIN_ROW_PITCH, if self.is_narrow { 84.0 } else { 128.0 });
+        let pitch = available.clamp(MIN_ROW_PITCH, if self.is_narrow { 84.0 } else { max_pitch });
         let row_height = pitch - name_above;
         self.pitch = pitch;
         self.lane_height = (row_height * 0.8).min(12.0 + row_height * 0.54);
@@ -242,7 +293,7 @@ impl StoreLayout {
         // Place each watch below the last key that it covers, or below all keys if it covers none.
         let under = |watch: &session::view::WatchRow| {
             let mut rows = view.rows.iter();
-            rows.rposition(|row| watch.covers(&row.key))
+            rows.rposition(|row| super::watches::covers_row(watch, row))
                 .map_or(view.rows.len(), |index| index + 1)
         };
         self.watches = vec![0.0; watches.len()];
@@ -270,14 +321,8 @@ impl StoreLayout {
     }
 
     /// Divides the width between the names, the history and the leases.
-    fn place_areas(
-        &mut self,
-        view: &StoreView,
-        activity: &StoreActivity,
-        strings: &Words,
-        has_heap: bool,
-    ) {
-        let width = self.size.w;
+    fn place_areas(&mut self, view: &StoreModel, strings: &Words, has_heap: bool) {
+        let (width, activity) = (self.size.w, &view.activity);
         let names = view.rows.iter().map(|row| {
             text::mono_width(&labels::row_name(row), self.name_font())
                 + labels::name_indent(row)
@@ -329,11 +374,15 @@ impl StoreLayout {
         self.first_x = self.history_left + compacted + 16.0;
     }
 
-    fn place_columns(&mut self, needed: Vec<f64>) {
+    fn place_columns(&mut self, view: &StoreModel, strings: &Words, options: LayoutOptions) {
+        let mut needed = self.needed_column_widths(view, strings, options);
         let available = self.now_x - self.first_x;
         let overflows = |skipped: &usize| needed[*skipped..].iter().sum::<f64>() > available;
         self.excess_revisions = (0..needed.len()).take_while(overflows).count() as u64;
-        self.columns = self.fit_columns(needed, available, self.window.0);
+        if let Some(row) = options.selected_row {
+            self.widen_for_row(&mut needed, view, row, available);
+        }
+        self.columns = self.fit_columns(needed, available, view.window.0);
         self.step = self
             .columns
             .iter()

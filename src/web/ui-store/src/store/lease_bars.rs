@@ -7,7 +7,11 @@ use super::{
     StoreDiagram,
     layout::{LeaseScale, latest_expiry},
 };
-use session::view::{Ending, LeaseBar, StoreRow};
+use inspect::Subject;
+use session::{
+    model::{LeaseModel, Renewal, Row},
+    view::Ending,
+};
 use ui_base::drawing::{
     geometry::{Point, text::sans_width},
     svg::{self, centered_rect},
@@ -34,7 +38,7 @@ impl StoreDiagram<'_> {
 
     pub(super) fn render_lease_bars(&self, scale: LeaseScale) -> Html {
         let bars = || self.view.leases.iter().zip(&self.layout.leases);
-        let drops = bars().filter(|_| self.internals.is_some());
+        let drops = bars().filter(|_| self.internals.is_some() && !self.shows_heap_as_tree());
         html! {
             <g class="store-leases">
                 <g>{ for drops.map(|(lease, y)| self.render_heap_connector(lease, *y)) }</g>
@@ -59,7 +63,7 @@ impl StoreDiagram<'_> {
     }
 
     /// Renders the vertical line from the end of a lease's bar down toward its heap node.
-    fn render_heap_connector(&self, lease: &LeaseBar, y: f64) -> Html {
+    fn render_heap_connector(&self, lease: &LeaseModel, y: f64) -> Html {
         let internals = self.internals.map_or(&[][..], |internals| &internals.heap);
         let class = match internals.iter().position(|entry| entry.lease == lease.id) {
             Some(0) => "store-drop root",
@@ -75,10 +79,10 @@ impl StoreDiagram<'_> {
         &self,
         class: &'static str,
         to: Point,
-        is_tied: &dyn Fn(&StoreRow) -> bool,
+        is_tied: &dyn Fn(&Row) -> bool,
     ) -> Html {
         let rows = self.view.rows.iter().zip(&self.layout.rows);
-        let tie = |(_, y): (&StoreRow, &f64)| {
+        let tie = |(_, y): (&Row, &f64)| {
             let from = Point::new(self.layout.now_x, *y);
             let bend = from.x.midpoint(to.x);
             let [a, b] = [from.y, to.y].map(|y| Point::new(bend, y).to_svg_coords());
@@ -96,7 +100,7 @@ impl StoreDiagram<'_> {
         )
     }
 
-    fn render_lease_bar(&self, lease: &LeaseBar, scale: LeaseScale, y: f64) -> Html {
+    fn render_lease_bar(&self, lease: &LeaseModel, scale: LeaseScale, y: f64) -> Html {
         let (height, start) = (self.bar_height(), Point::new(scale.left, y));
         let area = |time: Micros| {
             centered_rect(scale.left, scale.left + scale.bar_length(time), y, height)
@@ -116,6 +120,7 @@ impl StoreDiagram<'_> {
                 </g>
             },
         ];
+        parts.extend(self.render_renewal_mark(lease, start));
         if lease.ttl > scale.span {
             let tip = Point::new(scale.left + scale.width + 3.0, y - 6.0);
             parts.push(svg::path(
@@ -132,15 +137,51 @@ impl StoreDiagram<'_> {
                 self.strings.no_attached_keys,
             ));
         }
+        let is_selected = self.selected == Some(&Subject::Lease(lease.id));
+        let class = classes!(
+            "store-lease",
+            is_selected.then_some("selected"),
+            self.will_have_ended(lease.id).then_some("doomed")
+        );
+        let renewal = match lease.renewal {
+            Renewal::None => None,
+            Renewal::Active => Some("active"),
+            Renewal::Stalled => Some("stalled"),
+        };
         let is_followed = self
             .followed
             .is_some_and(|trace| trace.lease == Some(lease.id));
         html! {
-            <g key={lease.id.0} class="store-lease" data-lease={lease.id.0.to_string()}
+            <g key={lease.id.0} {class} data-lease={lease.id.0.to_string()} data-renewal={renewal}
                 data-followed={is_followed.then_some("true")}>
                 { for parts }
             </g>
         }
+    }
+
+    /// Renders a circular arrow before a lease that a client renews, or an exclamation mark if it fails to.
+    fn render_renewal_mark(&self, lease: &LeaseModel, start: Point) -> Option<Html> {
+        let at = start.translated(if self.layout.is_narrow { -8.0 } else { -11.0 }, 0.0);
+        let (shape, title) = match lease.renewal {
+            Renewal::None => return None,
+            Renewal::Active => (
+                "m3.4 -2a4 4 0 1 0 .6 2.6m-.3 -5.4v3.2h-3.2",
+                (self.strings.renewing)(&lease.letter),
+            ),
+            Renewal::Stalled => (
+                "m0 -4v4.5m0 3v.5",
+                (self.strings.renewal_stalled)(&lease.letter),
+            ),
+        };
+        let path = svg::path("", format!("M{}{shape}", at.to_svg_coords()));
+        Some(svg::group(
+            "store-renewal",
+            vec![
+                html! { <title>{ title }</title> },
+                svg::circle("", at, 8.0),
+                path,
+            ],
+        ))
     }
 
     /// Renders an empty outline for the lease that just expired. It stays for a few seconds.
@@ -148,7 +189,7 @@ impl StoreDiagram<'_> {
     fn render_expired_lease(&self, scale: LeaseScale) -> Option<Html> {
         let (revision, letter) =
             latest_expiry(self.view).filter(|_| self.activity.has_recent_expiry)?;
-        let ended = |row: &StoreRow| {
+        let ended = |row: &Row| {
             let last = row.values.last();
             last.is_some_and(|value| value.end == Some((revision, Ending::Expired)))
         };

@@ -15,11 +15,11 @@ use yew::prelude::*;
 
 use super::{
     StoreDiagram,
-    heap::{self, HeapEntry},
+    heap::{self, HeapEntry, HeapShape},
     layout::LeaseScale,
     lease_bars::LABEL_FONT,
 };
-use session::view::LeaseBar;
+use session::model::{LeaseModel, Renewal};
 use ui_base::{
     drawing::geometry::{Point, svg_number, text::sans_width},
     i18n::store::Store as Words,
@@ -35,32 +35,82 @@ use units::{LeaseId, Micros};
 const REFILL_MS: f64 = 400.0;
 const SIFT_MS: f64 = 700.0;
 const FRAME_MS: i32 = 16;
+/// A lease is marked as expiring in the last third of its TTL, but for at most this long.
+const EXPIRING_FOR: Micros = Micros::from_secs(10);
 
 /// The data from the last render that the animation needs on each frame.
 pub(super) struct AnimatedParts {
-    leases: Vec<LeaseBar>,
+    leases: Vec<LeaseModel>,
     heap: Vec<HeapEntry>,
+    heap_shape: HeapShape,
     scale: LeaseScale,
-    /// For each lease, whether its label is above its bar.
-    labels_above: Vec<bool>,
+    /// For each lease, whether its label is above its bar, and how many more leases its row has.
+    labels: Vec<(bool, usize)>,
+    /// Whether a renewed lease's label is the name of its job, where there is room.
+    names_jobs: bool,
     strings: &'static Words,
+}
+
+impl AnimatedParts {
+    /// Returns the parts of a picture that has only a heap, drawn as a tree.
+    pub(super) const fn for_tree(
+        heap: Vec<HeapEntry>,
+        width: f64,
+        strings: &'static Words,
+    ) -> Self {
+        let scale = LeaseScale {
+            span: Micros::from_secs(1),
+            left: 0.0,
+            width,
+        };
+        Self {
+            leases: Vec::new(),
+            heap,
+            heap_shape: HeapShape::Tree { width },
+            scale,
+            labels: Vec::new(),
+            names_jobs: false,
+            strings,
+        }
+    }
 }
 
 impl StoreDiagram<'_> {
     pub(super) fn animated_parts(&self) -> Option<AnimatedParts> {
+        let scale = self.layout.scale?;
+        let label = |(lease, y): (&LeaseModel, &f64)| {
+            let row = self
+                .view
+                .rows
+                .iter()
+                .find(|row| row.lease == Some(lease.id));
+            let more = row
+                .and_then(|row| row.group.as_ref())
+                .map_or(0, |group| group.lease_count.saturating_sub(1));
+            (self.has_label_above(*y), more)
+        };
         Some(AnimatedParts {
-            scale: self.layout.scale?,
+            scale,
             leases: self.view.leases.clone(),
             heap: self
                 .internals
                 .map(|internals| internals.heap.clone())
                 .unwrap_or_default(),
-            labels_above: self
-                .layout
+            heap_shape: if self.shows_heap_as_tree() {
+                HeapShape::Tree {
+                    width: self.layout.size.w,
+                }
+            } else {
+                HeapShape::ByTime(scale)
+            },
+            labels: self
+                .view
                 .leases
                 .iter()
-                .map(|y| self.has_label_above(*y))
+                .zip(&self.layout.leases)
+                .map(label)
                 .collect(),
+            names_jobs: self.presentation.is_none(),
             strings: self.strings,
         })
     }
@@ -150,6 +200,9 @@ impl AnimatedParts {
         transitions: &mut Vec<Transition>,
     ) -> bool {
         let (now_ms, previous) = (browser::wall_ms(), std::mem::take(transitions));
+        if self.leases.is_empty() {
+            return false;
+        }
         let [fills, texts, drops] = [".store-fill", ".store-left", ".store-drop"]
             .map(|selector| select_all(root, selector));
         let mut is_moving = false;
@@ -176,6 +229,15 @@ impl AnimatedParts {
                 "data-refilling",
                 if is_refilling { "true" } else { "false" },
             );
+            let is_expiring = lease.renewal != Renewal::Active
+                && time_left < EXPIRING_FOR.min(Micros(lease.ttl.0 / 3));
+            if let Some(bar) = fill.parent_element() {
+                set_attribute_if_changed(
+                    &bar,
+                    "data-expiring",
+                    if is_expiring { "true" } else { "false" },
+                );
+            }
             self.move_label(text, index, time_left, length);
             if let Some(drop) = drops.get(index) {
                 set_attribute_if_changed(
@@ -191,18 +253,21 @@ impl AnimatedParts {
     /// Updates the text and position of a lease bar's label. In order of preference, the label goes
     /// above the bar, inside it, after it or across it.
     fn move_label(&self, text: &Element, index: usize, time_left: Micros, length: f64) {
-        let (lease, is_above) = (&self.leases[index], self.labels_above[index]);
-        let time = match lease.expires {
+        let (lease, (is_above, more)) = (&self.leases[index], self.labels[index]);
+        let mut time = match lease.expires {
             Some(_) => labels::format_duration(time_left, self.strings.units),
             None => self.strings.no_leader.to_owned(),
         };
-        let long = format!("{} · {time}", (self.strings.lease)(&lease.letter));
-        let is_long = is_above && sans_width(&long, LABEL_FONT) <= self.scale.width;
-        let label = if is_long {
-            long
-        } else {
-            format!("{} · {time}", lease.letter)
-        };
+        time.extend((more > 0).then(|| format!(" +{more}")));
+        let job = (self.names_jobs && lease.renewal == Renewal::Active)
+            .then(|| (self.strings.renewing)(&lease.letter));
+        let names = job
+            .into_iter()
+            .chain([(self.strings.lease)(&lease.letter)])
+            .filter(|_| is_above);
+        let mut labels = names.map(|name| format!("{name} · {time}"));
+        let long = labels.find(|label| sans_width(label, LABEL_FONT) <= self.scale.width);
+        let label = long.unwrap_or_else(|| format!("{} · {time}", lease.letter));
         let (width, track) = (
             sans_width(&label, LABEL_FONT) + 6.0,
             self.scale.bar_length(lease.ttl),
@@ -241,7 +306,7 @@ impl AnimatedParts {
         if self.heap.is_empty() {
             return false;
         }
-        let targets = heap::node_positions(&self.heap, self.scale, frame.now);
+        let targets = heap::node_positions(&self.heap, self.heap_shape, frame.now);
         // A new entry starts at the bottom of the heap and sifts up.
         let bottom = targets.last().map_or(0.0, |last| last.y);
         let mut is_moving = false;
@@ -261,11 +326,15 @@ impl AnimatedParts {
             );
             transitions.push(transition);
         }
+        // The store diagram's inspector can contain a second heap.
+        let picture = root
+            .query_selector(".store-below")
+            .ok()
+            .flatten()
+            .unwrap_or_else(|| root.clone());
         let [nodes, edges, drops] = [".store-heap-node", ".store-heap-edge", ".store-heap-drop"]
-            .map(|selector| select_all(root, selector));
-        for (index, (transition, (node, drop))) in
-            transitions.iter().zip(nodes.iter().zip(&drops)).enumerate()
-        {
+            .map(|selector| select_all(&picture, selector));
+        for (index, (transition, node)) in transitions.iter().zip(&nodes).enumerate() {
             let (at, time_left) = (transition.current, self.heap[index].time_left(frame.now));
             set_attribute_if_changed(
                 node,
@@ -275,17 +344,19 @@ impl AnimatedParts {
             set_attribute_if_changed(
                 node,
                 "data-side",
-                if at.x - self.scale.left > 34.0 {
+                if matches!(self.heap_shape, HeapShape::ByTime(scale) if at.x - scale.left > 34.0) {
                     "left"
                 } else {
                     "right"
                 },
             );
-            set_line_path(
-                drop,
-                Point::new(self.scale.left + self.scale.bar_length(time_left), 0.0),
-                at,
-            );
+            if let Some(drop) = drops.get(index) {
+                set_line_path(
+                    drop,
+                    Point::new(self.scale.left + self.scale.bar_length(time_left), 0.0),
+                    at,
+                );
+            }
             if let Some((parent, edge)) =
                 heap::parent_index(index).and_then(|parent| Some((parent, edges.get(index - 1)?)))
             {

@@ -3,150 +3,254 @@
 
 use bytes::Bytes;
 
-use session::view::{StoreRow, StoreView};
-
-/// A selected item: a key with the revision of one of its puts or deletions, or a prefix with
-/// revision 0.
-pub type Selection = (Bytes, u64);
+use inspect::{Subject, forecast::HORIZON_SECS};
+use session::model::{Row, StoreModel};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DiagramState {
     /// The past revision that the user is reading at. `None` means the current revision.
     pub read: Option<u64>,
-    /// Whether the user is dragging the vertical line that picks the revision to read at.
+    /// How many seconds the user looks ahead. It is never set together with `read`.
+    pub ahead: Option<u64>,
+    /// Whether the user is dragging the handle that sets those two.
     pub is_dragging: bool,
-    pub selected: Option<Selection>,
+    pub selected: Option<Subject>,
+    /// A key that was selected elsewhere, and would have had no row.
+    pub pinned: Option<Bytes>,
     pub filter: String,
     /// The last visible revision, or `None` to keep showing the newest one.
     pub until: Option<u64>,
     pub toggled_prefixes: Vec<Bytes>,
 }
 
+/// Returns the number of revisions by which a window that has no gaps can end after its start.
+const fn window_width(view: &StoreModel) -> u64 {
+    (view.columns.len() as u64).saturating_sub(1)
+}
+
 impl DiagramState {
     /// Makes the diagram read at `revision`, clamped to the readable revisions, and scrolls the
     /// visible range to include that revision.
-    pub fn set_read_revision(&mut self, revision: u64, view: &StoreView) {
+    pub fn set_read_revision(&mut self, revision: u64, view: &StoreModel) {
         let revision = revision.clamp(view.oldest, view.revision.max(view.oldest));
         let (first, last) = view.window;
-        self.read = (revision < view.revision).then_some(revision);
-        let until = last.clamp(revision, revision + (last - first));
+        (self.read, self.ahead) = ((revision < view.revision).then_some(revision), None);
+        let until = if revision < first {
+            revision + window_width(view)
+        } else {
+            last.max(revision)
+        };
         self.until = (until < view.revision).then_some(until);
+    }
+
+    /// Looks this many seconds ahead, up to the horizon. Zero is the present.
+    pub fn look_ahead(&mut self, seconds: u64) {
+        (self.read, self.until) = (None, None);
+        self.ahead = (seconds > 0).then_some(seconds.min(HORIZON_SECS));
     }
 
     /// Scrolls the visible range so that it ends at `revision`, and clamps the revision being read
     /// to that range.
-    pub fn set_window_end(&mut self, revision: u64, view: &StoreView) {
-        let width = view.window.1 - view.window.0;
+    pub fn set_window_end(&mut self, revision: u64, view: &StoreModel) {
+        let width = window_width(view);
         let last = revision.max(view.oldest + width).min(view.revision);
-        self.until = (last < view.revision).then_some(last);
-        self.read = self.read.map(|read| read.clamp(last - width, last));
+        (self.until, self.ahead) = ((last < view.revision).then_some(last), None);
+        self.read = self
+            .read
+            .map(|read| read.clamp(last.saturating_sub(width), last));
     }
 
-    /// Returns the last revision to show when `span` revisions fit, chosen so that the revision
-    /// being read is visible. Returns `None` if the range should end at the newest revision.
-    pub fn window_end(&self, span: u64, newest: u64) -> Option<u64> {
-        let max_end = self.read.map(|read| read + span - 1);
-        let end = max_end.into_iter().chain(self.until).min();
-        end.filter(|end| *end < newest)
-    }
-
-    /// Selects a key's revision that was chosen elsewhere, such as in another panel, and scrolls it
-    /// into the visible range.
-    pub fn select_and_reveal(&mut self, (key, revision): Selection, view: &StoreView) {
-        let (first, last) = view.window;
-        let is_drawn = |row: &StoreRow| row.key == key && row.is_changed_in(revision);
-        if revision > last || (revision < first && !view.rows.iter().any(is_drawn)) {
-            self.set_window_end(revision + (last - first) / 2, view);
+    /// Selects a subject that was chosen elsewhere, such as in the inspector, and scrolls it into
+    /// the visible range.
+    pub fn select_and_reveal(&mut self, subject: Option<Subject>, view: &StoreModel) {
+        match &subject {
+            Some(Subject::Key { key, revision }) => {
+                let row = view
+                    .rows
+                    .iter()
+                    .find(|row| row.key == key && row.group.is_none());
+                if row.is_none() {
+                    self.pinned = Some(key.clone());
+                }
+                let (first, last) = view.window;
+                if let Some(at) = revision.or_else(|| Some(row?.newest?.main)) {
+                    let is_drawn = row.is_some_and(|row| row.is_changed_in(at));
+                    if at > last || (at < first && !is_drawn) {
+                        self.set_window_end(at + window_width(view) / 2, view);
+                    }
+                }
+                if let Some(revision) = revision.filter(|_| self.read.is_some()) {
+                    self.set_read_revision(revision, view);
+                }
+            }
+            Some(Subject::Revision(revision)) => self.set_read_revision(*revision, view),
+            None if matches!(self.selected, Some(Subject::Revision(_))) => self.look_ahead(0),
+            _ => {}
         }
-        if self.read.is_some() {
-            self.set_read_revision(revision, view);
-        }
-        self.selected = Some((key, revision));
+        self.selected = subject;
     }
 
-    /// Handles a key press on the slider that picks the revision to read at. Returns whether the
-    /// key was handled. The up and down arrows are not handled, because they move the focus between
-    /// a panel's controls.
-    pub fn handle_slider_key(&mut self, key: &str, view: &StoreView) -> bool {
+    /// Handles a key press on the handle. `future_step` is the number of seconds that an arrow key
+    /// moves it to the right of the present, if it can go there. Returns whether the key was handled.
+    /// The up and down arrows are not, because they move the focus between a panel's controls.
+    pub fn handle_slider_key(
+        &mut self,
+        key: &str,
+        view: &StoreModel,
+        future_step: Option<u64>,
+    ) -> bool {
         let current = self
             .read
             .unwrap_or(view.window.1)
             .clamp(view.window.0, view.window.1);
-        let revision = match key {
-            "ArrowLeft" => current - 1,
-            "ArrowRight" => current + 1,
+        let columns: i64 = match key {
+            "ArrowLeft" => -1,
+            "ArrowRight" => 1,
             // These keys belong to the clicker.
             "PageDown" | "PageUp" if ui_base::platform::browser::is_presenting() => return false,
-            "PageDown" => current.saturating_sub(10),
-            "PageUp" => current + 10,
-            "Home" => view.oldest,
-            "End" => view.revision,
-            "Escape" if self.read.is_some() => view.revision,
+            "PageDown" => -10,
+            "PageUp" => 10,
+            "Home" | "End" => {
+                self.set_read_revision(
+                    if key == "Home" {
+                        view.oldest
+                    } else {
+                        view.revision
+                    },
+                    view,
+                );
+                return true;
+            }
+            "Escape" if self.read.or(self.ahead).is_some() => {
+                self.look_ahead(0);
+                return true;
+            }
             _ => return false,
         };
-        self.set_read_revision(revision, view);
+        if let Some(step) = future_step
+            .filter(|_| self.ahead.is_some() || (columns > 0 && current == view.revision))
+        {
+            self.look_ahead(
+                self.ahead
+                    .unwrap_or(0)
+                    .saturating_add_signed(columns * step.cast_signed()),
+            );
+            return true;
+        }
+        // Beyond the window, the handle moves by one revision per column.
+        let target = view.column_of(current) as i64 + columns;
+        let nearest = target.clamp(0, window_width(view).cast_signed());
+        self.set_read_revision(
+            view.columns[nearest as usize].saturating_add_signed(target - nearest),
+            view,
+        );
         true
     }
 
-    /// Toggles the selection of a key's revision, or expands or collapses a prefix row.
-    pub fn toggle_row(&mut self, row: &StoreRow, revision: u64) {
-        if row.prefix.is_none() {
-            let selection = Some((row.key.clone(), revision));
-            self.selected = selection.clone().filter(|_| self.selected != selection);
-        } else if self.toggled_prefixes.contains(&row.key) {
-            self.toggled_prefixes.retain(|key| *key != row.key);
+    /// Selects a subject, or clears the selection if it is that subject already.
+    pub fn toggle_selection(&mut self, subject: Subject) {
+        self.selected = Some(subject).filter(|subject| self.selected.as_ref() != Some(subject));
+    }
+
+    /// Expands or collapses a group.
+    pub fn toggle_group(&mut self, prefix: &Bytes) {
+        if self.toggled_prefixes.contains(prefix) {
+            self.toggled_prefixes.retain(|other| other != prefix);
         } else {
-            self.toggled_prefixes.push(row.key.clone());
+            self.toggled_prefixes.push(prefix.clone());
         }
     }
 
     /// Handles a key press while the diagram's rows have the focus. Returns whether the key was
     /// handled. An arrow key at the edge is not handled, so that it can move the focus to the next
-    /// control.
-    pub fn handle_key_press_on_rows(&mut self, key: &str, view: &StoreView) -> bool {
-        let rows = &view.rows;
-        let found = self.selected.as_ref().and_then(|(key, revision)| {
-            let is_selected_row =
-                |row: &StoreRow| row.key == key && row.prefix.is_some() == (*revision == 0);
-            Some((rows.iter().position(is_selected_row)?, *revision))
+    /// control. The watches and the leases follow the last row.
+    pub fn handle_key_press_on_rows(&mut self, key: &str, view: &StoreModel) -> bool {
+        let found = self
+            .selected
+            .as_ref()
+            .and_then(|subject| find_row(view, subject));
+        let near = found
+            .and_then(|(_, revision)| revision)
+            .unwrap_or(view.window.1);
+        let rows = view.rows.iter().map(|row| nearest_change(row, near));
+        let watches = view.activity.watches.iter().map(Subject::of_watch);
+        let stops: Vec<Subject> = rows
+            .chain(watches)
+            .chain(view.leases.iter().map(|lease| Subject::Lease(lease.id)))
+            .collect();
+        let index = found.map(|(index, _)| index).or_else(|| {
+            stops
+                .iter()
+                .position(|stop| Some(stop) == self.selected.as_ref())
         });
-        let Some((index, revision)) = found else {
-            let starts = matches!(key, "ArrowDown" | "ArrowRight" | "Enter" | " ");
-            let Some(row) = rows.first().filter(|_| starts) else {
-                return false;
-            };
-            self.selected = Some(nearest_change(row, view.window.1));
-            return true;
+        let row = found.map(|(index, _)| &view.rows[index]);
+        let changes = || {
+            row.into_iter()
+                .flat_map(Row::changes)
+                .map(|change| change.main)
         };
-        let row = &rows[index];
-        let near = if revision == 0 {
-            view.window.1
-        } else {
-            revision
-        };
-        let mut revisions = row.changes().map(|change| change.main);
-        let before = self.selected.clone();
-        let in_same_row = |other: Option<u64>| (row.key.clone(), other.unwrap_or(revision));
-        self.selected = match key {
-            "ArrowUp" => Some(nearest_change(&rows[index.saturating_sub(1)], near)),
-            "ArrowDown" => Some(nearest_change(rows.get(index + 1).unwrap_or(row), near)),
-            "ArrowLeft" => Some(in_same_row(revisions.rfind(|other| *other < revision))),
-            "ArrowRight" => Some(in_same_row(revisions.find(|other| *other > revision))),
-            "Escape" => None,
-            "Enter" | " " => {
-                self.toggle_row(row, revision);
-                return true;
+        let next = match (key, index) {
+            ("Escape", _) => return self.selected.take().is_some(),
+            ("ArrowDown" | "ArrowRight" | "Enter" | " ", None) => stops.first().cloned(),
+            ("ArrowUp", Some(index)) => index.checked_sub(1).map(|index| stops[index].clone()),
+            ("ArrowDown", Some(index)) => stops.get(index + 1).cloned(),
+            ("ArrowLeft", Some(_)) => match &self.selected {
+                Some(Subject::Lease(lease)) => view
+                    .rows
+                    .iter()
+                    .find(|row| row.lease == Some(*lease))
+                    .map(|row| nearest_change(row, near)),
+                _ => row
+                    .zip(changes().rfind(|other| *other < near))
+                    .map(|(row, revision)| change_of(row, revision)),
+            },
+            ("ArrowRight", Some(_)) => row.and_then(|row| {
+                let later = changes().find(|other| *other > near);
+                later
+                    .map(|revision| change_of(row, revision))
+                    .or(row.lease.map(Subject::Lease))
+            }),
+            ("Enter" | " ", Some(_)) => {
+                let group = row.filter(|row| row.group.is_some());
+                return group.map(|row| self.toggle_group(&row.key)).is_some();
             }
-            _ => return false,
+            _ => None,
         };
-        self.selected != before
+        next.map(|subject| self.selected = Some(subject)).is_some()
     }
 }
 
-/// Returns a selection of the row's last change at or before `revision`, falling back to its newest
-/// change.
-pub fn nearest_change(row: &StoreRow, revision: u64) -> Selection {
-    let before = row.changes().rfind(|change| change.main <= revision);
-    let change = before.or(row.newest);
-    (row.key.clone(), change.map_or(0, |change| change.main))
+/// Returns the index of a subject's row and, for a key, the revision of the selected change.
+pub(super) fn find_row(view: &StoreModel, subject: &Subject) -> Option<(usize, Option<u64>)> {
+    let (key, revision, is_group) = match subject {
+        Subject::Key { key, revision } => (key, *revision, false),
+        Subject::Prefix(prefix) => (prefix, None, true),
+        _ => return None,
+    };
+    let index = view
+        .rows
+        .iter()
+        .position(|row| row.key == key && row.group.is_some() == is_group)?;
+    Some((
+        index,
+        revision.or(view.rows[index].newest.map(|change| change.main)),
+    ))
+}
+
+/// Returns the subject for a row's change. The selection of the latest change follows later ones.
+pub(super) fn change_of(row: &Row, revision: u64) -> Subject {
+    let is_latest = row.newest.is_some_and(|newest| newest.main == revision);
+    Subject::Key {
+        key: row.key.clone(),
+        revision: (!is_latest).then_some(revision),
+    }
+}
+
+/// Returns the row's last change at or before `revision`, falling back to its newest change.
+pub(super) fn nearest_change(row: &Row, revision: u64) -> Subject {
+    match row.changes().rfind(|change| change.main <= revision) {
+        _ if row.group.is_some() => Subject::Prefix(row.key.clone()),
+        Some(change) => change_of(row, change.main),
+        None => Subject::latest(row.key.clone()),
+    }
 }

@@ -8,7 +8,11 @@ use super::{
     lanes::{SpanEdge, render_value_bar},
     layout::EYE_WIDTH,
 };
-use session::view::{EventDelivery, LaneEvent, WatchLane, WatchStatus};
+use inspect::Subject;
+use session::{
+    model::Row,
+    view::{EventDelivery, LaneEvent, WatchLane, WatchRow, WatchStatus},
+};
 use ui_base::{
     drawing::{
         geometry::{
@@ -26,7 +30,7 @@ const FONT: f64 = 12.0;
 const MIN_GAP: f64 = 14.0;
 
 /// Returns the `data-delivery` and the label of an event's tag.
-fn describe_event(event: LaneEvent, strings: &Words) -> (&'static str, String) {
+pub(super) fn describe_event(event: LaneEvent, strings: &Words) -> (&'static str, String) {
     let (delivery, label) = match event.delivery {
         EventDelivery::Live => ("live", if event.is_delete { "DELETE" } else { "PUT" }),
         EventDelivery::Replayed => ("replayed", strings.replayed),
@@ -42,7 +46,7 @@ fn describe_event(event: LaneEvent, strings: &Words) -> (&'static str, String) {
 }
 
 /// Returns the `data-status` and the label of a lane's status.
-fn describe_status(lane: &WatchLane, strings: &Words) -> (&'static str, &'static str) {
+pub(super) fn describe_status(lane: &WatchLane, strings: &Words) -> (&'static str, &'static str) {
     let (name, index) = match lane.status {
         WatchStatus::Connected => ("connected", 0),
         WatchStatus::Connecting => ("connecting", 1),
@@ -52,13 +56,23 @@ fn describe_status(lane: &WatchLane, strings: &Words) -> (&'static str, &'static
     (name, strings.watch_states[index])
 }
 
+/// Whether a watch covers a row's key, or any keys of its collapsed group.
+pub(super) fn covers_row(watch: &WatchRow, row: &Row) -> bool {
+    watch.covers(&row.key)
+        || (row.group.as_ref().is_some_and(|group| !group.is_open)
+            && watch.key.starts_with(&row.key))
+}
+
 /// Returns a lane's keys, or its shell if another shell watches the same keys.
-fn lane_name(lane: &WatchLane, all: &[WatchLane]) -> String {
+fn lane_name(lane: &WatchLane, all: &[WatchLane], strings: &Words) -> String {
     let is_shared = all
         .iter()
         .any(|other| other.watch.key == lane.watch.key && other.shell != lane.shell);
     match is_shared && !lane.shell.is_empty() {
-        true => lane.shell.clone(),
+        true => lane
+            .shell
+            .strip_prefix("shell ")
+            .map_or_else(|| lane.shell.clone(), strings.shell),
         false => labels::watch_key_label(&lane.watch),
     }
 }
@@ -83,14 +97,18 @@ pub(super) fn column_width(lane: &WatchLane, event: LaneEvent, strings: &Words) 
 }
 
 pub(super) fn label_width(lane: &WatchLane, all: &[WatchLane], font: f64, strings: &Words) -> f64 {
-    let name = EYE_WIDTH + mono_width(&lane_name(lane, all), font);
+    let name = EYE_WIDTH + mono_width(&lane_name(lane, all, strings), font);
     name.max(sans_width(describe_status(lane, strings).1, FONT) + 4.0)
 }
 
 impl StoreDiagram<'_> {
     pub(super) fn render_watches(&self) -> Html {
-        let lanes = self.activity.watches.iter().zip(&self.layout.watches);
-
+        let lanes = self
+            .activity
+            .watches
+            .iter()
+            .enumerate()
+            .zip(&self.layout.watches);
         svg::group(
             "store-watches",
             lanes.map(|(lane, y)| self.render_watch(lane, *y)).collect(),
@@ -119,11 +137,11 @@ impl StoreDiagram<'_> {
     fn changed_row_y(&self, lane: &WatchLane, revision: u64) -> Option<f64> {
         let mut rows = self.view.rows.iter();
         let index =
-            rows.position(|row| lane.watch.covers(&row.key) && row.is_changed_in(revision))?;
+            rows.position(|row| covers_row(&lane.watch, row) && row.is_changed_in(revision))?;
         Some(self.layout.rows[index])
     }
 
-    fn render_watch(&self, lane: &WatchLane, y: f64) -> Html {
+    fn render_watch(&self, (index, lane): (usize, &WatchLane), y: f64) -> Html {
         let mut parts = if let WatchStatus::Compacted { wanted, .. } = lane.status {
             self.render_compacted_start(wanted, y)
         } else {
@@ -136,8 +154,25 @@ impl StoreDiagram<'_> {
                 svg::group("store-events", events.collect()),
             ]
         };
-        parts.push(self.render_watch_label(lane, y));
-        html! { <g class="store-watch" data-status={describe_status(lane, self.strings).0}>{ for parts }</g> }
+        parts.push(self.render_watch_label((index, lane), y));
+        let class = if self.selected == Some(&Subject::of_watch(lane)) {
+            "store-target selected"
+        } else {
+            "store-target"
+        };
+        let target = svg::rect(
+            class,
+            centered_rect(
+                self.layout.margin - 4.0,
+                self.layout.now_x,
+                y,
+                self.layout.watch_height + 4.0,
+            ),
+            6.0,
+        );
+        html! {
+            <g class="store-watch" data-watch={index.to_string()} data-status={describe_status(lane, self.strings).0}>{ target }{ for parts }</g>
+        }
     }
 
     /// Returns the x coordinate of a moment between `revision` and the next one.
@@ -208,7 +243,7 @@ impl StoreDiagram<'_> {
     }
 
     /// Renders an eye icon, the lane's name and its status.
-    fn render_watch_label(&self, lane: &WatchLane, y: f64) -> Html {
+    fn render_watch_label(&self, (index, lane): (usize, &WatchLane), y: f64) -> Html {
         let (layout, status) = (self.layout, describe_status(lane, self.strings).1);
         let font = layout.watch_font();
         let (eye, end) = match layout.has_names_above {
@@ -222,8 +257,18 @@ impl StoreDiagram<'_> {
             ),
         };
         let at = eye.translated(EYE_WIDTH, 0.0);
-        let name =
-            labels::shorten_name_to_fit(&lane_name(lane, &self.activity.watches), end - at.x, font);
+        let names: Vec<_> = self
+            .activity
+            .watches
+            .iter()
+            .map(|lane| {
+                (
+                    lane_name(lane, &self.activity.watches, self.strings),
+                    end - at.x,
+                )
+            })
+            .collect();
+        let name = labels::shorten_names(&names, font).swap_remove(index);
         let status_at = match layout.has_names_above {
             true => at.translated(mono_width(&name, FONT) + 8.0, 0.0),
             false => eye.translated(0.0, font * 1.2),

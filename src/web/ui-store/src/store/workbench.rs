@@ -3,9 +3,6 @@
 
 use yew::prelude::*;
 
-use super::{controls::StoreControls, layout::visible_revision_count};
-use ui_host::follow::selected_revision;
-
 #[derive(Clone, PartialEq)]
 pub struct WorkbenchOptions {
     /// The index of the member whose store is shown.
@@ -20,36 +17,17 @@ pub struct WorkbenchOptions {
     pub on_read: Callback<Option<u64>>,
 }
 
-/// Keeps the diagram in sync with the other panels of the Workbench view. It selects the revision
-/// that they highlight, and tells the enclosing tab which revision the user is reading at.
+/// Tells the enclosing tab which revision the user is reading at.
 #[hook]
-pub(super) fn use_workbench_sync(
+pub(super) fn use_read_report(
     workbench: Option<&WorkbenchOptions>,
-    controls: &StoreControls,
     read: Option<u64>,
-    width: f64,
+    is_dragging: bool,
 ) {
-    let select = controls.state_updater(|state, view, selection| match selection {
-        Some(selection) => state.select_and_reveal(selection, view),
-        None => state.selected = None,
-    });
-    let selection = controls.follow.as_ref().map(selected_revision);
-    // The visible range depends on the width, so reveal the selection again after a resize.
-    use_effect_with(
-        (selection, visible_revision_count(width)),
-        move |(selection, _)| {
-            if let Some(selection) = selection.clone() {
-                select.emit(selection.map(|(key, revision)| (key, revision.main)));
-            }
-        },
-    );
     let on_read = workbench.map(|workbench| workbench.on_read.clone());
-    use_effect_with(
-        (read, controls.state.is_dragging),
-        move |(read, is_dragging)| {
-            if let Some(on_read) = on_read.filter(|_| !is_dragging) {
-                on_read.emit(*read);
-            }
-        },
-    );
+    use_effect_with((read, is_dragging), move |(read, is_dragging)| {
+        if let Some(on_read) = on_read.filter(|_| !is_dragging) {
+            on_read.emit(*read);
+        }
+    });
 }

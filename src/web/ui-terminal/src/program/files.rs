@@ -11,12 +11,8 @@ use super::{
 use forms::quoting::shell_quote;
 use session::Session;
 use ui_base::{i18n::Strings, platform::browser};
-use ui_host::host::{Action, Host, PROGRAM_DRAFT_PREFIX};
+use ui_host::host::{ARGUMENTS_DRAFT_PREFIX, Action, Host, PROGRAM_DRAFT_PREFIX};
 use units::Arrange;
-
-/// The key prefix under which a program's command-line arguments are stored in `Host::drafts`. The
-/// full key ends with the program's name.
-const ARGUMENTS_DRAFT_PREFIX: &str = "arguments/";
 
 /// The key under which `Host::drafts` stores the text of the file name field while the user is
 /// renaming a program.

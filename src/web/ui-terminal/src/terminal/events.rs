@@ -19,7 +19,7 @@ use super::{
 use crate::keyboard::is_touch_screen;
 use session::view::{ShellKind, ShellState};
 use shell::grammar;
-use ui_base::platform::browser;
+use ui_base::{command::UiCommand, platform::browser};
 use ui_host::host::Action;
 
 /// The key code that browsers report for every key press handled by an input method (IME).
@@ -181,6 +181,7 @@ impl PromptEvents {
     }
 
     pub(super) fn on_input(&self, event: InputEvent) {
+        UiCommand::LeaveFuture.send();
         if !event.is_composing() {
             self.on_text_changed();
         }
@@ -294,6 +295,26 @@ impl PromptEvents {
         let mut memory = self.props.memory.borrow_mut();
         memory.set_draft(&self.props.shell, text);
         self.field.set_text(before, after);
+    }
+
+    /// Puts a command at the prompt of a shell that can run it, with the caret between its two
+    /// parts. What the user had typed there moves to the history.
+    pub(super) fn propose(&self, (before, after): (&str, &str)) {
+        let shell = self.props.host.shell_for_proposal(&self.props.shell);
+        self.props
+            .memory
+            .borrow_mut()
+            .set_proposed_draft(&shell, format!("{before}{after}"));
+        if shell == self.props.shell {
+            self.aid.take();
+            self.field.set_text(before, after);
+            self.field.focus();
+            self.report_typing();
+            self.redraw.force_update();
+        } else {
+            browser::reveal_when_rendered("#command".to_owned());
+        }
+        browser::scroll_into_view("#command");
     }
 
     /// Returns whether the caret is in the body of a here-document, where Enter adds a line.

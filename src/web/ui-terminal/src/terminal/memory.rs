@@ -27,6 +27,8 @@ struct ShellMemory {
     cleared_before: u64,
     /// Whether input was submitted here and may be put back at the prompt if it fails to parse.
     can_restore_input: bool,
+    /// The latest command that an action put at the prompt.
+    proposal: String,
 }
 
 /// The prompt state of all shells.
@@ -75,6 +77,17 @@ impl PromptMemory {
         self.set_draft(shell, String::new());
         self.history.push(lines);
         self.shell_mut(shell).can_restore_input = true;
+    }
+
+    /// Replaces a shell's draft with an action's command. A draft that the user wrote stays in the history.
+    pub(super) fn set_proposed_draft(&mut self, shell: &str, text: String) {
+        let draft = self.draft(shell);
+        if std::mem::replace(&mut self.shell_mut(shell).proposal, text.clone()) != draft
+            && !draft.trim().is_empty()
+        {
+            self.history.push(&[draft]);
+        }
+        self.set_draft(shell, text);
     }
 
     /// Returns whether rejected input should be put back at the prompt. This is `true` at most once

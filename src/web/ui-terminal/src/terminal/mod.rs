@@ -54,6 +54,7 @@ use enlarge::use_terminal_enlarged_state;
 use memory::PromptMemory;
 use session::{
     PaneData,
+    model::{Job, JobKind},
     view::{self, ShellState},
 };
 use tabs::{Tab, TabBar, render_tab_bar, tab_id};
@@ -100,7 +101,8 @@ pub fn Terminal(pane: &PanelProps) -> Html {
         .map(String::as_str)
         .collect();
     let unread = use_unread_watch_events(&pane.host, &shells, &visible_names);
-    let title_lengths = shells.iter().map(|shell| shell.title.len());
+    let titled = title_by_job(pane, &shells);
+    let title_lengths = titled.iter().map(|(shell, _)| shell.title.len());
     let tab_contents = title_lengths.chain(unread.values().map(|unread| unread.events));
     use_focus_and_tab_scroll(pane.host.session_id(), &visible.0, tab_contents.sum());
     let Some(active) = find_shell(&visible.0).or_else(|| shells.first()) else {
@@ -110,7 +112,7 @@ pub fn Terminal(pane: &PanelProps) -> Html {
     let other = other.filter(|shell| shell.name != active.name);
     let on_select = Callback::from(|name| _ = UiCommand::SelectShell(name).send());
     let row = TabBar {
-        tabs: Tab::for_shells(&shells, &unread, pane.words),
+        tabs: Tab::for_shells(&titled, &unread, pane.words),
         active: &active.name,
         split_shell: other.map(|shell| shell.name.as_str()),
         strings: pane.words,
@@ -134,7 +136,7 @@ pub fn Terminal(pane: &PanelProps) -> Html {
         html! {
             <div key={shell.name.clone()} class="half" data-beside={is_secondary.then_some("true")}
                 onfocusin={select_on_focus_callback(&on_select, shell, is_secondary)}>
-                if other.is_some() { { render_split_header(pane, shell, labels.as_ref()) } }
+                if other.is_some() { { render_split_header(pane, titled.iter().map(|(other, _)| other).find(|other| other.name == shell.name).unwrap_or(shell), labels.as_ref()) } }
                 <ShellBody host={pane.host.clone()} words={pane.words} active={shell.clone()}
                     follow={pane.follow.clone()} memory={memory.clone()} beside={is_secondary}
                     offers={is_secondary == (active.state != ShellState::Idle)}
@@ -159,6 +161,33 @@ pub fn Terminal(pane: &PanelProps) -> Html {
             <div class="halves">{ for shells.iter().filter(is_visible).map(half) }</div>
         </section>
     }
+}
+
+/// Returns the shells, each with whether it is titled with the name of the job that occupies it.
+fn title_by_job(pane: &PanelProps, shells: &[view::Shell]) -> Vec<(view::Shell, bool)> {
+    let jobs = ui_host::jobs::jobs_shown_by_name(&pane.host, pane.words);
+    let titled = |shell: &view::Shell| {
+        // A shell that its user has named keeps that name, and a Go program has its own title.
+        let is_named_by = |job: &Job| {
+            job.shell == shell.name
+                && !job.is_background
+                && !matches!(job.kind, JobKind::Program(_))
+        };
+        match jobs
+            .iter()
+            .find(|(job, _)| is_named_by(job) && shell.name.starts_with("shell "))
+        {
+            Some((_, name)) => (
+                view::Shell {
+                    title: name.clone(),
+                    ..shell.clone()
+                },
+                true,
+            ),
+            None => (shell.clone(), false),
+        }
+    };
+    shells.iter().map(titled).collect()
 }
 
 /// Focuses the prompt on startup, moves the focus from the second prompt to the active one when the

@@ -132,7 +132,8 @@ impl PromptEvents {
 
     /// Opens a pasted Go program in the editor, because programs run from files.
     fn open_pasted_go_program(&self, text: &str) {
-        if UiCommand::OpenGoProgram(text.to_owned()).send() {
+        if self.props.host.clock().is_learn_view && UiCommand::OpenGoProgram(text.to_owned()).send()
+        {
             return;
         }
         let Props {

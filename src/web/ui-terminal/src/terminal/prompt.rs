@@ -89,6 +89,18 @@ fn use_fill_command(events: &PromptEvents) {
             events.report_typing();
             true
         }
+        UiCommand::ProposeCommand(command) if events.props.id == "command" => {
+            events.propose(command.text.split_at(command.caret));
+            true
+        }
+        UiCommand::RunProposedCommand(text)
+            if events.props.id == "command" && events.field.text() == text =>
+        {
+            events.run_text(&text);
+            events.field.set_text("", "");
+            events.report_typing();
+            true
+        }
         _ => false,
     }));
 }

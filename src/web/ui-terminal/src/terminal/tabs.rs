@@ -21,22 +21,27 @@ pub(super) struct Tab {
     state: ShellState,
     /// Whether the shell runs a healthy, long-running Go program.
     is_serving: bool,
+    /// Whether the title is the name of a job.
+    is_job: bool,
     /// The number of watch events that arrived while the shell was hidden.
     unread_events: usize,
 }
 
 impl Tab {
-    /// Builds one tab for each shell.
+    /// Builds one tab for each shell, given with whether its title is the name of a job.
     pub(super) fn for_shells(
-        shells: &[Shell],
+        shells: &[(Shell, bool)],
         unread: &BTreeMap<String, UnreadEvents>,
         strings: &Strings,
     ) -> Vec<Self> {
         let unread_events =
             |shell: &Shell| unread.get(&shell.name).map_or(0, |unread| unread.events);
         let tabs = shells.iter();
-        tabs.map(|shell| Self::for_shell(shell, unread_events(shell), strings))
-            .collect()
+        tabs.map(|(shell, is_job)| Self {
+            is_job: *is_job,
+            ..Self::for_shell(shell, unread_events(shell), strings)
+        })
+        .collect()
     }
 
     fn for_shell(shell: &Shell, unread_events: usize, strings: &Strings) -> Self {
@@ -48,6 +53,7 @@ impl Tab {
             title,
             state: shell.state,
             is_serving: shell.serves,
+            is_job: false,
             unread_events,
         }
     }
@@ -121,10 +127,13 @@ fn render_tab_button(bar: &TabBar<'_>, tab: &Tab) -> Html {
             tabindex={if selected { "0" } else { "-1" }}
             data-testid={format!("shell-{}", tab.name)} title={tab.tooltip.clone()}
             aria-description="" onclick={choose}>
-            if tab.state == ShellState::Holding {
-                { icon(Glyph::Eye) }
+            // A job's name is shortened before its last word, which tells it from the others.
+            if let Some(space) = tab.title.rfind(' ').filter(|_| tab.is_job) {
+                <span class="tab-title" data-job="true"><span>{ &tab.title[..space] }</span>{ &tab.title[space..] }</span>
+            } else {
+                if tab.state == ShellState::Holding { { icon(Glyph::Eye) } }
+                <span class="tab-title">{ &tab.title }</span>
             }
-            <span class="tab-title">{ &tab.title }</span>
             if tab.unread_events > 0 {
                 <small class="tab-new">{ (bar.strings.terminal.new_events)(tab.unread_events) }</small>
             }

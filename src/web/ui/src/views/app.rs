@@ -17,7 +17,10 @@ use ui_base::{
 use ui_features::{link_notice::render_link_notice, outside, persistence};
 use ui_host::{
     PanelProps,
-    follow::{SelectionAction, SelectionHistory, SharedSelection, TraceTarget},
+    follow::{
+        SelectionAction, SelectionHistory, SharedSelection, Subject, TraceTarget, item_of_subject,
+        subject_of_item,
+    },
     host::{Host, Session, use_host_updates},
 };
 
@@ -115,22 +118,38 @@ fn use_focus_fork_and_run_button(host: &Host) {
 fn use_shared_selection(host: &Host) -> SharedSelection {
     let trail = use_reducer_eq(SelectionHistory::default);
     let member = use_state_eq(|| None::<usize>);
-    let (choose, walk) = {
-        let (select_dispatcher, step_dispatcher) = (trail.dispatcher(), trail.dispatcher());
-        let choose = use_callback((), move |next: TraceTarget, ()| {
-            select_dispatcher.dispatch(SelectionAction::Select(next));
-        });
-        (
-            choose,
-            use_callback((), move |step: SelectionAction, ()| {
-                step_dispatcher.dispatch(step);
-            }),
-        )
+    let subject = use_state_eq(|| None::<Subject>);
+    // Any other change of the selection decides what the inspector shows.
+    let walk = {
+        let (trail, subject) = (trail.dispatcher(), subject.setter());
+        use_callback((), move |action: SelectionAction, ()| {
+            subject.set(None);
+            trail.dispatch(action);
+        })
     };
-    let dispatcher = trail.dispatcher();
+    let choose = use_callback(walk.clone(), |next: TraceTarget, walk| {
+        walk.emit(SelectionAction::Select(next));
+    });
+    let inspect = {
+        let (host, trail, subject) = (host.clone(), trail.dispatcher(), subject.setter());
+        use_callback(*member, move |next: Option<Subject>, member| {
+            // Only the Workbench has other panels that follow the selection.
+            let followed = next.as_ref().filter(|_| host.mode() == Mode::Workbench);
+            let item = host.read(|session| {
+                item_of_subject(
+                    session,
+                    member.unwrap_or_else(|| session.best_informed_member()),
+                    followed,
+                )
+            });
+            trail.dispatch(SelectionAction::Select(item));
+            subject.set(next);
+        })
+    };
+    let clear = choose.clone();
+    // A selection means nothing in another session.
     use_effect_with(host.session_id(), move |_| {
-        // A selection means nothing in another session.
-        move || dispatcher.dispatch(SelectionAction::Select(TraceTarget::Nothing))
+        move || clear.emit(TraceTarget::Nothing)
     });
     let thing = trail.current();
     let look_at = {
@@ -138,7 +157,7 @@ fn use_shared_selection(host: &Host) -> SharedSelection {
         use_callback((), move |next: Option<usize>, ()| member.set(next))
     };
     let thread = Rc::new(host.read(|session| session.request_trace(&thing)));
-    SharedSelection {
+    let mut follow = SharedSelection {
         back: trail.peek(&SelectionAction::Back),
         forward: trail.peek(&SelectionAction::Forward),
         navigate: walk,
@@ -147,5 +166,11 @@ fn use_shared_selection(host: &Host) -> SharedSelection {
         member: member.unwrap_or_else(|| host.read(Session::best_informed_member)),
         select: choose,
         select_member: look_at,
+        subject: (*subject).clone(),
+        inspect,
+    };
+    if follow.subject.is_none() && host.mode() == Mode::Workbench {
+        follow.subject = subject_of_item(&follow);
     }
+    follow
 }

@@ -26,7 +26,10 @@ use ui_host::{
     use_panel_updates,
 };
 use ui_store::{leases::Leases, revisions::Revisions, storage::Storage, watchers::Watchers};
-use ui_terminal::{program::Program, requests::Requests};
+use ui_terminal::{
+    program::{self, Program},
+    requests::Requests,
+};
 
 /// The key under which the selected tab is saved with the session.
 const PANEL_STATE_KEY: &str = "inspector";
@@ -111,7 +114,13 @@ pub fn Inspector(pane: &PanelProps) -> Html {
     let selected_tab = use_selected_tab(&pane.host, first);
     // The search state lives here so that the search keeps running while another tab is selected.
     let search = use_search();
+    let host = pane.host.clone();
     use_command_handler(Callback::from(move |command| {
+        if let UiCommand::OpenGoProgram(text) = &command {
+            program::import_program(&host, program::DEFAULT_FILE_NAME, text);
+            select_and_focus(InspectorTab::Program);
+            return true;
+        }
         let UiCommand::SelectTabAt(index) = command else {
             return false;
         };

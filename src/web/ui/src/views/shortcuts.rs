@@ -52,7 +52,9 @@ fn on_escape(host: &Host, document: &Document, follow: &SharedSelection) -> Opti
         host.discard_deferred_action();
     } else if host.read(Session::is_in_past) {
         host.seek(Seek::Now);
-    } else if follow.selected != TraceTarget::Nothing {
+    } else if UiCommand::LeaveFuture.send() {
+        return Some(());
+    } else if follow.selected != TraceTarget::Nothing || follow.subject.is_some() {
         follow.select.emit(TraceTarget::Nothing);
     } else {
         return LayoutCommand::Unmaximize.send().then_some(());
@@ -153,18 +155,25 @@ pub fn use_shortcuts(host: &Host, follow: &SharedSelection, shortcuts_enabled: b
         handle_global_command(&command_host, &command)
     }));
     let (host, follow, keyboard) = (host.clone(), follow.clone(), use_focus_tracker());
-    use_effect_with((follow.selected.clone(), shortcuts_enabled), move |_| {
-        let listener = browser::window().map(|window| {
-            let options = EventListenerOptions::enable_prevent_default();
-            EventListener::new_with_options(&window, "keydown", options, move |event| {
-                let event: &KeyboardEvent = event.unchecked_ref();
-                if handle_global_keydown(&host, &follow, &keyboard, shortcuts_enabled, event)
-                    .is_some()
-                {
-                    event.prevent_default();
-                }
-            })
-        });
-        move || drop(listener)
-    });
+    use_effect_with(
+        (
+            follow.selected.clone(),
+            follow.subject.is_some(),
+            shortcuts_enabled,
+        ),
+        move |_| {
+            let listener = browser::window().map(|window| {
+                let options = EventListenerOptions::enable_prevent_default();
+                EventListener::new_with_options(&window, "keydown", options, move |event| {
+                    let event: &KeyboardEvent = event.unchecked_ref();
+                    if handle_global_keydown(&host, &follow, &keyboard, shortcuts_enabled, event)
+                        .is_some()
+                    {
+                        event.prevent_default();
+                    }
+                })
+            });
+            move || drop(listener)
+        },
+    );
 }

@@ -31,7 +31,8 @@ const CLICK_RETURNS_TO_PROMPT: &str = "button, summary, a[href], .scene, [data-e
 /// The selector for menus and dialogs, which keep the focus while they are open.
 const POPOVER_SELECTOR: &str = "[popover]";
 /// The selector for the element that gets the focus when a menu or dialog opens.
-const POPOVER_INITIAL_FOCUS: &str = "input, button:not([aria-disabled=true])";
+const POPOVER_INITIAL_FOCUS: &str =
+    "input, button:not([aria-disabled=true]), a[role=menuitem][data-route]";
 /// The selector for an open dialog that covers the app.
 const OPEN_DIALOG_SELECTOR: &str = ".dialog:popover-open";
 /// The selector for an editable text field inside a dialog.

@@ -40,6 +40,7 @@ params! {
     Error "error" Page "lessons",
     Task "task" Page "lessons",
     Sheet "sheet" Page "lessons",
+    Scene "scene" Page "learn",
     Puzzle "puzzle" Page "learn",
     Moves "moves" Page "",
     Fix "fix" Page "",

@@ -116,6 +116,7 @@ impl Route {
             .unwrap_or_else(|| match self.get(Param::Mode).as_deref() {
                 _ if self.has(Param::Door) || self.has(Param::Submissions) => Screen::Catalog,
                 _ if self.has(Param::Gallery) => Screen::Gallery,
+                _ if self.has(Param::Scene) => Screen::Playground,
                 Some("lessons") => Screen::Catalog,
                 Some("playground") => Screen::Playground,
                 None if self.has(Param::Lecture) => Screen::Slide,

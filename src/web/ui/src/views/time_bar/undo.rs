@@ -63,6 +63,9 @@ fn click_handler(
 /// Says what was undone, for as long as it can be redone.
 pub(crate) fn describe_undo(host: &Host, words: &Strings) -> Option<String> {
     let strings = &words.player;
+    if host.undone_start().is_some() {
+        return Some(words.scenes.undid_start.to_owned());
+    }
     host.can_redo()
         .then(|| match host.read(play::undone_command) {
             Some(command) => (strings.undid_command)(&shorten(&command)),

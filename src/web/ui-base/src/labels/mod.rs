@@ -1,5 +1,11 @@
 //! Shortens keys, values and durations to fit the space that the store diagram has for them.
 
+mod names;
+mod values;
+
+pub use names::shorten_names;
+pub use values::{ValueLabel, changed_fields, fit_value_labels};
+
 use crate::{
     drawing::{
         formatting,
@@ -7,11 +13,12 @@ use crate::{
     },
     i18n::store::Store as Words,
 };
-use session::view::{EntryAction, KeyVersion, RequestOutcome, StoreRow, WatchRow};
+use session::{
+    model::Row,
+    view::{EntryAction, RequestOutcome, WatchRow},
+};
 use units::Micros;
 
-/// The maximum number of bytes of a value to format. No row is wide enough for more.
-const MAX_VALUE_BYTES: usize = 240;
 /// The minimum useful length of a shortened label, in characters. A value that would have to be
 /// shortened to this length or less is omitted.
 const MIN_CHARS: usize = 3;
@@ -31,7 +38,7 @@ const TINT_SEED: u32 = 87;
 pub const REJECTED_TINT: &str = "tint-rejected no-effect";
 
 /// Returns a row's key without the prefix that its parent row already shows.
-pub fn row_name(row: &StoreRow) -> String {
+pub fn row_name(row: &Row) -> String {
     let own = row.key.get(row.shown_above..).filter(|own| !own.is_empty());
     formatting::escape_key(own.unwrap_or(&row.key))
 }
@@ -48,13 +55,17 @@ pub fn watch_key_label(watch: &WatchRow) -> String {
 
 /// Returns the indentation of a row's name in pixels, based on its depth and on whether it has a
 /// disclosure arrow.
-pub fn name_indent(row: &StoreRow) -> f64 {
-    row.depth as f64 * 14.0 + if row.prefix.is_some() { 14.0 } else { 0.0 }
+pub fn name_indent(row: &Row) -> f64 {
+    row.depth as f64 * 14.0 + if row.group.is_some() { 14.0 } else { 0.0 }
 }
 
-/// Returns the width of the key count after a prefix row's name, or 0 for a key row.
-pub fn key_count_width(row: &StoreRow) -> f64 {
-    let digits = row.prefix.as_ref().map(|prefix| prefix.keys.to_string());
+/// Returns the width of the key count after an expanded group's name, or 0 for any other row.
+pub fn key_count_width(row: &Row) -> f64 {
+    let digits = row
+        .group
+        .as_ref()
+        .filter(|group| group.is_open)
+        .map(|group| group.keys.to_string());
     digits.map_or(0.0, |digits| mono_width(&digits, 12.0) + 8.0)
 }
 
@@ -68,59 +79,33 @@ pub fn shorten_name_to_fit(name: &str, width: f64, font: f64) -> String {
     elide_middle(name, columns_in_width(width, font).max(MIN_CHARS))
 }
 
-/// Shortens a value to fit `width`. It first drops the prefix that all versions of the key share,
-/// and then truncates the end. Returns `None` if too little would remain.
-pub fn shorten_value_to_fit(
-    value: &KeyVersion,
-    versions: &[KeyVersion],
-    width: f64,
-    font: f64,
-) -> Option<String> {
-    let fits = |text: &str| mono_width(text, font) <= width;
-    let (full_text, omitted) = formatting::truncate_and_escape_bytes(&value.value, MAX_VALUE_BYTES);
-    if omitted == 0 && fits(&full_text) {
-        return Some(full_text);
+/// Returns as much of the start of `text` as fits, with an ellipsis if some is missing.
+fn truncate_to_fit(text: &str, width: f64, font: f64) -> String {
+    if mono_width(text, font) <= width {
+        return text.to_owned();
     }
-    if columns_in_width(width, font) <= MIN_CHARS {
-        return None;
-    }
-    let shared = common_prefix_len(&value.value, versions);
-    let (rest, omitted) =
-        formatting::truncate_and_escape_bytes(&value.value[shared..], MAX_VALUE_BYTES);
-    let mut text = if shared > 0 {
-        format!("…{rest}")
-    } else {
-        rest
-    };
-    if omitted > 0 || !fits(&text) {
-        let mut used = mono_width("…", font);
-        let fitting = text.chars().take_while(|ch| {
-            used += mono_width(ch.encode_utf8(&mut [0; 4]), font);
-            used <= width
-        });
-        text = fitting.chain(['…']).collect();
-    }
-    Some(text)
+    let mut used = mono_width("…", font);
+    let fitting = text.chars().take_while(|ch| {
+        used += mono_width(ch.encode_utf8(&mut [0; 4]), font);
+        used <= width
+    });
+    fitting.chain(['…']).collect()
 }
 
-/// Returns the length of the prefix that `value` shares with all differing versions, cut back to a
-/// word boundary. Returns 0 if the prefix is too short to be worth an ellipsis.
-fn common_prefix_len(value: &[u8], versions: &[KeyVersion]) -> usize {
-    let common = |other: &KeyVersion| {
-        value
-            .iter()
-            .zip(&other.value)
-            .take_while(|(a, b)| a == b)
-            .count()
-    };
-    let others = versions.iter().filter(|other| other.value != value);
-    let shared = &value[..others.map(common).min().unwrap_or(0)];
-    let separator = shared
+fn common_prefix_len(one: &[u8], other: &[u8]) -> usize {
+    one.iter().zip(other).take_while(|(a, b)| a == b).count()
+}
+
+/// Returns the start of the word that contains offset `at`, but at most `reach` bytes before it.
+/// The offset is never inside a UTF-8 character.
+fn word_start(text: &[u8], at: usize, reach: usize) -> usize {
+    let is_separator = |byte: &u8| byte.is_ascii_punctuation() || byte.is_ascii_whitespace();
+    let start = text[..at]
         .iter()
-        .rposition(|byte| byte.is_ascii_punctuation() || *byte == b' ');
-    separator
-        .map(|index| index + 1)
-        .filter(|length| *length > MIN_CHARS)
+        .rposition(is_separator)
+        .map_or(0, |index| index + 1);
+    (0..=start.max(at.saturating_sub(reach)))
+        .rfind(|index| text.get(*index).is_none_or(|byte| byte & 0xc0 != 0x80))
         .unwrap_or(0)
 }
 
@@ -202,39 +187,6 @@ pub fn mark_outcome(
 mod tests {
     use super::*;
 
-    fn fit_first_value(values: &[&'static [u8]], columns: usize) -> Option<String> {
-        let version = |value: &&'static [u8]| KeyVersion {
-            value: (*value).into(),
-            ..KeyVersion::default()
-        };
-        let all: Vec<KeyVersion> = values.iter().map(version).collect();
-        shorten_value_to_fit(
-            &all[0],
-            &all,
-            mono_width("0", 10.0) * columns as f64 + 0.1,
-            10.0,
-        )
-    }
-
-    #[test]
-    fn long_value_drops_common_prefix_before_truncating_its_end() {
-        let versions: [&[u8]; 2] = [br#"{"phase":"Running"}"#, br#"{"phase":"Pending"}"#];
-        assert_eq!(
-            fit_first_value(&versions, 19).as_deref(),
-            Some(r#"{"phase":"Running"}"#)
-        );
-        assert_eq!(
-            fit_first_value(&versions, 12).as_deref(),
-            Some(r#"…Running"}"#)
-        );
-        assert_eq!(fit_first_value(&versions, 6).as_deref(), Some("…Runn…"));
-        assert_eq!(
-            fit_first_value(&versions[..1], 6).as_deref(),
-            Some(r#"{"pha…"#)
-        );
-        assert_eq!(fit_first_value(&versions, 3), None);
-    }
-
     #[test]
     fn example_keys_shown_together_get_different_tints() {
         assert_eq!(tint_class(b"hello"), "tint-blue");
@@ -251,17 +203,5 @@ mod tests {
             tints.sort_unstable();
             assert!(tints.windows(2).all(|pair| pair[0] != pair[1]), "{keys}");
         }
-    }
-
-    #[test]
-    fn escaped_bytes_and_cjk_values_are_fitted_by_display_width() {
-        assert_eq!(
-            fit_first_value(&[b"\xff\x00"], 8).as_deref(),
-            Some(r"\xff\x00")
-        );
-        assert_eq!(
-            fit_first_value(&["你好世界你好".as_bytes()], 6).as_deref(),
-            Some("你好世…")
-        );
     }
 }

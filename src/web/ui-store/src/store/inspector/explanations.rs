@@ -8,7 +8,7 @@ use units::LeaseId;
 /// Locates the key's generation (its lifetime from creation to deletion) that began at revision
 /// `create_revision`. Returns its 1-based number (`None` if the key's history is incomplete) and
 /// the tombstone that ended the previous generation, if known.
-pub fn find_generation(
+fn find_generation(
     detail: &KeyDetail,
     create_revision: u64,
 ) -> (Option<usize>, Option<&HistoryRow>) {
@@ -19,25 +19,25 @@ pub fn find_generation(
 }
 
 /// Returns a sentence that explains the key's `create_revision`.
-pub fn explain_create_revision(detail: &KeyDetail, strings: &Strings) -> String {
+pub(super) fn explain_create_revision(detail: &KeyDetail, strings: &Strings) -> String {
     let (number, tombstone) = find_generation(detail, detail.create);
     let tombstone = tombstone.map(|tombstone| tombstone.revision.to_string());
     (strings.keys.explain_create_revision)(&format!("r{}", detail.create), tombstone, number)
 }
 
 /// Returns a sentence that explains the key's `mod_revision`.
-pub fn explain_mod_revision(detail: &KeyDetail, strings: &Strings) -> String {
+pub(super) fn explain_mod_revision(detail: &KeyDetail, strings: &Strings) -> String {
     let entry = detail.index.map(|index| index.to_string());
     (strings.keys.explain_mod_revision)(&format!("r{}", detail.modified), entry, detail.at.sub)
 }
 
 /// Returns a sentence that explains the key's `version`.
-pub fn explain_version(detail: &KeyDetail, strings: &Strings) -> String {
+pub(super) fn explain_version(detail: &KeyDetail, strings: &Strings) -> String {
     (strings.keys.explain_version)(detail.version, &format!("r{}", detail.create))
 }
 
 /// Returns a sentence that explains why the key is or is not attached to a lease.
-pub fn explain_lease(detail: &KeyDetail, strings: &Strings) -> String {
+pub(super) fn explain_lease(detail: &KeyDetail, strings: &Strings) -> String {
     let at = detail.at.to_string();
     if detail.lease != LeaseId::NONE {
         let time_left = detail.lease_left.map(format_countdown);

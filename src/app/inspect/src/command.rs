@@ -1,0 +1,165 @@
+//! Writes a request as a command for the prompt, and as a Go program.
+
+use std::fmt::Write as _;
+
+use etcd::api::{PutRequest, Request};
+use forms::{ClientRequest, Unrepresentable};
+use session::Session;
+
+/// The length of the longest command that a user can be expected to review before running it.
+const COMMAND_BYTES_MAX: usize = 8_000;
+
+/// The text to put at the prompt.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Command {
+    pub text: String,
+    /// The byte offset of the caret. It is at the end of the value if the user is meant to edit that.
+    pub caret: usize,
+}
+
+/// Why an action has no command.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Unavailable {
+    /// A command-line argument cannot contain a NUL byte.
+    NulInKey,
+    /// `etcdctl watch` takes everything after `--` for a program to run.
+    DashInWatchedKey,
+    TooLong,
+    /// Ctrl-C does not reach a job that was started with `&`.
+    BackgroundJob,
+}
+
+impl Command {
+    pub const fn new(text: String) -> Self {
+        Self {
+            caret: text.len(),
+            text,
+        }
+    }
+}
+
+/// Returns the client address of every member.
+pub(crate) fn all_endpoints(session: &Session) -> Vec<String> {
+    let members = session.world().nodes().filter(|node| node.is_member());
+    members
+        .map(|node| sim::normalized_host_port(&node.member().client_url))
+        .collect()
+}
+
+/// Writes requests for one shell.
+pub(crate) struct Writer<'a> {
+    pub(crate) session: &'a Session,
+    pub(crate) shell: &'a str,
+}
+
+impl Writer<'_> {
+    /// A stream lists every endpoint, so that it survives the loss of a member.
+    pub(crate) fn command(&self, request: &ClientRequest) -> Result<Command, Unavailable> {
+        let text = match request {
+            // No form of the command is shorter than the value.
+            ClientRequest::Call(Request::Put(put)) if put.value.len() > COMMAND_BYTES_MAX => {
+                return Err(Unavailable::TooLong);
+            }
+            ClientRequest::Call(Request::Put(put)) if put.value.contains(&0) => {
+                self.put_from_stdin(put)?
+            }
+            ClientRequest::Call(_) => self.etcdctl(request)?,
+            ClientRequest::Watch(_) | ClientRequest::KeepAlive(_) => {
+                self.etcdctl(request)? + &self.endpoints_flag()
+            }
+        };
+        if text.len() > COMMAND_BYTES_MAX {
+            return Err(Unavailable::TooLong);
+        }
+        let caret = match request {
+            ClientRequest::Call(Request::Put(put))
+                if !put.ignore_value && !put.value.contains(&0) =>
+            {
+                end_of_value(&text)
+            }
+            _ => text.len(),
+        };
+        Ok(Command { text, caret })
+    }
+
+    fn etcdctl(&self, request: &ClientRequest) -> Result<String, Unavailable> {
+        forms::etcdctl(request, self.session.world().config().flags.release).map_err(|error| {
+            match error {
+                Unrepresentable::Nul => Unavailable::NulInKey,
+                _ => Unavailable::DashInWatchedKey,
+            }
+        })
+    }
+
+    /// etcdctl rejects the flag if the variable is set too.
+    fn endpoints_flag(&self) -> String {
+        let has_variable = self
+            .session
+            .environment(self.shell)
+            .iter()
+            .any(|(name, _)| name == "ETCDCTL_ENDPOINTS");
+        match has_variable {
+            true => String::new(),
+            false => format!(" --endpoints={}", all_endpoints(self.session).join(",")),
+        }
+    }
+
+    fn put_from_stdin(&self, put: &PutRequest) -> Result<String, Unavailable> {
+        let mut format = String::new();
+        for byte in &put.value {
+            match byte.is_ascii_alphanumeric() || b" .,:/=_{}[]\"".contains(byte) {
+                true => format.push(char::from(*byte)),
+                false => write!(format, "\\{byte:03o}").expect("writing to a String cannot fail"),
+            }
+        }
+        let key = forms::quoting::shell_quote(&put.key).map_err(|_| Unavailable::NulInKey)?;
+        let flag = if put.ignore_lease {
+            " --ignore-lease"
+        } else {
+            ""
+        };
+        let separator = if put.key.starts_with(b"-") { " --" } else { "" };
+        Ok(format!(
+            "printf '{format}' | etcdctl put{flag}{separator} {key}"
+        ))
+    }
+
+    /// Returns a complete program that sends the request with clientv3, and prints the result.
+    pub(crate) fn go_program(&self, request: &ClientRequest) -> Option<String> {
+        let call = forms::go_call(request, "").ok()?;
+        let checked = |print: &str| {
+            format!("resp, err := {call}\n\tif err != nil {{\n\t\tlog.Fatal(err)\n\t}}\n\t{print}")
+        };
+        let body = match request {
+            ClientRequest::Watch(_) => format!(
+                "for resp := range {call} {{\n\t\tif resp.Err() != nil {{\n\t\t\tlog.Fatal(resp.Err())\n\t\t}}\n\t\t\
+                 for _, ev := range resp.Events {{\n\t\t\tfmt.Printf(\"%s %s %s\\n\", ev.Type, ev.Kv.Key, ev.Kv.Value)\n\t\t}}\n\t}}"
+            ),
+            ClientRequest::KeepAlive(_) => {
+                checked("for renewal := range resp {\n\t\tfmt.Println(\"TTL\", renewal.TTL)\n\t}")
+            }
+            ClientRequest::Call(request) => checked(match request {
+                Request::Range(_) => {
+                    "for _, kv := range resp.Kvs {\n\t\tfmt.Printf(\"%s = %s\\n\", kv.Key, kv.Value)\n\t}"
+                }
+                Request::DeleteRange(_) => "fmt.Println(\"deleted\", resp.Deleted)",
+                Request::Txn(_) => "fmt.Println(\"succeeded\", resp.Succeeded)",
+                Request::LeaseGrant(_) => "fmt.Printf(\"lease %x\\n\", resp.ID)",
+                Request::LeaseKeepAlive(_) => "fmt.Println(\"TTL\", resp.TTL)",
+                _ => "fmt.Println(\"revision\", resp.Header.Revision)",
+            }),
+        };
+        let endpoints = all_endpoints(self.session).join("\", \"");
+        Some(
+            include_str!("program.go.txt")
+                .replace("ENDPOINTS", &endpoints)
+                .replace("BODY", &body),
+        )
+    }
+}
+
+/// Returns the offset in a put command that is at the end of the value, inside any quotes.
+fn end_of_value(command: &str) -> usize {
+    let arguments = command.strip_suffix(" --ignore-lease").unwrap_or(command);
+    arguments.strip_suffix('\'').unwrap_or(arguments).len()
+}

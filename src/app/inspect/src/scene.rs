@@ -1,0 +1,133 @@
+//! The playground's scenes. Each is a few ordinary commands on a new cluster.
+
+use crate::command::all_endpoints;
+use session::{Action, FIRST_SHELL, Refusal, Session};
+use units::Micros;
+
+/// The simulated time that each command gets. A command on a healthy cluster needs a few milliseconds.
+const TIME_PER_COMMAND: Micros = Micros::from_ms(100);
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Scene {
+    Config,
+    Discovery,
+    Lock,
+    PubSub,
+    Election,
+    Queue,
+    Balancing,
+}
+
+impl Scene {
+    pub const ALL: [Self; 7] = [
+        Self::Config,
+        Self::Discovery,
+        Self::Lock,
+        Self::PubSub,
+        Self::Election,
+        Self::Queue,
+        Self::Balancing,
+    ];
+
+    /// Returns the value of the URL parameter `scene`.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Config => "config",
+            Self::Discovery => "discovery",
+            Self::Lock => "lock",
+            Self::PubSub => "pubsub",
+            Self::Election => "election",
+            Self::Queue => "queue",
+            Self::Balancing => "balancing",
+        }
+    }
+
+    pub fn from_name(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|scene| scene.name() == name)
+    }
+
+    /// Returns one command per line. A line that starts with `>` runs in a new shell, with every
+    /// endpoint. `$LEASE` stands for the ID of the latest lease.
+    const fn commands(self) -> &'static str {
+        match self {
+            Self::Config => {
+                r#"put /config/app '{"db":"pg-1","pool":20,"timeout":30,"debug":false}'
+                put /config/app '{"db":"pg-1","pool":50,"timeout":30,"debug":false}'
+                put /flags/checkout on
+                put /config/app '{"db":"pg-2","pool":50,"timeout":30,"debug":false}'
+                put /config/app '{"db":"pg-2","pool":0,"timeout":30,"debug":true}'"#
+            }
+            Self::Discovery => {
+                "> watch /services/ --prefix
+                lease grant 20
+                put /services/web/1 10.0.0.1:80 --lease=$LEASE
+                > lease keep-alive $LEASE
+                lease grant 20
+                put /services/web/2 10.0.0.2:80 --lease=$LEASE
+                lease grant 30
+                put /services/web/3 10.0.0.3:80 --lease=$LEASE
+                > lease keep-alive $LEASE"
+            }
+            Self::Lock => {
+                "> lock /report
+                > lock /report
+                > lock /report
+                get /report/ --prefix --sort-by=CREATE --limit=1 --keys-only"
+            }
+            Self::PubSub => {
+                "> watch /news/ --prefix
+                > watch /news/sports/ --prefix
+                put /news/sports/1 kickoff
+                put /news/weather/1 rain"
+            }
+            Self::Election => {
+                "> elect /scheduler node-a
+                > elect /scheduler node-b
+                get /scheduler/ --prefix --sort-by=CREATE --limit=1"
+            }
+            Self::Queue => {
+                "put /queue/7f3a resize-photo
+                put /queue/19c0 send-email
+                put /queue/b442 build-report
+                get /queue/ --prefix --sort-by=CREATE --limit=1"
+            }
+            Self::Balancing => {
+                "put /load/web-1 072
+                put /load/web-2 015
+                put /load/web-3 140
+                get /load/ --prefix --sort-by=VALUE --limit=1"
+            }
+        }
+    }
+
+    /// Runs the scene's commands on a new cluster.
+    ///
+    /// # Errors
+    /// Fails if the session rejects an input.
+    pub fn build(self, config: sim::Config) -> Result<Session, Refusal> {
+        let mut session = Session::with_ready_cluster(config);
+        for line in self.commands().lines().map(str::trim) {
+            let line = line.replace(
+                "$LEASE",
+                &session.variable(FIRST_SHELL, "LEASE").unwrap_or_default(),
+            );
+            let (shell, line) = match line.strip_prefix("> ") {
+                Some(job) => {
+                    let name = session.free_shell_name();
+                    session.apply(Action::OpenShell { name: name.clone() })?;
+                    (
+                        name,
+                        format!(
+                            "etcdctl {job} --endpoints={}",
+                            all_endpoints(&session).join(",")
+                        ),
+                    )
+                }
+                None => (FIRST_SHELL.to_owned(), format!("etcdctl {line}")),
+            };
+            session.apply(Action::Submit { shell, line })?;
+            session.apply(Action::Advance(TIME_PER_COMMAND))?;
+        }
+        Ok(session)
+    }
+}

@@ -1,0 +1,8 @@
+//! The view models that only the web app uses. Unlike those in [`crate::view`], they are not
+//! released API, so they can change with the pictures.
+
+mod jobs;
+mod store;
+
+pub use jobs::{Job, JobKind, Renewal};
+pub use store::{Group, GroupStep, LeaseModel, ModelQuery, Row, StaleRead, StoreModel};

@@ -1,0 +1,97 @@
+//! Strings for the playground's scenes.
+
+use inspect::scene::Scene;
+
+const fn english(scene: Scene) -> [&'static str; 2] {
+    match scene {
+        Scene::Config => [
+            "Config history",
+            "The last write set the pool size to 0. Select `/config/app`, find the last good version, and restore it.",
+        ],
+        Scene::Discovery => [
+            "Service discovery",
+            "A server is listed while its lease lasts, and one has stopped renewing. Drag the handle past “now” to see it drop out.",
+        ],
+        Scene::Lock => [
+            "A lock",
+            "Three workers want one lock, and the oldest key holds it. Select lease A and stop its client. Who is next?",
+        ],
+        Scene::PubSub => [
+            "Publish and subscribe",
+            "Select a watch and stop it. Put a key under `/news/sports/`, then watch from where it stopped to get what it missed.",
+        ],
+        Scene::Election => [
+            "Leader election",
+            "Two schedulers campaign, and the oldest key wins. This is your leader, not Raft's. Select lease A and stop its client.",
+        ],
+        Scene::Queue => [
+            "A work queue",
+            "The oldest key is the next job. Claim it with `del /queue/7f3a`, twice. Only the worker that gets 1 has the job.",
+        ],
+        Scene::Balancing => [
+            "Load balancing",
+            "Clients pick the server with the lowest value. Change web-2 to `9` and repeat the `get`. Values sort as text, not numbers.",
+        ],
+    }
+}
+
+const fn chinese(scene: Scene) -> [&'static str; 2] {
+    match scene {
+        Scene::Config => [
+            "配置历史",
+            "最后一次写入把 pool 设成了 0。选中 `/config/app`，找到上一个正常的版本并恢复它。",
+        ],
+        Scene::Discovery => [
+            "服务发现",
+            "租约还在，服务器就在列表里。有一台已经停止续约。把滑块拖到“现在”右边，看它何时消失。",
+        ],
+        Scene::Lock => [
+            "分布式锁",
+            "三个 worker 争一把锁，最早创建的 key 持有它。选中租约 A，停止它的客户端。轮到谁了？",
+        ],
+        Scene::PubSub => [
+            "发布与订阅",
+            "选中一个监听并停止它。在 `/news/sports/` 下写入一个 key，再从停下的位置继续监听，就能补上错过的消息。",
+        ],
+        Scene::Election => [
+            "选主",
+            "两个调度器参选，最早创建的 key 获胜。这是应用的主节点，不是 Raft 的 Leader。选中租约 A，停止它的客户端。",
+        ],
+        Scene::Queue => [
+            "任务队列",
+            "最早创建的 key 就是下一个任务。运行两次 `del /queue/7f3a` 来领取它：只有得到 1 的 worker 领到了任务。",
+        ],
+        Scene::Balancing => [
+            "负载均衡",
+            "客户端选择值最小的服务器。把 web-2 改成 `9`，再运行一次那条 `get`。值按文本排序，不按数值。",
+        ],
+    }
+}
+
+texts! {
+    pub struct Scenes;
+
+    menu: &'static str = "Scenes", "场景";
+
+    /// Returns a scene's title, and the thing to try in it.
+    scene: fn(Scene) -> [&'static str; 2] = english, chinese;
+
+    empty_cluster: fn(usize) -> String =
+        |count| format!("Empty cluster, {count} servers"),
+        |count| format!("空集群，{count} 台");
+
+    /// Takes the number of members and the revision.
+    earlier_cluster: fn(usize, u64) -> String =
+        |count, revision| format!("Earlier cluster, {count} servers, revision {revision}"),
+        |count, revision| format!("之前的集群，{count} 台，revision {revision}");
+
+    unknown: fn(&str) -> String =
+        |name| format!("There is no scene named “{name}”. Choose one from the Scenes menu."),
+        |name| format!("没有名为“{name}”的场景。请从“场景”菜单中选择。");
+
+    started_over: &'static str =
+        "This is a new cluster. Undo returns to your last one.",
+        "已换成新集群。点“撤销”可以回到原来的集群。";
+
+    undid_start: &'static str = "Undid the switch to a new cluster.", "已撤销，回到了原来的集群。";
+}

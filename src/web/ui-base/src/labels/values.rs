@@ -1,0 +1,280 @@
+//! Labels the successive values of a key. A value that does not fit shows the fields that changed.
+
+use super::{MIN_CHARS, columns_in_width, common_prefix_len, truncate_to_fit, word_start};
+use crate::{
+    drawing::{formatting::truncate_and_escape_bytes, geometry::text::mono_width},
+    i18n::store::Store as Words,
+};
+
+/// The maximum number of bytes of a value to format. No row is wide enough for more.
+const LABEL_BYTES_MAX: usize = 240;
+/// The number of bytes before and after the first difference in which changed fields are looked for.
+const COMPARED_BYTES_MAX: usize = 2_000;
+
+/// The ways to label one value.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct ValueLabel {
+    /// Labels that are used only whole, longest first. The first is the value itself.
+    choices: Vec<String>,
+    /// The value from the word in which it differs from its neighbor. It can be cut short.
+    from_word: String,
+    /// The value from the character in which it differs.
+    from_difference: String,
+    /// The width of a label that names a changed field, at font size 1.
+    field_width: Option<f64>,
+    is_same_as_previous: bool,
+}
+
+fn escape(bytes: &[u8]) -> String {
+    let (text, omitted) = truncate_and_escape_bytes(bytes, LABEL_BYTES_MAX);
+    if omitted > 0 { text + "…" } else { text }
+}
+
+/// Splits JSON, YAML or `name=value` pairs into fields, without parsing them.
+fn split_fields(value: &[u8]) -> Vec<&[u8]> {
+    let (mut is_quoted, mut is_escaped) = (false, false);
+    let fields = value.split(|byte| {
+        is_quoted = (is_quoted != (*byte == b'"' && !is_escaped)) && *byte != b'\n';
+        is_escaped = *byte == b'\\' && !is_escaped;
+        !is_quoted && b",;&{}[]\n".contains(byte)
+    });
+    fields
+        .map(<[u8]>::trim_ascii)
+        .filter(|field| !field.is_empty())
+        .collect()
+}
+
+/// Returns the fields of `value` that `other` does not have, or none if it has only one field.
+pub fn changed_fields(value: &[u8], other: &[u8]) -> Vec<String> {
+    let shared = common_prefix_len(value, other);
+    let near = shared.saturating_sub(COMPARED_BYTES_MAX)..shared + COMPARED_BYTES_MAX;
+    let [own, others] = [value, other].map(|bytes| {
+        let mut fields = split_fields(&bytes[near.start..near.end.min(bytes.len())]);
+        // The last field is incomplete.
+        fields.pop_if(|_| near.end < bytes.len());
+        fields
+    });
+    let is_changed = |(index, field): &(usize, &&[u8])| match own.len() == others.len() {
+        true => others[*index] != **field,
+        false => !others.contains(field),
+    };
+    let changed = own
+        .iter()
+        .enumerate()
+        .filter(is_changed)
+        .filter(|_| own.len() > 1);
+    changed.map(|(_, field)| escape(field)).collect()
+}
+
+impl ValueLabel {
+    /// Returns the labels of a key's values, each given with the revision that wrote it, oldest first.
+    pub fn for_values(values: &[(u64, &[u8])], strings: &Words) -> Vec<Self> {
+        let label = |(index, &(_, value)): (usize, &(u64, &[u8]))| {
+            let (earlier, later) = values.split_at(index);
+            // The first value shows the field that changes next.
+            let neighbor = earlier
+                .iter()
+                .rev()
+                .chain(later)
+                .find(|(_, other)| *other != value);
+            let mut label = Self::compared_with(value, neighbor.map(|(_, other)| *other));
+            if let Some((revision, _)) = earlier.iter().find(|(_, other)| *other == value) {
+                let [long, short] = (strings.same_as)(*revision);
+                label.field_width = Some(mono_width(&short, 1.0));
+                label.choices = vec![escape(value), long, short];
+                label.is_same_as_previous = earlier[index - 1].1 == value;
+            } else if let Some((_, previous)) = earlier.last() {
+                label.count_changed_fields(value, previous);
+            }
+            label
+        };
+        values.iter().enumerate().map(label).collect()
+    }
+
+    fn compared_with(value: &[u8], neighbor: Option<&[u8]>) -> Self {
+        let shared = neighbor
+            .map_or(0, |other| common_prefix_len(value, other))
+            .min(value.len().saturating_sub(1));
+        let tail = |start: usize, min: usize| match start > min {
+            true => format!("…{}", escape(&value[start..])),
+            false => escape(value),
+        };
+        let mut label = Self {
+            choices: vec![escape(value)],
+            from_word: tail(word_start(value, shared, 8), MIN_CHARS),
+            from_difference: tail(word_start(value, shared, 0), 0),
+            ..Self::default()
+        };
+        if let Some(field) =
+            neighbor.and_then(|other| changed_fields(value, other).into_iter().next())
+        {
+            label.show_field(&field, "");
+        }
+        label
+    }
+
+    fn count_changed_fields(&mut self, value: &[u8], previous: &[u8]) {
+        let mut fields = changed_fields(value, previous);
+        if fields.is_empty() {
+            fields.extend(
+                changed_fields(previous, value)
+                    .iter()
+                    .map(|removed| format!("−{removed}")),
+            );
+        }
+        if let [first, more @ ..] = &fields[..] {
+            self.choices.truncate(1);
+            self.choices.push(format!("…{}", fields.join(",")));
+            self.show_field(
+                first,
+                &if more.is_empty() {
+                    String::new()
+                } else {
+                    format!(" +{}", more.len())
+                },
+            );
+        }
+    }
+
+    fn show_field(&mut self, field: &str, more: &str) {
+        let bare = format!("…{}{more}", field.replace('"', "").replace(": ", ":"));
+        self.field_width = Some(mono_width(&bare, 1.0));
+        self.choices.extend([format!("…{field}{more}"), bare]);
+        // A removed field has no value to show.
+        if let Some((_, value)) = field
+            .split_once([':', '='])
+            .filter(|_| !field.starts_with('−'))
+        {
+            self.choices.push(format!("…{}{more}", value.trim()));
+        }
+    }
+
+    /// Returns the width of the whole value at font size 1.
+    pub fn whole_width(&self) -> f64 {
+        mono_width(&self.choices[0], 1.0)
+    }
+
+    /// Returns the width at font size 1 from which the label names what changed, if it ever does.
+    pub const fn field_width(&self) -> Option<f64> {
+        self.field_width
+    }
+
+    fn fit(&self, width: f64, font: f64) -> Option<String> {
+        let whole = self
+            .choices
+            .iter()
+            .find(|choice| mono_width(choice, font) <= width)
+            .cloned();
+        whole.or_else(|| {
+            (columns_in_width(width, font) > MIN_CHARS)
+                .then(|| truncate_to_fit(&self.from_word, width, font))
+        })
+    }
+}
+
+/// Fits each label into a width at a font size. A value gets no label if there is too little room,
+/// or if its label would be that of a different value next to it.
+pub fn fit_value_labels(labels: &[ValueLabel], room: &[(f64, f64)]) -> Vec<Option<String>> {
+    let mut texts: Vec<Option<String>> = Vec::new();
+    for (label, &(width, font)) in labels.iter().zip(room) {
+        let is_distinct = |text: &String| {
+            label.is_same_as_previous || texts.last().is_none_or(|last| last.as_ref() != Some(text))
+        };
+        let text = label.fit(width, font).map(|text| match is_distinct(&text) {
+            true => text,
+            false => truncate_to_fit(&label.from_difference, width, font),
+        });
+        texts.push(text.filter(is_distinct));
+    }
+    texts
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use units::Rng;
+
+    fn fit(values: &[&str], columns: u64) -> Vec<String> {
+        let values: Vec<(u64, &[u8])> = (2..)
+            .zip(values.iter().map(|value| value.as_bytes()))
+            .collect();
+        let labels = ValueLabel::for_values(&values, &crate::i18n::store::EN);
+        let room = vec![(mono_width("0", 10.0) * columns as f64 + 0.1, 10.0); labels.len()];
+        fit_value_labels(&labels, &room)
+            .into_iter()
+            .map(Option::unwrap_or_default)
+            .collect()
+    }
+
+    #[test]
+    fn json_that_does_not_fit_shows_its_changed_fields() {
+        let values = [
+            r#"{"db":"pg-1","pool":20,"debug":false}"#,
+            r#"{"db":"pg-1","pool":50,"debug":false}"#,
+            r#"{"db":"pg-2","pool":50,"debug":true}"#,
+            r#"{"db":"pg-2","pool":50}"#,
+            r#"{"db":"pg-1","pool":20,"debug":false}"#,
+        ];
+        assert_eq!(fit(&values, 40), values);
+        assert_eq!(
+            fit(&values, 16),
+            [
+                r#"…"pool":20"#,
+                r#"…"pool":50"#,
+                r#"…"db":"pg-2" +1"#,
+                r#"…−"debug":true"#,
+                "same as rev 2"
+            ]
+        );
+        assert_eq!(fit(&values, 8)[..2], ["…pool:20", "…pool:50"]);
+    }
+
+    #[test]
+    fn plain_text_drops_what_its_versions_share() {
+        assert_eq!(
+            fit(
+                &["state of the pod is Running", "state of the pod is Pending"],
+                6
+            ),
+            ["…Runn…", "…Pend…"]
+        );
+        assert_eq!(fit(&["a single long value"], 6), ["a sin…"]);
+        assert_eq!(fit(&["你好世界你好"], 6), ["你好世…"]);
+        assert_eq!(fit(&["a single long value"], 3), [""]);
+    }
+
+    #[test]
+    fn different_neighbors_never_get_the_same_label() {
+        let parts = [
+            "1",
+            "10",
+            "true",
+            "\"订单\"",
+            "\"订购\"",
+            "\"aaaaaaaaaaaaaaaaaaaab\"",
+            "\"aaaaaaaaaaaaaaaaaaaac\"",
+        ];
+        for seed in 0..300 {
+            let (mut rng, mut fields) = (Rng::new(seed), ["1"; 4]);
+            let mut next = || {
+                fields[rng.below(4) as usize] = parts[rng.below(parts.len() as u64) as usize];
+                format!(
+                    r#"{{"timeout":{},"timeout_ms":{},"a":{{"x":{}}},"b":{{"x":{}}}}}"#,
+                    fields[0], fields[1], fields[2], fields[3]
+                )
+            };
+            let values: Vec<String> = (0..8).map(|_| next()).collect();
+            let labels = fit(
+                &Vec::from_iter(values.iter().map(String::as_str)),
+                4 + seed % 20,
+            );
+            for index in 1..values.len() {
+                let is_alike = labels[index] == labels[index - 1] && !labels[index].is_empty();
+                assert!(
+                    !is_alike || values[index] == values[index - 1],
+                    "seed {seed}: {labels:?}"
+                );
+            }
+        }
+    }
+}

@@ -1,0 +1,49 @@
+//! Gives each job the one name that the terminal, the cluster diagram and the inspector show. The
+//! shell keeps its own name, because that is part of the state hash.
+
+use crate::host::{Host, Session};
+use session::model::{Job, JobKind};
+use ui_base::{
+    drawing::{formatting::escape_key, geometry::text::elide_middle},
+    i18n::Strings,
+};
+
+const KEY_COLUMNS_MAX: usize = 16;
+
+fn describe(kind: &JobKind, words: &Strings) -> String {
+    match kind {
+        JobKind::Renewing { letter } => (words.store.renewing)(letter),
+        JobKind::Watching { key } if key[..] == [0] => (words.inspector.watching)("…"),
+        JobKind::Watching { key } => {
+            (words.inspector.watching)(&elide_middle(&escape_key(key), KEY_COLUMNS_MAX))
+        }
+        JobKind::Lock { letter, is_waiting } => (words.inspector.lock_job)(letter, *is_waiting),
+        JobKind::Election { letter, is_waiting } => {
+            (words.inspector.election_job)(letter, *is_waiting)
+        }
+        JobKind::Program(title) => title.clone(),
+    }
+}
+
+/// Returns the jobs with their names. Jobs that do the same are numbered.
+pub fn named_jobs(host: &Host, words: &Strings) -> Vec<(Job, String)> {
+    let jobs = host.read(Session::jobs);
+    let names: Vec<String> = jobs.iter().map(|job| describe(&job.kind, words)).collect();
+    let number = |(index, job)| match names[..index]
+        .iter()
+        .filter(|name| **name == names[index])
+        .count()
+    {
+        0 => (job, names[index].clone()),
+        earlier => (job, format!("{} ({})", names[index], earlier + 1)),
+    };
+    jobs.into_iter().enumerate().map(number).collect()
+}
+
+/// Like [`named_jobs`], but empty in a lesson or the tour, whose text refers to shells.
+pub fn jobs_shown_by_name(host: &Host, words: &Strings) -> Vec<(Job, String)> {
+    match host.read(Session::is_guided) || host.is_display_only() || host.has_started_stages() {
+        true => Vec::new(),
+        false => named_jobs(host, words),
+    }
+}

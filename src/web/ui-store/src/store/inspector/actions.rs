@@ -1,0 +1,144 @@
+//! The inspector's actions. A press puts the command at the prompt, and a second one runs it. In Go
+//! mode, a press shows the request as a clientv3 program instead.
+
+use yew::prelude::*;
+
+use inspect::{Action, ActionKind, Step, Subject};
+use ui_base::{
+    command::{LayoutCommand, PanelId, UiCommand},
+    components::{Button, Segmented, Size},
+    platform::announce::Announcement,
+};
+use ui_host::{PanelProps, host::Host, visible_shells::active_shell_name};
+
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct Props {
+    pub(super) pane: PanelProps,
+    pub(super) subject: Subject,
+    pub(super) member: usize,
+    /// Changes whenever the actions may have.
+    pub(super) stamp: (u64, u32, usize),
+}
+
+/// Whether the command writes the current value, which is of use only after the user has edited it.
+const fn needs_editing(kind: &ActionKind) -> bool {
+    matches!(kind, ActionKind::Change | ActionKind::WriteIfUnchanged)
+}
+
+fn perform(host: &Host, action: &Action, is_second_press: bool) {
+    match &action.step {
+        Ok(Step::Type(command)) => {
+            LayoutCommand::RevealPanel(PanelId::Terminal).send();
+            let may_run = is_second_press && !needs_editing(&action.kind);
+            if !(may_run && UiCommand::RunProposedCommand(command.text.clone()).send()) {
+                UiCommand::ProposeCommand(command.clone()).send();
+            }
+        }
+        Ok(Step::Interrupt(shell)) => host.interrupt(shell),
+        Err(_) => {}
+    }
+}
+
+/// Returns the clientv3 call in a program, without the code around it.
+fn call_in(program: &str) -> &str {
+    let body = program
+        .split_once("context.Background()\n\n")
+        .map_or(program, |(_, body)| body);
+    let call = &body[body.find("cli.").unwrap_or(0)..];
+    let end = [" {\n", "\n\tif err"]
+        .into_iter()
+        .filter_map(|after| call.find(after))
+        .min();
+    &call[..end.unwrap_or(call.len())]
+}
+
+#[component]
+pub(super) fn Actions(props: &Props) -> Html {
+    let (host, strings) = (&props.pane.host, &props.pane.words.inspector);
+    let is_go = use_state_eq(|| false);
+    // The action that was pressed last. It is forgotten with the next input or selection.
+    let pressed = use_state_eq(|| None);
+    let moment = (props.subject.clone(), host.input_count());
+    let actions = host.read(|session| {
+        inspect::actions(
+            session,
+            props.member,
+            &active_shell_name(host),
+            &props.subject,
+        )
+    });
+    let has_requests = actions.iter().any(Action::is_request);
+    let shows_go = *is_go && has_requests;
+    let chosen = (*pressed).as_ref().filter(|(at, _)| *at == moment);
+    let chosen = chosen.and_then(|(_, (index, kind)): &(_, (usize, ActionKind))| {
+        Some((
+            *index,
+            actions.get(*index).filter(|action| action.kind == *kind)?,
+        ))
+    });
+
+    let button = |(index, action): (usize, &Action)| {
+        let is_chosen = chosen.is_some_and(|(chosen, _)| chosen == index);
+        let is_program = shows_go && action.is_request();
+        let title = match &action.step {
+            Ok(Step::Type(command)) if !is_program => Some(command.text.clone()),
+            _ => None,
+        };
+        let (host, pressed, moment, own) = (
+            host.clone(),
+            pressed.setter(),
+            moment.clone(),
+            action.clone(),
+        );
+        let onclick = move |_| {
+            pressed.set(Some((moment.clone(), (index, own.kind.clone()))));
+            if !is_program {
+                perform(&host, &own, is_chosen);
+            }
+        };
+        html! {
+            <Button size={Size::Small} is_pressed={is_chosen.then_some(true)} is_unavailable={action.step.is_err() && !is_program} {title} {onclick}>
+                { (strings.action)(&action.kind) }
+            </Button>
+        }
+    };
+    let program = chosen
+        .filter(|_| shows_go)
+        .and_then(|(_, action)| host.read(|session| action.go_program(session)));
+    let note = chosen
+        .filter(|_| program.is_none())
+        .map_or("", |(_, action)| match action.step {
+            Ok(Step::Type(_)) if needs_editing(&action.kind) => strings.edit_and_run,
+            Ok(Step::Type(_)) => strings.press_again,
+            Ok(Step::Interrupt(_)) => "",
+            Err(reason) => (strings.unavailable)(reason),
+        });
+    let on_notation = {
+        let (is_go, pressed) = (is_go.setter(), pressed.setter());
+        Callback::from(move |index| {
+            is_go.set(index == 1);
+            if index == 0 {
+                pressed.set(None);
+            }
+        })
+    };
+    html! {
+        if !actions.is_empty() {
+            <div class="subject__actions" role="group" aria-label={strings.actions}>
+                // The text is above the buttons, so that they stay in place when it appears.
+                if let Some(program) = program {
+                    <pre tabindex="0">{ call_in(&program) }</pre>
+                    <Button size={Size::Small} onclick={UiCommand::OpenGoProgram(program.clone()).on_click()}>{ strings.open_in_editor }</Button>
+                }
+                <div class="subject__bar">
+                    if note.is_empty() { <h3>{ strings.actions }</h3> } else { <p>{ note }</p> }
+                    if has_requests {
+                        <Segmented label={strings.notation} options={vec!["etcdctl".to_owned(), "Go".to_owned()]} selected={usize::from(shows_go)} onselect={on_notation} />
+                    }
+                </div>
+                { for actions.iter().enumerate().map(button) }
+                <Announcement text={note.to_owned()} />
+            </div>
+        }
+    }
+}

@@ -1,0 +1,57 @@
+//! The inspector's details of a watch: its client, and what became of the latest changes to its keys.
+
+use yew::prelude::*;
+
+use super::{Context, Details, lease::render_job, render_list, render_sentence};
+use crate::store::watches::{describe_event, describe_status};
+use inspect::{Subject, facts};
+use session::{
+    model::Job,
+    view::{LaneEvent, WatchStatus},
+};
+use ui_base::{drawing::formatting::escape_key, labels::watch_key_label};
+
+const EVENTS_MAX: usize = 20;
+
+pub(super) fn details(context: &Context<'_>, watch: &Subject, jobs: &[(Job, String)]) -> Details {
+    let (session, strings) = (context.session, &context.words.store);
+    let Some(lane) = facts::watch_lane(session, context.member, watch) else {
+        return Details {
+            name: String::new(),
+            label: None,
+            body: render_sentence(None, context.words.inspector.watch_gone.to_owned()),
+        };
+    };
+    let job = jobs.iter().find(|(job, _)| facts::is_job_of(job, &lane));
+    let state = match (lane.status, job) {
+        (WatchStatus::Compacted { wanted, oldest }, _) => {
+            render_sentence(Some("danger"), (strings.watch_canceled)(wanted, oldest))
+        }
+        (WatchStatus::Ended, _) => render_sentence(
+            Some("caution"),
+            context.words.inspector.watch_gone.to_owned(),
+        ),
+        (_, Some(job)) => render_job(context, job),
+        (_, None) => render_sentence(None, describe_status(&lane, strings).1.to_owned()),
+    };
+    let row = |event: &LaneEvent| {
+        let changes = facts::changes_in(session, context.member, event.revision).first;
+        let key = changes
+            .iter()
+            .find(|(key, _)| lane.watch.covers(key))
+            .map(|(key, _)| escape_key(key));
+        let texts = [
+            format!("rev {}", event.revision),
+            key.unwrap_or_default(),
+            describe_event(*event, strings).1,
+        ];
+        context.render_row(Subject::Revision(event.revision), texts, false)
+    };
+    let rows: Vec<Html> = lane.events.iter().rev().take(EVENTS_MAX).map(row).collect();
+    let body = html! { <>{ state }if !rows.is_empty() { { render_list(context.words.inspector.recent_events, rows, None) } }</> };
+    Details {
+        name: watch_key_label(&lane.watch),
+        label: None,
+        body,
+    }
+}

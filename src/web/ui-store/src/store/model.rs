@@ -1,0 +1,127 @@
+//! Reads the store for the diagram, with as many revisions as fit, and lays it out.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::{
+    StoreContentProps,
+    layout::{self, LayoutOptions, StoreLayout},
+    state::{DiagramState, find_row},
+};
+use session::{
+    model::{ModelQuery, StoreModel},
+    play::{REVISIONS_SHOWN, highlighted_key},
+};
+use ui_base::drawing::geometry::Size;
+
+/// The number of revisions that stay visible even if their values don't fit.
+const MIN_REVISIONS: u64 = 2;
+
+/// What the last read depended on, other than its query.
+#[derive(Default)]
+struct LastRead {
+    columns: Vec<u64>,
+    /// Whether it had to give a column to the revision that the user was reading at.
+    was_pinned: bool,
+    /// The number of times that the handle has made it outdated.
+    generation: u32,
+}
+
+/// The Learn view shows only as many revisions as have room for their values. The Workbench keeps a
+/// long range. Neither dragging within the range nor selecting reads the store again.
+#[hook]
+pub(super) fn use_model_and_layout(
+    props: &StoreContentProps,
+    state: &DiagramState,
+    size: Size,
+    has_heap: bool,
+) -> (Rc<StoreModel>, Rc<StoreLayout>) {
+    let (pane, step) = (&props.store.pane, props.store.presentation.as_ref());
+    let (strings, span) = (&pane.words.store, layout::visible_revision_count(size.w));
+    let highlighted = step
+        .iter()
+        .flat_map(|step| &step.highlighted)
+        .filter_map(highlighted_key);
+    let query = ModelQuery {
+        member: props.member,
+        filter: state.filter.clone(),
+        until: state.until,
+        span: step.map_or(span, |_| span.min(REVISIONS_SHOWN)),
+        toggled: state.toggled_prefixes.clone(),
+        pinned_keys: highlighted.chain(state.pinned.clone()).collect(),
+        pinned_revision: None,
+    };
+    let last = use_mut_ref(LastRead::default);
+    let generation = {
+        let mut last = last.borrow_mut();
+        last.generation += u32::from(
+            state
+                .read
+                .map_or(last.was_pinned, |read| !last.columns.contains(&read)),
+        );
+        last.generation
+    };
+    let options = LayoutOptions {
+        has_heap,
+        names_changed_fields: step.is_none(),
+        selected_row: None,
+    };
+    let fitted = use_memo(
+        (
+            query,
+            props.store_stamp,
+            generation,
+            size,
+            options,
+            strings.title,
+        ),
+        |(query, ..)| {
+            let mut query = ModelQuery {
+                pinned_revision: state.read,
+                ..query.clone()
+            };
+            loop {
+                let mut view = pane.host.read(|session| session.store_model(&query));
+                if let Some(compared) = step.and_then(|step| step.compared.as_ref()) {
+                    compared.simplify(&mut view);
+                }
+                let layout = StoreLayout::new(&view, strings, size, options);
+                let shown = view.columns.len() as u64;
+                if props.store.workbench.is_some()
+                    || layout.excess_revisions == 0
+                    || shown <= MIN_REVISIONS
+                {
+                    let mut last = last.borrow_mut();
+                    (last.columns, last.was_pinned) = (view.columns.clone(), state.read.is_some());
+                    return (Rc::new(view), Rc::new(layout));
+                }
+                // Keys that leave the range make room too, so approach the span in steps.
+                query.span = (shown - layout.excess_revisions.div_ceil(2)).max(MIN_REVISIONS);
+            }
+        },
+    );
+    let (view, layout) = (*fitted).clone();
+    let selected_row = state
+        .selected
+        .as_ref()
+        .and_then(|subject| find_row(&view, subject))
+        .map(|(index, _)| index);
+    // Comparing the addresses is enough, because the memo below keeps the old model alive.
+    let widened = use_memo((Rc::as_ptr(&view), selected_row), |_| match selected_row {
+        Some(_) => (
+            view.clone(),
+            Rc::new(StoreLayout::new(
+                &view,
+                strings,
+                size,
+                LayoutOptions {
+                    selected_row,
+                    ..options
+                },
+            )),
+        ),
+        None => (view.clone(), layout),
+    });
+    (*widened).clone()
+}

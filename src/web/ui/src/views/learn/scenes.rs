@@ -1,0 +1,82 @@
+//! The playground's Scenes menu, which also starts an empty cluster and returns to an earlier one.
+
+use yew::prelude::*;
+
+use inspect::scene::Scene;
+use ui_base::{
+    components::{Button, Menu, MenuItem, Size, Target, Variant},
+    drawing::icon::{Glyph, icon},
+    platform::route::{Mode, Param, Route, Screen, history},
+};
+use ui_features::tab::Tab;
+use ui_host::{
+    PanelProps,
+    host::{Host, initial_session},
+};
+
+const MENU_ID: &str = "scenes-menu";
+const CLUSTER_SIZES: [usize; 2] = [3, 5];
+
+/// Returns the settings of a new cluster with the current etcd release and, by default, the current size.
+fn new_config(host: &Host, members: Option<usize>) -> sim::Config {
+    let current = host.read(|session| session.world().config().clone());
+    let settings = format!(
+        "release={} members={}",
+        current.flags.release.name(),
+        members.unwrap_or(host.cluster().voters)
+    );
+    initial_session::parse_new_config(&settings).unwrap_or(current)
+}
+
+/// Returns a click handler that switches to another cluster, and shows it in the playground.
+fn switch_handler(host: &Host, switch: impl Fn(&Host) + 'static) -> Callback<MouseEvent> {
+    let host = host.clone();
+    Callback::from(move |_| {
+        switch(&host);
+        Tab::Playground.select(&host);
+    })
+}
+
+pub(super) fn open_scene_handler(host: &Host, scene: Scene) -> Callback<MouseEvent> {
+    switch_handler(host, move |host| {
+        host.open_scene(scene, new_config(host, None));
+    })
+}
+
+pub(super) fn render_scenes_menu(pane: &PanelProps) -> Html {
+    let (strings, host) = (&pane.words.scenes, &pane.host);
+    let reset = |members| {
+        switch_handler(host, move |host| {
+            host.reset_cluster(new_config(host, members));
+        })
+    };
+    let scene = |scene: Scene| {
+        let route = Route::current()
+            .with_screen(Mode::Learn, &Screen::Playground)
+            .with(Param::Scene, scene.name());
+        let open = open_scene_handler(host, scene).reform(|event| {
+            ui_base::platform::browser::toggle_popover(MENU_ID);
+            event
+        });
+        html! { <MenuItem target={Target::Route(route.to_string())} onclick={history::link_handler(open)}>{ (strings.scene)(scene)[0] }</MenuItem> }
+    };
+    let empty = |members| html! { <MenuItem onclick={reset(Some(members))}>{ (strings.empty_cluster)(members) }</MenuItem> };
+    let earlier = |(key, members, revision): (String, usize, u64)| {
+        let onclick = switch_handler(host, move |host| host.return_to_cluster(&key));
+        html! { <MenuItem {onclick}>{ (strings.earlier_cluster)(members, revision) }</MenuItem> }
+    };
+    html! {
+        <div class="learn-scenes">
+            <Button variant={Variant::Quiet} size={Size::Small} act="scenes" target={Target::Menu(MENU_ID)}>{ strings.menu }{ icon(Glyph::Down) }</Button>
+            <Menu id={MENU_ID} label={strings.menu}>
+                if host.is_startup_complete() {
+                    { for Scene::ALL.map(scene) }
+                    <hr />
+                    { for CLUSTER_SIZES.map(empty) }
+                    { for host.earlier_clusters().into_iter().map(earlier) }
+                }
+            </Menu>
+            <Button variant={Variant::Quiet} size={Size::Small} onclick={reset(None)}>{ pane.words.learn.start_over }</Button>
+        </div>
+    }
+}
