@@ -9,7 +9,12 @@ const inspector = (visitor) => visitor.byTestId("inspector");
 /** What each instrument has for the keyboard, and what Enter does there. */
 const USES = {
   revisions: [".store-body", (visitor) => visitor.page.locator(".thread").getByText("r2").waitFor()],
-  leases: [".lease-table button", (visitor) => visitor.page.locator(".thread").getByText(/^lease/).first().waitFor()],
+  leases: [".lease-table button", async (visitor) => {
+    // The arrow keys selected the lease in the picture on their way, so the first Enter cleared that.
+    await visitor.page.locator(".thread").waitFor({ state: "detached" });
+    await visitor.page.keyboard.press("Enter");
+    await visitor.page.locator(".thread").getByText(/^lease/).first().waitFor();
+  }],
   watchers: ["[data-testid=watchers] button", (visitor) =>
     inspector(visitor).locator('[data-testid=watchers] [aria-pressed="true"]').waitFor()],
   storage: ["[data-testid=storage] td button", (visitor) => visitor.byTestId("bucket-value").waitFor()],

@@ -215,7 +215,7 @@ async function twoShells(browser, base) {
   await visitor.until(async () => (await seen.allInnerTexts()).slice(1).join() === "PUT,k,w",
     "the watch saw nothing");
   assert.equal(await visitor.chosenShell(), "shell 1");
-  await visitor.button("Hide watch k").click();
+  await visitor.button("Hide Watching k").click();
   assert.equal(await visitor.page.getByRole("log").count(), 1);
   await visitor.button("Close shell 1").click();
   await visitor.until(async () => (await visitor.shellTabs().count()) === 1, "not closed");

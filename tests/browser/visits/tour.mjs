@@ -199,7 +199,7 @@ async function accessible(browser, base, lang, theme) {
   await learner.tab(lang === "zh" ? "自由练习" : "Playground").click();
   await learner.page.getByRole("switch").click();
   await learner.byTestId("node-infra1").click();
-  await learner.page.getByRole("menu").waitFor();
+  await learner.byTestId("selection").waitFor();
   assert.deepEqual(await violations(learner.page), [], "playground");
   await learner.leave();
 }

@@ -49,6 +49,7 @@ fn key_inspector_shows_what_changed_and_explains_each_field() {
             member: 0,
             words,
             on_select: &yew::Callback::noop(),
+            links_revisions: true,
         };
         render_html(key::details(&context, &Bytes::from("cfg"), revision).body)
     };

@@ -19,7 +19,7 @@ use units::LeaseId;
 
 /// The TTL of the lease that is offered for a key without one.
 const OFFERED_TTL_SECS: i64 = 60;
-/// The number of leases, from the newest, that a key is offered to be attached to.
+/// The number of leases that a key is offered to be attached to.
 const OFFERED_LEASES_MAX: usize = 2;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -262,7 +262,7 @@ impl List<'_> {
         if has_lease(latest) {
             return;
         }
-        // The newest leases without keys come first, because the user has just granted one for this key.
+        // Leases without keys come first, because the user has probably just granted one for this key.
         let leases = session.leases().leases;
         let keyless = leases.iter().rev().filter(|lease| lease.keys_count == 0);
         if keyless.clone().next().is_none() {

@@ -13,7 +13,7 @@ const COMMAND_BYTES_MAX: usize = 8_000;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Command {
     pub text: String,
-    /// The byte offset of the caret. It is at the end of the value if the user is meant to edit that.
+    /// The byte offset of the caret. In a write, it is at the end of the value, for editing.
     pub caret: usize,
 }
 
@@ -53,7 +53,7 @@ pub(crate) struct Writer<'a> {
 }
 
 impl Writer<'_> {
-    /// A stream lists every endpoint, so that it survives the loss of a member.
+    /// A stream lists every endpoint, so that it reconnects if its member is killed.
     pub(crate) fn command(&self, request: &ClientRequest) -> Result<Command, Unavailable> {
         let text = match request {
             // No form of the command is shorter than the value.
@@ -65,7 +65,7 @@ impl Writer<'_> {
             }
             ClientRequest::Call(_) => self.etcdctl(request)?,
             ClientRequest::Watch(_) | ClientRequest::KeepAlive(_) => {
-                self.etcdctl(request)? + &self.endpoints_flag()
+                self.with_all_endpoints(&self.etcdctl(request)?)
             }
         };
         if text.len() > COMMAND_BYTES_MAX {
@@ -75,8 +75,11 @@ impl Writer<'_> {
             ClientRequest::Call(Request::Put(put))
                 if !put.ignore_value && !put.value.contains(&0) =>
             {
-                end_of_value(&text)
+                end_of_value(&text, '\'')
             }
+            ClientRequest::Call(Request::Txn(_)) => text
+                .rfind("\n\nget ")
+                .map_or(text.len(), |end| end_of_value(&text[..end], '"')),
             _ => text.len(),
         };
         Ok(Command { text, caret })
@@ -91,16 +94,17 @@ impl Writer<'_> {
         })
     }
 
-    /// etcdctl rejects the flag if the variable is set too.
-    fn endpoints_flag(&self) -> String {
-        let has_variable = self
+    /// etcdctl rejects the flag if the variable is set too, so the command then overrides the variable.
+    fn with_all_endpoints(&self, command: &str) -> String {
+        let endpoints = all_endpoints(self.session).join(",");
+        match self
             .session
             .environment(self.shell)
             .iter()
-            .any(|(name, _)| name == "ETCDCTL_ENDPOINTS");
-        match has_variable {
-            true => String::new(),
-            false => format!(" --endpoints={}", all_endpoints(self.session).join(",")),
+            .any(|(name, _)| name == "ETCDCTL_ENDPOINTS")
+        {
+            true => format!("ETCDCTL_ENDPOINTS={endpoints} {command}"),
+            false => format!("{command} --endpoints={endpoints}"),
         }
     }
 
@@ -159,7 +163,7 @@ impl Writer<'_> {
 }
 
 /// Returns the offset in a put command that is at the end of the value, inside any quotes.
-fn end_of_value(command: &str) -> usize {
+fn end_of_value(command: &str, quote: char) -> usize {
     let arguments = command.strip_suffix(" --ignore-lease").unwrap_or(command);
-    arguments.strip_suffix('\'').unwrap_or(arguments).len()
+    arguments.strip_suffix(quote).unwrap_or(arguments).len()
 }

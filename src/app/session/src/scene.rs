@@ -336,6 +336,7 @@ impl Scene {
     /// Records for the timeline that a fault was injected or repaired.
     pub(super) fn add_fault_to_timeline(&mut self, fault: FaultEvent) {
         self.timeline_events.push(TimelineEvent::Fault(fault));
+        self.forget_stale_read();
     }
 
     /// Removes and returns the timeline events recorded since the previous call.

@@ -153,11 +153,12 @@ impl World {
         })
     }
 
-    /// Returns the endpoints that a job's first open stream may connect to.
+    /// Returns the endpoints that an open stream may connect to.
     #[doc(hidden)]
-    pub fn stream_endpoints_of(&self, owner: Owner) -> &[String] {
-        let stream = self.streams.values().find(|stream| stream.owner == owner);
-        stream.map_or(&[], |stream| &stream.endpoints)
+    pub fn stream_endpoints(&self, key: StreamKey) -> &[String] {
+        self.streams
+            .get(&key)
+            .map_or(&[], |stream| &stream.endpoints)
     }
 
     pub(super) fn stream_key(&self, owner: Owner, number: u32) -> Option<StreamKey> {

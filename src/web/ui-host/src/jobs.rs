@@ -6,6 +6,7 @@ use session::model::{Job, JobKind};
 use ui_base::{
     drawing::{formatting::escape_key, geometry::text::elide_middle},
     i18n::Strings,
+    name_map::NameMap,
 };
 
 const KEY_COLUMNS_MAX: usize = 16;
@@ -27,17 +28,21 @@ fn describe(kind: &JobKind, words: &Strings) -> String {
 
 /// Returns the jobs with their names. Jobs that do the same are numbered.
 pub fn named_jobs(host: &Host, words: &Strings) -> Vec<(Job, String)> {
-    let jobs = host.read(Session::jobs);
-    let names: Vec<String> = jobs.iter().map(|job| describe(&job.kind, words)).collect();
-    let number = |(index, job)| match names[..index]
-        .iter()
-        .filter(|name| **name == names[index])
-        .count()
-    {
-        0 => (job, names[index].clone()),
-        earlier => (job, format!("{} ({})", names[index], earlier + 1)),
+    let mut counts = NameMap::<usize>::default();
+    let name = |job: Job| {
+        let name = describe(&job.kind, words);
+        let count = counts.entry(&name);
+        *count += 1;
+        (
+            job,
+            if *count > 1 {
+                format!("{name} ({count})")
+            } else {
+                name
+            },
+        )
     };
-    jobs.into_iter().enumerate().map(number).collect()
+    host.read(Session::jobs).into_iter().map(name).collect()
 }
 
 /// Like [`named_jobs`], but empty in a lesson or the tour, whose text refers to shells.

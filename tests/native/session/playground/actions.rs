@@ -243,18 +243,25 @@ fn text_typed_at_the_caret_goes_to_the_end_of_the_value() {
         ..
     } in cases().filter(|case| !case.key.contains(&0) && !case.new.contains(&0))
     {
-        let Ok(Step::Type(mut command)) =
-            find_action(&session, &Subject::latest(key.clone()), &ActionKind::Change).step
-        else {
-            panic!("{key:?} cannot be changed");
-        };
-        command.text.insert(command.caret, 'Z');
-        enter(&mut session, &command.text);
-        assert_eq!(
-            contents(&session)[&key],
-            ([&new[..], b"Z"].concat().into(), lease.0),
-            "{command:?}"
-        );
+        for (kind, typed) in [
+            (ActionKind::Change, "Y"),
+            (ActionKind::WriteIfUnchanged, "YZ"),
+        ] {
+            let Ok(Step::Type(mut command)) =
+                find_action(&session, &Subject::latest(key.clone()), &kind).step
+            else {
+                panic!("{key:?} cannot be changed");
+            };
+            command
+                .text
+                .insert_str(command.caret, &typed[typed.len() - 1..]);
+            enter(&mut session, &command.text);
+            assert_eq!(
+                contents(&session)[&key],
+                ([&new[..], typed.as_bytes()].concat().into(), lease.0),
+                "{command:?}"
+            );
+        }
     }
 }
 

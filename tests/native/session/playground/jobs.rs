@@ -107,7 +107,7 @@ fn a_watch_resumes_with_exactly_the_events_that_it_missed() {
 }
 
 #[test]
-fn a_stream_omits_its_endpoints_if_the_shell_exports_some() {
+fn a_stream_overrides_the_endpoints_that_its_shell_exports() {
     let mut session = ready_session();
     submit(
         &mut session,
@@ -116,11 +116,11 @@ fn a_stream_omits_its_endpoints_if_the_shell_exports_some() {
     );
     advance(&mut session, Micros::from_ms(300));
     let watch = find_action(&session, &Subject::latest("k".into()), &ActionKind::Watch);
-    assert_eq!(
-        watch.step,
-        Ok(Step::Type(inspect::Command::new(
-            "etcdctl watch k".to_owned()
-        )))
-    );
+    let Ok(Step::Type(command)) = watch.step else {
+        panic!("{watch:?}")
+    };
     assert_eq!(session.client_actors()[0].member, Some(2));
+    submit(&mut session, SHELL, &command.text);
+    advance(&mut session, Micros::from_ms(300));
+    assert!(!session.jobs()[0].has_one_endpoint, "{command:?}");
 }

@@ -37,7 +37,7 @@ impl Session {
         self.scene.updated_watch_log(self.scene.watch_log.clone())
     }
 
-    /// Returns the latest read if it returned a stale value, until the next request or change.
+    /// Returns the latest read if it returned a stale value, until the next request, change or fault.
     #[doc(hidden)]
     pub fn stale_read(&self) -> Option<StaleRead> {
         let (index, _) = self.scene.outcomes.read.as_ref()?;

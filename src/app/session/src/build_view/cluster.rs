@@ -235,7 +235,11 @@ pub(super) fn shell_client_view(scene: &Scene, shell: &Shell) -> Client {
     let stream_member = || run.and_then(|run| world.streams_of(run).find_map(|index| index.member));
     // A stream keeps its own endpoints, and an exported variable overrides the shell's.
     let endpoint_member = || {
-        let of_stream = run.and_then(|run| world.stream_endpoints_of(run).first());
+        let of_stream = run.and_then(|run| {
+            world
+                .stream_endpoints(world.streams_of(run).next()?.key)
+                .first()
+        });
         let exported = shell
             .memory
             .variables

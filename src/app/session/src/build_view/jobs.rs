@@ -7,40 +7,49 @@ use crate::{
     model::{Job, JobKind, Renewal},
     terminal::shell::{RunningCommand, Shell},
 };
-use sim::{Owner, Power};
-use units::LeaseId;
+use bytes::Bytes;
+use sim::{OpenStreamInfo, Owner, Power};
+use units::{LeaseId, Map};
 
 impl Session {
     /// Returns the jobs in the order of their shells.
     #[doc(hidden)]
     pub fn jobs(&self) -> Vec<Job> {
+        let world = self.scene.world();
+        let mut streams: Map<u64, (OpenStreamInfo, Option<Bytes>)> = Map::new();
+        for stream in world.streams() {
+            if !streams.contains_key(&stream.owner.0) {
+                streams.insert(stream.owner.0, (stream, None));
+            }
+        }
+        for watcher in world.client_watchers() {
+            if let Some((_, key @ None)) = streams.get_mut(&watcher.owner.0) {
+                *key = Some(watcher.asked.key.clone());
+            }
+        }
         let mut jobs = Vec::new();
         for shell in self.scene.shells() {
-            jobs.extend(
-                shell
-                    .running
-                    .iter()
-                    .filter_map(|command| self.job(shell, command, false)),
-            );
-            jobs.extend(
-                shell
-                    .background
-                    .iter()
-                    .filter_map(|command| self.job(shell, command, true)),
-            );
+            let foreground = shell.running.iter().map(|command| (command, false));
+            let commands = foreground.chain(shell.background.iter().map(|command| (command, true)));
+            jobs.extend(commands.filter_map(|(command, is_background)| {
+                self.job(shell, command, is_background, streams.get(&command.run)?)
+            }));
         }
         jobs
     }
 
-    fn job(&self, shell: &Shell, command: &RunningCommand, is_background: bool) -> Option<Job> {
+    /// Describes a command, given its first stream and the first key that it watches.
+    fn job(
+        &self,
+        shell: &Shell,
+        command: &RunningCommand,
+        is_background: bool,
+        (stream, watched): &(OpenStreamInfo, Option<Bytes>),
+    ) -> Option<Job> {
         let (scene, world, run) = (&self.scene, self.scene.world(), command.run);
-        let stream = world.streams_of(Owner(run)).next()?;
-        let watcher = world
-            .client_watchers()
-            .find(|watcher| watcher.owner == Owner(run));
         let mut leases: Vec<LeaseId> = command.renewed_leases.iter().copied().collect();
         // A keep-alive that never reached its member has had no response.
-        if leases.is_empty() {
+        if leases.is_empty() && watched.is_none() {
             let requested = scene
                 .renewals
                 .iter()
@@ -52,7 +61,7 @@ impl Session {
             .go_program()
             .map(goprogram::GoProgram::spec)
             .filter(|spec| !spec.is_shell_line());
-        let is_waiting = watcher.is_some();
+        let is_waiting = watched.is_some();
         let kind = match (
             program,
             leases.first().map(|lease| self.lease_letter(*lease)),
@@ -67,7 +76,7 @@ impl Session {
             }
             (_, Some(letter)) => JobKind::Renewing { letter },
             (None, None) => JobKind::Watching {
-                key: watcher?.asked.key.clone(),
+                key: watched.clone()?,
             },
         };
         // Any running member serves a watch, but only the leader renews a lease.
@@ -77,7 +86,7 @@ impl Session {
                 .is_some_and(|node| node.power() == Power::Up),
             false => can_serve_requests(world, member),
         };
-        let endpoints = world.stream_endpoints_of(Owner(run));
+        let endpoints = world.stream_endpoints(stream.key);
         let mut members = endpoints
             .iter()
             .filter_map(|endpoint| world.member_at(endpoint));

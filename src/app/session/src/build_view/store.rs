@@ -19,6 +19,8 @@ use units::{Arrange, Index, LeaseId, Micros, Revision, StateHash};
 
 /// The number of keys above which rows are grouped by prefix.
 const FOLD_ABOVE: usize = 12;
+/// The same for the released view model.
+const RELEASED_FOLD_ABOVE: usize = 16;
 const KEYLESS_LEASES_MAX: usize = 6;
 
 #[derive(Clone, Copy, PartialEq)]
@@ -83,7 +85,12 @@ impl Session {
             matching.iter().copied().filter(has_row).collect()
         };
         let mut keys = keys_since(first);
-        let is_folded = keys.len() > FOLD_ABOVE;
+        let is_folded = keys.len()
+            > if columns == Columns::Squeezed {
+                FOLD_ABOVE
+            } else {
+                RELEASED_FOLD_ABOVE
+            };
         let mut pinned = query.pinned_keys.clone();
         pinned.extend(
             only_key_changed_in(store, store.revision()).filter(|_| columns == Columns::Squeezed),

@@ -74,6 +74,13 @@ impl Scene {
         outcomes
     }
 
+    /// Lets the cluster diagram report on a new fault instead.
+    pub(crate) fn forget_stale_read(&mut self) {
+        if self.outcomes.stale_read.is_some() {
+            self.outcomes_mut().stale_read = None;
+        }
+    }
+
     /// Forgets the results that a new request supersedes.
     pub(crate) fn supersede_outcomes(&mut self, request: &ClientRequest) {
         if self.outcomes.read.is_some() {

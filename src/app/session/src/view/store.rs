@@ -31,8 +31,8 @@ pub struct StoreView {
     /// The rows, in key order. Keys that did not exist anywhere in the window have no row, unless
     /// they match a filter.
     pub rows: Vec<StoreRow>,
-    /// The number of keys that should be displayed, including those omitted because of the limit on
-    /// rows.
+    /// The number of keys that match the filter and exist at the end of the window, including those
+    /// omitted because of the limit on rows.
     pub key_count: usize,
     /// The number of qualifying keys that are omitted because of the limit on rows.
     pub omitted_keys: usize,
@@ -67,6 +67,7 @@ pub struct StoreRow {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PrefixRow {
+    /// The number of keys with the prefix that exist at the end of the window.
     pub keys: usize,
     /// Whether the prefix is expanded, so that the rows of its keys follow it.
     pub is_open: bool,

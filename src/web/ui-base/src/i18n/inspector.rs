@@ -45,7 +45,7 @@ fn chinese_action(kind: &ActionKind) -> String {
         ActionKind::ReadAt(revision) => return format!("在 revision {revision} 读取"),
         ActionKind::Watch => "监听",
         ActionKind::WatchFrom(revision) => return format!("从 revision {revision} 开始监听"),
-        ActionKind::Compact(revision) => return format!("压缩 {revision} 之前的历史"),
+        ActionKind::Compact(revision) => return format!("压缩 revision {revision} 之前的历史"),
         ActionKind::Grant(ttl) => return format!("先创建 {ttl} 秒的租约"),
         ActionKind::Attach(letter) => return format!("关联到租约 {letter}"),
         ActionKind::Renew => "续约一次",
@@ -85,19 +85,19 @@ texts! {
     unavailable: fn(Unavailable) -> &'static str =
         |reason| match reason {
             Unavailable::NulInKey => "A command-line argument cannot contain a NUL byte. Switch to Go.",
-            Unavailable::DashInWatchedKey => "etcdctl cannot watch a key that starts with a dash. Switch to Go.",
+            Unavailable::DashInWatchedKey => "etcdctl watch would read this key as a flag. Switch to Go.",
             Unavailable::TooLong => "The command would be too long to review. Switch to Go.",
             Unavailable::BackgroundJob => "This is a background job. Use jobs and kill in its shell.",
         },
         |reason| match reason {
             Unavailable::NulInKey => "命令行参数不能包含 NUL 字节。请切换到 Go。",
-            Unavailable::DashInWatchedKey => "etcdctl 无法监听以短横线开头的 key。请切换到 Go。",
+            Unavailable::DashInWatchedKey => "etcdctl watch 会把这个 key 当成选项。请切换到 Go。",
             Unavailable::TooLong => "这条命令太长，不便检查。请切换到 Go。",
             Unavailable::BackgroundJob => "这是后台任务。请在它的终端里使用 jobs 和 kill。",
         };
 
     press_again: &'static str =
-        "The command is at the prompt. Press Enter, or the button again, to run it.",
+        "Press Enter, or the button again, to run the command.",
         "命令已填入终端。按 Enter 或再点一次即可运行。";
 
     edit_and_run: &'static str = "Edit the value at the prompt, then run the command.", "请在终端里改好值，再运行命令。";
@@ -138,7 +138,9 @@ texts! {
 
     first_revision: &'static str = "Every store starts empty, at revision 1.", "存储一开始是空的，revision 为 1。";
 
-    lease_gone: &'static str = "This lease has expired or was revoked.", "这个租约已到期或已被撤销。";
+    future_revision: &'static str = "The store has not reached this revision.", "存储还没有到这个 revision。";
+
+    lease_gone: &'static str = "This lease no longer exists.", "这个租约已不存在。";
 
     /// Takes the time left and the TTL.
     time_left: fn(&str, &str) -> String =

@@ -14,7 +14,7 @@ const fn english(scene: Scene) -> [&'static str; 2] {
         ],
         Scene::Lock => [
             "A lock",
-            "Three workers want one lock, and the oldest key holds it. Select lease A and stop its client. Who is next?",
+            "The oldest key holds the lock. Select lease A and stop its client. Ctrl-C releases the lock at once, but after a crash it stays until the lease expires.",
         ],
         Scene::PubSub => [
             "Publish and subscribe",
@@ -22,11 +22,11 @@ const fn english(scene: Scene) -> [&'static str; 2] {
         ],
         Scene::Election => [
             "Leader election",
-            "Two schedulers campaign, and the oldest key wins. This is your leader, not Raft's. Select lease A and stop its client.",
+            "The oldest key wins. This is your leader, not Raft's. Select lease A and stop its client, which resigns. After a crash, the next one waits for the lease to expire.",
         ],
         Scene::Queue => [
             "A work queue",
-            "The oldest key is the next job. Claim it with `del /queue/7f3a`, twice. Only the worker that gets 1 has the job.",
+            "The oldest key is the next job. Run `del /queue/7f3a` twice, as two workers would. Only the one that gets 1 has the job, and if it crashes, the job is lost.",
         ],
         Scene::Balancing => [
             "Load balancing",
@@ -47,7 +47,7 @@ const fn chinese(scene: Scene) -> [&'static str; 2] {
         ],
         Scene::Lock => [
             "分布式锁",
-            "三个 worker 争一把锁，最早创建的 key 持有它。选中租约 A，停止它的客户端。轮到谁了？",
+            "最早创建的 key 持有锁。选中租约 A，停止它的客户端。Ctrl-C 会立即释放锁；如果是崩溃，则要等租约到期。",
         ],
         Scene::PubSub => [
             "发布与订阅",
@@ -55,11 +55,11 @@ const fn chinese(scene: Scene) -> [&'static str; 2] {
         ],
         Scene::Election => [
             "选主",
-            "两个调度器参选，最早创建的 key 获胜。这是应用的主节点，不是 Raft 的 Leader。选中租约 A，停止它的客户端。",
+            "最早创建的 key 获胜。这是应用的主节点，不是 Raft 的 Leader。选中租约 A，停止它的客户端，它会主动让位；如果是崩溃，则要等租约到期。",
         ],
         Scene::Queue => [
             "任务队列",
-            "最早创建的 key 就是下一个任务。运行两次 `del /queue/7f3a` 来领取它：只有得到 1 的 worker 领到了任务。",
+            "最早创建的 key 就是下一个任务。运行两次 `del /queue/7f3a`，模拟两个 worker 争抢：得到 1 的才领到任务；它若崩溃，任务就丢了。",
         ],
         Scene::Balancing => [
             "负载均衡",

@@ -97,8 +97,8 @@ texts! {
     renewing: fn(&str) -> String = |letter| format!("Renewing lease {letter}"), |letter| format!("正在续约 {letter}");
 
     renewal_stalled: fn(&str) -> String =
-        |letter| format!("The renewals of lease {letter} no longer get through. Select the lease to see why."),
-        |letter| format!("租约 {letter} 的续约请求已无法送达。选中它查看原因。");
+        |letter| format!("Lease {letter} is no longer being renewed. Select it to see why."),
+        |letter| format!("租约 {letter} 已无法续约。选中它查看原因。");
 
     leases_restarted: fn(&str) -> String =
         |leader| format!("{leader} is the new leader, so every lease's countdown started again."),
@@ -122,7 +122,7 @@ texts! {
         |time, keys, leases, letter| {
             let ended = if leases == 1 { format!("租约 {letter}") } else { format!("{leases} 个租约") };
             match (keys, leases) {
-                (0, 0) => format!("{time}后，没有租约到期。"),
+                (0, 0) => format!("{time}内不会有租约到期。"),
                 (_, 0) => format!("{time}后，{keys} 个 key 将消失。"),
                 (0, _) => format!("{time}后将消失：{ended}。"),
                 _ => format!("{time}后将消失：{ended}、{keys} 个 key。"),
@@ -133,9 +133,9 @@ texts! {
         |count| format!(" Running commands will have written {}.", format_key_count(count)),
         |count| format!("正在运行的命令还会写入 {count} 个 key。");
 
-    will_lack_quorum: &'static str = " Without a quorum, no lease can be revoked.", "没有多数派，就无法撤销任何租约。";
+    will_lack_quorum: &'static str = " Expiry needs a quorum too, so leased keys stay until one returns.", "到期删除也需要多数派，所以在多数派恢复之前，这些 key 会一直保留。";
 
-    horizon: &'static str = " You can look at most one hour ahead.", "最多只能向后看一小时。";
+    horizon: &'static str = " You can look at most one hour ahead.", "最多只能预览未来一小时。";
 
     skip: fn(&str) -> String = |time| format!("Skip {time}"), |time| format!("快进 {time}");
 

@@ -115,13 +115,15 @@ impl ValueLabel {
 
     fn count_changed_fields(&mut self, value: &[u8], previous: &[u8]) {
         let mut fields = changed_fields(value, previous);
-        if fields.is_empty() {
-            fields.extend(
-                changed_fields(previous, value)
-                    .iter()
-                    .map(|removed| format!("−{removed}")),
-            );
-        }
+        let name_of = |field: &str| {
+            field
+                .split_once([':', '='])
+                .map(|(name, _)| name.to_owned())
+        };
+        let mut removed = changed_fields(previous, value);
+        // A field without a name, such as an array element, may just have been replaced.
+        removed.retain(|old| fields.iter().all(|new| name_of(new) != name_of(old)));
+        fields.extend(removed.iter().map(|old| format!("−{old}")));
         if let [first, more @ ..] = &fields[..] {
             self.choices.truncate(1);
             self.choices.push(format!("…{}", fields.join(",")));
@@ -225,6 +227,10 @@ mod tests {
                 r#"…−"debug":true"#,
                 "same as rev 2"
             ]
+        );
+        assert_eq!(
+            fit(&[r#"{"a":1,"b":2,"c":3}"#, r#"{"a":9,"b":2}"#], 10)[1],
+            r#"…"a":9 +1"#
         );
         assert_eq!(fit(&values, 8)[..2], ["…pool:20", "…pool:50"]);
     }

@@ -62,8 +62,14 @@ impl Host {
             && run.time_to_next_check(self.now()) == POLL_INTERVAL
             && !self.read(Session::has_work_in_progress)
             && !self.has_interactive_request()
+            && !self.has_scene_traffic()
             && is_playing() != Some(true)
             && !self.read(session::play::is_delivering_events)
+    }
+
+    /// A scene's jobs react to a command, as when the next waiter takes a lock, without being busy.
+    fn has_scene_traffic(&self) -> bool {
+        self.scene().is_some() && self.read(Session::traffic) != Traffic::Quiet
     }
 
     /// A command such as `txn -i` still counts as reading while its request is under way.

@@ -13,7 +13,9 @@ const PREVIOUS_KEY: &str = "previous";
 /// The panel state with the key of the session that an undo has left, and this one's number of inputs then.
 const UNDONE_KEY: &str = "undone";
 /// The panel state with the scene's name, and the number of inputs that set it up.
-const SCENE_KEY: &str = "scene";
+pub(super) const SCENE_KEY: &str = "scene";
+/// The panel state with the name of the untouched scene that this session replaced. Undo builds it again.
+const REPLACED_KEY: &str = "replaced";
 
 fn key_if_left(parked: &InactiveSession) -> Option<String> {
     Some(read_state(&parked.terminal.drafts, LEFT_KEY)).filter(|key| !key.is_empty())
@@ -32,6 +34,10 @@ impl Host {
             Ok(session) => self.start_over(session),
             Err(error) => return self.report_rejected_action(error),
         }
+        self.mark_as_scene(scene);
+    }
+
+    fn mark_as_scene(&self, scene: Scene) {
         self.set_panel_state(
             SCENE_KEY,
             format!("{} {}", scene.name(), self.input_count()),
@@ -51,51 +57,87 @@ impl Host {
             .unwrap_or(0)
     }
 
+    /// Whether the session has no inputs but those of its scene, if any.
+    fn is_untouched(&self) -> bool {
+        self.input_count() == self.setup_input_count()
+            && self.read(|session| session.branch_names().len()) == 1
+    }
+
     fn start_over(&self, session: Session) {
         let programs = self.program_drafts();
-        let previous = if self.mark_as_left_if_used() {
-            let key = self.session_key();
-            self.switch_session(|_| false, || Some(session));
-            key
-        } else {
-            let key = self.panel_state(PREVIOUS_KEY);
+        if self.is_untouched() && !self.is_foreign_session() {
+            let (previous, replaced) = (
+                self.panel_state(PREVIOUS_KEY),
+                self.scene().map_or("", Scene::name),
+            );
             self.replace_session(session);
-            key
-        };
-        self.set_panel_state(PREVIOUS_KEY, previous);
+            self.set_panel_state(PREVIOUS_KEY, previous);
+            self.set_panel_state(REPLACED_KEY, replaced.to_owned());
+        } else {
+            let key = self.mark_as_left();
+            self.switch_session(|_| false, || Some(session));
+            self.set_panel_state(PREVIOUS_KEY, key);
+        }
         self.add_drafts(programs);
     }
 
     /// Whether the last thing that the user did here was to start over or to open a scene.
     pub fn has_just_started_over(&self) -> bool {
-        let has_commands = |session: &Session| {
-            let own = self.input_count().saturating_sub(self.setup_input_count());
-            let journal = session.journal();
-            let mut entries = journal.entries.iter().rev().take(own);
-            entries.any(|entry| {
-                matches!(
-                    entry.action,
-                    Action::Submit { .. } | Action::Run { .. } | Action::Fault(_)
-                )
-            })
+        let had_start = self.scene().is_some()
+            || !self.panel_state(REPLACED_KEY).is_empty()
+            || self.is_parked(&self.panel_state(PREVIOUS_KEY));
+        had_start && self.is_untouched() && !self.read(Session::is_in_past)
+    }
+
+    /// Whether the last command is one of the scene's, which Undo leaves alone.
+    pub(super) fn is_last_command_of_scene(&self) -> bool {
+        let Some(own) = self
+            .scene()
+            .and_then(|_| self.input_count().checked_sub(self.setup_input_count()))
+        else {
+            return false;
         };
-        (self.scene().is_some() || self.is_parked(&self.panel_state(PREVIOUS_KEY)))
-            && !self.read(Session::is_in_past)
-            && !self.read(has_commands)
+        let journal = self.read(Session::journal);
+        let mut entries = journal.entries.iter().rev().take(own);
+        !entries.any(|entry| {
+            matches!(
+                entry.action,
+                Action::Submit { .. } | Action::Run { .. } | Action::Fault(_)
+            )
+        })
     }
 
     /// Returns to the cluster before this one, or to an empty one.
     pub(super) fn undo_start(&self) {
-        let (key, programs) = (self.session_key(), self.program_drafts());
-        self.set_panel_state(LEFT_KEY, key.clone());
-        let previous = self.panel_state(PREVIOUS_KEY);
-        if !(self.is_parked(&previous) && self.resume_session(&previous)) {
-            let config = self.read(|session| session.world().config().clone());
+        let (key, programs, previous) = (
+            self.mark_as_left(),
+            self.program_drafts(),
+            self.panel_state(PREVIOUS_KEY),
+        );
+        let config = self.read(|session| session.world().config().clone());
+        if let Some(scene) = Scene::from_name(&self.panel_state(REPLACED_KEY)) {
+            self.switch_session(
+                |_| false,
+                || {
+                    Some(
+                        scene
+                            .build(config.clone())
+                            .unwrap_or_else(|_| Session::with_ready_cluster(config)),
+                    )
+                },
+            );
+            self.set_panel_state(PREVIOUS_KEY, previous);
+            self.mark_as_scene(scene);
+        } else if !(self.is_parked(&previous) && self.resume_session(&previous)) {
             self.switch_session(|_| false, || Some(Session::with_ready_cluster(config)));
-            self.add_drafts(programs);
         }
+        self.add_drafts(programs);
         self.set_panel_state(UNDONE_KEY, format!("{key} {}", self.input_count()));
         self.notify_changed();
+    }
+
+    pub(super) fn forget_undone_start(&self) {
+        self.set_panel_state(UNDONE_KEY, String::new());
     }
 
     /// Returns the key of the session that the latest undo has left, if nothing has happened since.
@@ -107,9 +149,11 @@ impl Host {
 
     /// Reverses [`Self::undo_start`].
     pub(super) fn redo_start(&self, key: &str) {
-        let previous = self.session_key();
+        let (previous, programs) = (self.mark_as_left(), self.program_drafts());
         self.return_to_cluster(key);
         self.set_panel_state(PREVIOUS_KEY, previous);
+        self.set_panel_state(REPLACED_KEY, String::new());
+        self.add_drafts(programs);
     }
 
     fn is_parked(&self, key: &str) -> bool {
@@ -132,18 +176,16 @@ impl Host {
 
     /// Switches to one of the [`Self::earlier_clusters`].
     pub fn return_to_cluster(&self, key: &str) {
-        self.set_panel_state(UNDONE_KEY, String::new());
-        self.mark_as_left_if_used();
+        self.forget_undone_start();
+        if !self.is_untouched() || self.is_foreign_session() || !self.edited_programs().is_empty() {
+            self.mark_as_left();
+        }
         self.resume_session(key);
     }
 
-    fn mark_as_left_if_used(&self) -> bool {
-        let is_used = self.input_count() > self.setup_input_count()
-            || self.is_foreign_session()
-            || !self.edited_programs().is_empty();
-        if is_used {
-            self.set_panel_state(LEFT_KEY, self.session_key());
-        }
-        is_used
+    /// Lists the active session among the earlier clusters, and returns its key.
+    fn mark_as_left(&self) -> String {
+        self.set_panel_state(LEFT_KEY, self.session_key());
+        self.session_key()
     }
 }

@@ -9,7 +9,8 @@ impl Host {
     pub fn can_undo(&self) -> bool {
         !self.serves_external_clients()
             && !self.read(Session::is_guided)
-            && (self.read(play::can_undo) || self.has_just_started_over())
+            && (self.has_just_started_over()
+                || (self.read(play::can_undo) && !self.is_last_command_of_scene()))
     }
 
     pub fn can_redo(&self) -> bool {
@@ -41,6 +42,7 @@ impl Host {
 
     fn change_history(&self, change: fn(&mut Session) -> bool) -> bool {
         self.discard_queued_commands();
+        self.forget_undone_start();
         self.begin_navigation();
         self.inner.sessions.has_undone.set(true);
         let has_changed = change(&mut self.inner.session.borrow_mut());

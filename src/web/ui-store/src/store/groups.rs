@@ -72,7 +72,8 @@ impl StoreDiagram<'_> {
         }
         let mut labels = vec![(strings.keys)(keys), keys.to_string()];
         let is_current = end.is_none() && self.view.window.1 == self.view.revision;
-        let gone = if is_current {
+        // The outlook also has the keys that a filter hides.
+        let gone = if is_current && !self.is_filtered {
             self.count_gone(&row.key)
         } else {
             0

@@ -71,8 +71,8 @@ pub struct StoreProps {
     pub presentation: Option<LessonPresentation>,
     #[prop_or_default]
     pub workbench: Option<WorkbenchOptions>,
-    /// Whether the screen around the diagram has the inspector, as the Workbench's tabs do too.
-    /// Otherwise, the inspector covers part of the diagram, and offers no actions.
+    /// Whether this is the playground's diagram. Outside the playground and the Workbench, the
+    /// inspector covers part of the diagram, and offers no actions.
     #[prop_or_default]
     pub is_playground: bool,
 }

@@ -18,9 +18,9 @@ use ui_base::drawing::geometry::Size;
 /// The number of revisions that stay visible even if their values don't fit.
 const MIN_REVISIONS: u64 = 2;
 
-/// What the last read depended on, other than its query.
+/// What tells whether the current model still suits the handle.
 #[derive(Default)]
-struct LastRead {
+struct LastModel {
     columns: Vec<u64>,
     /// Whether it had to give a column to the revision that the user was reading at.
     was_pinned: bool,
@@ -52,7 +52,7 @@ pub(super) fn use_model_and_layout(
         pinned_keys: highlighted.chain(state.pinned.clone()).collect(),
         pinned_revision: None,
     };
-    let last = use_mut_ref(LastRead::default);
+    let last = use_mut_ref(LastModel::default);
     let generation = {
         let mut last = last.borrow_mut();
         last.generation += u32::from(

@@ -253,6 +253,8 @@ impl AnimatedParts {
     /// Updates the text and position of a lease bar's label. In order of preference, the label goes
     /// above the bar, inside it, after it or across it.
     fn move_label(&self, text: &Element, index: usize, time_left: Micros, length: f64) {
+        /// How far a label above its bar may extend past either end of the scale.
+        const OVERHANG: f64 = 14.0;
         let (lease, (is_above, more)) = (&self.leases[index], self.labels[index]);
         let mut time = match lease.expires {
             Some(_) => labels::format_duration(time_left, self.strings.units),
@@ -266,14 +268,18 @@ impl AnimatedParts {
             .chain([(self.strings.lease)(&lease.letter)])
             .filter(|_| is_above);
         let mut labels = names.map(|name| format!("{name} · {time}"));
-        let long = labels.find(|label| sans_width(label, LABEL_FONT) <= self.scale.width);
+        let long =
+            labels.find(|label| sans_width(label, LABEL_FONT) <= self.scale.width + 2.0 * OVERHANG);
         let label = long.unwrap_or_else(|| format!("{} · {time}", lease.letter));
         let (width, track) = (
             sans_width(&label, LABEL_FONT) + 6.0,
             self.scale.bar_length(lease.ttl),
         );
         let (position, x) = if is_above {
-            ("above", 0.0)
+            (
+                "above",
+                (self.scale.width + OVERHANG + 6.0 - width).clamp(-OVERHANG, 0.0),
+            )
         } else if width + 4.0 <= length {
             ("inside", length - 5.0)
         } else if track + width <= self.scale.width + 8.0 {

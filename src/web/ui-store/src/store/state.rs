@@ -69,7 +69,7 @@ impl DiagramState {
                     .rows
                     .iter()
                     .find(|row| row.key == key && row.group.is_none());
-                if row.is_none() {
+                if row.is_none_or(|row| row.is_in_collapsed_group) {
                     self.pinned = Some(key.clone());
                 }
                 let (first, last) = view.window;
@@ -79,7 +79,12 @@ impl DiagramState {
                         self.set_window_end(at + window_width(view) / 2, view);
                     }
                 }
-                if let Some(revision) = revision.filter(|_| self.read.is_some()) {
+                // The handle moves to the selected change, unless that is already the one that it reads.
+                let newest = row.and_then(|row| row.newest).map(|newest| newest.main);
+                if let Some(revision) = self
+                    .read
+                    .and_then(|read| revision.or(newest.filter(|newest| *newest > read)))
+                {
                     self.set_read_revision(revision, view);
                 }
             }
@@ -87,6 +92,7 @@ impl DiagramState {
             None if matches!(self.selected, Some(Subject::Revision(_))) => self.look_ahead(0),
             _ => {}
         }
+        self.pinned.take_if(|_| subject.is_none());
         self.selected = subject;
     }
 

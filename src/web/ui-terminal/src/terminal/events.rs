@@ -317,10 +317,18 @@ impl PromptEvents {
         browser::scroll_into_view("#command");
     }
 
-    /// Returns whether the caret is in the body of a here-document, where Enter adds a line.
+    /// Returns whether the caret is in the body of a here-document, where Enter adds a line. An action's
+    /// transaction is complete, so Enter runs it.
     fn is_inside_here_document(&self) -> bool {
         let (before, after) = self.field.text_around_selection();
-        before.contains("<<") && before.contains('\n') && after.trim_end().contains('\n')
+        before.contains("<<")
+            && before.contains('\n')
+            && after.trim_end().contains('\n')
+            && !self
+                .props
+                .memory
+                .borrow_mut()
+                .is_proposed_transaction(&self.props.shell, &before)
     }
 
     /// Replaces the selection with a token, adding a space before it if needed.

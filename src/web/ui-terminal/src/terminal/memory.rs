@@ -77,6 +77,7 @@ impl PromptMemory {
         self.set_draft(shell, String::new());
         self.history.push(lines);
         self.shell_mut(shell).can_restore_input = true;
+        self.shell_mut(shell).proposal.clear();
     }
 
     /// Replaces a shell's draft with an action's command. A draft that the user wrote stays in the history.
@@ -88,6 +89,14 @@ impl PromptMemory {
             self.history.push(&[draft]);
         }
         self.set_draft(shell, text);
+    }
+
+    /// Whether `text` is an action's transaction, perhaps with another value.
+    pub(super) fn is_proposed_transaction(&mut self, shell: &str, text: &str) -> bool {
+        self.shell_mut(shell)
+            .proposal
+            .split_once("\n\n")
+            .is_some_and(|(comparisons, _)| text.starts_with(comparisons))
     }
 
     /// Returns whether rejected input should be put back at the prompt. This is `true` at most once

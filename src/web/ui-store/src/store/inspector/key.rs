@@ -128,7 +128,10 @@ pub(super) fn shorten(value: &[u8]) -> String {
 fn render_fields(context: &Context<'_>, detail: &KeyDetail) -> Html {
     let [created, written, number] = context.words.inspector.fields;
     let link = |subject, text: String| html! { <button type="button" class="subject__link" onclick={context.select(subject)}>{ text }</button> };
-    let revision = |revision: u64| link(Subject::Revision(revision), revision.to_string());
+    let revision = |revision: u64| match context.links_revisions {
+        true => link(Subject::Revision(revision), revision.to_string()),
+        false => html! { revision },
+    };
     let field = |label: &'static str, name: &'static str, value: Html| {
         html! { <div data-field={name}><dt>{ label }<code>{ field_name_with_glossary(name) }</code></dt><dd>{ value }</dd></div> }
     };

@@ -65,7 +65,10 @@ pub(super) fn render_keys(
 
 pub(super) fn revision_details(context: &Context<'_>, revision: u64) -> Details {
     let (session, strings) = (context.session, &context.words.inspector);
-    let body = if revision < facts::readable_revisions(session, context.member).0 {
+    let (oldest, newest) = facts::readable_revisions(session, context.member);
+    let body = if revision > newest {
+        render_sentence(Some("caution"), strings.future_revision.to_owned())
+    } else if revision < oldest {
         render_sentence(
             Some("caution"),
             context.words.revisions.is_compacted.to_owned(),

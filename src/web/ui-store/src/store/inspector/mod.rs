@@ -27,7 +27,7 @@ pub struct InspectorProps {
     pub member: Option<usize>,
     /// Selects another subject, or closes the inspector.
     pub on_select: Callback<Option<Subject>>,
-    /// Whether to offer actions. A lesson or a challenge never gets any, because they would answer it.
+    /// Whether to offer actions, if the session allows them.
     #[prop_or_default]
     pub has_actions: bool,
     #[prop_or(true)]
@@ -40,6 +40,8 @@ pub struct Context<'a> {
     pub member: usize,
     pub words: &'static Strings,
     pub on_select: &'a Callback<Option<Subject>>,
+    /// Whether a revision can be selected. Its details include the command that wrote it, which a puzzle must not show.
+    pub links_revisions: bool,
 }
 
 /// The parts of the inspector that depend on the kind of subject.
@@ -92,6 +94,11 @@ pub fn Inspector(props: &InspectorProps) -> Html {
     let pane = &use_panel_updates(&props.pane, PaneData::Whole);
     let (subject, strings) = (&props.subject, &pane.words.inspector);
     let member = props.member.unwrap_or(pane.follow.member);
+    // An action would answer a lesson's task or a challenge.
+    let has_actions = props.has_actions
+        && pane
+            .host
+            .read(|session| !session.is_guided() && session.task().is_none());
     let stamp = match subject {
         Subject::Key { .. } | Subject::Revision(_) | Subject::Prefix(_) => pane
             .host
@@ -109,6 +116,7 @@ pub fn Inspector(props: &InspectorProps) -> Html {
                     member,
                     words: pane.words,
                     on_select: &props.on_select,
+                    links_revisions: has_actions,
                 };
                 match subject {
                     Subject::Key { key, revision } => (0, key::details(&context, key, *revision)),
@@ -128,10 +136,6 @@ pub fn Inspector(props: &InspectorProps) -> Html {
         browser::reveal_when_rendered(".store-body[tabindex]".to_owned());
         None
     });
-    let has_actions = props.has_actions
-        && pane
-            .host
-            .read(|session| !session.is_guided() && session.task().is_none());
     html! {
         <section class="subject" tabindex="-1" data-testid="selection"
             aria-label={details.label.clone().unwrap_or_else(|| format!("{kind} {}", details.name))}>

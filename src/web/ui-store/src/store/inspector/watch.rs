@@ -36,18 +36,30 @@ pub(super) fn details(context: &Context<'_>, watch: &Subject, jobs: &[(Job, Stri
     };
     let row = |event: &LaneEvent| {
         let changes = facts::changes_in(session, context.member, event.revision).first;
-        let key = changes
-            .iter()
-            .find(|(key, _)| lane.watch.covers(key))
-            .map(|(key, _)| escape_key(key));
+        let (key, _) = changes
+            .into_iter()
+            .find(|(key, _)| lane.watch.covers(key))?;
         let texts = [
             format!("rev {}", event.revision),
-            key.unwrap_or_default(),
+            escape_key(&key),
             describe_event(*event, strings).1,
         ];
-        context.render_row(Subject::Revision(event.revision), texts, false)
+        Some(context.render_row(
+            Subject::Key {
+                key,
+                revision: Some(event.revision),
+            },
+            texts,
+            false,
+        ))
     };
-    let rows: Vec<Html> = lane.events.iter().rev().take(EVENTS_MAX).map(row).collect();
+    let rows: Vec<Html> = lane
+        .events
+        .iter()
+        .rev()
+        .take(EVENTS_MAX)
+        .filter_map(row)
+        .collect();
     let body = html! { <>{ state }if !rows.is_empty() { { render_list(context.words.inspector.recent_events, rows, None) } }</> };
     Details {
         name: watch_key_label(&lane.watch),
