@@ -126,7 +126,7 @@ fn key_actions_do_what_they_say_for_any_key_and_value() {
             match &action.kind {
                 ActionKind::Change | ActionKind::WriteIfUnchanged => revisions = 1,
                 ActionKind::Restore { .. } => {
-                    (_, revisions) = (expected.insert(key.clone(), (old.clone(), lease.0)), 1)
+                    (_, revisions) = (expected.insert(key.clone(), (old.clone(), lease.0)), 1);
                 }
                 ActionKind::Delete => (_, revisions) = (expected.remove(&key), 1),
                 ActionKind::Attach(letter) => {

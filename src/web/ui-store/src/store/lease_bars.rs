@@ -13,7 +13,7 @@ use session::{
     view::Ending,
 };
 use ui_base::drawing::{
-    geometry::{Point, text::sans_width},
+    geometry::{Point, svg_number, text::sans_width},
     svg::{self, centered_rect},
 };
 use units::Micros;
@@ -109,11 +109,15 @@ impl StoreDiagram<'_> {
             true => start.translated(0.0, -height / 2.0 - 10.0),
             false => start,
         };
+        let top = label.y.min(y - height / 2.0);
         let mut parts = vec![
             html! { <title>{ (self.strings.lease_title)(&lease.letter, &lease.id.to_string()) }</title> },
             self.render_key_connectors("store-tie", start, &|row| row.lease == Some(lease.id)),
             html! {
                 <g class="store-bar" data-testid={format!("lease-{}", lease.id)}>
+                    // The bar may be a sliver, so the whole scale responds to a press, up to the label.
+                    <rect x={svg_number(scale.left)} y={svg_number(top)} width={svg_number(scale.width)}
+                        height={svg_number(y + height / 2.0 - top)} fill="none" pointer-events="all" />
                     { svg::rect("store-track", area(lease.ttl), 5.0) }
                     { svg::rect("store-fill", area(Micros::ZERO), 5.0) }
                     { svg::text("store-left", label, LABEL_FONT, lease.letter.clone()) }

@@ -120,7 +120,7 @@ pub(crate) fn Learn(props: &Props) -> Html {
                 <PageTitle text={pane.words.page_title(&tour.map_or_else(|| pane.words.learn.playground.to_owned(), Tour::page_title))} />
                 <main>
                     { tour.map_or_else(|| html! { <playground::PlaygroundPanel ..pane.clone() /> }, Tour::render_panel) }
-                    <ClusterPicture pane={stable()} {staging} opens_inspector={tour.is_none()} />
+                    <ClusterPicture pane={stable()} {staging} opens_inspector={tour.is_none() && !is_presenting} />
                     <Store pane={stable()} presentation={tour.map(Tour::store_presentation)} is_playground={tour.is_none()} />
                     { tour.is_none().then(|| playground::render_inspector(stable())).flatten() }
                     if tour.is_none() && go_editor::is_open(host) { { go_editor::render(stable()) } }
