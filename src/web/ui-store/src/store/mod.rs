@@ -2,7 +2,7 @@
 //! *now* line, the leases as shrinking bars. Both the Learn view and the Workbench show it. The
 //! user can drag a handle left to read at an earlier revision, or right to see what will expire.
 //!
-//! [`StoreDiagram`] draws a [`StoreModel`] as SVG and needs no browser. The [`Store`] component
+//! [`StoreDiagram`] draws a `StoreModel` as SVG and needs no browser. The [`Store`] component
 //! reads the session, measures its size, and handles input. It reads the view again only when the
 //! store or the query has changed, so dragging the read line takes the same time in a store of any
 //! size.

@@ -156,7 +156,7 @@ pub fn Terminal(pane: &PanelProps) -> Html {
                 { enlarge::render_enlarge_button(is_enlarged, toggle_enlarged, pane.words) }
                 { render_endpoint_picker(&pane.host, active, &picker, pane.words) }
                 { keyboard::render_done_button(pane.words) }
-                { unread::announce_unread_events(&shells, &unread, pane.words) }
+                { unread::announce_unread_events(&titled, &unread, pane.words) }
             </div>
             <div class="halves">{ for shells.iter().filter(is_visible).map(half) }</div>
         </section>

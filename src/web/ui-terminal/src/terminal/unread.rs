@@ -75,11 +75,11 @@ pub(super) fn use_unread_watch_events(
 
 /// Announces unread watch events to screen readers.
 pub(super) fn announce_unread_events(
-    shells: &[Shell],
+    shells: &[(Shell, bool)],
     unread: &BTreeMap<String, UnreadEvents>,
     strings: &Strings,
 ) -> Html {
-    let announce = |shell: &Shell| {
+    let announce = |(shell, _): &(Shell, bool)| {
         let unseen = unread.get(&shell.name)?;
         let title = strings.shell_tab_title(&shell.name, &shell.title);
         let text = if unseen.events > MAX_ANNOUNCED_EVENTS {
