@@ -6,7 +6,7 @@ test("restore: a slow restore shows only the session that Back leads to", async 
   const exec = (line) => page.evaluate(async (line) => (await window.etcdscopeReady).exec(line), line);
   await page.goto("?mode=playground&lang=en");
   await exec("etcdctl put my/own 1");
-    // A script can finish before the first frame, in which the history entry gets its session.
+  // A script can finish before the first frame, in which the history entry gets its session.
   await page.waitForFunction(() => history.state);
   await page.goto("?lang=en&run=etcdctl+put+my/link+1%0Aetcdctl+put+my/link+2");
   await exec("etcdctl put my/more 1");

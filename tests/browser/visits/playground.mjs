@@ -36,7 +36,7 @@ async function faultsAndRewind(browser, base) {
   await learner.tab("Playground").click();
   await learner.byTestId("scrubber").waitFor();
   await learner.byTestId("node-infra1").click();
-    await learner.button("Kill").click();
+  await learner.button("Kill").click();
   await page.getByRole("button", { name: "Kill", pressed: true }).click();
   await page.getByText("Vote for me?").first().waitFor();
   await learner.health("leader", /infra[23]/);
