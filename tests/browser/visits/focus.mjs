@@ -238,9 +238,7 @@ async function reach(browser, base) {
       const it = document.activeElement;
       window.seen ??= new Map([[document.body, 0]]);
       if (!window.seen.has(it)) window.seen.set(it, window.seen.size);
-            // Inside the store picture, the arrows move the selection while the focus stays.
-      const subject = it.matches(".store-body") && document.querySelector("[data-testid=selection] h2")?.textContent;
-      return [subject || window.seen.get(it), it.dataset.reach];
+      return [window.seen.get(it), it.dataset.reach];
     });
     assert.notEqual(at, 0, "the focus is on nothing");
     if (nth !== undefined) reached.add(nth);
