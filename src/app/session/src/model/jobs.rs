@@ -38,7 +38,7 @@ pub enum JobKind {
         letter: String,
         is_waiting: bool,
     },
-    /// A Go program, with the arguments that tell it from the others.
+    /// A Go program, with the arguments that distinguish it from other programs.
     Program(String),
 }
 

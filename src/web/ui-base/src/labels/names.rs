@@ -3,7 +3,7 @@
 use super::{common_prefix_len, truncate_to_fit, word_start};
 use crate::drawing::geometry::text::{elide_middle, mono_width};
 
-/// How far before the first difference a label may start, in bytes, for each attempt to tell names apart.
+/// How far before the first difference a label may start, in bytes, for each attempt to make names distinct.
 const REACHES: [usize; 4] = [24, 6, 0, 0];
 
 /// Shortens each name to its width. A name keeps its last segments, unless they would make it look

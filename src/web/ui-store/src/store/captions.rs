@@ -268,7 +268,7 @@ impl StoreDiagram<'_> {
         let (row, revision) = self.selected_row()?;
         let mut deletions = row.values.iter().filter_map(KeyVersion::deletion);
         let deletion = deletions.find(|deletion| Some(deletion.main) == revision)?;
-        // The latest change has a sentence of its own, which also says whether a lease expired.
+        // The latest change has its own caption, which also says whether a lease expired.
         (deletion.main < self.view.revision)
             .then(|| (self.strings.deletion_summary)(&short_key(&row.key), deletion.main))
     }

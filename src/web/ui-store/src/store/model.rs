@@ -18,7 +18,7 @@ use ui_base::drawing::geometry::Size;
 /// The number of revisions that stay visible even if their values don't fit.
 const MIN_REVISIONS: u64 = 2;
 
-/// What tells whether the current model still suits the handle.
+/// The inputs of the cached model, used to decide whether the handle's position needs a new one.
 #[derive(Default)]
 struct LastModel {
     columns: Vec<u64>,

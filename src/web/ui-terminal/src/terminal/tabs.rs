@@ -127,7 +127,7 @@ fn render_tab_button(bar: &TabBar<'_>, tab: &Tab) -> Html {
             tabindex={if selected { "0" } else { "-1" }}
             data-testid={format!("shell-{}", tab.name)} title={tab.tooltip.clone()}
             aria-description="" onclick={choose}>
-            // A job's name is shortened before its last word, which tells it from the others.
+            // A job's name is shortened before its last word, which distinguishes it from other jobs.
             if let Some(space) = tab.title.rfind(' ').filter(|_| tab.is_job) {
                 <span class="tab-title" data-job="true"><span>{ &tab.title[..space] }</span>{ &tab.title[space..] }</span>
             } else {
