@@ -38,7 +38,6 @@ const SPARED_IN_SCRIPTS = {
   ".dispose": "a method of the xz decoder",
   ".effects": "a property of our own objects",
   ".grow": "of a wasm memory or table, which every browser can grow",
-  ".touched": "a class name in a selector",
   ".memory": "what a program exports",
   ".contentEditable = plaintext-only": "src/web/ui/src/embed/etcd-scope.js keeps the text plain by itself",
 };

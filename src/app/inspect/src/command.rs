@@ -39,7 +39,7 @@ impl Command {
 }
 
 /// Returns the client address of every member.
-pub(crate) fn all_endpoints(session: &Session) -> Vec<String> {
+pub fn all_endpoints(session: &Session) -> Vec<String> {
     let members = session.world().nodes().filter(|node| node.is_member());
     members
         .map(|node| sim::normalized_host_port(&node.member().client_url))

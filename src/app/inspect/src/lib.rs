@@ -1,5 +1,5 @@
 //! The playground's logic, without its drawing: the commands that act on a selected thing, the look
-//! into the future, and the scenes.
+//! into the future, the preview of a command, and the scenes.
 //!
 //! Nothing here changes the user's session. An action is the text of a command, which the user runs.
 
@@ -7,10 +7,11 @@ mod action;
 mod command;
 pub mod facts;
 pub mod forecast;
+pub mod preview;
 pub mod scene;
 
 pub use action::{Action, ActionKind, Step, actions};
-pub use command::{Command, Unavailable};
+pub use command::{Command, Unavailable, all_endpoints};
 
 use bytes::Bytes;
 use session::view::WatchLane;

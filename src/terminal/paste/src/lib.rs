@@ -18,6 +18,7 @@ mod normalize;
 mod pieces;
 mod program;
 mod prompt;
+mod repair;
 mod rewrite;
 #[cfg(test)]
 mod tests;
@@ -37,6 +38,7 @@ pub use compat::root::*;
 pub use interactive_input::clean_program_input;
 pub use pieces::defined_names;
 pub use program::{extract_go_program, extract_go_source};
+pub use repair::{Repair, RepairKind, repair_command, repair_transaction_line};
 pub use words::{find_placeholders, is_usage_synopsis, strip_comment};
 
 /// A run of consecutive pasted lines that form one command, its output or other text.

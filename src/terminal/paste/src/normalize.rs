@@ -5,7 +5,7 @@ use std::borrow::Cow;
 
 use super::change::{Change, record_change};
 
-const DASHES: [char; 9] = ['‐', '‑', '‒', '–', '—', '―', '−', '﹣', '－'];
+pub(super) const DASHES: [char; 9] = ['‐', '‑', '‒', '–', '—', '―', '−', '﹣', '－'];
 
 const ENTITIES: [(&str, &str); 10] = [
     ("&quot;", "\""),

@@ -5,16 +5,20 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use crate::host::{Host, OpenStatus};
-use ui_base::{i18n::Strings, platform::browser};
+use ui_base::{
+    components::{Button, Size},
+    i18n::Strings,
+    platform::browser,
+};
 
 /// Renders the button that opens the snapshot viewer without a file.
 pub fn render_open_viewer_button(host: &Host, strings: &Strings) -> Html {
     let host = host.clone();
     let onclick = move |_: MouseEvent| open_snapshot_viewer(&host, &JsValue::UNDEFINED);
     html! {
-        <button type="button" class="legacy-button" data-kind="small" {onclick}>
+        <Button size={Size::Small} {onclick}>
             { strings.menu.database }
-        </button>
+        </Button>
     }
 }
 

@@ -93,5 +93,5 @@ pub(crate) fn close() {
 
 /// Renders the button that closes the keyboard. It is visible only while the keyboard is open.
 pub(crate) fn render_done_button(strings: &Strings) -> Html {
-    html! { <button type="button" class="legacy-button typing-done" onclick={|_| close()}>{ strings.terminal.done_typing }</button> }
+    html! { <button class="button typing-done" type="button" onclick={|_| close()}>{ strings.terminal.done_typing }</button> }
 }

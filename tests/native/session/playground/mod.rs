@@ -1,10 +1,12 @@
-//! Property tests of the playground over realistic stores: its picture, its actions and its look
-//! into the future.
+//! Property tests of the playground over realistic stores: its picture, its actions, its look
+//! into the future, and its previews and repairs of commands.
 
 mod actions;
 mod future;
 mod jobs;
 mod picture;
+mod preview;
+mod repairs;
 mod scenes;
 
 use std::collections::BTreeMap;

@@ -233,6 +233,47 @@ impl Session {
             .map_or(0, |shell| shell.transcript.next_id())
     }
 
+    /// Returns the last request of the ticket's command, with its response if it has succeeded.
+    #[doc(hidden)]
+    pub fn last_call(
+        &self,
+        ticket: &Ticket,
+    ) -> Option<(&forms::ClientRequest, Option<&etcd::api::Response>)> {
+        let exchanges = self.scene.exchanges.iter_from(&(ticket.run, 0));
+        let (_, exchange) = exchanges
+            .take_while(|(key, _)| key.0 == ticket.run)
+            .last()?;
+        let response = match &exchange.response {
+            Some(Ok(forms::ClientResponse::Response(response))) => Some(response),
+            _ => None,
+        };
+        Some((&exchange.request, response))
+    }
+
+    /// Returns the words of `line` if it runs one program, without a pipe, a substitution or a file.
+    #[doc(hidden)]
+    pub fn words_of_plain_command(&self, shell: &str, line: &str) -> Option<Vec<Vec<u8>>> {
+        use shell::grammar::{Op, Redirect, parse_script};
+
+        let memory = &self.scene.shell(shell)?.memory;
+        let code = parse_script(line, &memory.state.aliases).ok()?;
+        if !code.is_pipeline() || code.programs.iter().any(|name| memory.has_function(name)) {
+            return None;
+        }
+        let (mut words, mut word) = (Vec::new(), Vec::new());
+        for op in code.ops {
+            match op {
+                Op::Text(text, _) => word.extend(text),
+                Op::Value(name, _) => word.extend(memory.get(&name).unwrap_or_default().bytes()),
+                Op::NextWord => words.push(std::mem::take(&mut word)),
+                Op::BeginWords | Op::Set(..) | Op::Redirect(Redirect::Text(_)) => word.clear(),
+                Op::Pipeline(_) | Op::Redirect(_) => return None,
+                _ => {}
+            }
+        }
+        Some(words)
+    }
+
     /// Returns the report of the shell's running command, or else of its last finished one.
     pub fn output(&self, shell: &str) -> Option<Report> {
         self.scene

@@ -311,6 +311,11 @@ impl Memory {
         is_dynamic || self.get(name).is_some() || predefined_value(name, 0).is_some()
     }
 
+    #[doc(hidden)]
+    pub fn has_function(&self, name: &str) -> bool {
+        self.state.functions.contains_key(name)
+    }
+
     /// Returns the value of a variable or an array element (`name[key]`), or `None` if it is unset.
     pub fn get(&self, name: &str) -> Option<&str> {
         // For a `declare -n` reference, `${!x}` expands to the name of its target.

@@ -33,6 +33,8 @@ pub enum UiCommand {
     ProposeCommand(inspect::Command),
     /// Runs the text at the prompt. It counts as handled only if that is this text.
     RunProposedCommand(String),
+    /// Has the store diagram preview this text, which is at the active shell's prompt.
+    PreviewDraft(String),
     /// Ends the store diagram's look into the future.
     LeaveFuture,
     /// Opens this source code in the Go editor.

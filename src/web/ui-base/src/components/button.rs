@@ -109,7 +109,7 @@ pub struct IconButtonProps {
     pub act: Option<AttrValue>,
 }
 
-/// A button without text. Use it only for close, remove, back and the phone's menu.
+/// A button without text. Use it only for well-known icons, such as close, back and a menu.
 #[component]
 pub fn IconButton(props: &IconButtonProps) -> Html {
     let props = props.clone();

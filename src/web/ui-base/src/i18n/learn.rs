@@ -5,8 +5,8 @@ texts! {
 
     playground: &'static str = "Playground", "自由练习";
     introduction: &'static str =
-        "Type a command, or open a scene. Then select a key, a lease or a server to work on it.",
-        "输入命令，或打开一个场景。再选中 key、租约或服务器，就能直接操作它。";
+        "Type a command to see what it will do. Select a key, a lease or a server to work on it.",
+        "输入命令，运行前就能看到效果。选中 key、租约或服务器，就能直接操作它。";
 
     placeholder: &'static str = "Type any etcdctl command", "输入任意 etcdctl 命令";
     tour: &'static str = "Tour", "导览";
@@ -99,8 +99,6 @@ texts! {
         ["杀掉进程", "重启", "冻结", "解冻", "切断它的链路", "修复它的链路"];
     cut_link: &'static str = "Cut this link", "切断这条链路";
     repair_link: &'static str = "Repair this link", "修复这条链路";
-    /// Labels the end of a member's Raft log.
-    log: &'static str = "log", "日志";
     /// The connectivity status. Takes the number of voters that can reach each other, the total
     /// number of voters and the quorum size.
     connected: fn(usize, usize, usize) -> String =

@@ -31,6 +31,7 @@ pub mod banner;
 pub mod bar;
 pub mod catalog;
 pub mod checks;
+pub mod composer;
 pub mod course;
 pub mod database_copy;
 pub mod decisions;
@@ -51,6 +52,7 @@ pub mod menu;
 pub mod paste;
 pub mod pictures;
 pub mod player;
+pub mod preview;
 pub mod program;
 pub mod puzzle;
 pub mod redis;
@@ -115,6 +117,8 @@ pub struct Strings {
     pub store: store::Store,
     pub inspector: inspector::Inspector,
     pub scenes: scenes::Scenes,
+    pub composer: composer::Composer,
+    pub preview: preview::Preview,
     pub leases: leases::Leases,
     pub lesson: lesson::Lesson,
     pub catalog: catalog::Catalog,
@@ -195,6 +199,8 @@ static EN: Strings = Strings {
     store: store::EN,
     inspector: inspector::EN,
     scenes: scenes::EN,
+    composer: composer::EN,
+    preview: preview::EN,
     leases: leases::EN,
     lesson: lesson::EN,
     catalog: catalog::EN,
@@ -248,6 +254,8 @@ static ZH: Strings = Strings {
     store: store::ZH,
     inspector: inspector::ZH,
     scenes: scenes::ZH,
+    composer: composer::ZH,
+    preview: preview::ZH,
     leases: leases::ZH,
     lesson: lesson::ZH,
     catalog: catalog::ZH,

@@ -76,6 +76,13 @@ texts! {
     /// Returns a scene's title, and the thing to try in it.
     scene: fn(Scene) -> [&'static str; 2] = english, chinese;
 
+    invitation: &'static str = "No keys yet. Write one below, or open a scene.", "还没有 key。在下方写入一个，或打开一个场景。";
+
+    /// Describes the first three scenes.
+    summaries: [&'static str; 3] =
+        ["Find a bad change and undo it", "See a silent server drop out", "Let one worker in at a time"],
+        ["找到改错的配置并恢复", "看失联的服务自动下线", "同一时间只让一个进程工作"];
+
     empty_cluster: fn(usize) -> String =
         |count| format!("Empty cluster, {count} servers"),
         |count| format!("空集群，{count} 台");

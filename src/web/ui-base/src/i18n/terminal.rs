@@ -328,6 +328,8 @@ texts! {
     /// The button that discards pasted lines.
     cancel: &'static str = "Cancel", "取消";
 
+    shell_menu: &'static str = "Shell menu", "终端菜单";
+
     /// The button that toggles the split view.
     split: &'static str = "Split", "分屏";
 

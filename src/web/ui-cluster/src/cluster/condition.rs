@@ -31,7 +31,7 @@ impl ClusterRenderer<'_> {
         let (at, margin) = (self.layout.members[member], size.w / 2.0 + 2.0);
         let center = Point::new(
             at.x.min(self.layout.size.w - margin).max(margin),
-            at.y + self.layout.radius + 5.0,
+            self.layout.label_center(member).y,
         );
         let area = Rect::centered(center, size);
         let gauge = Rect {

@@ -1,4 +1,4 @@
-//! Makes members and links clickable, and annotates them with faults, writes and logs.
+//! Makes members and links clickable, and annotates them with faults and writes.
 
 use raft::Role;
 use yew::prelude::*;
@@ -14,25 +14,41 @@ use crate::diagram::{
     overlay::{Overlay, StageAction},
 };
 use lesson::{Target, puzzle::Move};
-use session::view::{EntryAction, LogEntry, Member, Power, RequestOutcome};
+use session::view::{DroppedEntry, EntryAction, LogEntry, Member, Power, RequestOutcome};
 use sim::Delay;
 use ui_base::{
     command::UiCommand,
     drawing::{
         geometry::{
-            Point, Rect, Size, circle_dash_array, links::message_path_between, members::Detail,
-            svg_number, text::sans_width,
+            Point, Rect, Size, circle_dash_array,
+            links::message_path_between,
+            svg_number,
+            text::{elide_middle, sans_width},
         },
         svg::{self, centered_rect},
     },
     platform::browser,
 };
-use ui_host::follow::Subject;
+use ui_host::{PanelProps, follow::Subject};
 use units::Index;
 
-/// The horizontal distance between entries in the miniature log under a member.
-const ENTRY_PITCH: f64 = 17.0;
-const MAX_ENTRIES_SHOWN: usize = 4;
+/// Outside a lesson, a dropped entry is shown until this many later ones are committed.
+const DROPPED_SHOWN_FOR: u64 = 4;
+
+pub(super) fn last_dropped_entry(
+    pane: &PanelProps,
+    member: usize,
+    is_lesson: bool,
+) -> Option<DroppedEntry> {
+    pane.host.read(|session| {
+        let first = if is_lesson {
+            0
+        } else {
+            session.commit_index().0.saturating_sub(DROPPED_SHOWN_FOR)
+        };
+        session.dropped_entries(member, Index(first)).pop()
+    })
+}
 
 impl ClusterRenderer<'_> {
     pub(super) fn moves(&self) -> Option<&[Move]> {
@@ -261,91 +277,44 @@ impl ClusterRenderer<'_> {
             return self.render_condition(task.kind, member);
         }
         let entry = self.last_write_to_display(member)?;
-        let at = self.layout.members[member].translated(0.0, self.layout.radius + 5.0);
+        let at = self.layout.label_center(member);
         Some(self.render_boxed_entry_label(entry, at, self.is_committed(member, entry)))
     }
 
-    /// Renders the area under a member: its latest write and any entries it dropped. The playground
-    /// also shows the end of its log.
+    /// Renders the area under a member: its latest write, and the last entry that it dropped.
     pub(super) fn render_member_log(&self, index: usize, member: &Member) -> Html {
-        let font = self.layout.font_size;
-        let mut parts = Vec::from_iter(self.render_member_label(index).map(|(label, _)| label));
-        let entries = self
-            .logs
-            .iter()
-            .find(|log| log.member == index)
-            .map_or(&[][..], |log| &log.entries);
-        let entries = &entries[entries.len().saturating_sub(MAX_ENTRIES_SHOWN)..];
-        let first = entries.first().map(|entry| entry.index).unwrap_or_default();
-        let first_dropped = if self.staging.is_some() {
-            Index::default()
-        } else {
-            first
+        let (font, row) = (self.layout.font_size, self.layout.log_row_center(index));
+        let tagged = |kind: &str, index: Index, title: String, shape: Html| {
+            html! { <g data-testid={format!("{kind}-{}-{}", member.name, index.0)}><title>{ title }</title>{ shape }</g> }
         };
-        let dropped = self
-            .pane
-            .host
-            .read(|session| session.dropped_entries(index, first_dropped));
-        let row = self.layout.log_row_center(index);
-        if self.staging.is_some() {
-            let has_room = row.y + font / 2.0 <= self.layout.size.h;
-            let text = dropped
-                .last()
-                .filter(|_| has_room)
-                .map(|entry| entry.asked.trim_start_matches("etcdctl ").to_owned());
-            parts.extend(text.map(|text| svg::text("learn-dropped middle", row, font, text)));
-            return svg::group("learn-below", parts);
-        }
-        if self.layout.detail != Detail::Logs {
-            return svg::group("learn-below", parts);
-        }
-        let entry_position = |index: u64| {
-            let offset = (index - first.0) as f64 - (entries.len() as f64 - 1.0) / 2.0;
-            row.translated(offset * ENTRY_PITCH + 14.0, 0.0)
-        };
-        parts.push(svg::text(
-            "learn-role end",
-            entry_position(first.0).translated(-11.0, 0.0),
-            12.0,
-            self.words.log,
-        ));
-        let tagged = |kind: &str, index: u64, title: String, shape: Html| {
-            html! { <g data-testid={format!("{kind}-{}-{index}", member.name)}><title>{ title }</title>{ shape }</g> }
-        };
-        for entry in entries {
-            let (at, class) = (
-                entry_position(entry.index.0),
-                if entry.is_committed {
-                    "store-entry"
-                } else {
-                    "store-entry uncommitted"
-                },
-            );
-            let (label, tint) = self.entry_label_and_tint(entry);
-            let shape = svg::group(
-                tint,
-                vec![svg::rect(
-                    class,
-                    centered_rect(at.x - 7.0, at.x + 7.0, at.y, 11.0),
-                    3.0,
-                )],
-            );
-            parts.push(tagged(
-                "entry",
-                entry.index.0,
-                (self.words.log_entry)(entry.index.0, &label),
-                shape,
-            ));
-        }
-        for entry in dropped {
-            let at: Point = entry_position(entry.index.0).translated(6.0, -5.0);
-            let shape = render_cut_mark(at, 5.0);
-            parts.push(tagged(
-                "dropped",
-                entry.index.0,
-                (self.words.dropped)(&entry.asked),
-                shape,
-            ));
+        let mut parts = Vec::from_iter(self.render_member_label(index).map(|(label, _)| {
+            // In a lesson, the log's own picture has the entries.
+            match self
+                .last_write_to_display(index)
+                .filter(|_| self.staging.is_none())
+            {
+                Some(entry) => tagged(
+                    "entry",
+                    entry.index,
+                    (self.words.log_entry)(entry.index.0, &self.entry_label_and_tint(entry).0),
+                    label,
+                ),
+                None => label,
+            }
+        }));
+        let dropped = last_dropped_entry(self.pane, index, self.staging.is_some());
+        if let Some(entry) = dropped.filter(|_| row.y + font / 2.0 <= self.layout.size.h) {
+            let command = entry.asked.trim_start_matches("etcdctl ");
+            let text = |text| svg::text("learn-dropped middle", row, font, text);
+            parts.push(match self.staging {
+                Some(_) => text(command.to_owned()),
+                None => tagged(
+                    "dropped",
+                    entry.index,
+                    (self.words.dropped)(&entry.asked),
+                    text(elide_middle(command, 16)),
+                ),
+            });
         }
         svg::group("learn-below", parts)
     }

@@ -94,7 +94,15 @@ impl ClusterRenderer<'_> {
     /// Returns the label of a log entry and the CSS class that colors it.
     pub(super) fn entry_label_and_tint(&self, entry: &LogEntry) -> (String, &'static str) {
         let plain = if let EntryAction::Put { key, value } = &entry.action {
-            (self.label_for_put(key, value), labels::tint_class(key))
+            let label = self.label_for_put(key, value);
+            // The store picture has the rest of a write that does not fit.
+            let revision = entry
+                .revision
+                .filter(|_| self.staging.is_none() && label.contains('…'));
+            (
+                revision.map_or(label, |revision| format!("rev {revision}")),
+                labels::tint_class(key),
+            )
         } else {
             let (verb, object) = labels::describe_entry(&entry.action, &self.pane.words.store);
             (

@@ -83,6 +83,7 @@ impl LessonOptions {
     ) -> TerminalLabels {
         TerminalLabels {
             placeholder: strings.learn.placeholder,
+            has_composer: false,
             shells: staging
                 .map(|staging| staging.client_names.clone())
                 .unwrap_or_default(),
@@ -147,14 +148,13 @@ pub fn ClusterPicture(props: &Props) -> Html {
     let spotlight = use_spotlight();
     let (open, on_act) = use_overlay(&pane.host);
     let cluster = pane.host.cluster();
+    let has_dropped_entry = || {
+        (0..cluster.members.len())
+            .any(|member| members::last_dropped_entry(pane, member, false).is_some())
+    };
     let has_second_row = match props.staging {
         Some(_) => measured.h > 300.0,
-        // Next to the terminal, the clients need the room.
-        None if props.opens_inspector && pane.follow.subject.is_some() && measured.h < 260.0 => {
-            false
-        }
-        // In a narrow ring of five, the links would run through the logs.
-        None => cluster.members.len() <= 3 || measured.w >= CROWDED_WIDTH,
+        None => has_dropped_entry(),
     };
     let layout = Layout::new(
         cluster.members.len(),

@@ -24,7 +24,7 @@ pub mod puzzle;
 mod saved_progress;
 mod session_local;
 mod sheet_page;
-mod thumbnail;
+pub mod thumbnail;
 
 use yew::prelude::*;
 

@@ -1,9 +1,9 @@
-//! The small pictures on the catalogs' cards. `style/catalog.css` has their colors.
+//! The small pictures on the cards of lessons, puzzles and scenes. `style/catalog.css` has their colors.
 
 use yew::prelude::*;
 
 #[derive(Clone, Copy)]
-pub(super) enum Thumbnail {
+pub enum Thumbnail {
     Keys,
     History,
     Lease,
@@ -122,7 +122,7 @@ impl Thumbnail {
         }
     }
 
-    pub(super) fn render(self) -> Html {
+    pub fn render(self) -> Html {
         let paths = self
             .paths()
             .iter()

@@ -130,6 +130,8 @@ pub struct Props {
     pub view: SharedView,
     /// Returns the screen, which changes with a lesson's step while `view` does not.
     pub current_screen: Callback<(), Screen>,
+    /// Opens the lesson editor with a draft of this session.
+    pub on_make_lesson: Callback<MouseEvent>,
 }
 
 /// Summarizes a session for the dialog: the number of commands and branches, the current time, and
@@ -258,6 +260,9 @@ pub fn ShareButton(props: &Props) -> Html {
                     { render_lesson_links(props.current_screen.emit(()), &make_status_setter(&state), strings) }
                     { files::render_embed_files_checkbox(shared, &regenerate, strings) }
                     { render_script_buttons(shared, &state, strings) }
+                    if props.current_screen.emit(()) == Screen::Playground && host.input_count() > 0 {
+                        <div><Button target={Target::Close(ID)} onclick={props.on_make_lesson.clone()}>{ strings.editor.from_session }</Button></div>
+                    }
                     { downloads::render_export_links(shared, strings, &make_status_setter(&state)) }
                     <p>{ ui_base::manual::link("embedding.md", strings.menu.embedding_guide, strings) }</p>
                 }

@@ -131,4 +131,6 @@ pub struct TerminalLabels {
     pub placeholder: &'static str,
     /// Pairs of a shell name and its translated title.
     pub shells: Vec<(String, String)>,
+    /// Whether the prompt stays below the output, with choices to tap.
+    pub has_composer: bool,
 }

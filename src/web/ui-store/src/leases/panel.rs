@@ -73,7 +73,7 @@ fn render_show_more_button(panel: &LeasePanel, rows: &UseStateHandle<usize>) -> 
         Callback::from(move |_: MouseEvent| rows.set(*rows + ROWS_PER_PAGE))
     };
     html! {
-        <button type="button" class="legacy-button lease-more" {onclick}>
+        <button class="button lease-more" type="button" {onclick}>
             { (panel.words.leases.more_rows)(remaining.min(ROWS_PER_PAGE)) }
         </button>
     }

@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use session::view::{Cluster, Member, Power};
+use ui_base::components::Button;
 use ui_host::{PanelProps, host::Session};
 
 /// Whether a member is behind the cluster's revision and can't catch up, because it is not running
@@ -41,9 +42,9 @@ pub fn render_stale_data_notice(pane: &PanelProps, member_index: usize) -> Html 
         <p class="data-of" role="status" aria-live="off" data-testid="data-of">
             { text }
             if let Some(other) = other {
-                <button type="button" class="legacy-button" {onclick}>
+                <Button {onclick}>
                     { (strings.show_member)(&other.name) }
-                </button>
+                </Button>
             }
         </p>
     }

@@ -31,8 +31,7 @@ pub(super) fn render_bucket_buttons(
         let name = *name;
         let onclick = on_select.reform(move |_: MouseEvent| name);
         html! {
-            <button type="button" class="legacy-button" data-kind="small" {onclick}
-                data-explains={FieldTerm::Bucket.name()}
+            <button class="button button--small" type="button" {onclick} data-explains={FieldTerm::Bucket.name()}
                 aria-pressed={(name == selected).to_string()}>
                 { name }<span class="count">{ count }</span>
             </button>

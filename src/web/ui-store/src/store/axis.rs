@@ -224,7 +224,7 @@ impl StoreDiagram<'_> {
             .map(|_| ("store-read-line", self.handle_x()))
             .or(self.future_x().map(|x| ("store-future-line", x)));
         html! {
-            <g class={classes!("store-handle", self.read.map(|_| "reading"), self.future.map(|_| "ahead"))} role="slider"
+            <g class={classes!("store-handle", self.read.map(|_| "reading"), self.future.map(|_| "ahead"), self.is_previewed_revision(value).then_some("previewed"))} role="slider"
                 tabindex="0" aria-label={self.strings.read_at} data-testid="read-line"
                 aria-valuemin={self.view.oldest.to_string()} aria-valuemax={max.to_string()}
                 aria-valuenow={value.to_string()} aria-valuetext={self.read_slider_value_text()} {onkeydown}>

@@ -14,10 +14,29 @@ use ui_base::{
     command::UiCommand,
     drawing::{formatting, geometry::text::elide_middle},
     labels,
+    platform::announce::{Announcement, AnnouncementKind},
 };
 
-fn short_key(key: &[u8]) -> String {
+pub(super) fn short_key(key: &[u8]) -> String {
     elide_middle(&formatting::escape_key(key), 40)
+}
+
+/// Returns what screen readers get instead of the diagram. While that shows a previewed store, they keep
+/// the description of the real one.
+#[hook]
+pub(super) fn use_descriptions(diagram: &StoreDiagram<'_>, is_real: bool) -> Html {
+    let descriptions = use_mut_ref(Html::default);
+    if is_real {
+        _ = descriptions.replace(html! {
+            <>
+                { diagram.render_accessible_table() }
+                // The Workbench announces events itself, whichever tab is open.
+                if diagram.followed.is_none() { <Announcement text={diagram.describe_latest_change()} cause={AnnouncementKind::Event} /> }
+                <Announcement text={diagram.selection_summary()} />
+            </>
+        });
+    }
+    descriptions.borrow().clone()
 }
 
 impl StoreDiagram<'_> {
@@ -113,7 +132,7 @@ impl StoreDiagram<'_> {
         self.activity
             .read
             .as_ref()
-            .filter(|_| self.followed.is_none())
+            .filter(|_| self.followed.is_none() && self.preview.is_none())
     }
 
     /// Returns the row of the latest `etcdctl get`, if it returned just one old value, and the handle is at that value.

@@ -7,7 +7,7 @@ use super::{
     StoreInternals, callouts::LessonPresentation, future::Future, layout::StoreLayout,
     state::find_row,
 };
-use inspect::Subject;
+use inspect::{Subject, preview::Preview};
 use session::{
     model::{Row, StoreModel},
     view::{RequestTrace, StoreActivity},
@@ -29,6 +29,7 @@ pub struct StoreDiagram<'a> {
     /// Whether the handle can be dragged into the future.
     pub can_look_ahead: bool,
     pub future: Option<&'a Future>,
+    pub preview: Option<&'a Preview>,
     pub selected: Option<&'a Subject>,
     pub is_filtered: bool,
     /// The settings of the lesson step that presents the store, or `None` outside a lesson.
@@ -74,10 +75,13 @@ impl StoreDiagram<'_> {
     }
 
     /// Returns the y coordinate of the row to keep scrolled into view. In order of priority, that
-    /// row is the selected key, the lesson's top highlight, the selected lease, the lease at the heap's
-    /// root, or the key that changed last.
+    /// row is the previewed or the selected key, the lesson's top highlight, the selected lease, the lease at
+    /// the heap's root, or the key that changed last.
     pub(super) fn most_relevant_row_y(&self) -> Option<f64> {
         let (view, layout, mut rows) = (self.view, self.layout, self.view.rows.iter());
+        if let Some(y) = self.previewed_row_y() {
+            return Some(y);
+        }
         if let Some(subject) = self.selected {
             let watch = self
                 .activity

@@ -10,7 +10,10 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::{StoreDiagram, controls::StateHandle};
-use inspect::forecast::{Forecast, HORIZON_SECS, Outlook};
+use inspect::{
+    forecast::{Forecast, HORIZON_SECS, Outlook},
+    preview::Effect,
+};
 use session::Session;
 use ui_base::{
     command::{UiCommand, use_command_handler},
@@ -159,14 +162,21 @@ impl StoreDiagram<'_> {
         self.future?.outlook.as_deref()
     }
 
+    /// Returns the keys that will expire, or that the previewed command deletes, in key order.
+    fn gone_keys(&self) -> &[Bytes] {
+        match self.preview {
+            Some(preview) if preview.written.is_empty() => &preview.deleted,
+            _ => self.outlook().map_or(&[], |outlook| &outlook.gone_keys),
+        }
+    }
+
     pub(super) fn will_be_gone(&self, key: &Bytes) -> bool {
-        self.outlook()
-            .is_some_and(|outlook| outlook.gone_keys.binary_search(key).is_ok())
+        self.gone_keys().binary_search(key).is_ok()
     }
 
     /// Returns the number of keys with this prefix that will be gone.
     pub(super) fn count_gone(&self, prefix: &Bytes) -> usize {
-        let gone = self.outlook().map_or(&[][..], |outlook| &outlook.gone_keys);
+        let gone = self.gone_keys();
         gone[gone.partition_point(|key| key < prefix)..]
             .partition_point(|key| key.starts_with(prefix))
     }
@@ -174,6 +184,7 @@ impl StoreDiagram<'_> {
     pub(super) fn will_have_ended(&self, lease: LeaseId) -> bool {
         self.outlook()
             .is_some_and(|outlook| outlook.ended_leases.contains(&lease))
+            || self.previewed_effect() == Some(&Effect::Revoke(lease))
     }
 
     pub(super) fn future_x(&self) -> Option<f64> {

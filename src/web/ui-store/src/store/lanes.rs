@@ -85,9 +85,12 @@ pub(super) fn render_value_bar(Rect { x, y, w, h }: Rect, left: SpanEdge, right:
 
 impl StoreDiagram<'_> {
     /// Returns the CSS class `fresh` if `revision` is the store's newest. The style sheet animates
-    /// elements with this class.
+    /// elements with this class. A revision that exists only in a preview gets `previewed`.
     pub(super) fn css_class_if_newest(&self, revision: u64) -> Option<&'static str> {
-        (revision == self.view.revision).then_some("fresh")
+        match self.is_previewed_revision(revision) {
+            true => Some("previewed"),
+            false => (revision == self.view.revision).then_some("fresh"),
+        }
     }
 
     /// Returns the label of each row, shortened to its room.
@@ -339,7 +342,7 @@ impl StoreDiagram<'_> {
             bar.text_at.y,
             self.layout.lane_height,
         );
-        let mark = bar.dot.map(|dot| html! { <g data-testid={revision_test_id(value.revision())}>{ self.render_put_mark(value.mod_revision, dot.y) }</g> });
+        let mark = bar.dot.map(|dot| html! { <g data-testid={self.revision_test_id(value.revision())}>{ self.render_put_mark(value.mod_revision, dot.y) }</g> });
         let mut returned = self
             .latest_read()
             .into_iter()
@@ -359,6 +362,7 @@ impl StoreDiagram<'_> {
             None if value.end.is_none() => "current",
             None => "old",
         };
+        let state = self.previewed_class(&row.key, value).unwrap_or(state);
         let parts = [
             Some(render_value_bar(area, left_edge, bar.right_edge)),
             mark,
@@ -408,7 +412,7 @@ impl StoreDiagram<'_> {
             svg::rect("store-remnant", area, 0.0)
         });
         let mark = html! {
-            <g class="store-tombstone" data-testid={revision_test_id(revision)}>
+            <g class="store-tombstone" data-testid={self.revision_test_id(revision)}>
                 { svg::circle("", at, radius) }{ svg::cross("store-cross", at, radius * 0.36) }
             </g>
         };
@@ -436,10 +440,10 @@ impl StoreDiagram<'_> {
             .tombstone_radius()
             .min(self.layout.step.max(10.0) / 2.0)
     }
-}
 
-/// Returns the `data-testid` of a revision. Its format is a public interface: see
-/// `docs/embedding.md`.
-fn revision_test_id(Revision { main, sub }: Revision) -> String {
-    format!("rev-{main}-{sub}")
+    /// Returns the `data-testid` of a revision that exists. Its format is a public interface: see
+    /// `docs/testing.md`.
+    fn revision_test_id(&self, Revision { main, sub }: Revision) -> Option<String> {
+        (!self.is_previewed_revision(main)).then(|| format!("rev-{main}-{sub}"))
+    }
 }

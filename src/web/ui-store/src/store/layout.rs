@@ -1,10 +1,7 @@
 //! Computes the positions in the store diagram. Left of the *now* line, the x axis shows revisions.
 //! Right of it, the x axis shows the time until a lease expires.
 
-use session::{
-    model::StoreModel,
-    view::{EntryAction, WatchLane},
-};
+use session::{model::StoreModel, view::EntryAction};
 use ui_base::{
     drawing::geometry::{Size, text},
     i18n::store::Store as Words,
@@ -39,6 +36,8 @@ pub struct LayoutOptions {
     /// Whether a long value gets the room to name the field that changed. A lesson keeps more
     /// revisions instead, because its text refers to them.
     pub names_changed_fields: bool,
+    /// Whether rows start at the top and stay low, so that a new key does not move or resize those above it.
+    pub has_compact_rows: bool,
     /// The row whose values get the spare width.
     pub selected_row: Option<usize>,
 }
@@ -184,11 +183,14 @@ impl StoreLayout {
                 .iter()
                 .flatten()
                 .any(|label| label.field_width().is_some());
-        layout.place_rows(
-            view,
-            &view.activity.watches,
-            if has_fields { 48.0 } else { 128.0 },
-        );
+        let max_pitch = match (options.has_compact_rows, is_narrow) {
+            (true, true) => MIN_PITCH_FOR_NAMES_ABOVE + 4.0,
+            (true, false) => 38.0,
+            (false, true) => 84.0,
+            (false, false) if has_fields => 48.0,
+            (false, false) => 128.0,
+        };
+        layout.place_rows(view, max_pitch, options.has_compact_rows);
         layout.place_areas(view, strings, options.has_heap);
         layout.place_columns(view, strings, options);
         layout
@@ -251,7 +253,8 @@ impl StoreLayout {
         self.size.w * if self.is_narrow { 0.35 } else { 0.28 }
     }
 
-    fn place_rows(&mut self, view: &StoreModel, watches: &[WatchLane], max_pitch: f64) {
+    fn place_rows(&mut self, view: &StoreModel, max_pitch: f64, is_compact: bool) {
+        let watches = &view.activity.watches;
         let keyless = view.leases.iter().filter(|lease| lease.key_count == 0);
         let (rows, lanes) = (
             (view.rows.len() + keyless.count()) as f64,
@@ -270,22 +273,29 @@ impl StoreLayout {
             0.0
         };
         self.has_names_above = self.is_narrow && even + squeeze >= MIN_PITCH_FOR_NAMES_ABOVE;
-        let watch_pitch = even.clamp(WATCH_PITCH.0, WATCH_PITCH.1);
+        let watch_pitch = even.clamp(
+            WATCH_PITCH.0,
+            if is_compact { max_pitch } else { WATCH_PITCH.1 },
+        );
         let available = (self.size.h - 8.0 - lanes * watch_pitch) / rows.max(1.0);
         let name_above = if self.has_names_above { 16.0 } else { 0.0 };
-        let pitch = available.clamp(MIN_ROW_PITCH, if self.is_narrow { 84.0 } else { max_pitch });
+        let pitch = available.clamp(MIN_ROW_PITCH, max_pitch);
         let row_height = pitch - name_above;
         self.pitch = pitch;
         self.lane_height = (row_height * 0.8).min(12.0 + row_height * 0.54);
         self.lane_height = self
             .lane_height
             .min(if self.is_narrow { 44.0 } else { 72.0 });
-        self.font = (self.lane_height * 0.4).clamp(12.5, 26.0);
+        self.font = (self.lane_height * if is_compact { 0.46 } else { 0.4 }).clamp(12.5, 26.0);
         self.watch_height = ((watch_pitch - name_above) * 0.8).min(42.0);
         let total = rows * pitch + lanes * watch_pitch;
         self.size.h = self.size.h.max((total + 8.0).floor());
 
-        let mut top = (self.size.h - total) / 2.0;
+        let mut top = if is_compact {
+            4.0
+        } else {
+            (self.size.h - total) / 2.0
+        };
         let mut next = |pitch: f64| {
             top += pitch;
             top - pitch / 2.0 + name_above / 2.0

@@ -114,7 +114,7 @@ impl StoreDiagram<'_> {
             html! { <title>{ (self.strings.lease_title)(&lease.letter, &lease.id.to_string()) }</title> },
             self.render_key_connectors("store-tie", start, &|row| row.lease == Some(lease.id)),
             html! {
-                <g class="store-bar" data-testid={format!("lease-{}", lease.id)}>
+                <g class="store-bar" data-testid={(!self.is_previewed_lease(lease.id)).then(|| format!("lease-{}", lease.id))}>
                     // The bar may be a sliver, so the whole scale responds to a press, up to the label.
                     <rect x={svg_number(scale.left)} y={svg_number(top)} width={svg_number(scale.width)}
                         height={svg_number(y + height / 2.0 - top)} fill="none" pointer-events="all" />
@@ -145,7 +145,8 @@ impl StoreDiagram<'_> {
         let class = classes!(
             "store-lease",
             is_selected.then_some("selected"),
-            self.will_have_ended(lease.id).then_some("doomed")
+            self.will_have_ended(lease.id).then_some("doomed"),
+            self.is_previewed_lease(lease.id).then_some("previewed")
         );
         let renewal = match lease.renewal {
             Renewal::None => None,

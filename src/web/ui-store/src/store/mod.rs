@@ -26,6 +26,7 @@ pub mod layout;
 mod lease_bars;
 mod model;
 mod motion;
+mod preview;
 mod scrolling;
 mod selection;
 pub mod state;
@@ -46,10 +47,7 @@ use ui_base::{
         geometry::{Size, svg_number},
         measure::use_picture_size,
     },
-    platform::{
-        announce::{Announcement, AnnouncementKind},
-        browser,
-    },
+    platform::browser,
 };
 use ui_host::{
     PanelProps,
@@ -75,6 +73,12 @@ pub struct StoreProps {
     /// inspector covers part of the diagram, and offers no actions.
     #[prop_or_default]
     pub is_playground: bool,
+    /// Whether the diagram previews commands although it belongs to a lesson.
+    #[prop_or_default]
+    pub is_practice: bool,
+    /// What to show instead of an empty store.
+    #[prop_or_default]
+    pub children: Html,
 }
 
 /// The store diagram component. It subscribes to all session changes, but re-renders its content
@@ -97,7 +101,8 @@ pub fn Store(props: &StoreProps) -> Html {
         && host.read(Session::is_in_past)
         && !browser::is_recording_figure();
     let inputs = (host.input_count(), host.navigation_count());
-    html! { <StoreContent store={props.clone()} {member} {store_stamp} {log_stamp} {inputs} {paused_at} {is_past} /> }
+    let is_busy = host.read(Session::has_work_in_progress);
+    html! { <StoreContent store={props.clone()} {member} {store_stamp} {log_stamp} {inputs} {paused_at} {is_past} {is_busy} /> }
 }
 
 #[derive(Clone, PartialEq, Properties)]
@@ -112,6 +117,8 @@ struct StoreContentProps {
     /// time must trigger a render.
     paused_at: Option<Micros>,
     is_past: bool,
+    /// Whether a command is still running, which postpones the preview of the next.
+    is_busy: bool,
 }
 
 /// Returns the diagram's UI state, such as the selection and the filter, and resets it whenever the
@@ -164,7 +171,16 @@ fn StoreContent(props: &StoreContentProps) -> Html {
     let allows_switch = presentation.is_none() && (size.w >= 520.0 || workbench.is_some());
     let has_heap = presentation.map_or(*wants_internals && allows_switch, |step| step.shows_heap);
 
-    let (view, layout) = model::use_model_and_layout(props, &state, size, has_heap);
+    let is_free_play = !has_own_inspector && future::is_offered(&pane.host);
+    let is_at_present = (state.read, state.until, state.ahead) == (None, None, None);
+    let preview = preview::use_preview(
+        props,
+        is_at_present && (is_free_play || props.store.is_practice),
+    );
+    let addition = preview
+        .as_ref()
+        .filter(|preview| preview::adds_to_store(preview));
+    let (view, layout) = model::use_model_and_layout(props, &state, size, has_heap, addition);
     let is_blank = view.revision <= 1 && view.leases.is_empty();
     let (has_switch, shows_internals) = (allows_switch && !is_blank, has_heap && !is_blank);
     let internals = {
@@ -173,10 +189,7 @@ fn StoreContent(props: &StoreContentProps) -> Html {
             width.map(|width| host.read(|session| StoreInternals::from_session(session, width)))
         })
     };
-    let can_look_ahead = !has_own_inspector
-        && view.lease_count > 0
-        && layout.scale.is_some()
-        && future::is_offered(&pane.host);
+    let can_look_ahead = is_free_play && view.lease_count > 0 && layout.scale.is_some();
     let future = future::use_future(&pane.host, &handle, state.ahead, can_look_ahead);
     let diagram = StoreDiagram {
         view: &view,
@@ -190,6 +203,7 @@ fn StoreContent(props: &StoreContentProps) -> Html {
             .map(|read| read.clamp(view.window.0, view.window.1)),
         can_look_ahead,
         future: future.as_ref(),
+        preview: preview.as_deref(),
         selected: state.selected.as_ref(),
         is_filtered: !state.filter.is_empty(),
         presentation,
@@ -213,6 +227,8 @@ fn StoreContent(props: &StoreContentProps) -> Html {
     selection::use_return_after_write(&controls, presentation.is_none().then_some(props.inputs.0));
     workbench::use_read_report(workbench, diagram.read, state.is_dragging);
     let (rows_below, on_scroll) = scrolling::use_scrolling(&diagram, &body, zoom * scale, size);
+
+    let descriptions = captions::use_descriptions(&diagram, addition.is_none());
 
     let title = presentation
         .and_then(|step| step.compared.as_ref())
@@ -247,6 +263,7 @@ fn StoreContent(props: &StoreContentProps) -> Html {
                     onclick={controls.diagram_click_handler()} onscroll={on_scroll}>
                     <svg viewBox={view_box(layout.size.h)}>{ diagram.render_body() }</svg>
                 </div>
+                if is_blank && view.activity.watches.is_empty() { { props.store.children.clone() } }
                 if has_own_inspector { { selection::render_own_inspector(pane, &diagram, &controls) } }
             </div>
             if let Some(internals) = diagram.internals {
@@ -255,7 +272,9 @@ fn StoreContent(props: &StoreContentProps) -> Html {
                     { diagram.render_internals(internals) }
                 </svg>
             }
-            if !is_blank || view.activity.outcome.is_some() {
+            if let Some(preview) = &preview {
+                { preview::render_caption(preview, pane.words) }
+            } else if !is_blank || view.activity.outcome.is_some() {
                 <div class="store-foot">
                     { diagram.render_caption() }
                     { controls.render_time_buttons(&pane.host, &diagram) }
@@ -268,10 +287,7 @@ fn StoreContent(props: &StoreContentProps) -> Html {
                     }
                 </div>
             }
-            { diagram.render_accessible_table() }
-            // The Workbench announces events itself, whichever tab is open.
-            if workbench.is_none() { <Announcement text={diagram.describe_latest_change()} cause={AnnouncementKind::Event} /> }
-            <Announcement text={diagram.selection_summary()} />
+            { descriptions }
         </section>
     }
 }

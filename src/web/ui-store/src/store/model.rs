@@ -9,6 +9,7 @@ use super::{
     layout::{self, LayoutOptions, StoreLayout},
     state::{DiagramState, find_row},
 };
+use inspect::preview::Preview;
 use session::{
     model::{ModelQuery, StoreModel},
     play::{REVISIONS_SHOWN, highlighted_key},
@@ -29,13 +30,15 @@ struct LastModel {
 }
 
 /// The Learn view shows only as many revisions as have room for their values. The Workbench keeps a
-/// long range. Neither dragging within the range nor selecting reads the store again.
+/// long range. Neither dragging within the range nor selecting reads the store again. With `preview`, the
+/// model is that of the store after the previewed command.
 #[hook]
 pub(super) fn use_model_and_layout(
     props: &StoreContentProps,
     state: &DiagramState,
     size: Size,
     has_heap: bool,
+    preview: Option<&Rc<Preview>>,
 ) -> (Rc<StoreModel>, Rc<StoreLayout>) {
     let (pane, step) = (&props.store.pane, props.store.presentation.as_ref());
     let (strings, span) = (&pane.words.store, layout::visible_revision_count(size.w));
@@ -65,6 +68,7 @@ pub(super) fn use_model_and_layout(
     let options = LayoutOptions {
         has_heap,
         names_changed_fields: step.is_none(),
+        has_compact_rows: props.store.is_playground,
         selected_row: None,
     };
     let fitted = use_memo(
@@ -72,6 +76,7 @@ pub(super) fn use_model_and_layout(
             query,
             props.store_stamp,
             generation,
+            preview.map(Rc::as_ptr),
             size,
             options,
             strings.title,
@@ -82,7 +87,13 @@ pub(super) fn use_model_and_layout(
                 ..query.clone()
             };
             loop {
-                let mut view = pane.host.read(|session| session.store_model(&query));
+                let mut view = match preview {
+                    Some(preview) => preview.after.store_model(&ModelQuery {
+                        member: preview.after.best_informed_member(),
+                        ..query.clone()
+                    }),
+                    None => pane.host.read(|session| session.store_model(&query)),
+                };
                 if let Some(compared) = step.and_then(|step| step.compared.as_ref()) {
                     compared.simplify(&mut view);
                 }
@@ -94,14 +105,15 @@ pub(super) fn use_model_and_layout(
                 {
                     let mut last = last.borrow_mut();
                     (last.columns, last.was_pinned) = (view.columns.clone(), state.read.is_some());
-                    return (Rc::new(view), Rc::new(layout));
+                    // Keeping the preview alive makes its address unique.
+                    return (Rc::new(view), Rc::new(layout), preview.cloned());
                 }
                 // Keys that leave the range make room too, so approach the span in steps.
                 query.span = (shown - layout.excess_revisions.div_ceil(2)).max(MIN_REVISIONS);
             }
         },
     );
-    let (view, layout) = (*fitted).clone();
+    let (view, layout, _) = (*fitted).clone();
     let selected_row = state
         .selected
         .as_ref()

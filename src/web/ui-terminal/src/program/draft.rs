@@ -212,7 +212,6 @@ pub(super) fn render_reset_sample_button(
         spawn_local(async move { browser::replace_field_text(EDITOR_ID, &text) });
     });
     Some(html! {
-        <button type="button" class="legacy-button program-reset" data-kind="quiet" {onclick}
-            title={strings.program.reset_help}>{ strings.program.reset }</button>
+        <button class="button button--quiet program-reset" type="button" {onclick} title={strings.program.reset_help}>{ strings.program.reset }</button>
     })
 }

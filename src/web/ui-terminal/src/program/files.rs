@@ -10,7 +10,11 @@ use super::{
 };
 use forms::quoting::shell_quote;
 use session::Session;
-use ui_base::{i18n::Strings, platform::browser};
+use ui_base::{
+    components::{Button, Variant},
+    i18n::Strings,
+    platform::browser,
+};
 use ui_host::host::{ARGUMENTS_DRAFT_PREFIX, Action, Host, PROGRAM_DRAFT_PREFIX};
 use units::Arrange;
 
@@ -161,9 +165,9 @@ impl FileControls<'_> {
                 <select class="program-name" aria-label={strings.program.programs} {onchange}>
                     { for others.iter().chain(&samples).map(option) }
                 </select>
-                <button type="button" class="legacy-button" data-kind="quiet" onclick={new}>
+                <Button variant={Variant::Quiet} onclick={new}>
                     { strings.program.new }
-                </button>
+                </Button>
             </>
         }
     }
@@ -242,7 +246,7 @@ pub(super) fn render_export_link(host: &Host, strings: &'static Strings, draft: 
         browser::download_bytes_on_click(&event, &go::export_zip(release, &text, &members));
     });
     html! {
-        <a class="legacy-button" href="#" download={file} title={strings.program.export_help} {onclick}>
+        <a class="button" href="#" download={file} title={strings.program.export_help} {onclick}>
             { strings.program.export }
         </a>
     }

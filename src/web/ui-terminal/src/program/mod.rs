@@ -32,6 +32,7 @@ use session::{
 use steps::StepSize;
 use ui_base::{
     command::{InspectorTab, LayoutCommand, PanelId, UiCommand, use_command_handler},
+    components::{Button, Size, Variant},
     drawing::icon::{Glyph, icon},
     go,
     i18n::Strings,
@@ -211,7 +212,7 @@ fn render_other_run_notice(context: &EditorContext<'_>, run: &GoRun) -> Html {
     html! {
         <p class="program-note">
             { (strings.program.running_differs)(&name) }
-            <button type="button" class="legacy-button" data-kind="small"
+            <Button size={Size::Small}
                 onclick={context.on_change.reform(move |_: MouseEvent| {
                     if *name == *draft.name {
                         files::back_up_draft(&host, &draft);
@@ -219,7 +220,7 @@ fn render_other_run_notice(context: &EditorContext<'_>, run: &GoRun) -> Html {
                     Draft::new(&name, &text)
                 })}>
                 { strings.program.show }
-            </button>
+            </Button>
         </p>
     }
 }
@@ -289,8 +290,7 @@ fn render_run_picker(
             }
         });
         html! {
-            <button type="button" class="legacy-button" data-kind="small" {onclick}
-                aria-pressed={pressed.to_string()}>{ run_label(run, context.words) }</button>
+            <button class="button button--small" type="button" {onclick} aria-pressed={pressed.to_string()}>{ run_label(run, context.words) }</button>
         }
     };
     html! {
@@ -396,14 +396,14 @@ fn render_toolbar(context: &EditorContext<'_>) -> Html {
             { files.render_program_picker() }
             { files::render_export_link(context.host, context.words, context.draft) }
             { for draft::render_reset_sample_button(context.host, context.words, context.draft) }
-            <button type="button" class="legacy-button larger" data-act="middle" onclick={LayoutCommand::ToggleInspectorCentered.on_click()}
-                title={strings.larger_help}>{ strings.larger }</button>
-            <button type="button" class="legacy-button smaller" data-act="middle" onclick={LayoutCommand::ToggleInspectorCentered.on_click()}
+            <button class="button larger" type="button" data-act="middle"
+                onclick={LayoutCommand::ToggleInspectorCentered.on_click()} title={strings.larger_help}>{ strings.larger }</button>
+            <button class="button smaller" type="button" data-act="middle"
+                onclick={LayoutCommand::ToggleInspectorCentered.on_click()}
                 title={context.words.app.restore_size_help}>{ context.words.app.restore_size }</button>
             { files.render_command_fields() }
-            <button type="button" class="legacy-button" data-kind="main" title={tooltip}
-                onclick={run}>{ icon(Glyph::Play) }{ label }</button>
-            <button type="button" class="legacy-button program-stop" disabled={!is_running} onclick={stop}>
+            <Button variant={Variant::Primary} title={tooltip} onclick={run}>{ icon(Glyph::Play) }{ label }</Button>
+            <button class="button program-stop" type="button" disabled={!is_running} onclick={stop}>
                 { strings.stop }
             </button>
             // Keep these buttons while any program runs, so that no other button slides under the
@@ -414,7 +414,7 @@ fn render_toolbar(context: &EditorContext<'_>) -> Html {
                 { render_step_button(context, StepSize::Into, strings.step_into, strings.step_into_help) }
                 { render_step_button(context, StepSize::Event, strings.event, strings.event_help) }
             </span>
-            <label class="legacy-button program-edit" for={draft::EDITOR_ID}>{ icon(Glyph::Pen) }{ strings.edit }</label>
+            <label class="button program-edit" for={draft::EDITOR_ID}>{ icon(Glyph::Pen) }{ strings.edit }</label>
             { keyboard::render_done_button(context.words) }
         </div>
     }
@@ -438,7 +438,7 @@ fn render_fault_buttons(context: &EditorContext<'_>) -> Html {
             }
         });
         html! {
-            <button type="button" class="legacy-button" title={tooltip} {disabled} {onclick}>{ label }</button>
+            <Button title={tooltip} {disabled} {onclick}>{ label }</Button>
         }
     };
     html! {
@@ -482,7 +482,7 @@ fn render_step_button(
         compile_and_run(&host, &draft, &change, true);
     });
     html! {
-        <button type="button" class="legacy-button" title={tooltip} {onclick}>{ label }</button>
+        <Button title={tooltip} {onclick}>{ label }</Button>
     }
 }
 
@@ -506,8 +506,7 @@ fn render_goroutine_picker(
         };
         let onclick = choose.reform(move |_: MouseEvent| looked);
         html! {
-            <button type="button" class="legacy-button" data-kind="small" {onclick}
-                aria-pressed={pressed.to_string()}>
+            <button class="button button--small" type="button" {onclick} aria-pressed={pressed.to_string()}>
                 { (strings.program.goroutine)(number, line) }
                 if !goroutine.waits.is_empty() { <span class="dim">{ &goroutine.waits }</span> }
             </button>

@@ -9,10 +9,8 @@ use super::response::render_field_name;
 use forms::{canonical_field_name, field_set_by_option};
 use session::view::{FieldRow, FormResult, RequestDetail, Segment};
 use ui_base::{
-    drawing::{
-        geometry::text::elide_middle,
-        icon::{Glyph, icon},
-    },
+    components::IconButton,
+    drawing::{geometry::text::elide_middle, icon::Glyph},
     i18n::Strings,
     platform::{
         announce::{self, Announcement},
@@ -299,9 +297,7 @@ fn render_copy_button(
         });
     });
     html! {
-        <button class="legacy-button" data-kind="quiet" data-shape="square"
-            aria-label={name.clone()} title={name}
-            aria-description="" {onclick}>{ icon(Glyph::Copy) }</button>
+        <IconButton icon={Glyph::Copy} label={name} {onclick} />
     }
 }
 

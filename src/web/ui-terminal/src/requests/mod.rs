@@ -39,8 +39,7 @@ pub fn Requests(pane: &PanelProps) -> Html {
         let chosen = chosen.setter();
         let onclick = Callback::from(move |_: MouseEvent| chosen.set(number));
         html! {
-            <button type="button" class="legacy-button" data-kind="quiet"
-                aria-pressed={(number == call_index).to_string()} {onclick}>{ number + 1 }</button>
+            <button class="button button--quiet" type="button" aria-pressed={(number == call_index).to_string()} {onclick}>{ number + 1 }</button>
         }
     };
     html! {

@@ -16,6 +16,17 @@ pub(super) struct PromptAssist {
     pub(super) unanswered_tabs: u32,
     /// Whether the prompt contains the suggested next command, with nothing typed since.
     pub(super) accepted_suggestion: bool,
+    /// The text before and after the caret that the choices and the repair belong to.
+    pub(super) reported_text: (String, String),
+    pub(super) repair: Option<paste::Repair>,
+}
+
+impl PromptAssist {
+    /// Closes the completions and the search. Returns whether the completions were open.
+    pub(super) fn close(&mut self) -> bool {
+        (self.search, self.unanswered_tabs, self.accepted_suggestion) = (None, 0, false);
+        self.popup.take().is_some()
+    }
 }
 
 /// The state of the popup that lists completions at the prompt.

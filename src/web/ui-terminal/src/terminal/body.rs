@@ -46,6 +46,8 @@ pub(super) struct Props {
     pub beside: bool,
     /// Whether the prompt suggests a command to try next.
     pub offers: bool,
+    /// Whether the prompt stays below the scrollable area, with choices to tap.
+    pub has_composer: bool,
     /// Whether the find bar for the shell's output is open.
     pub finding: bool,
     /// Opens (`true`) or closes (`false`) the find bar.
@@ -60,6 +62,7 @@ impl PartialEq for Props {
             && self.words == other.words
             && self.active == other.active
             && self.beside == other.beside
+            && self.has_composer == other.has_composer
             && self.offers == other.offers
             && self.finding == other.finding
             && self.follow == other.follow
@@ -107,6 +110,13 @@ pub(super) fn ShellBody(props: &Props) -> Html {
     } else {
         ("shell-panel", "command")
     };
+    let prompt = render_prompt_or_editor(
+        props,
+        (&field_ref, field),
+        (lines.next_id, shows_welcome),
+        (on_enter, on_clear),
+    );
+    let is_docked = props.has_composer && host.edited_file(&shell.name).is_none();
     html! {
         <>
         { find_bar }
@@ -114,7 +124,7 @@ pub(super) fn ShellBody(props: &Props) -> Html {
             data-running={(shell.state == ShellState::Running).then_some("true")}
             aria-labelledby={tabs::tab_id(&shell.name)} ref={scroller.clone()}
             onscroll={scroll.on_scroll()} oninput={on_edit.reform(InputEvent::into)}
-            onpaste={on_edit}>
+            onpaste={on_edit} tabindex={is_docked.then_some("0")}>
             <div ref={content}>
             if shows_welcome {
                 { render_welcome_message(host, shell, strings) }
@@ -130,10 +140,11 @@ pub(super) fn ShellBody(props: &Props) -> Html {
                 OutcomeContext { host, strings, shell: &shell.name, choose: &props.follow.select },
                 &lines.rows,
             ) }
-            { render_prompt_or_editor(props, (&field_ref, field), (lines.next_id, shows_welcome), (on_enter, on_clear)) }
+            if !is_docked { { prompt.clone() } }
             </div>
         </div>
         { scroll.render_scroll_to_end_button(&lines, strings) }
+        if is_docked { <div class="composer" onkeydown={find_shortcut_handler(&props.on_find)}>{ prompt }</div> }
         </>
     }
 }
@@ -173,7 +184,7 @@ fn render_prompt_or_editor(
         <Prompt host={host.clone()} words={strings} shell={shell.name.clone()} kind={shell.kind}
             state={shell.state} lease={shell.lease.clone()} next_line={next_line_id}
             memory={props.memory.clone()} field={field.clone()} {id}
-            past={host.read(Session::is_in_past)}
+            past={host.read(Session::is_in_past)} has_composer={props.has_composer}
             next={suggest_next_command(props, shows_welcome)} first_visit={shows_welcome} {on_enter} {on_clear} />
     }
 }

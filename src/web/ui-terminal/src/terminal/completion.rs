@@ -7,7 +7,7 @@ use shell::{
     CompletionItem, Completions,
     grammar::{self, LastCommand},
 };
-use ui_base::{go, i18n::Strings};
+use ui_base::{drawing::formatting::escape_key, go, i18n::Strings};
 use ui_host::host::{Host, Session};
 
 /// The maximum number of keys, leases, users, roles or files offered at once.
@@ -80,8 +80,46 @@ fn complete_command(
         .into_iter()
         .filter(|program| program.starts_with(word));
     let programs = programs.map(|name| new_completion(name, (strings.terminal.program)(name)));
-    found.picks.splice(..0, programs);
+    found.picks.splice(
+        ..0,
+        programs.chain(complete_number(host, strings, &typed, word)),
+    );
     found
+}
+
+/// Returns the readable revisions, newest first, or a few TTLs, where the command needs one.
+fn complete_number(
+    host: &Host,
+    strings: &Strings,
+    typed: &[&str],
+    word: &str,
+) -> Vec<CompletionItem> {
+    match (typed.strip_prefix(&["etcdctl"]).unwrap_or(typed), word) {
+        (["lease", "grant"], "") => Vec::from(
+            ["10", "30", "60", "300"].map(|ttl| new_completion(ttl, strings.composer.seconds)),
+        ),
+        (["get" | "watch", ..], "--rev=") | (["compaction" | "compact"], "") => {
+            host.read(|session| {
+                let member = session.best_informed_member();
+                let (oldest, newest) = inspect::facts::readable_revisions(session, member);
+                let item = |revision| {
+                    let changes = inspect::facts::changes_in(session, member, revision);
+                    let note = match &changes.first[..] {
+                        [] => String::new(),
+                        [(key, _)] => escape_key(key),
+                        _ => (strings.store.keys)(changes.count),
+                    };
+                    new_completion(&format!("{word}{revision}"), &note)
+                };
+                (oldest..=newest)
+                    .rev()
+                    .take(MAX_LIVE_COMPLETIONS)
+                    .map(item)
+                    .collect()
+            })
+        }
+        _ => Vec::new(),
+    }
 }
 
 /// Returns the session's files and directories whose paths start with `path`. Completion continues
@@ -136,7 +174,7 @@ pub(super) fn complete_go_name(line: &str) -> Completions {
     }
 }
 
-fn new_completion(text: &str, note: &str) -> CompletionItem {
+pub(super) fn new_completion(text: &str, note: &str) -> CompletionItem {
     CompletionItem {
         text: text.to_owned(),
         note: note.to_owned(),

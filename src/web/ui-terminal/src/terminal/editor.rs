@@ -11,7 +11,11 @@ use super::{
     vi::{Effect, Status, Vi},
     vi_binding::{ViBinding, render_vi_status_line},
 };
-use ui_base::{i18n::Strings, platform::announce::Announcement};
+use ui_base::{
+    components::{Button, Variant},
+    i18n::Strings,
+    platform::announce::Announcement,
+};
 use ui_host::host::{EditedFile, Host};
 
 #[derive(Clone, PartialEq, Properties)]
@@ -171,12 +175,12 @@ pub(super) fn Editor(props: &Props) -> Html {
         <div class="editor">
             <p>
                 <label for={id.clone()}>{ &props.editing.path }</label>
-                <button class="legacy-button" data-kind="main" onclick={on_save}>
+                <Button variant={Variant::Primary} onclick={on_save}>
                     { strings.editor_save }
-                </button>
-                <button class="legacy-button" data-kind="quiet" onclick={on_close}>
+                </Button>
+                <Button variant={Variant::Quiet} onclick={on_close}>
                     { strings.editor_close }
-                </button>
+                </Button>
                 if !props.editing.is_modal { <span>{ strings.editor_keys }</span> }
             </p>
             <textarea ref={field} {id} spellcheck="false" autocapitalize="off"

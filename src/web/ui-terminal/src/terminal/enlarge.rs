@@ -31,8 +31,7 @@ pub(super) fn render_enlarge_button(
 ) -> Html {
     let name = strings.terminal.enlarge;
     html! {
-        <button type="button" class="legacy-button enlarge" data-kind="quiet" data-shape="square"
-            aria-label={name} title={name} aria-description=""
+        <button class="icon-button enlarge" type="button" aria-label={name} title={name} aria-description=""
             aria-pressed={is_enlarged.to_string()} {onclick}>
             { icon(if is_enlarged { Glyph::Shrink } else { Glyph::Expand }) }
         </button>

@@ -92,7 +92,7 @@ fn render_explain_error_button(strings: &'static Strings, key: &str, name: Strin
     html! {
         <div key={format!("{key} cause")} class="row cause"
             lang={strings.language.tag()}>
-            <button type="button" class="legacy-button" data-kind="small" data-error={name}>
+            <button class="button button--small" type="button" data-error={name}>
                 { icon(Glyph::Find) }{ strings.errors.explain }
             </button>
         </div>

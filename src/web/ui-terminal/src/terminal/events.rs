@@ -43,8 +43,29 @@ impl PromptEvents {
         })
     }
 
+    /// Updates everything that follows the prompt's text: the clock, the repair, the preview and the choices.
     pub(super) fn report_typing(&self) {
         self.props.host.set_typing(is_typing_command());
+        let (parts, mut repair) = (self.field.text_around_selection(), None);
+        if !browser::is_partly_loaded() {
+            let text = Some(self.field.text())
+                .filter(|_| self.aid.borrow().search.is_none())
+                .unwrap_or_default();
+            repair = self.find_repair(&text);
+            if self.props.id == "command" {
+                let is_command = repair.is_none() && self.props.kind == ShellKind::Etcdctl;
+                UiCommand::PreviewDraft(if is_command { text } else { String::new() }).send();
+            }
+        }
+        let mut aid = self.aid.borrow_mut();
+        let has_changed =
+            aid.repair != repair || (self.props.has_composer && aid.reported_text != parts);
+        aid.popup.take_if(|_| repair.is_some());
+        (aid.reported_text, aid.repair) = (parts, repair);
+        drop(aid);
+        if has_changed {
+            self.redraw.force_update();
+        }
     }
 
     pub(super) fn on_keydown(&self, event: KeyboardEvent) {
@@ -209,8 +230,9 @@ impl PromptEvents {
             std::mem::take(&mut aid.accepted_suggestion) || aid.popup.is_some() || had_notice;
         aid.popup = None;
         let (before, after) = self.field.text_around_selection();
-        let may_complete =
-            (1..LONG_LINE_BYTES).contains(&text.len()) && !browser::is_partly_loaded();
+        let may_complete = (1..LONG_LINE_BYTES).contains(&text.len())
+            && !browser::is_partly_loaded()
+            && self.opens_completions();
         if may_complete && !before.ends_with(char::is_whitespace) {
             aid.popup = self.completion_popup(&before, &after);
         } else if may_complete {
@@ -226,7 +248,7 @@ impl PromptEvents {
         }
     }
 
-    fn completion_popup(&self, before: &str, after: &str) -> Option<CompletionPopup> {
+    pub(super) fn completion_popup(&self, before: &str, after: &str) -> Option<CompletionPopup> {
         if self.props.state == ShellState::Reading || before.contains('\n') {
             return None;
         }
@@ -250,9 +272,9 @@ impl PromptEvents {
     }
 
     /// Handles Tab: accepts the only completion, or lists several. Returns `false`, which lets the
-    /// focus move on, only at an empty prompt.
+    /// focus move on, only at an empty prompt or to reach the buttons of a repair.
     fn handle_tab_completion(&self) -> bool {
-        if self.field.text().is_empty() {
+        if self.field.text().is_empty() || self.aid.borrow().repair.is_some() {
             return false;
         }
         let (before, after) = self.field.text_around_selection();
@@ -306,7 +328,7 @@ impl PromptEvents {
             .borrow_mut()
             .set_proposed_draft(&shell, format!("{before}{after}"));
         if shell == self.props.shell {
-            self.aid.take();
+            self.aid.borrow_mut().close();
             self.field.set_text(before, after);
             self.field.focus();
             self.report_typing();
@@ -384,7 +406,7 @@ impl PromptEvents {
             }
             return true;
         }
-        if !self.run_blocking_suggestion_in_other_shell() {
+        if !self.apply_repair() && !self.run_blocking_suggestion_in_other_shell() {
             self.run_text(&text);
             self.field.set_text("", "");
         }
@@ -408,6 +430,12 @@ impl PromptEvents {
         }
     }
 
+    pub(super) fn on_clear_click(&self, _: MouseEvent) {
+        self.aid.borrow_mut().close();
+        self.set_text("", "");
+        self.field.focus();
+    }
+
     /// Handles a click on the Run button, which acts like Enter.
     pub(super) fn on_run_click(&self, _: MouseEvent) {
         self.submit();
@@ -416,7 +444,7 @@ impl PromptEvents {
     /// Adds the text to the history and sends it to the shell. Empty lines are dropped, unless they
     /// are in a here-document or quotes, or a program is reading input.
     pub(super) fn run_text(&self, text: &str) {
-        if self.aid.take().popup.is_some() {
+        if self.aid.borrow_mut().close() {
             self.redraw.force_update();
         }
         let lines: Vec<String> = if self.props.state == ShellState::Reading {
@@ -476,7 +504,10 @@ impl PromptEvents {
         Some((line, text))
     }
 
-    fn recall_history(&self, step: fn(&mut PromptMemory, &str) -> Option<String>) -> bool {
+    pub(super) fn recall_history(
+        &self,
+        step: fn(&mut PromptMemory, &str) -> Option<String>,
+    ) -> bool {
         if self.field.text().contains('\n') {
             return false;
         }
@@ -493,7 +524,7 @@ impl PromptEvents {
         if self.field.has_selection() || browser::has_text_selection() {
             return false;
         }
-        if self.aid.take().popup.is_some() {
+        if self.aid.borrow_mut().close() {
             self.redraw.force_update();
         }
         self.set_text("", "");

@@ -6,6 +6,7 @@ use yew::prelude::*;
 use super::{body::Props, lines::VisibleLines};
 use session::view::ShellKind;
 use ui_base::{
+    components::IconButton,
     drawing::icon::{Glyph, icon},
     platform::{announce, browser},
 };
@@ -102,8 +103,7 @@ fn render_find_bar(
     let button = |name: &'static str, text: &'static str, older: bool| {
         let onclick = on_step.reform(move |_: MouseEvent| older);
         html! {
-            <button class="legacy-button" data-kind="quiet" data-shape="square" aria-label={name}
-                title={name} aria-description="" {onclick}>
+            <button class="icon-button" aria-label={name} title={name} aria-description="" {onclick}>
                 <span aria-hidden="true">{ text }</span>
             </button>
         }
@@ -116,9 +116,7 @@ fn render_find_bar(
             <span role="status" aria-live="off">{ announce::render_text_and_read_aloud(count.to_owned()) }</span>
             { button(strings.find_older, "↑", true) }
             { button(strings.find_newer, "↓", false) }
-            <button class="legacy-button" data-kind="quiet" data-shape="square"
-                aria-label={strings.find_close} title={strings.find_close} aria-description=""
-                onclick={close.reform(|_: MouseEvent| ())}>{ icon(Glyph::Cross) }</button>
+            <IconButton icon={Glyph::Cross} label={strings.find_close} onclick={close.reform(|_: MouseEvent| ())} />
         </div>
     }
 }

@@ -14,9 +14,12 @@ use super::{
     write_outcome::last_output_index,
 };
 use session::view::{HintKind, LeaseLabelHint, Line, LineKind, ShellState, Waiting};
-use ui_base::drawing::{
-    icon::{Glyph, icon},
-    prose::render_prose,
+use ui_base::{
+    components::{Button, Size},
+    drawing::{
+        icon::{Glyph, icon},
+        prose::render_prose,
+    },
 };
 use ui_host::host::Session;
 use units::Micros;
@@ -202,9 +205,9 @@ fn render_suggested_command_button(transcript: &Transcript<'_>, line: &str) -> H
     });
     let label = (transcript.strings.terminal.insert_command)(line);
     html! {
-        <button type="button" class="legacy-button" data-kind="small" aria-label={label} {onclick}>
+        <Button size={Size::Small} {label} {onclick}>
             { icon(Glyph::Pen) }<code lang="en">{ render_text_keeping_words_whole(&abbreviate_command(line), Keep::Words) }</code>
-        </button>
+        </Button>
     }
 }
 

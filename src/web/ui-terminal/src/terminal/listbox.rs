@@ -21,14 +21,13 @@ pub(super) fn option_id(index: usize) -> String {
     format!("pick-{index}")
 }
 
-/// Renders the completion list. `on_accept` is called with the index of a clicked completion.
-pub(super) fn render_completion_list(
+/// Renders the completions around the highlighted one. `on_accept` is called with the index of a clicked one.
+pub(super) fn render_options(
     popup: &CompletionPopup,
     strings: &'static Strings,
-    node: &NodeRef,
+    class: &'static str,
     on_accept: &Callback<usize>,
 ) -> Html {
-    let (language, strings) = (strings.language, &strings.terminal);
     let count = popup.items.len();
     // Without arrow keys, the user scrolls through the whole list.
     let row_count = if is_touch_screen() {
@@ -40,16 +39,25 @@ pub(super) fn render_completion_list(
         .selected
         .saturating_sub(VISIBLE_ROWS / 2)
         .min(count.saturating_sub(row_count));
-    // Keep the focus in the prompt.
-    let keep_focus = Callback::from(|event: MouseEvent| event.prevent_default());
     let rows = (first..count)
         .take(row_count)
-        .map(|index| render_completion_row(popup, index, language, on_accept));
+        .map(|index| render_completion_row(popup, index, strings.language, class, on_accept));
+    html! { <div role="listbox" id="completions" aria-label={strings.terminal.completions}>{ for rows }</div> }
+}
+
+/// Renders the completions as a popup, for a prompt without the composer.
+pub(super) fn render_completion_list(
+    popup: &CompletionPopup,
+    words: &'static Strings,
+    node: &NodeRef,
+    on_accept: &Callback<usize>,
+) -> Html {
+    let (strings, count) = (&words.terminal, popup.items.len());
+    // Keep the focus in the prompt.
+    let keep_focus = Callback::from(|event: MouseEvent| event.prevent_default());
     html! {
         <div class="completions" ref={node} onmousedown={keep_focus}>
-            <div role="listbox" id="completions" aria-label={strings.completions}>
-                { for rows }
-            </div>
+            { render_options(popup, words, "pick", on_accept) }
             <p aria-hidden="true">
                 <kbd>{ "Tab" }</kbd>{ strings.accept }
                 <kbd>{ "↑↓" }</kbd>{ strings.choose }
@@ -65,6 +73,7 @@ fn render_completion_row(
     popup: &CompletionPopup,
     index: usize,
     language: Language,
+    class: &'static str,
     on_accept: &Callback<usize>,
 ) -> Html {
     let pick = &popup.items[index];
@@ -74,7 +83,7 @@ fn render_completion_row(
     };
     let onclick = on_accept.reform(move |_: MouseEvent| index);
     html! {
-        <div key={index} role="option" id={option_id(index)} class="pick" {onclick}
+        <div key={index} role="option" id={option_id(index)} {class} {onclick}
             aria-selected={(index == popup.selected).to_string()}
             aria-setsize={popup.items.len().to_string()} aria-posinset={(index + 1).to_string()}>
             <span class="pick-text" lang="en"><b>{ typed }</b>{ rest }</span>

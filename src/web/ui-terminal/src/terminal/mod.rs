@@ -8,10 +8,12 @@ mod assist;
 mod body;
 mod completion;
 mod completion_notes;
+mod composer;
 mod editor;
 mod endpoint;
 mod enlarge;
 mod error_cause;
+mod escapes;
 mod events;
 mod field;
 mod find;
@@ -26,12 +28,13 @@ mod pasting;
 mod paused;
 mod prompt;
 mod release_diff;
+mod repair;
 mod retry;
 mod row;
 mod scroll;
+mod shell_menu;
 mod suggestion;
 mod tabs;
-mod toolbar;
 mod transcript;
 mod unread;
 mod usage;
@@ -57,11 +60,12 @@ use session::{
     model::{Job, JobKind},
     view::{self, ShellState},
 };
+use shell_menu::{ShellMenu, render_shell_menu};
 use tabs::{Tab, TabBar, render_tab_bar, tab_id};
-use toolbar::{Toolbar, toolbar};
 use ui_base::{
     command::{UiCommand, use_command_handler},
-    drawing::icon::{Glyph, icon},
+    components::IconButton,
+    drawing::icon::Glyph,
     platform::{
         announce::{self, AnnouncementKind},
         browser, focus,
@@ -122,7 +126,8 @@ pub fn Terminal(pane: &PanelProps) -> Html {
     };
     let find = is_searching.setter();
     let on_find = Callback::from(move |on: bool| find.set(on));
-    let tool = Toolbar {
+    let menu = ShellMenu {
+        on_new_go_shell: row.on_open.reform(|_| true),
         host: &pane.host,
         strings: pane.words,
         shell: &active.name,
@@ -140,6 +145,7 @@ pub fn Terminal(pane: &PanelProps) -> Html {
                 <ShellBody host={pane.host.clone()} words={pane.words} active={shell.clone()}
                     follow={pane.follow.clone()} memory={memory.clone()} beside={is_secondary}
                     offers={is_secondary == (active.state != ShellState::Idle)}
+                    has_composer={labels.as_ref().is_some_and(|labels| labels.has_composer)}
                     finding={*is_searching && !is_secondary} on_find={on_find.clone()} />
             </div>
         }
@@ -152,9 +158,9 @@ pub fn Terminal(pane: &PanelProps) -> Html {
             <div class="panel-head">
                 <h2 class="heard">{ pane.words.terminal.region }</h2>
                 { render_tab_bar(&row) }
-                { toolbar(&tool) }
-                { enlarge::render_enlarge_button(is_enlarged, toggle_enlarged, pane.words) }
                 { render_endpoint_picker(&pane.host, active, &picker, pane.words) }
+                { enlarge::render_enlarge_button(is_enlarged, toggle_enlarged, pane.words) }
+                { render_shell_menu(&menu) }
                 { keyboard::render_done_button(pane.words) }
                 { unread::announce_unread_events(&titled, &unread, pane.words) }
             </div>
@@ -267,9 +273,7 @@ fn render_split_header(
         <div class="half-head">
             <b>{ title }</b>
             <span>{ &shell.endpoint }</span>
-            <button class="legacy-button" data-kind="quiet" data-shape="square"
-                aria-label={hide.clone()} title={hide}
-                aria-description="" {onclick}>{ icon(Glyph::Cross) }</button>
+            <IconButton icon={Glyph::Cross} label={hide} {onclick} />
         </div>
     }
 }

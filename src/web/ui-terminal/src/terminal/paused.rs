@@ -6,6 +6,7 @@ use yew::prelude::*;
 use super::retry;
 use session::view::{Shell, ShellState};
 use ui_base::{
+    components::{Button, Size},
     drawing::icon::{Glyph, icon},
     i18n::Strings,
 };
@@ -47,17 +48,16 @@ pub(super) fn render_controls_while_paused(
                 { strings.paused }{ elapsed_without_response.map(|elapsed_without_response| format!(" {}", (strings.no_response)(&elapsed_without_response))) }
             </b>
             if shell.state == ShellState::Running {
-                <button type="button" class="legacy-button" data-kind="small" data-testid="run-on"
-                    onclick={run}>
+                <Button size={Size::Small} test_id="run-on" onclick={run}>
                     { icon(Glyph::Play) }{ strings.run_until_response }
                     if shows_enter_key {
                         <kbd aria-hidden="true">{ "↵" }</kbd>
                     }
-                </button>
+                </Button>
             }
-            <button type="button" class="legacy-button" data-kind="small" onclick={step}>
+            <Button size={Size::Small} onclick={step}>
                 { icon(Glyph::Step) }{ strings.one_step }
-            </button>
+            </Button>
         </>
     }
 }

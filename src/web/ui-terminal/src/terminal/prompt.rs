@@ -26,6 +26,7 @@ use session::{
 };
 use ui_base::{
     command::{UiCommand, use_command_handler},
+    components::{Button, IconButton, Size, Variant},
     drawing::icon::{Glyph, icon},
     i18n::{Language, Strings},
     platform::{announce::Announcement, browser},
@@ -57,6 +58,8 @@ pub(super) struct Props {
     /// Whether this is the user's first session, in which Enter at an empty prompt runs the
     /// suggested first command.
     pub first_visit: bool,
+    /// Whether choices are offered below the prompt.
+    pub has_composer: bool,
     /// The suggested next command.
     pub next: Option<SuggestedCommand>,
     /// Called when the user submits input or interrupts the shell.
@@ -74,6 +77,8 @@ impl PartialEq for Props {
             && self.next_line == other.next_line
             && self.id == other.id
             && self.past == other.past
+            && self.has_composer == other.has_composer
+            && (!self.has_composer || self.host == other.host)
             && self.first_visit == other.first_visit
             && self.next == other.next
     }
@@ -131,7 +136,7 @@ pub(super) fn Prompt(props: &Props) -> Html {
         );
         // One paste can follow another before this effect has run for the empty prompt between them.
         use_effect_with((props.shell.clone(), pasted), move |(shell, pasted)| {
-            events.aid.take();
+            events.aid.borrow_mut().close();
             events
                 .field
                 .set_text(&events.props.memory.borrow().draft(shell), "");
@@ -157,7 +162,13 @@ pub(super) fn Prompt(props: &Props) -> Html {
             events.offer_interrupted_paste();
         });
     }
-    let needs_notes = props.words.language == Language::Zh && events.aid.borrow().popup.is_some();
+    let needs_notes = props.words.language == Language::Zh && {
+        let aid = events.aid.borrow();
+        aid.popup.is_some()
+            || (props.has_composer
+                && !browser::is_partly_loaded()
+                && !aid.reported_text.0.is_empty())
+    };
     use_chinese_notes(needs_notes, &events.redraw);
     use_fill_command(&events);
     use_typing_report(&events);
@@ -186,9 +197,14 @@ pub(super) fn Prompt(props: &Props) -> Html {
                     { render_inline_completion_hint(&events) }
                     { render_prompt_textarea(&events, placeholder) }
                 </div>
-                { render_touch_screen_run_button(&events) }
-                { render_next_command_suggestion(&events) }
-                { render_insert_lease_button(&events) }
+                if props.has_composer {
+                    <IconButton icon={Glyph::Cross} label={props.words.composer.clear} onclick={events.callback(PromptEvents::on_clear_click)} />
+                }
+                { render_run_button(&events) }
+                if !props.has_composer {
+                    { render_next_command_suggestion(&events) }
+                    { render_insert_lease_button(&events) }
+                }
                 { render_fork_and_run_button(&events) }
             </div>
             { render_completion_overlay(&events, &list) }
@@ -208,12 +224,13 @@ fn render_prompt_textarea(events: &PromptEvents, placeholder: Option<&'static st
         <textarea id={events.props.id} ref={events.field.0.clone()} rows="1"
             aria-label={events.props.words.terminal.command} aria-autocomplete="list"
             aria-controls={list} aria-activedescendant={chosen}
-            aria-describedby={events.props.first_visit.then_some(WELCOME_DESCRIPTION_ID)}
+            aria-describedby={if events.props.first_visit { WELCOME_DESCRIPTION_ID } else { "preview" }}
             placeholder={placeholder.unwrap_or(" ")}
-            autocomplete="off" autocapitalize="off" spellcheck="false"
+            autocomplete="off" autocapitalize="off" autocorrect="off" spellcheck="false"
             data-gramm="false" enterkeyhint="go"
             onkeydown={events.callback(PromptEvents::on_keydown)} oninput={events.callback(PromptEvents::on_input)}
             onpaste={events.callback(PromptEvents::on_paste)} onblur={events.callback(PromptEvents::on_blur)}
+            onkeyup={events.callback(|_, _: KeyboardEvent| {})} onclick={events.callback(|_, _: MouseEvent| {})}
             onfocus={events.callback(|_, _: FocusEvent| {})} />
     }
 }
@@ -254,7 +271,11 @@ fn render_completion_overlay(events: &PromptEvents, list: &NodeRef) -> Html {
     html! {
         <>
             <Announcement text={accepted} />
-            if let Some(popup) = &aid.popup {
+            if let Some(repair) = events.render_repair() {
+                { repair }
+            } else if events.props.has_composer {
+                { events.render_choices(&on_accept) }
+            } else if let Some(popup) = &aid.popup {
                 { render_completion_list(popup, strings, list, &on_accept) }
             }
             if aid.unanswered_tabs > 0 {
@@ -320,24 +341,22 @@ fn render_insert_lease_button(events: &PromptEvents) -> Html {
         Callback::from(move |_: MouseEvent| events.insert_at_caret(&id))
     };
     html! {
-        <button class="legacy-button lease" data-kind="small" aria-label={name.clone()}
-            title={name} aria-description="" onclick={insert}>
+        <button class="button button--small lease" aria-label={name.clone()} title={name} aria-description="" onclick={insert}>
             <span aria-hidden="true">{ "$LEASE " }<i>{ id }</i></span>
         </button>
     }
 }
 
-/// Renders the Run button for touch screens. There, a tap can insert a command without opening a
-/// keyboard, so the user has no Enter key.
-fn render_touch_screen_run_button(events: &PromptEvents) -> Html {
-    if events.props.past {
-        return Html::default();
-    }
+/// Renders the Run button. Without the composer, only a touch screen shows it, where a tap can insert a
+/// command without opening a keyboard. The prompt keeps the focus.
+fn render_run_button(events: &PromptEvents) -> Html {
+    let strings = &events.props.words.terminal;
     html! {
-        <button type="button" class="legacy-button touched" data-kind="main"
-            onclick={events.callback(PromptEvents::on_run_click)}>
-            { icon(Glyph::Play) }{ events.props.words.terminal.run }
-        </button>
+        if !events.props.past {
+            <span class="prompt__run" onmousedown={|event: MouseEvent| event.prevent_default()}>
+                <Button variant={Variant::Primary} size={Size::Small} icon={Glyph::Play} onclick={events.callback(PromptEvents::on_run_click)}>{ strings.run }</Button>
+            </span>
+        }
     }
 }
 
@@ -348,10 +367,10 @@ fn render_fork_and_run_button(events: &PromptEvents) -> Html {
         return Html::default();
     }
     html! {
-        <button class="legacy-button" data-kind="main" onclick={events.callback(PromptEvents::on_run_click)}>
+        <Button variant={Variant::Primary} onclick={events.callback(PromptEvents::on_run_click)}>
             { icon(Glyph::Fork) }{ events.props.words.terminal.fork_and_run }
             <kbd aria-hidden="true">{ "Enter" }</kbd>
-        </button>
+        </Button>
     }
 }
 
@@ -362,6 +381,9 @@ fn use_popup_position(events: &PromptEvents, list: &NodeRef) {
     use_effect(move || {
         if let Some(popup) = &events.aid.borrow().popup {
             listbox::position_completion_list(&list, &events.field.0, popup.word_column());
+            if events.props.has_composer {
+                browser::scroll_into_view(".composer [aria-selected=true]");
+            }
         }
     });
 }

@@ -4,7 +4,10 @@
 use yew::prelude::*;
 
 use session::view::{RetrySuggestion, ShellState};
-use ui_base::i18n::Strings;
+use ui_base::{
+    components::{Button, Size},
+    i18n::Strings,
+};
 use ui_host::host::{Action, Host, Session};
 
 /// Returns a suggestion to retry the shell's last or pending command on another member. Returns
@@ -44,8 +47,8 @@ pub(super) fn render_retry_button(
     let (host, shell) = (host.clone(), shell.to_owned());
     let onclick = Callback::from(move |_: MouseEvent| retry_on_other_member(&host, &shell, &retry));
     html! {
-        <button type="button" class="legacy-button" data-kind="small" aria-keyshortcuts="Enter" {onclick}>
+        <Button size={Size::Small} shortcut="Enter" {onclick}>
             { label }<kbd aria-hidden="true">{ "↵" }</kbd>
-        </button>
+        </Button>
     }
 }

@@ -7,7 +7,11 @@ use yew::prelude::*;
 
 use super::wrap::{Keep, render_parts_keeping_words_whole};
 use session::view::{Line, LineKind};
-use ui_base::{drawing::spotlight::use_spotlight, i18n::Strings};
+use ui_base::{
+    components::{Button, Size},
+    drawing::spotlight::use_spotlight,
+    i18n::Strings,
+};
 use ui_host::follow::TraceTarget;
 use units::{Micros, Release};
 
@@ -79,15 +83,15 @@ pub(super) fn Row(props: &Props) -> Html {
             data-spot={spot.is_some().then_some("true")}
             data-later={props.later.then_some("true")}
             data-followed={props.followed.then_some("true")}>
-            <span class="text" {lang}>
+            <span class="text" {lang} data-decoded={matches!(line.kind, LineKind::Out | LineKind::Err).then(|| super::escapes::decode_escapes(head)).flatten()}>
                 if line.kind == LineKind::World {
                     <time>{ format_timestamp(line.time) }</time>{ " " }
                 }
                 { render_line_text(props, head, find) }
                 if rest > 0 {
-                    <button class="legacy-button" data-kind="small" lang={ui_language} onclick={show}>
+                    <Button size={Size::Small} lang={ui_language} onclick={show}>
                         { (props.words.terminal.show_more_characters)(rest) }
-                    </button>
+                    </Button>
                 }
             </span>
             if line.kind == LineKind::Command || line.did.is_some() {

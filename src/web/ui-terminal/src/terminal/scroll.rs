@@ -12,6 +12,7 @@ use yew::prelude::*;
 use super::lines::VisibleLines;
 use session::view::LineKind;
 use ui_base::{
+    components::{self, Button},
     drawing::{geometry::Size, measure::use_size},
     i18n::Strings,
     platform::{browser, focus},
@@ -159,6 +160,9 @@ impl Scroll {
 
     /// Scrolls to the end and follows it from now on.
     pub(super) fn scroll_to_end_and_follow(&self) {
+        // After a look at a wide table, later output would be out of view.
+        self.element()
+            .inspect(|scroller| scroller.set_scroll_left(0));
         if self.set_anchor(Anchor::End)
             && let Some(scroller) = self.element()
         {
@@ -231,10 +235,9 @@ impl Scroll {
         let scroll = self.clone();
         html! {
             <div class="below">
-                <button type="button" class="legacy-button" data-kind="small"
-                    onclick={move |_| scroll.scroll_to_end_and_follow()}>
+                <Button size={components::Size::Small} onclick={move |_| scroll.scroll_to_end_and_follow()}>
                     { label }<span aria-hidden="true">{ " ↓" }</span>
-                </button>
+                </Button>
             </div>
         }
     }

@@ -14,6 +14,7 @@ use lesson::LessonLine;
 use session::play::Reason;
 use ui_base::{
     command::UiCommand,
+    components::{Button, IconButton, Size},
     drawing::icon::{Glyph, icon},
     platform::{browser, storage::Key},
 };
@@ -49,19 +50,13 @@ pub(super) fn render_next_command_suggestion(events: &PromptEvents) -> Html {
     });
     html! {
         <span class="next" data-testid="next">
-            <button type="button" class="legacy-button" data-kind="small"
-                onclick={events.callback(PromptEvents::on_suggestion_click)}
-                aria-label={runs_on_click.then(|| (strings.run_line)(&next.line))}
-                aria-keyshortcuts="ArrowRight">
+            <Button size={Size::Small} onclick={events.callback(PromptEvents::on_suggestion_click)}
+                label={runs_on_click.then(|| (strings.run_line)(&next.line))} shortcut="ArrowRight">
                 { icon(glyph) }<code>{ render_text_keeping_words_whole(&next.line, Keep::Words) }</code>
                 <kbd aria-hidden="true">{ "→" }</kbd>
-            </button>
+            </Button>
             <span class="why">{ events.props.words.language.localize(&next.reason) }</span>
-            <button type="button" class="legacy-button" data-kind="quiet" data-shape="square"
-                aria-label={strings.suggestions_off} title={strings.suggestions_off}
-                aria-description="" onclick={on_dismiss}>
-                { icon(Glyph::Cross) }
-            </button>
+            <IconButton icon={Glyph::Cross} label={strings.suggestions_off} onclick={on_dismiss} />
         </span>
     }
 }

@@ -8,6 +8,7 @@ use yew::prelude::*;
 use super::unread::UnreadEvents;
 use session::view::{Shell, ShellState};
 use ui_base::{
+    components::IconButton,
     drawing::icon::{Glyph, icon},
     i18n::Strings,
     platform::browser,
@@ -88,7 +89,6 @@ pub(super) struct TabBar<'a> {
 pub(super) fn render_tab_bar(bar: &TabBar<'_>) -> Html {
     let strings = &bar.strings.terminal;
     let open = bar.on_open.reform(|_: MouseEvent| false);
-    let open_go = bar.on_open.reform(|_: MouseEvent| true);
     let active = bar.tabs.iter().find(|tab| tab.name == bar.active);
     let closable = bar.tabs.len() > 1;
     html! {
@@ -97,15 +97,7 @@ pub(super) fn render_tab_bar(bar: &TabBar<'_>) -> Html {
                 onkeydown={tab_navigation_handler(bar)}>
                 { for bar.tabs.iter().map(|tab| render_tab_button(bar, tab)) }
             </div>
-            <button class="legacy-button" data-kind="quiet" data-shape="square"
-                aria-label={strings.new_shell} title={strings.new_shell}
-                aria-description="" onclick={open}>
-                { icon(Glyph::Plus) }
-            </button>
-            <button class="legacy-button new-go" data-kind="quiet" aria-label={strings.new_go_shell}
-                title={strings.new_go_shell} aria-description="" onclick={open_go}>
-                { icon(Glyph::Plus) }<span aria-hidden="true">{ "Go" }</span>
-            </button>
+            <IconButton icon={Glyph::Plus} label={strings.new_shell} onclick={open} />
             if let (true, Some(active)) = (closable, active) {
                 { render_close_shell_button(bar, active) }
             }
@@ -177,9 +169,6 @@ fn render_close_shell_button(bar: &TabBar<'_>, tab: &Tab) -> Html {
         Callback::from(move |_: MouseEvent| close.emit(shell.clone()))
     };
     html! {
-        <button class="legacy-button" data-kind="quiet" data-shape="square" aria-label={name.clone()}
-            title={name} aria-description="" onclick={close}>
-            { icon(Glyph::Cross) }
-        </button>
+        <IconButton icon={Glyph::Cross} label={name} onclick={close} />
     }
 }

@@ -7,6 +7,7 @@ use super::{paused::render_controls_while_paused, retry};
 use session::view::{Shell, ShellState, Waiting};
 use ui_base::{
     command::UiCommand,
+    components::{Button, Size},
     drawing::icon::{Glyph, icon},
     i18n::{Strings, terminal::Terminal},
     platform::{announce::Announcement, browser},
@@ -54,14 +55,13 @@ pub(super) fn render_busy_shell_status_row(
             }
             // The permanent controls come first, so that the transient ones do not shift them.
             <span class="way-out">
-                <button class="legacy-button" data-kind="small" aria-label={strings.interrupt}
-                    title={strings.interrupt} aria-description="" onclick={interrupt}>
+                <Button size={Size::Small} label={strings.interrupt} title={strings.interrupt} onclick={interrupt}>
                     <span aria-hidden="true">{ "Ctrl-C" }</span>
-                </button>
+                </Button>
                 { interrupt_hint }
             </span>
             if shell.serves || shell.state == ShellState::Holding {
-                <button class="legacy-button type-beside" data-kind="small" onclick={split_view_handler()}>
+                <button class="button button--small type-beside" onclick={split_view_handler()}>
                     { icon(Glyph::Split) }{ strings.open_another_shell }
                 </button>
             }
@@ -180,9 +180,9 @@ fn render_jump_ahead_button(host: &Host, shell: &Shell, strings: &Terminal) -> H
         Callback::from(move |_: MouseEvent| host.fast_forward_to(goal.clone(), span))
     };
     html! {
-        <button class="legacy-button" data-kind="small" onclick={jump}>
+        <Button size={Size::Small} onclick={jump}>
             { icon(Glyph::FastForward) }{ label }
-        </button>
+        </Button>
     }
 }
 

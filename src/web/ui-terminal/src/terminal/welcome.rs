@@ -7,6 +7,7 @@ use lesson::Door;
 use session::view::{Shell, ShellKind};
 use ui_base::{
     command::{InspectorTab, LayoutCommand, PanelId},
+    components::{Button, Size},
     drawing::icon::{Glyph, icon},
     i18n::Strings,
     platform::browser,
@@ -40,9 +41,9 @@ fn render_troubleshooting_button(strings: &'static Strings) -> Html {
         browser::reveal_when_rendered(track);
     });
     html! {
-        <button type="button" class="legacy-button" data-kind="small" {onclick}>
+        <Button size={Size::Small} {onclick}>
             { strings.catalog.broken }
-        </button>
+        </Button>
     }
 }
 
@@ -92,9 +93,9 @@ pub(super) fn render_welcome_message(
             <p class="own-database">{ opener }</p>
             <p class="aside">{ strings.type_own_hint }</p>
             if is_go {
-                <button type="button" class="legacy-button" data-kind="small" onclick={program}>
+                <Button size={Size::Small} onclick={program}>
                     { strings.open_go_editor }
-                </button>
+                </Button>
             }
         </div>
     }

@@ -11,6 +11,7 @@ use session::{
     view::{FailureDetails, Line, LineKind, WriteOutcome, WriteStatus},
 };
 use ui_base::{
+    components::{Button, Size},
     drawing::{formatting::format_seconds, prose::render_prose},
     i18n::Strings,
 };
@@ -158,7 +159,7 @@ fn render_show_entry_button(context: OutcomeContext<'_>, fate: &WriteOutcome) ->
         reveal_in_panel(&thing);
     });
     html! {
-        <button type="button" class="legacy-button" data-kind="small" {onclick}>{ label }</button>
+        <Button size={Size::Small} {onclick}>{ label }</Button>
     }
 }
 

@@ -132,7 +132,7 @@ const copyEvent = (event) => Reflect.construct(event.constructor, [event.type, e
 
 /** Returns the action for an event that gives a prompt's text to the app. @param {Event} event @param {Element} element @returns {Action | undefined} */
 function promptAction(event, element) {
-  const isRunButton = event.type === "click" && element.closest(".prompt .touched");
+  const isRunButton = event.type === "click" && element.closest(".prompt__run");
   const target = isRunButton ? element.closest(".prompt")?.querySelector("textarea") : element;
   if (!(target instanceof HTMLTextAreaElement && target.matches(PROMPT)) || Reflect.get(event, "isComposing")) return;
   const text = target.value;

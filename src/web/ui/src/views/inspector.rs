@@ -163,9 +163,9 @@ pub fn Inspector(pane: &PanelProps) -> Html {
                     { for all.iter().map(|tab| render_tab_button(pane, *tab, selected_tab)) }
                 </div>
                 <span class="grow" />
-                <button type="button" class="legacy-button smaller" data-kind="quiet" data-shape="square"
-                    data-act="middle" onclick={LayoutCommand::ToggleInspectorCentered.on_click()} aria-label={pane.words.app.restore_size}
-                    title={pane.words.app.restore_size_help}>{ icon(Glyph::Cross) }</button>
+                <button class="icon-button smaller" type="button" data-act="middle"
+                    onclick={LayoutCommand::ToggleInspectorCentered.on_click()}
+                    aria-label={pane.words.app.restore_size} title={pane.words.app.restore_size_help}>{ icon(Glyph::Cross) }</button>
             </div>
             <div class="instrument" role="tabpanel" id="instrument"
                 aria-labelledby={selected_tab.id()}>

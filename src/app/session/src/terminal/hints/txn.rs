@@ -160,6 +160,14 @@ fn normalize_request(line: &str) -> Option<String> {
 /// recognized.
 fn normalize_comparison(line: &str) -> Option<String> {
     let line = line.trim().trim_end_matches(';');
+    if line.contains(['（', '）']) {
+        let repair = paste::repair_transaction_line(line);
+        if repair.is_some() || !line.contains('(') {
+            return repair
+                .filter(|repair| repair.kind == paste::RepairKind::Comparison)
+                .map(|repair| repair.text);
+        }
+    }
     let operators = ["==", "!=", "<>", ">", "<", "="];
     let search_from = line.find(')').unwrap_or(0);
     let found = operators.iter().filter_map(|operator| {

@@ -105,6 +105,15 @@ fn unquoted_value_hint(invocation: &Invocation<'_>) -> Option<Hint> {
     if !stored || invocation.subcommand_path() != "put" {
         return None;
     }
+    let typed = String::from_utf8_lossy(value).into_owned();
+    // The shell has removed the quotes of JSON and expanded its braces, so only the typed line has the value.
+    if ["{", "[\""]
+        .iter()
+        .any(|start| invocation.command_line.replace("${", "").contains(start))
+    {
+        let repair = paste::repair_command(invocation.command_line);
+        return make_hint(HintKind::Cut(typed), repair.map(|repair| repair.text));
+    }
     let joined = invocation.args()[1..].join(&b' ');
     let first = invocation.argv.iter().rposition(|arg| arg == key)?;
     let mut argv: Vec<Vec<u8>> = invocation.argv[..=first].to_vec();
@@ -115,7 +124,6 @@ fn unquoted_value_hint(invocation: &Invocation<'_>) -> Option<Hint> {
             .filter(|bytes| !invocation.args()[1..].contains(bytes))
             .cloned(),
     );
-    let typed = String::from_utf8_lossy(value).into_owned();
     make_hint(HintKind::Cut(typed), invocation.format_line(&argv))
 }
 

@@ -48,7 +48,7 @@ fn clutter(layout: &Layout, client: Placed, others: &[Placed]) -> usize {
         _ => layout.font_size * 9.0,
     };
     let label_size = Size::new(label_width, layout.font_size + 9.0);
-    let below = |at: &Point| Rect::centered(at.translated(0.0, layout.radius + 5.0), label_size);
+    let below = |at: &Point| Rect::centered(at.translated(0.0, layout.label_offset()), label_size);
     let log_rows = (0..layout.members.len())
         .filter(|_| layout.detail == Detail::Logs)
         .map(|index| Rect::centered(layout.log_row_center(index), LOG_ROW_SIZE));

@@ -11,7 +11,7 @@ pub enum Detail {
     /// Each member's name, role and latest write.
     #[default]
     Writes,
-    /// Also a row of log entries under each member.
+    /// Also a second row under each member, for an entry that it dropped from its log.
     Logs,
     /// A caption with each member's term, last index and status, and both directions of each link.
     Protocol,
@@ -98,6 +98,15 @@ pub fn canvas_sizes(members: usize) -> CanvasSizes<'static> {
     }
 }
 
+/// Returns how far a label is moved down to clear its member. A crowded diagram lets the two overlap.
+fn label_clearance(count: usize, size: Size) -> f64 {
+    if count <= 3 && size.h >= 210.0 {
+        11.0
+    } else {
+        0.0
+    }
+}
+
 impl Layout {
     /// Lays out `count` members. To keep them apart, it gives up the captions or logs first, then
     /// the size of the members, and finally the ring.
@@ -119,8 +128,8 @@ impl Layout {
             }
         }
         let below = match detail {
-            Detail::Writes => 16.0,
-            Detail::Logs => 40.0,
+            Detail::Writes => 16.0 + label_clearance(count, size),
+            Detail::Logs => 40.0 + label_clearance(count, size),
             Detail::Protocol => 0.0,
         };
         loop {
@@ -272,8 +281,17 @@ impl Layout {
         (0..count).flat_map(move |low| (low + 1..count).map(move |high| (low, high)))
     }
 
+    pub(super) fn label_offset(&self) -> f64 {
+        self.radius + 5.0 + label_clearance(self.members.len(), self.size)
+    }
+
+    pub fn label_center(&self, member: usize) -> Point {
+        self.members[member].translated(0.0, self.label_offset())
+    }
+
     pub fn log_row_center(&self, member: usize) -> Point {
-        self.members[member].translated(0.0, self.radius + 5.0 + self.font_size * 1.9)
+        self.label_center(member)
+            .translated(0.0, self.font_size * 1.9)
     }
 
     /// Returns the radius of the timer ring around a member.

@@ -14,6 +14,7 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
+use crate::homework::version::LessonVersion;
 use lesson::{Highlight, Lesson, Picture, Step, Target};
 use session::{PaneData, play::Progress};
 use ui_base::{components::Segmented, drawing::spotlight::Spotlight, platform::browser};
@@ -48,6 +49,20 @@ pub(super) struct Props {
 impl Props {
     fn current_step(&self) -> Option<&Step> {
         self.lesson.as_ref()?.steps.get(self.seen.current_step)
+    }
+
+    fn is_task(&self) -> bool {
+        !self.is_presenting && self.current_step().is_some_and(|step| step.task.is_some())
+    }
+
+    /// Whether the step is a task that is not homework, so that previews may help.
+    fn is_practice(&self) -> bool {
+        self.is_task()
+            && self
+                .pane
+                .host
+                .read(session::Session::lesson)
+                .is_some_and(|source| LessonVersion::begun_as_homework(&source).is_none())
     }
 
     fn cluster_options(&self) -> LessonOptions {
@@ -103,7 +118,7 @@ impl Props {
         let pane = self.pane.clone();
         match picture {
             Picture::Store | Picture::Heap => {
-                html! { <Store {pane} presentation={self.store_presentation(picture == Picture::Heap)} /> }
+                html! { <Store {pane} is_practice={self.is_practice()} presentation={self.store_presentation(picture == Picture::Heap)} /> }
             }
             Picture::Cluster => {
                 html! { <ClusterPicture {pane} staging={self.cluster_options()} /> }
@@ -200,7 +215,10 @@ pub(super) fn Pictures(props: &Props) -> Html {
         .unwrap_or(choices.len());
     let choose = chosen.setter();
     let onselect = move |index: usize| choose.set(Some((step_id, choices[index])));
-    let labels = LessonOptions::terminal_labels(Some(&props.cluster_options()), strings);
+    let labels = TerminalLabels {
+        has_composer: props.is_task(),
+        ..LessonOptions::terminal_labels(Some(&props.cluster_options()), strings)
+    };
     html! {
         <ContextProvider<Spotlight> context={spotlight.clone()}>
             <div class="pictures" data-count={pictures.len().to_string()}

@@ -90,10 +90,11 @@ pub(super) fn Actions(props: &Props) -> Html {
             moment.clone(),
             action.clone(),
         );
-        let onclick = move |_| {
+        let onclick = move |event: MouseEvent| {
             pressed.set(Some((moment.clone(), (index, own.kind.clone()))));
             if !is_program {
-                perform(&host, &own, is_chosen);
+                // The second click of a double click can arrive before the first one is rendered.
+                perform(&host, &own, is_chosen || event.detail() > 1);
             }
         };
         html! {

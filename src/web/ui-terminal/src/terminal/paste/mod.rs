@@ -13,7 +13,10 @@ use super::{
     wrap::{Keep, render_text_keeping_words_whole},
 };
 use paste::{Change, Command, Piece, PieceKind};
-use ui_base::i18n::Strings;
+use ui_base::{
+    components::{Button, Size},
+    i18n::Strings,
+};
 
 /// The maximum number of lines in the preview.
 const MAX_PREVIEW_LINES: usize = 20;
@@ -86,18 +89,18 @@ pub(super) fn render_paste_preview(paste: &PastePreview<'_>) -> Html {
             { render_preview_lines(paste, count) }
             { render_paste_remarks(paste) }
             <div class="buttons">
-                <button id={RUN_BUTTON_ID} class="legacy-button" data-kind="main" onclick={on(&actions.run)}>
+                <button class="button button--primary" id={RUN_BUTTON_ID} onclick={on(&actions.run)}>
                     { title }<kbd>{ "Enter" }</kbd>
                 </button>
                 if changed {
-                    <button class="legacy-button" onclick={on(&actions.run_verbatim)}>
+                    <Button onclick={on(&actions.run_verbatim)}>
                         { strings.paste.run_unmodified }<kbd>{ "P" }</kbd>
-                    </button>
+                    </Button>
                 }
-                <button class="legacy-button" onclick={on(&actions.edit)}>{ strings.terminal.edit }</button>
-                <button class="legacy-button" onclick={on(&actions.cancel)}>
+                <Button onclick={on(&actions.edit)}>{ strings.terminal.edit }</Button>
+                <Button onclick={on(&actions.cancel)}>
                     { strings.terminal.cancel }<kbd>{ "Esc" }</kbd>
-                </button>
+                </Button>
             </div>
         </div>
     }
@@ -287,9 +290,9 @@ fn render_paste_remarks(paste: &PastePreview<'_>) -> Html {
             if let Some((printed, newest)) = pasted.revision_mismatch {
                 <p class="remark">
                     <span>{ (strings.paste.revision)(printed, newest) }</span>
-                    <button class="legacy-button" data-kind="small" onclick={fresh}>
+                    <Button size={Size::Small} onclick={fresh}>
                         { strings.paste.fresh }
-                    </button>
+                    </Button>
                 </p>
             }
             if pasted.is_deferred {

@@ -58,6 +58,9 @@ pub(super) fn Header(props: &Props) -> Html {
     let is_workbench = props.mode == Mode::Workbench;
     let screen_host = host.clone();
     let current_screen = Callback::from(move |()| screens::current(&screen_host));
+    let editor_host = host.clone();
+    let on_make_lesson =
+        Callback::from(move |_| screens::open(&editor_host, Screen::Editor { from_session: true }));
     let tab_link = |label: &'static str, tab: Tab| {
         let (host, on_learn) = (
             host.clone(),
@@ -94,7 +97,7 @@ pub(super) fn Header(props: &Props) -> Html {
                     <Button act="present" onclick={presentation::toggle_handler(host)}>{ words.teaching.stop_presenting }</Button>
                 </span>
             }
-            if let Some(view) = props.shared_view.clone() { <ShareButton host={host.clone()} {words} {view} {current_screen} /> }
+            if let Some(view) = props.shared_view.clone() { <ShareButton host={host.clone()} {words} {view} {current_screen} {on_make_lesson} /> }
             <Button variant={Variant::Quiet} act="language" lang={language.tag()}
                 onclick={props.on_prefs.reform(move |_| Prefs { language, ..prefs })}>{ words.learn.other_language }</Button>
             <span class="desktop-only">

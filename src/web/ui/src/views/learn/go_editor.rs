@@ -6,7 +6,8 @@ use yew::prelude::*;
 
 use ui_base::{
     command::{UiCommand, use_command_handler},
-    drawing::icon::{Glyph, icon},
+    components::IconButton,
+    drawing::icon::Glyph,
     platform::browser,
 };
 use ui_features::tab::Tab;
@@ -33,7 +34,11 @@ pub(super) fn set_open(host: &Host, open: bool) {
     }
     host.set_panel_state(STATE_KEY, if open { "open" } else { "" }.to_owned());
     host.notify_changed();
-    let target = if open { ".learn-editor" } else { ".learn-go" };
+    let target = if open {
+        ".learn-editor"
+    } else {
+        "[data-act=go-editor]"
+    };
     browser::reveal_when_rendered(target.to_owned());
 }
 
@@ -78,8 +83,7 @@ pub(super) fn render(pane: PanelProps) -> Html {
     html! {
         <section class="learn-editor" aria-label={strings.go_editor} tabindex="-1">
             <Program ..pane />
-            <button type="button" class="legacy-button" data-kind="quiet" data-shape="square" aria-label={strings.close_editor}
-                onclick={move |_| set_open(&host, false)}>{ icon(Glyph::Cross) }</button>
+            <IconButton icon={Glyph::Cross} label={strings.close_editor} onclick={move |_| set_open(&host, false)} />
         </section>
     }
 }

@@ -101,7 +101,10 @@ pub(crate) fn Learn(props: &Props) -> Html {
     let stable = || props.stable_pane.clone();
     let tour = tour.as_ref();
     let staging = tour.map(Tour::cluster_options);
-    let labels = LessonOptions::terminal_labels(staging.as_ref(), pane.words);
+    let labels = TerminalLabels {
+        has_composer: tour.is_none() && !is_presenting,
+        ..LessonOptions::terminal_labels(staging.as_ref(), pane.words)
+    };
     html! {
         <div class="learn" ref={root} data-testid="learn" data-tab={tab.as_str()} data-picture={tour.map(Tour::main_picture_name)}
             data-highlight={tour.map(Tour::highlighted_element_name)}>
@@ -121,7 +124,9 @@ pub(crate) fn Learn(props: &Props) -> Html {
                 <main>
                     { tour.map_or_else(|| html! { <playground::PlaygroundPanel ..pane.clone() /> }, Tour::render_panel) }
                     <ClusterPicture pane={stable()} {staging} opens_inspector={tour.is_none() && !is_presenting} />
-                    <Store pane={stable()} presentation={tour.map(Tour::store_presentation)} is_playground={tour.is_none()} />
+                    <Store pane={stable()} presentation={tour.map(Tour::store_presentation)} is_playground={tour.is_none()}>
+                        if tour.is_none() && !is_presenting { <scenes::SceneCards ..stable() /> }
+                    </Store>
                     { tour.is_none().then(|| playground::render_inspector(stable())).flatten() }
                     if tour.is_none() && go_editor::is_open(host) { { go_editor::render(stable()) } }
                     <ContextProvider<TerminalLabels> context={labels}>

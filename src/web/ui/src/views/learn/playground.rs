@@ -5,12 +5,13 @@ use yew::prelude::*;
 use super::{scenes, suggestions::render_suggestions};
 use crate::views::time_bar::describe_undo;
 use ui_base::{
+    components::{Button, Size},
     drawing::prose::render_prose,
-    platform::{announce::Announcement, route::Screen},
+    platform::announce::Announcement,
 };
 use ui_features::{
     narration::render_recent_events, persistence::is_restored_unchanged, presentation,
-    reconnect::render_reconnect_button, screens,
+    reconnect::render_reconnect_button,
 };
 use ui_host::{
     PanelProps,
@@ -86,21 +87,21 @@ pub(super) fn PlaygroundPanel(pane: &PanelProps) -> Html {
         let is_narrated = is_narrated.clone();
         Callback::from(move |_| is_narrated.set(!*is_narrated))
     };
-    let draft_lesson = move |_| screens::open(&host, Screen::Editor { from_session: true });
     html! {
         <section class="learn-guide" aria-label={strings.playground}>
-            <h1 class="text-title">{ scene.map_or(strings.playground, |[title, _]| title) }</h1>
             { scenes::render_scenes_menu(pane) }
-            <p data-testid="playground-note" data-kind={kind}>
-                if kind == Some("scene") { { render_prose(&text) } } else { { &text } }
-                { reconnection.map(|(_, button)| button) }
-            </p>
+            <div class="guide__body">
+                <h1 class="text-title">{ scene.map_or(strings.playground, |[title, _]| title) }</h1>
+                <p data-testid="playground-note" data-kind={kind}>
+                    if kind == Some("scene") { { render_prose(&text) } } else { { &text } }
+                    { reconnection.map(|(_, button)| button) }
+                </p>
+            </div>
             <Announcement text={kind.map(|_| text.replace('`', "")).unwrap_or_default()} />
-            { render_suggestions(pane, &on_notice) }
-            <button type="button" class="learn-to-lesson" disabled={pane.host.input_count() == 0} onclick={draft_lesson}>
-                { pane.words.editor.from_session }
-            </button>
-            <button type="button" class="narration-toggle" aria-expanded={is_narrated.to_string()} onclick={toggle_narration.clone()}>{ strings.narration }</button>
+            <div class="learn-suggestions" role="group" aria-label={strings.suggestions}>
+                { render_suggestions(pane, &on_notice) }
+                <Button size={Size::Small} act="narration" is_expanded={*is_narrated} onclick={toggle_narration.clone()}>{ strings.narration }</Button>
+            </div>
             if *is_narrated { { render_recent_events(pane, toggle_narration) } }
         </section>
     }

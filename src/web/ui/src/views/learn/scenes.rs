@@ -1,14 +1,14 @@
-//! The playground's Scenes menu, which also starts an empty cluster and returns to an earlier one.
+//! The playground's scene cards, and its Scenes menu, which also starts an empty cluster and returns to an earlier one.
 
 use yew::prelude::*;
 
 use inspect::scene::Scene;
 use ui_base::{
-    components::{Button, Menu, MenuItem, Size, Target, Variant},
+    components::{Button, Card, Menu, MenuItem, Size, Target, Variant},
     drawing::icon::{Glyph, icon},
     platform::route::{Mode, Param, Route, Screen, history},
 };
-use ui_features::tab::Tab;
+use ui_features::{guide::Top, screens::thumbnail::Thumbnail, tab::Tab};
 use ui_host::{
     PanelProps,
     host::{Host, initial_session},
@@ -37,12 +37,38 @@ fn switch_handler(host: &Host, switch: impl Fn(&Host) + 'static) -> Callback<Mou
     })
 }
 
-pub(super) fn open_scene_handler(host: &Host, scene: Scene) -> Callback<MouseEvent> {
+fn open_scene_handler(host: &Host, scene: Scene) -> Callback<MouseEvent> {
     switch_handler(host, move |host| {
         host.open_scene(scene, new_config(host, None));
     })
 }
 
+/// The first three scenes, which take the place of an empty store.
+#[component]
+pub(super) fn SceneCards(pane: &PanelProps) -> Html {
+    let strings = &pane.words.scenes;
+    let scenes = [
+        (Scene::Config, Thumbnail::History),
+        (Scene::Discovery, Thumbnail::Lease),
+        (Scene::Lock, Thumbnail::Lock),
+    ];
+    let card = |((scene, thumbnail), summary): ((Scene, Thumbnail), &'static str)| {
+        html! {
+            <Card onclick={open_scene_handler(&pane.host, scene)}>
+                { thumbnail.render() }
+                <span><b>{ (strings.scene)(scene)[0] }</b><small class="text-caption">{ summary }</small></span>
+            </Card>
+        }
+    };
+    html! {
+        <div class="scenes">
+            <p class="text-body">{ strings.invitation }</p>
+            <div>{ for scenes.into_iter().zip(strings.summaries).map(card) }</div>
+        </div>
+    }
+}
+
+/// Renders the top of the playground's guide.
 pub(super) fn render_scenes_menu(pane: &PanelProps) -> Html {
     let (strings, host) = (&pane.words.scenes, &pane.host);
     let reset = |members| {
@@ -65,8 +91,8 @@ pub(super) fn render_scenes_menu(pane: &PanelProps) -> Html {
         let onclick = switch_handler(host, move |host| host.return_to_cluster(&key));
         html! { <MenuItem {onclick}>{ (strings.earlier_cluster)(members, revision) }</MenuItem> }
     };
-    html! {
-        <div class="learn-scenes">
+    let label = html! {
+        <>
             <Button variant={Variant::Quiet} size={Size::Small} act="scenes" target={Target::Menu(MENU_ID)}>{ strings.menu }{ icon(Glyph::Down) }</Button>
             <Menu id={MENU_ID} label={strings.menu}>
                 if host.is_startup_complete() {
@@ -76,7 +102,13 @@ pub(super) fn render_scenes_menu(pane: &PanelProps) -> Html {
                     { for host.earlier_clusters().into_iter().map(earlier) }
                 }
             </Menu>
-            <Button variant={Variant::Quiet} size={Size::Small} onclick={reset(None)}>{ pane.words.learn.start_over }</Button>
-        </div>
+        </>
+    };
+    let position = html! { <Button variant={Variant::Quiet} size={Size::Small} onclick={reset(None)}>{ pane.words.learn.start_over }</Button> };
+    Top {
+        label,
+        position,
+        ..Top::default()
     }
+    .render()
 }

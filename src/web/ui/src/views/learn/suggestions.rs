@@ -1,12 +1,11 @@
-//! The playground's buttons: the first scenes, a fault or its repair, and the Go editor.
+//! The playground's buttons: a fault or its repair, and the Go editor.
 
 use yew::prelude::*;
 
-use super::{go_editor, scenes::open_scene_handler};
-use inspect::scene::Scene;
+use super::go_editor;
 use session::view::{Cluster, Power};
 use sim::MembershipState;
-use ui_base::components::Button;
+use ui_base::components::{Button, Size};
 use ui_host::PanelProps;
 
 /// Renders the buttons. One that has nothing to run passes the reason to `on_notice`.
@@ -24,20 +23,15 @@ pub(super) fn render_suggestions(pane: &PanelProps, on_notice: &Callback<&'stati
             Some(commands) => host.run_lines(commands),
             None => on_notice.emit(strings.needs_leader),
         };
-        html! { <li><Button {is_unavailable} {onclick}>{ label }</Button></li> }
+        html! { <Button size={Size::Small} {is_unavailable} {onclick}>{ label }</Button> }
     };
-    let scene = |scene| html! { <li><Button onclick={open_scene_handler(&pane.host, scene)}>{ (pane.words.scenes.scene)(scene)[0] }</Button></li> };
     let (host, is_open) = (pane.host.clone(), go_editor::is_open(&pane.host));
     html! {
-        <ul class="learn-suggestions" aria-label={strings.suggestions}>
-            if pane.host.scene().is_none() { { for [Scene::Config, Scene::Discovery, Scene::Lock].map(scene) } }
+        <>
             { button(strings.kill, kill) }
             { repairs.map(|commands| button(strings.repair, Some(commands))) }
-            <li>
-                <button type="button" class="button learn-go" aria-expanded={is_open.to_string()}
-                    onclick={move |_| go_editor::set_open(&host, !is_open)}>{ strings.run_go }</button>
-            </li>
-        </ul>
+            <Button size={Size::Small} act="go-editor" is_expanded={is_open} onclick={move |_| go_editor::set_open(&host, !is_open)}>{ strings.run_go }</Button>
+        </>
     }
 }
 

@@ -1,18 +1,21 @@
-//! The terminal's toolbar, with the find, split and copy buttons.
+//! The terminal's menu, which finds, splits, copies and opens a Go shell.
 
+use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use session::view::LineKind;
 use ui_base::{
-    drawing::icon::{Glyph, icon},
+    components::{IconButton, Menu, MenuItem, Target},
+    drawing::icon::Glyph,
     i18n::Strings,
-    platform::{announce, clipboard::copy_to_clipboard},
+    platform::{announce, browser, clipboard::copy_to_clipboard, focus},
 };
 use ui_host::host::{Host, Session};
 
-/// The data and callbacks needed to render the toolbar.
-pub(super) struct Toolbar<'a> {
+const MENU_ID: &str = "shell-menu";
+
+pub(super) struct ShellMenu<'a> {
     pub host: &'a Host,
     pub strings: &'static Strings,
     /// The name of the selected shell.
@@ -21,14 +24,15 @@ pub(super) struct Toolbar<'a> {
     pub split: bool,
     /// Toggles split view.
     pub on_split: Callback<()>,
+    pub on_new_go_shell: Callback<MouseEvent>,
     /// Opens the find bar when called with `true`.
     pub on_find: &'a Callback<bool>,
     /// The message that reports whether the last copy succeeded.
     pub copy_status: &'a UseStateHandle<&'static str>,
 }
 
-/// Renders the toolbar's buttons and the result of the last copy.
-pub(super) fn toolbar(tools: &Toolbar<'_>) -> Html {
+/// Renders the menu, its button and the result of the last copy.
+pub(super) fn render_shell_menu(tools: &ShellMenu<'_>) -> Html {
     let strings = &tools.strings.terminal;
     let output = {
         let (host, shell) = (tools.host.clone(), tools.shell.to_owned());
@@ -39,34 +43,41 @@ pub(super) fn toolbar(tools: &Toolbar<'_>) -> Html {
         Callback::from(move |_: MouseEvent| host.read(Session::script))
     };
     let find = tools.on_find.reform(|_: MouseEvent| true);
-    let split = tools.on_split.reform(|_: MouseEvent| ());
-    let pressed = tools.split.to_string();
+    let split = tools
+        .on_split
+        .reform(|_: MouseEvent| browser::toggle_popover(MENU_ID));
     html! {
         <div class="tools">
             <span class="said" role="status" aria-live="off">{ announce::render_text_and_read_aloud(**tools.copy_status) }</span>
-            { render_toolbar_button(strings.find, Glyph::Find, None, find) }
-            { render_toolbar_button(strings.split, Glyph::Split, Some(pressed), split) }
-            { render_toolbar_button(strings.copy_output, Glyph::Copy, None, copy_handler(tools, output)) }
-            { render_toolbar_button(strings.copy_script, Glyph::Script, None, copy_handler(tools, script)) }
+            <IconButton icon={Glyph::Down} label={strings.shell_menu} target={Target::Menu(MENU_ID)} onclick={|event| _ = place_menu(&event)} />
+            <Menu id={MENU_ID} label={strings.shell_menu}>
+                <MenuItem onclick={find}>{ strings.find }</MenuItem>
+                <MenuItem is_checked={tools.split} onclick={split}>{ strings.split }</MenuItem>
+                <MenuItem act="go-shell" onclick={tools.on_new_go_shell.clone()}>{ strings.new_go_shell }</MenuItem>
+                <MenuItem onclick={copy_handler(tools, output)}>{ strings.copy_output }</MenuItem>
+                <MenuItem onclick={copy_handler(tools, script)}>{ strings.copy_script }</MenuItem>
+            </Menu>
         </div>
     }
 }
 
-fn render_toolbar_button(
-    name: &'static str,
-    glyph: Glyph,
-    pressed: Option<String>,
-    onclick: Callback<MouseEvent>,
-) -> Html {
-    html! {
-        <button class="legacy-button" data-kind="quiet" data-shape="square" aria-label={name}
-            title={name}
-            aria-description="" aria-pressed={pressed} {onclick}>{ icon(glyph) }</button>
-    }
+/// Tells the style sheet where the button is. The oldest supported browsers lack CSS anchor positioning.
+fn place_menu(event: &MouseEvent) -> Option<()> {
+    let tools: web_sys::HtmlElement =
+        focus::closest(&focus::target_element(event.target())?, ".tools")?.unchecked_into();
+    let area = tools.get_bounding_client_rect();
+    tools
+        .style()
+        .set_property("--anchor-right", &format!("{}px", area.right() as i32))
+        .ok()?;
+    tools
+        .style()
+        .set_property("--anchor-bottom", &format!("{}px", area.bottom() as i32))
+        .ok()
 }
 
 /// Returns a click handler that copies text to the clipboard and reports whether that succeeded.
-fn copy_handler(tools: &Toolbar<'_>, text: Callback<MouseEvent, String>) -> Callback<MouseEvent> {
+fn copy_handler(tools: &ShellMenu<'_>, text: Callback<MouseEvent, String>) -> Callback<MouseEvent> {
     let (strings, status) = (&tools.strings.terminal, tools.copy_status.clone());
     Callback::from(move |event: MouseEvent| {
         let (text, status) = (text.emit(event), status.clone());

@@ -1,0 +1,362 @@
+//! Finds typing mistakes that change what a command does, and returns the command that was meant.
+//!
+//! Unlike `normalize`, which cleans up text from a web page, a repair touches only syntax. It never
+//! changes the characters of a key or a value, and leaves alone whatever is ambiguous.
+
+use ctl::table::Program;
+use units::{Release, golang};
+
+use crate::normalize::DASHES;
+
+const DOUBLE_QUOTES: [char; 4] = ['"', '“', '”', '＂'];
+const SINGLE_QUOTES: [char; 4] = ['\'', '‘', '’', '＇'];
+const COMPARE_TARGETS: [&str; 9] = [
+    "value", "val", "version", "ver", "create", "c", "mod", "m", "lease",
+];
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum RepairKind {
+    /// Full-width or typographic characters stand where ASCII syntax belongs.
+    Punctuation,
+    CapitalizedCommand,
+    /// The shell would remove the quotes of a JSON value, and split it at spaces and commas.
+    UnquotedJson,
+    /// A transaction's comparison lacks its quotes or spaces.
+    Comparison,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Repair {
+    /// The first mistake.
+    pub kind: RepairKind,
+    /// The whole input, with all its mistakes repaired.
+    pub text: String,
+}
+
+/// Repairs an etcdctl or `sim` command, including the here-document of a transaction.
+pub fn repair_command(text: &str) -> Option<Repair> {
+    let (line, input) = text.split_at(text.find('\n').unwrap_or(text.len()));
+    let is_transaction = line.contains("txn") && line.contains("<<");
+    let mut repairer = Repairer::default();
+    repairer.repair_words(if is_transaction { line } else { text })?;
+    if is_transaction {
+        let delimiter = line
+            .rsplit("<<")
+            .next()?
+            .split_whitespace()
+            .next()?
+            .trim_matches(['\'', '"', '-']);
+        let mut has_ended = false;
+        for line in input.split('\n').skip(1) {
+            has_ended |= line.trim() == delimiter;
+            repairer.out.push('\n');
+            match repair_transaction_line(line).filter(|_| !has_ended) {
+                Some(repair) => repairer.push(line, &repair.text, repair.kind),
+                None => repairer.out.push_str(line),
+            }
+        }
+    }
+    repairer.finish()
+}
+
+/// Repairs one comparison or request in the input of `etcdctl txn`.
+pub fn repair_transaction_line(line: &str) -> Option<Repair> {
+    let mut repairer = Repairer {
+        is_in_transaction: true,
+        ..Repairer::default()
+    };
+    match rewrite_comparison(line.trim()) {
+        Some(text) => repairer.push(line.trim(), &text, RepairKind::Comparison),
+        None => repairer.repair_words(line)?,
+    }
+    repairer.finish()
+}
+
+#[derive(Default)]
+struct Repairer {
+    /// Whether etcdctl splits the text into words, instead of the shell.
+    is_in_transaction: bool,
+    out: String,
+    kind: Option<RepairKind>,
+}
+
+impl Repairer {
+    fn push(&mut self, typed: &str, meant: &str, kind: RepairKind) {
+        self.out.push_str(meant);
+        if typed != meant {
+            self.kind.get_or_insert(kind);
+        }
+    }
+
+    fn finish(self) -> Option<Repair> {
+        Some(Repair {
+            kind: self.kind?,
+            text: self.out,
+        })
+    }
+
+    fn take_spaces<'a>(&mut self, text: &'a str) -> &'a str {
+        let rest = text.trim_start_matches([' ', '\t', '\u{3000}', '\u{a0}']);
+        let spaces = &text[..text.len() - rest.len()];
+        self.push(
+            spaces,
+            if spaces.is_ascii() { spaces } else { " " },
+            RepairKind::Punctuation,
+        );
+        rest
+    }
+
+    /// Takes the name of a program or subcommand. `GET` and `DEL` are left to the hints about Redis.
+    fn take_name<'a>(&mut self, text: &'a str) -> Option<(String, &'a str)> {
+        let (typed, rest) = text.split_at(text.find(char::is_whitespace).unwrap_or(text.len()));
+        let mut name: String = typed.chars().map(to_ascii).collect();
+        name.get_mut(..1)?.make_ascii_lowercase();
+        (name == "etcdctl" || name == "sim" || ctl::is_bare_command(&name)).then_some(())?;
+        let kind = if typed.is_ascii() {
+            RepairKind::CapitalizedCommand
+        } else {
+            RepairKind::Punctuation
+        };
+        self.push(typed, &name, kind);
+        Some((name, self.take_spaces(rest)))
+    }
+
+    /// Repairs the first command of `text`, and copies the rest. Returns `None` for another program.
+    fn repair_words(&mut self, text: &str) -> Option<()> {
+        let text = self.take_spaces(text);
+        let (name, mut rest) = self.take_name(text)?;
+        if name == "etcdctl" {
+            rest = self.take_name(rest).map_or(rest, |(_, rest)| rest);
+        }
+        // A wide space can be part of a key or value, unless the user separates all words with it.
+        let (splits_at_wide_space, mut has_flags) = (!text.contains(' '), true);
+        while !rest.is_empty() && !rest.starts_with('#') {
+            let length = if let Some((length, meant, kind)) = self.rewrite_value(rest) {
+                self.push(&rest[..length], &meant, kind);
+                length
+            } else {
+                let word = &rest[..word_length(rest, splits_at_wide_space)];
+                let flag = rewrite_flag(word).filter(|_| has_flags);
+                self.push(
+                    word,
+                    flag.as_deref().unwrap_or(word),
+                    RepairKind::Punctuation,
+                );
+                has_flags &= word != "--";
+                word.len()
+            };
+            if length == 0 {
+                break;
+            }
+            rest = self.take_spaces(&rest[length..]);
+        }
+        self.out.push_str(rest);
+        Some(())
+    }
+
+    /// If `text` starts with unquoted JSON or has the wrong quotes, returns that word's length and its repair.
+    fn rewrite_value(&self, text: &str) -> Option<(usize, String, RepairKind)> {
+        let (length, value, kind) = match read_json(text).filter(|_| !self.is_in_transaction) {
+            Some((length, json)) => (length, json, RepairKind::UnquotedJson),
+            None => {
+                let (length, inner) = read_quoted(text)?;
+                let json = read_json(inner)
+                    .filter(|(length, json)| *length == inner.len() && json != inner);
+                let is_valid = text.starts_with('"') || (text.starts_with('\'') && json.is_none());
+                (!is_valid).then_some(())?;
+                (
+                    length,
+                    json.map_or_else(|| inner.to_owned(), |(_, json)| json),
+                    RepairKind::Punctuation,
+                )
+            }
+        };
+        is_word_end(&text[length..]).then_some(())?;
+        let quoted = if self.is_in_transaction {
+            golang::quote(value.as_bytes())
+        } else if has_variable(&value) && !text.starts_with(SINGLE_QUOTES) {
+            format!(
+                "\"{}\"",
+                value
+                    .replace('\\', "\\\\")
+                    .replace('"', "\\\"")
+                    .replace('`', "\\`")
+            )
+        } else {
+            format!("'{}'", value.replace('\'', r"'\''"))
+        };
+        Some((length, quoted, kind))
+    }
+}
+
+/// Returns the ASCII character that a full-width one or a dash stands for.
+fn to_ascii(ch: char) -> char {
+    match ch {
+        '！'..='～' => char::from_u32(u32::from(ch) - 0xfee0).unwrap_or(ch),
+        _ if DASHES.contains(&ch) => '-',
+        _ => ch,
+    }
+}
+
+fn has_variable(text: &str) -> bool {
+    text.split('$')
+        .skip(1)
+        .any(|name| name.starts_with(|ch: char| ch.is_ascii_alphabetic() || ch == '{'))
+}
+
+fn is_word_end(rest: &str) -> bool {
+    rest.chars()
+        .next()
+        .is_none_or(|ch| ch.is_whitespace() || ";|&".contains(ch))
+}
+
+/// Returns the length of the shell word at the start of `text`. It is zero at an operator.
+fn word_length(text: &str, splits_at_wide_space: bool) -> usize {
+    let (mut quote, mut is_escaped) = (None, false);
+    for (offset, ch) in text.char_indices() {
+        match (quote, ch) {
+            _ if is_escaped => is_escaped = false,
+            (None | Some('"'), '\\') => is_escaped = true,
+            // A substitution or `$'…'` has its own quoting, so the rest of the line is left alone.
+            (None | Some('"'), '$') if text[offset + 1..].starts_with(['(', '\'']) => break,
+            (Some(open), _) if open == ch => quote = None,
+            (None, '\'' | '"' | '`') => quote = Some(ch),
+            (None, ' ' | '\t' | '\n' | ';' | '|' | '&' | '<' | '>') => return offset,
+            (None, '\u{3000}' | '\u{a0}') if splits_at_wide_space => return offset,
+            _ => {}
+        }
+    }
+    text.len()
+}
+
+/// Reads a word in quotes of any style. Returns its length and the text between the quotes.
+fn read_quoted(text: &str) -> Option<(usize, &str)> {
+    let quotes = [DOUBLE_QUOTES, SINGLE_QUOTES]
+        .into_iter()
+        .find(|quotes| text.starts_with(quotes))?;
+    let (rest, mut depth) = (text.strip_prefix(quotes)?, 0);
+    for (offset, quote) in rest.match_indices(quotes) {
+        let after = &rest[offset + quote.len()..];
+        // Only a quote of the same style closes the word, and Chinese quotes can nest.
+        if quote.is_ascii() != text.starts_with(quotes[0]) {
+            continue;
+        }
+        if quote.is_ascii() || (depth == 0 && is_word_end(after)) {
+            return Some((text.len() - after.len(), &rest[..offset]));
+        }
+        depth += match quote {
+            "“" => 1,
+            "”" if depth == 0 => return None,
+            "”" => -1,
+            _ => 0,
+        };
+    }
+    None
+}
+
+/// Reads a JSON object or array that contains a string. Returns its length, and its text with ASCII syntax.
+fn read_json(text: &str) -> Option<(usize, String)> {
+    text.starts_with(['{', '[', '｛']).then_some(())?;
+    let (mut json, mut depth, mut chars) = (String::new(), 0, text.chars());
+    while let Some(ch) = chars.next() {
+        if DOUBLE_QUOTES.contains(&ch) {
+            let (rest, mut is_escaped) = (chars.as_str(), false);
+            let end = rest.find(|next| {
+                let closes =
+                    !is_escaped && (next == '"' || (ch != '"' && DOUBLE_QUOTES.contains(&next)));
+                is_escaped = !is_escaped && next == '\\';
+                closes
+            })?;
+            json.extend(["\"", &rest[..end], "\""]);
+            chars = rest[end..].chars();
+            chars.next();
+            continue;
+        }
+        let ch = to_ascii(ch);
+        match ch {
+            '{' | '[' => depth += 1,
+            '}' | ']' => depth -= 1,
+            _ if ch.is_ascii_alphanumeric() || " \t\n:,.+-_$".contains(ch) => {}
+            _ => return None,
+        }
+        json.push(ch);
+        if depth == 0 {
+            // `{"a","b"}` is a brace expansion.
+            let is_json = json.contains('"') && (json.starts_with('[') || json.contains(':'));
+            return is_json.then(|| (text.len() - chars.as_str().len(), json));
+        }
+    }
+    None
+}
+
+/// Rewrites one of etcdctl's flags in ASCII. Any other word that starts with a dash is text.
+fn rewrite_flag(word: &str) -> Option<String> {
+    let (typed, value) = word
+        .split_once(['=', '＝'])
+        .map_or((word, None), |(name, value)| (name, Some(value)));
+    let name: String = typed.chars().map(to_ascii).collect();
+    let name = name
+        .strip_prefix('-')
+        .filter(|_| !word.is_ascii())?
+        .trim_start_matches('-');
+    let commands = [Release::V3_5, Release::V3_7]
+        .map(Program::ctl)
+        .into_iter()
+        .flat_map(Program::commands);
+    let mut flags = commands.flat_map(ctl::table::Command::all_flags);
+    let flag = flags.find(|flag| {
+        flag.long == name || flag.short.is_some_and(|short| name.as_bytes() == [short])
+    })?;
+    let dashes = if flag.long == name { "--" } else { "-" };
+    Some(match value {
+        None => format!("{dashes}{name}"),
+        // A password, for example, is the user's own text.
+        Some(value) if flag.kind == ctl::flags::FlagKind::Text => format!("{dashes}{name}={value}"),
+        Some(value) => format!(
+            "{dashes}{name}={}",
+            String::from_iter(value.chars().map(to_ascii))
+        ),
+    })
+}
+
+/// Rewrites a comparison such as `mod（“bob”）= 3` in etcdctl's syntax.
+fn rewrite_comparison(line: &str) -> Option<String> {
+    let (target, rest) = line.split_once(['(', '（'])?;
+    let target = target.trim_end().to_ascii_lowercase();
+    COMPARE_TARGETS.contains(&target.as_str()).then_some(())?;
+    let mut splits = rest
+        .match_indices([')', '）'])
+        .filter_map(|(end, bracket)| {
+            let after = rest[end + bracket.len()..].trim_start();
+            let operand = after.trim_start_matches(|ch| "=!<>".contains(to_ascii(ch)));
+            let operator: String = after[..after.len() - operand.len()]
+                .chars()
+                .map(to_ascii)
+                .collect();
+            let operator = if operator == "==" { "=" } else { &operator };
+            ["=", "!=", "<", ">"].contains(&operator).then_some(())?;
+            Some(format!(
+                "{target}({}) {operator} {}",
+                to_go_string(&rest[..end])?,
+                to_go_string(operand)?
+            ))
+        });
+    // A key or value that itself contains `) =` can be read in two ways.
+    splits.next().filter(|_| splits.next().is_none())
+}
+
+fn to_go_string(text: &str) -> Option<String> {
+    let text = text.trim();
+    let unquote = |quotes: &[char]| text.strip_prefix(quotes)?.strip_suffix(quotes);
+    if unquote(&['"']).or_else(|| unquote(&['`'])).is_some() {
+        return Some(text.to_owned());
+    }
+    let is_bare =
+        !text.is_empty() && !text.contains(DOUBLE_QUOTES) && !text.contains(SINGLE_QUOTES);
+    let inner = unquote(&DOUBLE_QUOTES)
+        .or_else(|| unquote(&SINGLE_QUOTES))
+        .or(is_bare.then_some(text))?;
+    Some(golang::quote(inner.as_bytes()))
+}

@@ -1,0 +1,210 @@
+//! Shows what the command at the prompt will do.
+//!
+//! A read, a deletion or a compaction is marked on the present store. A command that adds something is
+//! drawn from the copy that ran it, with the additions dashed.
+
+use std::rc::Rc;
+
+use bytes::Bytes;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+use super::{StoreContentProps, StoreDiagram, captions::short_key};
+use inspect::preview::{Comparison, Effect, Preview, SETTLE_SECS};
+use session::view::KeyVersion;
+use ui_base::{
+    command::{UiCommand, use_command_handler},
+    components::{Caption, Tone},
+    drawing::formatting::elide_value,
+    i18n::Strings,
+    platform::browser,
+};
+use ui_host::visible_shells::active_shell_name;
+use units::LeaseId;
+
+/// Lets the browser paint a keystroke before its preview is computed.
+const PAINT_DELAY_MS: i32 = 17;
+
+/// Returns the preview of the text at the active prompt.
+#[hook]
+pub(super) fn use_preview(props: &StoreContentProps, is_offered: bool) -> Option<Rc<Preview>> {
+    let (latest, draft) = (use_mut_ref(String::new), use_state_eq(String::new));
+    let set_draft = draft.setter();
+    use_command_handler(Callback::from(move |command| {
+        if let UiCommand::PreviewDraft(text) = command
+            && latest.replace(text.clone()) != text
+        {
+            let (latest, set_draft) = (latest.clone(), set_draft.clone());
+            spawn_local(async move {
+                if !text.is_empty() {
+                    browser::sleep_ms(PAINT_DELAY_MS).await;
+                }
+                let text = latest.borrow().clone();
+                set_draft.set(text);
+            });
+        }
+        // A screen can have several store diagrams.
+        false
+    }));
+    let host = &props.store.pane.host;
+    let command =
+        (is_offered && !draft.is_empty()).then(|| (active_shell_name(host), (*draft).clone()));
+    let preview = use_memo(
+        (
+            command,
+            props.store_stamp,
+            props.log_stamp,
+            props.inputs,
+            props.is_busy,
+        ),
+        |(command, ..)| {
+            let (shell, line) = command
+                .as_ref()
+                .filter(|_| !host.serves_external_clients())?;
+            host.read(|session| {
+                Preview::new(session, shell, line)
+                    .filter(|_| props.member == session.best_informed_member())
+                    .map(Rc::new)
+            })
+        },
+    );
+    (*preview).clone()
+}
+
+/// Whether the preview has rows or columns that the present store lacks.
+pub(super) fn adds_to_store(preview: &Preview) -> bool {
+    !preview.written.is_empty() || matches!(preview.effect, Effect::Grant { .. })
+}
+
+fn describe_comparison(comparison: &Comparison, words: &Strings) -> String {
+    let operand = |bytes: &Bytes| match comparison.target {
+        "value" => format!("“{}”", elide_value(bytes, 24)),
+        _ => elide_value(bytes, 24),
+    };
+    let subject = format!("{}({})", comparison.target, short_key(&comparison.key));
+    let expected = format!("{} {}", comparison.operator, operand(&comparison.expected));
+    (words.preview.compares)(
+        &subject,
+        expected.trim_start_matches("= "),
+        comparison.found.as_ref().map(operand).as_deref(),
+    )
+}
+
+fn describe(preview: &Preview, words: &Strings) -> Vec<String> {
+    let (strings, revision) = (&words.preview, preview.revision.unwrap_or_default());
+    let letter = |lease: LeaseId| preview.after.lease_letter(lease);
+    let changes = (strings.changes)(preview.written.len(), preview.deleted.len(), revision);
+    match &preview.effect {
+        Effect::Read(versions) => vec![(strings.reads)(versions.len())],
+        Effect::Count(count) => vec![(strings.counts)(*count as usize)],
+        Effect::Put {
+            key,
+            is_new,
+            lease,
+            detached,
+        } => {
+            let mut sentences = vec![(strings.puts)(&short_key(key), *is_new, revision)];
+            sentences.extend(detached.map(|lease| (strings.detaches)(&letter(lease))));
+            sentences.extend(lease.map(|lease| (strings.attaches)(&letter(lease))));
+            sentences
+        }
+        Effect::Delete => vec![changes],
+        Effect::Transaction {
+            comparisons,
+            succeeded,
+        } => {
+            let comparisons = comparisons
+                .iter()
+                .map(|comparison| describe_comparison(comparison, words));
+            comparisons
+                .chain([
+                    strings.branches[usize::from(*succeeded)].to_owned(),
+                    changes,
+                ])
+                .collect()
+        }
+        Effect::Compact(revision) => vec![(strings.compacts)(*revision)],
+        Effect::Grant { lease, ttl } => vec![(strings.grants)(&letter(*lease), *ttl)],
+        Effect::Revoke(lease) => vec![(strings.revokes)(&letter(*lease)), changes],
+        Effect::Fault {
+            connected,
+            voters,
+            has_quorum,
+        } => vec![(strings.fault)(
+            SETTLE_SECS,
+            *connected,
+            *voters,
+            *has_quorum,
+        )],
+        Effect::Error(error) => vec![(strings.fails)(error.trim_start_matches("etcdserver: "))],
+    }
+}
+
+/// Renders the preview's sentence. It is the prompt's description, and is not read aloud at each keystroke.
+pub(super) fn render_caption(preview: &Preview, words: &Strings) -> Html {
+    let tone = match preview.effect {
+        Effect::Error(_)
+        | Effect::Fault {
+            has_quorum: false, ..
+        } => Tone::Danger,
+        Effect::Compact(_)
+        | Effect::Put {
+            detached: Some(_), ..
+        }
+        | Effect::Transaction {
+            succeeded: false, ..
+        } => Tone::Caution,
+        _ if preview.deleted.is_empty() => Tone::Hint,
+        _ => Tone::Caution,
+    };
+    html! {
+        <Caption {tone} tag={words.preview.tag}>
+            <p id="preview" data-testid="preview">{ describe(preview, words).join(words.voice.sentence_separator) }</p>
+        </Caption>
+    }
+}
+
+impl StoreDiagram<'_> {
+    pub(super) fn previewed_effect(&self) -> Option<&Effect> {
+        self.preview.map(|preview| &preview.effect)
+    }
+
+    pub(super) fn is_previewed_revision(&self, revision: u64) -> bool {
+        self.preview
+            .is_some_and(|preview| preview.revision == Some(revision))
+    }
+
+    pub(super) fn is_previewed_lease(&self, id: LeaseId) -> bool {
+        matches!(self.previewed_effect(), Some(Effect::Grant { lease, .. }) if *lease == id)
+    }
+
+    /// Returns the class of a value that the previewed command reads or compacts.
+    pub(super) fn previewed_class(&self, key: &Bytes, value: &KeyVersion) -> Option<&'static str> {
+        match self.previewed_effect()? {
+            Effect::Read(versions) => versions
+                .binary_search(&(key.clone(), value.mod_revision))
+                .is_ok()
+                .then_some("will-read"),
+            Effect::Compact(revision) => (value.end?.0 <= *revision).then_some("doomed"),
+            _ => None,
+        }
+    }
+
+    /// Returns the y coordinate of the first row that the previewed command affects.
+    pub(super) fn previewed_row_y(&self) -> Option<f64> {
+        let preview = self.preview?;
+        let key = match &preview.effect {
+            Effect::Grant { lease, .. } | Effect::Revoke(lease) => {
+                return Some(
+                    self.layout.leases[self.view.leases.iter().position(|bar| bar.id == *lease)?],
+                );
+            }
+            Effect::Read(versions) => &versions.first()?.0,
+            _ => preview.written.first().or(preview.deleted.first())?,
+        };
+        let index = self.view.rows.iter().rposition(|row| {
+            row.key == key || (row.group.is_some() && key.starts_with(&row.key))
+        })?;
+        Some(self.layout.rows[index])
+    }
+}

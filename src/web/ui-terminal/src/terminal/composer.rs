@@ -1,0 +1,234 @@
+//! The row of choices below the prompt, with which a command can be tapped together.
+//!
+//! The choices are the prompt's completions, and depend only on the text around the caret. So tapping,
+//! typing and pasting mix.
+
+use yew::prelude::*;
+
+use super::{
+    assist::CompletionPopup, completion::new_completion, completion_notes::localize_note,
+    events::PromptEvents, listbox, memory::PromptMemory, pasting::LONG_LINE_BYTES,
+};
+use crate::keyboard::is_touch_screen;
+use inspect::{ActionKind, Command, Step, Subject};
+use session::view::{ShellKind, ShellState};
+use shell::grammar::simple_command_words;
+use ui_base::{drawing::formatting::escape_key, platform::browser};
+use units::Arrange as _;
+
+const VERBS: [&str; 8] = [
+    "put",
+    "get",
+    "del",
+    "watch",
+    "lease",
+    "txn",
+    "compaction",
+    "sim",
+];
+/// These come first, in this order.
+const EVERYDAY_FLAGS: [&str; 5] = ["--prefix", "--rev=", "--lease=", "--keys-only", "--prev-kv"];
+const TRANSACTION_KEYS_MAX: usize = 20;
+
+/// Returns the finished words after `etcdctl`, or nothing in the middle of a word.
+fn finished_words(before: &str) -> Vec<&str> {
+    let words = simple_command_words(before)
+        .filter(|_| before.ends_with(' '))
+        .unwrap_or_default();
+    words.strip_prefix(&["etcdctl"]).unwrap_or(&words).to_vec()
+}
+
+fn render_chip(text: &str, note: &str, onclick: Callback<MouseEvent>) -> Html {
+    html! {
+        <button type="button" class="chip" title={note.to_owned()} {onclick}>
+            <span lang="en">{ text }</span>if !note.is_empty() { { " " }<small>{ note }</small> }
+        </button>
+    }
+}
+
+impl PromptEvents {
+    fn on_choice(&self, choose: impl Fn(&Self) + 'static) -> Callback<MouseEvent> {
+        let events = self.clone();
+        Callback::from(move |_| {
+            choose(&events);
+            events.field.focus();
+            events.report_typing();
+        })
+    }
+
+    fn render_insertion(&self, text: &str, note: &str, (before, after): (String, String)) -> Html {
+        render_chip(
+            text,
+            note,
+            self.on_choice(move |events| events.set_text(&before, &after)),
+        )
+    }
+
+    fn render_verbs(&self) -> Html {
+        let strings = &self.props.words.composer;
+        let verb = |(verb, note): (&str, &str)| {
+            let program = if verb == "sim" { "" } else { "etcdctl " };
+            self.render_insertion(verb, note, (format!("{program}{verb} "), String::new()))
+        };
+        let recall = self.on_choice(|events| _ = events.recall_history(PromptMemory::recall_older));
+        html! {
+            <>
+                <button type="button" class="chip composer__previous" aria-label={strings.previous} onclick={recall}
+                    disabled={self.props.memory.borrow().history.end_number() == 0}>{ "↑" }</button>
+                { for VERBS.into_iter().zip(strings.verbs).map(verb) }
+            </>
+        }
+    }
+
+    /// Renders a compare-and-swap for each key. In a lesson, that would answer the task.
+    fn render_transactions(&self) -> Html {
+        let (host, strings) = (&self.props.host, &self.props.words.composer);
+        let chip = |text: &str, note, command: Command| {
+            render_chip(
+                text,
+                note,
+                self.on_choice(move |events| {
+                    events.set_text("", "");
+                    events.propose(command.text.split_at(command.caret));
+                }),
+            )
+        };
+        let swaps: Vec<(String, Command)> = host.read(|session| {
+            let keys = session
+                .keys(b"", TRANSACTION_KEYS_MAX)
+                .into_iter()
+                .filter(|_| !session.is_guided());
+            let swap = |(key, _): (bytes::Bytes, u64)| {
+                let actions = inspect::actions(
+                    session,
+                    session.best_informed_member(),
+                    &self.props.shell,
+                    &Subject::latest(key.clone()),
+                );
+                match actions
+                    .into_iter()
+                    .find(|action| action.kind == ActionKind::WriteIfUnchanged)?
+                    .step
+                {
+                    Ok(Step::Type(command)) => Some((escape_key(&key), command)),
+                    _ => None,
+                }
+            };
+            keys.filter_map(swap).collect()
+        });
+        let start = "etcdctl txn <<'EOF'\ncreate(\"key\") = \"0\"\n\nput key value";
+        let create = Command {
+            text: format!("{start}\n\nget key\n\nEOF"),
+            caret: start.len(),
+        };
+        let swaps = swaps
+            .into_iter()
+            .map(|(key, command)| chip(&key, strings.write_if_unchanged, command));
+        swaps
+            .chain([chip("key", strings.create_if_missing, create)])
+            .collect()
+    }
+
+    /// Returns the completions that make sense next. Flags wait until the arguments are there.
+    fn next_choices(
+        &self,
+        (before, after): (&str, &str),
+        words: &[&str],
+        lacks_argument: bool,
+    ) -> Option<CompletionPopup> {
+        let mut popup = self.completion_popup(before, after)?;
+        popup.items.retain(|item| {
+            item.text != "--help" && !(lacks_argument && item.text.starts_with('-'))
+        });
+        popup.items.arrange_by_key(|item| {
+            let rank = EVERYDAY_FLAGS.iter().position(|flag| *flag == item.text);
+            item.text
+                .starts_with('-')
+                .then(|| rank.unwrap_or(usize::MAX))
+        });
+        // etcdctl rejects the flag if the variable is set too.
+        let has_endpoints = || {
+            before.contains("--endpoints")
+                || self
+                    .props
+                    .host
+                    .read(|session| session.variable(&self.props.shell, "ETCDCTL_ENDPOINTS"))
+                    .is_some()
+        };
+        if matches!(words, ["watch", _, ..] | ["lease", "keep-alive", _, ..]) && !has_endpoints() {
+            let flag = format!(
+                "--endpoints={}",
+                self.props.host.read(inspect::all_endpoints).join(",")
+            );
+            popup.items.insert(
+                popup.items.len().min(1),
+                new_completion(&flag, self.props.words.composer.all_members),
+            );
+        }
+        Some(popup)
+    }
+
+    fn render_next_words(&self, before: &str, after: &str) -> Html {
+        let (words, strings) = (finished_words(before), &self.props.words.composer);
+        let request = match words[..] {
+            ["txn"] if after.is_empty() => return self.render_transactions(),
+            ["put" | "get" | "del" | "watch"] => Some(strings.type_key),
+            ["put", _] => Some(strings.type_value),
+            _ => None,
+        };
+        let mut popup = self.next_choices((before, after), &words, request.is_some());
+        // After a whole word, a tap saves typing the space.
+        if popup.is_none()
+            && after.is_empty()
+            && !before.ends_with([' ', '='])
+            && !finished_words(&format!("{before} ")).is_empty()
+        {
+            return self.render_next_words(&format!("{before} "), "");
+        }
+        let mut chips = Vec::from_iter(request.map(|request| {
+            let (line, rest) = (before.to_owned(), after.to_owned());
+            html! { <label class="composer__request" for={self.props.id} onclick={self.on_choice(move |events| events.set_text(&line, &rest))}>{ request }</label> }
+        }));
+        if let Some(popup) = &mut popup {
+            for index in 0..popup.items.len() {
+                popup.selected = index;
+                let item = &popup.items[index];
+                chips.push(self.render_insertion(
+                    &item.text,
+                    &localize_note(&item.note, self.props.words.language),
+                    popup.completed_line(),
+                ));
+            }
+        }
+        chips.into_iter().collect()
+    }
+
+    /// Renders the row. While a word is typed on a keyboard, it is the list that Tab and the arrow keys work on.
+    pub(super) fn render_choices(&self, on_accept: &Callback<usize>) -> Html {
+        let aid = self.aid.borrow();
+        let (before, after) = &aid.reported_text;
+        let takes_command = self.props.kind == ShellKind::Etcdctl
+            && self.props.state != ShellState::Reading
+            && aid.search.is_none();
+        let choices = match &aid.popup {
+            Some(popup) => listbox::render_options(popup, self.props.words, "chip", on_accept),
+            None if !takes_command => Html::default(),
+            None if before.is_empty() && after.is_empty() => self.render_verbs(),
+            None if browser::is_partly_loaded() || before.len() >= LONG_LINE_BYTES => {
+                Html::default()
+            }
+            None if after.starts_with(|ch| ch != ' ') => Html::default(),
+            None => self.render_next_words(before, after),
+        };
+        // A new key resets the scroll position. The prompt keeps the focus, and with it a phone's keyboard.
+        html! {
+            <div key={before.len()} class="composer__choices" role="group" aria-label={self.props.words.composer.choices}
+                onmousedown={|event: MouseEvent| event.prevent_default()}>{ choices }</div>
+        }
+    }
+
+    /// Whether completions open by themselves. On a touch screen, the composer shows them anyway.
+    pub(super) fn opens_completions(&self) -> bool {
+        !(self.props.has_composer && self.props.kind == ShellKind::Etcdctl && is_touch_screen())
+    }
+}

@@ -1,0 +1,72 @@
+//! Stops a mistyped command at the prompt, and offers its repair. The session sees only what then runs.
+
+use yew::prelude::*;
+
+use super::{events::PromptEvents, pasting::LONG_LINE_BYTES};
+use paste::{Repair, RepairKind};
+use session::view::{LineKind, ShellKind, ShellState};
+use ui_base::{
+    components::{Button, Size, Variant},
+    platform::announce::Announcement,
+};
+
+impl PromptEvents {
+    pub(super) fn find_repair(&self, text: &str) -> Option<Repair> {
+        // An ordinary first command must not wait for code that the partial modules lack.
+        let is_plain = text.is_ascii()
+            && !text.contains(['{', '[', '('])
+            && !text
+                .trim_start_matches("etcdctl ")
+                .starts_with(|ch: char| ch.is_ascii_uppercase());
+        if is_plain || self.props.kind == ShellKind::Go || text.len() >= LONG_LINE_BYTES {
+            return None;
+        }
+        self.props.host.read(|session| {
+            if session.shell_state(&self.props.shell) != Some(ShellState::Reading) {
+                return paste::repair_command(text);
+            }
+            let lines = session.shell_lines_from(&self.props.shell, 0);
+            let command = lines.iter().rfind(|line| line.kind == LineKind::Command)?;
+            command.text.split(' ').find(|word| *word == "txn")?;
+            paste::repair_transaction_line(text)
+        })
+    }
+
+    /// Replaces the prompt's text with its repair. Returns `false` if it needs none.
+    pub(super) fn apply_repair(&self) -> bool {
+        let Some(repair) = self.find_repair(&self.field.text()) else {
+            return false;
+        };
+        self.aid.borrow_mut().popup = None;
+        self.set_text(&repair.text, "");
+        self.field.focus();
+        true
+    }
+
+    pub(super) fn render_repair(&self) -> Option<Html> {
+        let (repair, strings) = (
+            self.aid.borrow().repair.clone()?,
+            &self.props.words.composer,
+        );
+        let reason = match repair.kind {
+            RepairKind::CapitalizedCommand => strings.capitalized,
+            RepairKind::UnquotedJson => strings.unquoted_json,
+            RepairKind::Comparison => strings.comparison,
+            _ => strings.punctuation,
+        };
+        let run = self.callback(|events, _| {
+            events.run_text(&events.field.text());
+            events.field.set_text("", "");
+            events.field.focus();
+        });
+        Some(html! {
+            <div class="repair" data-testid="repair" onmousedown={|event: MouseEvent| event.prevent_default()}>
+                <p>{ reason }<Announcement text={reason} /></p>
+                <Button size={Size::Small} shortcut="Enter" title={repair.text} onclick={self.callback(|events, _| _ = events.apply_repair())}>
+                    { strings.repair }<kbd aria-hidden="true">{ "Enter" }</kbd>
+                </Button>
+                <Button size={Size::Small} variant={Variant::Quiet} onclick={run}>{ strings.run_as_typed }</Button>
+            </div>
+        })
+    }
+}

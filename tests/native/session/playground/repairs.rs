@@ -1,0 +1,122 @@
+//! A repaired command stores what the user typed.
+
+use super::*;
+use etcdscope::paste::{repair_command, repair_transaction_line};
+
+const PIECES: [&str; 16] = [
+    "你好",
+    "，",
+    "。",
+    "：",
+    "（注）",
+    " ",
+    "\u{3000}",
+    "——",
+    "－－prefix",
+    "a",
+    "$5",
+    "it's",
+    "*",
+    ";",
+    "{1,2}",
+    "`",
+];
+
+#[test]
+fn repairs_preserve_values() {
+    let (mut session, mut rng) = (ready_session(), Rng::new(1));
+    for _ in 0..300 {
+        let text: String = (0..=rng.below(5))
+            .map(|_| pick(&mut rng, &PIECES))
+            .collect();
+        let json = format!(r#"{{"a": "{text}","b":[1, 2]}}"#);
+        let (typed, value) = match rng.below(5) {
+            0 => (format!("Etcdctl put 键 “{text}” ——prev－kv"), text),
+            1 => (format!("Put 键 ‘{text}’"), text),
+            2 => (format!("put 键 {json}"), json),
+            3 => (format!("put 键 ｛“a”： “{text}”，“b”：[1， 2]｝"), json),
+            _ => (
+                format!("txn <<'EOF'\nmod（“无”）＝ 0\n\nput 键 “{text}”\n\n\nEOF"),
+                text,
+            ),
+        };
+        let repair = repair_command(&typed).unwrap_or_else(|| panic!("{typed} needs a repair"));
+        stdout_of(&mut session, &repair.text);
+        assert_eq!(
+            keys_at(&session, 0)["键".as_bytes()].value,
+            value,
+            "{typed}"
+        );
+        assert_eq!(repair_command(&repair.text), None, "{typed}");
+    }
+}
+
+#[test]
+fn syntax_is_repaired() {
+    for (typed, meant) in [
+        ("etcdctl del hello －－prefix", "etcdctl del hello --prefix"),
+        (
+            "get hello ——rev＝２ －w json | cat",
+            "get hello --rev=2 -w json | cat",
+        ),
+        ("put\u{3000}城市\u{3000}北京", "put 城市 北京"),
+        ("put a '{“b”：“甲，乙”}'", r#"put a '{"b":"甲，乙"}'"#),
+        ("put a “他说“好” 了”", "put a '他说“好” 了'"),
+        (r#"put a {"id":$ID}"#, r#"put a "{\"id\":$ID}""#),
+    ] {
+        assert_eq!(
+            repair_command(typed).map(|repair| repair.text).as_deref(),
+            Some(meant)
+        );
+    }
+    let repair =
+        repair_transaction_line("value（“甲（乙）”）==“丙，丁”").expect("etcdctl cannot read it");
+    assert_eq!(repair.text, r#"value("甲（乙）") = "丙，丁""#);
+}
+
+#[test]
+fn text_and_valid_commands_are_left_alone() {
+    for typed in [
+        "put a 你好，世界！",
+        "put a ——鲁迅",
+        "put a ——hello",
+        "put a 他说“好”",
+        "put a “好”，他说",
+        "put a 甲\u{3000}乙",
+        "put a '－－prefix “b”'",
+        "put -- a －－prefix",
+        r#"put a '{"b":"“c”"}'"#,
+        r#"put a {\"b\":1}"#,
+        r#"get {"a","b"}"#,
+        "put a 1 # “b”",
+        "GET a",
+        "echo “a”",
+        "put a <<EOF\n“b”\nEOF",
+        "txn <<EOF\nvalue(\"a）=b\") = \"（c）\"\n\nput a {\"b\":1}\n\n\nEOF",
+    ] {
+        assert_eq!(repair_command(typed), None, "{typed}");
+    }
+}
+
+#[test]
+fn hints_after_the_command_preserve_json_and_comparisons() {
+    for (typed, expected) in [
+        (
+            r#"put cfg {"db": "pg1", "pool": 10}"#,
+            r#"put cfg '{"db": "pg1", "pool": 10}'"#,
+        ),
+        (
+            "etcdctl txn <<EOF\nmod（“bob”） = “3”\n\nput bob 50\n\n\nEOF",
+            "\nmod(\"bob\") = \"3\"\n",
+        ),
+    ] {
+        let mut session = ready_session();
+        let line = session.next_line_number(SHELL);
+        run(&mut session, typed);
+        let suggested = session
+            .hint(SHELL, line)
+            .and_then(|hint| hint.line)
+            .unwrap_or_default();
+        assert!(suggested.contains(expected), "{suggested}");
+    }
+}
