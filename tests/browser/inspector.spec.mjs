@@ -134,7 +134,8 @@ test("scenes: one has a URL, survives a reload, can be undone, and keeps the Go 
   await user.enter("put mine kept", "OK");
   await user.button("Run Go code").click();
   await code.fill("// my program");
-  await user.button("A lock").click();
+  await user.button("Scenes").click();
+  await user.page.getByRole("menuitem", { name: "A lock" }).click();
   await expect(user.page).toHaveURL(/scene=lock/);
   await expect(user.page.getByRole("tab", { name: /^Lock/ })).toHaveText([
     "Lock holder A",

@@ -58,10 +58,10 @@ export class Puzzler extends Learner {
     await this.page.keyboard.press("Enter");
     if (!lines.length) return;
     for (const part of [0, 1, 2]) {
-      await this.reach(this.page.locator(`#txn-${part}`));
+      await this.reach(this.page.locator(".txn textarea").nth(part));
       await this.page.keyboard.insertText(lines.splice(0, lines.indexOf("") + 1).join("\n"));
     }
-    await this.activate(this.page.locator(".puzzle-txn .button").first());
+    await this.page.keyboard.press("Enter");
   }
 
   async play(...moves) {

@@ -76,6 +76,12 @@ export class Visitor {
     return this.page.getByRole("button", { name, exact: true });
   }
 
+  /** Chooses an item of the terminal's menu. */
+  async shellMenu(name) {
+    await this.page.locator("[popovertarget=shell-menu]").click();
+    await this.page.locator("#shell-menu").getByText(name, { exact: true }).click();
+  }
+
   prompt() {
     return this.page.getByRole("textbox", { name: this.names.command, exact: true });
   }

@@ -225,7 +225,7 @@ async function tour(page, base) {
     return false;
   });
   await printed(page, "milk");
-  await page.click(".tour-more button", "Keep playing");
+  await page.click("#tour-button", "Keep playing");
   await page.click("button", "Pause time");
 }
 

@@ -18,7 +18,7 @@ const EXPECTED_HASHES_PATH: &str = "tests/scripts/editions.txt";
 /// The directories of sessions saved by earlier versions of the engine. Each session includes its
 /// original hash, and the files must never change. The numbered scripts are random sessions written
 /// by commit 2c95a05, including faults and branches. The others were saved by the web app at commit
-/// 16272cf2, except for `dd.txt`, which is from commit 2926b7da.
+/// 16272cf2, except for `dd.txt` (2926b7da) and `help.txt` (206b9e22).
 const SESSION_DIRS: [&str; 3] = [
     "tests/scripts/lines",
     "tests/scripts/links",

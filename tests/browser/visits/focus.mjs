@@ -81,7 +81,8 @@ async function shells(browser, base) {
   await visitor.until(async () => (await visitor.lastAnswer()).command?.includes("watch foo"), "lost");
   await page.keyboard.press("Control+c");
   await clicked(visitor, visitor.byTestId("shell-shell 1"), "a tab");
-  await clicked(visitor, visitor.button("Split"), "two shells");
+  await visitor.button("Shell menu").click();
+  await clicked(visitor, page.getByRole("menuitemcheckbox", { name: "Split" }), "two shells");
   await clicked(visitor, visitor.byTestId("shell-shell 2"), "the tab of the other half");
   await clicked(visitor, page.getByRole("button", { name: /^Close / }), "a closed shell");
   await visitor.leave();

@@ -23,7 +23,7 @@ const NAMES = {
 async function goAndTongues(browser, base, lang, options = {}) {
   const names = NAMES[lang];
   const visitor = await Visitor.open(browser, base, { lang, ...options });
-  await visitor.button(names.newGo).click();
+  await visitor.shellMenu(names.newGo);
   const put = await visitor.type('cli.Put(ctx, "hello", "world")');
   assert.match(put.out[0], /^&\{Header:cluster_id:17237436991929493444 .* PrevKv:<nil>\}$/);
   const refused = await visitor.type("cli.Put(ctx)");
@@ -53,7 +53,7 @@ async function goAndTongues(browser, base, lang, options = {}) {
 /** A watch holds its tab until it is interrupted. */
 async function goWatch(browser, base) {
   const visitor = await Visitor.open(browser, base);
-  await visitor.button(NAMES.en.newGo).click();
+  await visitor.shellMenu(NAMES.en.newGo);
   const watch = await visitor.type('WatchKey("hello")');
   assert.equal(watch.state, "holding");
   await visitor.prompt().focus();

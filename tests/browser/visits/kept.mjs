@@ -227,7 +227,7 @@ async function badStorage(browser, base) {
 async function goShell(browser, base) {
   const visitor = await Visitor.open(browser, base);
   await visitor.types("etcdctl put hello world", "OK");
-  await visitor.button("New Go shell: run clientv3 calls one line at a time").click();
+  await visitor.shellMenu("New Go shell: run clientv3 calls one line at a time");
   await visitor.type('cli.Put(ctx, "hello", "Go")');
   await visitor.pause();
   const before = await visitor.hash();

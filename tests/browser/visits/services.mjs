@@ -120,7 +120,8 @@ async function three(browser, base) {
   await visitor.advance(8000);
   await page.locator("[role=tab]", { hasText: /^watch/ }).click();
   await page.getByText("DELETE /s/order-1").waitFor();
-  await page.locator(".terminal .tools [aria-pressed=false]").click();
+  await page.locator("[popovertarget=shell-menu]").click();
+  await page.locator("#shell-menu [aria-checked=false]").click();
   const shown = () => page.locator(".half-head b").allInnerTexts();
   await visitor.until(async () => (await shown()).length === 2, "nothing shows beside it");
   const before = await shown();

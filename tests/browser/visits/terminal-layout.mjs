@@ -79,7 +79,7 @@ async function box(locator) {
 /** @type {Check} */
 async function secondShellIsBelow(visitor) {
   await visitor.page.setViewportSize({ width: 1920, height: 1080 });
-  await visitor.button("Split").click();
+  await visitor.shellMenu("Split");
   const halves = visitor.page.locator(".half");
   await halves.nth(1).waitFor();
   const [first, second] = [await box(halves.nth(0)), await box(halves.nth(1))];

@@ -201,7 +201,7 @@ function output(visitor, shell) {
 async function twoShells(browser, base) {
   const visitor = await Visitor.open(browser, base);
   await visitor.types("etcdctl put k v", "OK");
-  await visitor.button("Split").click();
+  await visitor.shellMenu("Split");
   await output(visitor, "shell 2").waitFor({ state: "attached" });
   const fields = visitor.page.getByRole("textbox", { name: "Command", exact: true });
   assert.equal(await fields.count(), 2);
@@ -242,7 +242,7 @@ async function searchAndCopy(browser, base) {
   await visitor.until(async () => (await place.innerText()) === "2/3", "did not go back");
   await keys(visitor, "Escape");
   await find.waitFor({ state: "detached" });
-  await visitor.button("Copy output of this shell").click();
+  await visitor.shellMenu("Copy output of this shell");
   await visitor.page.getByRole("status").filter({ hasText: "Copied" }).waitFor();
   assert.equal(await clipboard(), [
     "$ etcdctl put apple 1", "OK", "$ sim kill infra3", "$ etcdctl put pear 2", "OK",
@@ -257,7 +257,7 @@ async function searchAndCopy(browser, base) {
     "etcdctl put apple 1", "OK", "sim kill infra3", "etcdctl put pear 2", "OK",
     "etcdctl get apple", "apple", "1",
   ]);
-  await visitor.button("Copy as script").click();
+  await visitor.shellMenu("Copy as script");
   await visitor.until(async () => /^etcdscope 6 [^]*\$ etcdctl put pear 2\n/.test(await clipboard()),
     "no script");
   await visitor.leave();

@@ -88,6 +88,7 @@ pub(crate) fn render_store_diagram(
         read: state.read,
         can_look_ahead: false,
         future: None,
+        else_reason: None,
         preview: None,
         selected: state.selected.as_ref(),
         is_filtered: false,

@@ -9,6 +9,7 @@ pub mod facts;
 pub mod forecast;
 pub mod preview;
 pub mod scene;
+pub mod transaction;
 
 pub use action::{Action, ActionKind, Step, actions};
 pub use command::{Command, Unavailable, all_endpoints};

@@ -298,10 +298,22 @@ fn effect_of(
     })
 }
 
+/// Returns the comparisons of the last transaction, with what the store held when it ran.
+pub fn last_comparisons(session: &Session) -> Option<Vec<Comparison>> {
+    let ((request, response), store) = (session.last_transaction()?, newest_store(session)?);
+    let revision = response.header?.revision - i64::from(has_written(response));
+    request
+        .compare
+        .iter()
+        .map(|compare| comparison(compare, store.get_at(&compare.key, revision).ok()?))
+        .collect()
+}
+
 fn has_written(txn: &TxnResponse) -> bool {
     txn.responses.iter().any(|op| match &op.response {
         Some(response_op::Response::Put(_)) => true,
         Some(response_op::Response::DeleteRange(delete)) => delete.deleted > 0,
+        Some(response_op::Response::Txn(nested)) => has_written(nested),
         _ => false,
     })
 }
@@ -315,7 +327,11 @@ fn comparison(compare: &Compare, pair: Option<KeyValue>) -> Option<Comparison> {
             Some(found.to_string().into()),
         )
     };
-    let (target, expected, found) = match compare.target_union.clone()? {
+    let (target, expected, found) = match compare
+        .target_union
+        .clone()
+        .filter(|_| compare.range_end.is_empty())?
+    {
         TargetUnion::Value(value) => ("value", value, exists.then_some(pair.value)),
         TargetUnion::Version(version) => numbers("version", version, pair.version),
         TargetUnion::CreateRevision(revision) => numbers("create", revision, pair.create_revision),

@@ -38,7 +38,7 @@ pub use compat::root::*;
 pub use interactive_input::clean_program_input;
 pub use pieces::defined_names;
 pub use program::{extract_go_program, extract_go_source};
-pub use repair::{Repair, RepairKind, repair_command, repair_transaction_line};
+pub use repair::{Repair, RepairKind, repair_command, repair_go, repair_transaction_line};
 pub use words::{find_placeholders, is_usage_synopsis, strip_comment};
 
 /// A run of consecutive pasted lines that form one command, its output or other text.

@@ -74,6 +74,44 @@ pub fn repair_transaction_line(line: &str) -> Option<Repair> {
     repairer.finish()
 }
 
+/// Repairs the punctuation of Go code, outside its strings and comments.
+pub fn repair_go(source: &str) -> Option<Repair> {
+    let (mut repairer, mut rest) = (Repairer::default(), source);
+    while let Some(first) = rest.chars().next() {
+        let after = &rest[first.len_utf8()..];
+        let until = |skip: usize, end: &str| {
+            rest[skip..]
+                .find(end)
+                .map_or(rest.len(), |offset| skip + offset + end.len())
+        };
+        let (length, meant) = match first {
+            '/' if after.starts_with('/') => (until(2, "\n"), None),
+            '/' if after.starts_with('*') => (until(2, "*/"), None),
+            '`' => (until(1, "`"), None),
+            '"' | '\'' => (find_unescaped(after, &[first])? + 2, None),
+            '“' | '”' | '＂' => {
+                let inner = &after[..find_unescaped(after.lines().next()?, &DOUBLE_QUOTES)?];
+                let length = rest.len() - after[inner.len()..].strip_prefix(DOUBLE_QUOTES)?.len();
+                (length, Some(format!("\"{inner}\"")))
+            }
+            '\u{3000}' | '\u{a0}' => (first.len_utf8(), Some(" ".to_owned())),
+            '。' => (first.len_utf8(), Some(".".to_owned())),
+            _ => (
+                first.len_utf8(),
+                (!first.is_ascii() && !first.is_alphanumeric())
+                    .then(|| to_ascii(first).to_string()),
+            ),
+        };
+        repairer.push(
+            &rest[..length],
+            meant.as_deref().unwrap_or(&rest[..length]),
+            RepairKind::Punctuation,
+        );
+        rest = &rest[length..];
+    }
+    repairer.finish()
+}
+
 #[derive(Default)]
 struct Repairer {
     /// Whether etcdctl splits the text into words, instead of the shell.
@@ -158,7 +196,11 @@ impl Repairer {
 
     /// If `text` starts with unquoted JSON or has the wrong quotes, returns that word's length and its repair.
     fn rewrite_value(&self, text: &str) -> Option<(usize, String, RepairKind)> {
-        let (length, value, kind) = match read_json(text).filter(|_| !self.is_in_transaction) {
+        // In a transaction, only a space ends a word.
+        let needs_quotes = |(length, json): &(usize, String)| {
+            !self.is_in_transaction || json.contains(' ') || *json != text[..*length]
+        };
+        let (length, value, kind) = match read_json(text).filter(needs_quotes) {
             Some((length, json)) => (length, json, RepairKind::UnquotedJson),
             None => {
                 let (length, inner) = read_quoted(text)?;
@@ -198,6 +240,15 @@ fn to_ascii(ch: char) -> char {
         _ if DASHES.contains(&ch) => '-',
         _ => ch,
     }
+}
+
+fn find_unescaped(text: &str, quotes: &[char]) -> Option<usize> {
+    let mut is_escaped = false;
+    text.find(|ch| {
+        let is_found = !is_escaped && quotes.contains(&ch);
+        is_escaped = !is_escaped && ch == '\\';
+        is_found
+    })
 }
 
 fn has_variable(text: &str) -> bool {
@@ -262,13 +313,8 @@ fn read_json(text: &str) -> Option<(usize, String)> {
     let (mut json, mut depth, mut chars) = (String::new(), 0, text.chars());
     while let Some(ch) = chars.next() {
         if DOUBLE_QUOTES.contains(&ch) {
-            let (rest, mut is_escaped) = (chars.as_str(), false);
-            let end = rest.find(|next| {
-                let closes =
-                    !is_escaped && (next == '"' || (ch != '"' && DOUBLE_QUOTES.contains(&next)));
-                is_escaped = !is_escaped && next == '\\';
-                closes
-            })?;
+            let rest = chars.as_str();
+            let end = find_unescaped(rest, if ch == '"' { &['"'] } else { &DOUBLE_QUOTES })?;
             json.extend(["\"", &rest[..end], "\""]);
             chars = rest[end..].chars();
             chars.next();

@@ -127,6 +127,10 @@ fn check(session: &mut Session, line: &str, preview: &Preview) -> &'static str {
                 [*succeeded; 2],
                 "{line}"
             );
+            assert_eq!(
+                inspect::preview::last_comparisons(session).as_ref(),
+                Some(comparisons)
+            );
             if *succeeded { "then" } else { "else" }
         }
         Effect::Compact(revision) => {

@@ -1,7 +1,7 @@
 //! A repaired command stores what the user typed.
 
 use super::*;
-use etcdscope::paste::{repair_command, repair_transaction_line};
+use etcdscope::paste::{repair_command, repair_go, repair_transaction_line};
 
 const PIECES: [&str; 16] = [
     "你好",
@@ -30,7 +30,8 @@ fn repairs_preserve_values() {
             .map(|_| pick(&mut rng, &PIECES))
             .collect();
         let json = format!(r#"{{"a": "{text}","b":[1, 2]}}"#);
-        let (typed, value) = match rng.below(5) {
+        let (typed, value) = match rng.below(6) {
+            5 => (format!("txn <<'EOF'\n\nput 键 {json}\n\n\nEOF"), json),
             0 => (format!("Etcdctl put 键 “{text}” ——prev－kv"), text),
             1 => (format!("Put 键 ‘{text}’"), text),
             2 => (format!("put 键 {json}"), json),
@@ -119,4 +120,12 @@ fn hints_after_the_command_preserve_json_and_comparisons() {
             .unwrap_or_default();
         assert!(suggested.contains(expected), "{suggested}");
     }
+}
+
+#[test]
+fn go_is_repaired_outside_strings_and_comments() {
+    let kept = "\"（甲\\\"）\", `，`, '；') /* ： */ // “乙”\n";
+    let repair = repair_go(&format!("姓名 ：＝ f（“张，三”，{kept}")).expect("Go rejects it");
+    assert_eq!(repair.text, format!("姓名 := f(\"张，三\",{kept}"));
+    assert_eq!(repair_go(&repair.text), None);
 }

@@ -250,6 +250,24 @@ impl Session {
         Some((&exchange.request, response))
     }
 
+    /// Returns the transaction that was answered last.
+    #[doc(hidden)]
+    pub fn last_transaction(&self) -> Option<(&etcd::api::TxnRequest, &etcd::api::TxnResponse)> {
+        use etcd::api::{Request, Response};
+        use forms::{ClientRequest, ClientResponse};
+
+        let answered = self.scene.exchanges.values().filter_map(|exchange| {
+            match (&exchange.request, &exchange.response) {
+                (
+                    ClientRequest::Call(Request::Txn(request)),
+                    Some(Ok(ClientResponse::Response(Response::Txn(response)))),
+                ) => Some((exchange.responded_at, (request, response))),
+                _ => None,
+            }
+        });
+        Some(answered.max_by_key(|(time, _)| *time)?.1)
+    }
+
     /// Returns the words of `line` if it runs one program, without a pipe, a substitution or a file.
     #[doc(hidden)]
     pub fn words_of_plain_command(&self, shell: &str, line: &str) -> Option<Vec<Vec<u8>>> {

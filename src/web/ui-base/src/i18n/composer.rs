@@ -13,17 +13,18 @@ texts! {
     type_key: &'static str = "Type a key", "请输入 key";
     type_value: &'static str = "Type a value", "请输入值";
     seconds: &'static str = "seconds", "秒";
-    write_if_unchanged: &'static str = "write if unchanged", "未变才写入";
-    create_if_missing: &'static str = "create if missing", "不存在才创建";
+    unchanged: &'static str = "unchanged", "没被改过";
+    missing: &'static str = "does not exist", "不存在";
+    instead_of_redis: &'static str = "instead of the Redis command", "代替刚才的 Redis 命令";
     all_members: &'static str = "all members", "全部成员";
 
     punctuation: &'static str =
-        "Full-width or curly punctuation would be read as text.",
-        "全角符号或中文引号会被当作普通文字。";
+        "This needs ASCII punctuation, not full-width or curly.",
+        "这里要用半角符号，不能用全角或中文引号。";
     capitalized: &'static str = "Commands are written in lowercase.", "命令要用小写。";
     unquoted_json: &'static str =
-        "The shell would remove this JSON's quotes.",
-        "JSON 外面没有引号，shell 会去掉里面的引号。";
+        "Without quotes around it, this JSON is not stored as typed.",
+        "JSON 外面没有引号，存进去会变样。";
     comparison: &'static str = "etcdctl cannot read this comparison.", "etcdctl 读不懂这个比较条件。";
     repair: &'static str = "Fix it", "改正";
     run_as_typed: &'static str = "Run as typed", "按原样运行";

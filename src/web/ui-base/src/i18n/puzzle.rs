@@ -96,7 +96,6 @@ texts! {
     helpers: &'static str = "Helper functions", "辅助函数";
     common_helpers: &'static str = "`value` and `number` return a response’s first value. `report` stands for an effect outside etcd. `me` is the process’s name. `randomID()` returns a unique ID. Each request has a deadline here. Real code must set one, and pause between retries. `preempt()` waits for a step. `cli` is a real client: `Txn(ctx).If(…).Then(…).Commit()`, with clientv3’s `Compare`, `ModRevision`, `OpPut`, `WithRev` and the rest.", "`value` 和 `number` 取响应里的第一个值；`report` 代表 etcd 之外的动作；`me` 是进程名；`randomID()` 返回唯一的 ID。这里的每个请求都自带超时，真实代码要自己设置，重试之间还要稍作等待。`preempt()` 等待一次单步。`cli` 是真实的客户端：可用 `Txn(ctx).If(…).Then(…).Commit()`，以及 clientv3 的 `Compare`、`ModRevision`、`OpPut`、`WithRev` 等。";
     wait: &'static str = "Wait 16 s", "等待 16 秒";
-    needs_quotes: &'static str = "A comparison needs both pairs of quotes, as in `value(\"ann\") = \"100\"`.", "比较条件的两处引号都不能少，例如 `value(\"ann\") = \"100\"`。";
 
     /// The title and description of each chapter, and of the challenges.
     chapters: [[&'static str; 2]; 4] = [
@@ -129,8 +128,6 @@ texts! {
         [["Step", ""], ["Pause", "Resume"], ["Cut", "Heal"], ["Isolate", "Rejoin"], ["Crash", "Restart"], ["Freeze", "Thaw"], ["Write to", ""], ["Nominate", ""]],
         [["单步", ""], ["暂停", "继续"], ["剪断", "接通"], ["隔离", "解除隔离"], ["断电", "重启"], ["冻结", "解冻"], ["写入", ""], ["提名", ""]];
     repair_rule: &'static str = "Press an orange button to repair its fault.", "点橙色按钮可修复故障。";
-    /// The parts of a transaction.
-    txn_parts: [&'static str; 3] = ["If all of these hold (optional)", "Then, one command per line", "Else (optional; etcdctl then prints FAILURE)"], ["If：条件全部成立（可留空）", "Then：每行一条命令", "Else（可留空；走到这里会显示 FAILURE）"];
 }
 
 impl Puzzle {

@@ -27,14 +27,14 @@ pub(super) fn short_key(key: &[u8]) -> String {
 pub(super) fn use_descriptions(diagram: &StoreDiagram<'_>, is_real: bool) -> Html {
     let descriptions = use_mut_ref(Html::default);
     if is_real {
-        _ = descriptions.replace(html! {
+        *descriptions.borrow_mut() = html! {
             <>
                 { diagram.render_accessible_table() }
                 // The Workbench announces events itself, whichever tab is open.
                 if diagram.followed.is_none() { <Announcement text={diagram.describe_latest_change()} cause={AnnouncementKind::Event} /> }
                 <Announcement text={diagram.selection_summary()} />
             </>
-        });
+        };
     }
     descriptions.borrow().clone()
 }
@@ -84,7 +84,8 @@ impl StoreDiagram<'_> {
         };
         Some((
             kind,
-            (strings.with_changes)(summary, self.view.revision, changed),
+            self.else_reason.clone().unwrap_or_default()
+                + &(strings.with_changes)(summary, self.view.revision, changed),
         ))
     }
 

@@ -260,7 +260,7 @@ impl StoreControls {
             <>
                 <input type="text" aria-label={strings.filter} placeholder={strings.filter}
                     title={strings.filter_help} spellcheck="false" autocomplete="off"
-                    autocapitalize="off" value={self.handle.state.borrow().filter.clone()} {oninput} {onkeydown} />
+                    autocapitalize="off" autocorrect="off" value={self.handle.state.borrow().filter.clone()} {oninput} {onkeydown} />
                 <span>{ (strings.key_count)(self.view.key_count, self.view.omitted_keys) }</span>
             </>
         }

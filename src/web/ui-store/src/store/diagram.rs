@@ -30,6 +30,8 @@ pub struct StoreDiagram<'a> {
     pub can_look_ahead: bool,
     pub future: Option<&'a Future>,
     pub preview: Option<&'a Preview>,
+    /// The sentences that say why the latest transaction ran its else branch.
+    pub else_reason: Option<String>,
     pub selected: Option<&'a Subject>,
     pub is_filtered: bool,
     /// The settings of the lesson step that presents the store, or `None` outside a lesson.

@@ -204,6 +204,13 @@ fn StoreContent(props: &StoreContentProps) -> Html {
         can_look_ahead,
         future: future.as_ref(),
         preview: preview.as_deref(),
+        else_reason: preview::explain_failed_transaction(
+            pane,
+            view.activity
+                .outcome
+                .as_ref()
+                .filter(|_| is_free_play || props.store.is_practice),
+        ),
         selected: state.selected.as_ref(),
         is_filtered: !state.filter.is_empty(),
         presentation,

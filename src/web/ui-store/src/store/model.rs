@@ -68,7 +68,9 @@ pub(super) fn use_model_and_layout(
     let options = LayoutOptions {
         has_heap,
         names_changed_fields: step.is_none(),
-        has_compact_rows: props.store.is_playground,
+        has_compact_rows: props.store.is_playground
+            || props.store.is_practice
+            || props.store.workbench.is_some(),
         selected_row: None,
     };
     let fitted = use_memo(

@@ -10,8 +10,8 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::{StoreContentProps, StoreDiagram, captions::short_key};
-use inspect::preview::{Comparison, Effect, Preview, SETTLE_SECS};
-use session::view::KeyVersion;
+use inspect::preview::{Comparison, Effect, Preview, SETTLE_SECS, last_comparisons};
+use session::view::{KeyVersion, RequestOutcome};
 use ui_base::{
     command::{UiCommand, use_command_handler},
     components::{Caption, Tone},
@@ -19,7 +19,7 @@ use ui_base::{
     i18n::Strings,
     platform::browser,
 };
-use ui_host::visible_shells::active_shell_name;
+use ui_host::{PanelProps, visible_shells::active_shell_name};
 use units::LeaseId;
 
 /// Lets the browser paint a keystroke before its preview is computed.
@@ -87,6 +87,30 @@ fn describe_comparison(comparison: &Comparison, words: &Strings) -> String {
         &subject,
         expected.trim_start_matches("= "),
         comparison.found.as_ref().map(operand).as_deref(),
+    )
+}
+
+/// Returns the comparisons of the latest write, if it is a transaction that ran its else branch.
+pub(super) fn explain_failed_transaction(
+    pane: &PanelProps,
+    outcome: Option<&RequestOutcome>,
+) -> Option<String> {
+    matches!(
+        outcome?,
+        RequestOutcome::Branch {
+            succeeded: false,
+            ..
+        }
+    )
+    .then_some(())?;
+    let comparisons = pane.host.read(last_comparisons)?;
+    Some(
+        comparisons
+            .iter()
+            .map(|comparison| {
+                describe_comparison(comparison, pane.words) + pane.words.voice.sentence_separator
+            })
+            .collect(),
     )
 }
 

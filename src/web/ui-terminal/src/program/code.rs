@@ -131,7 +131,7 @@ pub(super) fn Code(props: &Props) -> Html {
                     </pre>
                     <div class="code-numbers" aria-hidden="true">{ numbers }</div>
                     <textarea id={EDITOR_ID} aria-label={props.words.program.text}
-                        autocomplete="off" autocapitalize="off" spellcheck="false" wrap={if wraps { "soft" } else { "off" }}
+                        autocomplete="off" autocapitalize="off" autocorrect="off" spellcheck="false" wrap={if wraps { "soft" } else { "off" }}
                         value={text} {oninput} {onkeydown} {onfocus} />
                 </div>
             </div>

@@ -221,10 +221,10 @@ impl FileControls<'_> {
             <div class="program-file" key={name.clone()} lang="en">
                 <code>{ "go run" }</code>
                 <input type="text" class="legacy-field" aria-label={strings.file_name} spellcheck="false"
-                    autocapitalize="off" autocomplete="off" value={shown}
+                    autocapitalize="off" autocorrect="off" autocomplete="off" value={shown}
                     oninput={on_name_input} onchange={rename} />
                 <input type="text" class="legacy-field" aria-label={strings.arguments} spellcheck="false"
-                    autocapitalize="off" autocomplete="off" placeholder={strings.arguments}
+                    autocapitalize="off" autocorrect="off" autocomplete="off" placeholder={strings.arguments}
                     value={program_arguments(self.host, &name)} oninput={on_arguments_input} onkeydown={enter} />
             </div>
         }

@@ -153,6 +153,7 @@ fn Editor(pane: &PanelProps) -> Html {
     html! {
         <div class="gopher" data-testid="program">
             { render_toolbar(&context) }
+            { render_repair(&context).unwrap_or_default() }
             if let Some(run) = other.filter(|_| shown.as_ref().is_none_or(|run| !run.runs)) {
                 { render_other_run_notice(&context, run) }
             }
@@ -192,6 +193,22 @@ fn use_compile_check(host: &Host, draft: &Draft, on_change: &Callback<Draft>) {
         let broken = checked.filter(|checked| !checked.compile_errors.is_empty());
         broken.map(|broken| on_change.emit(broken)).is_some()
     }));
+}
+
+/// Offers to repair the punctuation of a program that does not compile.
+fn render_repair(context: &EditorContext<'_>) -> Option<Html> {
+    context.draft.compile_errors.first()?;
+    let (repair, name, strings) = (
+        paste::repair_go(&context.draft.text)?,
+        context.draft.name.clone(),
+        &context.words.composer,
+    );
+    let onclick = context
+        .on_change
+        .reform(move |_| Draft::new(&name, &repair.text));
+    Some(
+        html! { <div class="repair"><p>{ strings.punctuation }</p><Button {onclick}>{ strings.repair }</Button></div> },
+    )
 }
 
 /// Renders a compiler error with its line number.

@@ -10,10 +10,12 @@ use super::{
     events::PromptEvents, listbox, memory::PromptMemory, pasting::LONG_LINE_BYTES,
 };
 use crate::keyboard::is_touch_screen;
-use inspect::{ActionKind, Command, Step, Subject};
-use session::view::{ShellKind, ShellState};
+use session::{
+    play::Reason,
+    view::{ShellKind, ShellState},
+};
 use shell::grammar::simple_command_words;
-use ui_base::{drawing::formatting::escape_key, platform::browser};
+use ui_base::platform::browser;
 use units::Arrange as _;
 
 const VERBS: [&str; 8] = [
@@ -28,7 +30,6 @@ const VERBS: [&str; 8] = [
 ];
 /// These come first, in this order.
 const EVERYDAY_FLAGS: [&str; 5] = ["--prefix", "--rev=", "--lease=", "--keys-only", "--prev-kv"];
-const TRANSACTION_KEYS_MAX: usize = 20;
 
 /// Returns the finished words after `etcdctl`, or nothing in the middle of a word.
 fn finished_words(before: &str) -> Vec<&str> {
@@ -38,7 +39,7 @@ fn finished_words(before: &str) -> Vec<&str> {
     words.strip_prefix(&["etcdctl"]).unwrap_or(&words).to_vec()
 }
 
-fn render_chip(text: &str, note: &str, onclick: Callback<MouseEvent>) -> Html {
+pub(super) fn render_chip(text: &str, note: &str, onclick: Callback<MouseEvent>) -> Html {
     html! {
         <button type="button" class="chip" title={note.to_owned()} {onclick}>
             <span lang="en">{ text }</span>if !note.is_empty() { { " " }<small>{ note }</small> }
@@ -47,7 +48,7 @@ fn render_chip(text: &str, note: &str, onclick: Callback<MouseEvent>) -> Html {
 }
 
 impl PromptEvents {
-    fn on_choice(&self, choose: impl Fn(&Self) + 'static) -> Callback<MouseEvent> {
+    pub(super) fn on_choice(&self, choose: impl Fn(&Self) + 'static) -> Callback<MouseEvent> {
         let events = self.clone();
         Callback::from(move |_| {
             choose(&events);
@@ -67,66 +68,31 @@ impl PromptEvents {
     fn render_verbs(&self) -> Html {
         let strings = &self.props.words.composer;
         let verb = |(verb, note): (&str, &str)| {
+            if verb == "txn" {
+                return self.render_transaction_opener(note);
+            }
             let program = if verb == "sim" { "" } else { "etcdctl " };
             self.render_insertion(verb, note, (format!("{program}{verb} "), String::new()))
         };
+        let translation = self
+            .props
+            .next
+            .as_ref()
+            .filter(|next| matches!(next.reason, Reason::Redis(_)));
         let recall = self.on_choice(|events| _ = events.recall_history(PromptMemory::recall_older));
         html! {
             <>
                 <button type="button" class="chip composer__previous" aria-label={strings.previous} onclick={recall}
                     disabled={self.props.memory.borrow().history.end_number() == 0}>{ "↑" }</button>
+                { translation.map(|next| self.render_insertion(&next.line, strings.instead_of_redis, (next.line.clone(), String::new()))) }
                 { for VERBS.into_iter().zip(strings.verbs).map(verb) }
             </>
         }
     }
 
-    /// Renders a compare-and-swap for each key. In a lesson, that would answer the task.
-    fn render_transactions(&self) -> Html {
-        let (host, strings) = (&self.props.host, &self.props.words.composer);
-        let chip = |text: &str, note, command: Command| {
-            render_chip(
-                text,
-                note,
-                self.on_choice(move |events| {
-                    events.set_text("", "");
-                    events.propose(command.text.split_at(command.caret));
-                }),
-            )
-        };
-        let swaps: Vec<(String, Command)> = host.read(|session| {
-            let keys = session
-                .keys(b"", TRANSACTION_KEYS_MAX)
-                .into_iter()
-                .filter(|_| !session.is_guided());
-            let swap = |(key, _): (bytes::Bytes, u64)| {
-                let actions = inspect::actions(
-                    session,
-                    session.best_informed_member(),
-                    &self.props.shell,
-                    &Subject::latest(key.clone()),
-                );
-                match actions
-                    .into_iter()
-                    .find(|action| action.kind == ActionKind::WriteIfUnchanged)?
-                    .step
-                {
-                    Ok(Step::Type(command)) => Some((escape_key(&key), command)),
-                    _ => None,
-                }
-            };
-            keys.filter_map(swap).collect()
-        });
-        let start = "etcdctl txn <<'EOF'\ncreate(\"key\") = \"0\"\n\nput key value";
-        let create = Command {
-            text: format!("{start}\n\nget key\n\nEOF"),
-            caret: start.len(),
-        };
-        let swaps = swaps
-            .into_iter()
-            .map(|(key, command)| chip(&key, strings.write_if_unchanged, command));
-        swaps
-            .chain([chip("key", strings.create_if_missing, create)])
-            .collect()
+    fn render_transaction_opener(&self, note: &str) -> Html {
+        let (start, end) = inspect::transaction::EMPTY;
+        self.render_insertion("txn", note, (start.to_owned(), end.to_owned()))
     }
 
     /// Returns the completions that make sense next. Flags wait until the arguments are there.
@@ -140,6 +106,10 @@ impl PromptEvents {
         popup.items.retain(|item| {
             item.text != "--help" && !(lacks_argument && item.text.starts_with('-'))
         });
+        // A second key would be the end of a range, which a tap should not add by accident.
+        if matches!(words, ["get" | "del" | "watch", key, ..] if !key.starts_with('-')) {
+            popup.items.retain(|item| item.text.starts_with('-'));
+        }
         popup.items.arrange_by_key(|item| {
             let rank = EVERYDAY_FLAGS.iter().position(|flag| *flag == item.text);
             item.text
@@ -171,7 +141,7 @@ impl PromptEvents {
     fn render_next_words(&self, before: &str, after: &str) -> Html {
         let (words, strings) = (finished_words(before), &self.props.words.composer);
         let request = match words[..] {
-            ["txn"] if after.is_empty() => return self.render_transactions(),
+            ["txn"] if after.is_empty() => return self.render_transaction_opener("if, then, else"),
             ["put" | "get" | "del" | "watch"] => Some(strings.type_key),
             ["put", _] => Some(strings.type_value),
             _ => None,
@@ -213,6 +183,9 @@ impl PromptEvents {
         let choices = match &aid.popup {
             Some(popup) => listbox::render_options(popup, self.props.words, "chip", on_accept),
             None if !takes_command => Html::default(),
+            None if let Some(transaction) = self.transaction() => {
+                self.render_transaction_choices(&transaction, before.len())
+            }
             None if before.is_empty() && after.is_empty() => self.render_verbs(),
             None if browser::is_partly_loaded() || before.len() >= LONG_LINE_BYTES => {
                 Html::default()

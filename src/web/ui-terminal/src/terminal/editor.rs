@@ -183,7 +183,7 @@ pub(super) fn Editor(props: &Props) -> Html {
                 </Button>
                 if !props.editing.is_modal { <span>{ strings.editor_keys }</span> }
             </p>
-            <textarea ref={field} {id} spellcheck="false" autocapitalize="off"
+            <textarea ref={field} {id} spellcheck="false" autocapitalize="off" autocorrect="off"
                 autocomplete="off" {onkeydown} {oninput} {onpointerup}
                 defaultvalue={props.editing.text.clone()} />
             if props.editing.is_modal { { render_vi_status_line(props.words, &modal) } }

@@ -25,6 +25,10 @@ use ui_host::host::Action;
 /// The key code that browsers report for every key press handled by an input method (IME).
 const IME_KEY_CODE: u32 = 229;
 
+pub(super) fn is_for_input_method(event: &KeyboardEvent) -> bool {
+    event.is_composing() || event.key_code() == IME_KEY_CODE
+}
+
 /// The prompt state that its event handlers share.
 #[derive(Clone)]
 pub(super) struct PromptEvents {
@@ -69,7 +73,7 @@ impl PromptEvents {
     }
 
     pub(super) fn on_keydown(&self, event: KeyboardEvent) {
-        if event.is_composing() || event.key_code() == IME_KEY_CODE {
+        if is_for_input_method(&event) {
             return;
         }
         let bare = !event.ctrl_key() && !event.alt_key() && !event.meta_key();
@@ -344,6 +348,7 @@ impl PromptEvents {
     fn is_inside_here_document(&self) -> bool {
         let (before, after) = self.field.text_around_selection();
         before.contains("<<")
+            && self.transaction().is_none()
             && before.contains('\n')
             && after.trim_end().contains('\n')
             && !self
@@ -378,7 +383,7 @@ impl PromptEvents {
     /// Handles Enter by running the command line. At an empty prompt, it runs the suggested first
     /// command, retries the last command on another member, or resumes a paused simulation until
     /// the pending command completes.
-    fn submit(&self) -> bool {
+    pub(super) fn submit(&self) -> bool {
         // Enter can arrive before the focus has moved to the preview's Run button.
         let confirms_paste = (self.props.memory.borrow()).is_paste_latest_input(&self.props.shell);
         if confirms_paste {
@@ -407,14 +412,14 @@ impl PromptEvents {
             return true;
         }
         if !self.apply_repair() && !self.run_blocking_suggestion_in_other_shell() {
-            self.run_text(&text);
             self.field.set_text("", "");
+            self.run_text(&text);
         }
         true
     }
 
-    /// Puts multi-line input that failed to parse back at the prompt, unless the prompt already
-    /// contains text.
+    /// Puts input that failed to parse back at an empty prompt. A single line returns only in the
+    /// composer, and is selected so that typing replaces it.
     pub(super) fn restore_rejected_input(&self) {
         let Props { host, shell, .. } = &self.props;
         let text = host.read(|session| {
@@ -423,14 +428,25 @@ impl PromptEvents {
                 .map(|pair| pair.1.to_owned())
         });
         let is_prompt_free = !self.props.past && self.field.text().is_empty();
-        if let Some(text) = text.filter(|text| is_prompt_free && text.contains('\n'))
+        if let Some(text) =
+            text.filter(|text| is_prompt_free && (self.props.has_composer || text.contains('\n')))
             && self.props.memory.borrow_mut().take_can_restore_input(shell)
         {
             self.set_text(&text, "");
+            if !text.contains('\n') {
+                self.field.select_all();
+            }
         }
     }
 
-    pub(super) fn on_clear_click(&self, _: MouseEvent) {
+    /// Empties the prompt. A transaction takes long to write, so it stays in the history.
+    pub(super) fn clear(&self) {
+        if self.transaction().is_some() {
+            self.props
+                .memory
+                .borrow_mut()
+                .set_proposed_draft(&self.props.shell, String::new());
+        }
         self.aid.borrow_mut().close();
         self.set_text("", "");
         self.field.focus();

@@ -15,7 +15,11 @@ pub(super) fn is_typing_command() -> bool {
     browser::document()
         .filter(|_| !browser::is_partly_loaded())
         .and_then(|document| document.active_element())
-        .filter(|element| focus::closest(element, ".prompt-field").is_some())
+        .and_then(|element| {
+            focus::closest(&element, ".prompt-field")?
+                .query_selector("textarea")
+                .ok()?
+        })
         .and_then(|element| element.dyn_into::<HtmlTextAreaElement>().ok())
         .is_some_and(|field| !field.value().trim().is_empty())
 }
@@ -90,6 +94,22 @@ impl PromptField {
             };
             field.set_rows(rows.min(MAX_ROWS));
         }
+    }
+
+    pub(super) fn select_all(&self) {
+        if let Some(field) = self.element() {
+            drop(field.set_selection_range(0, u32::MAX));
+        }
+    }
+
+    pub(super) fn has_focus(&self) -> bool {
+        self.element()
+            .is_some_and(|field| field.matches(":focus").unwrap_or(false))
+    }
+
+    /// Focuses the field also on a touch screen, for a keyboard that is already open.
+    pub(super) fn take_focus(&self) {
+        drop(self.element().map(|field| field.focus()));
     }
 
     pub(super) fn focus(&self) {

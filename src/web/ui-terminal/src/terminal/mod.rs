@@ -35,6 +35,7 @@ mod scroll;
 mod shell_menu;
 mod suggestion;
 mod tabs;
+mod transaction;
 mod transcript;
 mod unread;
 mod usage;
@@ -158,9 +159,9 @@ pub fn Terminal(pane: &PanelProps) -> Html {
             <div class="panel-head">
                 <h2 class="heard">{ pane.words.terminal.region }</h2>
                 { render_tab_bar(&row) }
-                { render_endpoint_picker(&pane.host, active, &picker, pane.words) }
                 { enlarge::render_enlarge_button(is_enlarged, toggle_enlarged, pane.words) }
                 { render_shell_menu(&menu) }
+                { render_endpoint_picker(&pane.host, active, &picker, pane.words) }
                 { keyboard::render_done_button(pane.words) }
                 { unread::announce_unread_events(&titled, &unread, pane.words) }
             </div>

@@ -172,6 +172,7 @@ pub(super) fn Prompt(props: &Props) -> Html {
     use_chinese_notes(needs_notes, &events.redraw);
     use_fill_command(&events);
     use_typing_report(&events);
+    let form = super::transaction::use_transaction_form(&events);
     use_native_listeners(&events);
     use_popup_position(&events, &list);
     let prompt_symbol = match props.state {
@@ -196,9 +197,11 @@ pub(super) fn Prompt(props: &Props) -> Html {
                 <div class="prompt-field">
                     { render_inline_completion_hint(&events) }
                     { render_prompt_textarea(&events, placeholder) }
+                    // An empty placeholder keeps Yew from replacing the textarea.
+                    { form.unwrap_or_default() }
                 </div>
                 if props.has_composer {
-                    <IconButton icon={Glyph::Cross} label={props.words.composer.clear} onclick={events.callback(PromptEvents::on_clear_click)} />
+                    <IconButton icon={Glyph::Cross} label={props.words.composer.clear} onclick={events.callback(|events, _| events.clear())} />
                 }
                 { render_run_button(&events) }
                 if !props.has_composer {
@@ -231,7 +234,8 @@ fn render_prompt_textarea(events: &PromptEvents, placeholder: Option<&'static st
             onkeydown={events.callback(PromptEvents::on_keydown)} oninput={events.callback(PromptEvents::on_input)}
             onpaste={events.callback(PromptEvents::on_paste)} onblur={events.callback(PromptEvents::on_blur)}
             onkeyup={events.callback(|_, _: KeyboardEvent| {})} onclick={events.callback(|_, _: MouseEvent| {})}
-            onfocus={events.callback(|_, _: FocusEvent| {})} />
+            tabindex={events.transaction().map(|_| "-1")}
+            onfocus={events.callback(|events, _: FocusEvent| _ = events.transaction().map(|_| events.redraw.force_update()))} />
     }
 }
 

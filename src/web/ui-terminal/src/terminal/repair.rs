@@ -18,8 +18,11 @@ impl PromptEvents {
             && !text
                 .trim_start_matches("etcdctl ")
                 .starts_with(|ch: char| ch.is_ascii_uppercase());
-        if is_plain || self.props.kind == ShellKind::Go || text.len() >= LONG_LINE_BYTES {
+        if is_plain || text.len() >= LONG_LINE_BYTES {
             return None;
+        }
+        if self.props.kind == ShellKind::Go {
+            return paste::repair_go(text).filter(|_| self.props.state == ShellState::Idle);
         }
         self.props.host.read(|session| {
             if session.shell_state(&self.props.shell) != Some(ShellState::Reading) {
@@ -55,8 +58,9 @@ impl PromptEvents {
             _ => strings.punctuation,
         };
         let run = self.callback(|events, _| {
-            events.run_text(&events.field.text());
+            let text = events.field.text();
             events.field.set_text("", "");
+            events.run_text(&text);
             events.field.focus();
         });
         Some(html! {

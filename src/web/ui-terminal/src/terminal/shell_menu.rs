@@ -49,7 +49,7 @@ pub(super) fn render_shell_menu(tools: &ShellMenu<'_>) -> Html {
     html! {
         <div class="tools">
             <span class="said" role="status" aria-live="off">{ announce::render_text_and_read_aloud(**tools.copy_status) }</span>
-            <IconButton icon={Glyph::Down} label={strings.shell_menu} target={Target::Menu(MENU_ID)} onclick={|event| _ = place_menu(&event)} />
+            <IconButton icon={Glyph::Menu} label={strings.shell_menu} target={Target::Menu(MENU_ID)} onclick={|event| _ = place_menu(&event)} />
             <Menu id={MENU_ID} label={strings.shell_menu}>
                 <MenuItem onclick={find}>{ strings.find }</MenuItem>
                 <MenuItem is_checked={tools.split} onclick={split}>{ strings.split }</MenuItem>

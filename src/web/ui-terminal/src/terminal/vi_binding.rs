@@ -208,7 +208,7 @@ pub(super) fn render_vi_status_line(strings: &Strings, modal: &ViBinding) -> Htm
             // The input is always rendered, because the next key press can arrive before a
             // re-render.
             <input ref={modal.command_line.clone()} type="text" tabindex="-1" aria-label={strings.editor_line}
-                spellcheck="false" autocapitalize="off" autocomplete="off" {onkeydown} />
+                spellcheck="false" autocapitalize="off" autocorrect="off" autocomplete="off" {onkeydown} />
             <span>{ &status }</span><Announcement text={status} />
         </p>
     }

@@ -147,7 +147,7 @@ pub(super) fn ExcerptPicker(props: &Props) -> Html {
                 <Field>
                     <input type="text" aria-label={language.localize(&ViewerText::Part)}
                         placeholder={language.localize(&ViewerText::PartPlaceholder)} spellcheck="false"
-                        autocapitalize="off" autocomplete="off" value={selection} {oninput} />
+                        autocapitalize="off" autocorrect="off" autocomplete="off" value={selection} {oninput} />
                 </Field>
                 <span role="status">{ render_prose(&text) }</span>
             </div>

@@ -144,7 +144,7 @@ pub(crate) fn render_filter_field(language: Language, filter: &UseStateHandle<St
     html! {
         <Field>
             <input type="text" aria-label={language.localize(&ViewerText::Filter)}
-                placeholder={language.localize(&ViewerText::FilterPlaceholder)} spellcheck="false" autocapitalize="off"
+                placeholder={language.localize(&ViewerText::FilterPlaceholder)} spellcheck="false" autocapitalize="off" autocorrect="off"
                 autocomplete="off" value={(**filter).clone()} {oninput} />
         </Field>
     }

@@ -59,8 +59,13 @@ fn traps_arrow_keys(element: &Element) -> bool {
 /// Whether an element uses horizontal or vertical arrow keys itself.
 fn handles_arrow_key(element: &Element, is_horizontal: bool) -> bool {
     let matches = |selector: &str| element.matches(selector).unwrap_or(false);
+    let scrolls = || match is_horizontal {
+        true => element.scroll_width() > element.client_width(),
+        false => element.scroll_height() > element.client_height(),
+    };
     traps_arrow_keys(element)
-        || matches("pre, [type=radio], [popover]:not(.legend) *")
+        || (matches("pre") && scrolls())
+        || matches("[type=radio], [popover]:not(.legend) *")
         || (is_horizontal && matches("input, [role=slider]"))
         || (!is_horizontal && matches("select"))
 }

@@ -161,7 +161,7 @@ fn render_text_field(props: &Props, error_line: usize) -> Html {
         <div class="code">
             <div class="code-sheet" lang="en">
                 <pre aria-hidden="true">{ for (1..).zip(props.view.text.split('\n')).map(line) }</pre>
-                <textarea aria-label={props.words.lesson.own_text} autocomplete="off" autocapitalize="off"
+                <textarea aria-label={props.words.lesson.own_text} autocomplete="off" autocapitalize="off" autocorrect="off"
                     spellcheck="false" value={props.view.text.clone()} {oninput} />
             </div>
         </div>

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::{level::LevelScreen, state::PuzzleAction, txn_form::TxnForm};
+use super::{level::LevelScreen, state::PuzzleAction};
 use ui_base::command::UiCommand;
 use ui_cluster::cluster::LessonOptions;
 use ui_host::{PanelProps, visible_shells::TerminalLabels};
@@ -50,41 +50,14 @@ impl LevelScreen<'_> {
                 { store(&self.goal_pane, strings.goal, true) }
                 { store(&self.pane, strings.your_store, false) }
                 <div class="puzzle-input">
-                    <ContextProvider<TerminalLabels> context={LessonOptions::terminal_labels(None, self.words)}>
+                    <ContextProvider<TerminalLabels> context={TerminalLabels { has_composer: true, ..LessonOptions::terminal_labels(None, self.words) }}>
                         <Terminal ..self.pane.clone() />
                     </ContextProvider<TerminalLabels>>
-                    if let Some(initial) = &self.state.txn_form {
-                        <TxnForm key={initial.as_str()} words={self.words} initial={initial.clone()} comparisons={self.true_comparisons(&keys)} act={self.act.clone()} />
-                    } else {
-                        { self.render_command_list() }
-                    }
+                    { self.render_command_list() }
                 </div>
                 { self.render_move_list() }
             </>
         }
-    }
-
-    /// Only repeated writes need a comparison.
-    fn true_comparisons(&self, keys: &[bytes::Bytes]) -> Vec<String> {
-        let session = self.game.session();
-        let of_key = |key: &bytes::Bytes| {
-            let pair = session
-                .world()
-                .node(session.best_informed_member())?
-                .state()
-                .store
-                .get(key)?;
-            let [key, value] = [key, &pair.value].map(|bytes| String::from_utf8_lossy(bytes));
-            Some([
-                format!("value(\"{key}\") = \"{value}\""),
-                format!("mod(\"{key}\") = \"{}\"", pair.mod_revision),
-            ])
-        };
-        keys.iter()
-            .filter(|_| self.game.puzzle().repeats_writes)
-            .filter_map(of_key)
-            .flatten()
-            .collect()
     }
 
     fn render_command_list(&self) -> Html {

@@ -114,9 +114,19 @@ impl Controller {
             state.notice,
             Some(Notice::Rejected(MoveError::ChangesNothing))
         );
-        let prompt = state
-            .replaced_command()
-            .filter(|_| state.txn_form.is_none());
+        let prompt = match action {
+            PuzzleAction::Play(text) if super::state::opens_transaction(text) => {
+                Some("txn <<EOF\n\n\n\nEOF".to_owned())
+            }
+            // A rejected transaction stays at the prompt, to be corrected.
+            PuzzleAction::Play(text)
+                if text.contains('\n') && matches!(state.notice, Some(Notice::Rejected(_))) =>
+            {
+                Some(text.clone())
+            }
+            PuzzleAction::Edit(_) => state.replaced_command(),
+            _ => None,
+        };
         // The hosts notify components, which may read the state.
         drop(state);
         match (action, game.turns().last()) {
@@ -131,7 +141,7 @@ impl Controller {
             _ => host.display(std::slice::from_ref(game.session())),
         }
         self.redraw.force_update();
-        if let (PuzzleAction::Edit(_), Some(text)) = (action, prompt) {
+        if let Some(text) = prompt {
             UiCommand::FillPrompt(text).send();
         }
     }

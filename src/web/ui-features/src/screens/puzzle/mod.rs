@@ -18,7 +18,6 @@ mod record;
 mod share_card;
 mod state;
 mod trial;
-mod txn_form;
 
 use std::{rc::Rc, sync::Arc};
 

@@ -6,7 +6,6 @@ use super::{
     level::LevelScreen,
     state::{Edit, PuzzleAction},
     trial::Trial,
-    txn_form,
 };
 use crate::narration::render_event;
 use ui_base::drawing::icon::{Glyph, icon};
@@ -35,7 +34,9 @@ impl LevelScreen<'_> {
     fn render_turn(&self, index: usize) -> Html {
         let (strings, state) = (&self.words.puzzle, self.state);
         let turn = &state.game().turns()[index];
-        let label = txn_form::on_one_line(&strings.describe_move(&turn.played));
+        let label = strings.describe_move(&turn.played);
+        let label = inspect::transaction::Transaction::parse(&label)
+            .map_or(label, |transaction| transaction.on_one_line());
         let mark = match state.edit {
             Some(edit) if edit.index == index => {
                 if edit.replaces {

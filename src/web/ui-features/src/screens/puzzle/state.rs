@@ -24,7 +24,7 @@ pub(super) enum PuzzleAction {
     ShowSolution,
     Edit(Edit),
     Remove(usize),
-    /// Closes the transaction form, and cancels an edit.
+    /// Cancels an edit.
     Cancel,
     ShowBoard,
     KeepPlaying,
@@ -84,8 +84,6 @@ pub(super) struct LevelState {
     pub(super) view: View,
     pub(super) edit: Option<Edit>,
     pub(super) notice: Option<Notice>,
-    /// The transaction that the open form started with.
-    pub(super) txn_form: Option<String>,
     /// During a playback, the number of moves shown so far.
     pub(super) playback: Option<usize>,
 }
@@ -104,7 +102,6 @@ impl LevelState {
             record,
             view: View::Board,
             edit: None,
-            txn_form: None,
             playback: None,
         }
     }
@@ -211,11 +208,8 @@ impl LevelState {
             PuzzleAction::Remove(index) => {
                 self.change_game(self.with_later_moves(self.game().rewound(index), index + 1));
             }
-            PuzzleAction::Edit(edit) => {
-                self.edit = Some(edit);
-                self.txn_form = self.replaced_command().filter(|text| text.contains('\n'));
-            }
-            PuzzleAction::Cancel => (self.edit, self.txn_form) = (None, None),
+            PuzzleAction::Edit(edit) => self.edit = Some(edit),
+            PuzzleAction::Cancel => self.edit = None,
             PuzzleAction::Hint => match &mut self.view {
                 View::Patches { shows_hint } => *shows_hint = true,
                 _ => self.record.hints += 1,
@@ -278,7 +272,7 @@ impl LevelState {
         }
         let mut game = self.shown_game();
         match text.trim_start_matches("etcdctl ") {
-            "txn" | "txn -i" | "txn --interactive" => return self.txn_form = Some(String::new()),
+            _ if opens_transaction(text) => return,
             "help" => return self.notice = Some(Notice::Help),
             "undo" => return self.update(PuzzleAction::Undo),
             "reset" => return self.update(PuzzleAction::Reset),
@@ -311,7 +305,7 @@ impl LevelState {
     }
 
     fn set_game(&mut self, game: Game) {
-        (self.edit, self.txn_form) = (None, None);
+        self.edit = None;
         let trial = match &mut self.view {
             View::Trial(trial) => trial,
             View::Free(free) => return *free = game,
@@ -324,7 +318,7 @@ impl LevelState {
     }
 
     fn show(&mut self, view: View) {
-        (self.view, self.edit, self.txn_form, self.earlier) = (view, None, None, Vec::new());
+        (self.view, self.edit, self.earlier) = (view, None, Vec::new());
         self.playback = (matches!(self.view, View::Demo(_) | View::Trial(_))
             && !self.is_editable())
         .then_some(0);
@@ -387,6 +381,14 @@ impl LevelState {
                     _ => false,
                 });
     }
+}
+
+/// Whether the command would read a transaction from the keyboard. A move must be one input.
+pub(super) fn opens_transaction(text: &str) -> bool {
+    matches!(
+        text.trim().trim_start_matches("etcdctl "),
+        "txn" | "txn -i" | "txn --interactive"
+    )
 }
 
 /// A watch cannot be closed, so one too many replaces the first.

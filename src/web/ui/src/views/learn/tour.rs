@@ -222,9 +222,9 @@ impl Tour<'_> {
             matches!(self.player.standing(), Standing::OffScript(..)) && !self.player.is_at_end();
         let (label, glyph, proceed) = match &stage.button {
             _ if self.player.is_at_end() => (
-                self.pane.words.course.start.to_owned(),
+                strings.to_playground.to_owned(),
                 Glyph::Right,
-                self.on_lessons.clone(),
+                self.on_playground.clone(),
             ),
             _ if self.player.is_playing() => (
                 strings.skip.to_owned(),
@@ -273,7 +273,7 @@ impl Tour<'_> {
                     <p class="text-caption">{ self.pane.words.player.kept_as_branch }</p>
                 } else if self.player.is_at_end() {
                     <div class="tour-more">
-                        <Button onclick={self.on_playground.reform(drop)}>{ strings.to_playground }</Button>
+                        <Button onclick={self.on_lessons.reform(drop)}>{ self.pane.words.course.start }</Button>
                         <Button onclick={self.player_callback(Player::restart).reform(drop)}>{ strings.start_over }</Button>
                     </div>
                 } else {
