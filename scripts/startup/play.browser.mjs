@@ -54,8 +54,13 @@ async function type(text) {
   await click(prompt);
   for (const key of ["e", " ", "Backspace", "Shift", "^v"]) await pressKey(key);
   prompt.dispatchEvent(new InputEvent("beforeinput", { data: "e", bubbles: true }));
-  prompt.value = text;
-  prompt.dispatchEvent(new InputEvent("input", { bubbles: true }));
+  // The composer renders after each keystroke.
+  for (const typed of [text.slice(0, 1), text]) {
+    prompt.value = typed;
+    prompt.dispatchEvent(new InputEvent("input", { bubbles: true }));
+    await wait();
+    prompt.dispatchEvent(new KeyboardEvent("keyup", { key: "e", bubbles: true }));
+  }
 }
 
 /** Presses the main button, and watches the playback for at most `patienceMs`. @param {number} patienceMs */

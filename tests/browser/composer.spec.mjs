@@ -82,13 +82,11 @@ test("composer: a phone needs only keys and values typed", async ({ browser, app
   await user.leave();
 });
 
-test("composer: a mistyped command waits for its repair, or runs as typed", async ({ browser, appUrl }) => {
+test("composer: a mistyped command runs repaired, or as typed", async ({ browser, appUrl }) => {
   const user = await open(browser, appUrl, "&mode=playground");
   await user.prompt().fill('put cfg {"db": "甲，乙"}');
   await expect(user.byTestId("repair")).toContainText("JSON");
   expect(await violations(user.page)).toEqual([]);
-  await user.page.keyboard.press("Enter");
-  await expect(user.prompt()).toHaveValue(`put cfg '{"db": "甲，乙"}'`);
   await user.page.keyboard.press("Enter");
   await expect.poll(() => valueOf(user, "cfg")).toBe('{"db": "甲，乙"}');
 

@@ -99,9 +99,9 @@ test("jobs: a keep-alive has one name, and its lease shows when its only member 
   await user.health("leader", /infra[23]/);
   await user.page.locator("[data-renewal=stalled] .store-bar").click();
   await expect(user.byTestId("selection")).toContainText("gets no answers from infra1, its only endpoint");
-  await user.button("Renew with all endpoints").click();
-  await expect(user.prompt()).toHaveValue(/^etcdctl lease keep-alive \w+ --endpoints=.*:2379,.*:22379,.*:32379$/);
-  await user.button("Renew with all endpoints").click();
+  await expect(user.byTestId("shell-shell 1").locator("[data-stalled]")).toBeVisible();
+  await user.button("Renew with all endpoints").dblclick();
+  await expect(user.page.getByRole("log").last()).toContainText(/keep-alive \w+ --endpoints=.*:2379,.*:22379,.*:32379/);
   await expect(user.page.locator("[data-renewal=active]")).toHaveCount(1, { timeout: 30_000 });
   await user.leave();
 });

@@ -4,6 +4,7 @@
 //
 // Each store has two revisions per key and a dozen leases. The script moves the selection with the arrow keys,
 // drags the handle through the past, and drags it through a future that has already been simulated.
+// It also reports the wall time from a keystroke to the frame that shows its preview.
 
 import { cpus, loadavg } from "node:os";
 import { launch, serveDist } from "./browser.mjs";
@@ -12,6 +13,20 @@ import { measure } from "./trace.mjs";
 
 const sizes = process.argv.length > 2 ? process.argv.slice(2).map(Number) : [50, 500, 5_000];
 const MOVES = 120;
+const PREVIEWED = [
+  ["a put", "put /config 1", "Overwrites"],
+  ["reading every key", "get '' --prefix", "Reads"],
+  ["deleting every key", "del '' --prefix", "Deletes"],
+];
+
+function timeNextPreview(sentence) {
+  window.previewTime = (async () => {
+    const { timeStamp } = await new Promise((resolve) => addEventListener("keydown", resolve, { once: true }));
+    do await new Promise(requestAnimationFrame);
+    while (!document.querySelector("#preview")?.textContent.includes(sentence));
+    return performance.now() - timeStamp;
+  })();
+}
 
 const server = await serveDist();
 const browser = await launch();
@@ -60,6 +75,18 @@ for (const keys of sizes) {
   await page.mouse.click(store.x + store.width - 4, (await handle.boundingBox()).y + 10);
   await user.byTestId("store-sentence").getByText("will be gone").waitFor();
   await report("dragging right", drag(store.x + store.width - 8, now.x + now.width + 30));
+  for (const [name, command, sentence] of PREVIEWED) {
+    const times = [];
+    for (let round = 0; round < 21; round += 1) {
+      await user.prompt().fill(command.slice(0, -1));
+      await user.byTestId("preview").getByText(sentence).waitFor({ state: "hidden" });
+      await page.evaluate(timeNextPreview, sentence);
+      await page.keyboard.type(command.at(-1));
+      times.push(await page.evaluate(() => window.previewTime));
+    }
+    times.sort((a, b) => a - b);
+    console.log(`${keys} keys, preview of ${name}: median ${times[10].toFixed(0)} ms, p95 ${times[19].toFixed(0)} ms`);
+  }
   await user.leave();
 }
 await browser.close();

@@ -47,6 +47,8 @@ pub enum ActionKind {
     KeepRenewing,
     /// Like `KeepRenewing`, for a lease whose job has lost its only member.
     RenewOnAllEndpoints,
+    /// Like `WatchFrom`, for a watch that has lost its only member.
+    WatchOnAllEndpoints,
     Revoke,
     Stop(JobKind),
     Kill,
@@ -355,13 +357,19 @@ impl List<'_> {
         let keys = (lane.watch.key.clone(), lane.watch.range_end.clone());
         let oldest = facts::readable_revisions(session, self.member).0;
         match (lane.status, lane.connections.last()) {
-            (WatchStatus::Connected | WatchStatus::Connecting, _) => {
-                self.add_stop(
-                    session
-                        .jobs()
-                        .into_iter()
-                        .find(|job| facts::is_job_of(job, &lane))?,
-                );
+            (WatchStatus::Connected | WatchStatus::Connecting, connection) => {
+                let job = session
+                    .jobs()
+                    .into_iter()
+                    .find(|job| facts::is_job_of(job, &lane))?;
+                if let Some((_, Some(closed))) = connection
+                    && job.has_one_endpoint
+                    && closed + 1 >= oldest
+                {
+                    self.add_watch(keys, Some(closed + 1));
+                    self.actions.last_mut()?.kind = ActionKind::WatchOnAllEndpoints;
+                }
+                self.add_stop(job);
             }
             (WatchStatus::Ended, Some((_, Some(closed)))) if closed + 1 >= oldest => {
                 self.add_watch(keys, Some(closed + 1));

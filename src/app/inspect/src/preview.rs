@@ -97,22 +97,30 @@ fn newest_store(session: &Session) -> Option<&Store> {
 }
 
 impl Preview {
-    /// Previews one etcdctl request or fault at the prompt of an idle shell.
+    /// Previews one etcdctl request or fault at the prompt of an idle or new shell.
     pub fn new(session: &Session, shell: &str, line: &str) -> Option<Self> {
         let line = line.trim_start();
         if line.len() > COMMAND_BYTES_MAX
             || session.is_in_past()
             || session.has_work_in_progress()
-            || session.shell_state(shell) != Some(ShellState::Idle)
+            || session
+                .shell_state(shell)
+                .is_some_and(|state| state != ShellState::Idle)
         {
             return None;
         }
-        let words = session.words_of_plain_command(shell, line)?;
+        let mut copy = session.without_other_branches();
+        if copy.shell_state(shell).is_none() {
+            copy.apply(Action::OpenShell {
+                name: shell.to_owned(),
+            })
+            .ok()?;
+        }
+        let words = copy.words_of_plain_command(shell, line)?;
         let is_fault = session.parse_faults(line).is_some();
         if !is_fault && !is_previewed_command(session, &words) {
             return None;
         }
-        let mut copy = session.without_other_branches();
         let (ticket, mut report) = (copy.exec(shell, line, None).ok()?, None);
         run_until(&mut copy, |copy| {
             report.insert(copy.exec_poll(&ticket)).status != Status::Running

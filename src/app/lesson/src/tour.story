@@ -53,8 +53,8 @@ $ etcdctl put city paris
 stage
 title en Nothing was overwritten
 title zh 旧值没有被覆盖
-say en Every change gets the next number, called a **revision**. All keys share one counter, which starts at 1. Select `hello` to see its history.
-say zh 每次修改都会得到一个递增的版本号，叫作 **revision**，所有 key 共用，从 1 开始。点一下 `hello`，看看它的历史。
+say en Every change gets the next number, called a **revision**. All keys share one counter, which starts at 1. Select `hello` to see what changed.
+say zh 每次修改都会得到一个递增的版本号，叫作 **revision**，所有 key 共用，从 1 开始。点一下 `hello`，看看改了什么。
 highlight old hello
 label en old value, still kept
 label zh 旧值仍然保留

@@ -7,9 +7,10 @@ use ui_base::{
     components::{Button, Size},
     i18n::Strings,
 };
-use ui_host::host::Host;
+use ui_host::{host::Host, visible_shells::active_shell_name};
 
-/// If a shell's member is down, returns its name and a button that moves its shells to the leader.
+/// If the next command would go to a member that is down, returns its name and a button that moves its
+/// shells to the leader.
 pub fn render_reconnect_button(host: &Host, words: &Strings) -> Option<(String, Html)> {
     let (host, cluster, mut shells) = (host.clone(), host.cluster(), host.read(Session::shells));
     let leader = cluster
@@ -23,8 +24,13 @@ pub fn render_reconnect_button(host: &Host, words: &Strings) -> Option<(String, 
             .iter()
             .any(|job| job.shell == shell.name && !job.is_background)
     });
+    let active = active_shell_name(&host);
+    let can_type_in_active = shells.iter().any(|shell| shell.name == active);
     let down = cluster.members.iter().find(|member| {
-        member.power == Power::Down && shells.iter().any(|shell| shell.endpoint == member.client)
+        member.power == Power::Down
+            && shells.iter().any(|shell| {
+                shell.endpoint == member.client && (shell.name == active || !can_type_in_active)
+            })
     })?;
     shells.retain(|shell| shell.endpoint == down.client);
     let endpoint = leader.client.clone();

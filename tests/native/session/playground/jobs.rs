@@ -124,3 +124,22 @@ fn a_stream_overrides_the_endpoints_that_its_shell_exports() {
     advance(&mut session, Micros::from_ms(300));
     assert!(!session.jobs()[0].has_one_endpoint, "{command:?}");
 }
+
+#[test]
+fn watch_whose_only_member_died_resumes_on_all_endpoints() {
+    let mut session = ready_session();
+    enter(&mut session, "etcdctl watch a");
+    run(
+        &mut session,
+        "etcdctl put a seen; sleep 1; sim kill infra1; sleep 4",
+    );
+    stdout_of(
+        &mut session,
+        "etcdctl put a missed --endpoints=127.0.0.1:22379",
+    );
+    let watch = Subject::of_watch(&model(&session, 9).activity.watches[0]);
+    assert_eq!(
+        act(&mut session, &watch, &ActionKind::WatchOnAllEndpoints),
+        "PUT\na\nmissed\n"
+    );
+}

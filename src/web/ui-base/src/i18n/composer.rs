@@ -16,7 +16,6 @@ texts! {
     unchanged: &'static str = "unchanged", "没被改过";
     missing: &'static str = "does not exist", "不存在";
     instead_of_redis: &'static str = "instead of the Redis command", "代替刚才的 Redis 命令";
-    all_members: &'static str = "all members", "全部成员";
 
     punctuation: &'static str =
         "This needs ASCII punctuation, not full-width or curly.",
@@ -27,5 +26,6 @@ texts! {
         "JSON 外面没有引号，存进去会变样。";
     comparison: &'static str = "etcdctl cannot read this comparison.", "etcdctl 读不懂这个比较条件。";
     repair: &'static str = "Fix it", "改正";
+    repair_and_run: &'static str = "Fix and run", "改正并运行";
     run_as_typed: &'static str = "Run as typed", "按原样运行";
 }

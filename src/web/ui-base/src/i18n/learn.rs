@@ -86,10 +86,6 @@ texts! {
     saved: &'static str = "saved", "已保存";
     timed_out: &'static str = "timed out", "请求超时";
     crashed: &'static str = "crashed", "已崩溃";
-    /// Describes a log entry. Takes its index and a description of its operation.
-    log_entry: fn(u64, &str) -> String =
-        |index, action| format!("Log entry {index}: {action}"),
-        |index, action| format!("日志条目 {index}：{action}");
     dropped: fn(&str) -> String =
         |command| format!("Dropped without being committed: {command}"),
         |command| format!("未提交就被丢弃：{command}");

@@ -284,38 +284,28 @@ impl ClusterRenderer<'_> {
     /// Renders the area under a member: its latest write, and the last entry that it dropped.
     pub(super) fn render_member_log(&self, index: usize, member: &Member) -> Html {
         let (font, row) = (self.layout.font_size, self.layout.log_row_center(index));
-        let tagged = |kind: &str, index: Index, title: String, shape: Html| {
-            html! { <g data-testid={format!("{kind}-{}-{}", member.name, index.0)}><title>{ title }</title>{ shape }</g> }
+        let mut parts = Vec::from_iter(self.render_member_label(index).map(|(label, _)| label));
+        // In a lesson, the log's own picture has the test IDs.
+        let test_id = |kind: &str, entry: Index| {
+            self.staging
+                .is_none()
+                .then(|| format!("{kind}-{}-{}", member.name, entry.0))
         };
-        let mut parts = Vec::from_iter(self.render_member_label(index).map(|(label, _)| {
-            // In a lesson, the log's own picture has the entries.
-            match self
-                .last_write_to_display(index)
-                .filter(|_| self.staging.is_none())
-            {
-                Some(entry) => tagged(
-                    "entry",
-                    entry.index,
-                    (self.words.log_entry)(entry.index.0, &self.entry_label_and_tint(entry).0),
-                    label,
-                ),
-                None => label,
-            }
-        }));
         let dropped = last_dropped_entry(self.pane, index, self.staging.is_some());
         if let Some(entry) = dropped.filter(|_| row.y + font / 2.0 <= self.layout.size.h) {
             let command = entry.asked.trim_start_matches("etcdctl ");
-            let text = |text| svg::text("learn-dropped middle", row, font, text);
-            parts.push(match self.staging {
-                Some(_) => text(command.to_owned()),
-                None => tagged(
-                    "dropped",
-                    entry.index,
-                    (self.words.dropped)(&entry.asked),
-                    text(elide_middle(command, 16)),
-                ),
+            let command = self
+                .staging
+                .map_or_else(|| elide_middle(command, 16), |_| command.to_owned());
+            parts.push(html! {
+                <g data-testid={test_id("dropped", entry.index)}>
+                    <title>{ (self.words.dropped)(&entry.asked) }</title>{ svg::text("learn-dropped middle", row, font, command) }
+                </g>
             });
         }
-        svg::group("learn-below", parts)
+        let entry = self
+            .last_write_to_display(index)
+            .and_then(|entry| test_id("entry", entry.index));
+        html! { <g class="learn-below" data-testid={entry}>{ for parts }</g> }
     }
 }

@@ -267,7 +267,9 @@ impl ClusterRenderer<'_> {
             render_client_body(self.layout, at, self.client_labels[index].clone(), member);
         let note = match has_crashed {
             true => Some(self.words.crashed),
-            false => actor.has_timed_out.then_some(self.words.timed_out),
+            // Among many clients, the note would run into another one.
+            false => (actor.has_timed_out && (self.staging.is_some() || self.actors.len() <= 2))
+                .then_some(self.words.timed_out),
         };
         let below = Point::new(at.x.max(font * 3.0), at.y + font * 1.9);
         parts.extend(note.map(|note| svg::text("learn-trouble middle", below, font, note)));

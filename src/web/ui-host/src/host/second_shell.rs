@@ -57,6 +57,33 @@ impl Host {
         shell
     }
 
+    /// Returns what [`Self::shell_for_typed_input`] would, without opening a shell. Returns `None` if
+    /// that shell would first get another endpoint or `$LEASE`.
+    pub fn shell_for_preview(&self, name: &str, text: &str) -> Option<String> {
+        let shells = self.read(Session::shells);
+        if !self.clock().is_learn_view
+            || !shells
+                .iter()
+                .any(|shell| shell.name == name && self.is_occupied(shell))
+        {
+            return Some(name.to_owned());
+        }
+        let idle = shells
+            .into_iter()
+            .find(|shell| shell.state == ShellState::Idle && shell.name.starts_with("shell "));
+        let new = || {
+            self.read(|session| {
+                session
+                    .fallback_for_new_shell()
+                    .is_none()
+                    .then(|| session.free_shell_name())
+            })
+        };
+        idle.map(|shell| shell.name)
+            .or_else(new)
+            .filter(|_| !text.contains("$LEASE"))
+    }
+
     /// Returns the shell at whose prompt to put a command, which is `active` if that can run it. In
     /// the Learn view, a shell that is occupied passes the command on when it is entered.
     pub fn shell_for_proposal(&self, active: &str) -> String {

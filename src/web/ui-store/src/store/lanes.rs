@@ -206,6 +206,8 @@ impl StoreDiagram<'_> {
                 let target = centered_rect(start - 4.0, end + 4.0, y, layout.lane_height.min(28.0));
                 let class = if self.is_selected(row, None) {
                     "store-target selected"
+                } else if !group.is_open && self.will_read_from(&row.key) {
+                    "store-target will-read"
                 } else {
                     "store-target"
                 };

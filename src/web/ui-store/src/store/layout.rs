@@ -1,7 +1,10 @@
 //! Computes the positions in the store diagram. Left of the *now* line, the x axis shows revisions.
 //! Right of it, the x axis shows the time until a lease expires.
 
-use session::{model::StoreModel, view::EntryAction};
+use session::{
+    model::{Renewal, StoreModel},
+    view::EntryAction,
+};
 use ui_base::{
     drawing::geometry::{Size, text},
     i18n::store::Store as Words,
@@ -185,6 +188,15 @@ impl StoreLayout {
                 .any(|label| label.field_width().is_some());
         let max_pitch = match (options.has_compact_rows, is_narrow) {
             (true, true) => MIN_PITCH_FOR_NAMES_ABOVE + 4.0,
+            // The name of the job that renews a lease goes above its bar.
+            (true, false)
+                if view
+                    .leases
+                    .iter()
+                    .any(|lease| lease.renewal == Renewal::Active) =>
+            {
+                68.0
+            }
             (true, false) => 38.0,
             (false, true) => 84.0,
             (false, false) if has_fields => 48.0,
@@ -275,7 +287,11 @@ impl StoreLayout {
         self.has_names_above = self.is_narrow && even + squeeze >= MIN_PITCH_FOR_NAMES_ABOVE;
         let watch_pitch = even.clamp(
             WATCH_PITCH.0,
-            if is_compact { max_pitch } else { WATCH_PITCH.1 },
+            if is_compact {
+                max_pitch.min(50.0)
+            } else {
+                WATCH_PITCH.1
+            },
         );
         let available = (self.size.h - 8.0 - lanes * watch_pitch) / rows.max(1.0);
         let name_above = if self.has_names_above { 16.0 } else { 0.0 };
@@ -283,11 +299,16 @@ impl StoreLayout {
         let row_height = pitch - name_above;
         self.pitch = pitch;
         self.lane_height = (row_height * 0.8).min(12.0 + row_height * 0.54);
-        self.lane_height = self
-            .lane_height
-            .min(if self.is_narrow { 44.0 } else { 72.0 });
+        self.lane_height = self.lane_height.min(if is_compact {
+            30.0
+        } else if self.is_narrow {
+            44.0
+        } else {
+            72.0
+        });
         self.font = (self.lane_height * if is_compact { 0.46 } else { 0.4 }).clamp(12.5, 26.0);
-        self.watch_height = ((watch_pitch - name_above) * 0.8).min(42.0);
+        self.watch_height =
+            ((watch_pitch - name_above) * 0.8).min(if is_compact { 30.0 } else { 42.0 });
         let total = rows * pitch + lanes * watch_pitch;
         self.size.h = self.size.h.max((total + 8.0).floor());
 

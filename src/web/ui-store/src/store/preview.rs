@@ -62,7 +62,7 @@ pub(super) fn use_preview(props: &StoreContentProps, is_offered: bool) -> Option
                 .as_ref()
                 .filter(|_| !host.serves_external_clients())?;
             host.read(|session| {
-                Preview::new(session, shell, line)
+                Preview::new(session, &host.shell_for_preview(shell, line)?, line)
                     .filter(|_| props.member == session.best_informed_member())
                     .map(Rc::new)
             })
@@ -212,6 +212,15 @@ impl StoreDiagram<'_> {
             Effect::Compact(revision) => (value.end?.0 <= *revision).then_some("doomed"),
             _ => None,
         }
+    }
+
+    pub(super) fn will_read_from(&self, prefix: &Bytes) -> bool {
+        let Some(Effect::Read(versions)) = self.previewed_effect() else {
+            return false;
+        };
+        versions
+            .get(versions.partition_point(|(key, _)| key < prefix))
+            .is_some_and(|(key, _)| key.starts_with(prefix))
     }
 
     /// Returns the y coordinate of the first row that the previewed command affects.

@@ -6,8 +6,8 @@
 use yew::prelude::*;
 
 use super::{
-    assist::CompletionPopup, completion::new_completion, completion_notes::localize_note,
-    events::PromptEvents, listbox, memory::PromptMemory, pasting::LONG_LINE_BYTES,
+    assist::CompletionPopup, completion_notes::localize_note, events::PromptEvents, listbox,
+    memory::PromptMemory, pasting::LONG_LINE_BYTES,
 };
 use crate::keyboard::is_touch_screen;
 use session::{
@@ -31,11 +31,12 @@ const VERBS: [&str; 8] = [
 /// These come first, in this order.
 const EVERYDAY_FLAGS: [&str; 5] = ["--prefix", "--rev=", "--lease=", "--keys-only", "--prev-kv"];
 
-/// Returns the finished words after `etcdctl`, or nothing in the middle of a word.
+/// Returns the finished words other than `etcdctl` and its endpoints, or nothing in the middle of a word.
 fn finished_words(before: &str) -> Vec<&str> {
-    let words = simple_command_words(before)
+    let mut words = simple_command_words(before)
         .filter(|_| before.ends_with(' '))
         .unwrap_or_default();
+    words.retain(|word| !word.starts_with("--endpoints="));
     words.strip_prefix(&["etcdctl"]).unwrap_or(&words).to_vec()
 }
 
@@ -57,11 +58,34 @@ impl PromptEvents {
         })
     }
 
+    /// Gives a watch or keep-alive that has just been chosen every endpoint, so that it outlives its member.
+    fn with_all_endpoints(&self, before: &str) -> String {
+        let is_stream = before.ends_with("watch ") || before.ends_with("keep-alive ");
+        let endpoints = self.props.host.read(|session| {
+            // etcdctl rejects the flag if the variable is set too. A lesson or puzzle chooses its own members.
+            let is_wanted = is_stream
+                && matches!(
+                    finished_words(before)[..],
+                    ["watch"] | ["lease", "keep-alive"]
+                )
+                && !before.contains("--endpoints")
+                && session
+                    .variable(&self.props.shell, "ETCDCTL_ENDPOINTS")
+                    .is_none()
+                && !session.is_guided()
+                && !self.props.host.is_display_only();
+            is_wanted.then(|| format!("--endpoints={} ", inspect::all_endpoints(session).join(",")))
+        });
+        before.to_owned() + &endpoints.unwrap_or_default()
+    }
+
     fn render_insertion(&self, text: &str, note: &str, (before, after): (String, String)) -> Html {
         render_chip(
             text,
             note,
-            self.on_choice(move |events| events.set_text(&before, &after)),
+            self.on_choice(move |events| {
+                events.set_text(&events.with_all_endpoints(&before), &after)
+            }),
         )
     }
 
@@ -116,25 +140,6 @@ impl PromptEvents {
                 .starts_with('-')
                 .then(|| rank.unwrap_or(usize::MAX))
         });
-        // etcdctl rejects the flag if the variable is set too.
-        let has_endpoints = || {
-            before.contains("--endpoints")
-                || self
-                    .props
-                    .host
-                    .read(|session| session.variable(&self.props.shell, "ETCDCTL_ENDPOINTS"))
-                    .is_some()
-        };
-        if matches!(words, ["watch", _, ..] | ["lease", "keep-alive", _, ..]) && !has_endpoints() {
-            let flag = format!(
-                "--endpoints={}",
-                self.props.host.read(inspect::all_endpoints).join(",")
-            );
-            popup.items.insert(
-                popup.items.len().min(1),
-                new_completion(&flag, self.props.words.composer.all_members),
-            );
-        }
         Some(popup)
     }
 

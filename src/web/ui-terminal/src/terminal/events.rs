@@ -57,7 +57,8 @@ impl PromptEvents {
                 .unwrap_or_default();
             repair = self.find_repair(&text);
             if self.props.id == "command" {
-                let is_command = repair.is_none() && self.props.kind == ShellKind::Etcdctl;
+                let text = repair.clone().map_or(text, |repair| repair.text);
+                let is_command = self.props.kind == ShellKind::Etcdctl;
                 UiCommand::PreviewDraft(if is_command { text } else { String::new() }).send();
             }
         }
@@ -380,7 +381,8 @@ impl PromptEvents {
         }
     }
 
-    /// Handles Enter by running the command line. At an empty prompt, it runs the suggested first
+    /// Handles Enter by running the command line, or its repair. At an empty prompt,
+    /// it runs the suggested first
     /// command, retries the last command on another member, or resumes a paused simulation until
     /// the pending command completes.
     pub(super) fn submit(&self) -> bool {
@@ -391,6 +393,7 @@ impl PromptEvents {
             return true;
         }
         let text = self.field.text();
+        let is_in_form = browser::element_exists(".txn :focus");
         // The props can be a frame behind a command that has just begun to read.
         let reading = self
             .props
@@ -411,9 +414,13 @@ impl PromptEvents {
             }
             return true;
         }
-        if !self.apply_repair() && !self.run_blocking_suggestion_in_other_shell() {
+        if !self.run_blocking_suggestion_in_other_shell() {
             self.field.set_text("", "");
-            self.run_text(&text);
+            self.run_text(&self.find_repair(&text).map_or(text, |repair| repair.text));
+            // The fields are about to go, and a phone's keyboard would close with them.
+            if is_in_form {
+                self.field.take_focus();
+            }
         }
         true
     }

@@ -118,6 +118,13 @@ pub fn Terminal(pane: &PanelProps) -> Html {
     let on_select = Callback::from(|name| _ = UiCommand::SelectShell(name).send());
     let row = TabBar {
         tabs: Tab::for_shells(&titled, &unread, pane.words),
+        stalled: pane
+            .host
+            .read(Session::jobs)
+            .into_iter()
+            .filter(|job| job.is_stalled)
+            .map(|job| job.shell)
+            .collect(),
         active: &active.name,
         split_shell: other.map(|shell| shell.name.as_str()),
         strings: pane.words,

@@ -1,4 +1,4 @@
-//! Stops a mistyped command at the prompt, and offers its repair. The session sees only what then runs.
+//! Offers the repair of a mistyped command at the prompt. The session sees only what then runs.
 
 use yew::prelude::*;
 
@@ -35,17 +35,6 @@ impl PromptEvents {
         })
     }
 
-    /// Replaces the prompt's text with its repair. Returns `false` if it needs none.
-    pub(super) fn apply_repair(&self) -> bool {
-        let Some(repair) = self.find_repair(&self.field.text()) else {
-            return false;
-        };
-        self.aid.borrow_mut().popup = None;
-        self.set_text(&repair.text, "");
-        self.field.focus();
-        true
-    }
-
     pub(super) fn render_repair(&self) -> Option<Html> {
         let (repair, strings) = (
             self.aid.borrow().repair.clone()?,
@@ -66,8 +55,8 @@ impl PromptEvents {
         Some(html! {
             <div class="repair" data-testid="repair" onmousedown={|event: MouseEvent| event.prevent_default()}>
                 <p>{ reason }<Announcement text={reason} /></p>
-                <Button size={Size::Small} shortcut="Enter" title={repair.text} onclick={self.callback(|events, _| _ = events.apply_repair())}>
-                    { strings.repair }<kbd aria-hidden="true">{ "Enter" }</kbd>
+                <Button size={Size::Small} shortcut="Enter" title={repair.text} onclick={self.callback(|events, _| _ = events.submit())}>
+                    { strings.repair_and_run }<kbd aria-hidden="true">{ "Enter" }</kbd>
                 </Button>
                 <Button size={Size::Small} variant={Variant::Quiet} onclick={run}>{ strings.run_as_typed }</Button>
             </div>

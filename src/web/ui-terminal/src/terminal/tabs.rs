@@ -74,6 +74,8 @@ pub(super) struct TabBar<'a> {
     pub tabs: Vec<Tab>,
     /// The name of the selected shell.
     pub active: &'a str,
+    /// The shells whose job gets no answers.
+    pub stalled: Vec<String>,
     /// The name of the second shell in split view.
     pub split_shell: Option<&'a str>,
     pub strings: &'static Strings,
@@ -130,7 +132,7 @@ fn render_tab_button(bar: &TabBar<'_>, tab: &Tab) -> Html {
                 <small class="tab-new">{ (bar.strings.terminal.new_events)(tab.unread_events) }</small>
             }
             <i class="dot" data-state={tab.state_css_name()}
-                data-serves={tab.is_serving.then_some("true")} />
+                data-serves={tab.is_serving.then_some("true")} data-stalled={bar.stalled.contains(&tab.name).then_some("true")} />
         </button>
     }
 }

@@ -11,13 +11,22 @@ use super::{
     field::PromptField,
 };
 use inspect::transaction::{Transaction, clean_section};
-use units::golang::quote;
+use units::{Arrange as _, golang::quote};
 
 const KEYWORDS: [&str; 3] = ["if", "then", "else"];
 const PLACEHOLDERS: [&str; 3] = ["mod(\"KEY\") = \"REVISION\"", "put KEY VALUE", "get KEY"];
 const KEYS_MAX: usize = 20;
+const SEARCHED_KEYS_MAX: usize = 1_000;
 /// A longer value is not offered in a comparison.
 const VALUE_BYTES_MAX: usize = 24;
+
+/// Returns the keys that start with `prefix`, each with its `mod_revision`, latest first.
+fn recent_keys(session: &session::Session, prefix: &str) -> Vec<(bytes::Bytes, u64)> {
+    let mut keys = session.keys(prefix.as_bytes(), SEARCHED_KEYS_MAX);
+    keys.arrange_by_key(|(_, revision)| u64::MAX - revision);
+    keys.truncate(KEYS_MAX);
+    keys
+}
 
 /// Returns the fields, if the prompt holds a transaction.
 #[hook]
@@ -107,7 +116,7 @@ impl PromptEvents {
     fn true_comparisons(&self, prefix: &str) -> Vec<(String, &'static str)> {
         let (strings, mut comparisons) = (&self.props.words.composer, Vec::new());
         self.props.host.read(|session| {
-            let keys = session.keys(prefix.as_bytes(), KEYS_MAX);
+            let keys = recent_keys(session, prefix);
             for (key, revision) in &keys {
                 comparisons.push((
                     format!("mod({}) = \"{revision}\"", quote(key)),
@@ -173,9 +182,7 @@ impl PromptEvents {
                 .lines()
                 .filter_map(|line| Some(line.split_once('(')?.1.split_once(") ")?.0.to_owned()));
             let (keys, mut seen) = (
-                self.props
-                    .host
-                    .read(|session| session.keys(prefix.as_bytes(), KEYS_MAX)),
+                self.props.host.read(|session| recent_keys(session, prefix)),
                 Vec::new(),
             );
             for key in compared

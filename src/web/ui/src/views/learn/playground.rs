@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::{scenes, suggestions::render_suggestions};
 use crate::views::time_bar::describe_undo;
 use ui_base::{
-    components::{Button, Size},
+    components::{Button, Size, Variant},
     drawing::prose::render_prose,
     platform::announce::Announcement,
 };
@@ -87,9 +87,12 @@ pub(super) fn PlaygroundPanel(pane: &PanelProps) -> Html {
         let is_narrated = is_narrated.clone();
         Callback::from(move |_| is_narrated.set(!*is_narrated))
     };
+    let narration = html! {
+        <Button variant={Variant::Quiet} size={Size::Small} act="narration" is_expanded={*is_narrated} onclick={toggle_narration.clone()}>{ strings.narration }</Button>
+    };
     html! {
         <section class="learn-guide" aria-label={strings.playground}>
-            { scenes::render_scenes_menu(pane) }
+            { scenes::render_scenes_menu(pane, narration) }
             <div class="guide__body">
                 <h1 class="text-title">{ scene.map_or(strings.playground, |[title, _]| title) }</h1>
                 <p data-testid="playground-note" data-kind={kind}>
@@ -100,7 +103,6 @@ pub(super) fn PlaygroundPanel(pane: &PanelProps) -> Html {
             <Announcement text={kind.map(|_| text.replace('`', "")).unwrap_or_default()} />
             <div class="learn-suggestions" role="group" aria-label={strings.suggestions}>
                 { render_suggestions(pane, &on_notice) }
-                <Button size={Size::Small} act="narration" is_expanded={*is_narrated} onclick={toggle_narration.clone()}>{ strings.narration }</Button>
             </div>
             if *is_narrated { { render_recent_events(pane, toggle_narration) } }
         </section>

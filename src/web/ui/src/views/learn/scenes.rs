@@ -69,7 +69,7 @@ pub(super) fn SceneCards(pane: &PanelProps) -> Html {
 }
 
 /// Renders the top of the playground's guide.
-pub(super) fn render_scenes_menu(pane: &PanelProps) -> Html {
+pub(super) fn render_scenes_menu(pane: &PanelProps, narration: Html) -> Html {
     let (strings, host) = (&pane.words.scenes, &pane.host);
     let reset = |members| {
         switch_handler(host, move |host| {
@@ -104,7 +104,7 @@ pub(super) fn render_scenes_menu(pane: &PanelProps) -> Html {
             </Menu>
         </>
     };
-    let position = html! { <Button variant={Variant::Quiet} size={Size::Small} onclick={reset(None)}>{ pane.words.learn.start_over }</Button> };
+    let position = html! { <>{ narration }<Button variant={Variant::Quiet} size={Size::Small} onclick={reset(None)}>{ pane.words.learn.start_over }</Button></> };
     Top {
         label,
         position,
