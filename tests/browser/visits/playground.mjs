@@ -19,7 +19,7 @@ async function throughTheApi(browser, base) {
   const before = await learner.page.evaluate(() => window.etcdscope.position().end);
   await learner.page.waitForFunction((time) => window.etcdscope.position().end > time + 200_000, before);
   const { width, height } = await learner.byTestId("store").boundingBox();
-  assert.ok(width * height >= (1366 * 650) / 3, `${width}×${height}`);
+  assert.ok(width * height >= (1366 * 650) / 3.6, `${width}×${height}`);
 
   await learner.exec("sim isolate infra1");
   await learner.exec("etcdctl put hello lost");

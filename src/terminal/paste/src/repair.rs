@@ -1,7 +1,7 @@
 //! Finds typing mistakes that change what a command does, and returns the command that was meant.
 //!
-//! Unlike `normalize`, which cleans up text from a web page, a repair touches only syntax. It never
-//! changes the characters of a key or a value, and leaves alone whatever is ambiguous.
+//! Unlike `normalize`, which cleans up text from a web page, a repair touches only syntax. Quotes
+//! around a whole word count as syntax. Text that the shell might expand is ambiguous, and is left alone.
 
 use ctl::table::Program;
 use units::{Release, golang};
@@ -48,11 +48,16 @@ pub fn repair_command(text: &str) -> Option<Repair> {
             .split_whitespace()
             .next()?
             .trim_matches(['\'', '"', '-']);
-        let mut has_ended = false;
+        let (is_literal, mut has_ended) = (line.trim_end().ends_with(['\'', '"']), false);
         for line in input.split('\n').skip(1) {
             has_ended |= line.trim() == delimiter;
             repairer.out.push('\n');
-            match repair_transaction_line(line).filter(|_| !has_ended) {
+            let repair = if is_literal {
+                repair_literal_line(line)
+            } else {
+                repair_transaction_line(line)
+            };
+            match repair.filter(|_| !has_ended) {
                 Some(repair) => repairer.push(line, &repair.text, repair.kind),
                 None => repairer.out.push_str(line),
             }
@@ -63,11 +68,24 @@ pub fn repair_command(text: &str) -> Option<Repair> {
 
 /// Repairs one comparison or request in the input of `etcdctl txn`.
 pub fn repair_transaction_line(line: &str) -> Option<Repair> {
+    // The shell interprets these in a here-document, unless its delimiter is quoted.
+    repair_literal_line(line).filter(|_| !line.contains(['$', '\\', '`']))
+}
+
+fn repair_literal_line(line: &str) -> Option<Repair> {
     let mut repairer = Repairer {
         is_in_transaction: true,
         ..Repairer::default()
     };
     match rewrite_comparison(line.trim()) {
+        Some(text)
+            if text
+                .split(' ')
+                .filter(|word| !word.is_empty())
+                .eq(line.split_ascii_whitespace()) =>
+        {
+            return None;
+        }
         Some(text) => repairer.push(line.trim(), &text, RepairKind::Comparison),
         None => repairer.repair_words(line)?,
     }
@@ -136,7 +154,13 @@ impl Repairer {
     }
 
     fn take_spaces<'a>(&mut self, text: &'a str) -> &'a str {
-        let rest = text.trim_start_matches([' ', '\t', '\u{3000}', '\u{a0}']);
+        // After an ordinary space, wide ones are the indent of a value.
+        let kinds = if text.starts_with([' ', '\t']) {
+            &[' ', '\t'][..]
+        } else {
+            &['\u{3000}', '\u{a0}', ' ']
+        };
+        let rest = text.trim_start_matches(kinds);
         let spaces = &text[..text.len() - rest.len()];
         self.push(
             spaces,
@@ -170,16 +194,20 @@ impl Repairer {
         }
         // A wide space can be part of a key or value, unless the user separates all words with it.
         let (splits_at_wide_space, mut has_flags) = (!text.contains(' '), true);
+        let arguments_length = rest.len();
         while !rest.is_empty() && !rest.starts_with('#') {
             let length = if let Some((length, meant, kind)) = self.rewrite_value(rest) {
                 self.push(&rest[..length], &meant, kind);
                 length
             } else {
                 let word = &rest[..word_length(rest, splits_at_wide_space)];
-                let flag = rewrite_flag(word).filter(|_| has_flags);
+                // A Chinese input method types these for a slash. Only a key that starts with one is taken for a path.
+                let path = (rest.len() == arguments_length && word.starts_with(['／', '、']))
+                    .then(|| word.replace(&word[..3], "/"));
+                let meant = rewrite_flag(word).filter(|_| has_flags).or(path);
                 self.push(
                     word,
-                    flag.as_deref().unwrap_or(word),
+                    meant.as_deref().unwrap_or(word),
                     RepairKind::Punctuation,
                 );
                 has_flags &= word != "--";
@@ -204,8 +232,9 @@ impl Repairer {
             Some((length, json)) => (length, json, RepairKind::UnquotedJson),
             None => {
                 let (length, inner) = read_quoted(text)?;
-                let json = read_json(inner)
-                    .filter(|(length, json)| *length == inner.len() && json != inner);
+                let json = read_json(inner).filter(|(length, json)| {
+                    *length == inner.len() && json != inner && json.contains(':')
+                });
                 let is_valid = text.starts_with('"') || (text.starts_with('\'') && json.is_none());
                 (!is_valid).then_some(())?;
                 (
@@ -219,13 +248,7 @@ impl Repairer {
         let quoted = if self.is_in_transaction {
             golang::quote(value.as_bytes())
         } else if has_variable(&value) && !text.starts_with(SINGLE_QUOTES) {
-            format!(
-                "\"{}\"",
-                value
-                    .replace('\\', "\\\\")
-                    .replace('"', "\\\"")
-                    .replace('`', "\\`")
-            )
+            return None;
         } else {
             format!("'{}'", value.replace('\'', r"'\''"))
         };
@@ -254,7 +277,7 @@ fn find_unescaped(text: &str, quotes: &[char]) -> Option<usize> {
 fn has_variable(text: &str) -> bool {
     text.split('$')
         .skip(1)
-        .any(|name| name.starts_with(|ch: char| ch.is_ascii_alphabetic() || ch == '{'))
+        .any(|name| name.starts_with(|ch: char| ch.is_ascii_alphabetic() || "_{(".contains(ch)))
 }
 
 fn is_word_end(rest: &str) -> bool {
@@ -352,9 +375,7 @@ fn rewrite_flag(word: &str) -> Option<String> {
         .into_iter()
         .flat_map(Program::commands);
     let mut flags = commands.flat_map(ctl::table::Command::all_flags);
-    let flag = flags.find(|flag| {
-        flag.long == name || flag.short.is_some_and(|short| name.as_bytes() == [short])
-    })?;
+    let flag = flags.find(|flag| flag.long == name || (name == "w" && flag.short == Some(b'w')))?;
     let dashes = if flag.long == name { "--" } else { "-" };
     Some(match value {
         None => format!("{dashes}{name}"),

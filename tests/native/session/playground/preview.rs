@@ -184,6 +184,8 @@ fn preview_agrees_with_running_the_command_and_changes_nothing() {
             assert_eq!((session.hash(), session.script()), state);
             match preview {
                 Some(preview) => _ = kinds.insert(check(&mut session, &line, &preview)),
+                // A transaction has no timeout, so it waits for its member forever.
+                None if line.contains("txn") && !session.can_serve_requests(0) => {}
                 None => missing.push(line),
             }
         }
@@ -220,7 +222,11 @@ fn preview_counts_every_key_of_a_long_response() {
 #[test]
 fn only_one_complete_request_is_previewed() {
     let mut session = ready_session();
-    run(&mut session, "del() { etcdctl put a 1; }; alias e=etcdctl");
+    submit(
+        &mut session,
+        SHELL,
+        "del() { etcdctl put a 1; }; alias e=etcdctl",
+    );
     for line in [
         "put a",
         "put a 'b",

@@ -60,10 +60,10 @@ fn syntax_is_repaired() {
             "get hello ——rev＝２ －w json | cat",
             "get hello --rev=2 -w json | cat",
         ),
+        ("put 、a、b 、c／d", "put /a/b 、c／d"),
         ("put\u{3000}城市\u{3000}北京", "put 城市 北京"),
         ("put a '{“b”：“甲，乙”}'", r#"put a '{"b":"甲，乙"}'"#),
         ("put a “他说“好” 了”", "put a '他说“好” 了'"),
-        (r#"put a {"id":$ID}"#, r#"put a "{\"id\":$ID}""#),
     ] {
         assert_eq!(
             repair_command(typed).map(|repair| repair.text).as_deref(),
@@ -91,6 +91,12 @@ fn text_and_valid_commands_are_left_alone() {
         r#"get {"a","b"}"#,
         "put a 1 # “b”",
         "GET a",
+        r#"put a {"$ref":1}"#,
+        "put a “$(date)”",
+        "put a '[“重要”]'",
+        "put a \u{3000}正文",
+        "put a –i",
+        "txn <<EOF\nmod(\"a\")  >  \"0\"\nvalue(\"a\") = $V\n\nput a {\"b\": \"\\n\"}\n\n\nEOF",
         "echo “a”",
         "put a <<EOF\n“b”\nEOF",
         "txn <<EOF\nvalue(\"a）=b\") = \"（c）\"\n\nput a {\"b\":1}\n\n\nEOF",
@@ -113,12 +119,13 @@ fn hints_after_the_command_preserve_json_and_comparisons() {
     ] {
         let mut session = ready_session();
         let line = session.next_line_number(SHELL);
-        run(&mut session, typed);
+        submit(&mut session, SHELL, typed);
+        advance(&mut session, Micros::from_secs(1));
         let suggested = session
             .hint(SHELL, line)
             .and_then(|hint| hint.line)
             .unwrap_or_default();
-        assert!(suggested.contains(expected), "{suggested}");
+        assert!(suggested.contains(expected), "{typed}: {suggested}");
     }
 }
 

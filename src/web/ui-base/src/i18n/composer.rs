@@ -13,6 +13,7 @@ texts! {
     type_key: &'static str = "Type a key", "请输入 key";
     type_value: &'static str = "Type a value", "请输入值";
     seconds: &'static str = "seconds", "秒";
+    all_members: &'static str = "reconnect if a member is killed", "成员宕机时自动改连";
     unchanged: &'static str = "unchanged", "没被改过";
     missing: &'static str = "does not exist", "不存在";
     instead_of_redis: &'static str = "instead of the Redis command", "代替刚才的 Redis 命令";
@@ -24,7 +25,7 @@ texts! {
     unquoted_json: &'static str =
         "Without quotes around it, this JSON is not stored as typed.",
         "JSON 外面没有引号，存进去会变样。";
-    comparison: &'static str = "etcdctl cannot read this comparison.", "etcdctl 读不懂这个比较条件。";
+    comparison: &'static str = "A comparison needs ASCII quotes, brackets and spaces.", "比较条件要用半角的括号、引号和空格。";
     repair: &'static str = "Fix it", "改正";
     repair_and_run: &'static str = "Fix and run", "改正并运行";
     run_as_typed: &'static str = "Run as typed", "按原样运行";

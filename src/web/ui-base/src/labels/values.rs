@@ -44,6 +44,14 @@ fn split_fields(value: &[u8]) -> Vec<&[u8]> {
         .collect()
 }
 
+/// Ignores the spaces after a JSON name.
+fn is_same_field(one: &[u8], other: &[u8]) -> bool {
+    let shared = common_prefix_len(one, other);
+    one == other
+        || (one[..shared].trim_ascii_end().ends_with(b"\":")
+            && one[shared..].trim_ascii_start() == other[shared..].trim_ascii_start())
+}
+
 /// Returns the fields of `value` that `other` does not have, or none if it has only one field.
 pub fn changed_fields(value: &[u8], other: &[u8]) -> Vec<String> {
     let shared = common_prefix_len(value, other);
@@ -55,8 +63,8 @@ pub fn changed_fields(value: &[u8], other: &[u8]) -> Vec<String> {
         fields
     });
     let is_changed = |(index, field): &(usize, &&[u8])| match own.len() == others.len() {
-        true => others[*index] != **field,
-        false => !others.contains(field),
+        true => !is_same_field(others[*index], field),
+        false => !others.iter().any(|other| is_same_field(other, field)),
     };
     let changed = own
         .iter()
@@ -126,13 +134,20 @@ impl ValueLabel {
         fields.extend(removed.iter().map(|old| format!("−{old}")));
         if let [first, more @ ..] = &fields[..] {
             self.choices.truncate(1);
-            self.choices.push(format!("…{}", fields.join(",")));
+            // The name of an object or array has no value of its own, and its fields follow.
+            let separated = fields
+                .iter()
+                .flat_map(|field| [field.as_str(), if field.ends_with(':') { "…" } else { "," }]);
+            self.choices.push(format!(
+                "…{}",
+                String::from_iter(separated).trim_end_matches(',')
+            ));
             self.show_field(
                 first,
                 &if more.is_empty() {
                     String::new()
                 } else {
-                    format!(" +{}", more.len())
+                    format!(" (+{})", more.len())
                 },
             );
         }
@@ -209,6 +224,14 @@ mod tests {
     }
 
     #[test]
+    fn reformatted_json_field_is_not_a_change() {
+        assert_eq!(
+            changed_fields(br#"{"a": 1, "b": 2}"#, br#"{"a":1,"b":3}"#),
+            [r#""b": 2"#]
+        );
+    }
+
+    #[test]
     fn json_that_does_not_fit_shows_its_changed_fields() {
         let values = [
             r#"{"db":"pg-1","pool":20,"debug":false}"#,
@@ -223,14 +246,14 @@ mod tests {
             [
                 r#"…"pool":20"#,
                 r#"…"pool":50"#,
-                r#"…"db":"pg-2" +1"#,
+                r#"…"db":"pg-2" (+1)"#,
                 r#"…−"debug":true"#,
                 "same as rev 2"
             ]
         );
         assert_eq!(
             fit(&[r#"{"a":1,"b":2,"c":3}"#, r#"{"a":9,"b":2}"#], 10)[1],
-            r#"…"a":9 +1"#
+            r#"…"a":9 (+1)"#
         );
         assert_eq!(fit(&values, 8)[..2], ["…pool:20", "…pool:50"]);
     }

@@ -16,7 +16,7 @@ use session::{
 };
 use shell::grammar::simple_command_words;
 use ui_base::platform::browser;
-use units::Arrange as _;
+use units::{Arrange as _, LeaseId};
 
 const VERBS: [&str; 8] = [
     "put",
@@ -43,7 +43,7 @@ fn finished_words(before: &str) -> Vec<&str> {
 pub(super) fn render_chip(text: &str, note: &str, onclick: Callback<MouseEvent>) -> Html {
     html! {
         <button type="button" class="chip" title={note.to_owned()} {onclick}>
-            <span lang="en">{ text }</span>if !note.is_empty() { { " " }<small>{ note }</small> }
+            <span>{ text }</span>if !note.is_empty() { { " " }<small>{ note }</small> }
         </button>
     }
 }
@@ -53,30 +53,38 @@ impl PromptEvents {
         let events = self.clone();
         Callback::from(move |_| {
             choose(&events);
-            events.field.focus();
+            // A put always needs typing, so it opens a phone's keyboard.
+            if events.field.text() == "etcdctl put " {
+                events.field.take_focus();
+            } else {
+                events.field.focus();
+            }
             events.report_typing();
         })
     }
 
-    /// Gives a watch or keep-alive that has just been chosen every endpoint, so that it outlives its member.
-    fn with_all_endpoints(&self, before: &str) -> String {
-        let is_stream = before.ends_with("watch ") || before.ends_with("keep-alive ");
-        let endpoints = self.props.host.read(|session| {
+    /// Returns the flag with which a watch or keep-alive outlives its member, if the command lacks it.
+    fn endpoints_flag(&self, before: &str) -> Option<String> {
+        self.props.host.read(|session| {
             // etcdctl rejects the flag if the variable is set too. A lesson or puzzle chooses its own members.
-            let is_wanted = is_stream
-                && matches!(
-                    finished_words(before)[..],
-                    ["watch"] | ["lease", "keep-alive"]
-                )
-                && !before.contains("--endpoints")
+            let is_wanted = matches!(
+                finished_words(before)[..],
+                ["watch", ..] | ["lease", "keep-alive", ..]
+            ) && !before.contains("--endpoints")
                 && session
                     .variable(&self.props.shell, "ETCDCTL_ENDPOINTS")
                     .is_none()
                 && !session.is_guided()
                 && !self.props.host.is_display_only();
-            is_wanted.then(|| format!("--endpoints={} ", inspect::all_endpoints(session).join(",")))
-        });
-        before.to_owned() + &endpoints.unwrap_or_default()
+            is_wanted.then(|| format!("--endpoints={}", inspect::all_endpoints(session).join(",")))
+        })
+    }
+
+    /// Adds every endpoint to a watch or keep-alive that has just been chosen.
+    fn with_all_endpoints(&self, before: &str) -> String {
+        let is_stream = before.ends_with("watch ") || before.ends_with("keep-alive ");
+        let flag = is_stream.then(|| self.endpoints_flag(before)).flatten();
+        flag.map_or_else(|| before.to_owned(), |flag| format!("{before}{flag} "))
     }
 
     fn render_insertion(&self, text: &str, note: &str, (before, after): (String, String)) -> Html {
@@ -143,6 +151,22 @@ impl PromptEvents {
         Some(popup)
     }
 
+    /// Returns the name that the pictures use for the lease whose ID a choice inserts.
+    fn lease_name(&self, choice: &str) -> Option<String> {
+        let digits =
+            Some(choice.trim_start_matches("--lease=")).filter(|digits| digits.len() == 16)?;
+        let id = LeaseId(i64::from_str_radix(digits, 16).ok()?);
+        self.props.host.read(|session| {
+            session
+                .world()
+                .node(session.best_informed_member())?
+                .state()
+                .lessor
+                .get(id)?;
+            Some((self.props.words.store.lease)(&session.lease_letter(id)))
+        })
+    }
+
     fn render_next_words(&self, before: &str, after: &str) -> Html {
         let (words, strings) = (finished_words(before), &self.props.words.composer);
         let request = match words[..] {
@@ -168,12 +192,23 @@ impl PromptEvents {
             for index in 0..popup.items.len() {
                 popup.selected = index;
                 let item = &popup.items[index];
-                chips.push(self.render_insertion(
-                    &item.text,
-                    &localize_note(&item.note, self.props.words.language),
-                    popup.completed_line(),
-                ));
+                chips.push(
+                    self.render_insertion(
+                        &self
+                            .lease_name(&item.text)
+                            .unwrap_or_else(|| item.text.clone()),
+                        &localize_note(&item.note, self.props.words.language),
+                        popup.completed_line(),
+                    ),
+                );
             }
+        }
+        if let Some(flag) = self.endpoints_flag(before) {
+            let line = (format!("{before}{flag} "), after.to_owned());
+            chips.insert(
+                chips.len().min(1),
+                self.render_insertion("--endpoints=…", strings.all_members, line),
+            );
         }
         chips.into_iter().collect()
     }

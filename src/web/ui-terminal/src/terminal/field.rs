@@ -107,7 +107,7 @@ impl PromptField {
             .is_some_and(|field| field.matches(":focus").unwrap_or(false))
     }
 
-    /// Focuses the field also on a touch screen, for a keyboard that is already open.
+    /// Focuses the field also on a touch screen, which opens its keyboard or keeps it open.
     pub(super) fn take_focus(&self) {
         drop(self.element().map(|field| field.focus()));
     }
