@@ -61,7 +61,7 @@ export class Puzzler extends Learner {
       await this.reach(this.page.locator(".txn textarea").nth(part));
       await this.page.keyboard.insertText(lines.splice(0, lines.indexOf("") + 1).join("\n"));
     }
-    await this.page.keyboard.press("Enter");
+    await this.page.keyboard.press("Control+Enter");
   }
 
   async play(...moves) {

@@ -19,7 +19,7 @@ export function findLayoutProblems(svg) {
   const intersect = (a, b) =>
     a.left + 1 < b.right && b.left + 1 < a.right && a.top + 4 < b.bottom && b.top + 4 < a.bottom;
   const members = find(".learn-member .learn-shape");
-  const outside = find(".member-label text, .learn-client rect, .learn-below > text, [data-testid^=entry-] rect");
+  const outside = find(".member-label text, .learn-client rect, .learn-dropped");
   const labels = [...outside, ...find(".learn-member text, .learn-below > [class^=tint-] rect")];
   const problems = [];
   for (const [index, { name, box }] of members.entries()) {

@@ -50,12 +50,8 @@ async function editsTransaction(browser, base) {
   await student.page.locator(".task-examples summary").click();
   await student.page.locator(".task-examples button", { hasText: "value(" }).click();
   assert.match(await prompt.inputValue(), /^etcdctl txn <<EOF\nvalue[^]*EOF$/);
-  // `fill` would count as a paste, which runs the command.
-  await prompt.evaluate((field, text) => (field.value = text), 'etcdctl txn <<EOF\nvalue("ann") = "100"\n\nput ann 70\nput bob 50\n\n\nEOF');
-  await prompt.evaluate((field) => field.setSelectionRange(...Array(2).fill(field.value.indexOf("\n\n"))));
-  await student.page.keyboard.type('\nvalue("bob") = "20"');
-  await prompt.press("Control+End");
-  await prompt.press("Enter");
+  for (const name of ["else", "then", "if"]) await student.page.getByRole("textbox", { name, exact: true }).fill("");
+  await student.page.keyboard.type('value("ann") = "100"\nvalue("bob") = "20"\n\nput ann 70\nput bob 50\n\n');
   await student.byTestId("task-solved").waitFor();
   await student.leave();
 }

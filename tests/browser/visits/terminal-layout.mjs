@@ -188,7 +188,7 @@ async function tabStaysInNonEmptyPrompt(visitor) {
       assert.ok(await hasFocus(), `${key} left "${text}"`);
     }
   }
-  await visitor.page.locator(".shell").getByText("Press Shift+Tab or F6 to leave the prompt.").waitFor();
+  await visitor.page.locator(".terminal").getByText("Press Shift+Tab or F6 to leave the prompt.").waitFor();
   for (const [text, key] of [
     ["etcdctl ", "Shift+Tab"],
     ["etcdctl ", "F6"],

@@ -194,7 +194,7 @@ async function accessible(browser, base, lang, theme) {
     while ((await learner.stage()) < stage) await learner.skipStage();
     assert.deepEqual(await violations(learner.page), [], `stage ${stage}`);
   }
-  await learner.byTestId("tour-button").click();
+  await learner.page.locator(".tour-more button").first().click();
   await learner.byTestId("track-core").waitFor();
   await learner.tab(lang === "zh" ? "自由练习" : "Playground").click();
   await learner.page.getByRole("switch").click();

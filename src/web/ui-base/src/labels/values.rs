@@ -242,7 +242,7 @@ mod tests {
         ];
         assert_eq!(fit(&values, 40), values);
         assert_eq!(
-            fit(&values, 16),
+            fit(&values, 17),
             [
                 r#"…"pool":20"#,
                 r#"…"pool":50"#,

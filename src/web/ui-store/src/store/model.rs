@@ -68,9 +68,7 @@ pub(super) fn use_model_and_layout(
     let options = LayoutOptions {
         has_heap,
         names_changed_fields: step.is_none(),
-        has_compact_rows: props.store.is_playground
-            || props.store.is_practice
-            || props.store.workbench.is_some(),
+        has_compact_rows: props.store.is_playground || props.store.is_practice,
         selected_row: None,
     };
     let fitted = use_memo(

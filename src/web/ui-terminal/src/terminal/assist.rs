@@ -18,6 +18,8 @@ pub(super) struct PromptAssist {
     pub(super) accepted_suggestion: bool,
     /// The text before and after the caret that the choices and the repair belong to.
     pub(super) reported_text: (String, String),
+    /// Whether the user has typed in the fields of the transaction at the prompt.
+    pub(super) is_editing_transaction: bool,
     pub(super) repair: Option<paste::Repair>,
 }
 
@@ -25,6 +27,7 @@ impl PromptAssist {
     /// Closes the completions and the search. Returns whether the completions were open.
     pub(super) fn close(&mut self) -> bool {
         (self.search, self.unanswered_tabs, self.accepted_suggestion) = (None, 0, false);
+        self.is_editing_transaction = false;
         self.popup.take().is_some()
     }
 }

@@ -92,7 +92,7 @@ impl PromptEvents {
             text,
             note,
             self.on_choice(move |events| {
-                events.set_text(&events.with_all_endpoints(&before), &after)
+                events.set_text(&events.with_all_endpoints(&before), &after);
             }),
         )
     }

@@ -46,13 +46,18 @@ pub(super) fn use_transaction_form(events: &PromptEvents) -> Option<Html> {
             field.fit_to_content();
             edited.report_typing();
         });
+        let (aid, keyed, form) = (events.aid.clone(), events.clone(), fields.clone());
+        let oninput = store.reform(move |_| aid.borrow_mut().is_editing_transaction = true);
+        let onkeydown = move |event| {
+            keyed.on_form_keydown(&event, &form, section);
+            keyed.report_typing();
+        };
         html! {
             <label>
                 <b>{ KEYWORDS[section] }</b>
                 <textarea ref={fields[section].0.clone()} rows="1" placeholder={PLACEHOLDERS[section]} aria-describedby="preview"
-                    autocomplete="off" autocapitalize="off" autocorrect="off" spellcheck="false" enterkeyhint="go"
-                    oninput={store.reform(drop)} onkeyup={store.reform(drop)} onclick={store.reform(drop)}
-                    onkeydown={events.callback(PromptEvents::on_form_keydown)} />
+                    autocomplete="off" autocapitalize="off" autocorrect="off" spellcheck="false"
+                    {oninput} onkeyup={store.reform(drop)} onclick={store.reform(drop)} {onkeydown} />
             </label>
         }
     };
@@ -101,10 +106,27 @@ impl PromptEvents {
         }
     }
 
-    fn on_form_keydown(&self, event: KeyboardEvent) {
+    /// While the user writes a transaction, Enter adds a line, and an empty line ends the section, as in
+    /// `txn -i`. A transaction from an action or the history is complete, so Enter runs it.
+    fn on_form_keydown(&self, event: &KeyboardEvent, fields: &[PromptField; 3], section: usize) {
+        let is_writing = (section == 0 || self.aid.borrow().is_editing_transaction)
+            && !self
+                .props
+                .memory
+                .borrow_mut()
+                .is_proposed_transaction(&self.props.shell, &self.field.text());
+        let (before, after) = fields[section].text_around_selection();
+        let ends_section = after.is_empty() && (before.is_empty() || before.ends_with('\n'));
         match event.key().as_str() {
-            _ if is_for_input_method(&event) => return,
-            "Enter" if !event.shift_key() => _ = self.submit(),
+            _ if is_for_input_method(event) => return,
+            "Enter" if event.ctrl_key() || event.meta_key() => _ = self.submit(),
+            "Enter" if event.shift_key() || (is_writing && !ends_section) => return,
+            "Enter" if is_writing && section == 0 => {
+                fields[0].set_text(before.trim_end(), "");
+                fields[1].take_focus();
+                return event.prevent_default();
+            }
+            "Enter" => _ = self.submit(),
             "Escape" => self.clear(),
             _ => return,
         }
