@@ -50,7 +50,8 @@ test("composer: a phone needs only keys and values typed", async ({ browser, app
   await user.prompt().tap();
   await user.page.setViewportSize(WITH_KEYBOARD);
   const compose = async (...steps) => {
-    for (const step of steps) await (typeof step === "string" ? user.page.keyboard.type(step) : choice(user, step).tap());
+    for (const step of steps)
+      await (typeof step === "string" ? user.page.keyboard.type(step) : choice(user, step).tap());
   };
   const run = async (preview, printed) => {
     await expect(user.byTestId("preview")).toContainText(preview);
