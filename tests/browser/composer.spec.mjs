@@ -101,23 +101,61 @@ test("composer: a mistyped command runs repaired, or as typed", async ({ browser
   await expect(user.prompt()).toHaveValue("get $UNSET");
   await user.page.keyboard.type("get");
   await expect(user.prompt()).toHaveValue("get");
+
+  await user.prompt().fill("MULTI");
+  await user.page.keyboard.press("Enter");
+  await expect(choice(user, /^etcdctl txn/)).toBeVisible();
   await user.leave();
 });
 
-test("composer: a task and a puzzle stay in view above the keyboard", async ({ browser, appUrl }) => {
+test("composer: a scene, a task and a puzzle stay in view above the keyboard", async ({ browser, appUrl }) => {
   for (const [query, parts, previews] of [
-    ["lesson=core-transactions&goto=4", [".task-goals", "[data-key=ann]", "[data-testid=preview]"], 1],
-    ["puzzle=one-more-revision", [".puzzle-goal .store-lanes", ".puzzle-footer"], 0],
+    ["scene=discovery", ["[data-key=ann]", "[data-testid=preview]"], 1],
+    ["lesson=core-transactions&goto=4", [".guide__body > p", ".task-goals", "[data-key=ann]", "[data-testid=preview]"], 1],
+    ["puzzle=one-more-revision", [".guide__body > p", ".puzzle-goal .store-lanes", ".puzzle-footer"], 0],
   ]) {
     const page = await openGuided(browser, appUrl, query, PHONE);
     const prompt = page.locator(".composer #command");
     await prompt.tap();
     await page.setViewportSize(WITH_KEYBOARD);
     await prompt.fill("put ann 1");
-    for (const part of [...parts, ".guide__body > p", "#command", ".prompt__run"]) {
+    for (const part of [...parts, "#command", ".prompt__run"]) {
       await expect(page.locator(part).first()).toBeInViewport({ ratio: 0.99 });
     }
     await expect(page.getByTestId("preview")).toHaveCount(previews);
     await page.context().close();
   }
+});
+
+test("composer: Go's punctuation is repaired, and its escaped output is decoded", async ({ browser, appUrl }) => {
+  const user = await open(browser, appUrl, "&mode=playground");
+  await user.button("Run Go code").click();
+  const editor = user.page.locator(".learn-editor");
+  await editor.locator("textarea").fill('package main\nimport "fmt"\nfunc main（） { fmt.Println(`（\\345\\274\\240）`) }');
+  await editor.getByRole("button", { name: "Run", exact: true }).click();
+  await user.button("Fix it").click();
+  await editor.getByRole("button", { name: "Run", exact: true }).click();
+  await expect(user.page.locator("[data-decoded]")).toHaveAttribute("data-decoded", "（张）");
+  await user.leave();
+});
+
+test("composer: an input method's Enter confirms its text without running it", async ({ browser, appUrl }) => {
+  const user = await open(browser, appUrl, "&mode=playground");
+  const ime = await user.page.context().newCDPSession(user.page);
+  const compose = async (text) => {
+    await ime.send("Input.imeSetComposition", { text: "ni'hao", selectionStart: 6, selectionEnd: 6 });
+    await ime.send("Input.dispatchKeyEvent", { type: "rawKeyDown", key: "Enter", windowsVirtualKeyCode: 229 });
+    await ime.send("Input.insertText", { text });
+  };
+  await user.prompt().fill("put a ");
+  await compose("你好");
+  await expect(user.prompt()).toHaveValue("put a 你好");
+  await user.button("Clear the prompt").click();
+  await choice(user, /^txn/).click();
+  await section(user, "then").fill("put a ");
+  await compose("你好");
+  await expect(section(user, "then")).toHaveValue("put a 你好");
+  await user.button("Run").click();
+  await expect.poll(() => valueOf(user, "a")).toBe("你好");
+  await user.leave();
 });

@@ -97,6 +97,7 @@ test("jobs: a keep-alive has one name, and its lease shows when its only member 
 
   await user.button("Kill the leader").click();
   await user.health("leader", /infra[23]/);
+  await expect(user.byTestId("playground-note")).toContainText("A client still waits for infra1");
   await user.page.locator("[data-renewal=stalled] .store-bar").click();
   await expect(user.byTestId("selection")).toContainText("gets no answers from infra1, its only endpoint");
   await expect(user.byTestId("shell-shell 1").locator("[data-stalled]")).toBeVisible();
@@ -176,5 +177,16 @@ test("inspector: on a phone, taps renew a lease", async ({ browser, appUrl }) =>
   await user.page.locator(".store-bar").first().tap();
   await expect(user.page.getByRole("region", { name: "租约 A" })).toBeVisible();
 
+  await user.leave();
+});
+
+test("store: selecting a key keeps the filter", async ({ browser, appUrl }) => {
+  const user = await open(browser, appUrl, "&mode=playground");
+  await user.exec("for i in {1..20}; do etcdctl put /sku/$i x; done");
+  const filter = user.page.getByPlaceholder("Filter keys");
+  await filter.fill("sku/7");
+  await row(user, "/sku/7").locator(".store-value").click();
+  await expect(user.byTestId("selection")).toContainText("/sku/7");
+  await expect(filter).toHaveValue("sku/7");
   await user.leave();
 });

@@ -127,7 +127,8 @@ pub(crate) fn Learn(props: &Props) -> Html {
                     <Store pane={stable()} presentation={tour.map(Tour::store_presentation)} is_playground={tour.is_none()}>
                         if tour.is_none() && !is_presenting { <scenes::SceneCards ..stable() /> }
                     </Store>
-                    { tour.is_none().then(|| playground::render_inspector(stable())).flatten() }
+                    // Without an empty placeholder, Yew would replace the pictures, and lose their filter.
+                    { tour.is_none().then(|| playground::render_inspector(stable())).flatten().unwrap_or_default() }
                     if tour.is_none() && go_editor::is_open(host) { { go_editor::render(stable()) } }
                     <ContextProvider<TerminalLabels> context={labels}>
                         <Terminal key={host.session_id()} ..stable() />

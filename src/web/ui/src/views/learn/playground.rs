@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use super::{scenes, suggestions::render_suggestions};
 use crate::views::time_bar::describe_undo;
+use session::{model::JobKind, view::Power};
 use ui_base::{
     components::{Button, Size, Variant},
     drawing::prose::render_prose,
@@ -26,6 +27,20 @@ pub(super) fn render_inspector(pane: PanelProps) -> Option<Html> {
     Some(
         html! { <div class="panel learn-inspector" data-of-member={is_member.then_some("true")}><Inspector {pane} {subject} {on_select} has_actions=true /></div> },
     )
+}
+
+/// Describes the running commands whose only member is down. They keep it when their terminal moves on.
+fn describe_stranded_jobs(pane: &PanelProps) -> Option<String> {
+    let cluster = pane.host.cluster();
+    pane.host.read(Session::jobs).into_iter().find_map(|job| {
+        let member = cluster.members.get(job.member?)?;
+        let has_action = matches!(
+            job.kind,
+            JobKind::Watching { .. } | JobKind::Renewing { .. }
+        );
+        (has_action && job.has_one_endpoint && member.power == Power::Down)
+            .then(|| (pane.words.learn.stranded_job)(&member.name))
+    })
 }
 
 #[component]
@@ -57,6 +72,7 @@ pub(super) fn PlaygroundPanel(pane: &PanelProps) -> Html {
             health.reachable_voter_count(),
             health.voters.len(),
         )),
+        (None, _) if let Some(text) = describe_stranded_jobs(pane) => Some(text),
         (Some((member, _)), _) => Some((strings.endpoint_down)(member)),
         (_, Some(watcher)) => Some((strings.future_watch)(watcher.first, watchers.head)),
         _ => None,
