@@ -74,7 +74,7 @@ test("composer: a phone needs only keys and values typed", async ({ browser, app
   await run("expected 3, found 3. Runs the then branch.", "SUCCESS");
   await compose(/^Previous/);
   await run("expected 3, found 4. Runs the else branch.", "FAILURE");
-  await expect(user.byTestId("store-sentence")).toContainText("expected 3, found 4.");
+  await expect(user.byTestId("store-sentence").getByText("expected 3, found 4.")).toBeInViewport();
   await compose(/^del/, /^color/);
   await run("Deletes 1 key", /del color.*1/);
   await compose(/^watch/, "color", /^--rev=/, /^--rev=4/);
@@ -157,5 +157,16 @@ test("composer: an input method's Enter confirms its text without running it", a
   await expect(section(user, "then")).toHaveValue("put a 你好");
   await user.button("Run").click();
   await expect.poll(() => valueOf(user, "a")).toBe("你好");
+  await user.leave();
+});
+
+test("composer: a wide table scrolls alone", async ({ browser, appUrl }) => {
+  const user = await open(browser, appUrl, "&mode=playground", PHONE);
+  await user.enter("member list -w table", "infra3");
+  await user.enter("put a 1", "OK");
+  await user.page.locator(".shell").evaluate((shell) => (shell.scrollLeft = 200));
+  const left = async (rows) => (await user.page.locator(rows).last().boundingBox()).x;
+  expect(await left(".row[data-table]")).toBeLessThan(-100);
+  expect(await left(".row[data-kind=out]")).toBeGreaterThan(0);
   await user.leave();
 });

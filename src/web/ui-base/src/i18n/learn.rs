@@ -138,7 +138,7 @@ texts! {
         |member| format!("集群仍能工作，但你的终端连接的 {member} 已经宕机。");
     stranded_job: fn(&str) -> String =
         |member| format!("A client still waits for {member}, its only endpoint. Select its watch or lease to start one with all endpoints."),
-        |member| format!("还有客户端在等 {member}，那是它唯一的 endpoint。选中它的监听或租约，可以用全部 endpoint 另起一个。");
+        |member| format!("有客户端只连了已宕机的 {member}。点它的监听或租约，可以改用全部 endpoint 重新运行。");
     use_member: fn(&str) -> String = |member| format!("Use {member}"), |member| format!("改连 {member}");
     /// Takes the watch's start revision and the store's revision.
     future_watch: fn(u64, u64) -> String =
