@@ -14,7 +14,7 @@
  * @returns {string[]}
  */
 function inspect(rootSelector) {
-  const SCROLLS_SIDEWAYS = "pre, code, [role=log], .code-line";
+  const SCROLLS_SIDEWAYS = "pre, code, [role=log], .code-line, .composer__choices";
   const PAGE = "html, body, main";
   const OPEN_ANSWER = ".question:not(:has([data-right])) label";
   const TOLERANCE = 1.5;

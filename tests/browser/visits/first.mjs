@@ -62,7 +62,12 @@ async function pressedInLearn(browser) {
 async function typed(browser) {
   const { visitor, page, go, leave } = await early(browser);
   await page.waitForFunction(() => document.activeElement?.id === "command");
-  await page.keyboard.type("etcdctl put foo bar\netcdctl get f");
+  // The first key finds nothing focused, as when the app is just replacing the prerendered prompt.
+  await visitor.prompt().blur();
+  await page.keyboard.type("e");
+  await visitor.prompt().click();
+  await page.keyboard.press("End");
+  await page.keyboard.type("tcdctl put foo bar\netcdctl get f");
   go();
   await visitor.settled();
   await visitor.until(async () => (await visitor.lastAnswer()).out.join() === "OK", "the line did not run");

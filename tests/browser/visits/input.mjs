@@ -57,9 +57,10 @@ async function oddCharacters(browser, base) {
   const visitor = await Visitor.open(browser, base);
   await visitor.types("etcdctl put 键 🦀", "OK");
   await visitor.types("etcdctl get 键", "键", "🦀");
-  // Typographic quotes come from copied posts and mean plain ones: the answer says so.
-  const quotes = await visitor.type("etcdctl put “a” ‘b’");
-  assert.match(quotes.err.join(), /“ is a typographic quote: type a plain "/);
+  // Typographic quotes come from copied posts and mean plain ones. The prompt repairs them, and the API refuses them.
+  await visitor.types("etcdctl put “a” ‘b’", "OK");
+  await visitor.types("etcdctl get a", "a", "b");
+  assert.match((await visitor.exec("etcdctl put “a” ‘b’")).stderr, /“ is a typographic quote: type a plain "/);
   await visitor.types("etcdctl put '“a”' b", "OK");
   await visitor.types("etcdctl get '“a”'", "“a”", "b");
   // A process cannot be given a NUL byte: a clear answer, not a crash.

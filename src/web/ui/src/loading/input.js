@@ -34,6 +34,8 @@ let [isDispatching, isDraining] = [false, false];
 /** The last command, until the saved session contains it. @type {Action | undefined} */
 let unsaved;
 let onHold = () => {};
+let lastFocused = document.activeElement;
+addEventListener("focusin", () => (lastFocused = document.activeElement), true);
 
 const findPrompt = () => /** @type {Field | null} */ (document.getElementById("command"));
 const nextTask = (ms = 0) => new Promise((resolve) => setTimeout(resolve, ms));
@@ -165,12 +167,13 @@ function pasteAction(target, pasted) {
 function holdKey(event, target) {
   const { key, ctrlKey, metaKey } = event;
   const typing = held.findLast((action) => action.text !== undefined);
+  const field = typing?.target ?? lastFocused;
   // The prerendered prompt is gone, and the app has not rendered its own yet.
-  if (target === document.body && typing?.target.matches(PROMPT) && !ctrlKey && !metaKey) {
-    const text = (isEdit(typing) && typing.text) || "";
-    if (key === "Enter") hold({ target: typing.target, text, event: enterKey(), inserts: "\n" });
+  if (target === document.body && field?.matches(PROMPT) && !ctrlKey && !metaKey) {
+    const text = (typing && isEdit(typing) && typing.text) || "";
+    if (key === "Enter") hold({ target: field, text, event: enterKey(), inserts: "\n" });
     else if (key.length === 1 || key === "Backspace")
-      holdEdit(typing.target, key.length === 1 ? text + key : text.slice(0, -1));
+      holdEdit(field, key.length === 1 ? text + key : text.slice(0, -1));
     return event.preventDefault();
   }
   if (target.matches(PROMPT) && isPromptShortcut(event)) event.preventDefault();
