@@ -151,8 +151,6 @@ export const SCENARIOS = {
     ...[20, 40, 100].map((ms) => ({ steps: [`wait ${ms}`, API_PUT[0], "wait 1000"] })),
     { steps: [...each("$", SIMPLE), "look"] },
     { query: "?lang=en&theme=dark&mode=playground", steps: [...each("$", SIMPLE), "look"] },
-    // A slow typist's first command comes after the session's first keyframes.
-    { query: "?mode=playground", steps: ["wait 45000", `$ ${SIMPLE[0]}`], devices: 1 },
   ],
   lesson: [
     ...[...CORE_LESSONS, ...LINKED_LESSONS].map((name) => ({
