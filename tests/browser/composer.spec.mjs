@@ -111,7 +111,11 @@ test("composer: a mistyped command runs repaired, or as typed", async ({ browser
 test("composer: a scene, a task and a puzzle stay in view above the keyboard", async ({ browser, appUrl }) => {
   for (const [query, parts, previews] of [
     ["scene=discovery", ["[data-key=ann]", "[data-testid=preview]"], 1],
-    ["lesson=core-transactions&goto=4", [".guide__body > p", ".task-goals", "[data-key=ann]", "[data-testid=preview]"], 1],
+    [
+      "lesson=core-transactions&goto=4",
+      [".guide__body > p", ".task-goals", "[data-key=ann]", "[data-testid=preview]"],
+      1,
+    ],
     ["puzzle=one-more-revision", [".guide__body > p", ".puzzle-goal .store-lanes", ".puzzle-footer"], 0],
   ]) {
     const page = await openGuided(browser, appUrl, query, PHONE);
@@ -131,7 +135,9 @@ test("composer: Go's punctuation is repaired, and its escaped output is decoded"
   const user = await open(browser, appUrl, "&mode=playground");
   await user.button("Run Go code").click();
   const editor = user.page.locator(".learn-editor");
-  await editor.locator("textarea").fill('package main\nimport "fmt"\nfunc main（） { fmt.Println(`（\\345\\274\\240）`) }');
+  await editor
+    .locator("textarea")
+    .fill('package main\nimport "fmt"\nfunc main（） { fmt.Println(`（\\345\\274\\240）`) }');
   await editor.getByRole("button", { name: "Run", exact: true }).click();
   await user.button("Fix it").click();
   await editor.getByRole("button", { name: "Run", exact: true }).click();
