@@ -61,7 +61,7 @@ pub fn status_line(
         let text = (strings.elected)(cluster.member_name(leader), health.quorum_size(), voters);
         return ("election", health.quorum_size(), text);
     }
-    // After an election, the last write is old news.
+    // The outcome of a write from before the latest election is not shown.
     if health.quorum && log.is_some() && copies <= reachable && !has_just_won {
         let write = write.filter(|write| write.term == cluster.term);
         // A write can fail before it reaches the log.

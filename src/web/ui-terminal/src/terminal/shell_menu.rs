@@ -61,7 +61,7 @@ pub(super) fn render_shell_menu(tools: &ShellMenu<'_>) -> Html {
     }
 }
 
-/// Tells the style sheet where the button is. The oldest supported browsers lack CSS anchor positioning.
+/// Stores the position of the button in CSS variables. The oldest supported browsers lack anchor positioning.
 fn place_menu(event: &MouseEvent) -> Option<()> {
     let tools: web_sys::HtmlElement =
         focus::closest(&focus::target_element(event.target())?, ".tools")?.unchecked_into();
