@@ -85,6 +85,8 @@ const WATCH = ["$ etcdctl watch --prefix a", "exec etcdctl put a 3"];
 /** @param {string} step @param {string[]} lines */
 const each = (step, lines) => lines.map((line) => `${step} ${line}`);
 const API_PUT = ["probe etcdctl put hello world", "wait 3000", "exec etcdctl get hello", "look"];
+/** The session stores its first keyframe after about ten seconds, even if nothing is entered. */
+const LATE_PUT = ["wait 25000", `$ ${SIMPLE[0]}`];
 const WORKBENCH = "?mode=workbench";
 
 /** The common module also has everything that the starters have. @type {Record<string, Scenario[]>} */
@@ -151,6 +153,7 @@ export const SCENARIOS = {
     ...[20, 40, 100].map((ms) => ({ steps: [`wait ${ms}`, API_PUT[0], "wait 1000"] })),
     { steps: [...each("$", SIMPLE), "look"] },
     { query: "?lang=en&theme=dark&mode=playground", steps: [...each("$", SIMPLE), "look"] },
+    { query: "?mode=playground", steps: LATE_PUT },
   ],
   lesson: [
     ...[...CORE_LESSONS, ...LINKED_LESSONS].map((name) => ({
@@ -183,6 +186,7 @@ export const SCENARIOS = {
       steps: ["wait 3000", "look", "click .first-line", "wait 6000", ...each("$", SIMPLE), "look"],
     },
     { query: WORKBENCH, steps: ["$ ", "$ put a 1", "$ get a"], devices: 4 },
+    { query: WORKBENCH, steps: LATE_PUT },
   ],
   link: [
     {

@@ -125,6 +125,12 @@ async function startersSuffice(browser, base) {
   for (const [options, test] of entries) await visit(browser, { rest: "stall" }, options, test);
 }
 
+const slowTypist = (browser) =>
+  visit(browser, { rest: "stall" }, { query: PLAYGROUND }, async (page) => {
+    await page.locator("#command:visible").pressSequentially("etcdctl put town rome\n", { delay: 1500 });
+    await output(page, "OK");
+  });
+
 const workerPrecompiles = (browser) =>
   visit(browser, { rest: "stall" }, { query: PLAYGROUND }, async (page) => {
     await page.waitForFunction(() => performance.getEntriesByName("etcdscope-precompiled").length);
@@ -314,6 +320,7 @@ const full = { full: true };
 export const visits = [
   ["loading: a lesson that arrives after the user has left it stays closed", leaveLoadingLesson],
   ["loading: each entry gives its first answer on its starter", startersSuffice, full],
+  ["loading: a first put that takes half a minute to type needs only the starter", slowTypist, full],
   ["loading: a worker compiles the starter without disturbing the app", workerPrecompiles, full],
   ["loading: the app loads where workers are unavailable", withoutWorkers, full],
   ["loading: Run pressed early shows progress and then plays once", runPressedEarly],
