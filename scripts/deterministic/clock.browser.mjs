@@ -94,7 +94,7 @@ export function installClock({ frameMs, readingMs, latency = 1 }) {
 
   async function runFrame() {
     nextFrameAt = now + frameMs[frameCount++ % frameMs.length];
-    for (const element of document.querySelectorAll(".shell")) {
+    for (const element of document.querySelectorAll(".shell, .store-body")) {
       if ((scrollPositions.get(element) ?? 0) !== element.scrollTop) element.dispatchEvent(new Event("scroll"));
       scrollPositions.set(element, element.scrollTop);
     }

@@ -88,7 +88,7 @@ async function lookAround() {
     await point(term, "pointerover")
       .then(() => wait(800))
       .then(() => point(term, "pointerout"));
-  for (const element of document.querySelectorAll(".shell")) element.dispatchEvent(new Event("scroll"));
+  for (const element of document.querySelectorAll(".shell, .store-body")) element.dispatchEvent(new Event("scroll"));
   const menuButton = document.querySelector(".header [popovertarget=menu]");
   if (menuButton instanceof HTMLElement) {
     await click(menuButton);
