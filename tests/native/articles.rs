@@ -13,7 +13,7 @@ fn read_repo_file(path: &str) -> String {
     fs::read_to_string(path).expect("the file exists")
 }
 
-fn check_article(text: &str, release: Release) -> ArticleChecker {
+pub(crate) fn check_article(text: &str, release: Release) -> ArticleChecker {
     let mut checker = ArticleChecker::new(text, release);
     while checker.run_steps(10_000) {}
     checker

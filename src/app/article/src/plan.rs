@@ -380,12 +380,15 @@ impl PlannedCommand {
     }
 
     /// Appends rows to the expected output, replacing any output taken from comments. The blank
-    /// rows before them are kept only in the middle of the output or for a `txn`.
+    /// rows before them are kept only in the middle of the output or after the result of a `txn`.
     fn add_expected_output(&mut self, blank_rows: &[Row], rows: &[Row]) {
         if self.shown == OutputPlacement::Remark {
             (self.printed, self.shown) = (Vec::new(), OutputPlacement::Beneath);
         }
-        if !self.printed.is_empty() || self.command.line.contains("txn") {
+        let starts_result = rows
+            .first()
+            .is_some_and(|(_, row)| ["SUCCESS", "FAILURE"].contains(&row.trim()));
+        if !self.printed.is_empty() || (self.command.line.contains("txn") && !starts_result) {
             self.printed.extend(blank_rows.iter().cloned());
         }
         self.printed.extend(rows.iter().cloned());

@@ -1,7 +1,10 @@
 //! Detects commands that need something from the author's environment: programs, files, keys or
 //! members.
 
-use super::{checker::ArticleChecker, plan::PlannedCommand};
+use super::{
+    checker::{ArticleChecker, CommandRun},
+    plan::PlannedCommand,
+};
 use paste::Change;
 use session::{commands::CommandError, view::Diagnostic};
 
@@ -27,6 +30,22 @@ const NEEDS_AUTHOR_MEMBERS: &str = "the author's own etcd members";
 /// The requirement reported for a read that expects keys written outside the article.
 const NEEDS_EXISTING_KEYS: &str = "keys that the article never creates";
 
+/// Programs whose output describes the machine and its directories.
+const MACHINE_PROGRAMS: [&str; 13] = [
+    "ls", "ll", "pwd", "du", "df", "find", "tree", "stat", "which", "hostname", "whoami", "id",
+    "uname",
+];
+const NEEDS_AUTHOR_MACHINE: &str = "the author's machine";
+
+impl PlannedCommand {
+    /// Whether the article stops or starts a container, and this command does that to a simulated member.
+    pub(super) fn acts_on_container(&self) -> bool {
+        self.command.changes.iter().any(|change| {
+            matches!(change, Change::Path(text) if paste::sim_command_for_containers(text, &[]).is_some())
+        })
+    }
+}
+
 /// Whether the output of a read has no keys, in any output format.
 fn is_empty_result<'a>(rows: impl Iterator<Item = &'a String>) -> bool {
     let text: String = rows.flat_map(|row| row.split_whitespace()).collect();
@@ -39,8 +58,19 @@ impl ArticleChecker {
     /// Returns the resource that a finished command needed and the article doesn't create, if any.
     pub(super) fn find_missing_requirement(&self, index: usize) -> Option<String> {
         let (step, run) = (&self.article.steps[index], &self.runs[index]);
-        if run.rejected && step.command.changes.contains(&Change::Member) {
+        let acts_on_member =
+            step.command.changes.contains(&Change::Member) || step.acts_on_container();
+        if (run.rejected && acts_on_member) || self.depends_on_stopped_member(index) {
             return Some(NEEDS_AUTHOR_MEMBERS.to_owned());
+        }
+        let program = step
+            .command
+            .line
+            .split_whitespace()
+            .next()
+            .unwrap_or_default();
+        if MACHINE_PROGRAMS.contains(&program) && step.shows_output() {
+            return Some(NEEDS_AUTHOR_MACHINE.to_owned());
         }
         let is_read = ["get ", "watch ", "/kv/range"]
             .iter()
@@ -58,10 +88,55 @@ impl ArticleChecker {
             .or_else(|| self.find_missing_file(index))
     }
 
+    /// Whether a command is about an outage that the author caused outside etcd. Which of the author's
+    /// addresses belongs to the stopped member is only a guess.
+    fn depends_on_stopped_member(&self, index: usize) -> bool {
+        let shown = self.article.steps[index].printed.iter().map(|(_, row)| row);
+        let reports_outage = shown.chain(&self.runs[index].output).any(|row| {
+            [
+                "unhealthy",
+                "refused",
+                "deadline exceeded",
+                "timed out",
+                "no leader",
+            ]
+            .iter()
+            .any(|phrase| row.contains(phrase))
+        });
+        let stops_member = |(step, run): (&PlannedCommand, &CommandRun)| {
+            let is_stop = |word| {
+                [
+                    "stop",
+                    "kill",
+                    "pkill",
+                    "killall",
+                    "pause",
+                    "rm",
+                    "disconnect",
+                ]
+                .contains(&word)
+            };
+            (step.acts_on_container() || run.missing_requirement.is_some())
+                && step.text.split_whitespace().any(is_stop)
+        };
+        reports_outage
+            && self.article.steps[..index]
+                .iter()
+                .zip(&self.runs)
+                .any(stops_member)
+    }
+
     /// If this command uses a variable assigned by an earlier command that lacked a program, file
     /// or other requirement, returns that requirement.
     fn missing_requirement_inherited_through_variable(&self, index: usize) -> Option<String> {
-        let names = paste::referenced_variables(&self.article.steps[index].command.line);
+        let mut names = paste::referenced_variables(&self.article.steps[index].command.line);
+        if self.runs[index]
+            .output
+            .iter()
+            .any(|row| row.contains("user name is empty"))
+        {
+            names.push("ETCDCTL_USER".to_owned());
+        }
         let set = names.iter().filter_map(|name| {
             let assigns = |step: &PlannedCommand| {
                 step.command
@@ -84,13 +159,28 @@ impl ArticleChecker {
             let end = row.to_lowercase().find(": no such file or directory")?;
             let path = row.get(..end)?.rsplit([' ', '(']).next()?;
             let path = path.trim_matches(['\'', '"']);
-            // A `.part` file is a temporary output file, not a missing input.
-            (!path.is_empty() && !path.ends_with(".part")).then(|| path.to_owned())
+            // `snapshot save` creates a `.part` file, so its directory is what is missing.
+            let directory = path
+                .strip_suffix(".part")
+                .and_then(|path| path.rsplit_once('/'));
+            Some(
+                directory
+                    .map_or(path, |(directory, _)| directory)
+                    .to_owned(),
+            )
+            .filter(|path| !path.is_empty())
         };
         let path = self.runs[index].output.iter().find_map(missing)?;
-        let mentions_path = |at: usize| steps[at].command.line.contains(&path);
+        // The shell has expanded `~` and `$HOME`.
+        let typed = path
+            .strip_prefix(units::DEFAULT_WORKING_DIR)
+            .filter(|rest| rest.starts_with('/'))
+            .unwrap_or(&path);
+        let mentions_path = |at: usize| steps[at].command.line.contains(typed);
         let was_created =
             (0..index).any(|at| mentions_path(at) && self.runs[at].missing_requirement.is_none());
-        (mentions_path(index) && !was_created).then_some(path)
+        let is_in_variable = steps[index].command.line.contains("snapshot save")
+            && steps[index].command.line.contains('$');
+        (is_in_variable || (mentions_path(index) && !was_created)).then_some(path)
     }
 }

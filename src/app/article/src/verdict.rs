@@ -120,9 +120,17 @@ impl ArticleChecker {
                     hint.line.clone(),
                 );
             }
-            return Verdict::Impossible(CannotRunReason::Said(first_output_line()), None);
+            let unknown = ignored_subcommand(run).map(|name| format!("unknown command \"{name}\""));
+            return Verdict::Impossible(
+                CannotRunReason::Said(unknown.unwrap_or_else(first_output_line)),
+                None,
+            );
         }
-        let printed_error = run.output.iter().any(|row| row.starts_with("Error"));
+        let errors = ["Error", "panic: ", "curl: (", r#"{"level":"fatal""#];
+        let printed_error = run
+            .output
+            .iter()
+            .any(|row| errors.iter().any(|start| row.starts_with(start)));
         match run.exit {
             Some(exit) if exit != 0 && printed_error => Verdict::Failed(exit, first_output_line()),
             _ => Verdict::Ran,
@@ -229,10 +237,10 @@ impl Summary {
     }
 }
 
-/// Whether a command, such as `kubectl` or `systemctl`, describes the node itself. Its output can't
+/// Whether a command, such as `kubectl` or `etcd --version`, describes the node itself. Its output can't
 /// match, because the author's node has different names.
 fn has_node_specific_output(line: &str) -> bool {
-    let programs = ["kubectl", "k", "crictl", "systemctl", "journalctl"];
+    let programs = ["etcd", "kubectl", "k", "crictl", "systemctl", "journalctl"];
     let first = line.split_whitespace().next();
     first.is_some_and(|word| programs.contains(&word)) && !line.contains(" exec ")
 }
@@ -241,7 +249,7 @@ fn has_node_specific_output(line: &str) -> bool {
 /// counts only if it looks like output.
 fn has_expected_output(checker: &ArticleChecker, index: usize) -> bool {
     let (step, run) = (&checker.article.steps[index], &checker.runs[index]);
-    if has_node_specific_output(&run.command_line) {
+    if has_node_specific_output(&run.command_line) || step.acts_on_container() {
         return false;
     }
     // An assignment prints nothing, so the lines below it can't be its output.
@@ -279,5 +287,21 @@ fn was_command_unrecognized(run: &CommandRun) -> bool {
         ];
         patterns.iter().any(|pattern| text.contains(pattern))
     };
-    run.rejected || run.output.iter().any(reports_unknown)
+    // curl succeeds even if etcd does not serve the path.
+    let is_not_found = |row: &String| ["404 page not found", "Not Found"].contains(&row.as_str());
+    run.rejected
+        || run.output.iter().any(reports_unknown)
+        || ignored_subcommand(run).is_some()
+        || (run.command_line.contains("curl ") && run.output.iter().any(is_not_found))
+}
+
+/// Returns the subcommand for which etcdctl did nothing but print its help.
+fn ignored_subcommand(run: &CommandRun) -> Option<String> {
+    // A pipe may have swallowed the help.
+    let has_moved = matches!(&run.hint, Some(hint) if matches!(hint.why, HintKind::Moved(_)));
+    let printed_help = run
+        .output
+        .iter()
+        .any(|row| row.trim().eq_ignore_ascii_case("usage:"));
+    (has_moved || printed_help).then(|| paste::find_unknown_subcommand(&run.command_line))?
 }

@@ -1,5 +1,5 @@
 //! Finds the parts of a command that address etcd members, whether they are literal or use
-//! variables.
+//! variables, and chooses the simulated member for an author's address.
 
 use std::ops::Range;
 
@@ -10,6 +10,21 @@ use super::{
 use units::Arrange;
 
 const FLAG: &str = "--endpoints";
+
+/// Returns the one of `members` that stands for the `index`th of an author's addresses. That is the member
+/// with the same port, unless the port is etcd's default.
+#[doc(hidden)]
+pub fn member_for_address<'a>(
+    members: &'a [String],
+    port: &str,
+    index: usize,
+) -> Option<&'a String> {
+    let has_port = |member: &&String| port != "2379" && member.rsplit(':').next() == Some(port);
+    members
+        .iter()
+        .find(has_port)
+        .or_else(|| members.get(index.checked_rem(members.len())?))
+}
 
 /// Returns the byte ranges of the member addresses in a command, without surrounding quotes. A range
 /// may hold a comma-separated list.

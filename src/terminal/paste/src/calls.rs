@@ -3,8 +3,9 @@
 
 use std::ops::Range;
 
-use super::cluster_values::mask_placeholders;
+use super::cluster_values::{flag_has_name, mask_placeholders};
 use ctl::{
+    flags::FlagKind,
     table::{Command, Program},
     tree,
 };
@@ -80,6 +81,28 @@ impl Invocation<'_> {
             .filter(|bytes| !bytes.starts_with(b"-"))
     }
 
+    /// Returns the etcdctl command's arguments without flags and their values, or `None` if the flags are invalid.
+    pub(super) fn operands(&self) -> Option<Vec<String>> {
+        let (command, words) = self.command.as_ref()?;
+        let flags = command.all_flags();
+        let (mut words, mut operands) = (
+            words.iter().map(|word| String::from_utf8_lossy(word)),
+            Vec::new(),
+        );
+        while let Some(word) = words.next() {
+            if word == "--" {
+                operands.extend(words.by_ref().map(String::from));
+            } else if !word.starts_with('-') {
+                operands.push(word.into_owned());
+            } else if !word.contains('=')
+                && flags.iter().find(|flag| flag_has_name(flag, &word))?.kind != FlagKind::Bool
+            {
+                words.next()?;
+            }
+        }
+        Some(operands)
+    }
+
     /// Returns whether the command is followed by `&`.
     fn runs_in_background(&self) -> bool {
         let from = self.words.last().map_or(0, |word| word.end);
@@ -111,6 +134,21 @@ impl Invocation<'_> {
         };
         is_endless && !self.has_flag("--help") && !self.has_flag("-h") && !self.runs_in_background()
     }
+}
+
+/// Returns the first subcommand that etcdctl 3.7 lacks in a group that it has, such as `lease show`. etcdctl
+/// only prints the group's help for it, and exits with 0.
+#[doc(hidden)]
+pub fn find_unknown_subcommand(text: &str) -> Option<String> {
+    parse_invocations(text).iter().find_map(|call| {
+        let (group, _) = call
+            .command
+            .as_ref()
+            .filter(|(command, _)| command.is_group())?;
+        let name = call.operands()?.into_iter().next()?;
+        let wants_help = name == "help" || call.has_flag("--help") || call.has_flag("-h");
+        (!wants_help).then(|| format!("{} {name}", group.path))
+    })
 }
 
 /// Returns whether a script runs until it is interrupted, because of an endless loop or a command

@@ -19,9 +19,9 @@ sentences! {
     Dashes "replaced typographic dashes", "破折号改为 -";
     /// HTML entities such as `&amp;` were decoded.
     Entities "decoded HTML entities", "还原了 HTML 实体";
-    /// A wrapper used to reach etcd, such as `docker exec etcd`, was removed.
+    /// A wrapper used to reach etcd, such as `docker exec etcd`, or a `//` comment was removed.
     Wrapper(text: String) "removed {text}", "去掉了 {text}";
-    /// A program path or platform-specific spelling, such as `./etcdctl`, was replaced.
+    /// A program path or platform-specific command, such as `./etcdctl` or `docker stop etcd3`, was replaced.
     Path(text: String) "replaced {text}", "替换了 {text}";
     Api "removed ETCDCTL_API", "去掉了 ETCDCTL_API";
     /// Certificate options were removed, because the simulated members don't require them.

@@ -1,6 +1,6 @@
 //! Classifies a pasted line by its words, as a command or as text such as prose and program output.
 
-use super::words::strip_comment;
+use super::{containers::sim_command_for_containers, words::strip_comment};
 use ctl::{table::Program, tree};
 use shell::{grammar::is_assignment, wrapper};
 use units::Release;
@@ -110,6 +110,10 @@ impl LineClassifier {
             "curl" | "go" => LineClass::HostCommand,
             _ if defines_function || self.defined_names.iter().any(|defined| defined == name) => {
                 LineClass::Command
+            }
+            _ if acts_on_member(line) => LineClass::Command,
+            "k" | "k3s" | "microk8s" | "minikube" | "podman-compose" if rest.contains(&"exec") => {
+                self.classify_wrapped_command(name, &rest)
             }
             _ if is_wrapper(name) => self.classify_wrapped_command(name, &rest),
             "watch" if self.is_unix_watch(&rest) => LineClass::HostCommand,
@@ -245,6 +249,11 @@ impl LineClassifier {
             }
         })
     }
+}
+
+fn acts_on_member(line: &str) -> bool {
+    let first = line.split([';', '&']).next().unwrap_or_default();
+    sim_command_for_containers(first, &[]).is_some()
 }
 
 fn is_variable(word: &str) -> bool {

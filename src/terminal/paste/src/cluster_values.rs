@@ -140,7 +140,7 @@ fn collect_from_etcdctl_args(command: &str, call: &Invocation<'_>, found: &mut V
     }
 }
 
-fn flag_has_name(flag: &Flag, name: &str) -> bool {
+pub(super) fn flag_has_name(flag: &Flag, name: &str) -> bool {
     let short = || flag.short.map(char::from);
     match name.strip_prefix("--") {
         Some(long) => flag.long == long,

@@ -11,6 +11,7 @@ mod change;
 mod classify;
 mod cluster_values;
 mod compat;
+mod containers;
 mod interactive_input;
 mod line_numbers;
 mod lines;
@@ -20,6 +21,7 @@ mod program;
 mod prompt;
 mod repair;
 mod rewrite;
+mod slash_comments;
 #[cfg(test)]
 mod tests;
 #[cfg(test)]
@@ -28,13 +30,14 @@ mod words;
 
 use std::collections::BTreeSet;
 
-pub use addresses::find_addresses;
-pub use calls::runs_until_interrupted;
+pub use addresses::{find_addresses, member_for_address};
+pub use calls::{find_unknown_subcommand, runs_until_interrupted};
 pub use change::Change;
 pub use classify::referenced_variables;
 pub use cluster_values::{ClusterValue, ClusterValueKind, find_cluster_values, replace_ranges};
 #[doc(hidden)]
 pub use compat::root::*;
+pub use containers::{member_number, sim_command_for_containers};
 pub use interactive_input::clean_program_input;
 pub use pieces::defined_names;
 pub use program::{extract_go_program, extract_go_source};

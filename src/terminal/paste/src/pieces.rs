@@ -16,6 +16,7 @@ use super::{
     normalize::normalize_punctuation,
     prompt::PromptKind,
     rewrite::rewrite_for_simulator,
+    slash_comments::split_slash_comment,
     words::strip_comment,
 };
 use shell::grammar::{is_assignment, is_incomplete_script};
@@ -156,7 +157,9 @@ impl<'a> PasteReader<'a> {
     /// Returns whether a command starts on line `index`.
     fn starts_command(&self, index: usize) -> bool {
         let line = &self.lines[index];
-        let rest = normalize_punctuation(line.after_prompt(), &mut Vec::new()).into_owned();
+        let rest =
+            normalize_punctuation(without_slash_comment(line.after_prompt()), &mut Vec::new())
+                .into_owned();
         if rest.trim().is_empty() || rest.trim_start().starts_with('#') {
             return false;
         }
@@ -203,7 +206,14 @@ impl<'a> PasteReader<'a> {
             None => {}
         }
         let (text, mut lines) = self.join_command_lines(index);
-        let normalized = normalize_punctuation(&text, &mut changes);
+        // The last line of a command that is continued with backslashes can have a comment too.
+        let is_one_command = !text.replace("\\\n", "").contains('\n');
+        let last_comment = split_slash_comment(&text).filter(|_| is_one_command);
+        let comment = split_slash_comment(line.after_prompt()).or(last_comment);
+        let normalized = normalize_punctuation(
+            last_comment.map_or(&text, |(command, _)| command),
+            &mut changes,
+        );
         if self.classifier.classify(&normalized) == LineClass::HostCommand {
             let command = Command {
                 needs: missing_dependency(&normalized),
@@ -217,6 +227,7 @@ impl<'a> PasteReader<'a> {
         if line.trim().is_empty() {
             return None;
         }
+        changes.extend(comment.map(|(_, comment)| Change::Wrapper(comment.to_owned())));
         if let Some(unmarked) = interactive_input::strip_txn_headings(&line) {
             line = unmarked;
             record_change(&mut changes, Change::Headings);
@@ -290,7 +301,8 @@ impl<'a> PasteReader<'a> {
     /// Returns the full text of the command that starts on line `index`, including continuation
     /// lines and here-documents, and its line count.
     fn join_command_lines(&self, index: usize) -> (String, usize) {
-        let mut text = trim_after_backslash(self.lines[index].after_prompt());
+        let mut text =
+            trim_after_backslash(without_slash_comment(self.lines[index].after_prompt()));
         let mut count = 1 + self.append_heredoc(index, &mut text);
         count += self.append_long_quote(index + count, &mut text);
         // If the command is never completed, keep only the lines joined by a trailing `\`, `|` or
@@ -477,7 +489,7 @@ impl<'a> PasteReader<'a> {
         let after_blank_line = index > 0 && self.lines[index - 1].is_blank();
         let introduces_command =
             || after_blank_line && index + 1 < self.lines.len() && self.starts_command(index + 1);
-        let is_lead_in = text.ends_with(['：', '。'])
+        let is_lead_in = without_slash_comment(strip_comment(text)).ends_with(['：', '。'])
             || text.ends_with(':') && (is_prose(text) && !self.has_prompts || introduces_command());
         if text.is_empty()
             || line.prompt.is_some()
@@ -560,6 +572,10 @@ fn looks_like_output(text: &str) -> bool {
         "{", "[", "+-", "|", "OK", "PUT", "DELETE", "SUCCESS", "FAILURE",
     ];
     prefixes.iter().any(|prefix| text.starts_with(prefix))
+}
+
+fn without_slash_comment(line: &str) -> &str {
+    split_slash_comment(line).map_or(line, |(command, _)| command)
 }
 
 /// Removes whitespace after a line's trailing backslash, so that the backslash still continues the

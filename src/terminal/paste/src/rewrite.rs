@@ -6,6 +6,7 @@ use std::ops::Range;
 use super::{
     change::{Change, record_change},
     cluster_values::mask_placeholders,
+    containers::sim_command_for_containers,
 };
 use shell::{
     grammar::{self, is_assignment},
@@ -151,6 +152,7 @@ impl SimpleCommand<'_> {
             return self.remove_tls_setting(self.assignments);
         }
         self.remove_wrapper()
+            .or_else(|| self.replace_container_command())
             .or_else(|| self.unwrap_inner_shell())
             .or_else(|| self.normalize_program_name())
             .or_else(|| self.remove_env_assignment())
@@ -208,6 +210,17 @@ impl SimpleCommand<'_> {
             range,
             replacement,
             change,
+        })
+    }
+
+    /// Returns an edit that replaces a command such as `docker stop etcd3` with the simulator's.
+    fn replace_container_command(&self) -> Option<Edit> {
+        let range = self.words.first()?.start..self.words.last()?.end;
+        let text = &self.text[range.clone()];
+        Some(Edit {
+            replacement: sim_command_for_containers(text, &[])?,
+            change: Change::Path(text.to_owned()),
+            range,
         })
     }
 
@@ -363,7 +376,7 @@ impl SimpleCommand<'_> {
         };
         // Other flags without `--name` are left alone, because the name may come from a variable. A
         // bare `etcd` is dropped, because the cluster is already running.
-        if value("name").is_none() && self.words.len() > 1 && !self.word_at(1).contains("version") {
+        if value("name").is_none() && self.words.len() > 1 {
             return None;
         }
         let name = value("name").filter(is_literal);

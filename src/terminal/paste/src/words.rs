@@ -5,7 +5,7 @@ use std::ops::Range;
 use super::cluster_values::mask_placeholders;
 
 /// Returns the characters that are neither quoted nor escaped, with their byte offsets.
-fn unquoted_chars(text: &str) -> impl Iterator<Item = (usize, char)> {
+pub(super) fn unquoted_chars(text: &str) -> impl Iterator<Item = (usize, char)> {
     let (mut quote, mut is_escaped) = (None, false);
     text.char_indices().filter(move |&(_, ch)| {
         if std::mem::take(&mut is_escaped) {

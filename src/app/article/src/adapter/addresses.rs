@@ -1,9 +1,11 @@
 //! Points the author's member addresses at the simulated members, and sets the address variables
 //! that an article leaves to the reader.
 
+use std::ops::Range;
+
 use super::{Adapter, Context};
-use paste::ClusterValue;
-use sim::MembershipState;
+use paste::{Change, ClusterValue};
+use sim::{MembershipState, Power};
 
 const LOCAL_HOSTS: [&str; 5] = ["127.0.0.1", "localhost", "0.0.0.0", "[::1]", ""];
 const DEFAULT_PORT: &str = "2379";
@@ -80,6 +82,32 @@ impl Context<'_> {
         let is_plain = |ch: char| ch.is_alphanumeric() || "._-:/,[]<>".contains(ch);
         expanded.chars().all(is_plain).then_some(expanded)
     }
+}
+
+/// Returns the edit that sends `docker exec etcd2 etcdctl …` to the second member, if the first one is not
+/// responding. Otherwise, any member will do.
+pub(super) fn container_endpoint(context: &Context<'_>) -> Option<(Range<usize>, String)> {
+    const PROGRAM: &str = "etcdctl ";
+    let number = context
+        .step
+        .command
+        .changes
+        .iter()
+        .find_map(|change| match change {
+            Change::Wrapper(text) if text.contains(" exec ") => {
+                text.split(' ').find_map(paste::member_number)
+            }
+            _ => None,
+        })?;
+    let world = context.session.world();
+    let has_endpoint = !paste::find_addresses(context.line()).is_empty()
+        || context
+            .session
+            .variable(context.shell, "ETCDCTL_ENDPOINTS")
+            .is_some();
+    let url = &world.node(number - 1)?.member().client_url;
+    (context.line().starts_with(PROGRAM) && !has_endpoint && world.node(0)?.power() != Power::Up)
+        .then(|| (0..PROGRAM.len(), format!("{PROGRAM}--endpoints={url} ")))
 }
 
 impl Adapter {
@@ -163,10 +191,8 @@ impl Adapter {
             // The body of the loop adds the port.
             LOCAL_HOSTS[0]
         } else {
-            let index = self.author.host_index(authority) % members.len();
-            same_port
-                .filter(|_| port != DEFAULT_PORT)
-                .unwrap_or(&members[index])
+            let index = self.author.host_index(authority);
+            paste::member_for_address(members, port, index).map_or(authority, String::as_str)
         };
         format!("{scheme}{mapped}{path}")
     }

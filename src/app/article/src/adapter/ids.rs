@@ -46,6 +46,22 @@ fn attaches_key(context: &Context<'_>) -> bool {
     context.line().contains("put") && !context.shows(&NOT_FOUND)
 }
 
+/// Returns the command that grants a lease which the article uses without granting it. Unless the article's
+/// output shows the TTL, the lease outlasts the reading.
+pub(super) fn grant_command(value: &ClusterValue, context: &Context<'_>) -> String {
+    let steps = std::iter::once(context.step).chain(context.later_steps.iter().take(LOOKAHEAD));
+    let uses = steps.filter(|step| step.command.line.contains(&value.text));
+    let ttl = uses.flat_map(|step| &step.printed).find_map(|(_, row)| {
+        let labels = ["TTL(", "\"granted-ttl\":", "\"grantedTTL\":\""];
+        let (_, rest) = labels.iter().find_map(|label| row.split_once(label))?;
+        rest.split(|ch: char| !ch.is_ascii_digit())
+            .next()?
+            .parse::<u32>()
+            .ok()
+    });
+    format!("etcdctl lease grant {}", ttl.unwrap_or(3600))
+}
+
 impl Adapter {
     /// Returns the ranges of the author's known IDs anywhere in a command, as in `ID=694d…`.
     pub(super) fn find_known_ids(&self, line: &str) -> impl Iterator<Item = Range<usize>> {
@@ -83,7 +99,8 @@ impl Adapter {
 
     pub(super) fn needs_new_lease(&mut self, value: &ClusterValue, context: &Context<'_>) -> bool {
         value.of == ClusterValueKind::Lease
-            && attaches_key(context)
+            && (attaches_key(context)
+                || context.shows(&["TTL(", " revoked"]) && !context.shows(&["expired"]))
             && self.map_lease(value, context).is_none()
     }
 

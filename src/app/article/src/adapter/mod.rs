@@ -22,9 +22,6 @@ use paste::{ClusterValue, ClusterValueKind};
 use session::Session;
 use units::Arrange;
 
-/// Grants the lease that an article uses without granting it. The TTL outlasts the reading.
-const GRANT_COMMAND: &str = "etcdctl lease grant 3600";
-
 /// A value in an article's command that was replaced with its equivalent in the simulated cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Substitution {
@@ -85,7 +82,7 @@ impl Adapter {
         let mut commands = self.supply_address_variables(context);
         for value in self.find_values(context.line()) {
             if !context.choices.contains_key(&value.text) && self.needs_new_lease(&value, context) {
-                commands.push(GRANT_COMMAND.to_owned());
+                commands.push(ids::grant_command(&value, context));
                 break;
             }
         }
@@ -113,6 +110,7 @@ impl Adapter {
                 substitutions.push(substitution);
             }
         }
+        edits.extend(addresses::container_endpoint(context));
         let edits: Vec<_> = edits
             .iter()
             .map(|(range, text)| (range.clone(), text.as_str()))

@@ -81,7 +81,11 @@ pub(super) fn compare_output(
         row.starts_with(r#"{"level":""#) || row.trim() == "^C" || txn_prompts.contains(&row.trim())
     };
     let is_ignored = |row: &&str| is_noise(row) || is_author_annotation(row, actual);
-    let (mut expected, row_indexes) = significant_lines(expected, is_ignored);
+    let expected: Vec<&str> = expected
+        .iter()
+        .map(|row| without_chinese_comment(row, actual))
+        .collect();
+    let (mut expected, row_indexes) = significant_lines(&expected, is_ignored);
     let (actual, _) = significant_lines(actual, is_noise);
     if let (Some(expected), Some(actual)) = (expected.last_mut(), actual.last())
         && !actual.ends_with('%')
@@ -120,6 +124,29 @@ pub(super) fn compare_output(
     comparison
 }
 
+fn is_cjk(ch: char) -> bool {
+    ('\u{2e80}'..'\u{e000}').contains(&ch)
+}
+
+/// Returns a row without a Chinese comment at its end. Text without a comment marker is removed only if etcd
+/// printed the rest.
+fn without_chinese_comment<'a>(row: &'a str, actual: &[&str]) -> &'a str {
+    let Some(at) = row.find(is_cjk).filter(|_| !actual.contains(&row)) else {
+        return row;
+    };
+    let markers = [" #", "\t#", " //", "\t//", "<-", "←"];
+    let comment = markers
+        .iter()
+        .filter_map(|marker| row[..at].find(marker))
+        .min();
+    let unmarked = row[..at].trim_end_matches([' ', '\t', '#', '/', '(', '（', '-', '>']);
+    let is_separate = unmarked.len() < at && actual.contains(&unmarked);
+    let output = comment
+        .map(|at| row[..at].trim_end())
+        .or(is_separate.then_some(unmarked));
+    output.filter(|output| !output.is_empty()).unwrap_or(row)
+}
+
 /// Whether an output row was added by the author or by `time`, rather than printed by etcd.
 /// Parenthesized and CJK rows count only if the actual output has no such line.
 fn is_author_annotation(row: &str, actual: &[&str]) -> bool {
@@ -127,7 +154,7 @@ fn is_author_annotation(row: &str, actual: &[&str]) -> bool {
         let row = row.trim();
         row.starts_with(['(', '（']) && row.ends_with([')', '）'])
     };
-    let has_cjk = |row: &str| row.chars().any(|ch| ('\u{2e80}'..'\u{e000}').contains(&ch));
+    let has_cjk = |row: &str| row.contains(is_cjk);
     // The report of bash's `time` keyword.
     let is_time_report = ["real\t", "user\t", "sys\t"]
         .iter()
