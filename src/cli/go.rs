@@ -1,18 +1,31 @@
 //! `etcdscope go run`: runs a Go program against a new simulated cluster.
 
-use std::{path::Path, process::ExitCode};
+use std::{
+    io::{self, IsTerminal as _},
+    path::Path,
+    process::ExitCode,
+    sync::mpsc::{self, Receiver, RecvTimeoutError},
+    thread,
+    time::Duration,
+};
 
 use anyhow::{Context as _, Result};
 
 use super::{invalid_input, output, text};
 use crate::{
-    session::{Action, FIRST_SHELL, Session},
+    session::{Action, FIRST_SHELL, Session, Status, view::Waiting},
     sim::Config,
     units::Micros,
 };
 
 /// The exit code that a shell reports for a program killed by SIGPIPE.
 const BROKEN_PIPE: i32 = 141;
+
+/// The simulated time between two polls of the program.
+const STEP_MS: u64 = 10;
+
+/// The simulated time without output after which the user is told what the program is waiting for.
+const SILENCE_LIMIT: Micros = Micros::from_secs(120);
 
 /// Run a Go program that uses clientv3 against a simulated cluster
 ///
@@ -52,10 +65,16 @@ fn run_program(file: &str, arguments: &[String]) -> Result<i32> {
     session.apply(Action::File { path, bytes })?;
     let ticket = session.exec(FIRST_SHELL, &line, None)?;
     let (mut out, mut err) = (0, 0);
+    let (mut stdin, mut active_at, mut has_explained) = (None, session.now(), false);
     loop {
         let report = session.exec_poll(&ticket);
         output::stdout(report.stdout.get(out..).unwrap_or_default());
         output::stderr(report.stderr.get(err..).unwrap_or_default());
+        if (out, err) != (report.stdout.len(), report.stderr.len())
+            || report.status == Status::Reading
+        {
+            active_at = session.now();
+        }
         (out, err) = (report.stdout.len(), report.stderr.len());
         if let Some(code) = report.exit {
             return Ok(code);
@@ -63,7 +82,78 @@ fn run_program(file: &str, arguments: &[String]) -> Result<i32> {
         if output::is_closed() {
             return Ok(BROKEN_PIPE);
         }
-        let step = Action::Advance(Micros::from_ms(10));
-        session.apply(step)?;
+        if !has_explained && session.now().since(active_at) > SILENCE_LIMIT {
+            output::stderr(format!(
+                "note: {} Press Ctrl-C to stop it.\n",
+                explain_silence(&session, report.status)
+            ));
+            has_explained = true;
+        }
+        if report.status == Status::Reading
+            && let Some(input) = stdin.get_or_insert_with(Stdin::open).next_input()?
+        {
+            session.apply(input)?;
+        }
+        session.apply(Action::Advance(Micros::from_ms(STEP_MS)))?;
+    }
+}
+
+fn explain_silence(session: &Session, status: Status) -> String {
+    let waiting = session.shells().into_iter().find_map(|shell| shell.waiting);
+    match waiting.filter(Waiting::is_stuck) {
+        Some(reason) => format!("the program is waiting. {reason}"),
+        None if status == Status::Holding => {
+            "the program is waiting for a watch event or a signal, and it is this cluster's only client.".to_owned()
+        }
+        None => format!(
+            "the program has printed nothing for {} simulated seconds. It is still running, as this cluster's only client.",
+            SILENCE_LIMIT.as_secs()
+        ),
+    }
+}
+
+/// Standard input, read on a thread so that the program's other goroutines keep running.
+struct Stdin {
+    lines: Receiver<io::Result<String>>,
+    is_interactive: bool,
+}
+
+impl Stdin {
+    fn open() -> Self {
+        let (sender, lines) = mpsc::sync_channel(0);
+        thread::spawn(move || {
+            let read_line = || {
+                let mut line = String::new();
+                io::stdin()
+                    .read_line(&mut line)
+                    .map(|length| (length > 0).then_some(line))
+                    .transpose()
+            };
+            std::iter::from_fn(read_line).try_for_each(|line| sender.send(line))
+        });
+        Self {
+            lines,
+            is_interactive: io::stdin().is_terminal(),
+        }
+    }
+
+    /// Returns the next line or the end of input, or `None` if it has not arrived yet.
+    ///
+    /// Simulated time stands still for a file or a fast pipe, which keeps the run repeatable. For any other
+    /// input, it follows real time.
+    fn next_input(&mut self) -> Result<Option<Action>> {
+        let timeout = Duration::from_millis(if self.is_interactive { STEP_MS } else { 1_000 });
+        let shell = FIRST_SHELL.to_owned();
+        Ok(match self.lines.recv_timeout(timeout) {
+            Ok(line) => Some(Action::Input {
+                shell,
+                text: line.context("standard input")?,
+            }),
+            Err(RecvTimeoutError::Disconnected) => Some(Action::EndOfInput { shell }),
+            Err(RecvTimeoutError::Timeout) => {
+                self.is_interactive = true;
+                None
+            }
+        })
     }
 }

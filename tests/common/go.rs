@@ -3,7 +3,7 @@
 use std::{collections::VecDeque, fs, path::PathBuf};
 
 use etcdscope::{
-    session::{Action, Report, Session},
+    session::{Action, Report, Session, commands::Notice},
     sim::Config,
     units::{Micros, Release},
 };
@@ -89,6 +89,9 @@ fn format_as_golden(report: &Report, code: i32) -> String {
         text.push_str("\n~\n");
     }
     for line in String::from_utf8_lossy(&report.stderr).lines() {
+        if Notice::parse(line).is_some() {
+            continue;
+        }
         let line = mask_log_timestamp(line);
         text.push_str(&format!("! {line}\n"));
         // Of a panic's stack trace, keep only the first goroutine header.

@@ -1,5 +1,6 @@
 //! The conventions of the command line: help, usage errors, color, pipes and progress bars.
 
+mod go;
 mod limits;
 mod released;
 pub(crate) mod workspace;

@@ -13,6 +13,7 @@ mod drawn_outcomes;
 mod error_catalog;
 mod exercises;
 mod external_clients;
+mod found_programs;
 mod goshell;
 mod graceful_shutdown;
 mod health;

@@ -446,7 +446,8 @@ impl Scene {
         }
     }
 
-    pub(super) fn apply_effect(&mut self, shell_index: usize, effect: Effect) {
+    pub(super) fn apply_effect(&mut self, shell_index: usize, mut effect: Effect) {
+        self.map_go_endpoints(shell_index, &mut effect);
         let now = self.world.now();
         if let Some(running) = &self.shells[shell_index].running {
             self.record_request(running.run, &effect);

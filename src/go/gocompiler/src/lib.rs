@@ -38,6 +38,7 @@ use emit::Emitter;
 use scan::CompileError;
 use syntax::File;
 use token::Pos;
+use units::InputFormat;
 
 /// Compiles a single-file Go program. `library` returns the source files of the package with a
 /// given import path.
@@ -49,11 +50,23 @@ pub fn compile(
     text: &str,
     library: fn(&str) -> Option<Vec<String>>,
 ) -> Result<Code, String> {
+    compile_in_format(name, text, library, InputFormat::default())
+}
+
+/// Like [`compile`], but with the library as it was in the script format `format`.
+#[doc(hidden)]
+pub fn compile_in_format(
+    name: &str,
+    text: &str,
+    library: fn(&str) -> Option<Vec<String>>,
+    format: InputFormat,
+) -> Result<Code, String> {
     let mut checker = Checker::new(library);
+    checker.format = format;
     checker.next_pos = text.len() as Pos + 1;
     checker.sources.insert(0, text.into());
     let (parsed, mut errors) = parse::parse_file(text, 0, &mut checker.next_id);
-    let file = match parsed {
+    let mut file = match parsed {
         Ok(file) => file,
         // The `go` command reports a missing package clause itself, before it runs the compiler.
         Err((pos, message)) if message.starts_with("expected 'package'") => {
@@ -67,7 +80,11 @@ pub fn compile(
             return Err(format_errors(name, text, errors));
         }
     };
-    if let Some(load_error) = package_load_error(name, text, &file, library) {
+    if format >= InputFormat::V7 {
+        library::resolve_imports(&mut file.imports);
+    }
+    let exists = |path: &str| library(path).is_some() && library::is_available_in(format, path);
+    if let Some(load_error) = package_load_error(name, text, &file, exists) {
         return Err(load_error);
     }
     let package = checker.add_package("main", vec![file]);
@@ -113,11 +130,11 @@ fn package_load_error(
     name: &str,
     text: &str,
     file: &File,
-    library: fn(&str) -> Option<Vec<String>>,
+    exists: impl Fn(&str) -> bool,
 ) -> Option<String> {
     // Packages under `etcdscope/` are internal to the library, and user programs cannot import
     // them.
-    let is_missing = |path: &str| path.starts_with("etcdscope/") || library(path).is_none();
+    let is_missing = |path: &str| path.starts_with("etcdscope/") || !exists(path);
     let imports = file.imports.iter();
     let missing: Vec<_> = imports.filter(|import| is_missing(&import.path)).collect();
     let paths: Vec<&str> = missing.iter().map(|import| import.path.as_str()).collect();

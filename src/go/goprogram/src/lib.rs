@@ -29,7 +29,7 @@ use ctl::{
 };
 use etcd::api::StreamResponse;
 use requests::StdinState;
-use units::{Micros, StateHash};
+use units::{InputFormat, Micros, StateHash};
 
 pub use gocompiler::{
     Highlight, MISSING, completions, format_source, highlight, with_generated_main,
@@ -196,12 +196,15 @@ fn common_program_spec(launch: &Launch) -> ProgramSpec {
 fn start_program(
     context: &mut JobContext,
     launch: &Launch,
-    spec: ProgramSpec,
+    mut spec: ProgramSpec,
 ) -> Result<GoProgram, String> {
     let mut input_hash = StateHash::new();
     input_hash.bytes(spec.text.as_bytes());
     for arg in spec.words.iter().chain(&spec.environment) {
         input_hash.bytes(arg.as_bytes());
+    }
+    if context.input_format < InputFormat::V7 {
+        spec.environment.push(state::BEFORE_FORMAT_7.to_owned());
     }
     context.endpoints = vec![launch.default_endpoint.clone()];
     let state = state::start_with_registered_starter(&spec)?;

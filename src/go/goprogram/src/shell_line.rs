@@ -90,7 +90,12 @@ pub(super) fn compile_shell_line(spec: &ProgramSpec) -> Result<Arc<Code>, String
     let print_call = format!("said({value})");
     let is_expression = is_valid_statement(&print_call);
     if is_expression {
-        let result = compile_cached(spec.release, "", &wrap_in_program(spec, &print_call));
+        let result = compile_cached(
+            spec.release,
+            spec.input_format(),
+            "",
+            &wrap_in_program(spec, &print_call),
+        );
         match result {
             // The call has no results to print, so compile it as a plain statement below.
             Err(error) if error.contains("used as value") => {}
@@ -98,8 +103,13 @@ pub(super) fn compile_shell_line(spec: &ProgramSpec) -> Result<Arc<Code>, String
         }
     }
     let statement = if is_expression { value } else { line };
-    compile_cached(spec.release, "", &wrap_in_program(spec, statement))
-        .map_err(|error| strip_error_positions(&error))
+    compile_cached(
+        spec.release,
+        spec.input_format(),
+        "",
+        &wrap_in_program(spec, statement),
+    )
+    .map_err(|error| strip_error_positions(&error))
 }
 
 /// Removes source positions from compiler errors, because they refer to a generated program that

@@ -13,7 +13,7 @@ use std::{
 };
 
 use gomachine::{Breakpoint, DebugSnapshot, ExecutionBatch};
-use units::Release;
+use units::{InputFormat, Release};
 
 /// The error that `go run` prints when no Go runtime is available.
 const COMPILER_UNAVAILABLE_MESSAGE: &str =
@@ -38,7 +38,24 @@ pub struct ProgramSpec {
     pub release: Release,
 }
 
+/// Marks a program from a script of version 6 or earlier. `ProgramSpec` is frozen, so this is an entry of
+/// its environment. It cannot be a variable, because it has no `=`.
+pub(super) const BEFORE_FORMAT_7: &str = "before format 7";
+
 impl ProgramSpec {
+    /// Returns the script format that decides which imports compile.
+    pub(super) fn input_format(&self) -> InputFormat {
+        if self
+            .environment
+            .iter()
+            .any(|entry| entry == BEFORE_FORMAT_7)
+        {
+            InputFormat::V6
+        } else {
+            InputFormat::default()
+        }
+    }
+
     /// Returns whether this is a single line typed at the interactive Go prompt, as opposed to a
     /// source file.
     pub const fn is_shell_line(&self) -> bool {

@@ -3,7 +3,7 @@
 
 use super::{CommandError, SimCommand, Usage, parse_member, parse_start};
 use sim::{Fault, ProcessFault, World, normalized_host_port};
-use units::sentences;
+use units::{Release, sentences};
 
 sentences! {
     /// Says that a member was started without the effect of some flags.
@@ -48,6 +48,18 @@ pub(crate) fn ignored_flags_notices(line: &str, world: &World) -> Vec<IgnoredFla
     notices
         .filter_map(|(notice, applies)| applies.then_some(notice))
         .collect()
+}
+
+/// Returns the output of `line` if it is `etcd --version`.
+pub(crate) fn version_output(line: &str, release: Release) -> Option<String> {
+    let args: Vec<&str> = line.split_whitespace().collect();
+    matches!(args[..], ["etcd", "--version" | "-version"]).then(|| {
+        format!(
+            "etcd Version: {}\nGit SHA: Not provided (use ./build instead of go build)\n\
+             Go Version: go1.26.8\nGo OS/Arch: linux/amd64\n",
+            release.version()
+        )
+    })
 }
 
 /// The `etcd` flags that are accepted. They give the member's name, data directory and URLs, and

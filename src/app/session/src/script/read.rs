@@ -146,7 +146,7 @@ impl ScriptParser {
             Directive::InputFormat => {
                 let number = next_text_token(rest)?.0.parse().ok();
                 let Some(format) = number.and_then(InputFormat::from_number) else {
-                    return syntax_error("input-format must be 4, 5 or 6");
+                    return syntax_error("input-format must be 4, 5, 6 or 7");
                 };
                 self.format = format;
             }

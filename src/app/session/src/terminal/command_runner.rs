@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use crate::{
     Command, Refusal,
-    commands::{self, CommandError, CompleteCommand, SimCommand, WaitCondition},
+    commands::{self, CommandError, CompleteCommand, Notice, SimCommand, WaitCondition},
     kubelet::NodeCommandError,
     scene::{COMMAND_RECORD_CHARS_MAX, COMMAND_RECORDS_MAX, CommandRecord, Scene, TimelineEvent},
     terminal::{
@@ -191,8 +191,16 @@ impl Scene {
         let line = commands::strip_prompt(&self.shells[shell_index].last_command_text);
         let member_down = commands::member_down_error(line, &self.down_member_names());
         let error = member_down.unwrap_or_else(|| commands::command_not_found_error(name));
-        if print {
-            self.print_diagnostic(shell_index, &error.clone().into());
+        let replacement = line
+            .split([';', '&', '|', '\n'])
+            .filter(|command| command.contains(name) && self.input_format >= InputFormat::V7)
+            .find_map(|command| paste::sim_command_for_containers(command, &self.member_names()));
+        match replacement {
+            _ if !print => {}
+            Some(command) => {
+                self.print_notice(shell_index, &Notice::NoContainers(name.to_owned(), command))
+            }
+            None => self.print_diagnostic(shell_index, &error.clone().into()),
         }
         self.shell_mut(shell_index)
             .missing_program
@@ -263,6 +271,7 @@ impl Scene {
             title: shell::tab_title_for(text),
             program,
             renewed_leases: Set::new(),
+            foreign_addresses: units::Map::new(),
             started_at: now,
             output: std::mem::take(&mut shell.background_output),
         };
@@ -327,6 +336,11 @@ impl Scene {
         command_line: &str,
         errors_shown: bool,
     ) -> Vec<Effect> {
+        if let Some(version) = commands::version_output(command_line, self.release())
+            && self.input_format >= InputFormat::V7
+        {
+            return self.return_sim_result(shell_index, SimCommandResult::Said(version));
+        }
         let command = commands::parse(command_line, &self.member_names());
         let command = command.map(|command| command.unwrap_or(SimCommand::Nothing));
         let awaited = command.as_ref().ok().and_then(SimCommand::wait_condition);
@@ -438,6 +452,20 @@ impl Scene {
         if let Some(running) = &mut shell.running {
             let text = format!("{diagnostic}\n").into_bytes();
             running.output.append(LineKind::Err, text);
+        }
+    }
+
+    /// Shows a notice in the shell's transcript and adds it to the running command's stderr.
+    pub(super) fn print_notice(&mut self, shell_index: usize, notice: &Notice) {
+        let now = self.world.now();
+        let shell = self.shell_mut(shell_index);
+        shell
+            .transcript
+            .push(now, LineKind::Note, &notice.to_string());
+        if let Some(running) = &mut shell.running {
+            running
+                .output
+                .append(LineKind::Err, format!("{notice}\n").into_bytes());
         }
     }
 

@@ -5,6 +5,7 @@ pub(crate) mod command_end;
 pub(crate) mod command_output;
 pub(crate) mod command_runner;
 pub(crate) mod exec;
+pub(crate) mod go_endpoints;
 pub(crate) mod hints;
 pub(crate) mod precheck;
 pub(crate) mod released_wording;

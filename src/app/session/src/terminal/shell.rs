@@ -62,6 +62,9 @@ pub(crate) struct RunningCommand {
     pub(crate) program: Interpreter,
     /// The leases that this command has renewed through a keep-alive stream.
     pub(crate) renewed_leases: Set<LeaseId>,
+    /// The addresses outside the cluster that the command's Go programs have used, each with the member
+    /// that stands for it.
+    pub(crate) foreign_addresses: units::Map<String, Option<String>>,
     pub(crate) started_at: Micros,
     pub(crate) output: CommandOutput,
 }

@@ -8,8 +8,9 @@ pub enum InputFormat {
     /// Versions 1 to 4.
     V4 = 4,
     V5 = 5,
-    #[default]
     V6 = 6,
+    #[default]
+    V7 = 7,
 }
 
 impl InputFormat {
@@ -19,6 +20,7 @@ impl InputFormat {
             4 => Some(Self::V4),
             5 => Some(Self::V5),
             6 => Some(Self::V6),
+            7 => Some(Self::V7),
             _ => None,
         }
     }

@@ -2,10 +2,12 @@
 //! functions of the VM. The exception is etcd's protobuf message types, which the `messages` module
 //! generates.
 
+mod aliases;
 mod messages;
 mod unsupported;
 
-use units::Release;
+pub(super) use aliases::{resolve_imports, upgraded_import_path};
+use units::{InputFormat, Release};
 pub use unsupported::{PACKAGE_ALTERNATIVES, SUPPORTED_PACKAGES_INTRO};
 pub(super) use unsupported::{exists_in_real_go, missing_package_errors};
 
@@ -177,11 +179,28 @@ const CLIENT_PACKAGES: &[([&str; 3], SourceFiles)] = &[
         ],
         texts!("rpctypes"),
     ),
+    (
+        [
+            "go.etcd.io/etcd/client/v3/experimental/recipes",
+            "go.etcd.io/etcd/contrib/recipes",
+            "github.com/coreos/etcd/contrib/recipes",
+        ],
+        texts!("recipes": "key" "queue" "barrier" "rwmutex"),
+    ),
+    (
+        [
+            "go.etcd.io/etcd/client/v3/naming/endpoints",
+            "go.etcd.io/etcd/clientv3/naming/endpoints",
+            "github.com/coreos/etcd/clientv3/naming/endpoints",
+        ],
+        texts!("endpoints"),
+    ),
 ];
 
 /// Returns the import path for a package name such as `json`. etcd's packages resolve to their 3.4
 /// paths, whose message structs have no extra generated fields.
 pub(super) fn import_path_for_name(name: &str) -> Option<&'static str> {
+    let name = if name == "recipe" { "recipes" } else { name };
     let ends_with_name = |path: &str| path.rsplit('/').next() == Some(name);
     let client = CLIENT_PACKAGES
         .iter()
@@ -201,15 +220,6 @@ pub fn third_party_packages() -> impl Iterator<Item = &'static str> {
     let bundled = PACKAGES.iter().map(|package| package.0);
     let client = CLIENT_PACKAGES.iter().map(|client| client.0[0]);
     bundled.filter(|path| path.contains('.')).chain(client)
-}
-
-/// Maps an old import path of an etcd package to its path since 3.5. Returns `None` for a current
-/// path or any other package.
-pub(super) fn upgraded_import_path(path: &str) -> Option<&'static str> {
-    let (paths, _) = CLIENT_PACKAGES
-        .iter()
-        .find(|client| client.0[1..].contains(&path))?;
-    Some(paths[0])
 }
 
 /// The extra struct fields that protobuf code generation adds to each message, as [fields before
@@ -236,6 +246,23 @@ pub fn package_loader(release: Release) -> fn(&str) -> Option<Vec<String>> {
         Release::V3_7 => |path| package_sources(path, true),
         Release::V3_5 | Release::Unnamed => |path| package_sources(path, false),
     }
+}
+
+/// Whether a program from a script of this format may import a bundled package. One that did not
+/// compile when it was recorded must not start writing when it is replayed.
+pub(super) fn is_available_in(format: InputFormat, path: &str) -> bool {
+    format >= InputFormat::V7 || !(path.ends_with("/recipes") || path.ends_with("/endpoints"))
+}
+
+/// Removes the fixes that a script of this format was recorded without, because they can change its writes.
+pub(super) fn adapt_source_to_format(text: String, format: InputFormat) -> String {
+    if format >= InputFormat::V7 {
+        return text;
+    }
+    let lines = text.split_inclusive('\n');
+    lines
+        .filter(|line| !line.ends_with("// since script version 7\n"))
+        .collect()
 }
 
 fn package_sources(path: &str, is_3_7: bool) -> Option<Vec<String>> {

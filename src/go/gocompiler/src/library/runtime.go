@@ -28,6 +28,7 @@ func typeName(t int) string
 func shape(t int) int
 func plain(x any) any
 func address(x any) int
+func count(x any) int
 
 func Gosched()              { yield() }
 func NumGoroutine() int     { return goroutines() }
@@ -80,8 +81,8 @@ func decimal(n int64, signed bool) string {
 	return text
 }
 
-// shown is a value as print and an unrecovered panic write it.
-func shown(v any) string {
+// shown is a value as an unrecovered panic writes it. Without withType, a named type is left out.
+func shown(v any, withType bool) string {
 	t := typeOf(v)
 	if t < 0 {
 		return "nil"
@@ -108,7 +109,7 @@ func shown(v any) string {
 	name := typeName(t)
 	for _, own := range []string{"bool", "int", "int8", "int16", "int32", "int64", "uint", "uint8",
 		"uint16", "uint32", "uint64", "uintptr", "float32", "float64", "string"} {
-		if name == own {
+		if name == own || !withType {
 			return text
 		}
 	}
@@ -120,11 +121,26 @@ func shown(v any) string {
 
 func hexadecimal(n int) string {
 	text := ""
-	for n > 0 {
+	for n > 0 || text == "" {
 		text = string("0123456789abcdef"[n%16]) + text
 		n /= 16
 	}
 	return text
+}
+
+// printedValue is a value as print and println write it.
+func printedValue(v any) string {
+	if v == nil {
+		return "(0x0,0x0)"
+	}
+	switch shape(typeOf(v)) {
+	case 18, 19, 21, 22: // a channel, function, map or pointer
+		return "0x" + hexadecimal(address(v))
+	case 23: // a slice
+		length := decimal(int64(count(v)), true)
+		return "[" + length + "/" + length + "]0x" + hexadecimal(address(v))
+	}
+	return shown(v, false)
 }
 
 func printed(values []any, line bool) {
@@ -132,7 +148,7 @@ func printed(values []any, line bool) {
 		if i > 0 && line {
 			write(true, " ")
 		}
-		write(true, shown(v))
+		write(true, printedValue(v))
 	}
 	if line {
 		write(true, "\n")
@@ -163,7 +179,7 @@ func crash(values []any, marks []int, goroutine int, place string) {
 		case interface{ String() string }:
 			text = v.String()
 		default:
-			text = shown(v)
+			text = shown(v, true)
 		}
 		if text == "runtime error: invalid memory address or nil pointer dereference" {
 			signal = "[signal SIGSEGV: segmentation violation code=0x1 addr=0x0 pc=0x0]\n"

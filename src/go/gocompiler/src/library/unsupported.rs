@@ -101,7 +101,9 @@ pub(crate) fn missing_package_errors(paths: &[&str]) -> Vec<String> {
             .is_some_and(|part| part.contains('.'))
     };
     // A program that imports only etcd packages doesn't need to be told about the client.
-    let mut skip_package_list = paths.iter().all(|path| path.starts_with("go.etcd.io/"));
+    let mut skip_package_list = paths
+        .iter()
+        .all(|path| path.starts_with("go.etcd.io/") || path.contains("/etcd/"));
     let error_for = |path: &&str| {
         if *path == "C" {
             return format!("cgo is {MISSING}");

@@ -5,7 +5,7 @@ use ctl::command_names;
 use goprogram::{MISSING, translate_unsupported_error};
 use programs::Limit;
 use session::{
-    commands::{IgnoredFlags, is_translatable_redis_command},
+    commands::{IgnoredFlags, Notice, is_translatable_redis_command},
     replace_control_chars,
     view::{Diagnostic, Line, LineKind},
 };
@@ -39,6 +39,9 @@ impl Language {
             LineKind::Err if line.text.starts_with(Limit::PREFIX) => {
                 let limit = Limit::ALL.into_iter().find(|limit| is_line(limit))?;
                 Some(self.localize(&limit))
+            }
+            LineKind::Note if let Some(notice) = Notice::parse(&line.text) => {
+                Some(self.localize(&notice))
             }
             LineKind::Note => {
                 let notice = IgnoredFlags::ALL

@@ -99,10 +99,10 @@ fn leading_dash_hint(invocation: &Invocation<'_>) -> Option<Hint> {
 /// `put motto Good Morning`.
 fn unquoted_value_hint(invocation: &Invocation<'_>) -> Option<Hint> {
     let stored = matches!(invocation.response(), Some(Response::Put(_)));
-    let [key, value, _, ..] = invocation.args() else {
+    let [key, value, extra, ..] = invocation.args() else {
         return None;
     };
-    if !stored || invocation.subcommand_path() != "put" {
+    if !stored || invocation.subcommand_path() != "put" || extra.starts_with(b"//") {
         return None;
     }
     let typed = String::from_utf8_lossy(value).into_owned();

@@ -61,6 +61,7 @@ type Client struct {
 	manner    []int64
 	ctx       context.Context
 	cancel    context.CancelFunc
+	isClosed  bool // since script version 7
 }
 
 // clients counts them: each keeps its connections from call to call.
@@ -144,6 +145,10 @@ func (c *Client) Close() error {
 	c.cancel()
 	c.Watcher.Close()
 	c.Lease.Close()
+	if !c.isClosed { // since script version 7
+		c.isClosed = true // since script version 7
+		return nil        // since script version 7
+	} // since script version 7
 	return c.ctx.Err()
 }
 

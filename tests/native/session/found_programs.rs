@@ -1,0 +1,144 @@
+//! Go programs and commands that were written for someone else's cluster.
+
+use super::*;
+
+const CLIENT: &str = r#"clientv3 "go.etcd.io/etcd/client/v3""#;
+
+/// Returns a program that puts a key through the endpoints in its arguments, and then runs `statement`.
+fn program(imports: &str, statement: &str) -> String {
+    format!(
+        r#"package main; import ("context"; "fmt"; "os"; "time"; {imports})
+func main() {{
+    cli, _ := clientv3.NewFromURLs(os.Args[1:])
+    ctx, _ := context.WithTimeout(context.Background(), 3*time.Second)
+    _, err := cli.Put(ctx, "bus", "12")
+    fmt.Println(err)
+    {statement}
+}}"#
+    )
+}
+
+fn replay(version: u64, program: &str, line: &str) -> Session {
+    let script =
+        format!("etcdscope {version} release=3.7\n5s file a.go {program:?}\n$ {line}\nend 20s\n");
+    Session::from_script(&script).expect("the script replays")
+}
+
+fn has_written(session: &Session) -> bool {
+    session
+        .world()
+        .nodes()
+        .any(|node| node.state().store.revision() > 1)
+}
+
+#[test]
+fn authors_address_leads_to_a_member_with_one_notice() {
+    let program = program(
+        CLIENT,
+        r#"fmt.Println("events:", len((<-cli.Watch(ctx, "bus", clientv3.WithRev(1))).Events))"#,
+    );
+    for (address, port) in [
+        ("198.51.100.7:2379", 2379),
+        ("http://etcd.depot.svc:2379/", 2379),
+        ("https://db:22379", 22379),
+        ("localhost:12379", 2379),
+        ("127.0.0.1:23791", 2379),
+        ("[::1]:32379", 32379),
+    ] {
+        let session = replay(7, &program, &format!("go run a.go '{address}' &"));
+        let output = session.shell_lines_from("shell 1", 0);
+        let notice = format!(
+            "note: \"{address}\" is not in this cluster, so the program connects to the member at \"127.0.0.1:{port}\""
+        );
+        let count = |text: &str| output.iter().filter(|line| line.text == text).count();
+        assert_eq!((count(&notice), count("events: 1")), (1, 1), "{output:?}");
+    }
+}
+
+#[test]
+fn stopped_members_and_unrelated_ports_still_fail() {
+    for (line, succeeds) in [
+        ("go run a.go localhost:6379", false),
+        ("go run a.go 127.0.0.1:8080", false),
+        ("go run a.go a:2379,b:2379", false),
+        ("sim stop infra1; go run a.go localhost:2379", false),
+        ("sim stop infra1; go run a.go a:2379", false),
+        ("sim stop infra1; go run a.go a:2379 b:2379", true),
+    ] {
+        assert_eq!(
+            has_written(&replay(7, &program(CLIENT, ""), line)),
+            succeeds,
+            "{line}"
+        );
+    }
+}
+
+#[test]
+fn what_failed_before_script_version_7_still_writes_nothing_there() {
+    let local = "go run a.go localhost:2379";
+    let same_types = "var _ *mvccpb.KeyValue = (&clientv3.Event{}).Kv";
+    for (imports, statement, line) in [
+        (CLIENT, "", "go run a.go db:2379"),
+        (CLIENT, "", "etcd --version && etcdctl put bus 12"),
+        (r#""github.com/etcd-io/etcd/clientv3""#, "", local),
+        (r#""go.etcd.io/etcd/v3/clientv3""#, "", local),
+        (
+            r#""go.etcd.io/etcd/clientv3"; old "golang.org/x/net/context""#,
+            "var _ old.Context = ctx",
+            local,
+        ),
+        (
+            r#""go.etcd.io/etcd/clientv3"; "github.com/coreos/etcd/mvcc/mvccpb""#,
+            same_types,
+            local,
+        ),
+        (
+            r#""github.com/coreos/etcd/clientv3"; "go.etcd.io/etcd/contrib/recipes""#,
+            r#"recipe.NewQueue(cli, "q").Enqueue("a")"#,
+            local,
+        ),
+        (
+            &format!(r#"{CLIENT}; _ "go.etcd.io/etcd/client/v3/naming/endpoints""#),
+            "",
+            local,
+        ),
+    ] {
+        let writes = [5, 6, 7]
+            .map(|version| has_written(&replay(version, &program(imports, statement), line)));
+        assert_eq!(writes, [false, false, true], "{imports}: {line}");
+    }
+}
+
+#[test]
+fn unsupported_etcd_package_is_named_with_its_line() {
+    let mut session = replay(
+        7,
+        &program("\n\n\"github.com/etcd-io/etcd/embed\"", ""),
+        "true",
+    );
+    assert_eq!(
+        stderr_of(&mut session, "go run a.go"),
+        "a.go:3:1: package github.com/etcd-io/etcd/embed is not yet supported by etcdscope\n"
+    );
+}
+
+#[test]
+fn typed_docker_command_names_its_equivalent() {
+    let error = stderr_of(
+        &mut ready_session(),
+        "cd /; sudo docker compose kill etcd-2",
+    );
+    assert!(
+        error.ends_with("Run \"sim kill infra2\" instead\n"),
+        "{error}"
+    );
+}
+
+#[test]
+fn etcd_prints_its_version() {
+    let mut session = replay(7, "", "true");
+    assert_eq!(
+        stdout_of(&mut session, "etcd -version | grep etcd"),
+        "etcd Version: 3.7.4\n"
+    );
+}
