@@ -25,6 +25,8 @@ pub enum HistoryCondition {
     Endpoints(String, usize),
     /// A Go program made the key's latest change.
     FromGo(String),
+    /// A Go program has kept the key's lease alive for longer than its TTL since the key was written.
+    KeptAlive(String),
     /// The key's latest change took effect, although its client got an error.
     Unacknowledged(String),
     /// The member won the latest election, and everyone who voted for it had an older log.
@@ -93,6 +95,7 @@ impl HistoryCondition {
                 "calm 10",
             ),
             "from-go" => (only.map(Self::FromGo), "from-go KEY"),
+            "kept-alive" => (only.map(Self::KeptAlive), "kept-alive KEY"),
             "unacknowledged" => (only.map(Self::Unacknowledged), "unacknowledged KEY"),
             "unrivaled" => (only.map(Self::Unrivaled), "unrivaled infra3"),
             _ => return None,

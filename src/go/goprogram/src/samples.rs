@@ -67,9 +67,16 @@ const CLIENT_PROGRAMS: &[(&str, &str)] = client_programs!(
     "compacted"
 );
 
+/// The program that the learner repairs in the course's Go lesson.
+const TASK_PROGRAM: (&str, &str) = ("service.go", include_str!("samples/lessons/service.go"));
+
 /// Returns the file name and source of every program that the editor offers.
 pub fn built_in_programs() -> impl Iterator<Item = &'static (&'static str, &'static str)> {
-    SAMPLES.iter().chain(LESSON_PROGRAMS).chain(CLIENT_PROGRAMS)
+    SAMPLES
+        .iter()
+        .chain(LESSON_PROGRAMS)
+        .chain(CLIENT_PROGRAMS)
+        .chain([&TASK_PROGRAM])
 }
 
 const CHINESE_TRANSLATIONS: &str = include_str!("samples/chinese.txt");

@@ -12,7 +12,11 @@ use super::{
     task::task_start,
 };
 use crate::{Action, Session, analysis::newest_state, requests::exchange::Exchange};
-use etcd::State;
+use etcd::{
+    State,
+    api::{Response, StreamResponse},
+};
+use forms::ClientResponse;
 use lesson::HistoryCondition;
 use sim::{Fault, Owner, ProcessFault};
 use units::Micros;
@@ -81,6 +85,9 @@ impl<'a> History<'a> {
             }
             HistoryCondition::FromGo(key) => {
                 last_write(key)?.is_some_and(|write| write.source_line > 0)
+            }
+            HistoryCondition::KeptAlive(key) => {
+                last_write(key)?.is_some_and(|write| self.is_kept_alive(key, write.sent_at))
             }
             HistoryCondition::Unacknowledged(key) => {
                 last_write(key)?.is_some_and(|write| matches!(write.response, Some(Err(_))))
@@ -160,6 +167,27 @@ impl<'a> History<'a> {
                 )
             })
             .is_none_or(|entry| session.now().since(entry.stamp.time).as_secs() >= seconds)
+    }
+
+    fn is_kept_alive(&self, key: &str, written_at: Micros) -> bool {
+        let lease = self.state.store.get(key.as_bytes()).map(|pair| pair.lease);
+        self.session.scene.exchanges.values().any(|exchange| {
+            let Some(Ok(
+                ClientResponse::Message(StreamResponse::LeaseKeepAlive(renewal))
+                | ClientResponse::Response(Response::LeaseKeepAlive(renewal)),
+            )) = &exchange.response
+            else {
+                return false;
+            };
+            let age = exchange
+                .last_sent_at
+                .since(written_at)
+                .as_secs()
+                .cast_signed();
+            exchange.source_line > 0
+                && lease == Some(renewal.id)
+                && (1..=age).contains(&renewal.ttl)
+        })
     }
 
     fn count_known_members(&self, request: &Exchange) -> usize {
