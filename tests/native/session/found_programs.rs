@@ -61,9 +61,12 @@ fn stopped_members_and_unrelated_ports_still_fail() {
         ("go run a.go localhost:6379", false),
         ("go run a.go 127.0.0.1:8080", false),
         ("go run a.go a:2379,b:2379", false),
-        ("sim stop infra1; go run a.go localhost:2379", false),
-        ("sim stop infra1; go run a.go a:2379", false),
-        ("sim stop infra1; go run a.go a:2379 b:2379", true),
+        (
+            "sim stop infra1; sleep 5; go run a.go localhost:2379",
+            false,
+        ),
+        ("sim stop infra1; sleep 5; go run a.go a:2379", false),
+        ("sim stop infra1; sleep 5; go run a.go a:2379 b:2379", true),
     ] {
         assert_eq!(
             has_written(&replay(7, &program(CLIENT, ""), line)),

@@ -69,9 +69,7 @@ impl ArticleChecker {
             .split_whitespace()
             .next()
             .unwrap_or_default();
-        if MACHINE_PROGRAMS.contains(&program) && step.shows_output() {
-            return Some(NEEDS_AUTHOR_MACHINE.to_owned());
-        }
+        let describes_machine = MACHINE_PROGRAMS.contains(&program) && step.shows_output();
         let is_read = ["get ", "watch ", "/kv/range"]
             .iter()
             .any(|word| step.command.line.contains(word));
@@ -86,6 +84,7 @@ impl ArticleChecker {
         }
         self.missing_requirement_inherited_through_variable(index)
             .or_else(|| self.find_missing_file(index))
+            .or_else(|| describes_machine.then(|| NEEDS_AUTHOR_MACHINE.to_owned()))
     }
 
     /// Whether a command is about an outage that the author caused outside etcd. Which of the author's

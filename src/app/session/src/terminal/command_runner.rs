@@ -195,7 +195,9 @@ impl Scene {
             .split([';', '&', '|', '\n'])
             .filter(|command| command.contains(name) && self.input_format >= InputFormat::V7)
             .find_map(|command| paste::sim_command_for_containers(command, &self.member_names()));
-        match replacement {
+        // That error already says how to start a member.
+        let is_down = matches!(error, CommandError::Down(..));
+        match replacement.filter(|command| !(is_down && command.contains("start"))) {
             _ if !print => {}
             Some(command) => {
                 self.print_notice(shell_index, &Notice::NoContainers(name.to_owned(), command))
