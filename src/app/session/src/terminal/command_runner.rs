@@ -200,7 +200,7 @@ impl Scene {
         match replacement.filter(|command| !(is_down && command.contains("start"))) {
             _ if !print => {}
             Some(command) => {
-                self.print_notice(shell_index, &Notice::NoContainers(name.to_owned(), command))
+                self.print_notice(shell_index, &Notice::NoContainers(name.to_owned(), command));
             }
             None => self.print_diagnostic(shell_index, &error.clone().into()),
         }
