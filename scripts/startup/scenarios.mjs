@@ -86,10 +86,10 @@ const WATCH = ["$ etcdctl watch --prefix a", "exec etcdctl put a 3"];
 const each = (step, lines) => lines.map((line) => `${step} ${line}`);
 const API_PUT = ["probe etcdctl put hello world", "wait 3000", "exec etcdctl get hello", "look"];
 /**
- * The session stores its first keyframe after about ten seconds, even if nothing is entered. Idle time
+ * Some code, such as that for keyframes, first runs after a while, even if nothing is entered. Idle time
  * passes only on a fast device, and any four devices in a row include one.
  */
-const LATE_PUT = ["wait 25000", `$ ${SIMPLE[0]}`];
+const LATE_PUT = ["wait 70000", `$ ${SIMPLE[0]}`];
 const WORKBENCH = "?mode=workbench";
 
 /** The common module also has everything that the starters have. @type {Record<string, Scenario[]>} */

@@ -110,8 +110,8 @@ fn is_at_rest(session: &Session) -> bool {
 
 /// The clock stops just after `START_TIME`, so that rewinding to that time takes back every command.
 fn is_untouched_challenge(session: &Session) -> bool {
-    session.now() > START_TIME
-        && session.task().is_some()
+    session.task().is_some()
+        && session.now() > START_TIME
         && session
             .journal()
             .entries

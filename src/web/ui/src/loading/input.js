@@ -276,6 +276,13 @@ export const input = {
     drain();
   },
 
+  /** Previews need the complete module, so the prompt reports any text that was typed before it arrived. */
+  async onComplete() {
+    await nextTask();
+    const prompt = findPrompt();
+    if (prompt?.value) prompt.dispatchEvent(new KeyboardEvent("keyup", { bubbles: true }));
+  },
+
   /** Returns the text that the app has not received. */
   unsentText: () => held.map(({ text = "", inserts = "" }) => text + inserts).join(""),
 

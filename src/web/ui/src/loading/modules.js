@@ -24,6 +24,7 @@ import { ResumableApp } from "./resumable.js";
  * @property {Record<string, number>} sizes The size of each download, by the end of its name.
  * @typedef {object} Hooks
  * @property {() => void} onPause
+ * @property {() => void} onComplete
  * @property {(event: Event) => void} onLateEvent
  * @property {(resume: () => void) => void} aroundResume
  */
@@ -167,7 +168,9 @@ export class ModuleLoader {
     this.#larger = undefined;
     document.documentElement.toggleAttribute("data-partial", !isComplete);
     this.#hooks.aroundResume(() => this.#app?.moveTo(instance, isComplete));
-    if (isComplete) this.#loading.abort();
+    if (!isComplete) return;
+    this.#loading.abort();
+    this.#hooks.onComplete();
   }
 
   /** The last resort, for a synchronous API method that cannot wait. */
