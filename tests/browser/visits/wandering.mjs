@@ -113,8 +113,8 @@ function clickableControls() {
     const hit = document.elementFromPoint(box.left + box.width / 2, box.top + box.height / 2);
     const isAtPrompt =
       control.textContent === document.getElementById("command")?.value && control.matches(".store-command");
-    // Skip changes only the time, which `describeScreen` ignores.
-    const excluded = `:disabled, [aria-disabled=true], [data-act=skip-time], ${chosen}`;
+    // Skip changes only the time, which `describeScreen` ignores. The Workbench is another screen.
+    const excluded = `:disabled, [aria-disabled=true], [data-act=skip-time], [data-act=workbench], ${chosen}`;
     return control.contains(hit) && !isAtPrompt && !control.matches(excluded);
   });
 }

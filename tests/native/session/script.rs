@@ -253,7 +253,7 @@ fn invalid_script_reports_the_line_and_reason() {
     let error_kind = |text: &str| Recording::parse(text).map_err(|error| error.why);
     assert_eq!(
         error_kind("etcdscope 8"),
-        Err(ScriptErrorKind::Version("7".to_owned()))
+        Err(ScriptErrorKind::Version("8".to_owned()))
     );
     assert_eq!(
         error_kind("99999999999s $ a"),
