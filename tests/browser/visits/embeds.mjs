@@ -156,7 +156,7 @@ async function transcript(browser) {
   await page.locator("code").nth(1).press("ControlOrMeta+End");
   await page.keyboard.type("\netcdctl get a");
   assert.equal(await runBlock(page, 1), "$ etcdctl put a 1\nOK\n$ etcdctl get a\na\n1\n");
-  assert.match(await runBlock(page, 2), /^\$ etcdctl get a\na\n1\n[^]*context deadline exceeded/);
+  assert.match(await runBlock(page, 2), /^\$ etcdctl get a\na\n1\n(?![^]*sim stop)[^]*context deadline exceeded/);
   assert.match(await page.getByRole("status").innerText(), /could not run this.*docker stop etcd9$/);
   assert.equal(await page.getByRole("alert").count(), 0);
   await close();

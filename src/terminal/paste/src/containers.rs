@@ -2,6 +2,8 @@
 
 use super::words::strip_comment;
 
+const DEFAULT_MEMBERS: usize = 3;
+
 const PROGRAMS: [&str; 5] = [
     "docker",
     "docker-compose",
@@ -43,7 +45,7 @@ pub fn member_number(container: &str) -> Option<usize> {
         // This is a version, as in `etcd-v3.5`.
         _ if rest.contains("v3") || rest.contains("3.") => None,
         // In a cluster of `etcd0` to `etcd2`, the third member is the one that is left.
-        0 => Some(3),
+        0 => Some(DEFAULT_MEMBERS),
         number => Some(number),
     }
 }
@@ -67,7 +69,8 @@ pub fn sim_command_for_containers(command: &str, names: &[String]) -> Option<Str
     let (verb, containers) = operands.split_first()?;
     let (_, action) = ACTIONS.iter().find(|(name, _)| name == verb)?;
     let commands = containers.iter().map(|container| {
-        let number = member_number(container)?;
+        let number = member_number(container)
+            .filter(|number| *number <= names.len().max(DEFAULT_MEMBERS))?;
         Some(format!(
             "{action} {}",
             names.get(number - 1).unwrap_or(&number.to_string())

@@ -43,6 +43,13 @@ function withoutWatchJobs(text) {
 const splitAtInterrupts = (transcript) =>
   transcript.split(/^\^C/m).map((text, index, all) => ({ text, isInterrupted: index + 1 < all.length }));
 
+/** The app would act on `docker stop etcd2`, but skips a bare `docker` and its output. @param {string} text */
+const withoutContainerActions = (text) =>
+  text.replace(
+    /^((?:.*?[$%#❯] )?)(sudo )?(docker|podman|nerdctl)\b(?!.* exec ).* (stop|kill|(re)?start|(un)?pause) .*/gm,
+    "$1docker",
+  );
+
 /** The `run` attribute takes the place of the first command that controls a real server, or else comes first.
     @param {Block} block @returns {Segment[]} */
 export function segmentsOf(block) {
@@ -55,7 +62,7 @@ export function segmentsOf(block) {
   return [
     ...(at ? splitAtInterrupts(text.slice(0, at)) : []),
     { text: hidden, isHidden: true },
-    ...splitAtInterrupts(text.slice(at)),
+    ...splitAtInterrupts(withoutContainerActions(text.slice(at))),
   ];
 }
 
