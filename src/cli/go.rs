@@ -24,7 +24,7 @@ const BROKEN_PIPE: i32 = 141;
 /// The simulated time between two polls of the program.
 const STEP_MS: u64 = 10;
 
-/// The simulated time without output after which the user is told what the program is waiting for.
+/// After this much simulated time without output, the CLI prints what the program is waiting for.
 const SILENCE_LIMIT: Micros = Micros::from_secs(120);
 
 /// Run a Go program that uses clientv3 against a simulated cluster

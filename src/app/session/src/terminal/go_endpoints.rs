@@ -1,4 +1,4 @@
-//! Leads the addresses of an author's cluster to the simulated members, so that a Go program runs unmodified.
+//! Maps the addresses of an author's cluster to the simulated members, so that a Go program runs unmodified.
 //!
 //! This happens for each request, because an address can also come from a flag, a file or the environment.
 
