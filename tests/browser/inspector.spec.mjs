@@ -94,9 +94,11 @@ test("jobs: a keep-alive has one name, and its lease shows when its only member 
   await expect(user.byTestId("shell-shell 1")).toHaveText("Renewing lease A");
   await expect(user.page.locator(".learn-client text")).toHaveText(["Renewing", "lease A"]);
   await expect(user.page.locator("[data-renewal=active] .store-left")).toContainText("Renewing lease A");
+  await expect(user.page.locator(".learn-client.down")).toHaveCount(0);
 
   await user.button("Kill the leader").click();
   await user.health("leader", /infra[23]/);
+  await expect(user.page.locator(".learn-client.down text")).toHaveText(["Renewing", "lease A"]);
   await expect(user.byTestId("playground-note")).toContainText("A client still waits for infra1");
   await user.page.locator("[data-renewal=stalled] .store-bar").click();
   await expect(user.byTestId("selection")).toContainText("gets no answers from infra1, its only endpoint");
@@ -126,6 +128,16 @@ test("store: counts are of live keys, and the picture returns from the past afte
   await expect(user.byTestId("store-sentence")).toContainText("This is the past");
   await user.enter("put counter last", "OK");
   await expect(user.byTestId("store-sentence")).toHaveText("Revision 76: counter was set to “last”.");
+  await user.leave();
+});
+
+test("store: a read marks the folded row that holds its keys", async ({ browser, appUrl }) => {
+  const user = await open(browser, appUrl, "&mode=playground");
+  await user.exec("for i in $(seq 20); do etcdctl put /orders/$i x; etcdctl put /users/$i x; done");
+  await user.enter("get /orders/1 --prefix --keys-only", "/orders/19");
+  await expect(row(user, "/orders/")).toHaveAttribute("data-open", "false");
+  await expect(row(user, "/orders/").locator(".store-target.read")).toBeVisible();
+  await expect(user.page.locator(".store-target.read")).toHaveCount(1);
   await user.leave();
 });
 

@@ -11,6 +11,12 @@ const MAX_CLIENTS: usize = 6;
 /// A job's name is wrapped if it is longer than this.
 const LINE_CHARS_MAX: usize = 9;
 
+pub(super) struct ClientLabel {
+    pub text: String,
+    /// Whether the client is a job that gets no responses.
+    pub is_stalled: bool,
+}
+
 /// Breaks a name at its first space.
 fn wrap(name: &str) -> String {
     match name
@@ -27,7 +33,7 @@ fn wrap(name: &str) -> String {
 pub(super) fn choose_clients(
     pane: &PanelProps,
     staging: Option<&LessonOptions>,
-) -> Vec<(ClientActor, String)> {
+) -> Vec<(ClientActor, ClientLabel)> {
     let (actors, active) = (
         pane.host.read(Session::client_actors),
         active_shell_name(&pane.host),
@@ -45,7 +51,7 @@ pub(super) fn choose_clients(
         .iter()
         .filter(|actor| job_of(actor).is_none())
         .count();
-    let label = |actor: &ClientActor| match (staging, job_of(actor)) {
+    let text = |actor: &ClientActor| match (staging, job_of(actor)) {
         (_, Some((_, name))) if actor.shell.starts_with("shell ") => wrap(name),
         (Some(_), _) if actor.shell == FIRST_SHELL => pane.words.learn.you.to_owned(),
         (Some(staging), _) if !actor.shell.starts_with("shell ") => {
@@ -58,6 +64,10 @@ pub(super) fn choose_clients(
         }
         _ => elide_middle(&pane.words.shell_name(&actor.shell), 12),
     };
+    let label = |actor: &ClientActor| ClientLabel {
+        text: text(actor),
+        is_stalled: job_of(actor).is_some_and(|(job, _)| job.is_stalled),
+    };
     let mut clients: Vec<_> = actors
         .iter()
         .map(|actor| (actor.clone(), label(actor)))
@@ -69,7 +79,10 @@ pub(super) fn choose_clients(
                 is_busy: true,
                 ..ClientActor::default()
             },
-            wrap(name),
+            ClientLabel {
+                text: wrap(name),
+                is_stalled: job.is_stalled,
+            },
         ));
     }
     while clients.len() > MAX_CLIENTS {

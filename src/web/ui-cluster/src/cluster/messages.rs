@@ -170,7 +170,7 @@ impl ClusterRenderer<'_> {
             areas.extend(self.render_member_label(index).and_then(|(_, area)| area));
         }
         for (label, at) in self.client_labels.iter().zip(client_positions) {
-            let size = client_size(self.layout, label);
+            let size = client_size(self.layout, &label.text);
             areas.push(Rect::centered(*at, Size::new(size.w - 8.0, font + 4.0)));
         }
         areas
@@ -241,7 +241,7 @@ impl ClusterRenderer<'_> {
     pub(super) fn client_positions(&self) -> Vec<Point> {
         let actors = self.actors.iter().zip(&self.client_labels);
         let clients: Vec<_> = actors
-            .map(|(actor, label)| (actor.member, client_size(self.layout, label).w))
+            .map(|(actor, label)| (actor.member, client_size(self.layout, &label.text).w))
             .collect();
         place_clients(self.layout, &clients)
             .into_iter()
@@ -250,7 +250,8 @@ impl ClusterRenderer<'_> {
     }
 
     pub(super) fn render_client(&self, index: usize, at: Point) -> Html {
-        let (actor, font) = (&self.actors[index], self.layout.font_size);
+        let (actor, label) = (&self.actors[index], &self.client_labels[index]);
+        let font = self.layout.font_size;
         let has_crashed =
             actor.is_interrupted && self.staging.is_some() && actor.shell != FIRST_SHELL;
         let is_cut_off = actor
@@ -258,13 +259,13 @@ impl ClusterRenderer<'_> {
             .is_some_and(|member| self.cluster.members[member].power != Power::Up);
         let class = match actor.is_busy {
             _ if has_crashed => "learn-client down",
+            _ if label.is_stalled => "learn-client down silent",
             _ if is_cut_off => "learn-client silent",
             true => "learn-client busy",
             false => "learn-client",
         };
         let member = actor.member.filter(|_| !has_crashed);
-        let mut parts =
-            render_client_body(self.layout, at, self.client_labels[index].clone(), member);
+        let mut parts = render_client_body(self.layout, at, label.text.clone(), member);
         let note = match has_crashed {
             true => Some(self.words.crashed),
             // Among many clients, the note would run into another one.

@@ -103,7 +103,7 @@ struct ClusterRenderer<'a> {
     cluster: &'a Cluster,
     actors: Vec<ClientActor>,
     /// The label of each actor.
-    client_labels: Vec<String>,
+    client_labels: Vec<clients::ClientLabel>,
     opens_inspector: bool,
     logs: Vec<LogTail>,
     layout: &'a Layout,

@@ -136,6 +136,12 @@ impl StoreDiagram<'_> {
             .filter(|_| self.followed.is_none() && self.preview.is_none())
     }
 
+    /// Whether the latest `etcdctl get` returned a key with this prefix.
+    pub(super) fn has_read_from(&self, prefix: &[u8]) -> bool {
+        self.latest_read()
+            .is_some_and(|read| read.versions.iter().any(|(key, _)| key.starts_with(prefix)))
+    }
+
     /// Returns the row of the latest `etcdctl get`, if it returned just one old value, and the handle is at that value.
     pub(super) fn row_of_latest_read(&self) -> Option<&Row> {
         let ([(key, written)], read) = (&self.latest_read()?.versions[..], self.read?) else {

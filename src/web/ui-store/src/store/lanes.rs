@@ -208,6 +208,8 @@ impl StoreDiagram<'_> {
                     "store-target selected"
                 } else if !group.is_open && self.will_read_from(&row.key) {
                     "store-target will-read"
+                } else if !group.is_open && self.has_read_from(&row.key) {
+                    "store-target read"
                 } else {
                     "store-target"
                 };
