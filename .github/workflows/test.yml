@@ -82,6 +82,7 @@ jobs:
         env:
           # The build step passes this to `scripts/build --base-url`.
           BASE_URL: ${{ steps.pages.outputs.base_url }}
+          REPOSITORY_URL: ${{ github.server_url }}/${{ github.repository }}
       - if: matrix.job == 'site' && failure()
         uses: actions/upload-artifact@v6
         with:

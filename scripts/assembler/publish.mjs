@@ -20,6 +20,7 @@ import { addManifest } from "../startup/manifest.mjs";
 import { BUDGETS } from "../startup/scenarios.mjs";
 import { readWithInlineFonts } from "./fonts.mjs";
 import { KINDS } from "./kinds.mjs";
+import { withOrigin } from "./origin.mjs";
 import { zip } from "./zip.mjs";
 
 const HERE = fileURLToPath(new URL("../..", import.meta.url));
@@ -61,7 +62,7 @@ function withLessons(page) {
   });
 }
 
-const before = ordered(withLessons(read("index.html")));
+const before = withOrigin(ordered(withLessons(read("index.html"))), process.env.REPOSITORY_URL);
 /** The address in the tag that a pattern finds. */
 const named = (pattern) => {
   const tag = before.match(pattern)?.[0];

@@ -38,6 +38,26 @@ texts! {
     /// The link to the compatibility report.
     compatibility: &'static str = "Compatibility with etcd", "与 etcd 的兼容性";
 
+    /// The "Report a problem" dialog.
+    report_item: &'static str = "Report a problem…", "报告问题……";
+    report: &'static str = "Report a problem", "报告问题";
+    report_intro: &'static str =
+        "Copy these details into your report, and say what you expected. The app sends nothing.",
+        "请把这些信息复制到问题报告中，并说明你预期的结果。本应用不会发送任何内容。";
+    report_details: &'static str = "Details", "详细信息";
+    report_with_link: &'static str =
+        "Include a link to this screen. Anyone who has it can read your commands.",
+        "附上当前界面的链接。拿到链接的人都能看到你的命令。";
+    report_no_link: &'static str =
+        "Couldn't make a link. Attach a script from Share → Files, or describe your steps.",
+        "无法生成链接。请附上“分享 → 文件”中的脚本，或描述你的操作步骤。";
+    report_copy: &'static str = "Copy the details", "复制信息";
+    report_copied: &'static str = "Copied.", "已复制。";
+    report_not_copied: &'static str =
+        "The browser blocked clipboard access. Select the details and copy them.",
+        "浏览器禁止了剪贴板访问。请选中上面的信息，手动复制。";
+    report_form: &'static str = "Open the issue form", "打开 issue 表单";
+
     /// The menu item that starts a new session with the given number of members.
     members: fn(usize) -> String =
         |count| match count {

@@ -9,11 +9,13 @@ mod files;
 mod lesson_links;
 mod offline;
 mod panel;
+mod report;
 mod view;
 
 pub(crate) use class::QrCodeButton;
 pub use offline::{ID as OFFLINE, OfflineDialog};
 pub use panel::ShareButton;
+pub use report::{ID as REPORT, ReportDialog};
 pub use view::SharedView;
 
 /// The length, in characters, at which a session is close to being too long for a link.

@@ -70,7 +70,7 @@ impl SharedSession {
     }
 
     /// Returns the link, or `None` if there can be none.
-    async fn link(&self, question: &str) -> Option<String> {
+    pub(super) async fn link(&self, question: &str) -> Option<String> {
         let url = self.view.url()?;
         if self.view.is_page() {
             return Some(url);

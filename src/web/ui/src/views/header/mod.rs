@@ -14,7 +14,7 @@ use ui_base::{
 };
 use ui_features::{
     presentation, save_picture, screens,
-    share::{ShareButton, SharedView},
+    share::{REPORT, ReportDialog, ShareButton, SharedView},
     tab::Tab,
 };
 use ui_host::{host::StableHost, snapshot_viewer};
@@ -105,6 +105,7 @@ pub(super) fn Header(props: &Props) -> Html {
             </span>
             <span class="phone-only"><IconButton icon={Glyph::Menu} label={words.menu.menu} target={Target::Menu(MENU_ID)} /></span>
             { render_menu(props) }
+            <ReportDialog host={host.clone()} {words} view={props.shared_view.clone()} />
         </header>
     }
 }
@@ -150,6 +151,7 @@ fn render_menu(props: &Props) -> Html {
             if props.on_switch.is_some() {
                 <MenuItem onclick={move |_| screens::open(&teaching_host, Screen::Plan(String::new()))}>{ words.lecture.for_teachers }</MenuItem>
             }
+            <MenuItem target={Target::Dialog(REPORT)}>{ strings.report_item }</MenuItem>
             <p class="header__about text-caption" role="none">{ words.app.footer }</p>
         </Menu>
     }
