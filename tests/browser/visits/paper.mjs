@@ -113,6 +113,7 @@ async function presses(browser, base) {
 async function demos(browser, base) {
   for (const demo of ["paper-election", "paper-split", "partition", "paper-commit", "paper-read-without"]) {
     const visitor = await Visitor.open(browser, base, { viewport: { width: 1440, height: 900 } });
+    await visitor.openLessons();
     await visitor.byTestId(`moment-${demo}`).click();
     await visitor.byTestId("story").getByRole("button", { name: "Show me" }).click();
     await stepIs(visitor, 1, "done");

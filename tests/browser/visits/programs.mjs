@@ -258,9 +258,9 @@ async function instances(browser, base) {
 
   // Another name goes with it, also among the visit's files.
   const name = page.getByRole("textbox", { name: "File name", exact: true });
-  await name.fill("service");
+  await name.fill("worker");
   await name.press("Enter");
-  await visitor.until(async () => /service\.go/.test((await visitor.exec("ls")).stdout), "no such file");
+  await visitor.until(async () => /worker\.go/.test((await visitor.exec("ls")).stdout), "no such file");
   assert.doesNotMatch((await visitor.exec("ls")).stdout, /main\.go/);
   assert.equal(await field.inputValue(), WORKS);
   await visitor.leave();
