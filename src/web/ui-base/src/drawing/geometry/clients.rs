@@ -166,8 +166,7 @@ pub fn place_clients(layout: &Layout, clients: &[(Option<usize>, f64)]) -> Vec<O
         } else {
             x > middle
         };
-        let beyond_members = if has_room { 0.6 } else { 2.2 };
-        let offset = (middle - width / 2.0 - margin).min(reach + layout.radius * beyond_members);
+        let offset = (middle - width / 2.0 - margin).min(reach + layout.radius * 2.2);
         let offset = if is_right { offset } else { -offset };
         let slot =
             |offset: f64, row: u32| Point::new(middle + offset, top + f64::from(row) * pitch);
