@@ -75,7 +75,7 @@ async fn create_link(host: &Host, view: SharedView) -> SessionLink {
         .map_or(SessionLink::Unavailable, SessionLink::Included)
 }
 
-/// The dialog's content. It exists only while the dialog is open, so the user agrees to a link anew each time.
+/// The dialog's content. It is mounted only while the dialog is open, which resets the link checkbox.
 #[component]
 fn Report(props: &Props) -> Html {
     let strings = &props.words.menu;
