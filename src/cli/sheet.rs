@@ -1,6 +1,6 @@
 //! `etcdscope sheet`: verifies submitted lab sheets and homework by running them again.
 
-use std::{fs, io::Read as _, path::Path, process::ExitCode};
+use std::{fs, io::Read as _, path::Path, process::ExitCode, sync::OnceLock};
 
 use anyhow::{Context as _, Result, anyhow, bail};
 use bytes::Bytes;
@@ -16,6 +16,7 @@ use crate::session::{
     sheet::{Attempt, Experiment, Submission, median},
     task::Task,
 };
+use gradebook::{Entry, GradeBook};
 use lesson::{FILES, base_lesson_name};
 
 /// The snapshot that the control plane starts from in challenges.
@@ -29,27 +30,52 @@ const DATABASE: &[u8] = include_bytes!("../app/lesson/src/course/shop.db.gz");
 #[command(after_help = "\
 Examples:
   # Verify every .sheet and .homework file in a directory
-  etcdscope sheet submissions")]
+  etcdscope sheet submissions
+
+  # Save the grade book, with one row per student
+  etcdscope sheet --grades submissions > grades.csv")]
 pub(super) struct Args {
     /// Submitted files, or directories that contain `.sheet` and `.homework` files
     #[arg(value_name = "PATH", required = true)]
     paths: Vec<String>,
+
+    /// Print the grade book as CSV instead. Files that don't count are listed on standard error
+    #[arg(long)]
+    grades: bool,
+}
+
+/// The result of checking one file.
+struct Verified {
+    line: String,
+    /// `None` if the file was edited, or its results cannot be reproduced.
+    entry: Option<Entry>,
 }
 
 pub(super) fn run(args: &Args) -> ExitCode {
     let mut all_valid = true;
-    let mut earlier = Vec::new();
+    let (mut earlier, mut entries) = (Vec::new(), Vec::new());
     for path in args.paths.iter().flat_map(|path| files(path)) {
         match verify(&path, &mut earlier) {
-            Ok((matches, line)) => {
-                outln!("{line}");
-                all_valid &= matches;
+            Ok(Verified { line, entry }) => {
+                if !args.grades {
+                    outln!("{line}");
+                } else if entry.is_none() {
+                    errln!("{path}: not counted: {line}");
+                }
+                all_valid &= entry.is_some();
+                entries.extend(entry);
             }
             Err(error) => {
                 errln!("{error:#}");
                 all_valid = false;
             }
         }
+    }
+    if args.grades {
+        outln!(
+            "{}",
+            GradeBook::new(entries).to_csv(false).trim_end_matches('\n')
+        );
     }
     exit_code(all_valid)
 }
@@ -74,9 +100,8 @@ fn files(path: &str) -> Vec<String> {
     names
 }
 
-/// Returns whether the submitted results were reproduced, and the line to print. Error messages
-/// start with the path.
-fn verify(path: &str, earlier: &mut Vec<Homework>) -> Result<(bool, String)> {
+/// Error messages start with the path.
+fn verify(path: &str, earlier: &mut Vec<Homework>) -> Result<Verified> {
     let size = fs::metadata(Path::new(path)).with_context(|| path.to_owned())?;
     if size.is_dir() {
         bail!("{path}: the directory has no .sheet or .homework files");
@@ -111,15 +136,19 @@ fn verify(path: &str, earlier: &mut Vec<Homework>) -> Result<(bool, String)> {
             line.push_str(&format!(" (predicted {predicted})"));
         }
     }
-    Ok((matches, line))
+    Ok(Verified {
+        line,
+        entry: matches.then(|| Entry::of_sheet(&handed)),
+    })
 }
 
-fn verify_homework(text: &str, earlier: &mut Vec<Homework>) -> Result<(bool, String)> {
+fn verify_homework(text: &str, earlier: &mut Vec<Homework>) -> Result<Verified> {
     let homework = Homework::parse(text)?;
     let name = homework.lesson.as_deref().unwrap_or("custom");
     let file = format!("{}.story", base_lesson_name(name));
     let built_in = FILES.iter().find(|(candidate, _)| *candidate == file);
-    let grade = homework.grade(built_in.map_or("", |(_, text)| text), Some(&unpacked()?))?;
+    let (grade, _, tasks) =
+        homework.grade_with_tasks(built_in.map_or("", |(_, text)| text), Some(&unpacked()?))?;
     let lesson = homework
         .lesson_model(&grade.lesson_text)
         .context("invalid lesson")?;
@@ -139,13 +168,25 @@ fn verify_homework(text: &str, earlier: &mut Vec<Homework>) -> Result<(bool, Str
     if !others.is_empty() {
         line += &format!(" (same attempt as {others})");
     }
-    let is_intact = !homework.is_edited;
+    let entry = (!homework.is_edited).then(|| {
+        Entry::of_homework(
+            &homework,
+            &lesson,
+            &grade.lesson_text,
+            &grade.steps_done,
+            &tasks,
+        )
+    });
     earlier.push(homework);
-    Ok((is_intact, line))
+    Ok(Verified { line, entry })
 }
 
 fn unpacked() -> Result<Bytes> {
+    static UNPACKED: OnceLock<Bytes> = OnceLock::new();
+    if let Some(bytes) = UNPACKED.get() {
+        return Ok(bytes.clone());
+    }
     let mut bytes = Vec::new();
     GzDecoder::new(DATABASE).read_to_end(&mut bytes)?;
-    Ok(bytes.into())
+    Ok(UNPACKED.get_or_init(|| bytes.into()).clone())
 }

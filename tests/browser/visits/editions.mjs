@@ -56,13 +56,16 @@ async function mixedClass(browser, base) {
   const toFile = (text, index) => ({ name: `${index}.homework`, mimeType: "text/plain", buffer: Buffer.from(text) });
   await teacher.page.getByLabel("Open files…").setInputFiles([releasedHomework("queue"), begun, fresh].map(toFile));
   await teacher.page.locator(".class-summary").getByText("3 of 3 checked, 0 with problems", { exact: true }).waitFor();
-  const tables = await teacher
-    .byTestId("class-homework")
-    .evaluateAll((all) =>
-      all.map((table) =>
-        [...table.querySelectorAll("tbody tr")].map(({ cells }) => `${cells[0].textContent} ${cells[1].textContent}`),
-      ),
-    );
+  const tables = [];
+  for (const index of [1, 2]) {
+    await teacher.page.getByRole("tab").nth(index).click();
+    const rows = await teacher
+      .byTestId("class-homework")
+      .locator("tbody tr")
+      .evaluateAll((all) => all.map(({ cells }) => `${cells[0].textContent} ${cells[cells.length - 4].textContent}`));
+    tables.push(rows);
+  }
+  tables.sort();
   assert.deepEqual(tables, [["Ada 2/3", "Bo 1/3"], [`Cy 1/${CURRENT_STEPS}`]]);
   await teacher.leave();
 }

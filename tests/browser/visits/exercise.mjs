@@ -9,15 +9,15 @@ import { Visitor } from "../visitor.mjs";
 const WORDS = {
   en: {
     student: "Your name", begin: "Begin", handIn: "Submit", again: "Try again",
-    explanation: "Your explanation", save: "Save lab sheet", class: "Check submissions…",
-    files: "Open files…", same: "matches", all: /2 of 2 checked, 1 with problems/,
+    explanation: "Your explanation", save: "Save lab sheet", class: "Grade book",
+    files: "Open files…", all: /2 of 2 checked, 1 with problems/,
     solved: /^Solved · seconds taken: \d+$/,
     open: /^Not solved yet · unmet goals: \d/, course: "Lessons",
   },
   zh: {
     student: "你的名字", begin: "开始", handIn: "提交", again: "再试一次",
-    explanation: "你的解释", save: "保存实验单", class: "检查学生的实验单…",
-    files: "打开文件…", same: "一致", all: /2 \/ 2 份，1 份有问题/, solved: /^已解决 · 用时（秒）: \d+$/,
+    explanation: "你的解释", save: "保存实验单", class: "成绩册",
+    files: "打开文件…", all: /2 \/ 2 份，1 份有问题/, solved: /^已解决 · 用时（秒）: \d+$/,
     open: /^尚未解决 · 未达成的目标: \d/, course: "课程",
   },
 };
@@ -63,15 +63,14 @@ const handed = (lang, viewport) => async (browser, base) => {
   const teacher = await Visitor.open(browser, base, { lang, viewport });
   if (viewport) await teacher.button(words.course).last().click();
   await teacher.openLessons();
-  await teacher.button(words.class).click();
-  const dialog = teacher.page.getByRole("dialog");
+  await teacher.button(words.class).last().click();
+  const dialog = teacher.byTestId("grade-book");
   const sheets = { "a.sheet": text, "b.sheet": text.replace("name Ada", "name Bob") };
   await dialog.getByLabel(words.files).setInputFiles(Object.entries(sheets).map(([name, text]) => (
     { name, mimeType: "text/plain", buffer: Buffer.from(text) })));
   await teacher.until(async () => words.all.test(await dialog.getByRole("status").innerText()),
     "the sheets are not judged again");
-  const row = dialog.locator("tbody tr").filter({ hasText: "Ada" });
-  assert.equal(await row.locator("td").nth(4).innerText(), words.same);
+  assert.match(await teacher.byTestId("grades").locator("tbody").innerText(), /^Ada\s+1\s+1\s*$/);
   await teacher.leave();
   await visitor.leave();
 };

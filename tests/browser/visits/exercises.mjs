@@ -25,6 +25,7 @@ async function collect(teacher, base, files) {
   await teacher.page.goto(`${base}?lang=en&submissions`);
   await addFiles(teacher, files);
   await summaryIs(teacher, `${count} of ${count} checked, 0 with problems`);
+  await teacher.page.getByRole("tab").nth(1).click();
   return rowsOf(teacher, "class-homework");
 }
 
@@ -52,7 +53,7 @@ async function task(browser, base) {
   const rows = await collect(user, base, files);
   assert.match(
     rows.join("\n"),
-    /^Ada \| 1\/1 .* same attempt as Bob .*\nBob .* same attempt as Ada .*\nCy \| 1\/1 \| – \| 1\/1 \| verified$/,
+    /^Ada same attempt as Bob .* \| 1\/1 .*\nBob same attempt as Ada .* \| 1\/1 .*\nCy \| 1\/1 \| 1\/1 \| 1\/1 \| 0 /,
   );
   assert.equal(await user.page.evaluate(() => window.hasRequestedPersistence), true);
   await user.button("Commands and replay").last().click();
@@ -74,7 +75,11 @@ async function ownPuzzle(browser, base) {
   assert.match(await user.byTestId("weak-checks").innerText(), /^Line 5: .* with echo/);
   await user.button("New puzzle").click();
   await user.button("Assign as homework").click();
-  await user.page.goto(await user.page.getByLabel("Assignment link").inputValue());
+  const link = await user.page.getByLabel("Assignment link").inputValue();
+  assert.doesNotMatch(decodeURIComponent(link), /\$ crash/);
+  // An offline copy assigns only this ending of the link.
+  await user.page.goto(`${base}?lang=en&mode=lessons`);
+  await user.byTestId("seek").fill(link.slice(link.indexOf("?")));
   await user.button("Hint 1/1").click();
   assert.equal(await user.button("Solution").count(), 0);
   await user.byTestId("node-infra1").click();
@@ -86,7 +91,7 @@ async function ownPuzzle(browser, base) {
   await user.page.reload();
   await user.page.locator("[data-move=wait]").click();
   const rows = await collect(user, base, { unsolved, solved: await handIn(user, "Bob") });
-  assert.deepEqual(rows, ["Ada | 0/1 | – | 0/1 | verified", "Bob | 1/1 | – | 1/1 | verified"]);
+  assert.match(rows.join("\n"), /^Ada \| 0\/1 \| 0\/1 \| 0\/1 \| 1 .*\nBob \| 1\/1 \| 1\/1 \| 1\/1 \| 0 /);
   await user.button("Commands and replay").last().click();
   await user.byTestId("class-review").locator(".learn-member.leader", { hasText: "infra2" }).waitFor();
   await user.leave();

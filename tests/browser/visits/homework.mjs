@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 
 import { violations } from "../axe.mjs";
 import { PHONE, Student } from "../lessons.mjs";
-import { addFiles, download, rowsOf, summaryIs } from "../submissions.mjs";
+import { addFiles, download, openTab, rowsOf, summaryIs } from "../submissions.mjs";
 
 const CLIPBOARD = { permissions: ["clipboard-read", "clipboard-write"] };
 
@@ -74,23 +74,26 @@ async function assignAndCollect(browser, base) {
   await teacher.page.getByLabel("Or paste links").fill([link, link.slice(0, -20), `Bob ${base}#v1,abc`].join("\n"));
   for (const isAfterReload of [false, true]) {
     if (isAfterReload) await teacher.page.reload();
-    await summaryIs(teacher, "5 of 5 checked, 4 with problems");
-    assert.deepEqual(await rowsOf(teacher, "class-homework"), ["=王小明 | 2/2 | 0/1 | ✗ A wrong answer | verified"]);
+    await summaryIs(teacher, "5 of 5 checked, 3 with problems");
+    await openTab(teacher, "Not counted (3)");
     const problems = (await rowsOf(teacher, "class-problems")).join("\n");
     for (const problem of [
-      /b.homework \| =王小明 \| edited/,
-      /#3 \| =王小明 \| duplicate of a.homework/,
+      /b.homework \| =王小明 \| .*edited/,
       /#4 \| =王小明 \| .*cut off/,
       /#5: Bob.*shared session/,
     ]) {
       assert.match(problems, problem);
     }
   }
+  await openTab(teacher, "My lesson");
+  const [row] = await rowsOf(teacher, "class-homework");
+  assert.match(row, /^=王小明 \| 0\/1 \| ✗ A wrong answer \| 2\/2 \| 0 \| \d{4}-\d\d-\d\d \d\d:\d\d$/);
   assert.match(await teacher.byTestId("class-question").innerText(), /green\s+0\s+A wrong answer\s+1/);
   assert.deepEqual(await violations(teacher.page), []);
-  const lines = (await download(teacher, "Save as CSV")).trim().split("\r\n");
+  const lines = (await download(teacher, "Save every file's details")).trim().split("\r\n");
   assert.equal(lines.length, 6);
   assert.equal(lines[1], `"'=王小明","My lesson","verified",2,2,0,1,"A wrong answer",0,"","a.homework"`);
+  assert.ok(lines.some((line) => line.startsWith(`"'=王小明","","duplicate of a.homework"`)));
 
   await teacher.button("Remove a.homework").click();
   await summaryIs(teacher, "4 of 4 checked, 3 with problems");
@@ -133,7 +136,8 @@ async function lessonsWithResources(browser, base) {
   await user.page.goto(`${base}?lang=en&submissions`);
   await addFiles(user, files);
   await summaryIs(user, "3 of 3 checked, 0 with problems");
-  for (const row of await rowsOf(user, "class-homework")) assert.match(row, /^Ada \| 1\/\d \|.* verified$/);
+  const [, ...lines] = (await download(user, "Save every file's details")).trim().split("\r\n");
+  for (const line of lines) assert.match(line, /^"Ada","[^"]+","verified",1,/);
   await user.leave();
 }
 
@@ -154,8 +158,12 @@ async function editor(browser, base) {
   await author.enter("etcdctl put c 1", "OK");
   await author.share("Lesson");
   await author.button("Turn this session into a lesson").click();
-  await author.button("Switch to previous draft").click();
+  await author.chooseFromMenu("My work");
+  await author.page.getByRole("button", { name: /^Mine/ }).click();
   await author.until(async () => (await field.inputValue()) === text, "the replaced draft is lost");
+  await field.fill(`${text}step\ntask\n`);
+  await author.button("Add “format 4”").click();
+  await author.until(async () => (await field.inputValue()).startsWith("format 4\ntitle Mine"), "no format line");
   await author.leave();
 }
 

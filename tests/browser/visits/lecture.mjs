@@ -84,8 +84,11 @@ async function editedPlan(browser, base) {
   await teacher.button("Remove: What to remember").click();
   await teacher.button("Undo").click();
   await page.reload();
-  await page.getByRole("heading", { name: /Lecture plan · 47/ }).waitFor();
-  await teacher.byTestId("lecture-notes").getByText("Answer: Only web/load").waitFor();
+  await page.getByRole("heading", { name: /parts, 47 min/ }).waitFor();
+  await teacher
+    .byTestId("lecture-notes")
+    .getByText(/Answer: [ABC]. Only web\/load/)
+    .waitFor();
   assert.deepEqual(await violations(page), []);
   const pages = (await page.pdf()).toString("latin1").match(/\/Type \/Page\b/g).length;
   assert.ok(pages >= 2 && pages <= 5, `the notes have ${pages} pages`);
@@ -112,7 +115,49 @@ async function editedPlan(browser, base) {
   await teacher.leave();
 }
 
+async function ownParts(browser, base) {
+  const [teacher] = await open(browser, base, "&editor", { permissions: ["clipboard-read", "clipboard-write"] });
+  const { page } = teacher;
+  await teacher.button("New task").click();
+  await page.getByRole("textbox", { name: "Lesson text" }).pressSequentially("# mine\n");
+  await page.goto(`${base}?lang=en&mode=playground&members=5`);
+  await teacher.enter("sim kill infra2; etcdctl put price 10", "OK");
+  await teacher.chooseFromMenu("My work");
+  await page.getByRole("link", { name: "New lecture" }).click();
+  await page.getByRole("textbox", { name: "Your own text" }).fill("Week 1");
+  const parts = page.getByLabel("Add a part…");
+  await parts.selectOption("current");
+  for (const kind of ["exercise", "assignment"]) {
+    await parts.selectOption(await parts.locator(`[value^=${kind}]`).getAttribute("value"));
+  }
+  await page.getByText("Homework · Bring back the quorum").first().waitFor();
+  await teacher.byTestId("lecture-notes").getByText("homework=custom").waitFor();
+  await teacher.button("Copy lecture link").click();
+  await page.getByRole("button", { name: /Copied/ }).waitFor();
+  const link = await page.evaluate(() => navigator.clipboard.readText());
+  await teacher.leave();
+
+  const [other, lecturer] = await open(browser, base, "");
+  await other.page.goto(link);
+  assert.equal((await lecturer.screen()).text, "Week 1");
+  const down = () => other.page.locator(".learn-member.down").count();
+  await lecturer.press("PageDown");
+  assert.deepEqual([await other.page.locator(".learn-member").count(), await down()], [5, 1]);
+  await lecturer.enter("sim kill infra3");
+  assert.match((await lecturer.press("PageDown")).text, /Make a write succeed/);
+  await lecturer.press("PageUp");
+  assert.equal(await down(), 2, "Page Up lost the presenter's command");
+  await lecturer.press("PageUp");
+  assert.equal(await down(), 1);
+  assert.equal((await lecturer.press("PageUp")).text, "Week 1", "Page Up undid a prepared command");
+  await other.page.getByLabel("Parts of the lecture").selectOption("3");
+  await other.page.locator(".qr").waitFor();
+  assert.ok((await other.page.locator(".qr").boundingBox()).height > 0.7 * other.page.viewportSize().height);
+  await other.leave();
+}
+
 export const visits = [
+  ["lecture: a demonstration and an own exercise travel in the link, and Page Up undoes Page Down", ownParts],
   ["lecture: Page Up undoes a what-if, and five members are legible", whatIf],
   ["lecture: an edited plan has its own link and notes", editedPlan],
   ...LECTURES.flatMap((name, row) =>

@@ -46,7 +46,7 @@ async function linkFromTheApp(browser, base) {
   const teacher = await Learner.open(browser, base, { lang: "zh", query: "&submissions" });
   const [manual] = await Promise.all([
     teacher.page.context().waitForEvent("page"),
-    teacher.page.getByRole("dialog").getByRole("link", { name: "教师指南" }).click(),
+    teacher.page.getByRole("link", { name: "教师指南" }).click(),
   ]);
   assert.match(await manual.locator("h2:has(:target)").innerText(), /收.*作业/);
   assert.deepEqual(await violations(manual), []);

@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 
+import { Learner } from "../learn.mjs";
 import { Visitor } from "../visitor.mjs";
 
 /** Fills in the sheet that shows and measures. */
@@ -29,14 +30,14 @@ async function saved(visitor, name) {
 const WORDS = {
   en: {
     student: "Your name", run: "Measure", save: "Save lab sheet", title: "Network partition",
-    explanation: "Your explanation", class: "Check submissions…", files: "Open files…",
-    table: "Save as CSV", same: "matches", differs: /^differs: 10 · \d$/, all: /3 of 3 checked, 2 with problems/,
+    explanation: "Your explanation", class: "Grade book", files: "Open files…",
+    table: "Save every file's details", differs: /can't be reproduced/, all: /3 of 3 checked, 2 with problems/,
     mistake: /neither homework nor a lab sheet/, names: "Show names", predicted: /predicted: 0$/, copy: "Copy link",
   },
   zh: {
     student: "你的名字", run: "测量", save: "保存实验单", title: "网络分区",
-    explanation: "你的解释", class: "检查学生的实验单…", files: "打开文件…",
-    table: "保存为 CSV", same: "一致", differs: /^不一致：10 · \d$/, all: /3 \/ 3 份，2 份有问题/,
+    explanation: "你的解释", class: "成绩册", files: "打开文件…",
+    table: "保存每份文件的明细", differs: /无法重现/, all: /3 \/ 3 份，2 份有问题/,
     mistake: /既不是作业，也不是实验单/, names: "显示名字", predicted: /预测：0$/, copy: "复制链接",
   },
 };
@@ -67,9 +68,9 @@ const handed = (lang, viewport) => async (browser, base) => {
   const views = visitor.page.getByRole("navigation", { name: "页面" });
   if (viewport) await views.getByRole("button", { name: "课程", exact: true }).click();
   await visitor.openLessons();
-  await visitor.button(words.class).click();
+  await visitor.button(words.class).last().click();
   const file = (name, text) => ({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
-  const dialog = visitor.page.getByRole("dialog");
+  const dialog = visitor.byTestId("grade-book");
   await dialog.getByLabel(words.files).setInputFiles([
     file("a.sheet", text.replaceAll("\n", "\r\n")),
     file("b.sheet", text.replace("王 小明", "Ada")),
@@ -80,10 +81,11 @@ const handed = (lang, viewport) => async (browser, base) => {
     "the sheets are not measured again",
   );
   const row = (name) => dialog.locator("tbody tr").filter({ hasText: name });
-  const again = (name) => row(name).locator("td").nth(4).innerText();
-  assert.equal(await again("王 小明"), words.same);
-  assert.match(await again("Ada"), words.differs);
+  assert.match(await visitor.byTestId("grades").locator("tbody").innerText(), /^王 小明\s+1\s+1\s*$/);
+  await dialog.getByRole("tab").last().click();
+  assert.match(await row("Ada").innerText(), words.differs);
   assert.match(await row("c.sheet").innerText(), words.mistake);
+  await dialog.getByRole("tab", { name: words.title }).click();
   // A picture for each question; names are shown only if one asks.
   const pictures = dialog.locator(".guesses svg");
   assert.equal(await pictures.count(), 2);
@@ -112,13 +114,14 @@ async function linked(browser, base) {
   const link = await visitor.page.evaluate(() => navigator.clipboard.readText());
   await visitor.leave();
 
-  const teacher = await Visitor.open(browser, base, { link });
-  const rows = teacher.page.getByRole("dialog").locator("tbody tr");
-  await rows.filter({ hasText: words.same }).waitFor();
-  assert.match(await rows.innerText(), /Ada Lovelace\s+No leader\s+100\sms\s+1\d{3}\sms/);
+  const teacher = await Learner.open(browser, base);
+  await teacher.page.goto(link);
+  await teacher.page.getByRole("tab", { name: "No leader" }).click();
+  const rows = teacher.byTestId("class-sheets").locator("tbody tr");
+  assert.match(await rows.innerText(), /Ada Lovelace\s+\d\/1\s+100\sms\s+1\d{3}\sms/);
   await teacher.page.getByLabel("Or paste links").fill(`see ${link}`);
-  await rows.filter({ hasText: "duplicate of pasted #1" }).waitFor();
-  assert.equal(await rows.filter({ hasText: words.same }).count(), 1);
+  await teacher.page.getByRole("tab", { name: "Identical files (1)" }).waitFor();
+  assert.equal(await rows.count(), 1);
   await teacher.leave();
 }
 

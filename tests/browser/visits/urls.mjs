@@ -45,7 +45,8 @@ const OTHERS = [
   ["sheet=leader", ".learn .sheet"],
   ["present", ".presentation-menu"],
   ["homework=quorum", ".player [data-testid=homework]"],
-  ["submissions", ".class:popover-open"],
+  ["submissions", "[data-testid=grade-book]"],
+  ["work", "[data-testid=my-work]"],
   ["editor", "[data-page=true] .lesson:not(:has([data-testid=catalog])) textarea"],
 ];
 

@@ -72,7 +72,10 @@ fn every_built_in_task_can_be_assigned_alone_without_its_solution() {
             assert_eq!(play::progress(&session, &lesson), [false], "{file}");
             let assigned = &lesson.steps[0];
             assert!(
-                assigned.program.is_some() || assigned.lines.iter().all(|line| line.text == "true"),
+                assigned
+                    .lines
+                    .iter()
+                    .all(|line| line.text == "true" || line.text.starts_with("go run")),
                 "{file}"
             );
             assert_eq!(assigned.expects, whole.steps[step].expects);
@@ -113,4 +116,31 @@ fn editor_examples_are_valid_and_have_no_weak_check() {
             );
         }
     }
+}
+
+#[test]
+fn reaching_a_task_earns_no_point_for_the_task_before_it() {
+    let task = |key| {
+        format!("step\ntask\ntitle T\nsay S\nexpect put {key}\ngoal G\nsolution\n$ put {key} 1\n")
+    };
+    let text = format!("format 6\ntitle Two\n{}{}", task("a"), task("b"));
+    let lesson = parse("lesson", &text).expect("a valid lesson");
+    let mut session = play::open_custom_at_step(&lesson, &text, 1).expect("it opens");
+    play::play_step(&mut session, &lesson.steps[1]).expect("it plays");
+    let homework = Homework::new(&session, "Ada", Vec::new()).expect("a short session");
+    let saved = homework
+        .with_hints_and_time(2, 60)
+        .with_attempt_id(7)
+        .to_string();
+    let homework = Homework::parse(&saved).expect("valid homework");
+    let (grade, _, tasks) = homework.grade_with_tasks("", None).expect("it replays");
+    let entry = gradebook::Entry::of_homework(&homework, &lesson, &text, &grade.steps_done, &tasks);
+    assert_eq!(
+        (tasks, entry.points, entry.assignment.points),
+        (vec![false, true], 1, 2)
+    );
+    assert_eq!(
+        (entry.hints, entry.handed_in, entry.attempt_id),
+        (Some(2), Some(60), Some(7))
+    );
 }

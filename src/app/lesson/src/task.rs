@@ -3,7 +3,10 @@
 //! A task starts on the cluster as the lesson's prelude left it. The step's `expects` are its goals,
 //! and the step's `lines` are its solution.
 
-use super::{Expect, LessonLine, SourceLine, Text, puzzle::Puzzle};
+use super::{
+    Expect, LessonLine, SourceLine, Text,
+    puzzle::{Chapter, Puzzle},
+};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Task {
@@ -67,21 +70,30 @@ pub fn extract_task(text: &str, step: usize) -> Option<String> {
 pub const REMOVED_COMMAND: &str = "true";
 
 /// Replaces the commands of each task's solution and test attempts, because students can read the text of
-/// their homework. Puzzles and Go tasks need their solution to be played, and keep it.
+/// their homework. A Go task keeps the command that runs its program, which its button needs. A puzzle
+/// keeps its solution unless it is played on the cluster and allows `wait`, because the other kinds
+/// derive their goal or their attacks from it.
 pub fn without_solutions(text: &str) -> String {
-    let placeholder = format!("$ {REMOVED_COMMAND}");
     let (lesson, mut lines) = (
         super::parse("lesson", text).unwrap_or_default(),
         Vec::from_iter(text.lines()),
     );
-    for step in lesson.steps.iter().filter(|step| step.program.is_none()) {
-        let Some(task) = step.task.as_ref().filter(|task| task.puzzle.is_none()) else {
+    let placeholder = match lesson.puzzle().map(Puzzle::chapter) {
+        None => format!("$ {REMOVED_COMMAND}"),
+        Some(Chapter::Cluster) => "$ wait".to_owned(),
+        Some(_) => return text.to_owned(),
+    };
+    for step in &lesson.steps {
+        let Some(task) = &step.task else {
             continue;
         };
+        let program = step.program.as_ref();
+        let run = program.and_then(|name| step.lines.iter().rfind(|line| line.runs_program(name)));
         for command in step
             .lines
             .iter()
             .chain(task.attempts.iter().flat_map(|attempt| &attempt.lines))
+            .filter(|command| run.is_none_or(|run| run.at.0 != command.at.0))
         {
             let rows = lines
                 .iter_mut()

@@ -74,8 +74,9 @@ pub enum WorkerMessage {
     /// step that could be played.
     /// For a valid lesson, the messages are its warnings, one per line.
     LessonPreview(u64, [String; 2], Vec<String>),
-    /// The grade of homework and the goals met in its last task, or the error in English and Chinese.
-    Graded(Result<(Grade, Vec<bool>), [String; 2]>),
+    /// The grade of homework, the goals met in its last task and the tasks solved, or the error in
+    /// English and Chinese.
+    Graded(Result<(Grade, Vec<bool>, Vec<bool>), [String; 2]>),
     /// The results of a lab assignment's experiment.
     Measured(Outcome),
     /// The request was invalid or couldn't be completed. The string is the reason, and may be
@@ -290,12 +291,13 @@ impl WorkerMessage {
                     .collect();
                 encode_texts(&format!("preview {line}"), &texts)
             }
-            Self::Graded(Ok((grade, goals))) => encode_texts(
+            Self::Graded(Ok((grade, goals, tasks))) => encode_texts(
                 "graded",
                 &[
                     &grade.lesson_text,
                     &encode_flags(&grade.steps_done),
                     &encode_flags(goals),
+                    &encode_flags(tasks),
                 ],
             ),
             Self::Graded(Err([english, chinese])) => encode_texts("ungraded", &[english, chinese]),
@@ -360,6 +362,7 @@ impl WorkerMessage {
                     lesson_text: parser.next_text()?,
                     steps_done: decode_flags(&parser.next_text()?),
                 },
+                decode_flags(&parser.next_text()?),
                 decode_flags(&parser.next_text()?),
             ))),
             "ungraded" => Self::Graded(Err([parser.next_text()?, parser.next_text()?])),
@@ -482,6 +485,7 @@ mod tests {
                     steps_done: vec![true, false],
                 },
                 vec![false, true],
+                vec![true],
             ))),
             WorkerMessage::Graded(Err(["no".to_owned(), "不".to_owned()])),
             WorkerMessage::Failed("no such rule".to_owned()),

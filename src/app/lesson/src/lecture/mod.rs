@@ -12,7 +12,6 @@ use crate::{
 pub use built_in::{LECTURES, SLIDES, Slide};
 use units::sentences;
 
-const FORMAT: &str = "1";
 pub const MAX_PARTS: usize = 100;
 pub const MAX_MINUTES: u32 = 180;
 pub const MAX_TEXT_CHARS: usize = 2_000;
@@ -32,6 +31,38 @@ pub enum Content {
     Playground,
     /// A slide with the link that assigns this lesson.
     Homework(String),
+    /// The item with this name in the teacher's saved work.
+    Own(OwnPart, String),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum OwnPart {
+    /// The playground, on a prepared cluster.
+    Demo,
+    /// A lesson, task or puzzle.
+    Exercise,
+    /// A slide with the link that assigns an exercise.
+    Assignment,
+}
+
+impl OwnPart {
+    const ALL: [Self; 3] = [Self::Demo, Self::Exercise, Self::Assignment];
+
+    const fn keyword(self) -> &'static str {
+        match self {
+            Self::Demo => "demo",
+            Self::Exercise => "exercise",
+            Self::Assignment => "assignment",
+        }
+    }
+}
+
+fn escape(text: &str) -> String {
+    text.replace('~', "~t").replace('_', "~u")
+}
+
+fn unescape(text: &str) -> String {
+    text.replace("~u", "_").replace("~t", "~")
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -73,7 +104,7 @@ impl Lecture {
         let parts = match LECTURES.iter().find(|(name, _)| *name == text) {
             Some((_, parts)) => parts,
             None => match text.split_once('_') {
-                Some((FORMAT, rest)) => {
+                Some(("1" | "2", rest)) => {
                     rest.strip_suffix("_end").ok_or(LectureError::Incomplete)?
                 }
                 _ => return Err(LectureError::Unknown),
@@ -116,12 +147,16 @@ impl Part {
             }
             "slide" => Content::Slide(SLIDES.iter().find(|slide| slide.name == rest)?),
             "text" => Content::Text(
-                Some(rest.replace("~u", "_").replace("~t", "~"))
-                    .filter(|text| text.chars().count() <= MAX_TEXT_CHARS)?,
+                Some(unescape(rest)).filter(|text| text.chars().count() <= MAX_TEXT_CHARS)?,
             ),
             "playground" if rest.is_empty() => Content::Playground,
             "homework" if is_in_course(rest) => Content::Homework(rest.to_owned()),
-            _ => return None,
+            _ => Content::Own(
+                OwnPart::ALL
+                    .into_iter()
+                    .find(|own| own.keyword() == kind && !rest.is_empty())?,
+                unescape(rest),
+            ),
         };
         (minutes <= MAX_MINUTES).then_some(Self { minutes, content })
     }
@@ -151,31 +186,41 @@ fn parse_lesson(text: &str) -> Option<Content> {
 
 impl fmt::Display for Lecture {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(FORMAT)?;
-        for Part { minutes, content } in &self.parts {
-            match content {
-                Content::Lesson {
-                    name,
-                    edition,
-                    steps,
-                } => write!(
-                    f,
-                    "_lesson.{minutes}.{name}.{}.{}.{edition}",
-                    steps.start() + 1,
-                    steps.end() + 1
-                ),
-                Content::Puzzle(name) => write!(f, "_puzzle.{minutes}.{name}"),
-                Content::Slide(slide) => write!(f, "_slide.{minutes}.{}", slide.name),
-                Content::Text(text) => write!(
-                    f,
-                    "_text.{minutes}.{}",
-                    text.replace('~', "~t").replace('_', "~u")
-                ),
-                Content::Playground => write!(f, "_playground.{minutes}"),
-                Content::Homework(name) => write!(f, "_homework.{minutes}.{name}"),
-            }?;
+        // Earlier releases can open a lecture that needs nothing of version 2.
+        let is_own = |part: &Part| matches!(part.content, Content::Own(..));
+        f.write_str(if self.parts.iter().any(is_own) {
+            "2"
+        } else {
+            "1"
+        })?;
+        for part in &self.parts {
+            write!(f, "_{part}")?;
         }
         f.write_str("_end")
+    }
+}
+
+impl fmt::Display for Part {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self { minutes, content } = self;
+        match content {
+            Content::Own(kind, name) => write!(f, "{}.{minutes}.{}", kind.keyword(), escape(name)),
+            Content::Lesson {
+                name,
+                edition,
+                steps,
+            } => write!(
+                f,
+                "lesson.{minutes}.{name}.{}.{}.{edition}",
+                steps.start() + 1,
+                steps.end() + 1
+            ),
+            Content::Puzzle(name) => write!(f, "puzzle.{minutes}.{name}"),
+            Content::Slide(slide) => write!(f, "slide.{minutes}.{}", slide.name),
+            Content::Text(text) => write!(f, "text.{minutes}.{}", escape(text)),
+            Content::Playground => write!(f, "playground.{minutes}"),
+            Content::Homework(name) => write!(f, "homework.{minutes}.{name}"),
+        }
     }
 }
 
@@ -194,7 +239,10 @@ mod tests {
     fn link_round_trips_and_every_truncation_is_rejected() {
         let mut lecture = Lecture::parse("developers").expect("a built-in lecture");
         lecture.parts[1].content = Content::Text("a_end.b ~u~t 租约".to_owned());
+        assert!(lecture.to_string().starts_with("1_"));
+        lecture.parts[2].content = Content::Own(OwnPart::Demo, "a_b.c".to_owned());
         let text = lecture.to_string();
+        assert!(text.starts_with("2_"));
         assert_eq!(Lecture::parse(&text), Ok(lecture));
         assert!(
             text.char_indices()

@@ -1,13 +1,50 @@
-//! The random ID that a student's attempt gets when it starts. Honest sessions can be identical, so only
-//! this ID shows that one attempt was saved under two names.
+//! The facts about a student's attempt: its random ID, the hints used and the time of handing in. Honest
+//! sessions can be identical, so only the ID shows that one attempt was saved under two names.
 //!
-//! The ID is a comment at the end of the script, because the released `Homework` cannot gain a field.
+//! They are comments at the end of the script, because the released `Homework` cannot gain a field. The
+//! ID must be the last line.
 
 use super::Homework;
 
 const PREFIX: &str = "# attempt ";
+const HINTS_PREFIX: &str = "# hints ";
+const TIME_PREFIX: &str = "# handed-in ";
 
 impl Homework {
+    /// Adds the number of hints used, and the Unix time in seconds. Call it before
+    /// [`Self::with_attempt_id`].
+    #[must_use]
+    pub fn with_hints_and_time(mut self, hints: usize, time: u64) -> Self {
+        self.script += &format!("{HINTS_PREFIX}{hints}\n{TIME_PREFIX}{time}\n");
+        self
+    }
+
+    /// Returns `None` for homework that was saved without a count.
+    pub fn hints(&self) -> Option<usize> {
+        self.closing_comment(HINTS_PREFIX)?.parse().ok()
+    }
+
+    /// Returns the Unix time in seconds, by the student's clock.
+    pub fn hand_in_time(&self) -> Option<u64> {
+        self.closing_comment(TIME_PREFIX)?.parse().ok()
+    }
+
+    #[must_use]
+    pub fn without_hand_in_time(mut self) -> Self {
+        let lines = self.script.split_inclusive('\n');
+        self.script = lines
+            .filter(|line| !line.starts_with(TIME_PREFIX))
+            .collect();
+        self
+    }
+
+    fn closing_comment(&self, prefix: &str) -> Option<&str> {
+        let lines = self.script.lines().rev();
+        lines
+            .take_while(|line| line.starts_with('#'))
+            .find_map(|line| line.strip_prefix(prefix))
+    }
+
     /// Adds the attempt's ID to a new submission.
     #[must_use]
     pub fn with_attempt_id(mut self, id: u64) -> Self {

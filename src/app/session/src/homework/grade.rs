@@ -2,8 +2,9 @@
 
 use bytes::Bytes;
 
-use super::{Homework, is_within_time_limit, puzzle::replay_puzzle};
+use super::{Homework, is_within_time_limit, puzzle::replay_puzzle, review::seek};
 use crate::{
+    Seek, Session,
     lesson::Released,
     play::{self, CUSTOM_LESSON_FILE, LessonSource},
     script::Playback,
@@ -65,6 +66,18 @@ impl Homework {
         built_in_text: &str,
         database: Option<&Bytes>,
     ) -> Result<(Grade, Vec<bool>), ReplayError> {
+        let (grade, goals, _) = self.grade_with_tasks(built_in_text, database)?;
+        Ok((grade, goals))
+    }
+
+    /// Also returns, for each task, whether any branch solves it. [`Grade::steps_done`] instead
+    /// assumes that the steps before the session's task are done.
+    #[doc(hidden)]
+    pub fn grade_with_tasks(
+        &self,
+        built_in_text: &str,
+        database: Option<&Bytes>,
+    ) -> Result<(Grade, Vec<bool>, Vec<bool>), ReplayError> {
         let invalid = |error: crate::script::ScriptError| ReplayError::InvalidScript(error.line);
         let mut playback = Playback::new(&self.script).map_err(invalid)?;
         if !is_within_time_limit(playback.recording()) {
@@ -114,7 +127,11 @@ impl Homework {
         if steps.any(|(step, is_done)| !is_done && play::is_uncheckable(&session, step)) {
             return Err(ReplayError::TooLong);
         }
-        Ok((grade, goals))
+        let tasks_solved = match lesson.puzzle() {
+            Some(_) => grade.steps_done.clone(),
+            None => solved_tasks(&session, &lesson),
+        };
+        Ok((grade, goals, tasks_solved))
     }
 
     /// Parses the text of this homework's lesson, as the variant that the student worked through.
@@ -150,4 +167,16 @@ impl Homework {
             questions().count(),
         )
     }
+}
+
+fn solved_tasks(session: &Session, lesson: &Lesson) -> Vec<bool> {
+    let is_solved = |step| {
+        let solves =
+            |end: &Session| play::task_status(end, step).is_some_and(|status| status.is_solved());
+        let mut ends =
+            (0..session.branches.len()).filter_map(|branch| seek(session, branch, Seek::Now));
+        solves(session) || ends.any(|end| solves(&end))
+    };
+    let tasks = lesson.steps.iter().filter(|step| step.task.is_some());
+    tasks.map(is_solved).collect()
 }

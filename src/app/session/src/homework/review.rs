@@ -28,7 +28,7 @@ pub struct Review {
     game: Option<Game>,
 }
 
-fn seek(session: &Session, branch: usize, to: Seek) -> Option<Session> {
+pub(super) fn seek(session: &Session, branch: usize, to: Seek) -> Option<Session> {
     let mut copy = session.clone();
     copy.apply(Action::Switch {
         name: session.branches[branch].name.clone(),

@@ -39,6 +39,7 @@ pub mod editor;
 pub mod errors;
 pub mod external_clients;
 pub mod follow;
+pub mod grade_book;
 pub mod inspector;
 pub mod invariants;
 pub mod keys;
@@ -49,6 +50,7 @@ pub mod lesson;
 pub mod log;
 pub mod machine;
 pub mod menu;
+pub mod my_work;
 pub mod paste;
 pub mod pictures;
 pub mod player;
@@ -128,6 +130,8 @@ pub struct Strings {
     pub editor: editor::Editor,
     pub lecture: lecture::Lecture,
     pub teaching: teaching::Teaching,
+    pub grade_book: grade_book::GradeBook,
+    pub my_work: my_work::MyWork,
     pub pictures: pictures::Pictures,
     /// Strings for sharing and exporting a session.
     pub share: share::Share,
@@ -210,6 +214,8 @@ static EN: Strings = Strings {
     editor: editor::EN,
     lecture: lecture::EN,
     teaching: teaching::EN,
+    grade_book: grade_book::EN,
+    my_work: my_work::EN,
     pictures: pictures::EN,
     share: share::EN,
     redis: redis::EN,
@@ -265,6 +271,8 @@ static ZH: Strings = Strings {
     editor: editor::ZH,
     lecture: lecture::ZH,
     teaching: teaching::ZH,
+    grade_book: grade_book::ZH,
+    my_work: my_work::ZH,
     pictures: pictures::ZH,
     share: share::ZH,
     redis: redis::ZH,

@@ -87,10 +87,7 @@ texts! {
         |count| format!("Empty cluster, {count} servers"),
         |count| format!("空集群，{count} 台");
 
-    /// Takes the number of members and the revision.
-    earlier_cluster: fn(usize, u64) -> String =
-        |count, revision| format!("Earlier cluster, {count} servers, revision {revision}"),
-        |count, revision| format!("之前的集群，{count} 台，revision {revision}");
+    earlier_clusters: &'static str = "Earlier clusters…", "之前的集群…";
 
     unknown: fn(&str) -> String =
         |name| format!("There is no scene named “{name}”. Choose one from the Scenes menu."),

@@ -7,7 +7,6 @@ use units::Say as _;
 /// experiment. `labels` is in the order of [`Sheet::measures`].
 #[derive(Clone, Copy, Debug)]
 pub struct LabSheetText {
-    pub title: &'static str,
     /// The claim that the experiment tests.
     pub claim: &'static str,
     /// Describes one run of the experiment.
@@ -29,7 +28,6 @@ texts! {
 
     experiments: [LabSheetText; 4] = [
         LabSheetText {
-            title: "No leader",
             claim: "Test this claim: when the leader is killed, another member takes over \
                     immediately. The heartbeat interval is 100 ms, and the election timeout is \
                     1000 ms.",
@@ -39,7 +37,6 @@ texts! {
             question: "Why does the election take this long, and why does the time vary between runs?",
         },
         LabSheetText {
-            title: "Stale reads",
             claim: "Test this claim: once a write returns `OK`, every member has the new value.",
             procedure: "Messages from the leader to one follower are delayed by 50 ms. A client \
                    writes a number. Up to 100 ms later, another client reads it from that \
@@ -50,7 +47,6 @@ texts! {
                   `--consistency=s`?",
         },
         LabSheetText {
-            title: "Network partition",
             claim: "Test this claim: during a network partition, the side with the leader keeps \
                     working and the other side has to wait.",
             procedure: "Each run isolates the leader from the other two members. For 10 s, a client \
@@ -65,7 +61,6 @@ texts! {
                   `OK`, what does it know about its write?",
         },
         LabSheetText {
-            title: "After a fire",
             claim: "Test this claim: a write that returned `OK` is never lost.",
             procedure: "Three of five members are in one building, and two are in another. A client \
                    writes keys one after another. A fire cuts the link between the buildings. \
@@ -78,7 +73,6 @@ texts! {
         },
     ], [
         LabSheetText {
-            title: "没有 Leader 的时间",
             claim: "验证这个说法：Leader 被杀掉后，另一个成员会立即接替。心跳间隔为 100 ms，\
                     选举超时为 1000 ms。",
             procedure: "每次运行都会在随机时刻杀掉三成员集群的 Leader，然后等待选出新的 Leader。",
@@ -86,7 +80,6 @@ texts! {
             question: "选举为什么需要这么久？为什么每次耗时不同？",
         },
         LabSheetText {
-            title: "读到过时数据",
             claim: "验证这个说法：写入返回 `OK` 后，每个成员上都有这条数据。",
             procedure: "Leader 发往某个 Follower 的消息会延迟 50 ms。一个客户端写入一个数，最多 100 \
                    ms 之后，另一个客户端从该 Follower 进行串行化读取（`--consistency=s`）。\
@@ -95,7 +88,6 @@ texts! {
             question: "什么决定了读到的值是否过时？去掉 `--consistency=s` 会怎样？",
         },
         LabSheetText {
-            title: "网络分区",
             claim: "验证这个说法：网络分区时，有 Leader 的一侧照常工作，另一侧只能等待。",
             procedure: "每次运行都会把 Leader 与另外两个成员隔离。随后 10 秒内，\
                    两侧各有一个客户端每秒写入一个新 key，超时时间为 0.9 秒。然后网络恢复。",
@@ -107,7 +99,6 @@ texts! {
             question: "两侧为什么都有写入未能提交？客户端没有收到 `OK` 时，能确定写入的结果吗？",
         },
         LabSheetText {
-            title: "火灾之后",
             claim: "验证这个说法：返回 `OK` 的写入永远不会丢失。",
             procedure: "五个成员中，三个在一栋楼里，两个在另一栋。客户端逐个写入 key。\
                    随后第一栋楼失火：网络先中断，最多半秒后机器也被烧毁。\
@@ -119,7 +110,6 @@ texts! {
 
     /// The text of a lab sheet that contains a challenge.
     exercise: LabSheetText = LabSheetText {
-        title: "",
         claim: "Find out what is wrong with a broken cluster and fix it, without hints. Your \
                 submission includes the result, the time taken and any damage that you caused.",
         procedure: "",
@@ -129,7 +119,6 @@ texts! {
         ],
         question: "What was wrong, and how did you find out? What would you do differently next time?",
     }, LabSheetText {
-        title: "",
         claim: "在没有提示的情况下，找出集群的故障并修复。提交的内容包括结果、用时，\
                 以及操作造成的损失。",
         procedure: "",
@@ -206,28 +195,13 @@ texts! {
 
     copied: &'static str = "Link copied.", "链接已复制。";
 
-    not_copied: &'static str =
-        "Couldn't copy to the clipboard. Save the lab sheet instead.",
-        "无法复制到剪贴板，请改为保存实验单。";
-
     start_over: &'static str = "Start over", "重新开始";
-
-    /// The button that opens the teacher's table of submissions.
-    class: &'static str = "Check submissions…", "检查学生的实验单…";
-
-    class_title: &'static str = "Student submissions", "学生的提交";
-
-    class_about: &'static str =
-        "Add homework and lab sheets as files or links. The app replays each one to check it. \
-         Nothing is uploaded, and the table stays in this browser. Keep the files: Safari may delete \
-         the table after seven days without a visit.",
-        "添加作业和实验单的文件或链接，应用会逐份重放检查。不会上传任何内容，此表只保存在本浏览器中。请保留原文件：连续七天未访问，Safari 可能会删除此表。";
 
     files: &'static str = "Open files…", "打开文件…";
 
     open_directory: &'static str = "Open a directory…", "打开目录…";
 
-    links: &'static str = "Or paste links", "或粘贴链接";
+    links: &'static str = "Or paste links or text", "或粘贴链接、文本";
 
     columns: [&'static str; 6] =
         ["Name", "Lab sheet", "Predicted", "Measured", "Rerun", "Explanation"],
@@ -255,11 +229,6 @@ texts! {
                      对角线上的点表示预测准确。")
         };
 
-    /// Shown if the rerun differs from the submission. Takes the rerun's result.
-    differs: fn(&str) -> String =
-        |found| format!("differs: {found}"),
-        |found| format!("不一致：{found}");
-
     pending: &'static str = "…", "…";
 
     /// The progress of checking submissions. Takes the total, the number checked, and the number
@@ -268,7 +237,7 @@ texts! {
         |all, done, wrong| format!("{done} of {all} checked, {wrong} with problems"),
         |all, done, wrong| format!("已检查 {done} / {all} 份，{wrong} 份有问题");
 
-    save_table: &'static str = "Save as CSV", "保存为 CSV";
+    save_table: &'static str = "Save every file's details", "保存每份文件的明细";
 
     /// Formats an error in a lab sheet. Takes the line number and the error.
     line_error: fn(usize, &SubmissionErrorKind) -> String =

@@ -10,13 +10,25 @@ texts! {
     clicker_help: &'static str =
         "Use a clicker, or Page Down and Page Up, to step forward and back. F11 fills the screen.",
         "用翻页笔或 Page Down、Page Up 前进和后退。按 F11 全屏。";
-    collect: &'static str = "Collect homework…", "收作业…";
+    collect: &'static str = "Grade book", "成绩册";
 
     assign: &'static str = "Assign as homework", "布置为作业";
     assign_about: &'static str =
         "Send this link to your students. Each of them does the work, and sends you a file or a link. \
-         Open those with “Collect homework…” in the Lessons tab.",
-        "把这个链接发给学生。学生完成这一课后，会把文件或链接交给你。请在“课程”页用“收作业…”打开它们。";
+         Open those in the grade book, under “Teaching a class”.",
+        "把这个链接发给学生。学生完成这一课后，会把文件或链接交给你。请在“课堂教学”的成绩册里打开它们。";
+    built_in_is_public: &'static str =
+        "Built-in lessons and puzzles are public, so a student can look up their answers and solutions. Use them for practice, not for exams.",
+        "内置的课程和谜题是公开的，学生可以查到答案和解法。适合练习，不适合考试。";
+    own_is_readable: &'static str =
+        "The link contains your text without its solution. A student who decodes it can read the hints, the checks and the right answers to questions.",
+        "链接里有你的题目文本，但不含解法。学生解码链接后，能看到提示、检查条件和选择题的正确答案。";
+    solution_is_readable: &'static str =
+        "This puzzle needs its solution to run, so the link contains it. A student who decodes the link can read it.",
+        "这个谜题要靠解法才能运行，所以链接里含有解法。学生解码链接后就能看到。";
+    offline_assignment: &'static str =
+        "This copy of the app is a file on your disk, so send this code instead of a link. Students paste it into the search box of their copy's Lessons tab.",
+        "这个应用是你磁盘上的文件，所以请发送这段代码而不是链接。学生把它粘贴到自己那份应用“课程”页的搜索框里即可。";
     what_to_assign: &'static str = "What to assign", "布置内容";
     whole_lesson: &'static str = "The whole lesson", "整节课";
     only_task: &'static str = "Only the task: ", "只布置任务：";
@@ -50,7 +62,12 @@ texts! {
         "This session is too long to hand in (over 1 MB, or 12 simulated hours). Discard your answers and start again.",
         "本次会话太长，无法提交（超过 1 MB 或 12 个模拟小时）。请放弃答案后重做。";
     save_file: &'static str = "Save file", "保存文件";
-    link_not_copied: &'static str = "Couldn't copy a link. Save the file instead.", "无法复制链接，请改为保存文件。";
+    copy_text: &'static str = "Copy as text", "复制为文本";
+    text_copied: &'static str = "Copied. Paste it into a message to your teacher.", "已复制，请粘贴到消息里发给老师。";
+    select_and_copy: &'static str = "Couldn't copy it. Select this text, and copy it yourself.", "无法复制，请手动选中下面的文本并复制。";
+    downloads_may_fail: &'static str =
+        "Files often can't be saved in this app's browser, so send the link or the text.",
+        "这个应用的内置浏览器常常无法保存文件，请发送链接或文本。";
     discard: &'static str = "Discard my answers…", "放弃我的答案…";
     confirm_discard: &'static str =
         "Yes, discard them. The assignment link starts the homework again.",
@@ -71,14 +88,14 @@ texts! {
         |names| format!("与 {names} 是同一次作答（可能是副本、共用电脑或更正了名字）");
     actions: &'static str = "Actions", "操作";
     not_saved: &'static str =
-        "The browser has no room for this table, so it will not survive a reload. Save it as CSV.",
-        "浏览器没有空间保存此表，重新加载后会丢失。请保存为 CSV。";
+        "The browser has no room for these submissions, so they will not survive a reload. Save the grades.",
+        "浏览器没有空间保存这些提交，重新加载后会丢失。请保存成绩。";
     /// Takes the number of inputs that were not added, and the limit.
     over_limit: fn(usize, usize) -> String =
         |count, limit| format!("The table holds {limit} submissions. Not added: {count}."),
         |count, limit| format!("此表最多容纳 {limit} 份，有 {count} 份未添加。");
     attention: &'static str = "Not counted", "未计入";
-    attention_columns: [&'static str; 3] = ["File or link", "Name", "Problem"], ["文件或链接", "名字", "问题"];
+    attention_columns: [&'static str; 4] = ["File or link", "Name inside", "Assignment", "Problem"], ["文件或链接", "其中的名字", "作业", "问题"];
     assignment: &'static str = "Assignment", "作业";
     source: &'static str = "File or link", "文件或链接";
     /// The label of a pasted link or line. Takes its row number in the order of import.

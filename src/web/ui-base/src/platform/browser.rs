@@ -480,3 +480,23 @@ pub fn install_panic_hook() {
 pub fn is_presenting() -> bool {
     root_attribute("data-presenting").as_deref() == Some("true")
 }
+
+/// Returns the Unix time in seconds, or 0 outside a browser.
+pub fn unix_time() -> u64 {
+    window().map_or(0, |_| (js_sys::Date::now() / 1_000.0) as u64)
+}
+
+/// Converts a Unix time in seconds so that formatting it as UTC gives the local time.
+pub fn to_local_time(seconds: u64) -> u64 {
+    let offset = |_| js_sys::Date::new(&(seconds as f64 * 1_000.0).into()).get_timezone_offset();
+    seconds.saturating_add_signed(window().map_or(0.0, offset) as i64 * -60)
+}
+
+/// Whether this is the browser inside a chat app, where downloads often fail.
+pub fn is_in_chat_app() -> bool {
+    let agent = window().and_then(|window| window.navigator().user_agent().ok());
+    let agent = agent.unwrap_or_default();
+    ["MicroMessenger", " QQ/", "DingTalk"]
+        .into_iter()
+        .any(|name| agent.contains(name))
+}

@@ -3,9 +3,8 @@
 
 use yew::prelude::*;
 
-use super::rows::{Check, Row, Rows, Work};
 use crate::sheet::{axis_maximum, format_measurement};
-use session::sheet::{Measure, Sheet, median};
+use session::sheet::{Measure, Sheet, Submission, median};
 use ui_base::{
     components::{Button, Size},
     i18n::Strings,
@@ -60,23 +59,12 @@ struct DataPoint {
 }
 
 /// Returns one student's predicted and measured value for the quantity at `measure_index`, or
-/// `None` if the submission has no such values for `sheet`. If the experiment was rerun for
-/// verification, the rerun's measurement is used.
-fn data_point_for_submission(row: &Row, sheet: Sheet, measure_index: usize) -> Option<DataPoint> {
-    let submission = match &*row.work {
-        Work::Sheet(submission) if submission.sheet == sheet && row.duplicate_of.is_none() => {
-            submission
-        }
-        _ => return None,
-    };
-    let outcome = match &row.check {
-        Check::Measured(outcome) => outcome,
-        _ => &submission.outcome,
-    };
+/// `None` if the submission has no such values.
+fn data_point_for_submission(submission: &Submission, measure_index: usize) -> Option<DataPoint> {
     Some(DataPoint {
         name: submission.name.clone(),
         predicted: *submission.predicted.get(measure_index)?,
-        measured: median(outcome.measured.get(measure_index)?),
+        measured: median(submission.outcome.measured.get(measure_index)?),
     })
 }
 
@@ -156,7 +144,7 @@ fn merge_into_dots(points: &[DataPoint], axis_max: u64) -> Vec<Dot> {
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct Props {
-    pub(super) rows: Rows,
+    pub(super) sheets: Vec<Submission>,
     pub(super) words: &'static Strings,
 }
 
@@ -169,9 +157,12 @@ pub(super) fn PredictionCharts(props: &Props) -> Html {
     let charts = Sheet::ALL.into_iter().flat_map(|sheet| {
         let asked = sheet.predicted_measures().enumerate();
         asked.filter_map(move |(measure_index, measure)| {
-            let rows = props.rows.all.iter();
-            let points: Vec<DataPoint> = rows
-                .filter_map(|row| data_point_for_submission(row, sheet, measure_index))
+            let sheets = props
+                .sheets
+                .iter()
+                .filter(|submission| submission.sheet == sheet);
+            let points: Vec<DataPoint> = sheets
+                .filter_map(|submission| data_point_for_submission(submission, measure_index))
                 .collect();
             let label = props.words.sheet.text_for(sheet).labels[measure_index];
             (!points.is_empty()).then_some((label, measure, points))
@@ -244,7 +235,7 @@ fn render_scatter_plot(
                 </text>
                 { for dots.map(|(spot, height)| render_dot(spot, shows_names.then_some(height))) }
             </svg>
-            <p class="aside">{ summary }</p>
+            <p class="text-caption">{ summary }</p>
         </figure>
     }
 }

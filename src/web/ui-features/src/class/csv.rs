@@ -1,26 +1,14 @@
-//! Exports the teacher's table as CSV, with one line for each input. Text is quoted, numbers are not,
-//! and units appear in the column headers.
+//! Exports the details as CSV, with one line for each input. Its columns and verdicts are released. Text
+//! is quoted, numbers are not, and units appear in the column headers.
 
 use super::{
     report::{HomeworkLine, Report, SheetLine},
     rows::{Row, Work},
 };
 use crate::sheet::sheet_title;
+use gradebook::quote;
 use session::sheet::{Outcome, median};
 use ui_base::i18n::Strings;
-
-/// Quotes text as a CSV cell. Text that starts like a formula gets a leading apostrophe, so that
-/// spreadsheets don't evaluate it.
-fn quote(text: &str) -> String {
-    let formula_prefixes = ['=', '+', '-', '@', '＝', '＋', '－', '＠'];
-    let is_formula =
-        text.starts_with(['\t', '\r']) || text.trim_start().starts_with(formula_prefixes);
-    format!(
-        "\"{}{}\"",
-        if is_formula { "'" } else { "" },
-        text.replace('"', "\"\"")
-    )
-}
 
 /// The cells of one line, each with the header of its column.
 type Cells = Vec<(String, String)>;
@@ -66,7 +54,7 @@ fn homework_cells(line: &HomeworkLine<'_>, all_strings: &Strings) -> Cells {
     if line.graded.task_count() > 0 {
         cells.push((
             strings.tasks_solved.to_owned(),
-            line.graded.tasks_solved.to_string(),
+            line.graded.tasks_reached_and_solved().to_string(),
         ));
     }
     cells
@@ -184,20 +172,6 @@ mod tests {
     };
     use session::sheet::{Sheet, Submission};
     use ui_base::i18n::Language;
-
-    #[test]
-    fn csv_text_is_quoted_and_formulas_are_escaped() {
-        for (text, cell) in [
-            ("Ada", "\"Ada\""),
-            ("a \"b\",\nc", "\"a \"\"b\"\",\nc\""),
-            ("=HYPERLINK(\"x\")", "\"'=HYPERLINK(\"\"x\"\")\""),
-            ("@x", "\"'@x\""),
-            (" =1", "\"' =1\""),
-            ("＝1", "\"'＝1\""),
-        ] {
-            assert_eq!(quote(text), cell);
-        }
-    }
 
     #[test]
     fn csv_has_a_line_per_input_and_separate_columns_per_measure() {

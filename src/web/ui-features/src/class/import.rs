@@ -3,17 +3,16 @@
 
 use wasm_bindgen::JsValue;
 
-use crate::{share, share_url, sheet::SHEET_PREFIX};
+use crate::share;
 use session::{homework::Homework, sheet::Submission};
 use ui_base::{
     i18n::{Language, Strings},
-    platform::{file_upload, route::Route},
+    platform::{
+        file_upload,
+        route::{HOMEWORK_PREFIX, SHEET_PREFIX},
+    },
 };
 use units::{decode_text_file, strip_ansi_escapes};
-
-/// Precedes `NAME/` and the compressed text in the link of homework. The name is repeated there so
-/// that the teacher can tell whose link was cut off.
-const HOMEWORK_PREFIX: &str = "#homework-";
 
 /// The number of characters that are kept of the text around a link.
 const MAX_LABEL_CHARS: usize = 60;
@@ -39,15 +38,6 @@ pub(super) struct Input {
     pub(super) student: String,
     /// The text of the submission, or the reason why there is none.
     pub(super) content: Result<String, Message>,
-}
-
-pub(crate) async fn homework_link(homework: &Homework) -> Option<String> {
-    let packed = share::encode_fragment(homework.to_string().as_bytes()).await?;
-    let name = js_sys::encode_uri_component(&homework.student);
-    Some(format!(
-        "{}{HOMEWORK_PREFIX}{name}/{packed}",
-        share_url::public_url(&Route::default())?
-    ))
 }
 
 pub(super) fn has_submission_link(text: &str) -> bool {
@@ -159,8 +149,46 @@ async fn decode_link<'a>(
     (None, continuation)
 }
 
-/// Reads the text of one submission, or else any number of links.
+/// Splits a chat or an email before each submission's text, and after the last line of homework.
+fn split_before_headers(text: &str) -> Vec<&str> {
+    let (mut parts, mut start, mut offset, mut is_homework) = (Vec::new(), 0, 0, false);
+    for line in text.split_inclusive('\n') {
+        // A chat app may put the sender's name before the first line.
+        let header = ["etcdscope homework ", "etcdscope sheet "].map(|header| line.find(header));
+        let at = header[0]
+            .or(header[1])
+            .filter(|at| line[*at..].split_whitespace().count() == 3);
+        if let Some(at) = at.filter(|_| !line.trim_start().starts_with('|')) {
+            parts.push(&text[start..offset]);
+            (start, is_homework) = (offset + at, header[0].is_some());
+        }
+        offset += line.len();
+        if is_homework && line.trim_start().starts_with("checksum ") {
+            parts.push(&text[start..offset]);
+            (start, is_homework) = (offset, false);
+        }
+    }
+    parts.push(&text[start..]);
+    parts.retain(|part| !part.trim().is_empty());
+    parts
+}
+
+/// Reads any number of submissions and links. A submission's own file is read whole.
 pub(super) async fn read_text(file_name: &str, text: &str) -> Vec<Input> {
+    if !file_name.is_empty() && !file_name.to_ascii_lowercase().ends_with(".txt")
+        || text.trim().is_empty()
+    {
+        return read_part(file_name, text).await;
+    }
+    let mut inputs = Vec::new();
+    for part in split_before_headers(text) {
+        inputs.extend(read_part(file_name, part).await);
+    }
+    inputs
+}
+
+/// Reads the text of one submission, or else any number of links.
+async fn read_part(file_name: &str, text: &str) -> Vec<Input> {
     let input = |label: &str, content| {
         let label = label.trim();
         let ellipsis = (label.chars().count() > MAX_LABEL_CHARS).then_some('…');
@@ -265,6 +293,17 @@ pub(super) async fn read_files(files: Vec<JsValue>, is_directory: bool) -> Vec<I
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn pasted_chat_is_split_into_submissions() {
+        let homework = "etcdscope homework 2\nname A\n| etcdscope 7\nchecksum 1\n";
+        let sheet = "etcdscope sheet 1\nexplanation a\n| etcdscope sheet 1\n";
+        let chat = format!("王小明: {homework}thanks\n\n{homework}{sheet}");
+        assert_eq!(
+            split_before_headers(&chat),
+            [homework, "thanks\n\n", homework, sheet]
+        );
+    }
 
     #[test]
     fn every_pasted_link_and_line_becomes_a_piece() {

@@ -1,89 +1,47 @@
-//! The teacher's dialog. It imports the homework and lab sheets that a class submitted, verifies each
-//! by replaying it, and shows the results. Nothing leaves the browser.
+//! The grade book's page. It imports the homework and lab sheets that a class submitted, verifies each
+//! by replaying it, and shows the results. The `gradebook` crate decides the scores. Nothing leaves the
+//! browser.
 
 mod chart;
 mod checks;
 mod csv;
+mod grades;
 mod import;
 mod report;
 mod review;
 mod rows;
 mod tables;
 
-use gloo::events::EventListener;
+use std::rc::Rc;
+
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-use chart::PredictionCharts;
-pub(crate) use import::homework_link;
+use grades::Results;
 use report::Report;
+pub(crate) use rows::merge_stored_submissions;
 use rows::{MAX_ROWS, Rows, RowsAction};
-use tables::Tables;
 use ui_base::{
-    components::{Button, Dialog, Field, FileButton, Notice, Size, Target, Tone, Variant},
-    i18n::Strings,
+    components::{Button, Field, FileButton, Notice, Page, Size, Target, Tone, Variant},
+    i18n::{Language, Strings},
     platform::{
-        announce, browser, file_upload,
+        announce::{self, Announcement},
+        browser, file_upload,
         route::{Param, Route, history},
     },
 };
 use ui_host::host::StableHost;
 
-pub const DIALOG_ID: &str = super::sheet::CLASS_DIALOG_ID;
-
 #[derive(Clone, PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     pub words: &'static Strings,
     pub host: StableHost,
-}
-
-fn url_has_submission() -> bool {
-    Route::current()
-        .fragment()
-        .is_some_and(|fragment| import::has_submission_link(&fragment))
-}
-
-/// Calls `action` now, and whenever the URL's fragment changes until the listener is dropped.
-fn on_each_url(action: impl Fn() + 'static) -> Option<EventListener> {
-    action();
-    history::on_navigation(action)
-}
-
-/// The dialog's frame. Its content is created when it first opens, so that stored submissions are
-/// not replayed on every page load.
-#[component]
-pub(crate) fn ClassDialog(props: &Props) -> Html {
-    let (dialog, has_opened) = (use_node_ref(), use_state_eq(|| false));
-    use_effect_with(dialog.clone(), |dialog| {
-        let dialog = dialog.clone();
-        let listener = on_each_url(move || {
-            if let Some(dialog) = dialog
-                .get()
-                .filter(|_| url_has_submission() || Route::current().has(Param::Submissions))
-            {
-                browser::call_method(&dialog, "showPopover", &JsValue::UNDEFINED);
-            }
-        });
-        move || drop(listener)
-    });
-    let ontoggle = {
-        let has_opened = has_opened.setter();
-        move |_| match browser::element_exists(&format!("#{DIALOG_ID}:popover-open")) {
-            true => {
-                has_opened.set(true);
-                history::set_flag(Param::Submissions, true);
-            }
-            false => history::set_flag(Param::Submissions, false),
-        }
-    };
-    html! {
-        <Dialog id={DIALOG_ID} title={props.words.sheet.class_title} words={props.words} is_wide=true content_class="class" node={dialog} {ontoggle}>
-            if *has_opened { <ClassTable ..props.clone() /> }
-            <p>{ ui_base::manual::link("teaching.md#collect-homework", props.words.menu.teaching_guide, props.words) }</p>
-        </Dialog>
-    }
+    /// Changes when a student's link is opened in this tab.
+    pub page_id: u32,
+    /// The link to the page above.
+    pub top: Html,
 }
 
 fn import_text(rows: &UseReducerDispatcher<Rows>, text: String) {
@@ -101,24 +59,30 @@ fn import_files(rows: &UseReducerDispatcher<Rows>, source: &JsValue, is_director
 }
 
 #[component]
-fn ClassTable(props: &Props) -> Html {
-    let strings = props.words;
+pub(crate) fn GradeBookPage(props: &Props) -> Html {
+    let (words, strings) = (props.words, &props.words.grade_book);
     let rows = use_reducer(Rows::load);
     let is_confirming = use_state_eq(|| false);
-    let reviewed = use_state_eq(Vec::new);
     let links_field = use_node_ref();
     checks::use_checks(&rows);
-    use_effect_with(rows.dispatcher(), |rows| {
-        let rows = rows.clone();
-        let listener = on_each_url(move || {
-            if let Some(fragment) = Route::current().fragment().filter(|_| url_has_submission()) {
-                // A reload must not add the submission again.
-                history::update(Route::without_fragment);
-                import_text(&rows, fragment);
-            }
-        });
-        move || drop(listener)
+    let added = rows.dispatcher();
+    use_effect_with(props.page_id, move |_| {
+        let route = Route::current();
+        if let Some(fragment) = route.fragment().filter(|_| route.has_submission()) {
+            // A reload must not add the submission again.
+            history::update(|route| route.without_fragment().with(Param::Submissions, "1"));
+            import_text(&added, fragment);
+        }
     });
+    // Drawing a large class after each check would take longer than the checks.
+    let (checked, is_checking) = (
+        use_mut_ref(Rc::<Rows>::default),
+        rows.next_pending_index().is_some(),
+    );
+    if !is_checking && **checked.borrow() != *rows {
+        checked.replace(Rc::new((*rows).clone()));
+    }
+    let checked = checked.borrow().clone();
     let ondrop = {
         let rows = rows.dispatcher();
         move |event: DragEvent| {
@@ -126,65 +90,94 @@ fn ClassTable(props: &Props) -> Html {
                 .data_transfer()
                 .filter(|transfer| file_upload::first_file(transfer).is_some())
             {
-                // The lesson panel would otherwise open the files too.
+                // The window's listener would otherwise open the files too.
                 event.stop_propagation();
+                event.prevent_default();
                 import_files(&rows, &transfer, false);
             }
         }
     };
-    let report = Report::new(&rows, strings);
-    let tables = Tables {
-        report: &report,
-        strings,
-        host: &props.host.0,
-        rows: rows.dispatcher(),
-        reviewed,
+    let alert = |text: String| {
+        html! {
+            <Notice tone={Tone::Danger}><p role="alert" aria-live="off">{ announce::render_error_and_read_aloud(text) }</p></Notice>
+        }
+    };
+    let guide = html! {
+        <>
+            { render_import_controls(&rows.dispatcher(), &links_field, words) }
+            if !rows.all.is_empty() { { render_progress(&rows, words) } }
+            if rows.is_unsaved { { alert(words.teaching.not_saved.to_owned()) } }
+            if rows.over_limit > 0 { { alert((words.teaching.over_limit)(rows.over_limit, MAX_ROWS)) } }
+        </>
+    };
+    let foot = html! {
+        <>
+            // An export during the checks would lack the homework that is still waiting.
+            if !rows.all.is_empty() && !is_checking { { render_export_buttons(&checked, words) } }
+            <div class="page__tools">
+                <Button variant={Variant::Quiet} target={Target::NewTab(ui_base::manual::url("teaching.md#collect-homework", words))}>{ words.menu.teaching_guide }</Button>
+                if !rows.all.is_empty() { { render_remove_all(&rows.dispatcher(), &is_confirming, words) } }
+            </div>
+        </>
     };
     html! {
-        <div class="stack" {ondrop}>
-            <p>{ strings.sheet.class_about }</p>
-            { render_import_controls(&rows.dispatcher(), &links_field, strings) }
-            if rows.is_unsaved { <Notice tone={Tone::Danger}><p role="alert" aria-live="off">{ announce::render_error_and_read_aloud(strings.teaching.not_saved) }</p></Notice> }
-            if rows.over_limit > 0 { <Notice tone={Tone::Danger}><p role="alert" aria-live="off">{ announce::render_error_and_read_aloud((strings.teaching.over_limit)(rows.over_limit, MAX_ROWS)) }</p></Notice> }
-            if !rows.all.is_empty() {
-                { render_summary(&rows, &is_confirming, strings) }
-                { tables.render_problems() }
-                { for report.lessons.iter().map(|section| tables.render_lesson(section)) }
-                <PredictionCharts rows={(*rows).clone()} words={strings} />
-                { tables.render_sheets() }
-            }
+        <div class="grade-book" {ondrop}>
+            <Page test_id="grade-book" top={props.top.clone()} heading={words.teaching.collect} text={strings.about} {guide} {foot}>
+                <div class="stack">
+                    if rows.all.is_empty() {
+                        <p class="grade-book__drop text-body">{ strings.empty }</p>
+                    } else if !checked.all.is_empty() {
+                        <Results rows={checked} dispatch={rows.dispatcher()} {words} host={props.host.clone()} />
+                    }
+                    <section class="card">
+                        <h2 class="card__title">{ strings.rules_heading }</h2>
+                        <ul class="bullets text-body">{ for strings.rules.map(|rule| html! { <li>{ rule }</li> }) }</ul>
+                        <p class="text-caption">{ strings.keep_files }</p>
+                    </section>
+                </div>
+            </Page>
         </div>
     }
 }
 
-/// Renders the counts, and the buttons that export and empty the table.
-fn render_summary(
-    rows: &UseReducerHandle<Rows>,
-    is_confirming: &UseStateHandle<bool>,
-    strings: &'static Strings,
-) -> Html {
+fn render_progress(rows: &Rows, words: &Strings) -> Html {
+    let all = rows.all.len();
     let count = |result| {
-        rows.all
-            .iter()
-            .filter(|row| row.is_verified() == result)
-            .count()
+        let originals = rows.all.iter().filter(|row| row.duplicate_of.is_none());
+        originals.filter(|row| row.is_verified() == result).count()
     };
-    let summary = (strings.sheet.count)(
-        rows.all.len(),
-        rows.all.len() - count(None),
-        count(Some(false)),
-    );
-    let save = {
+    let (done, summary) = (all - count(None), words.sheet.count);
+    let text = summary(all, done, count(Some(false)));
+    html! {
+        <div class="stack class-summary">
+            if done < all { <progress aria-label={words.teaching.check} max={all.to_string()} value={done.to_string()} /> }
+            <p class="text-label" role="status" aria-live="off">{ &text }if done == all { <Announcement text={text.clone()} /> }</p>
+        </div>
+    }
+}
+
+fn render_export_buttons(rows: &Rc<Rows>, words: &'static Strings) -> Html {
+    let save = |to_csv: fn(&Rows, &Strings) -> String| {
         let rows = rows.clone();
-        move |event| {
-            browser::download_text_on_click(
-                &event,
-                &csv::to_csv(&Report::new(&rows, strings), strings),
-            );
-        }
+        move |event| browser::download_text_on_click(&event, &to_csv(&rows, words))
     };
-    let remove_all = {
-        let (rows, is_confirming) = (rows.dispatcher(), is_confirming.clone());
+    html! {
+        <>
+            <Button variant={Variant::Primary} size={Size::Large} target={Target::generated_file("etcdscope-grades.csv")}
+                onclick={save(|rows, words| rows.grade_book().to_csv(words.language == Language::Zh))}>{ words.grade_book.save }</Button>
+            <Button target={Target::generated_file("etcdscope-submissions.csv")}
+                onclick={save(|rows, words| csv::to_csv(&Report::new(rows, words), words))}>{ words.sheet.save_table }</Button>
+        </>
+    }
+}
+
+fn render_remove_all(
+    rows: &UseReducerDispatcher<Rows>,
+    is_confirming: &UseStateHandle<bool>,
+    words: &Strings,
+) -> Html {
+    let onclick = {
+        let (rows, is_confirming) = (rows.clone(), is_confirming.clone());
         move |_| {
             if *is_confirming {
                 rows.dispatch(RowsAction::RemoveAll);
@@ -194,18 +187,11 @@ fn render_summary(
     };
     let cancel = is_confirming.setter();
     html! {
-        <div class="inline inline--wrap class-summary">
-            <p role="status" aria-live="off">{ announce::render_text_and_read_aloud(summary) }</p>
-            // An export during the checks would lack the homework that is still waiting.
-            if count(None) == 0 {
-                <Button size={Size::Small} target={Target::generated_file("etcdscope-submissions.csv")} onclick={save}>{ strings.sheet.save_table }</Button>
-            }
-            <span onmouseleave={move |_| cancel.set(false)}>
-                <Button variant={Variant::Quiet} onclick={remove_all}>
-                    { if **is_confirming { strings.teaching.confirm_remove_all } else { strings.teaching.remove_all } }
-                </Button>
-            </span>
-        </div>
+        <span onmouseleave={move |_| cancel.set(false)}>
+            <Button variant={Variant::Quiet} {onclick}>
+                { if **is_confirming { words.teaching.confirm_remove_all } else { words.teaching.remove_all } }
+            </Button>
+        </span>
     }
 }
 
@@ -237,17 +223,15 @@ fn render_import_controls(
         let add = add.clone();
         move |event: InputEvent| {
             let is_keystroke = event.data().is_some_and(|text| text.chars().count() == 1);
-            if !is_keystroke
-                && import::has_submission_link(
-                    &event.target_unchecked_into::<HtmlTextAreaElement>().value(),
-                )
+            let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
+            if !is_keystroke && (import::has_submission_link(&text) || text.contains("\nchecksum "))
             {
                 add.emit(());
             }
         }
     };
     html! {
-        <div class="inline inline--wrap">
+        <div class="inline inline--wrap grade-book__import">
             <FileButton multiple={true} onchange={onchange.clone()}>
                 { strings.sheet.files }
             </FileButton>

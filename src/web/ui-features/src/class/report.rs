@@ -1,4 +1,6 @@
-//! Sorts the rows into the sections that the dialog shows and the CSV file exports.
+//! Sorts the rows into the sections of the details, which the page shows and their CSV file exports.
+
+use std::cmp::Ordering;
 
 use js_sys::{Array, JsString, Object};
 
@@ -52,26 +54,23 @@ fn assignment_and_student(row: &Row) -> String {
         (_, Check::Graded(graded)) => graded.id.to_string(),
         _ => String::new(),
     };
-    format!(
-        "{assignment} {}",
-        row.student()
-            .to_lowercase()
-            .split_whitespace()
-            .collect::<String>()
-    )
+    format!("{assignment} {}", gradebook::student_key(row.student()))
 }
 
-/// Returns the rows sorted by student name, using the browser's collation for the UI language.
+/// Uses the browser's collation for the UI language.
+pub(super) fn compare_names(a: &str, b: &str, strings: &Strings) -> Ordering {
+    if browser::window().is_none() {
+        return Ordering::Equal;
+    }
+    let locales = Array::of1(&strings.language.tag().into());
+    JsString::from(a)
+        .locale_compare(b, &locales, &Object::new())
+        .cmp(&0)
+}
+
 fn sorted_by_name<'a>(rows: &'a Rows, strings: &Strings) -> Vec<&'a Row> {
     let mut sorted: Vec<&Row> = rows.all.iter().collect();
-    if browser::window().is_some() {
-        let (locales, options) = (Array::of1(&strings.language.tag().into()), Object::new());
-        sorted.arrange_by(|a, b| {
-            JsString::from(a.student())
-                .locale_compare(b.student(), &locales, &options)
-                .cmp(&0)
-        });
-    }
+    sorted.arrange_by(|a, b| compare_names(a.student(), b.student(), strings));
     sorted
 }
 

@@ -1,14 +1,15 @@
-//! The rows of the teacher's table, and their copy in browser storage.
+//! The grade book's inputs, one row for each, and their copy in browser storage.
 //!
 //! Only the inputs are stored, as JSON: `[1, [FILE, LABEL, NAME, TEXT], [FILE, LABEL, NAME, ENGLISH, CHINESE], …]`,
 //! where the longer form is an input that could not be read. They are checked again after a reload.
 
-use std::rc::Rc;
+use std::{cell::RefCell, rc::Rc};
 
 use serde_json::Value;
 use yew::prelude::*;
 
 use super::import::{Input, Message, message};
+use gradebook::{Entry, GradeBook};
 use lesson::{Lesson, Text};
 use session::{
     homework::{Homework, is_homework},
@@ -16,15 +17,21 @@ use session::{
 };
 use ui_base::{
     i18n::Strings,
+    name_map::NameMap,
     platform::{storage::Key, work::WorkerMessage},
 };
 use units::StateHash;
 
 const STORAGE_VERSION: u64 = 1;
 
-pub(super) const MAX_ROWS: usize = 1_000;
+pub(super) const MAX_ROWS: usize = 5_000;
 
-#[derive(Debug, PartialEq)]
+thread_local! {
+    /// The finished checks by fingerprint, so that returning to the page does not repeat them.
+    static RESULTS: RefCell<NameMap<Check>> = RefCell::default();
+}
+
+#[derive(Debug, PartialEq, Eq)]
 pub(super) enum Work {
     Sheet(Submission),
     Homework(Homework),
@@ -32,12 +39,13 @@ pub(super) enum Work {
 }
 
 /// The state of the replay that verifies a submission.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) enum Check {
+    #[default]
     Pending,
     /// The results of rerunning a lab sheet's experiment.
     Measured(Outcome),
-    Graded(GradedLesson),
+    Graded(Rc<GradedLesson>),
     Failed(Message),
 }
 
@@ -47,7 +55,8 @@ pub(super) struct GradedLesson {
     /// A hash of the lesson's name and text. Homework is grouped by it.
     pub(super) id: u64,
     pub(super) steps_done: usize,
-    pub(super) tasks_solved: usize,
+    done_flags: Vec<bool>,
+    pub(super) entry: Entry,
     goals: Vec<bool>,
 }
 
@@ -66,6 +75,15 @@ impl GradedLesson {
         texts
             .zip(&self.goals)
             .filter(|(text, _)| !text.en.is_empty())
+    }
+
+    /// The released count of solved tasks, which includes those before the session's own.
+    pub(super) fn tasks_reached_and_solved(&self) -> usize {
+        let tasks = self
+            .done_flags
+            .iter()
+            .skip(self.lesson.guided_steps().len());
+        tasks.filter(|is_done| **is_done).count()
     }
 
     pub(super) fn task_count(&self) -> usize {
@@ -116,14 +134,17 @@ impl Row {
             Work::Homework(homework) => Some(format!("{homework}{}", homework.is_edited)),
             Work::Unreadable(_) => None,
         };
+        let fingerprint =
+            canonical_text.map(|text| StateHash::new().bytes(text.as_bytes()).finish());
+        let known = fingerprint
+            .and_then(|key| RESULTS.with_borrow(|results| results.get(&key.to_string()).cloned()));
         Self {
             number,
-            fingerprint: canonical_text
-                .map(|text| StateHash::new().bytes(text.as_bytes()).finish()),
+            fingerprint,
             input: Rc::new(input),
             work: Rc::new(work),
             duplicate_of: None,
-            check: Check::Pending,
+            check: known.unwrap_or_default(),
         }
     }
 
@@ -149,6 +170,16 @@ impl Row {
             origin
         } else {
             format!("{origin}: {label}")
+        }
+    }
+
+    /// Returns the score of a submission that counts.
+    pub(super) fn entry(&self) -> Option<Entry> {
+        match (&*self.work, &self.check) {
+            _ if self.is_verified() != Some(true) => None,
+            (Work::Sheet(submission), _) => Some(Entry::of_sheet(submission)),
+            (_, Check::Graded(graded)) => Some(graded.entry.clone()),
+            _ => None,
         }
     }
 
@@ -187,8 +218,22 @@ pub(super) enum RowsAction {
     Checked(u64, WorkerMessage),
 }
 
+/// Adds the submissions that another browser has stored, except those that are here. Returns their number.
+pub(crate) fn merge_stored_submissions(json: &str) -> usize {
+    let (mut rows, mut inputs) = (Rows::load(), parse_inputs(json));
+    inputs.retain(|input| !rows.all.iter().any(|row| *row.input == *input));
+    let before = rows.all.len();
+    rows.add(inputs);
+    rows.save();
+    rows.all.len() - before
+}
+
 fn stored_inputs() -> Vec<Input> {
-    let json = serde_json::from_str::<Value>(&Key::Submissions.text()).unwrap_or_default();
+    parse_inputs(&Key::Submissions.text())
+}
+
+fn parse_inputs(json: &str) -> Vec<Input> {
+    let json = serde_json::from_str::<Value>(json).unwrap_or_default();
     let inputs = json.as_array().into_iter().flatten().filter_map(|input| {
         let mut fields = input
             .as_array()?
@@ -219,6 +264,10 @@ impl Rows {
         let mut rows = Self::default();
         rows.add(stored_inputs());
         rows
+    }
+
+    pub(super) fn grade_book(&self) -> GradeBook {
+        GradeBook::new(self.all.iter().filter_map(Row::entry).collect())
     }
 
     fn save(&mut self) {
@@ -292,27 +341,34 @@ impl Rows {
         self.all[index].check = match (result, &*self.all[index].work) {
             (WorkerMessage::Measured(outcome), _) => Check::Measured(outcome),
             (WorkerMessage::Graded(Err(reason)), _) => Check::Failed(reason),
-            (WorkerMessage::Graded(Ok((grade, goals))), Work::Homework(homework)) => {
+            (WorkerMessage::Graded(Ok((grade, goals, tasks))), Work::Homework(homework)) => {
                 let name = homework.lesson.as_deref().unwrap_or_default();
                 let id = StateHash::new()
                     .bytes(name.as_bytes())
                     .bytes(grade.lesson_text.as_bytes())
                     .finish();
-                let steps_done = grade.steps_done.iter().filter(|done| **done).count();
-                let lesson = homework.lesson_model(&grade.lesson_text).map(Rc::new);
+                let parsed = self.all.iter().find_map(|row| match &row.check {
+                    Check::Graded(graded) if graded.id == id => Some(graded.lesson.clone()),
+                    _ => None,
+                });
+                let lesson =
+                    parsed.or_else(|| homework.lesson_model(&grade.lesson_text).map(Rc::new));
                 lesson.map_or_else(failed, |lesson| {
-                    Check::Graded(GradedLesson {
-                        tasks_solved: grade
-                            .steps_done
-                            .iter()
-                            .skip(lesson.guided_steps().len())
-                            .filter(|done| **done)
-                            .count(),
+                    let entry = Entry::of_homework(
+                        homework,
+                        &lesson,
+                        &grade.lesson_text,
+                        &grade.steps_done,
+                        &tasks,
+                    );
+                    Check::Graded(Rc::new(GradedLesson {
+                        steps_done: entry.steps.done,
+                        done_flags: grade.steps_done,
+                        entry,
                         lesson,
                         id,
-                        steps_done,
                         goals,
-                    })
+                    }))
                 })
             }
             _ => {
@@ -321,6 +377,12 @@ impl Rows {
                 failed()
             }
         };
+        let Row {
+            fingerprint, check, ..
+        } = &self.all[index];
+        if let Some(key) = fingerprint.filter(|_| !matches!(check, Check::Failed(_))) {
+            RESULTS.with_borrow_mut(|results| results.entry(&key.to_string()).clone_from(check));
+        }
     }
 }
 

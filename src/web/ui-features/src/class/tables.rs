@@ -1,54 +1,61 @@
-//! The tables in the teacher's dialog: problems, homework by student and by question, and lab sheets.
+//! The details behind the grades: each submission, the results by question, and the files that don't count.
 
 use yew::prelude::*;
 
 use super::{
-    report::{HomeworkLine, LessonSection, Report, SheetLine},
+    report::{HomeworkLine, Report, SheetLine},
     review::StudentReview,
-    rows::{Row, Rows, RowsAction},
+    rows::{Check, Row, Rows, RowsAction, Work},
 };
 use crate::sheet::{format_measurement, sheet_title, summarize_outcome};
+use gradebook::{Assignment, Count, Entry, GradeBook, format_time, student_key};
 use lesson::Question;
-use session::sheet::{Outcome, Sheet, median};
+use session::sheet::{Outcome, Sheet, Submission, median};
 use ui_base::{
-    components::{Button, IconButton, Variant},
+    components::{Button, IconButton, Size, Variant},
     drawing::{icon::Glyph, prose::render_prose},
     i18n::Strings,
+    platform::browser,
 };
 use ui_host::host::{Host, StableHost};
 
 pub(super) struct Tables<'a> {
+    pub(super) rows: &'a Rows,
+    pub(super) book: &'a GradeBook,
     pub(super) report: &'a Report<'a>,
     pub(super) strings: &'static Strings,
     pub(super) host: &'a Host,
-    pub(super) rows: UseReducerDispatcher<Rows>,
+    pub(super) dispatch: UseReducerDispatcher<Rows>,
     /// The numbers of the rows whose commands are shown.
     pub(super) reviewed: UseStateHandle<Vec<usize>>,
 }
 
-/// Renders a table. On phones, the cells of a row are stacked, each labeled with its column's name.
 /// A cell after the last column gets a row of its own.
 fn render_table(kind: &'static str, columns: &[String], lines: Vec<(&Row, Vec<Html>)>) -> Html {
     let line = |(row, mut cells): (&Row, Vec<Html>)| {
         let details = cells.drain(columns.len()..).next();
         html! {
             <key={row.number}>
-                <tr data-holds={row.is_verified().map(|is_verified| is_verified.to_string())}>
-                    { for columns.iter().zip(cells).map(|(column, cell)| html! { <td data-column={column.clone()}>{ cell }</td> }) }
-                </tr>
-                if let Some(details) = details { <tr class="class-details"><td colspan={columns.len().to_string()}>{ details }</td></tr> }
+                <tr>{ for cells.into_iter().map(|cell| html! { <td>{ cell }</td> }) }</tr>
+                if let Some(details) = details { <tr class="table__details"><td colspan={columns.len().to_string()}><div>{ details }</div></td></tr> }
             </>
         }
     };
     html! {
-        <table data-testid={kind}>
-            <thead><tr>{ for columns.iter().map(|column| html! { <th scope="col">{ column }</th> }) }</tr></thead>
-            <tbody>{ for lines.into_iter().map(line) }</tbody>
-        </table>
+        <div class="table">
+            <table data-testid={kind}>
+                <thead><tr>{ for columns.iter().map(|column| html! { <th scope="col">{ column }</th> }) }</tr></thead>
+                <tbody>{ for lines.into_iter().map(line) }</tbody>
+            </table>
+        </div>
     }
 }
 
-impl Tables<'_> {
+fn fraction(Count { done, total }: Count) -> String {
+    format!("{done}/{total}")
+}
+
+impl<'a> Tables<'a> {
     fn columns(&self, names: impl IntoIterator<Item = String>) -> Vec<String> {
         names
             .into_iter()
@@ -57,7 +64,7 @@ impl Tables<'_> {
     }
 
     fn render_remove_button(&self, row: &Row) -> Html {
-        let (rows, number) = (self.rows.clone(), row.number);
+        let (rows, number) = (self.dispatch.clone(), row.number);
         let label = format!(
             "{} {}",
             self.strings.teaching.remove,
@@ -68,96 +75,199 @@ impl Tables<'_> {
         }
     }
 
-    pub(super) fn render_problems(&self) -> Option<Html> {
-        let strings = &self.strings.teaching;
-        let lines = self.report.problems.iter().map(|(row, reason)| {
+    /// Returns the rows that don't count, except for copies, each with the reason.
+    pub(super) fn problems(&self) -> Vec<(&'a Row, &'a str)> {
+        let problems = self
+            .report
+            .problems
+            .iter()
+            .map(|(row, reason)| (*row, reason.as_str()));
+        let sheets = self
+            .report
+            .sheets
+            .iter()
+            .filter(|line| line.row.is_verified() == Some(false));
+        problems
+            .filter(|(row, _)| row.duplicate_of.is_none())
+            .chain(sheets.map(|line| (line.row, self.strings.grade_book.not_reproduced)))
+            .collect()
+    }
+
+    /// Returns each group of rows with the same contents.
+    pub(super) fn copies(&self) -> Vec<Vec<&'a Row>> {
+        let all = &self.rows.all;
+        let mut groups: Vec<Vec<&Row>> = all.iter().map(|row| vec![row]).collect();
+        for row in all {
+            if let Some(first) = row.duplicate_of {
+                groups[first].push(row);
+            }
+        }
+        groups.retain(|group| group.len() > 1);
+        groups
+    }
+
+    fn assignment_of(&self, row: &Row) -> String {
+        match (&*row.work, &row.check) {
+            (Work::Sheet(submission), _) => sheet_title(self.strings, submission.sheet),
+            (_, Check::Graded(graded)) => {
+                (self.strings.lesson.text)(&graded.entry.assignment.title).to_owned()
+            }
+            (Work::Homework(homework), _) => homework.lesson.clone().unwrap_or_default(),
+            (Work::Unreadable(_), _) => String::new(),
+        }
+    }
+
+    pub(super) fn render_problems(&self) -> Html {
+        let line = |(row, reason): (&'a Row, &str)| {
+            let texts = [
+                row.source(self.strings),
+                row.student().to_owned(),
+                self.assignment_of(row),
+                reason.to_owned(),
+            ];
             (
-                *row,
+                row,
+                texts
+                    .map(Html::from)
+                    .into_iter()
+                    .chain([self.render_remove_button(row)])
+                    .collect(),
+            )
+        };
+        let columns = self.columns(self.strings.teaching.attention_columns.map(str::to_owned));
+        html! {
+            <>
+                <p class="text-body">{ self.strings.grade_book.problems_about }</p>
+                { render_table("class-problems", &columns, self.problems().into_iter().map(line).collect()) }
+            </>
+        }
+    }
+
+    pub(super) fn render_copies(&self) -> Html {
+        let line = |group: Vec<&'a Row>| {
+            let file = |row: &&Row| html! { <div class="inline">{ row.source(self.strings) }{ self.render_remove_button(row) }</div> };
+            (
+                group[0],
                 vec![
-                    row.source(self.strings).into(),
-                    row.student().into(),
-                    reason.into(),
-                    self.render_remove_button(row),
+                    group.iter().map(file).collect(),
+                    group[0].student().into(),
+                    self.assignment_of(group[0]).into(),
                 ],
             )
-        });
-        let columns = self.columns(strings.attention_columns.map(str::to_owned));
-        (lines.len() > 0).then(|| {
-            html! {
-                <>
-                    <h3>{ format!("{} ({})", strings.attention, lines.len()) }</h3>
-                    { render_table("class-problems", &columns, lines.collect()) }
-                </>
-            }
+        };
+        let columns = self.strings.teaching.attention_columns.map(str::to_owned);
+        html! {
+            <>
+                <p class="text-body">{ self.strings.grade_book.copies_about }</p>
+                { render_table("class-copies", &columns[..3], self.copies().into_iter().map(line).collect()) }
+            </>
+        }
+    }
+
+    /// Whether this is the student's submission that the grade book uses.
+    fn counts(&self, entry: &Entry) -> bool {
+        let (key, students) = (student_key(&entry.student), &self.book.students);
+        let index = students.partition_point(|student| student_key(&student.name) < key);
+        let mut cells = students
+            .get(index)
+            .into_iter()
+            .flat_map(|student| &student.cells)
+            .flatten();
+        cells.any(|cell| cell.best == *entry)
+    }
+
+    fn homework(&self, assignment: u64) -> impl Iterator<Item = &'a HomeworkLine<'a>> {
+        let lines = self
+            .report
+            .lessons
+            .iter()
+            .flat_map(|section| &section.lines);
+        lines.filter(move |line| line.graded.entry.assignment.id == assignment)
+    }
+
+    fn sheets(&self, assignment: u64) -> impl Iterator<Item = &'a SheetLine<'a>> {
+        self.report.sheets.iter().filter(move |line| {
+            line.row.is_verified() == Some(true)
+                && Assignment::of_sheet(line.submission.sheet).id == assignment
         })
     }
 
-    pub(super) fn render_lesson(&self, section: &LessonSection<'_>) -> Html {
-        let (strings, lesson) = (&self.strings.teaching, &section.lines[0].graded.lesson);
-        let first_columns = [
-            self.strings.sheet.columns[0],
-            strings.steps_done,
-            strings.correct_answers,
-        ]
-        .map(str::to_owned);
-        let questions = (1..=lesson.questions().count()).map(strings.question);
-        let columns = self.columns(
-            first_columns
-                .into_iter()
-                .chain(questions)
-                .chain(
-                    (section.lines[0].graded.task_count() > 0)
-                        .then(|| strings.tasks_solved.to_owned()),
-                )
-                .chain([strings.check.to_owned()]),
+    pub(super) fn counted_sheets(&self, assignment: u64) -> Vec<Submission> {
+        let submissions = self.sheets(assignment).map(|line| line.submission);
+        submissions
+            .filter(|it| self.counts(&Entry::of_sheet(it)))
+            .cloned()
+            .collect()
+    }
+
+    /// Renders an assignment's submissions: those of the student with this key, or all.
+    pub(super) fn render_submissions(&self, assignment: u64, student: Option<&str>) -> Html {
+        let is_shown = |row: &Row| student.is_none_or(|key| student_key(row.student()) == key);
+        let lines: Vec<_> = self
+            .homework(assignment)
+            .filter(|line| is_shown(line.row))
+            .collect();
+        let Some(first) = lines.first() else {
+            return self.render_sheets(self.sheets(assignment).filter(|line| is_shown(line.row)));
+        };
+        let (strings, book, entry) = (
+            &self.strings.teaching,
+            &self.strings.grade_book,
+            &first.graded.entry,
         );
-        let lines = section
-            .lines
+        let columns = [self.strings.sheet.columns[0], book.score]
+            .map(str::to_owned)
+            .into_iter()
+            .chain((1..=entry.answers.total).map(strings.question))
+            .chain((entry.tasks.total > 0).then(|| strings.tasks_solved.to_owned()))
+            .chain([strings.steps_done, book.hints_column, book.handed_in].map(str::to_owned));
+        let lines = lines
             .iter()
             .map(|line| (line.row, self.homework_cells(line)));
-        let question =
-            |(number, (step, question))| self.render_question(section, number, step, question);
-        html! {
-            <section>
-                <h3>{ format!("{} ({})", section.title, section.lines.len()) }</h3>
-                if lesson.questions().next().is_some() {
-                    <div class="class-questions" role="group" aria-label={strings.by_question}>
-                        { for (1..).zip(lesson.questions()).map(question) }
-                    </div>
-                }
-                { render_table("class-homework", &columns, lines.collect()) }
-            </section>
+        render_table("class-homework", &self.columns(columns), lines.collect())
+    }
+
+    fn render_score(&self, entry: &Entry) -> Html {
+        let score = format!("{}/{}", entry.points, entry.assignment.points);
+        match self.counts(entry) {
+            true => html! { <b>{ score }</b> },
+            false => {
+                html! { <>{ score }{ " " }<small class="text-caption">{ self.strings.grade_book.replaced }</small></> }
+            }
         }
     }
 
     fn homework_cells(&self, line: &HomeworkLine<'_>) -> Vec<Html> {
-        let (strings, lesson) = (&self.strings.teaching, &line.graded.lesson);
-        let (correct, questions) = line.homework.score_for_model(lesson);
-        let mut cells: Vec<Html> = vec![
-            line.row.student().into(),
-            format!("{}/{}", line.graded.steps_done, lesson.steps.len()).into(),
-            if questions == 0 {
-                "–".into()
-            } else {
-                format!("{correct}/{questions}").into()
-            },
+        let (strings, lesson, entry) = (
+            &self.strings.teaching,
+            &line.graded.lesson,
+            &line.graded.entry,
+        );
+        let note = self.report.same_attempt_note(line.row, self.strings);
+        let mut cells = vec![
+            html! { <>{ line.row.student() }if let Some(note) = note { { " " }<small class="text-caption">{ note }</small> }</> },
+            self.render_score(entry),
         ];
         cells.extend(line.answers(self.strings).map(|answer| match answer {
-            None => html! { <span class="aside">{ strings.no_answer }</span> },
+            None => html! { <span class="muted">{ strings.no_answer }</span> },
             Some((_, true)) => html! { <span data-right="true" role="img" aria-label={strings.correct}>{ "✓" }</span> },
             Some((text, false)) => html! { <span data-right="false"><span role="img" aria-label={strings.wrong}>{ "✗ " }</span>{ text }</span> },
         }));
-        if line.graded.task_count() > 0 {
+        if entry.tasks.total > 0 {
             let goals = line.graded.open_goals().map(|(text, is_met)| html! {
                 <div data-right={is_met.to_string()}>{ if *is_met { "✓ " } else { "✗ " } }{ render_prose((self.strings.lesson.text)(text)) }</div>
             });
-            cells.push(html! { <div>{ format!("{}/{}", line.graded.tasks_solved, line.graded.task_count()) }{ for goals }</div> });
+            cells.push(html! { <div>{ fraction(entry.tasks) }{ for goals }</div> });
         }
-        cells.push(html! {
-            <span class={self.report.same_attempt_note(line.row, self.strings).map(|_| "class-flag")}>
-                { self.report.with_name_warning(line.row, strings.verified.to_owned(), self.strings) }
-            </span>
-        });
+        let time = entry
+            .handed_in
+            .map(|time| format_time(browser::to_local_time(time)));
+        let facts = [
+            Some(fraction(entry.steps)),
+            entry.hints.map(|hints| hints.to_string()),
+            time,
+        ];
+        cells.extend(facts.map(|fact| fact.unwrap_or_else(|| "–".to_owned()).into()));
         let (reviewed, number) = (self.reviewed.clone(), line.row.number);
         let is_open = reviewed.contains(&number);
         let toggle = move |_| {
@@ -171,10 +281,10 @@ impl Tables<'_> {
             );
         };
         cells.push(html! {
-            <>
-                <Button variant={Variant::Quiet} is_expanded={is_open} onclick={toggle}>{ strings.review }</Button>
+            <div class="inline">
+                <Button variant={Variant::Quiet} size={Size::Small} is_expanded={is_open} onclick={toggle}>{ strings.review }</Button>
                 { self.render_remove_button(line.row) }
-            </>
+            </div>
         });
         if is_open {
             cells.push(html! { <StudentReview host={StableHost(self.host.clone())} words={self.strings} homework={line.homework.clone()} lesson={lesson.clone()} /> });
@@ -182,18 +292,39 @@ impl Tables<'_> {
         cells
     }
 
+    pub(super) fn render_questions(&self, assignment: u64) -> Option<Html> {
+        let lines: Vec<_> = self
+            .homework(assignment)
+            .filter(|line| self.counts(&line.graded.entry))
+            .collect();
+        let lesson = &lines
+            .first()
+            .filter(|line| line.graded.entry.answers.total > 0)?
+            .graded
+            .lesson;
+        let question =
+            |(number, (step, question))| self.render_question(&lines, number, step, question);
+        Some(html! {
+            <>
+                <div class="cards cards--wide" role="group" aria-label={self.strings.teaching.by_question}>
+                    { for (1..).zip(lesson.questions()).map(question) }
+                </div>
+                <p class="text-caption">{ self.strings.grade_book.statistics }</p>
+            </>
+        })
+    }
+
     /// Renders how many students chose each answer to one question.
     fn render_question(
         &self,
-        section: &LessonSection<'_>,
+        lines: &[&HomeworkLine<'_>],
         number: usize,
         step: usize,
         question: &Question,
     ) -> Html {
         let (strings, translate) = (&self.strings.teaching, self.strings.lesson.text);
         let count = |choice| {
-            section
-                .lines
+            lines
                 .iter()
                 .filter(|line| line.homework.answer(step) == choice)
                 .count()
@@ -205,13 +336,13 @@ impl Tables<'_> {
                         if choice == Some(0) { <span role="img" aria-label={strings.correct}>{ "✓ " }</span> }
                         { label }
                     </span>
-                    <progress aria-hidden="true" max={section.lines.len().to_string()} value={count(choice).to_string()} />
+                    <progress aria-hidden="true" max={lines.len().to_string()} value={count(choice).to_string()} />
                     <b>{ count(choice) }</b>
                 </li>
             }
         };
         html! {
-            <figure data-testid="class-question">
+            <figure class="card class-question" data-testid="class-question">
                 <figcaption>{ (strings.question)(number) }{ " · " }{ render_prose(translate(&question.text)) }</figcaption>
                 <ul>
                     { for question.choices.iter().enumerate().map(|(index, choice)| bar(render_prose(translate(&choice.text)), Some(index))) }
@@ -221,35 +352,38 @@ impl Tables<'_> {
         }
     }
 
-    pub(super) fn render_sheets(&self) -> Option<Html> {
-        let lines = self.report.sheets.iter().map(|line| {
-            let cells = self.sheet_texts(line).map(Html::from).into_iter();
-            (
-                line.row,
-                cells.chain([self.render_remove_button(line.row)]).collect(),
-            )
-        });
-        let columns = self.columns(self.strings.sheet.columns.map(str::to_owned));
-        (lines.len() > 0).then(|| {
-            html! {
-                <>
-                    <h3>{ format!("{} ({})", self.strings.sheet.heading, lines.len()) }</h3>
-                    { render_table("class-sheets", &columns, lines.collect()) }
-                </>
-            }
-        })
+    fn render_sheets(&self, lines: impl Iterator<Item = &'a SheetLine<'a>>) -> Html {
+        let line = |SheetLine {
+                        row, submission, ..
+                    }: &SheetLine<'a>| {
+            let [predicted, measured] = self.measurements(submission);
+            let cells = vec![
+                submission.name.as_str().into(),
+                self.render_score(&Entry::of_sheet(submission)),
+                predicted.into(),
+                measured.into(),
+                html! { <div class="grade-book__explanation">{ &submission.explanation }</div> },
+                self.render_remove_button(row),
+            ];
+            (*row, cells)
+        };
+        let [name, _, predicted, measured, _, explanation] = self.strings.sheet.columns;
+        let columns = [
+            name,
+            self.strings.grade_book.score,
+            predicted,
+            measured,
+            explanation,
+        ];
+        render_table(
+            "class-sheets",
+            &self.columns(columns.map(str::to_owned)),
+            lines.map(line).collect(),
+        )
     }
 
-    /// Returns a lab sheet's name, title, prediction, measurement, rerun result and explanation.
-    fn sheet_texts(
-        &self,
-        SheetLine {
-            row,
-            submission,
-            rerun,
-        }: &SheetLine<'_>,
-    ) -> [String; 6] {
-        let strings = &self.strings.sheet;
+    /// Returns a lab sheet's predictions, and the medians that it measured.
+    fn measurements(&self, submission: &Submission) -> [String; 2] {
         let format_values = |values: &mut dyn Iterator<Item = u64>| {
             let values = submission.sheet.predicted_measures().zip(values);
             values
@@ -257,22 +391,14 @@ impl Tables<'_> {
                 .collect::<Vec<_>>()
                 .join(" · ")
         };
-        let format_medians = |outcome: &Outcome| match submission.sheet {
+        let outcome: &Outcome = &submission.outcome;
+        let measured = match submission.sheet {
             Sheet::Task(..) => summarize_outcome(self.strings, submission.sheet, outcome),
             _ => format_values(&mut outcome.measured.iter().map(|numbers| median(numbers))),
         };
-        let result = match rerun {
-            Some(found) if **found == submission.outcome => strings.same.to_owned(),
-            Some(found) => (strings.differs)(&format_medians(found)),
-            None => strings.pending.to_owned(),
-        };
         [
-            submission.name.clone(),
-            sheet_title(self.strings, submission.sheet),
             format_values(&mut submission.predicted.iter().copied()),
-            format_medians(&submission.outcome),
-            self.report.with_name_warning(row, result, self.strings),
-            submission.explanation.clone(),
+            measured,
         ]
     }
 }

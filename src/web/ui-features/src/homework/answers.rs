@@ -4,7 +4,7 @@
 //! The record is the version, `1`, followed by one `STEP:CHOICE:LOCKED` word for each step that has
 //! an answer or is locked. Both numbers start at 0. Discarded answers leave the record `discarded`.
 //!
-//! Further keys, with a suffix, hold the attempt's ID and the session that got furthest.
+//! Further keys, with a suffix, hold the attempt's ID, the hints shown, and the session that got furthest.
 
 use crate::homework::version::LessonVersion;
 use lesson::FIRST_EDITION;
@@ -15,6 +15,8 @@ use units::StateHash;
 const VERSION: &str = "1";
 
 const ATTEMPT_ID: &str = ".attempt";
+/// Holds a `STEP.HINT` word for each hint that was shown.
+const HINTS: &str = ".hints";
 const FURTHEST_STEPS: &str = ".steps";
 const FURTHEST_SCRIPT: &str = ".session";
 
@@ -90,6 +92,20 @@ impl Answers {
         })
     }
 
+    /// Reading the same hint again does not count.
+    pub(crate) fn record_hint(&self, step: usize, hint: usize) {
+        let (key, word) = (self.name.clone() + HINTS, format!("{step}.{hint}"));
+        let shown = Key::Homework(&key).text();
+        if !shown.split(' ').any(|other| other == word) {
+            Key::Homework(&key).set(&format!("{shown} {word}"));
+        }
+    }
+
+    pub(super) fn hint_count(&self) -> usize {
+        let shown = Key::Homework(&(self.name.clone() + HINTS)).text();
+        shown.split_whitespace().count()
+    }
+
     pub(crate) fn most_steps_done(&self) -> usize {
         Key::Homework(&(self.name.clone() + FURTHEST_STEPS))
             .text()
@@ -117,7 +133,7 @@ impl Answers {
     /// Deletes the answers, so that the lesson is no longer homework.
     pub(crate) fn discard(lesson: &LessonVersion) {
         Key::Homework(&record_name(lesson)).set("discarded");
-        for suffix in [ATTEMPT_ID, FURTHEST_STEPS, FURTHEST_SCRIPT] {
+        for suffix in [ATTEMPT_ID, HINTS, FURTHEST_STEPS, FURTHEST_SCRIPT] {
             Key::Homework(&(record_name(lesson) + suffix)).set("");
         }
     }

@@ -34,14 +34,25 @@ const DIALOG_ID: &str = "assign";
 pub(crate) enum Assignment {
     Lesson(LessonSource, Rc<Lesson>),
     /// The link that assigns a puzzle.
-    Link(String),
+    Puzzle(String, Secrecy),
 }
 
-async fn assignment_link(assignment: &Assignment, task: Option<usize>) -> Option<String> {
+/// What a student can find out about an assignment. A static site has nowhere to hide it.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Secrecy {
+    Public,
+    WithoutSolution,
+    WithSolution,
+}
+
+pub(crate) async fn assignment_link(
+    assignment: &Assignment,
+    task: Option<usize>,
+) -> Option<String> {
     let url = |name: &str| share_url::screen_url(&Screen::Homework(name.to_owned()));
     let (source, lesson) = match assignment {
         Assignment::Lesson(source, lesson) => (source, lesson),
-        Assignment::Link(link) => return Some(link.clone()),
+        Assignment::Puzzle(link, _) => return Some(link.clone()),
     };
     match source {
         LessonSource::Course(name) => url(&task.map_or_else(
@@ -66,8 +77,14 @@ pub(crate) async fn assignment_in_url() -> Option<LessonSource> {
             is_in_course(lesson) && (1..=current_edition(lesson)).contains(edition)
         })?;
         let text = assets::fetch_lesson_text(lesson, edition).await?;
-        return extract_task(&text, step.parse::<usize>().ok()?.checked_sub(1)?)
-            .map(|text| LessonSource::Own(without_solutions(&text)));
+        let task = extract_task(&text, step.parse::<usize>().ok()?.checked_sub(1)?)?;
+        // A student's record belongs to the exact text, and released links kept a Go task's solution.
+        let is_go_task = task.contains("\nprogram ");
+        return Some(LessonSource::Own(if is_go_task {
+            task
+        } else {
+            without_solutions(&task)
+        }));
     }
     if name != CUSTOM_LESSON {
         return is_in_course(&name).then_some(LessonSource::Course(name));
@@ -125,6 +142,8 @@ pub(crate) fn AssignButton(props: &Props) -> Html {
             html! { <Notice tone={Tone::Danger}><p>{ strings.no_assignment_link }</p></Notice> }
         }
         Link::Ready(link) => {
+            let code = link.find('?').filter(|_| link.starts_with("file:"));
+            let link = &link[code.unwrap_or(0)..].to_owned();
             let messages = [strings.copy_by_hand, props.words.sheet.copied];
             let on_copied = status.setter();
             let copy = clipboard::copy_handler(link.clone(), move |is_copied| {
@@ -132,6 +151,7 @@ pub(crate) fn AssignButton(props: &Props) -> Html {
             });
             html! {
                 <>
+                    if code.is_some() { <p>{ strings.offline_assignment }</p> }
                     <div class="inline inline--wrap">
                         <Field>
                             <input type="text" readonly={true} aria-label={strings.assignment_link} value={link.clone()} />
@@ -139,10 +159,17 @@ pub(crate) fn AssignButton(props: &Props) -> Html {
                         <Button variant={Variant::Primary} onclick={copy}>{ props.words.sheet.copy }</Button>
                     </div>
                     <p role="status" aria-live="off">{ announce::render_text_and_read_aloud(*status) }</p>
-                    <share::QrCodeButton words={props.words} link={link.clone()} />
+                    if code.is_none() { <share::QrCodeButton words={props.words} link={link.clone()} /> }
                 </>
             }
         }
+    };
+    let secrecy = match &props.assignment {
+        Assignment::Lesson(LessonSource::Course(_), _) | Assignment::Puzzle(_, Secrecy::Public) => {
+            strings.built_in_is_public
+        }
+        Assignment::Puzzle(_, Secrecy::WithSolution) => strings.solution_is_readable,
+        _ => strings.own_is_readable,
     };
     html! {
         <>
@@ -153,6 +180,7 @@ pub(crate) fn AssignButton(props: &Props) -> Html {
                 <p>{ strings.assign_about }</p>
                 { render_task_choice(props, *task, &choose) }
                 { body }
+                <Notice><p>{ secrecy }</p></Notice>
                 <p>{ ui_base::manual::link("teaching.md#assign-homework", props.words.menu.teaching_guide, props.words) }</p>
             </Dialog>
         </>

@@ -1,11 +1,10 @@
 //! The bar above a homework lesson, and the dialog in which the student saves the submission.
 
-use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::Answers;
-use crate::{class, homework::version::LessonVersion, sheet::file_name_for};
+use super::{Answers, SendButtons};
+use crate::{homework::version::LessonVersion, sheet::file_name_for};
 use lesson::Lesson;
 use session::{
     Session,
@@ -16,7 +15,7 @@ use session::{
 use ui_base::{
     components::{Button, Dialog, Field, Notice, Size, Target, Tone, Variant},
     i18n::Strings,
-    platform::{announce, browser, clipboard, storage::Key},
+    platform::{browser, route::HOMEWORK_PREFIX, storage::Key},
 };
 use ui_host::host::StableHost;
 
@@ -32,6 +31,8 @@ pub struct Props {
     /// For a puzzle, which has no session: its text, the student's moves, and whether they solve it.
     #[prop_or_default]
     pub puzzle: Option<(LessonVersion, String, bool)>,
+    #[prop_or_default]
+    pub puzzle_hints: usize,
 }
 
 impl Props {
@@ -135,7 +136,8 @@ struct HandInProps {
 #[component]
 fn HandIn(HandInProps { bar, name }: &HandInProps) -> Html {
     let strings = &bar.words.teaching;
-    let (status, is_confirming) = (use_state_eq(|| ""), use_state_eq(|| false));
+    // The file and the link get the same time, so that they are the same submission.
+    let (time, is_confirming) = (use_state(browser::unix_time), use_state_eq(|| false));
     let Some(answers) = bar.version().as_ref().and_then(Answers::load) else {
         return Html::default();
     };
@@ -153,8 +155,9 @@ fn HandIn(HandInProps { bar, name }: &HandInProps) -> Html {
         None => html! { <Notice tone={Tone::Danger}><p>{ strings.too_long }</p></Notice> },
         Some(homework) => render_buttons(
             bar,
-            &homework.with_attempt_id(answers.attempt_id()),
-            status.setter(),
+            &homework
+                .with_hints_and_time(answers.hint_count() + bar.puzzle_hints, *time)
+                .with_attempt_id(answers.attempt_id()),
         ),
     };
     let discard = {
@@ -175,7 +178,6 @@ fn HandIn(HandInProps { bar, name }: &HandInProps) -> Html {
             <p><b>{ progress }</b></p>
             <p>{ strings.hand_in_about }</p>
             { buttons }
-            <p role="status" aria-live="off">{ announce::render_text_and_read_aloud(*status) }</p>
             <Button variant={if *is_confirming { Variant::Primary } else { Variant::Quiet }} onclick={discard}>
                 { if *is_confirming { strings.confirm_discard } else { strings.discard } }
             </Button>
@@ -183,7 +185,7 @@ fn HandIn(HandInProps { bar, name }: &HandInProps) -> Html {
     }
 }
 
-fn render_buttons(bar: &Props, homework: &Homework, status: UseStateSetter<&'static str>) -> Html {
+fn render_buttons(bar: &Props, homework: &Homework) -> Html {
     let strings = bar.words;
     let title: String = (strings.lesson.text)(&bar.lesson.title)
         .chars()
@@ -194,29 +196,9 @@ fn render_buttons(bar: &Props, homework: &Homework, status: UseStateSetter<&'sta
         homework.lesson.as_ref().unwrap_or(&title),
         "homework",
     );
-    let text = homework.to_string();
-    let copy = {
-        let homework = homework.clone();
-        move |_| {
-            let (homework, status) = (homework.clone(), status.clone());
-            spawn_local(async move {
-                let is_copied = match class::homework_link(&homework).await {
-                    Some(link) => clipboard::copy_to_clipboard(&link).await,
-                    None => false,
-                };
-                status.set(if is_copied {
-                    strings.sheet.copied
-                } else {
-                    strings.teaching.link_not_copied
-                });
-            });
-        }
-    };
-    html! {
-        <div class="inline inline--wrap">
-            <Button variant={Variant::Primary} target={Target::generated_file(&file_name)}
-                onclick={move |event| browser::download_text_on_click(&event, &text)}>{ strings.teaching.save_file }</Button>
-            <Button onclick={copy}>{ strings.sheet.copy }</Button>
-        </div>
-    }
+    let link_prefix = format!(
+        "{HOMEWORK_PREFIX}{}/",
+        js_sys::encode_uri_component(&homework.student)
+    );
+    html! { <SendButtons words={strings} text={homework.to_string()} {file_name} {link_prefix} /> }
 }

@@ -20,7 +20,10 @@ use wasm_bindgen_futures::spawn_local;
 use crate::share;
 use restore::RestoreMode;
 use storage::SavedSession;
-use ui_base::platform::{browser, storage::has_lost_work};
+use ui_base::platform::{
+    browser,
+    storage::{has_lost_work, saved_work},
+};
 use ui_host::host::{Host, RestoreStatus};
 
 /// The interval between checks for unsaved changes.
@@ -40,6 +43,7 @@ struct Autosaver {
 /// Restores this tab's last session, opens the shared link in the URL if there is one, and starts
 /// autosaving.
 pub fn restore_and_start_autosave(host: &Host) {
+    saved_work::migrate_drafts();
     let mut restored_from_link = false;
     match storage::find_saved_session() {
         Some(SavedSession::RestoreNow(text, is_link)) => {
@@ -132,6 +136,7 @@ impl Autosaver {
 /// Saves the current session and moves it to the list of earlier sessions, from which the user can
 /// restore it after starting a new one.
 pub fn archive_current_session(host: &Host) {
+    host.list_as_earlier_cluster();
     let save_state = Cell::default();
     if let Some(text) = serialize::serialize_sessions_if_due(host, &save_state, true) {
         storage::save_session(&text, "", false);

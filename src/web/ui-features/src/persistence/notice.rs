@@ -8,9 +8,9 @@ use super::{
     restore::{self, RestoreMode},
     serialize, storage,
 };
-use crate::persistence::database_copy;
+use crate::{persistence::database_copy, screens};
 use ui_base::{
-    components::Button,
+    components::{Button, Size, Variant},
     i18n::{self, Strings},
     platform::{announce::Announcement, browser, route::history},
 };
@@ -92,7 +92,7 @@ fn status_message(
 pub fn render_restore_notice(host: &Host, strings: &'static Strings) -> Html {
     let file_prompt = database_copy::missing_file_prompt(host, strings)
         .filter(|_| host.restore_status() == RestoreStatus::NeedsFile);
-    let strings = &strings.saved_session;
+    let (words, strings) = (strings, &strings.saved_session);
     let status = host.restore_status();
     let prompt_text = file_prompt.as_ref().map(|(text, _)| text.clone());
     let text = status_message(host, strings).or(prompt_text);
@@ -140,6 +140,7 @@ pub fn render_restore_notice(host: &Host, strings: &'static Strings) -> Html {
                             }
                         </>
                     },
+                    RestoreStatus::StorageFull => screens::render_export_button(host, words, Variant::Normal, Size::Medium),
                     _ => Html::default(),
                 } }
                 if !matches!(status, RestoreStatus::Restoring { .. }) {

@@ -199,6 +199,7 @@ fn finish_restore(host: &Host, restorer: Restorer, before_first_render: bool) {
         } else {
             RestoreStatus::RestoredInBackground
         };
+    host.list_restored_work();
     host.set_restore_status(status);
     // The router would do this only after the session that was saved last has been shown.
     if !before_first_render

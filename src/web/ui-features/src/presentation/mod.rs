@@ -53,7 +53,7 @@ pub fn toggle_handler(host: &Host) -> Callback<MouseEvent> {
     let host = host.clone();
     Callback::from(move |_| {
         match Route::current().get(Param::Lecture) {
-            // The lecture exists only in the URL, so leaving it must not drop it.
+            // A lecture from a link may exist only in the URL, so leaving it must not drop it.
             Some(lecture) => navigate(
                 &host,
                 &Route::current().with_screen(Mode::Learn, &Screen::Plan(lecture)),

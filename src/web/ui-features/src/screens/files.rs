@@ -6,9 +6,8 @@ use yew::prelude::*;
 
 use super::{
     editor,
+    my_work::{self, archive},
     navigation::{self, words},
-    puzzle,
-    saved_progress::SavedProgress,
 };
 use crate::{persistence::database_copy, presentation};
 use article::ArticleChecker;
@@ -99,7 +98,7 @@ async fn open_binary_file(host: &Host, file: JsValue) {
     }
 }
 
-/// Opens text according to its content: a session script, a Go program, exported lesson
+/// Opens text according to its content: a session script, exported work, a Go program, exported
 /// progress, a lesson, or else an article. `name` is the file name, if any.
 pub(super) fn open_text(host: &Host, name: &str, text: &str) {
     let text = &*normalize_text(&strip_ansi_escapes(text));
@@ -111,6 +110,8 @@ pub(super) fn open_text(host: &Host, name: &str, text: &str) {
         let (host, script) = (host.clone(), text.to_owned());
         // `links::open_link` reports errors in a notice.
         spawn_local(async move { drop(links::open_link(&host, &script).await) });
+    } else if archive::is_export(text) {
+        my_work::import(host, text);
     } else if let Some(source) = paste::extract_go_program(text) {
         open_go_program(
             host,
@@ -121,9 +122,7 @@ pub(super) fn open_text(host: &Host, name: &str, text: &str) {
             },
             source,
         );
-    } else if let Some(progress) = SavedProgress::parse(text) {
-        SavedProgress::load().merge(&progress);
-        puzzle::import_progress(text);
+    } else if archive::import_progress(text) {
         host.notify_changed();
     } else if looks_like_lesson(name, text) || lesson::parse(name, text).is_ok() {
         editor::open_with(host, text, true);
@@ -133,7 +132,7 @@ pub(super) fn open_text(host: &Host, name: &str, text: &str) {
 }
 
 /// Opens a program in the Workbench's editor, without making the Workbench the default view.
-fn open_go_program(host: &Host, name: &str, source: String) {
+pub(super) fn open_go_program(host: &Host, name: &str, source: String) {
     program::import_program(host, name, &source);
     host.notify_changed();
     if host.mode() == Mode::Workbench {

@@ -100,6 +100,18 @@ impl Context {
         Callback::from(move |_| navigation::leave_activity(&host))
     }
 
+    /// Renders the link from one of the teacher's pages to their list.
+    pub(super) fn render_link_to_teaching(&self) -> Html {
+        let label = html! { <>{ icon(Glyph::Left) }{ self.words.lecture.for_teachers }</> };
+        let link = navigation::render_link(
+            &self.host.0,
+            Screen::Plan(String::new()),
+            "guide__back",
+            label,
+        );
+        html! { <p class="inline">{ link }</p> }
+    }
+
     pub(super) fn render_error(&self) -> Option<Html> {
         let text = announce::render_error_and_read_aloud(self.error.clone()?);
         Some(html! { <p class="trouble" role="alert" aria-live="off">{ text }</p> })
@@ -123,7 +135,7 @@ pub(super) struct Frame<'a> {
     pub title: &'a str,
     /// Whether the Learn view shows the cluster and the terminal beside the screen.
     pub has_cluster: bool,
-    /// Whether this is the catalog, which needs no button that leads to it.
+    /// Whether this is the catalog, or a page with its own way back. It needs no button to the catalog.
     pub is_catalog: bool,
     /// Whether this is the Workbench's guide.
     pub is_guide: bool,

@@ -17,6 +17,7 @@ mod gallery;
 pub mod lecture;
 mod library;
 mod links;
+mod my_work;
 mod navigation;
 mod pictures;
 mod player;
@@ -29,11 +30,13 @@ pub mod thumbnail;
 use yew::prelude::*;
 
 use crate::{
-    article::open_dialog::OpenArticleDialog, class::ClassDialog, glossary_popover::GlossaryPopover,
+    article::open_dialog::OpenArticleDialog, class::GradeBookPage,
+    glossary_popover::GlossaryPopover,
 };
 pub use current::{current, current_tab, highlighted_tab, shared_view, update_url};
 pub use frame::PageTitle;
 use frame::{Context, Frame};
+pub use my_work::archive::render_export_button;
 pub use navigation::{open, open_url, select_tab};
 pub use player::detour_note;
 use ui_base::{command::Layout, drawing::memo::AlwaysEqual, platform::route::Screen};
@@ -76,11 +79,10 @@ pub fn Outlet(
         .render(&context, guide),
         None => render_screen(current(&pane.host), context.clone(), lesson),
     };
-    // Always render three children. If their number changed, Yew would recreate the others.
+    // Always render two children. If their number changed, Yew would recreate the others.
     html! {
         <>
             { screen }
-            <ClassDialog words={pane.words} host={context.host.clone()} />
             { if context.is_startup_complete { render_deferred_parts(&context) } else { Html::default() } }
         </>
     }
@@ -99,6 +101,15 @@ fn render_screen(screen: Screen, context: Context, lesson: player::ActiveLesson)
         }
         Screen::Slide => lecture::render_slide(&context),
         Screen::Plan(text) => html! { <lecture::PlanScreen {context} {text} /> },
+        Screen::MyWork => html! { <my_work::MyWorkScreen ..context /> },
+        Screen::GradeBook => Frame {
+            title: context.words.teaching.collect,
+            is_catalog: true,
+            ..Frame::default()
+        }
+        .render(&context, html! {
+            <GradeBookPage words={context.words} host={context.host.clone()} page_id={context.page_id} top={context.render_link_to_teaching()} />
+        }),
         // The screens below need `prepare` to have run. A restored lesson must not take input meanwhile.
         _ if is_opening => frame::render_loading(&context),
         Screen::Custom if context.host.0.read(Session::lesson).is_none() => {

@@ -141,7 +141,10 @@ pub(super) fn spawn_opening(
 }
 
 fn show(host: &Host, page: Option<Screen>, takes_focus: bool) {
-    if matches!(page, Some(Screen::Puzzle(_) | Screen::Plan(_))) {
+    if matches!(
+        page,
+        Some(Screen::Puzzle(_) | Screen::Plan(_) | Screen::GradeBook | Screen::MyWork)
+    ) {
         host.set_mode(Mode::Learn);
     }
     if host.mode() == Mode::Learn {
@@ -174,6 +177,17 @@ pub(super) fn switch_session(
     }
 }
 
+/// Opens pasted text if it is an assignment's link, or the code that an offline copy makes instead.
+pub(super) fn open_pasted_assignment(host: &Host, text: &str) -> bool {
+    let route = Route::parse(text.trim());
+    let is_assignment = !text.trim().contains(char::is_whitespace)
+        && (route.has(Param::Homework) || route.has(Param::Assigned));
+    if is_assignment {
+        presentation::navigate(host, &route, true);
+    }
+    is_assignment
+}
+
 /// Leaves a lesson, challenge or article for the user's own session.
 pub(super) fn leave_activity(host: &Host) {
     let tab = super::highlighted_tab(host);
@@ -203,6 +217,9 @@ pub fn select_tab(host: &Host, tab: Tab) {
 /// Opens the screen that the URL names. A history entry gets its session back, and a newly opened URL wins
 /// over the restored session.
 pub fn open_url(host: &Host) {
+    if lecture::import_from_url(host) {
+        return;
+    }
     let (route, entry) = (Route::current(), history::current_entry());
     let is_resumed = entry
         .as_ref()

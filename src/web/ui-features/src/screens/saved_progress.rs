@@ -24,6 +24,12 @@ impl SavedProgress {
         Self(done, Key::LastLesson.get())
     }
 
+    pub(super) fn reset() {
+        Key::LessonProgress.remove();
+        Key::LastLesson.remove();
+        WRITE_COUNT.set(WRITE_COUNT.get() + 1);
+    }
+
     /// Returns a number that changes whenever this tab saves progress.
     pub(super) fn version() -> u32 {
         WRITE_COUNT.get()

@@ -23,8 +23,6 @@ pub(super) struct SheetForm {
     pub(super) outcome: Option<Outcome>,
     /// Whether the last measurement failed.
     pub(super) failed: bool,
-    /// Whether copying the submission link succeeded, or `None` if that was not the last action.
-    pub(super) copied: Option<bool>,
 }
 
 /// An action that updates a lab sheet form.
@@ -38,7 +36,6 @@ pub(super) enum FormAction {
     Submit(Option<String>),
     Stop,
     WorkerEvent(WorkerMessage),
-    Copied(bool),
     Reset,
 }
 
@@ -58,7 +55,6 @@ impl SheetForm {
             completed_runs: None,
             outcome: None,
             failed: false,
-            copied: None,
         }
     }
 
@@ -108,7 +104,6 @@ impl Reducible for SheetForm {
 
     fn reduce(self: Rc<Self>, action: FormAction) -> Rc<Self> {
         let mut next = (*self).clone();
-        next.copied = None;
         match action {
             FormAction::Name(text) => next.name = text,
             FormAction::Predict(index, text) => next.predicted[index] = text,
@@ -128,7 +123,6 @@ impl Reducible for SheetForm {
                 next.save_student_name();
             }
             FormAction::WorkerEvent(_) => (next.completed_runs, next.failed) = (None, true),
-            FormAction::Copied(succeeded) => next.copied = Some(succeeded),
             FormAction::Reset => next = Self::empty(self.sheet),
         }
         if (&next.outcome, &next.explanation) != (&self.outcome, &self.explanation) {

@@ -1,5 +1,5 @@
 //! The UI for lab sheets: their list in the catalog, and the form that a student fills in. The
-//! teacher's table of submissions is in [`super::class`].
+//! grade book is in [`super::class`].
 //!
 //! The experiments run in a web worker ([`ui_base::platform::work`]). No data leaves the browser,
 //! except in the files and links that a student saves.
@@ -15,22 +15,16 @@ pub(crate) use worksheet::Worksheet;
 
 use yew::prelude::*;
 
-use crate::{share, share_url};
-use session::lesson::Released;
 use session::{sheet::Sheet, task::TaskKind};
 use ui_base::{
-    components::{Button, ListRow, Size, Target},
+    components::{Button, ListRow, Size},
     drawing::icon::{Glyph, icon},
     i18n::Strings,
-    platform::route::Route,
 };
 
 /// Returns the localized title of a lab sheet.
 pub(crate) fn sheet_title(strings: &Strings, sheet: Sheet) -> String {
-    match sheet {
-        Sheet::Task(kind, _) => (strings.lesson.text)(&kind.title().to_model()).to_owned(),
-        _ => strings.sheet.text_for(sheet).title.to_owned(),
-    }
+    (strings.lesson.text)(&gradebook::sheet_title(sheet)).to_owned()
 }
 
 /// Returns the name under which a student's submission is saved.
@@ -42,10 +36,11 @@ pub(crate) fn file_name_for(student: &str, assignment: &str, extension: &str) ->
 }
 
 /// Renders the lesson catalog's list of lab sheets (student assignments), and the button that opens
-/// the teacher's table of submissions.
+/// the grade book.
 pub(crate) fn render_sheet_list(
     app_strings: &Strings,
     open: impl Fn(Sheet) -> Callback<MouseEvent>,
+    open_grade_book: Callback<MouseEvent>,
 ) -> Html {
     let strings = &app_strings.sheet;
     let row = |sheet: Sheet| {
@@ -65,23 +60,9 @@ pub(crate) fn render_sheet_list(
             <ul class="list">{ for Sheet::ALL.map(row) }</ul>
             <p class="text-caption">{ strings.exercises }</p>
             <ul class="list">{ for exercises.map(row) }</ul>
-            <Button size={Size::Small} target={Target::Dialog(CLASS_DIALOG_ID)}>
-                { strings.class }
+            <Button size={Size::Small} onclick={open_grade_book}>
+                { app_strings.teaching.collect }
             </Button>
         </div>
     }
 }
-
-/// Precedes the compressed text in the link of a lab sheet.
-pub(crate) const SHEET_PREFIX: &str = "#sheet-";
-
-pub(crate) async fn sheet_link(text: &str) -> Option<String> {
-    let packed = share::encode_fragment(text.as_bytes()).await?;
-    Some(format!(
-        "{}{SHEET_PREFIX}{packed}",
-        share_url::public_url(&Route::default())?
-    ))
-}
-
-/// The element ID of the teacher's dialog, which collects sheets and homework.
-pub(crate) const CLASS_DIALOG_ID: &str = "class";

@@ -1,22 +1,21 @@
 //! The view of an open lab sheet: the claim to test, the student's predictions, the measurements
 //! and the explanation.
 
-use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::{
     dot_plot, file_name_for,
     form::{FormAction, SheetForm},
 };
-use crate::guide::Foot;
+use crate::{guide::Foot, homework::SendButtons};
 use session::sheet::{Attempt, Measure, Outcome, RUNS_PER_EXPERIMENT, Sheet, Submission};
 use ui_base::{
     components::{Button, Field, Variant},
     drawing::prose::render_prose,
     i18n::Strings,
     platform::{
-        announce::{self, Announcement},
-        browser, clipboard,
+        announce::Announcement,
+        route::SHEET_PREFIX,
         work::{Worker, WorkerMessage, WorkerRequest},
     },
 };
@@ -73,7 +72,7 @@ pub(crate) fn Worksheet(props: &Props) -> Html {
     html! {
         <>
             <div class="lesson-body guide__body task sheet" data-testid="sheet">
-                <h2 class="text-title" tabindex="-1">{ paper.title }</h2>
+                <h2 class="text-title" tabindex="-1">{ super::sheet_title(strings, sheet) }</h2>
                 <p class="claim">{ render_prose(paper.claim) }</p>
                 <form id={FORM_ID} {onsubmit}>{ view.render_predictions() }{ view.render_run_section() }</form>
                 if let Some(outcome) = &form.outcome {
@@ -234,13 +233,6 @@ impl SheetView<'_> {
         let (strings, form) = (&self.strings.sheet, self.form);
         let reset = form.dispatcher();
         let reset = Callback::from(move |_: MouseEvent| reset.dispatch(FormAction::Reset));
-        let status = form.copied.map(|copied| {
-            if copied {
-                strings.copied
-            } else {
-                strings.not_copied
-            }
-        });
         html! {
             <>
                 <h3>{ strings.explain }</h3>
@@ -249,44 +241,15 @@ impl SheetView<'_> {
                     maxlength={Submission::TEXT_MAX.to_string()} value={form.explanation.clone()}
                     oninput={self.input_callback(FormAction::Explain)} /></Field>
                 if let Some(submission) = form.to_submission() {
-                    { self.render_submit_buttons(&submission) }
+                    <SendButtons words={self.strings} text={submission.to_string()} link_prefix={SHEET_PREFIX}
+                        file_name={file_name_for(&submission.name, &submission.sheet.name(), "sheet")} />
                 }
                 <div class="act">
                     <Button variant={Variant::Quiet} onclick={reset}>
                         { strings.start_over }
                     </Button>
-                    <p role="status" aria-live="off">
-                        { announce::render_text_and_read_aloud(status.unwrap_or_default()) }
-                    </p>
                 </div>
             </>
-        }
-    }
-
-    fn render_submit_buttons(&self, submission: &Submission) -> Html {
-        let strings = &self.strings.sheet;
-        let text = submission.to_string();
-        let copy = {
-            let (form, text) = (self.form.dispatcher(), text.clone());
-            Callback::from(move |_: MouseEvent| {
-                let (form, text) = (form.clone(), text.clone());
-                spawn_local(async move {
-                    let copied = match super::sheet_link(&text).await {
-                        Some(link) => clipboard::copy_to_clipboard(&link).await,
-                        None => false,
-                    };
-                    form.dispatch(FormAction::Copied(copied));
-                });
-            })
-        };
-        let save =
-            Callback::from(move |event: MouseEvent| browser::download_text_on_click(&event, &text));
-        html! {
-            <div class="act">
-                <a class="button button--primary" href="#" onclick={save}
-                    download={file_name_for(&submission.name, &submission.sheet.name(), "sheet")}>{ strings.save }</a>
-                <Button onclick={copy}>{ strings.copy }</Button>
-            </div>
         }
     }
 }

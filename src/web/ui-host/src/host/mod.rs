@@ -8,6 +8,7 @@ mod back_pressure;
 mod bench;
 mod clock;
 mod display;
+mod earlier_clusters;
 mod editing;
 mod external_clients;
 mod external_files;

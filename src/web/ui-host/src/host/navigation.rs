@@ -134,9 +134,7 @@ impl Host {
         let requested = route.screen();
         let is_workbench_catalog =
             (mode, screen, &requested) == (Mode::Workbench, &Screen::Start, &Screen::Catalog);
-        // The table of submissions removes its own parameter and fragment.
-        let has_content = route.has(Param::Submissions)
-            || (route.fragment().is_some() && !route.has(Param::Homework));
+        let has_content = route.fragment().is_some() && !route.has(Param::Homework);
         let keeps_url =
             !is_new_page && (requested == *screen || is_workbench_catalog || has_content);
         let route = if keeps_url {

@@ -1,7 +1,10 @@
 //! Go programs in the app's editor. A command that names a program sees the editor's current text.
 
-use super::{Action, Host};
-use ui_base::go;
+use super::{Action, Drafts, Host, saved};
+use ui_base::{
+    go,
+    platform::{browser, storage::saved_work::WorkKind},
+};
 
 /// The key prefix under which edited Go programs are stored among the drafts. The prefix alone is
 /// the key for the program that is open in the editor.
@@ -10,7 +13,40 @@ pub const PROGRAM_DRAFT_PREFIX: &str = "go/";
 /// The key prefix under which a program's command-line arguments are stored among the drafts.
 pub const ARGUMENTS_DRAFT_PREFIX: &str = "arguments/";
 
+/// The panel state that marks a session whose edited programs are in *My work*.
+const LISTED_KEY: &str = "programs-listed";
+
+fn edited_programs(drafts: &Drafts) -> Vec<(String, String)> {
+    let drafts = drafts.borrow();
+    let edited = drafts.iter().filter_map(|(name, text)| {
+        let name = name.strip_prefix(PROGRAM_DRAFT_PREFIX)?;
+        (!name.is_empty() && !text.is_empty()).then(|| (name.to_owned(), text.clone()))
+    });
+    edited.collect()
+}
+
+pub(super) fn list_unlisted_programs(drafts: &Drafts) {
+    if saved::read_state(drafts, LISTED_KEY).is_empty() && !browser::is_in_iframe() {
+        for (name, text) in edited_programs(drafts) {
+            WorkKind::Program.add(&name, &text);
+        }
+    }
+}
+
+pub(super) fn mark_programs_as_listed(drafts: &Drafts) {
+    saved::write_state(drafts, LISTED_KEY, "1".to_owned());
+}
+
 impl Host {
+    /// Saves an edit of a program in *My work*, unless this is an embed. `new` is `None` for a text that
+    /// the user did not write, such as a sample.
+    pub fn list_program(&self, name: &str, old: &str, new: Option<&str>) {
+        if let Some(new) = new.filter(|_| !browser::is_in_iframe()) {
+            WorkKind::Program.edit(name, old, new);
+        }
+        mark_programs_as_listed(&self.drafts());
+    }
+
     /// Returns the drafts that give another session the same Go programs and arguments.
     pub(super) fn program_drafts(&self) -> Vec<(String, String)> {
         let names = self
@@ -42,18 +78,13 @@ impl Host {
         for (key, text) in drafts {
             *self.drafts().borrow_mut().entry(&key) = text;
         }
+        mark_programs_as_listed(&self.drafts());
     }
 
     /// Returns the file name and source of each program with edits that are not yet saved to a
     /// file.
     pub fn edited_programs(&self) -> Vec<(String, String)> {
-        let drafts = self.drafts();
-        let drafts = drafts.borrow();
-        let edited = drafts.iter().filter_map(|(name, text)| {
-            let name = name.strip_prefix(PROGRAM_DRAFT_PREFIX)?;
-            (!name.is_empty() && !text.is_empty()).then(|| (name.to_owned(), text.clone()))
-        });
-        edited.collect()
+        edited_programs(&self.drafts())
     }
 
     /// Reads a file from the session's filesystem as lossy UTF-8. Returns `None` if it can't be

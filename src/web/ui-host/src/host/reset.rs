@@ -1,5 +1,5 @@
 //! Starts the playground over, on an empty cluster or a scene. The cluster that is left stays open,
-//! so that Undo or the menu can return to it, and the user's Go programs come along.
+//! so that Undo can return to it, and is saved in *My work*. The user's Go programs come along.
 
 use super::{
     Action, Host, PlaybackClock, Session, saved::read_state, session_switch::InactiveSession,
@@ -7,12 +7,13 @@ use super::{
 use inspect::scene::Scene;
 
 /// The panel state that marks a cluster that was left here. Its value is the session's key.
-const LEFT_KEY: &str = "reset";
+pub(super) const LEFT_KEY: &str = "reset";
 /// The panel state with the key of the session that Undo returns to.
 const PREVIOUS_KEY: &str = "previous";
 /// The panel state with the key of the session that an undo has left, and this one's number of inputs then.
 const UNDONE_KEY: &str = "undone";
-/// The panel state with the scene's name, and the number of inputs that set it up.
+/// The panel state with the scene's name, and the number of inputs that set it up. A prepared cluster has
+/// an empty name.
 pub(super) const SCENE_KEY: &str = "scene";
 /// The panel state with the name of the untouched scene that this session replaced. Undo builds it again.
 const REPLACED_KEY: &str = "replaced";
@@ -34,14 +35,17 @@ impl Host {
             Ok(session) => self.start_over(session),
             Err(error) => return self.report_rejected_action(error),
         }
-        self.mark_as_scene(scene);
+        self.mark_as_scene(scene.name());
     }
 
-    fn mark_as_scene(&self, scene: Scene) {
-        self.set_panel_state(
-            SCENE_KEY,
-            format!("{} {}", scene.name(), self.input_count()),
-        );
+    /// Switches to a replayed cluster, which then behaves like a scene.
+    pub fn open_prepared_cluster(&self, session: Session) {
+        self.start_over(session);
+        self.mark_as_scene("");
+    }
+
+    fn mark_as_scene(&self, name: &str) {
+        self.set_panel_state(SCENE_KEY, format!("{name} {}", self.input_count()));
         self.set_clock(PlaybackClock::wait_for_reader);
     }
 
@@ -58,14 +62,15 @@ impl Host {
     }
 
     /// Whether the session has no inputs but those of its scene, if any.
-    fn is_untouched(&self) -> bool {
+    pub(super) fn is_untouched(&self) -> bool {
         self.input_count() == self.setup_input_count()
             && self.read(|session| session.branch_names().len()) == 1
     }
 
     fn start_over(&self, session: Session) {
         let programs = self.program_drafts();
-        if self.is_untouched() && !self.is_foreign_session() {
+        let is_prepared = self.scene().is_none() && self.setup_input_count() > 0;
+        if self.is_untouched() && !self.is_foreign_session() && !is_prepared {
             let (previous, replaced) = (
                 self.panel_state(PREVIOUS_KEY),
                 self.scene().map_or("", Scene::name),
@@ -91,9 +96,9 @@ impl Host {
 
     /// Whether the last command is one of the scene's, which Undo leaves alone.
     pub(super) fn is_last_command_of_scene(&self) -> bool {
-        let Some(own) = self
-            .scene()
-            .and_then(|_| self.input_count().checked_sub(self.setup_input_count()))
+        let Some(own) = Some(self.setup_input_count())
+            .filter(|setup| *setup > 0)
+            .and_then(|setup| self.input_count().checked_sub(setup))
         else {
             return false;
         };
@@ -127,7 +132,7 @@ impl Host {
                 },
             );
             self.set_panel_state(PREVIOUS_KEY, previous);
-            self.mark_as_scene(scene);
+            self.mark_as_scene(scene.name());
         } else if !(self.is_parked(&previous) && self.resume_session(&previous)) {
             self.switch_session(|_| false, || Some(Session::with_ready_cluster(config)));
         }
@@ -164,18 +169,7 @@ impl Host {
                 .any(|parked| key_if_left(parked).is_some_and(|left| left == key))
     }
 
-    /// Returns the key, number of members and revision of each cluster that was left, latest first.
-    pub fn earlier_clusters(&self) -> Vec<(String, usize, u64)> {
-        let describe = |parked: &InactiveSession| {
-            let (key, cluster) = (key_if_left(parked)?, parked.session.cluster());
-            Some((key, cluster.voters, cluster.revision))
-        };
-        let parked = self.inner.sessions.parked.borrow();
-        parked.iter().rev().filter_map(describe).collect()
-    }
-
-    /// Switches to one of the [`Self::earlier_clusters`].
-    pub fn return_to_cluster(&self, key: &str) {
+    fn return_to_cluster(&self, key: &str) {
         self.forget_undone_start();
         if !self.is_untouched() || self.is_foreign_session() || !self.edited_programs().is_empty() {
             self.mark_as_left();
@@ -183,8 +177,9 @@ impl Host {
         self.resume_session(key);
     }
 
-    /// Lists the active session among the earlier clusters, and returns its key.
+    /// Saves the active session as an earlier cluster, and returns its key.
     fn mark_as_left(&self) -> String {
+        self.list_as_earlier_cluster();
         self.set_panel_state(LEFT_KEY, self.session_key());
         self.session_key()
     }

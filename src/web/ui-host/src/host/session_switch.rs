@@ -65,10 +65,14 @@ impl Host {
 
     /// Activates the session with this key. Returns `false` if it is no longer open.
     pub fn resume_session(&self, key: &str) -> bool {
-        let has_key = |parked: &InactiveSession| {
-            saved::read_state(&parked.terminal.drafts, SESSION_KEY) == key
-        };
-        self.panel_state(SESSION_KEY) == key || self.switch_to(has_key, || None)
+        self.resume_session_with_state(SESSION_KEY, key)
+    }
+
+    /// Activates the latest session that has this panel state. Returns `false` if there is none.
+    pub fn resume_session_with_state(&self, panel: &str, state: &str) -> bool {
+        let has_state =
+            |parked: &InactiveSession| saved::read_state(&parked.terminal.drafts, panel) == state;
+        self.panel_state(panel) == state || self.switch_to(has_state, || None)
     }
 
     fn switch_to(

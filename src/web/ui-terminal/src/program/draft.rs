@@ -4,7 +4,10 @@
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use super::{files::back_up_draft, go};
+use super::{
+    files::{NEW_PROGRAM_TEMPLATE, back_up_draft},
+    go,
+};
 use session::{Session, view::GoRun};
 use ui_base::{
     i18n::{Language, Strings},
@@ -117,6 +120,9 @@ impl Draft {
     /// Makes this the selected program, and saves its text if that differs from the session's file
     /// or the sample.
     fn save(&self, host: &Host) {
+        let old = Self::load(host, &self.name).text;
+        let is_own = old != self.text && !self.is_sample() && self.text != NEW_PROGRAM_TEMPLATE;
+        host.list_program(&self.name, &old, is_own.then_some(&self.text));
         let edited = !self.is_unmodified(host);
         let drafts = host.drafts();
         let mut drafts = drafts.borrow_mut();

@@ -109,6 +109,7 @@ pub fn import_program(host: &Host, preferred: &str, text: &str) -> String {
 }
 
 fn save_and_select_program(host: &Host, name: &str, text: &str) -> String {
+    host.list_program(name, "", (text != NEW_PROGRAM_TEMPLATE).then_some(text));
     let drafts = host.drafts();
     let mut drafts = drafts.borrow_mut();
     *drafts.entry(&format!("{PROGRAM_DRAFT_PREFIX}{name}")) = text.to_owned();
@@ -186,6 +187,8 @@ impl FileControls<'_> {
                 let field: HtmlInputElement = event.target_unchecked_into();
                 *host.drafts().borrow_mut().entry(RENAME_DRAFT_KEY) = String::new();
                 if !rename_program(&host, &draft, &change, &field.value()) {
+                    field.set_custom_validity(&(strings.name_refused)(field.value().trim()));
+                    field.report_validity();
                     field.set_value(&draft.name);
                 }
             })
@@ -210,8 +213,9 @@ impl FileControls<'_> {
         let on_name_input = {
             let host = self.host.clone();
             Callback::from(move |event: InputEvent| {
-                let text = event.target_unchecked_into::<HtmlInputElement>().value();
-                *host.drafts().borrow_mut().entry(RENAME_DRAFT_KEY) = text;
+                let field: HtmlInputElement = event.target_unchecked_into();
+                field.set_custom_validity("");
+                *host.drafts().borrow_mut().entry(RENAME_DRAFT_KEY) = field.value();
             })
         };
         let partial_name = self.host.drafts().borrow().get(RENAME_DRAFT_KEY).cloned();

@@ -12,6 +12,13 @@ use std::fmt;
 pub use param::Param;
 pub use screen::{Mode, Screen};
 
+/// Precedes `NAME/` and the compressed text in the link of homework. The name is repeated there so
+/// that the teacher can tell whose link was cut off.
+pub const HOMEWORK_PREFIX: &str = "#homework-";
+
+/// Precedes the compressed text in the link of a lab sheet.
+pub const SHEET_PREFIX: &str = "#sheet-";
+
 /// The query string and the fragment of a URL.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Route {
@@ -58,6 +65,11 @@ impl Route {
     /// Whether the fragment holds a shared session, even an invalid or truncated one.
     pub fn has_session(&self) -> bool {
         !self.fragment.is_empty() && !matches!(session::link::packed(&self.fragment), Ok(None))
+    }
+
+    /// Whether the fragment holds homework or a lab sheet that a student has handed in.
+    pub fn has_submission(&self) -> bool {
+        self.fragment.starts_with(HOMEWORK_PREFIX) || self.fragment.starts_with(SHEET_PREFIX)
     }
 
     #[must_use]

@@ -50,7 +50,8 @@ params! {
     Plan "plan" Page "learn",
     Assigned "assigned" Page "",
     Homework "homework" Page "lessons",
-    Submissions "submissions" Page "lessons",
+    Submissions "submissions" Page "learn",
+    Work "work" Page "learn",
     Editor "editor" Page "lessons",
     Gallery "gallery" Page "lessons",
 }

@@ -52,6 +52,9 @@ pub enum Screen {
     Slide,
     /// The page on which a teacher edits and prints this lecture.
     Plan(String),
+    GradeBook,
+    /// The list of the user's exercises, lectures, Go programs and earlier clusters.
+    MyWork,
     Challenge(String),
     Sheet(String),
     Error(String),
@@ -104,6 +107,9 @@ impl Route {
         let editor = |value: String| Screen::Editor {
             from_session: value == FROM_SESSION,
         };
+        if self.has(Param::Submissions) || self.has_submission() {
+            return Screen::GradeBook;
+        }
         (self.get(Param::Homework).map(Screen::Homework))
             .or_else(|| self.get(Param::Plan).map(Screen::Plan))
             .or_else(|| self.get(Param::Editor).map(editor))
@@ -114,7 +120,8 @@ impl Route {
             .or_else(|| self.get(Param::Sheet).map(Screen::Sheet))
             .or_else(|| self.index(Param::Stage).map(|stage| Screen::Tour { stage }))
             .unwrap_or_else(|| match self.get(Param::Mode).as_deref() {
-                _ if self.has(Param::Door) || self.has(Param::Submissions) => Screen::Catalog,
+                _ if self.has(Param::Work) => Screen::MyWork,
+                _ if self.has(Param::Door) => Screen::Catalog,
                 _ if self.has(Param::Gallery) => Screen::Gallery,
                 _ if self.has(Param::Scene) => Screen::Playground,
                 Some("lessons") => Screen::Catalog,
@@ -143,6 +150,8 @@ impl Route {
                 .with(Param::Goto, &number(*step)),
             Screen::Slide => route.without(Param::Mode),
             Screen::Plan(lecture) => route.with(Param::Plan, lecture),
+            Screen::GradeBook => route.with(Param::Submissions, "1"),
+            Screen::MyWork => route.with(Param::Work, "1"),
             Screen::Gallery => route.with(Param::Gallery, "1"),
             Screen::Figures => route.with(Param::Lesson, FIGURES),
             Screen::Custom => route.with(Param::Lesson, CUSTOM),

@@ -22,7 +22,7 @@ fn every_screen_survives_printing_and_parsing_and_keeps_the_settings() {
             rng.below(40) as usize,
             random_text(&mut rng),
         );
-        let screen = match rng.below(14) {
+        let screen = match rng.below(16) {
             0 => Screen::Start,
             1 => Screen::Tour { stage: number },
             2 => Screen::Playground,
@@ -39,6 +39,8 @@ fn every_screen_survives_printing_and_parsing_and_keeps_the_settings() {
             10 => Screen::Figures,
             11 => Screen::Puzzle(name),
             12 => Screen::Plan(name),
+            13 => Screen::GradeBook,
+            14 => Screen::MyWork,
             _ => Screen::Editor {
                 from_session: number < 20,
             },

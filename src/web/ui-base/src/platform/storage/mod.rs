@@ -50,12 +50,18 @@ pub enum Key<'a> {
     Sheet(&'a str),
     /// The teacher's table of submissions.
     Submissions,
+    /// Written by releases up to `206b9e22`, and moved into [`saved_work`].
     LessonDraft,
+    /// Likewise.
     PreviousLessonDraft,
     /// The index of [`saved_work`].
     SavedIndex,
     /// The contents of the item that has this line in the index.
     SavedItem(&'a str),
+    /// When that item was saved, and the title that the user gave it.
+    SavedDetails(&'a str),
+    /// The text in this tab's lesson editor.
+    EditorText,
     /// The open puzzle's name, and which of its screens is shown.
     PuzzleScreen,
     /// This tab's current session.
@@ -120,6 +126,8 @@ impl Key<'_> {
             Self::PreviousLessonDraft => ("lesson-draft.previous", "", Kind::Work),
             Self::SavedIndex => ("saved-1", "", Kind::Work),
             Self::SavedItem(line) => ("saved-1.", line, Kind::Work),
+            Self::SavedDetails(line) => ("saved-details-1.", line, Kind::Work),
+            Self::EditorText => ("editor-text", "", Kind::Tab),
             Self::PuzzleScreen => ("puzzle-screen", "", Kind::Tab),
             Self::Session => ("visit", "", Kind::Tab),
             Self::EarlierSessions => ("earlier", "", Kind::Tab),

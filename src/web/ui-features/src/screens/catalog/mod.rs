@@ -21,7 +21,7 @@ use super::{
 use crate::sheet;
 use lesson::{Door, LessonSummary, Track};
 use session::{play::LessonSource, sheet::Sheet};
-pub(super) use teaching::render_teacher_section;
+pub(super) use teaching::render_teacher_page;
 use ui_base::{
     components::{Button, GoalState, ListRow, Page, Target, Variant, goal_mark, section_title},
     drawing::prose::strip_markup,
@@ -229,7 +229,11 @@ fn render_sections(catalog: &Catalog<'_>) -> impl Iterator<Item = Html> {
             section(
                 sheets.heading,
                 sheets.about,
-                sheet::render_sheet_list(catalog.words, open_sheet),
+                sheet::render_sheet_list(
+                    catalog.words,
+                    open_sheet,
+                    catalog.opens(Screen::GradeBook),
+                ),
             ),
         ),
         (

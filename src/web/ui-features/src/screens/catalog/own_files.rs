@@ -9,7 +9,7 @@ use crate::{
     article::open_dialog,
     screens::{
         files::{open_file, open_text},
-        puzzle::export_progress,
+        my_work::archive::export_progress,
     },
 };
 use ui_base::{
@@ -21,12 +21,7 @@ use ui_base::{
 /// text.
 pub(super) fn render_import_export_controls(catalog: &Catalog<'_>) -> Html {
     let strings = &catalog.words.lesson;
-    let save = {
-        let done = catalog.done.clone();
-        Callback::from(move |event: MouseEvent| {
-            browser::download_text_on_click(&event, &format!("{done}{}", export_progress()));
-        })
-    };
+    let save = |event: MouseEvent| browser::download_text_on_click(&event, &export_progress());
     let choose = {
         let host = catalog.host.0.clone();
         Callback::from(move |event: Event| {
@@ -56,6 +51,7 @@ pub(super) fn render_import_export_controls(catalog: &Catalog<'_>) -> Html {
     };
     html! {
         <div class="inline inline--wrap" data-testid="own-files">
+            <Button size={Size::Small} onclick={catalog.opens(Screen::MyWork)}>{ catalog.words.my_work.title }</Button>
             <Button size={Size::Small} onclick={catalog.opens(Screen::Editor { from_session: false })}>
                 { strings.own_lesson }
             </Button>

@@ -8,7 +8,11 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use super::Catalog;
-use crate::screens::{frame::Context, navigation::open, session_local::SessionLocal};
+use crate::screens::{
+    frame::Context,
+    navigation::{open, open_pasted_assignment},
+    session_local::SessionLocal,
+};
 use lesson::{Answer, Hit, errors::KnownError, parse_answers, search};
 use ui_base::{
     assets,
@@ -94,7 +98,10 @@ pub(super) fn use_search(context: &Context) -> Search {
     let is_requested = use_mut_ref(|| false);
     let (on_corpus, on_failure) = (corpus.setter(), has_failed.setter());
     use_effect_with((*query).clone(), move |query| {
-        if !query.trim().is_empty() && !is_requested.replace(true) {
+        if !open_pasted_assignment(&host, query)
+            && !query.trim().is_empty()
+            && !is_requested.replace(true)
+        {
             spawn_local(async move {
                 let corpus = SearchCorpus::fetch().await;
                 is_requested.replace(corpus.is_some());

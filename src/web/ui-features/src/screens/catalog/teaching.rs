@@ -3,14 +3,19 @@
 use yew::prelude::*;
 
 use crate::{
-    class, presentation,
-    screens::{figure_index, frame::Context, lecture, library},
+    presentation,
+    screens::{
+        figure_index,
+        frame::Context,
+        lecture, library,
+        navigation::{link_to, render_link},
+    },
 };
 use lesson::base_lesson_name;
 use session::play::{CLASSROOM_DEMOS, ClassroomDemo};
 use ui_base::{
     command::UiCommand,
-    components::{Button, ListRow, Size, Target},
+    components::{Button, Card, ListRow, Notice, Page, Size, Target, Tone, Variant},
     drawing::icon::{Glyph, icon},
     platform::route::Screen,
 };
@@ -56,7 +61,7 @@ pub(super) fn render_presentation_menu(context: &Context, show_all: Callback<Mou
 }
 
 /// Renders the catalog's section for teachers.
-pub(in crate::screens) fn render_teacher_section(context: &Context) -> Html {
+pub(super) fn render_teacher_section(context: &Context) -> Html {
     let strings = context.words;
     html! {
         <>
@@ -66,15 +71,65 @@ pub(in crate::screens) fn render_teacher_section(context: &Context) -> Html {
                         { strings.lesson.presentation_mode }
                     </Button>
                 }
-                <Button size={Size::Small} target={Target::Dialog(class::DIALOG_ID)}>
+                <Button size={Size::Small} onclick={context.opens(Screen::GradeBook)}>
                     { strings.teaching.collect }
                 </Button>
                 <Button size={Size::Small} onclick={context.opens(Screen::Editor { from_session: false })}>{ strings.lecture.own_exercise }</Button>
+                <Button size={Size::Small} onclick={context.opens(Screen::MyWork)}>{ strings.my_work.title }</Button>
                 { ui_base::manual::link("teaching.md", strings.menu.teaching_guide, strings) }
             </p>
             { lecture::render_lecture_list(&context.host.0, context.words) }
             { render_demo_list(context, "moment") }
             { figure_index::render_figure_index_link(context) }
         </>
+    }
+}
+
+/// Renders the page that leads to everything for teachers. `error` explains an invalid lecture link.
+pub(in crate::screens) fn render_teacher_page(context: &Context, error: Option<String>) -> Html {
+    let (words, host) = (context.words, &context.host.0);
+    let screens = [
+        Screen::MyWork,
+        Screen::Editor {
+            from_session: false,
+        },
+        Screen::GradeBook,
+    ];
+    let titles = [
+        words.my_work.title,
+        words.lecture.own_exercise,
+        words.teaching.collect,
+    ];
+    let card = |((screen, title), about): ((Screen, &'static str), &'static str)| {
+        let (target, onclick) = link_to(host, screen);
+        html! { <Card {target} {onclick}><span class="card__title">{ title }</span><small class="text-caption">{ about }</small></Card> }
+    };
+    let back = render_link(
+        host,
+        Screen::Catalog,
+        "guide__back",
+        html! { <>{ icon(Glyph::Left) }{ words.lesson.all }</> },
+    );
+    let guide = html! {
+        if let Some(error) = error { <Notice tone={Tone::Danger}><p data-testid="lecture-error">{ error }</p></Notice> }
+    };
+    let foot = html! {
+        <div class="page__tools">
+            <Button variant={Variant::Quiet} icon={Glyph::Screen} onclick={presentation::toggle_handler(host)}>{ words.lesson.presentation_mode }</Button>
+            <Button variant={Variant::Quiet} target={Target::NewTab(ui_base::manual::url("teaching.md", words))}>{ words.menu.teaching_guide }</Button>
+        </div>
+    };
+    html! {
+        <Page test_id="teaching" top={html! { <p class="inline">{ back }</p> }} heading={words.lecture.for_teachers} text={words.lecture.teaching_about} {guide} {foot}>
+            <div class="stack">
+                <div class="cards cards--wide">{ for screens.into_iter().zip(titles).zip(words.lecture.tools_about).map(card) }</div>
+                <section class="card"><h2 class="card__title">{ words.lecture.lectures }</h2>{ lecture::render_lecture_list(host, words) }</section>
+                <section class="card">
+                    <h2 class="card__title">{ words.lesson.demos }</h2>
+                    { render_demo_list(context, "moment") }
+                    { figure_index::render_figure_index_link(context) }
+                </section>
+            </div>
+        </Page>
     }
 }

@@ -1,42 +1,51 @@
-//! The text in the lesson editor, which is kept in browser storage. The draft that it last replaced
-//! is kept too, so that opening a file or drafting from a session loses nothing.
+//! The text in this tab's lesson editor. Each edit is also saved in *My work*.
+
+use std::cell::RefCell;
 
 use crate::homework::{Answers, version::LessonVersion};
 use session::play::LessonSource;
-use ui_base::platform::storage::Key;
+use ui_base::platform::storage::{Key, saved_work::WorkKind};
 use ui_host::host::Host;
 
 /// The key under which earlier versions saved the draft with a session's unsent input.
 const SESSION_DRAFT_KEY: &str = "lesson/text";
 
-/// Moves a draft that an earlier version saved with the session into browser storage.
+thread_local! {
+    /// The tab's storage may be blocked or full.
+    static TEXT: RefCell<Option<String>> = const { RefCell::new(None) };
+}
+
+/// Moves a draft that an earlier version saved with the session into *My work*.
 pub(super) fn migrate_from_session(host: &Host) {
     let old = host.drafts().borrow().get(SESSION_DRAFT_KEY).cloned();
     if let Some(old) = old.filter(|text| !text.is_empty()) {
-        replace(&old);
+        import(&old);
         host.drafts().borrow_mut().remove(SESSION_DRAFT_KEY);
     }
 }
 
-pub(super) fn load() -> String {
-    Key::LessonDraft.text()
+/// Returns the text that this tab had last, or else the latest saved draft.
+pub(super) fn load() -> Option<String> {
+    let own = TEXT
+        .with_borrow(Clone::clone)
+        .or_else(|| Key::EditorText.get());
+    own.or_else(|| WorkKind::Draft.list().first()?.load())
 }
 
-pub(super) fn load_previous() -> String {
-    Key::PreviousLessonDraft.text()
+/// Shows a text without saving it. An example is saved only once it is edited.
+pub(super) fn show(text: &str) {
+    TEXT.set(Some(text.to_owned()));
+    Key::EditorText.set(text);
 }
 
-pub(super) fn save(text: &str) {
-    Key::LessonDraft.set_persistently(text);
+pub(super) fn import(text: &str) {
+    WorkKind::Draft.add("", text);
+    show(text);
 }
 
-/// Starts a new draft, and keeps the current one as the previous draft.
-pub(super) fn replace(text: &str) {
-    let current = load();
-    if current != text && !current.trim().is_empty() {
-        Key::PreviousLessonDraft.set(&current);
-    }
-    save(text);
+pub(super) fn edit(old: &str, new: &str) {
+    WorkKind::Draft.edit("", old, new);
+    show(new);
 }
 
 /// Returns the text of the open lesson if the user may edit it. A lesson from a link shows its
@@ -47,5 +56,5 @@ pub(in crate::screens) fn editable_text(host: &Host) -> Option<String> {
     let LessonSource::Own(text) = version.source else {
         return None;
     };
-    (!is_received || text == load()).then_some(text)
+    (!is_received || WorkKind::Draft.find(|draft| draft == text).is_some()).then_some(text)
 }

@@ -21,7 +21,7 @@ use super::{
     player,
 };
 pub(super) use draft::editable_text;
-use lesson::{Lesson, parse};
+use lesson::{Lesson, LessonErrorKind, parse};
 use session::play;
 use ui_base::{
     drawing::memo::AlwaysEqual,
@@ -55,7 +55,8 @@ enum Validation {
 #[derive(Clone, Debug, Default, PartialEq)]
 struct EditorView {
     text: AttrValue,
-    has_previous_draft: bool,
+    /// The format that a keyword in the text needs, if the text names an earlier one.
+    needed_format: Option<u32>,
     validation: Validation,
     /// The weak checks of a draft that has passed, one per line, in English and Chinese.
     warnings: [String; 2],
@@ -78,9 +79,9 @@ struct EditorState {
 
 #[derive(Clone, Debug, PartialEq)]
 enum EditorAction {
-    /// Replaces the draft with this example.
+    /// Starts another draft from this example.
     StartDraft(&'static str),
-    RestorePreviousDraft,
+    SetFormat(u32),
     Edit(String),
     /// Checks the draft, and opens the lesson if it passes.
     CheckAndOpen,
@@ -107,12 +108,12 @@ pub(super) fn prepare(host: &Host, from_session: bool) -> Screen {
     draft::migrate_from_session(host);
     if from_session {
         match host.read(|session| session.draft_lesson(words().language == Language::Zh)) {
-            Some(text) => draft::replace(&text),
+            Some(text) => draft::import(&text),
             None => ARRIVAL.set(Arrival::NothingToDraft),
         }
     }
-    if draft::load().is_empty() {
-        draft::save(
+    if draft::load().is_none() {
+        draft::show(
             editable_text(host)
                 .as_deref()
                 .unwrap_or(words().lesson.template),
@@ -126,7 +127,7 @@ pub(super) fn prepare(host: &Host, from_session: bool) -> Screen {
 /// Opens the editor with `text`. If `opens_lesson` is set, a valid lesson opens from there.
 pub(super) fn open_with(host: &Host, text: &str, opens_lesson: bool) {
     draft::migrate_from_session(host);
-    draft::replace(text);
+    draft::import(text);
     ARRIVAL.set(if opens_lesson {
         Arrival::CheckAndOpen
     } else {
@@ -140,13 +141,32 @@ pub(super) fn open_with(host: &Host, text: &str, opens_lesson: bool) {
     );
 }
 
+pub(super) fn open_template(host: &Host) {
+    draft::show(words().lesson.template);
+    navigation::open(
+        host,
+        Screen::Editor {
+            from_session: false,
+        },
+    );
+}
+
+/// Returns the text with this number in its `format` line, which is added if it is missing.
+fn with_format(text: &str, format: u32) -> String {
+    let lines = text.split_inclusive('\n');
+    let others: String = lines
+        .filter(|line| !line.trim_start().starts_with("format "))
+        .collect();
+    format!("format {format}\n{others}")
+}
+
 #[component]
 pub(super) fn EditorScreen(context: &Context) -> Html {
     let controller = Controller {
         host: context.host.0.clone(),
         state: use_mut_ref(|| {
             let mut state = EditorState::default();
-            state.view.text = draft::load().into();
+            state.view.text = draft::load().unwrap_or_default().into();
             state
         }),
         redraw: use_force_update(),
@@ -154,7 +174,10 @@ pub(super) fn EditorScreen(context: &Context) -> Html {
     let opened = controller.clone();
     use_effect_with(context.page_id, move |_| {
         let arrival = ARRIVAL.take();
-        opened.show_draft(&draft::load(), arrival == Arrival::CheckAndOpen);
+        opened.show_draft(
+            &draft::load().unwrap_or_default(),
+            arrival == Arrival::CheckAndOpen,
+        );
         if arrival == Arrival::NothingToDraft {
             opened.state.borrow_mut().error = Some(words().editor.nothing_to_draft.to_owned());
         }
@@ -169,13 +192,19 @@ pub(super) fn EditorScreen(context: &Context) -> Html {
         ..context.clone()
     };
     let dispatch = AlwaysEqual(Callback::from(move |action| controller.dispatch(action)));
+    let work_link = navigation::render_link(
+        &context.host.0,
+        Screen::MyWork,
+        "manual-link",
+        context.words.editor.saved.into(),
+    );
     let frame = Frame {
         title: context.words.lesson.edit_own,
         ..Frame::default()
     };
     frame.render(
         &context,
-        html! { <Editor words={context.words} {view} {dispatch} /> },
+        html! { <Editor words={context.words} {view} {work_link} {dispatch} /> },
     )
 }
 
@@ -191,8 +220,10 @@ impl Controller {
         let text = self.state.borrow().view.text.clone();
         match action {
             EditorAction::StartDraft(text) => self.show_draft(text, false),
-            EditorAction::RestorePreviousDraft => self.show_draft(&draft::load_previous(), false),
-            EditorAction::Edit(text) => self.update_draft(&text),
+            EditorAction::SetFormat(format) => {
+                self.update_draft(&text, &with_format(&text, format))
+            }
+            EditorAction::Edit(edited) => self.update_draft(&text, &edited),
             EditorAction::CheckAndOpen => self.show_draft(&text, true),
             EditorAction::OpenUnchecked => {
                 if let Ok(lesson) = parse("lesson", &text) {
@@ -205,11 +236,10 @@ impl Controller {
 
     /// Makes `text` the draft and checks it. If `opens_lesson` is set, a valid lesson opens.
     fn show_draft(&self, text: &str, opens_lesson: bool) {
-        draft::replace(text);
+        draft::show(text);
         {
             let EditorState { view, error, .. } = &mut *self.state.borrow_mut();
             *error = None;
-            view.has_previous_draft = !draft::load_previous().is_empty();
             view.requested_checks += 1;
             if view.text != text {
                 (view.lesson, view.transcripts) = Default::default();
@@ -242,20 +272,26 @@ impl Controller {
         }
     }
 
-    /// Stores the text and cancels the check of the previous text. Returns the new version.
+    /// Shows the text, and cancels the check of the previous text. Returns the new version.
     fn set_text(&self, text: &str) -> u64 {
-        draft::save(text);
         self.cancel_check();
         let editor = &mut *self.state.borrow_mut();
         (editor.view.text, editor.view.validation) = (text.to_owned().into(), Validation::Outdated);
-        if let Ok(lesson) = parse("lesson", text) {
-            editor.view.lesson = Some(Rc::new(lesson));
+        editor.view.needed_format = None;
+        match parse("lesson", text) {
+            Ok(lesson) => editor.view.lesson = Some(Rc::new(lesson)),
+            Err(error) => {
+                if let LessonErrorKind::NeedsFormat(format) = error.wrong {
+                    editor.view.needed_format = Some(format);
+                }
+            }
         }
         editor.version
     }
 
     /// Saves the edited text, and checks it once the author pauses.
-    fn update_draft(&self, text: &str) {
+    fn update_draft(&self, old: &str, text: &str) {
+        draft::edit(old, text);
         let (version, controller) = (self.set_text(text), self.clone());
         spawn_local(async move {
             browser::sleep_ms(CHECK_DELAY_MS).await;

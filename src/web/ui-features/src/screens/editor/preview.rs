@@ -15,7 +15,7 @@ use ui_base::{
 
 pub(super) fn render_preview(strings: &'static Strings, view: &EditorView) -> Html {
     let Some(lesson) = &view.lesson else {
-        return html! { <p class="aside">{ strings.editor.no_preview }</p> };
+        return html! { <p class="muted">{ strings.editor.no_preview }</p> };
     };
     let is_outdated = matches!(
         view.validation,
@@ -23,7 +23,7 @@ pub(super) fn render_preview(strings: &'static Strings, view: &EditorView) -> Ht
     );
     let step = |(index, step)| render_step(strings, index, step, view.transcripts.get(index));
     html! {
-        <div class="own-preview" data-testid="lesson-preview" data-outdated={is_outdated.to_string()}>
+        <div class="own-preview stack" data-testid="lesson-preview" data-outdated={is_outdated.to_string()}>
             <h3>{ render_prose((strings.lesson.text)(&lesson.title)) }</h3>
             { for lesson.steps.iter().enumerate().map(step) }
             <ul>{ for lesson.recap.iter().map(|point| html! { <li>{ render_prose((strings.lesson.text)(point)) }</li> }) }</ul>
@@ -62,7 +62,7 @@ fn render_step(strings: &Strings, index: usize, step: &Step, transcript: Option<
         .map(|picture| (strings.pictures.title)(*picture))
         .collect();
     html! {
-        <section>
+        <section class="card">
             <h4>{ format!("{}. ", index + 1) }{ prose(&step.title) }</h4>
             { for step.says.iter().chain(stage_texts).chain(&step.hints).map(paragraph) }
             if let Some(task) = &step.task {

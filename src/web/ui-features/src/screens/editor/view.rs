@@ -13,7 +13,7 @@ use crate::{
 use lesson::parse;
 use session::play::LessonSource;
 use ui_base::{
-    components::{Button, Segmented, Variant},
+    components::{Button, Segmented, Target, Variant},
     drawing::{
         icon::{Glyph, icon},
         memo::AlwaysEqual,
@@ -29,6 +29,7 @@ const ERROR_LINE_ID: &str = "lesson-wrong";
 pub(super) struct Props {
     pub words: &'static Strings,
     pub view: EditorView,
+    pub work_link: Html,
     pub dispatch: AlwaysEqual<EditorAction>,
 }
 
@@ -54,13 +55,13 @@ pub(super) fn Editor(props: &Props) -> Html {
         move |index| choose.set(index == 1)
     };
     html! {
-        <div class="lesson-body own">
-            <header><h2>{ props.words.lesson.own_lesson }</h2>{ ui_base::manual::link("writing-lessons.md", props.words.menu.help, props.words) }</header>
+        <div class="own">
+            <header class="inline inline--wrap"><h2 class="text-title">{ props.words.lesson.own_lesson }</h2>{ ui_base::manual::link("writing-lessons.md", props.words.menu.help, props.words) }{ props.work_link.clone() }</header>
             { render_actions(props) }
             { render_text_field(props, error_line) }
             <div class="own-status">
                 if error_line > 0 {
-                    <p class="trouble" role="alert" aria-live="off" onclick={|_| browser::center_if_out_of_view(ERROR_LINE_ID, ".code")}>
+                    <p class="failed" role="alert" aria-live="off" onclick={|_| browser::center_if_out_of_view(ERROR_LINE_ID, ".code")}>
                         { announce::render_error_and_read_aloud(error.clone()) }
                     </p>
                 }
@@ -110,14 +111,12 @@ fn render_actions(props: &Props) -> Html {
         matches!(view.validation, Validation::Failed(..)) && parse("lesson", &view.text).is_ok();
     let text = view.text.clone();
     html! {
-        <div class="act">
+        <div class="own-actions inline inline--wrap">
             { for props.words.editor.examples.map(|(label, text)| html! {
                 <Button variant={Variant::Quiet} onclick={on_click(EditorAction::StartDraft(text))}>{ label }</Button>
             }) }
-            if view.has_previous_draft {
-                <Button variant={Variant::Quiet} onclick={on_click(EditorAction::RestorePreviousDraft)}>
-                    { props.words.editor.previous_draft }
-                </Button>
+            if let Some(format) = view.needed_format {
+                <Button onclick={on_click(EditorAction::SetFormat(format))}>{ (props.words.editor.set_format)(format) }</Button>
             }
             if can_open_anyway {
                 <Button onclick={on_click(EditorAction::OpenUnchecked)}>{ strings.open_unvalidated }</Button>
@@ -128,9 +127,9 @@ fn render_actions(props: &Props) -> Html {
                     None => Assignment::Lesson(LessonSource::Own(view.text.to_string()), lesson.clone()),
                 }} />
             }
-            <a class="button" href="#" download="lesson.story" onclick={move |event| browser::download_text_on_click(&event, &text)}>
+            <Button target={Target::generated_file("lesson.story")} onclick={move |event| browser::download_text_on_click(&event, &text)}>
                 { strings.save_own }
-            </a>
+            </Button>
             <Button variant={Variant::Primary} onclick={on_click(EditorAction::CheckAndOpen)}>
                 { icon(Glyph::Play) }{ strings.validate }
             </Button>

@@ -6,6 +6,7 @@
 mod catalog;
 mod notes;
 mod opening;
+mod own_parts;
 mod pages;
 mod plan;
 mod slide;
@@ -21,10 +22,12 @@ use crate::{
     tab::Tab,
 };
 pub(super) use catalog::{first_lecture_callback, is_search_for_lectures, render_lecture_list};
-use lesson::lecture::{Content, Lecture};
+use lesson::lecture::{Content, Lecture, OwnPart};
 pub(super) use opening::prepare_part;
+pub(super) use own_parts::{import_from_url, with_moved_items};
 pub(super) use pages::{PlanScreen, prepare_slide, render_slide};
 use session::{Seek, Session};
+pub(super) use texts::title_of;
 use ui_base::{
     command::UiCommand,
     i18n::Strings,
@@ -37,6 +40,10 @@ use ui_host::{
     PanelProps,
     host::{Host, StableHost, initial_session},
 };
+use units::StateHash;
+
+/// The panel state of a playground that the clicker has left. See [`Place::mark`].
+const LEFT_PART_KEY: &str = "lecture-part";
 
 thread_local! {
     static ARRIVAL: Cell<Option<Direction>> = const { Cell::new(None) };
@@ -78,6 +85,9 @@ impl Place {
     pub(super) fn steps_of(&self, lesson: &str) -> Option<RangeInclusive<usize>> {
         match self.content() {
             Content::Lesson { name, steps, .. } if name == lesson => Some(steps.clone()),
+            Content::Own(OwnPart::Exercise, _) if !lesson::is_in_course(lesson) => {
+                Some(0..=usize::MAX)
+            }
             _ => None,
         }
     }
@@ -91,30 +101,66 @@ impl Place {
             Content::Puzzle(name) => Screen::Puzzle(name.clone()),
             Content::Playground => Screen::Playground,
             Content::Slide(_) | Content::Text(_) | Content::Homework(_) => Screen::Slide,
+            Content::Own(part, _) => match (part, self.own_text()) {
+                (OwnPart::Demo, Some(_)) => Screen::Playground,
+                (OwnPart::Exercise, Some(text)) => opening::exercise_screen(&text),
+                // The slide says that the item is missing.
+                _ => Screen::Slide,
+            },
         }
+    }
+
+    fn own_text(&self) -> Option<String> {
+        own_parts::item_of(self.content())?.load()
+    }
+
+    /// Identifies this part, and the direction in which it was left.
+    fn mark(&self, direction: Direction) -> String {
+        let lecture = StateHash::new()
+            .bytes(self.lecture.to_string().as_bytes())
+            .finish();
+        format!("{lecture} {} {direction:?}", self.index)
     }
 
     /// All parts share one history entry, so that Back leaves the lecture.
     fn open(&self, host: &Host, arrival: Option<Direction>) {
+        if let (Content::Own(..), Some(text)) = (self.content(), self.own_text())
+            && self.screen() != Screen::Slide
+            && (arrival.is_some() || self.screen() != Screen::Playground)
+        {
+            return opening::open_own_part(host, self.clone(), text, arrival);
+        }
         if *self.content() == Content::Playground && arrival.is_some() {
             Tab::Playground.select(host);
             host.reset_cluster(initial_session::config_from_url());
         }
-        ARRIVAL.set(arrival.filter(|_| *self.content() != Content::Playground));
+        self.show(host, arrival);
+    }
+
+    /// Goes to the part's URL. A playground's or a custom lesson's session must be active by now.
+    fn show(&self, host: &Host, arrival: Option<Direction>) {
+        let screen = self.screen();
+        ARRIVAL.set(arrival.filter(|_| !matches!(screen, Screen::Playground | Screen::Custom)));
         let route = Route::current().with(Param::Part, &(self.index + 1).to_string());
-        presentation::navigate(host, &route.with_screen(Mode::Learn, &self.screen()), false);
+        presentation::navigate(host, &route.with_screen(Mode::Learn, &screen), false);
     }
 
     /// Opens the next or previous part, if there is one.
     pub(super) fn leave(mut self, host: &Host, direction: Direction) {
-        self.index = self
-            .index
-            .wrapping_add_signed(if direction == Direction::Forward {
-                1
-            } else {
-                -1
-            });
-        if self.index < self.lecture.parts.len() {
+        let (step, opposite) = match direction {
+            Direction::Forward => (1, Direction::Backward),
+            Direction::Backward => (-1, Direction::Forward),
+        };
+        if self.screen() == Screen::Playground {
+            host.set_panel_state(LEFT_PART_KEY, self.mark(direction));
+        }
+        self.index = self.index.wrapping_add_signed(step);
+        if self.index >= self.lecture.parts.len() {
+        } else if host.resume_session_with_state(LEFT_PART_KEY, &self.mark(opposite)) {
+            // This press undoes the one that left a playground, so the playground is as it was.
+            host.set_panel_state(LEFT_PART_KEY, String::new());
+            self.show(host, None);
+        } else {
             self.open(host, Some(direction));
         }
     }
@@ -128,7 +174,8 @@ fn undo_in_playground(host: &Host) -> bool {
     if is_rewound {
         host.seek(Seek::Now);
     }
-    is_rewound || host.undo()
+    // In a lecture, the press that follows the last undo leaves the part.
+    is_rewound || (!(Place::current().is_some() && host.has_just_started_over()) && host.undo())
 }
 
 /// Handles a press of the clicker, in a lecture or outside one. Returns whether the press had a meaning.

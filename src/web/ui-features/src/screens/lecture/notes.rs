@@ -3,12 +3,12 @@
 use yew::prelude::*;
 
 use super::{
-    slide::{slide_source, split_slide},
+    slide::split_slide,
     texts::{Texts, time_span},
 };
 use lesson::{
     Step, Text,
-    lecture::{Content, Lecture},
+    lecture::{Content, Lecture, OwnPart},
 };
 use ui_base::{drawing::prose::render_prose, i18n::Strings};
 
@@ -49,12 +49,15 @@ fn render_step(step: &Step, words: &Strings) -> Html {
             <div>
                 if let Some(question) = &step.question {
                     <p><b>{ render_prose(text(&question.text)) }</b></p>
-                    { for question.choices.first().map(|choice| render_answer(text(&choice.text), words)) }
-                    { for question.choices.iter().skip(1).map(|choice| html! {
-                        <p class="aside">{ "✗ " }{ render_prose(text(&choice.text)) }if !choice.feedback.en.is_empty() { { " — " }{ render_prose(text(&choice.feedback)) } }</p>
+                    { for question.shuffled_choices().zip('A'..).map(|((index, choice), letter)| html! {
+                        if index == 0 {
+                            { render_answer(&format!("{letter}. {}", text(&choice.text)), words) }
+                        } else {
+                            <p class="muted">{ format!("✗ {letter}. ") }{ render_prose(text(&choice.text)) }if !choice.feedback.en.is_empty() { { " — " }{ render_prose(text(&choice.feedback)) } }</p>
+                        }
                     }) }
                 }
-                { for step.hints.iter().map(|hint| html! { <p class="aside">{ words.lesson.hint }{ " · " }{ render_prose(text(hint)) }</p> }) }
+                { for step.hints.iter().map(|hint| html! { <p class="muted">{ words.lesson.hint }{ " · " }{ render_prose(text(hint)) }</p> }) }
                 { for step.then.iter().map(paragraph) }
             </div>
         </div>
@@ -72,11 +75,15 @@ fn render_part(content: &Content, texts: &Texts, words: &Strings) -> Html {
             .skip(*steps.start())
             .map(|step| render_step(step, words))
             .collect(),
+        Content::Own(OwnPart::Exercise, _) if !all_steps.is_empty() => all_steps
+            .iter()
+            .map(|step| render_step(step, words))
+            .collect(),
         Content::Puzzle(_) => {
-            html! { <><p class="aside">{ words.lecture.puzzle_notes }</p>{ for all_steps.iter().map(|step| render_step(step, words)) }</> }
+            html! { <><p class="muted">{ words.lecture.puzzle_notes }</p>{ for all_steps.iter().map(|step| render_step(step, words)) }</> }
         }
         _ => {
-            let source = slide_source(content, words);
+            let source = texts.slide_source(content, words);
             let (body, answer) = split_slide(&source);
             html! {
                 <>

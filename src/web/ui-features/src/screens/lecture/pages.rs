@@ -52,25 +52,28 @@ pub(in crate::screens) struct PlanProps {
     pub text: String,
 }
 
-/// A lecture's plan or, if its link is invalid, the error and the built-in lectures.
+/// A lecture's plan or, without a valid one, the page for teachers.
 #[component]
 pub(in crate::screens) fn PlanScreen(PlanProps { context, text }: &PlanProps) -> Html {
     let (host, words) = (context.host.0.clone(), context.words);
     let body = match Lecture::parse(text) {
         Ok(lecture) => html! {
             <Plan host={context.host.clone()} {words} lessons={library::summaries()} {lecture} text={text.clone()}
+                top={context.render_link_to_teaching()} on_grade_book={context.opens(Screen::GradeBook)}
                 on_change={move |text| host.set_page(Some(Screen::Plan(text)))} />
         },
-        Err(error) => html! {
-            <div class="lesson-body lecture-plan">
-                <h1 tabindex="-1">{ words.catalog.demos }</h1>
-                if !text.is_empty() { <p class="trouble" data-testid="lecture-error">{ words.language.localize(&error) }</p> }
-                <section class="card">{ catalog::render_teacher_section(context) }</section>
-            </div>
-        },
+        Err(error) => catalog::render_teacher_page(
+            context,
+            (!text.is_empty()).then(|| words.language.localize(&error)),
+        ),
     };
     Frame {
-        title: words.lecture.plan,
+        title: if text.is_empty() {
+            words.lecture.for_teachers
+        } else {
+            words.lecture.plan
+        },
+        is_catalog: true,
         ..Frame::default()
     }
     .render(context, body)

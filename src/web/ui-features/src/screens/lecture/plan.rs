@@ -1,4 +1,5 @@
-//! The page on which a teacher reorders, drops and adds the parts of a lecture. The URL holds the result.
+//! The page on which a teacher reorders, drops and adds the parts of a lecture. The URL holds the result,
+//! and *My work* keeps it.
 
 use std::{cell::RefCell, rc::Rc};
 
@@ -8,16 +9,16 @@ use yew::prelude::*;
 use super::{
     catalog::{lecture_route, open_handler},
     notes::render_notes,
-    slide::slide_source,
+    own_parts,
     texts::{Texts, in_language, time_span, use_texts},
 };
-use crate::{class, screens::puzzle::CopyButton, share_url::public_url};
+use crate::screens::{my_work::archive::Item, puzzle::CopyButton};
 use lesson::{
     LessonSummary,
-    lecture::{Content, Lecture, MAX_MINUTES, MAX_PARTS, MAX_TEXT_CHARS, Part, SLIDES},
+    lecture::{Content, Lecture, MAX_MINUTES, MAX_PARTS, MAX_TEXT_CHARS, OwnPart, Part, SLIDES},
 };
 use ui_base::{
-    components::{Button, Target, Variant},
+    components::{Button, Field, Notice, Page, Size, Tone, Variant},
     drawing::{
         icon::{Glyph, icon},
         prose::strip_markup,
@@ -26,12 +27,16 @@ use ui_base::{
     platform::{
         browser,
         route::{Param, Route},
+        storage::saved_work::WorkKind,
     },
 };
 use ui_host::host::StableHost;
 
 /// Many servers reject a request line of more than 8 kB.
 const MAX_QUERY_BYTES: usize = 7_000;
+
+/// The value of the option that adds the playground's current cluster.
+const CURRENT_PLAYGROUND: &str = "current";
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
@@ -42,6 +47,8 @@ pub(super) struct Props {
     /// The lecture's name, or its text if it has been changed.
     pub text: String,
     pub on_change: Callback<String>,
+    pub top: Html,
+    pub on_grade_book: Callback<MouseEvent>,
 }
 
 struct PlanView<'a> {
@@ -70,23 +77,51 @@ pub(super) fn Plan(props: &Props) -> Html {
     let route = Route::default()
         .with(Param::Lang, &words.language.tag()[..2])
         .with(Param::Lecture, text);
-    html! {
-        <div class="lesson-body lecture-plan" data-testid="lecture-plan">
-            <h1 tabindex="-1">{ strings.plan }{ " · " }{ (words.task.minutes)(lecture.minutes().into()) }</h1>
-            <p>{ strings.about }</p>
-            <div class="plan-actions">
-                <Button variant={Variant::Primary} onclick={open_handler(&props.host.0, lecture_route(text))}>{ icon(Glyph::Screen) }{ strings.present }</Button>
-                <CopyButton words={*words} label={strings.copy_link} text={public_url(&route).unwrap_or_else(|| route.url())} />
-                <Button onclick={|_| drop(browser::window().map(|window| window.print()))}>{ strings.print }</Button>
-                <Button target={Target::Dialog(class::DIALOG_ID)}>{ words.teaching.collect }</Button>
-                <Button disabled={view.earlier.borrow().is_empty()} onclick={props.on_change.reform(move |_| earlier.borrow_mut().pop().unwrap_or_default())}>{ words.course.undo }</Button>
+    let link = use_state_eq(|| Some(String::new()));
+    let on_link = link.setter();
+    use_effect_with((route, lecture.clone()), move |(route, lecture)| {
+        let (route, lecture) = (route.clone(), lecture.clone());
+        wasm_bindgen_futures::spawn_local(async move {
+            on_link.set(own_parts::link(route, &lecture).await)
+        });
+    });
+    let undo = {
+        let (text, on_change) = (text.clone(), props.on_change.clone());
+        move |_| {
+            let previous = earlier.borrow_mut().pop().unwrap_or_default();
+            WorkKind::Lecture.revise("", &text, &previous);
+            on_change.emit(previous);
+        }
+    };
+    let problem = |text: &'static str| html! { <Notice tone={Tone::Danger}><p role="alert">{ text }</p></Notice> };
+    let guide = html! {
+        <>
+            <p class="text-caption">{ strings.demo_help }</p>
+            if *view.is_too_long { { problem(strings.too_long) } }
+            if view.texts.has_failed { { problem(words.lesson.load_failed) } }
+        </>
+    };
+    let foot = html! {
+        <>
+            <Button variant={Variant::Primary} size={Size::Large} icon={Glyph::Screen} onclick={open_handler(&props.host.0, lecture_route(text))}>{ strings.present }</Button>
+            if let Some(link) = (*link).clone() { <CopyButton words={*words} label={strings.copy_link} text={link} /> } else { { problem(strings.no_link) } }
+            <div class="page__tools">
+                <Button variant={Variant::Quiet} onclick={|_| drop(browser::window().map(|window| window.print()))}>{ strings.print }</Button>
+                <Button variant={Variant::Quiet} onclick={&props.on_grade_book}>{ words.teaching.collect }</Button>
             </div>
-            if *view.is_too_long { <p class="trouble">{ strings.too_long }</p> }
-            if view.texts.has_failed { <p class="trouble">{ words.lesson.load_failed }</p> }
-            <ol class="plan-parts" aria-label={strings.parts}>{ for (0..lecture.parts.len()).map(|index| view.render_row(index)) }</ol>
-            { view.render_additions() }
+        </>
+    };
+    html! {
+        <Page test_id="lecture-plan" top={props.top.clone()} heading={strings.plan} text={strings.about} {guide} {foot}>
+            <div class="plan__tools inline">
+                <h2 class="card__title">{ (words.my_work.lecture)(lecture.parts.len(), lecture.minutes()) }</h2>
+                <span class="push" />
+                <Button icon={Glyph::Undo} disabled={view.earlier.borrow().is_empty()} onclick={undo}>{ words.course.undo }</Button>
+                <Field>{ view.render_additions() }</Field>
+            </div>
+            <ol class="plan__parts" aria-label={strings.parts}>{ for (0..lecture.parts.len()).map(|index| view.render_row(index)) }</ol>
             { render_notes(lecture, &view.texts, words) }
-        </div>
+        </Page>
     }
 }
 
@@ -105,6 +140,7 @@ impl PlanView<'_> {
                 is_too_long.set(!fits);
                 if fits {
                     earlier.borrow_mut().push(text.clone());
+                    WorkKind::Lecture.revise("", &text, &lecture.to_string());
                     on_change.emit(lecture.to_string());
                 }
             }
@@ -161,23 +197,23 @@ impl PlanView<'_> {
                     .collect(),
             );
         });
-        let source = slide_source(content, words);
+        let source = self.texts.slide_source(content, words);
         let from_here = lecture_route(text).with(Param::Part, &(index + 1).to_string());
         html! {
             <li>
-                <small>{ time_span(lecture, index) }</small>
+                <small class="text-caption">{ time_span(lecture, index) }</small>
                 <div>
                     if let Content::Text(text) = content {
-                        <textarea rows="4" aria-label={strings.own_slide} placeholder={strings.slide_syntax} maxlength={MAX_TEXT_CHARS.to_string()} value={text.clone()} oninput={set_text} />
+                        <Field><textarea rows="4" aria-label={strings.own_slide} placeholder={strings.slide_syntax} maxlength={MAX_TEXT_CHARS.to_string()} value={text.clone()} oninput={set_text} /></Field>
                     } else {
-                        <b>{ &title }</b>
+                        <span class="text-label">{ &title }</span>
                         if let Content::Slide(_) = content {
                             { button("edit", strings.edit_slide, icon(Glyph::Pen), true, self.edit(move |parts, _| parts[index].content = Content::Text(source.clone()))) }
                         }
                     }
                     { self.render_step_range(index) }
                 </div>
-                <label><input type="number" min="0" max={MAX_MINUTES.to_string()} value={minutes.to_string()} onchange={set_minutes} />{ strings.minutes }</label>
+                <label class="inline text-caption"><Field><input type="number" min="0" max={MAX_MINUTES.to_string()} value={minutes.to_string()} onchange={set_minutes} /></Field>{ strings.minutes }</label>
                 { move_button("up", strings.move_up, "↑", index.wrapping_sub(1)) }
                 { move_button("down", strings.move_down, "↓", index + 1) }
                 { button("remove", words.teaching.remove, icon(Glyph::Cross), lecture.parts.len() > 1, self.edit(move |parts, _| drop(parts.remove(index)))) }
@@ -211,10 +247,10 @@ impl PlanView<'_> {
             let options = lesson.steps.iter().enumerate().map(|(number, step)| html! {
                 <option key={format!("{name} {current} {number}")} value={number.to_string()} selected={number == current}>{ format!("{}. {}", number + 1, strip_markup((words.lesson.text)(&step.title))) }</option>
             });
-            html! { <select aria-label={label} title={label} {onchange}>{ for options }</select> }
+            html! { <Field><select aria-label={label} title={label} {onchange}>{ for options }</select></Field> }
         };
         Some(
-            html! { <span>{ select(words.lecture.first_step, *steps.start(), true) }{ "–" }{ select(words.lecture.last_step, *steps.end(), false) }</span> },
+            html! { <span class="inline plan__steps">{ select(words.lecture.first_step, *steps.start(), true) }{ "–" }{ select(words.lecture.last_step, *steps.end(), false) }</span> },
         )
     }
 
@@ -226,11 +262,33 @@ impl PlanView<'_> {
             ..
         } = self.props;
         let (strings, text) = (&words.lecture, words.lesson.text);
-        let onchange = self.edit(|parts, event: Event| {
+        let host = self.props.host.0.clone();
+        let onchange = self.edit(move |parts, event: Event| {
             let select: HtmlSelectElement = event.target_unchecked_into();
-            parts.extend(Part::parse(&select.value()));
+            let part = match select.value().as_str() {
+                CURRENT_PLAYGROUND => host.playground_script().map(|script| Part {
+                    minutes: 5,
+                    content: Content::Own(OwnPart::Demo, WorkKind::Cluster.add("", &script).name),
+                }),
+                text => Part::parse(text),
+            };
+            parts.extend(part);
             select.set_value("");
+            browser::reveal_when_rendered(format!("#plan-present-{}", parts.len() - 1));
         });
+        let own = |label: &'static str, kind: WorkKind, part: OwnPart, minutes| {
+            let option = |item: Item| {
+                let content = Content::Own(part, item.work.name.clone());
+                html! { <option value={Part { minutes, content }.to_string()}>{ item.describe(words).0 }</option> }
+            };
+            let options: Vec<Html> = kind
+                .list()
+                .into_iter()
+                .filter_map(Item::load)
+                .map(option)
+                .collect();
+            html! { if !options.is_empty() { <optgroup {label}>{ for options }</optgroup> } }
+        };
         let option =
             |value: String, label: &str| html! { <option {value}>{ strip_markup(label) }</option> };
         let listed = || lessons.iter().filter(|lesson| lesson.is_listed());
@@ -238,7 +296,11 @@ impl PlanView<'_> {
             <select aria-label={strings.add} disabled={lecture.parts.len() >= MAX_PARTS} {onchange}>
                 <option value="" selected=true hidden=true>{ strings.add }</option>
                 { option("text.2".to_owned(), strings.own_slide) }
-                { option("playground.5".to_owned(), words.learn.playground) }
+                { option("playground.5".to_owned(), strings.empty_playground) }
+                { option(CURRENT_PLAYGROUND.to_owned(), strings.current_playground) }
+                { own(words.my_work.kinds[WorkKind::Cluster as usize], WorkKind::Cluster, OwnPart::Demo, 5) }
+                { own(words.my_work.kinds[WorkKind::Draft as usize], WorkKind::Draft, OwnPart::Exercise, 5) }
+                { own(strings.own_homework, WorkKind::Draft, OwnPart::Assignment, 2) }
                 <optgroup label={words.learn.lessons}>{ for listed().map(|lesson| option(format!("lesson.{}.{}", 2 * lesson.steps, lesson.name), text(&lesson.title))) }</optgroup>
                 <optgroup label={words.learn.puzzles}>{ for self.texts.puzzles.iter().map(|level| option(format!("puzzle.7.{}", level.name), text(&level.title))) }</optgroup>
                 <optgroup label={strings.slides}>{ for SLIDES.iter().map(|slide| option(format!("slide.3.{}", slide.name), in_language(slide.title, words))) }</optgroup>

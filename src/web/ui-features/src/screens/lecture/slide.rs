@@ -2,17 +2,13 @@
 
 use yew::prelude::*;
 
-use super::{
-    Place, press_clicker, take_arrival,
-    texts::{in_language, use_texts},
-};
+use super::{Place, press_clicker, take_arrival, texts::use_texts};
 use crate::{
     guide::{MainButton, Purpose},
     presentation::Direction,
     share::QrCodeButton,
-    share_url::screen_url,
 };
-use lesson::lecture::{Content, Lecture};
+use lesson::lecture::Lecture;
 use ui_base::{
     command::UiCommand,
     components::IconButton,
@@ -21,7 +17,7 @@ use ui_base::{
         prose::{render_prose, strip_markup},
     },
     i18n::Strings,
-    platform::{announce::Announcement, route::Screen},
+    platform::announce::Announcement,
 };
 use ui_host::host::StableHost;
 
@@ -33,26 +29,6 @@ pub(super) struct Props {
     pub host: StableHost,
     pub words: &'static Strings,
     pub place: Place,
-}
-
-/// Returns a slide's text in the form in which a teacher writes it.
-pub(super) fn slide_source(content: &Content, words: &Strings) -> String {
-    match content {
-        Content::Slide(slide) => {
-            let [title, body, answer] =
-                [slide.title, slide.body, slide.answer].map(|text| in_language(text, words));
-            format!(
-                "{title}\n{body}{}{answer}",
-                if answer.is_empty() { "" } else { "\n> " }
-            )
-        }
-        Content::Homework(name) => format!(
-            "\n{}",
-            screen_url(&Screen::Homework(name.clone())).unwrap_or_default()
-        ),
-        Content::Text(text) => text.clone(),
-        _ => String::new(),
-    }
 }
 
 /// Returns the paragraphs below a slide's title, and its answer.
@@ -95,7 +71,7 @@ pub(super) fn Slide(Props { host, words, place }: &Props) -> Html {
         parts: vec![place.lecture.parts[place.index].clone()],
     });
     let title = texts.title(place.content(), words);
-    let source = slide_source(place.content(), words);
+    let source = texts.slide_source(place.content(), words);
     let (body, answer) = split_slide(&source);
     let (shows_answer, hides_answer) = (
         !answer.is_empty() && *is_revealed,

@@ -5,14 +5,25 @@ use std::{cell::RefCell, rc::Rc, sync::Arc};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use crate::screens::{library::fetch_lesson, puzzle::fetch_levels};
+use super::own_parts::item_of;
+use crate::{
+    homework::{Assignment, assignment_link},
+    screens::{
+        library::fetch_lesson,
+        my_work::archive::Item,
+        puzzle::{custom_assignment, fetch_levels},
+    },
+    share_url::screen_url,
+};
 use lesson::{
     Lesson, current_edition,
-    lecture::{Content, Lecture},
+    lecture::{Content, Lecture, OwnPart},
 };
+use session::play::LessonSource;
 use ui_base::{
     drawing::prose::strip_markup,
     i18n::{Language, Strings},
+    platform::{route::Screen, storage::saved_work::WorkKind},
 };
 
 #[derive(Clone, Default)]
@@ -20,6 +31,17 @@ pub(super) struct Texts {
     lessons: Vec<Arc<Lesson>>,
     pub(super) puzzles: Rc<Vec<Arc<Lesson>>>,
     pub(super) has_failed: bool,
+    /// The teacher's own exercises, each with its name in *My work* and its assignment link.
+    exercises: Vec<(String, Arc<Lesson>, String)>,
+}
+
+/// Returns the title of a lecture's first slide.
+pub(in crate::screens) fn title_of(lecture: &Lecture, words: &Strings) -> Option<String> {
+    let contents = lecture.parts.iter().map(|part| &part.content);
+    let slides = contents.filter(|content| matches!(content, Content::Slide(_) | Content::Text(_)));
+    slides
+        .map(|slide| Texts::default().title(slide, words))
+        .find(|title| !title.trim().is_empty())
 }
 
 pub(super) fn in_language(texts: [&'static str; 2], words: &Strings) -> &'static str {
@@ -48,10 +70,42 @@ impl Texts {
     pub(super) fn lesson(&self, content: &Content) -> Option<&Arc<Lesson>> {
         match content {
             Content::Puzzle(name) => self.puzzles.iter().find(|level| level.name == *name),
+            Content::Own(..) => self.exercise(content).map(|(_, lesson, _)| lesson),
             _ => self
                 .lessons
                 .iter()
                 .find(|lesson| lesson_version(content) == Some((&lesson.name, lesson.edition()))),
+        }
+    }
+
+    fn exercise(&self, content: &Content) -> Option<&(String, Arc<Lesson>, String)> {
+        let item = item_of(content).filter(|item| item.kind == WorkKind::Draft)?;
+        self.exercises.iter().find(|(name, ..)| *name == item.name)
+    }
+
+    /// Returns a slide's text in the form in which a teacher writes it.
+    pub(super) fn slide_source(&self, content: &Content, words: &Strings) -> String {
+        match content {
+            Content::Slide(slide) => {
+                let [title, body, answer] =
+                    [slide.title, slide.body, slide.answer].map(|text| in_language(text, words));
+                format!(
+                    "{title}\n{body}{}{answer}",
+                    if answer.is_empty() { "" } else { "\n> " }
+                )
+            }
+            Content::Homework(name) => format!(
+                "\n{}",
+                screen_url(&Screen::Homework(name.clone())).unwrap_or_default()
+            ),
+            Content::Text(text) => text.clone(),
+            Content::Own(..) if own_item(content).is_none() => {
+                format!("\n{}", words.lecture.missing_help)
+            }
+            Content::Own(OwnPart::Assignment, _) => {
+                format!("\n{}", self.exercise(content).map_or("", |(.., link)| link))
+            }
+            _ => String::new(),
         }
     }
 
@@ -66,11 +120,46 @@ impl Texts {
             Content::Slide(slide) => in_language(slide.title, words).to_owned(),
             Content::Text(text) => text.lines().next().unwrap_or_default().to_owned(),
             Content::Playground => words.learn.playground.to_owned(),
+            Content::Own(part, _) => {
+                match (part, own_item(content).map(|item| item.describe(words).0)) {
+                    (_, None) => words.lecture.missing_part.to_owned(),
+                    (OwnPart::Demo, Some(title)) => format!("{} · {title}", words.lecture.demo),
+                    (OwnPart::Exercise, Some(title)) => title,
+                    (OwnPart::Assignment, Some(title)) => {
+                        format!("{} · {title}", words.teaching.homework)
+                    }
+                }
+            }
         })
     }
 }
 
+/// Returns a part's item, unless it is missing or is a draft with an error.
+fn own_item(content: &Content) -> Option<Item> {
+    let item = Item::load(item_of(content)?)?;
+    (item.work.kind != WorkKind::Draft || lesson::parse("lesson", &item.contents).is_ok())
+        .then_some(item)
+}
+
+async fn load_exercise(content: &Content) -> Option<(String, Arc<Lesson>, String)> {
+    let Item { work, contents, .. } =
+        own_item(content).filter(|item| item.work.kind == WorkKind::Draft)?;
+    let lesson = lesson::parse("lesson", &contents).ok()?;
+    let assignment = match lesson.puzzle() {
+        Some(_) => custom_assignment(&contents),
+        None => Assignment::Lesson(LessonSource::Own(contents), Rc::new(lesson.clone())),
+    };
+    let link = assignment_link(&assignment, None).await.unwrap_or_default();
+    Some((work.name, Arc::new(lesson), link))
+}
+
 async fn fetch_missing(texts: &RefCell<Texts>, lecture: &Lecture) -> Option<()> {
+    for part in &lecture.parts {
+        if texts.borrow().exercise(&part.content).is_none() {
+            let exercise = load_exercise(&part.content).await;
+            texts.borrow_mut().exercises.extend(exercise);
+        }
+    }
     if texts.borrow().puzzles.is_empty() {
         let puzzles = fetch_levels().await?;
         texts.borrow_mut().puzzles = puzzles;

@@ -285,7 +285,13 @@ impl LessonController {
 
     fn show_next_hint(&self) {
         let shown = self.current_lesson_and_step();
-        if shown.is_some_and(|(lesson, step)| self.hints() < lesson.steps[step].hints.len()) {
+        if let Some((_, step)) =
+            shown.filter(|(lesson, step)| self.hints() < lesson.steps[*step].hints.len())
+        {
+            let version = self.host.read(LessonVersion::of);
+            if let Some(answers) = version.as_ref().and_then(homework::load_answers) {
+                answers.record_hint(step, self.hints());
+            }
             self.state.borrow_mut().pending_focus = Some(Focus::NewestHint);
         }
         self.set_hints(self.hints() + 1);

@@ -6,16 +6,23 @@ use crate::{
 };
 use lesson::Lesson;
 use session::play::{LessonSource, Progress};
-use ui_base::platform::route::{Param, Route};
+use ui_base::platform::{
+    route::{Param, Route},
+    storage::saved_work::WorkKind,
+};
 
 /// Returns the student's answers if the lesson is homework. A teacher who has tried a built-in lesson's
 /// homework link can still present that lesson, but presenting does not unlock a student's homework.
 pub(in crate::screens) fn load_answers(version: &LessonVersion) -> Option<Answers> {
     Answers::load(version).filter(|_| {
         !presentation::is_on()
-            || matches!(version.source, LessonSource::Own(_))
+            || matches!(&version.source, LessonSource::Own(text) if !is_presenters_own(text))
             || Route::current().has(Param::Homework)
     })
+}
+
+fn is_presenters_own(text: &str) -> bool {
+    WorkKind::Draft.find(|draft| draft == text).is_some()
 }
 
 /// Locks the answer of every step whose result the student can have seen.

@@ -30,7 +30,7 @@ pub(super) fn render_question(props: &Props, question: &Question, reveals: bool)
     html! {
         <fieldset class="question">
             <legend>{ prose::render_prose((strings.text)(&question.text)) }</legend>
-            { for choices.map(|(index, answer)| render_choice(props, answer, index, right)) }
+            { for choices.zip('A'..).map(|((index, answer), letter)| render_choice(props, answer, index, letter, right)) }
             <p class="told" role="status" aria-live="off">
                 { announce::render_text_and_read_aloud(feedback) }
             </p>
@@ -61,7 +61,13 @@ pub(super) fn answer_feedback(props: &Props) -> Option<&'static str> {
 
 /// Renders one choice as a radio button. `right` is the index of the correct choice, once it has
 /// been revealed.
-fn render_choice(props: &Props, choice: &Choice, index: usize, right: Option<usize>) -> Html {
+fn render_choice(
+    props: &Props,
+    choice: &Choice,
+    index: usize,
+    letter: char,
+    right: Option<usize>,
+) -> Html {
     let strings = &props.words.lesson;
     let guessed = props.guess == Some(index);
     let right = right.map(|right| right == index);
@@ -71,7 +77,7 @@ fn render_choice(props: &Props, choice: &Choice, index: usize, right: Option<usi
         .is_some_and(|answers| answers.is_locked(props.seen.current_step));
     let name = format!("guess-{}", props.seen.current_step);
     html! {
-        <label key={index} class="choice" data-right={right.map(|yes| yes.to_string())}>
+        <label key={index} class="choice" data-letter={letter.to_string()} data-right={right.map(|yes| yes.to_string())}>
             <input type="radio" {name} checked={guessed} disabled={right.is_some() || is_locked}
                 onclick={props.on_click(LessonAction::ChooseAnswer(index))} />
             <span>{ prose::render_prose((strings.text)(&choice.text)) }</span>

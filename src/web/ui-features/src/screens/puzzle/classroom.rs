@@ -137,7 +137,7 @@ impl LevelScreen<'_> {
                     is_solved,
                 );
                 html! {
-                    <HomeworkBar words={self.words} host={StableHost(self.app.clone())} lesson={Rc::new((**self.game.lesson()).clone())} {puzzle}
+                    <HomeworkBar words={self.words} host={StableHost(self.app.clone())} lesson={Rc::new((**self.game.lesson()).clone())} {puzzle} puzzle_hints={record.hints}
                         on_discard={self.on_click(PuzzleAction::Reopen)} />
                 }
             }

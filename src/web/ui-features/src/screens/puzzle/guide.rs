@@ -6,7 +6,7 @@ use super::{
     classroom::Purpose,
     level::LevelScreen,
     level_label,
-    links::{CopyButton, assignment, custom_text, render_link, share_url},
+    links::{CopyButton, assignment, render_link, share_url},
     map::render_stars,
     position_in_chapter,
     state::{PuzzleAction, View},
@@ -67,7 +67,7 @@ impl LevelScreen<'_> {
                         <CopyButton words={self.words} label={strings.copy_level} text={share_url(&lesson.name, None)} />
                     }
                     if self.purpose == Purpose::Practice {
-                        <div class="player-tools"><AssignButton words={self.words} assignment={assignment(&lesson.name, custom_text(&lesson.name).as_deref())} /></div>
+                        <div class="player-tools"><AssignButton words={self.words} assignment={assignment(&lesson.name)} /></div>
                     }
                     { render_stars(self.state.record.stars(), self.words) }
                 </>

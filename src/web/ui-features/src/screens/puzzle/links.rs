@@ -4,7 +4,11 @@ use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
 use yew::prelude::*;
 
 pub(super) use crate::screens::navigation::render_link;
-use crate::{homework::Assignment, screens::open, share_url::public_url};
+use crate::{
+    homework::{Assignment, Secrecy},
+    screens::open,
+    share_url::public_url,
+};
 use lesson::puzzle::{LEVELS, Move, Puzzle};
 use ui_base::{
     components::Button,
@@ -33,7 +37,7 @@ pub(crate) fn render_link_from_lesson(app: &Host, strings: &Strings, lesson: &st
 }
 
 /// The name depends on the text, so that an edited puzzle does not inherit a board.
-fn custom_name(text: &str) -> String {
+pub(crate) fn custom_name(text: &str) -> String {
     format!(
         "custom-{:08x}",
         StateHash::new().bytes(text.as_bytes()).finish() >> 32
@@ -101,17 +105,31 @@ fn url_with_text(route: &Route, text: Option<&str>) -> String {
     public_url(route).unwrap_or_else(|| route.url()) + &fragment.unwrap_or_default()
 }
 
-pub(super) fn assignment(name: &str, custom_text: Option<&str>) -> Assignment {
-    Assignment::Link(url_with_text(
-        &Route::default()
-            .with(Param::Puzzle, name)
-            .with(Param::Assigned, "1"),
-        custom_text,
-    ))
+pub(super) fn assignment(name: &str) -> Assignment {
+    custom_text(name).map_or_else(
+        || Assignment::Puzzle(assignment_url(name, None), Secrecy::Public),
+        |text| custom_assignment(&text),
+    )
+}
+
+fn assignment_url(name: &str, text: Option<&str>) -> String {
+    let route = Route::default()
+        .with(Param::Puzzle, name)
+        .with(Param::Assigned, "1");
+    url_with_text(&route, text)
 }
 
 pub(crate) fn custom_assignment(text: &str) -> Assignment {
-    assignment(&custom_name(text), Some(text))
+    let stripped = lesson::without_solutions(text);
+    let secrecy = if stripped == text {
+        Secrecy::WithSolution
+    } else {
+        Secrecy::WithoutSolution
+    };
+    Assignment::Puzzle(
+        assignment_url(&custom_name(&stripped), Some(&stripped)),
+        secrecy,
+    )
 }
 
 #[derive(PartialEq, Properties)]

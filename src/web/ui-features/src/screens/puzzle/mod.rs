@@ -29,8 +29,10 @@ use lesson::{
     Lesson,
     puzzle::{Chapter, LEVELS, level_text},
 };
-pub(crate) use links::{CopyButton, custom_assignment, open_custom, render_link_from_lesson};
-pub(crate) use record::{export_progress, import_progress};
+pub(crate) use links::{
+    CopyButton, custom_assignment, custom_name, open_custom, render_link_from_lesson,
+};
+pub(crate) use record::{export_progress, import_progress, reset_progress};
 use session::play::puzzle::{Game, Variant};
 use ui_base::{assets, command::UiCommand, components::Button, go};
 use ui_host::{PanelProps, host::StableHost};

@@ -88,6 +88,21 @@ pub(crate) fn export_progress() -> String {
     lines.concat()
 }
 
+/// Clears the stars and boards of the built-in puzzles. A fix that the user wrote is kept.
+pub(crate) fn reset_progress() {
+    for level in LEVELS {
+        let code = Record::load(level.name).code;
+        Key::Puzzle(level.name).remove();
+        if code.is_some() {
+            Record {
+                code,
+                ..Record::default()
+            }
+            .save(level.name);
+        }
+    }
+}
+
 /// Merges a progress file. A board or a fix that this browser already has is kept.
 pub(crate) fn import_progress(file: &str) {
     for (name, text) in file

@@ -118,7 +118,7 @@ fn render_menu(props: &Props) -> Html {
         prefs.theme.opposite(),
     );
     let (strings, viewer_host, teaching_host) = (&words.menu, host.clone(), host.clone());
-    let is_workbench = props.mode == Mode::Workbench;
+    let (is_workbench, work_host) = (props.mode == Mode::Workbench, host.clone());
     let other_view = if is_workbench {
         words.learn.simple_view
     } else {
@@ -132,6 +132,9 @@ fn render_menu(props: &Props) -> Html {
             </MenuItem>
             if let Some(onclick) = props.on_switch.clone().filter(|_| !props.is_presenting) {
                 <MenuItem act="other-view" {onclick}>{ other_view }</MenuItem>
+            }
+            if props.on_switch.is_some() {
+                <MenuItem act="my-work" onclick={move |_| screens::open(&work_host, Screen::MyWork)}>{ words.my_work.title }</MenuItem>
             }
             <MenuItem act="database" onclick={move |_| snapshot_viewer::open_snapshot_viewer(&viewer_host, &JsValue::UNDEFINED)}>{ strings.database }</MenuItem>
             // Homework has no Share button, which offers this elsewhere.

@@ -1,4 +1,4 @@
-//! The playground's scene cards, and its Scenes menu, which also starts an empty cluster and returns to an earlier one.
+//! The playground's scene cards, and its Scenes menu, which also starts an empty cluster.
 
 use yew::prelude::*;
 
@@ -8,7 +8,11 @@ use ui_base::{
     drawing::icon::{Glyph, icon},
     platform::route::{Mode, Param, Route, Screen, history},
 };
-use ui_features::{guide::Top, screens::thumbnail::Thumbnail, tab::Tab};
+use ui_features::{
+    guide::Top,
+    screens::{self, thumbnail::Thumbnail},
+    tab::Tab,
+};
 use ui_host::{
     PanelProps,
     host::{Host, initial_session},
@@ -87,10 +91,8 @@ pub(super) fn render_scenes_menu(pane: &PanelProps, narration: Html) -> Html {
         html! { <MenuItem target={Target::Route(route.to_string())} onclick={history::link_handler(open)}>{ (strings.scene)(scene)[0] }</MenuItem> }
     };
     let empty = |members| html! { <MenuItem onclick={reset(Some(members))}>{ (strings.empty_cluster)(members) }</MenuItem> };
-    let earlier = |(key, members, revision): (String, usize, u64)| {
-        let onclick = switch_handler(host, move |host| host.return_to_cluster(&key));
-        html! { <MenuItem {onclick}>{ (strings.earlier_cluster)(members, revision) }</MenuItem> }
-    };
+    let work_host = host.clone();
+    let open_work = move |_| screens::open(&work_host, Screen::MyWork);
     let label = html! {
         <>
             <Button variant={Variant::Quiet} size={Size::Small} act="scenes" target={Target::Menu(MENU_ID)}>{ strings.menu }{ icon(Glyph::Down) }</Button>
@@ -99,7 +101,7 @@ pub(super) fn render_scenes_menu(pane: &PanelProps, narration: Html) -> Html {
                     { for Scene::ALL.map(scene) }
                     <hr />
                     { for CLUSTER_SIZES.map(empty) }
-                    { for host.earlier_clusters().into_iter().map(earlier) }
+                    <MenuItem onclick={open_work}>{ strings.earlier_clusters }</MenuItem>
                 }
             </Menu>
         </>

@@ -1,0 +1,139 @@
+//! The grade book that the app and the CLI share: one row per student, and one score per assignment.
+//!
+//! The caller replays each submission, and makes an [`Entry`] of those that are intact. The table
+//! depends only on the set of entries, not on their order or on the names of their files.
+
+mod csv;
+mod entry;
+#[cfg(test)]
+mod tests;
+
+pub use csv::{format_time, quote};
+pub use entry::{Assignment, Count, Entry, sheet_title};
+
+use std::cmp::Reverse;
+
+use units::Arrange;
+
+/// A student's result in one assignment.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Cell {
+    /// The submission that counts: the one with the most points.
+    pub best: Entry,
+    /// The number of different submissions.
+    pub attempts: usize,
+    /// The most hints that any of them reports.
+    pub hints: Option<usize>,
+    /// The other students who handed in the same attempt. It does not change anyone's score.
+    pub shared_with: Vec<String>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Student {
+    pub name: String,
+    /// One for each assignment. `None` if the student handed in nothing that counts.
+    pub cells: Vec<Option<Cell>>,
+}
+
+impl Student {
+    pub fn points(&self) -> usize {
+        let cells = self.cells.iter().flatten();
+        cells.map(|cell| cell.best.points).sum()
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct GradeBook {
+    /// Sorted by English title.
+    pub assignments: Vec<Assignment>,
+    /// Sorted by the code points of [`student_key`].
+    pub students: Vec<Student>,
+}
+
+/// Returns the form of a name that identifies a student. It ignores case and spaces.
+pub fn student_key(name: &str) -> String {
+    name.to_lowercase().split_whitespace().collect()
+}
+
+impl GradeBook {
+    pub fn new(entries: Vec<Entry>) -> Self {
+        let mut assignments: Vec<Assignment> = Vec::new();
+        for entry in &entries {
+            if !assignments.contains(&entry.assignment) {
+                assignments.push(entry.assignment.clone());
+            }
+        }
+        assignments.arrange_by(|a, b| (&a.title.en, a.id).cmp(&(&b.title.en, b.id)));
+        let mut keyed: Vec<(String, Entry)> = entries
+            .into_iter()
+            .map(|entry| (student_key(&entry.student), entry))
+            .collect();
+        keyed.arrange_by(|(a_key, a), (b_key, b)| (a_key, rank(a)).cmp(&(b_key, rank(b))));
+        let mut by_attempt: Vec<&(String, Entry)> = keyed
+            .iter()
+            .filter(|(_, entry)| entry.attempt_id.is_some())
+            .collect();
+        by_attempt.arrange_by_key(|(_, entry)| entry.attempt_id);
+        let student = |own: &[(String, Entry)]| Student {
+            name: own[0].1.student.clone(),
+            cells: assignments
+                .iter()
+                .map(|assignment| cell(own, assignment.id, &by_attempt))
+                .collect(),
+        };
+        let students = keyed.chunk_by(|a, b| a.0 == b.0).map(student).collect();
+        Self {
+            assignments,
+            students,
+        }
+    }
+
+    /// Returns the points that all assignments together are worth.
+    pub fn possible_points(&self) -> usize {
+        self.assignments.iter().map(|column| column.points).sum()
+    }
+
+    /// Returns an assignment's title. Different versions with the same title get a short hash.
+    pub fn title(&self, assignment: &Assignment, is_chinese: bool) -> String {
+        let title = |assignment: &Assignment| match is_chinese {
+            true => assignment.title.zh.clone(),
+            false => assignment.title.en.clone(),
+        };
+        let others = self.assignments.iter().filter(|other| *other != assignment);
+        match others.map(title).any(|other| other == title(assignment)) {
+            true => format!("{} #{:04x}", title(assignment), assignment.id >> 48),
+            false => title(assignment),
+        }
+    }
+}
+
+/// Orders a student's submissions, best first. The last fields only break ties.
+fn rank(entry: &Entry) -> impl Ord {
+    (
+        Reverse((entry.points, entry.steps.done)),
+        entry.handed_in,
+        entry.fingerprint,
+    )
+}
+
+/// `own` has one student's entries, best first. `by_attempt` has everyone's, sorted by attempt ID.
+fn cell(own: &[(String, Entry)], assignment: u64, by_attempt: &[&(String, Entry)]) -> Option<Cell> {
+    let own = || own.iter().filter(|(_, it)| it.assignment.id == assignment);
+    let (key, best) = own().next()?;
+    let mut fingerprints: Vec<u64> = own().map(|(_, entry)| entry.fingerprint).collect();
+    fingerprints.arrange();
+    fingerprints.dedup();
+    let first = by_attempt.partition_point(|(_, other)| other.attempt_id < best.attempt_id);
+    let mut others: Vec<_> = by_attempt[first..]
+        .iter()
+        .take_while(|(_, other)| other.attempt_id == best.attempt_id)
+        .filter(|(other_key, _)| other_key != key)
+        .collect();
+    others.dedup_by(|a, b| a.0 == b.0);
+    Some(Cell {
+        best: best.clone(),
+        attempts: fingerprints.len(),
+        hints: own().filter_map(|(_, entry)| entry.hints).max(),
+        shared_with: others.iter().map(|(_, it)| it.student.clone()).collect(),
+    })
+}

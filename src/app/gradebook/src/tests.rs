@@ -1,0 +1,91 @@
+use super::*;
+use lesson::Text;
+use units::Rng;
+
+fn entry(student: &str, title: &str, points: usize, fingerprint: u64) -> Entry {
+    let count = |done, total| Count { done, total };
+    Entry {
+        student: student.to_owned(),
+        assignment: Assignment {
+            id: title.len() as u64,
+            title: Text {
+                en: title.to_owned(),
+                zh: title.to_owned(),
+            },
+            points: 4,
+        },
+        points,
+        tasks: Count::default(),
+        answers: count(points, 4),
+        steps: Count::default(),
+        hints: None,
+        handed_in: None,
+        attempt_id: None,
+        fingerprint,
+    }
+}
+
+fn class() -> Vec<Entry> {
+    let attempt = |entry| Entry {
+        attempt_id: Some(7),
+        ..entry
+    };
+    vec![
+        Entry {
+            hints: Some(2),
+            ..entry("王 小明", "Leases", 1, 1)
+        },
+        Entry {
+            handed_in: Some(1_798_814_700),
+            ..entry("王小明", "Leases", 4, 2)
+        },
+        entry("王小明", "Leases", 1, 1),
+        attempt(entry("=Ada", "Keys", 0, 3)),
+        attempt(entry("Bob", "Keys", 3, 4)),
+        entry("Bob", "Leases", 2, 5),
+    ]
+}
+
+#[test]
+fn csv_has_one_row_per_student_with_the_best_submission() {
+    let csv = GradeBook::new(class()).to_csv(false);
+    assert_eq!(
+        csv.split("\r\n").collect::<Vec<_>>(),
+        [
+            "\u{feff}\"Name\",\"Keys (out of 4)\",\"Leases (out of 4)\",\"Total (out of 8)\",\
+             \"Keys: right answers\",\"Keys: submissions\",\"Keys: same attempt as\",\
+             \"Leases: right answers\",\"Leases: submissions\",\"Leases: hints\",\"Leases: handed in (UTC)\"",
+            r#""'=Ada",0,,0,0,1,"Bob",,,,"#,
+            r#""Bob",3,2,5,3,1,"'=Ada",2,1,,"#,
+            r#""王小明",,4,4,,,,4,2,2,2027-01-01 14:45"#,
+            "",
+        ]
+    );
+}
+
+#[test]
+fn order_of_the_files_and_copies_change_nothing() {
+    let (mut rng, expected) = (Rng::new(1), GradeBook::new(class()));
+    for _ in 0..200 {
+        let mut entries = class();
+        entries.push(entries[rng.below(6) as usize].clone());
+        for index in 1..entries.len() {
+            entries.swap(index, rng.below(index as u64 + 1) as usize);
+        }
+        assert_eq!(GradeBook::new(entries), expected);
+    }
+}
+
+#[test]
+fn text_is_quoted_and_formulas_are_escaped() {
+    for (text, cell) in [
+        ("Ada", "\"Ada\""),
+        ("a \"b\",\nc", "\"a \"\"b\"\",\nc\""),
+        ("=HYPERLINK(\"x\")", "\"'=HYPERLINK(\"\"x\"\")\""),
+        ("@x", "\"'@x\""),
+        (" =1", "\"' =1\""),
+        ("＝1", "\"'＝1\""),
+    ] {
+        assert_eq!(quote(text), cell);
+    }
+}

@@ -1,0 +1,105 @@
+//! The parts of a lecture that come from *My work*. The lecture has only their names, so an edited exercise
+//! is presented as it is now. A copied link carries the items in its fragment.
+
+use serde_json::Value;
+use wasm_bindgen_futures::spawn_local;
+
+use crate::{
+    presentation,
+    screens::{my_work::archive::Item, navigation::words},
+    share,
+    share_url::public_url,
+};
+use lesson::lecture::{Content, Lecture, LectureError, OwnPart};
+use ui_base::platform::{
+    route::{Param, Route},
+    storage::saved_work::{SavedWork, WorkKind},
+};
+use ui_host::host::Host;
+
+const FRAGMENT_PREFIX: &str = "#parts-";
+
+/// Returns the item that a part refers to, if it is of such a kind.
+pub(super) fn item_of(content: &Content) -> Option<SavedWork> {
+    let Content::Own(part, name) = content else {
+        return None;
+    };
+    let kind = match part {
+        OwnPart::Demo => WorkKind::Cluster,
+        OwnPart::Exercise | OwnPart::Assignment => WorkKind::Draft,
+    };
+    let name = name.clone();
+    Some(SavedWork { kind, name })
+}
+
+/// Returns a lecture's text after its items were stored under other names. `moved` has the old and the new.
+pub(in crate::screens) fn with_moved_items(text: &str, moved: &[(SavedWork, SavedWork)]) -> String {
+    let Ok(mut lecture) = Lecture::parse(text) else {
+        return text.to_owned();
+    };
+    for part in &mut lecture.parts {
+        let item = item_of(&part.content);
+        if let Some((_, to)) = moved.iter().find(|(from, _)| Some(from) == item.as_ref())
+            && let Content::Own(_, name) = &mut part.content
+        {
+            name.clone_from(&to.name);
+        }
+    }
+    lecture.to_string()
+}
+
+/// Returns the link that presents a lecture in any browser, or `None` if it would be too long.
+pub(super) async fn link(route: Route, lecture: &Lecture) -> Option<String> {
+    let url = public_url(&route).unwrap_or_else(|| route.url());
+    let items = lecture
+        .parts
+        .iter()
+        .filter_map(|part| Item::load(item_of(&part.content)?));
+    let items: Vec<Value> = items.map(|item| item.to_json()).collect();
+    if items.is_empty() {
+        return Some(url);
+    }
+    let packed = share::encode_fragment(Value::from(items).to_string().as_bytes()).await?;
+    Some(format!("{url}{FRAGMENT_PREFIX}{packed}"))
+}
+
+/// If the URL carries a lecture's items, adds them and the lecture to *My work*, and then opens the URL
+/// again without them. Returns whether it does.
+pub(in crate::screens) fn import_from_url(host: &Host) -> bool {
+    let route = Route::current();
+    let fragment = route.fragment().unwrap_or_default();
+    let (Some(packed), Some(text)) = (
+        fragment.strip_prefix(FRAGMENT_PREFIX),
+        route.get(Param::Lecture),
+    ) else {
+        return false;
+    };
+    let (host, packed, opening) = (host.clone(), packed.to_owned(), host.begin_opening());
+    spawn_local(async move {
+        let json = share::decode_fragment(&packed)
+            .await
+            .and_then(|json| serde_json::from_str(&json).ok());
+        if !host.is_current_opening(opening) {
+            return;
+        }
+        let Some(items) = json.as_ref().and_then(Item::all_from_json) else {
+            host.set_page(Some(ui_base::platform::route::Screen::Plan(String::new())));
+            return host
+                .set_screen_error(Some(words().language.localize(&LectureError::Incomplete)));
+        };
+        let moved: Vec<_> = items
+            .iter()
+            .map(|item| (item.work.clone(), item.store().0))
+            .collect();
+        let text = with_moved_items(&text, &moved);
+        if Lecture::parse(&text).is_ok() {
+            WorkKind::Lecture.add("", &text);
+        }
+        presentation::navigate(
+            &host,
+            &route.without_fragment().with(Param::Lecture, &text),
+            false,
+        );
+    });
+    true
+}

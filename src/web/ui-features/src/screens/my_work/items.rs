@@ -1,0 +1,93 @@
+//! How each kind of saved item is described and opened.
+
+use super::archive::Item;
+use crate::{
+    screens::{editor, files, lecture, navigation},
+    tab::Tab,
+};
+use lesson::lecture::Lecture;
+use session::{Action, script::Recording};
+use ui_base::{
+    drawing::prose::strip_markup,
+    i18n::Strings,
+    platform::{route::Screen, storage::saved_work::WorkKind},
+};
+use ui_host::host::{Host, links};
+
+fn last_command(recording: &Recording) -> Option<String> {
+    let inputs = &recording.branches.last()?.inputs;
+    inputs.iter().rev().find_map(|input| match &input.action {
+        Action::Submit { line, .. } => line.lines().next().map(str::to_owned),
+        _ => None,
+    })
+}
+
+/// A draft with an error still has a title line.
+fn draft_title(text: &str, words: &Strings) -> Option<String> {
+    match lesson::parse("lesson", text) {
+        Ok(lesson) => Some(strip_markup((words.lesson.text)(&lesson.title))),
+        Err(_) => text
+            .lines()
+            .find_map(|line| Some(line.strip_prefix("title ")?.to_owned())),
+    }
+}
+
+impl Item {
+    /// Returns the title and a summary.
+    pub(in crate::screens) fn describe(&self, words: &Strings) -> (String, String) {
+        let (strings, text) = (&words.my_work, &self.contents);
+        let lines = || (strings.lines)(text.lines().count());
+        let (title, summary) = match self.work.kind {
+            WorkKind::Draft => (draft_title(text, words), lines()),
+            WorkKind::Program => (Some(self.work.name.clone()), lines()),
+            WorkKind::Lecture => Lecture::parse(text).map_or_else(
+                |_| Default::default(),
+                |it| {
+                    (
+                        lecture::title_of(&it, words),
+                        (strings.lecture)(it.parts.len(), it.minutes()),
+                    )
+                },
+            ),
+            WorkKind::Cluster => Recording::parse(text).map_or_else(
+                |_| Default::default(),
+                |it| {
+                    let title = (strings.cluster)(it.config.members.len(), it.command_count());
+                    (Some(title), last_command(&it).unwrap_or_default())
+                },
+            ),
+        };
+        let own = Some(self.details.title.clone()).filter(|title| !title.is_empty());
+        (
+            own.or(title).unwrap_or_else(|| strings.untitled.to_owned()),
+            summary,
+        )
+    }
+
+    pub(super) fn open(&self, host: &Host) {
+        let text = self.contents.clone();
+        match self.work.kind {
+            WorkKind::Draft => editor::open_with(host, &text, false),
+            WorkKind::Lecture => navigation::open(host, Screen::Plan(text)),
+            WorkKind::Program => {
+                // A file name has no spaces, so this only removes the number of a second version.
+                let name = self.work.name.split(' ').next().unwrap_or_default();
+                Tab::Playground.select(host);
+                files::open_go_program(host, name, text);
+            }
+            WorkKind::Cluster => {
+                let host = host.clone();
+                wasm_bindgen_futures::spawn_local(async move {
+                    let Some(session) = links::replay_in_background(&host, &text).await else {
+                        return host.set_screen_error(Some(
+                            navigation::words().my_work.cannot_open.to_owned(),
+                        ));
+                    };
+                    Tab::Playground.select(&host);
+                    host.open_prepared_cluster(session);
+                    Tab::Playground.select(&host);
+                });
+            }
+        }
+    }
+}
