@@ -171,27 +171,17 @@ fn render_export_buttons(rows: &Rc<Rows>, words: &'static Strings) -> Html {
     }
 }
 
-fn render_remove_all(
-    rows: &UseReducerDispatcher<Rows>,
-    is_confirming: &UseStateHandle<bool>,
-    words: &Strings,
-) -> Html {
-    let onclick = {
-        let (rows, is_confirming) = (rows.clone(), is_confirming.clone());
-        move |_| {
-            if *is_confirming {
-                rows.dispatch(RowsAction::RemoveAll);
-            }
-            is_confirming.set(!*is_confirming);
-        }
+fn render_remove_all(rows: &UseReducerDispatcher<Rows>, is_confirming: &UseStateHandle<bool>, words: &Strings) -> Html {
+    let (toggled, confirmed, rows) = (is_confirming.clone(), is_confirming.setter(), rows.clone());
+    let remove = move |_| {
+        rows.dispatch(RowsAction::RemoveAll);
+        confirmed.set(false);
     };
-    let cancel = is_confirming.setter();
     html! {
-        <span onmouseleave={move |_| cancel.set(false)}>
-            <Button variant={Variant::Quiet} {onclick}>
-                { if **is_confirming { words.teaching.confirm_remove_all } else { words.teaching.remove_all } }
-            </Button>
-        </span>
+        <>
+            <Button variant={Variant::Quiet} is_expanded={**is_confirming} onclick={move |_| toggled.set(!*toggled)}>{ words.teaching.remove_all }</Button>
+            if **is_confirming { <Button onclick={remove}>{ words.teaching.confirm_remove_all }</Button> }
+        </>
     }
 }
 

@@ -48,9 +48,8 @@ impl Host {
         }
     }
 
-    /// A partial module may lack the code for resting.
     fn can_rest(&self) -> bool {
-        if browser::is_partly_loaded() || !self.is_playground_shown() {
+        if !self.is_playground_shown() {
             return false;
         }
         let clock = self.clock();

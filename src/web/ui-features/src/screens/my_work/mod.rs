@@ -241,6 +241,8 @@ impl View<'_> {
         let onblur = close.reform(drop);
         let onkeydown = move |event: KeyboardEvent| {
             if matches!(event.key().as_str(), "Enter" | "Escape") && !event.is_composing() {
+                // Enter would go on to press the button that gets the focus.
+                event.prevent_default();
                 close.emit(());
             }
         };

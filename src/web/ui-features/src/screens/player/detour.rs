@@ -22,6 +22,10 @@ use ui_base::{
     i18n::Strings,
     platform::announce::Announcement,
 };
+use units::Micros;
+
+/// Long enough for two presses of *Skip 5 s*.
+const RECENT_ELECTION: Micros = Micros::from_secs(12);
 
 /// Returns the note about the reader's commands, and its `data-kind` for the CSS.
 pub fn detour_note(
@@ -42,19 +46,33 @@ pub fn detour_note(
     })
 }
 
+/// Explains why the leases have just gained time. A projector has no room for the store's caption.
+fn describe_restarted_leases(props: &Props) -> Option<String> {
+    let (host, leases) = (&props.host.0, props.host.0.read(Session::leases));
+    let is_recent = host.now().since(leases.promoted_at?) < RECENT_ELECTION;
+    let cluster = (is_recent && !leases.leases.is_empty()).then(|| host.cluster())?;
+    Some((props.words.store.leases_restarted)(&cluster.members.get(cluster.leader?)?.name))
+}
+
 pub(super) fn render_note(props: &Props) -> Html {
     let (strings, progress) = (&props.words.player, &props.seen);
     if props.is_presenting && progress.improvisation.is_some() {
         let (words, host) = (props.words, &props.host.0);
         let reconnection =
             render_reconnect_button(host, words).filter(|_| host.read(Session::health).quorum);
+        let restart = describe_restarted_leases(props);
         return guide::render_note(
             "what-if",
             "detour",
             html! {
                 <>
                     <b>{ words.lecture.what_if }</b>{ " " }
-                    if let Some((member, button)) = reconnection { { (words.learn.endpoint_down)(&member) }{ " " }{ button } } else { { words.lecture.what_if_help } }
+                    if let Some(text) = &restart { { text }{ " " } }
+                    if let Some((member, button)) = reconnection {
+                        { (words.learn.endpoint_down)(&member) }{ " " }{ button }
+                    } else if restart.is_none() {
+                        { words.lecture.what_if_help }
+                    }
                 </>
             },
         );
