@@ -12,14 +12,14 @@
  */
 
 /** The limit for each starter in kB, together with the page, its styles and its scripts. @type {Record<string, number>} */
-export const BUDGETS = { start: 640, lesson: 770, puzzle: 640, workbench: 730, link: 810, embed: 560 };
+export const BUDGETS = { start: 640, playground: 730, lesson: 770, puzzle: 640, workbench: 730, link: 810, embed: 560 };
 
 const CORE_LESSONS = ["keys", "revisions", "leases", "watches", "transactions", "locks", "elections", "partitions"].map(
   (name) => `core-${name}`,
 );
 const LINKED_LESSONS = ["basics", "revisions", "txn", "leases", "watch", "quorum", "election", "partition"];
 /** These start on the lesson starter, and then wait for the common module. */
-const COMMON_LESSONS = ["core-go", "core-redis"];
+const COMMON_LESSONS = ["core-go", "core-redis", "use-cases", "discovery", "config", "lock", "leader", "queue"];
 export const LESSONS = [...CORE_LESSONS, ...LINKED_LESSONS, ...COMMON_LESSONS];
 /** The empty name is the map of the levels. */
 export const PUZZLES = ["", "one-more-revision"];
@@ -55,6 +55,7 @@ const SHORT_SESSION = etcdctl(
   "put color blue",
   "put owner me --lease=$LEASE",
 );
+const FIRST_MINUTE = [...SHORT_SESSION, ...etcdctl("get color -w json", "member list -w table", "del color")];
 const FAULTS = [
   "sim kill infra1",
   "sleep 3",
@@ -90,7 +91,7 @@ const API_PUT = ["probe etcdctl put hello world", "wait 3000", "exec etcdctl get
  * passes only on a fast device, and any four devices in a row include one.
  */
 const LATE_PUT = ["wait 70000", `$ ${SIMPLE[0]}`];
-const WORKBENCH = "?mode=workbench";
+const [PLAYGROUND, WORKBENCH] = ["?mode=playground", "?mode=workbench"];
 
 /** The common module also has everything that the starters have. @type {Record<string, Scenario[]>} */
 export const SCENARIOS = {
@@ -125,6 +126,18 @@ export const SCENARIOS = {
       devices: 1,
     })),
     ...COMMON_LESSONS.map((name) => ({ query: `?lesson=${name}`, steps: ["wait 1000", "press", "look"] })),
+    // The playground's first minute, so that it waits for code at most once.
+    ...[1, 2, 3].map((scene) => ({
+      query: PLAYGROUND,
+      steps: [
+        `click .scenes .card:nth-child(${scene})`,
+        "click [data-testid=rev-2-0]",
+        "look",
+        ...each("$", SHORT_SESSION),
+        "click [data-act=undo]",
+        "wait 3000",
+      ],
+    })),
     {
       query: "?lesson=leases",
       steps: [
@@ -135,7 +148,7 @@ export const SCENARIOS = {
       ],
     },
     { query: "?mode=learn&lesson=partition&goto=3", inIframe: true, steps: ["press"] },
-    ...["?mode=playground", WORKBENCH].map((query) => ({
+    ...[PLAYGROUND, WORKBENCH].map((query) => ({
       query,
       steps: [...each("$", [...ORDINARY, ...FAULTS, ...FURTHER]), ...WATCH, "key ^c", "key ArrowUp", "link"],
     })),
@@ -155,8 +168,14 @@ export const SCENARIOS = {
     { steps: ["wait 200", ...API_PUT] },
     ...[20, 40, 100].map((ms) => ({ steps: [`wait ${ms}`, API_PUT[0], "wait 1000"] })),
     { steps: [...each("$", SIMPLE), "look"] },
-    { query: "?lang=en&theme=dark&mode=playground", steps: [...each("$", SIMPLE), "look"] },
-    { query: "?mode=playground", steps: LATE_PUT, devices: 4 },
+  ],
+  playground: [
+    { query: `${PLAYGROUND}&lang=en&theme=dark`, steps: [...each("$", [...SIMPLE, ...FIRST_MINUTE]), "look"] },
+    { query: PLAYGROUND, steps: LATE_PUT, devices: 4 },
+    ...[0, 40, 200].map((ms) => ({
+      query: PLAYGROUND,
+      steps: [`wait ${ms}`, ...each("probe", [SIMPLE[0], ...FIRST_MINUTE]), "wait 3000"],
+    })),
   ],
   lesson: [
     ...[...CORE_LESSONS, ...LINKED_LESSONS].map((name) => ({
@@ -188,7 +207,7 @@ export const SCENARIOS = {
       query: `${WORKBENCH}&lang=en&theme=dark`,
       steps: ["wait 3000", "look", "click .first-line", "wait 6000", ...each("$", SIMPLE), "look"],
     },
-    { query: WORKBENCH, steps: ["$ ", "$ put a 1", "$ get a"], devices: 4 },
+    { query: WORKBENCH, steps: ["$ ", "$ put a 1", "$ get a", ...each("$", SHORT_SESSION)], devices: 4 },
     { query: WORKBENCH, steps: LATE_PUT, devices: 4 },
   ],
   link: [
@@ -205,6 +224,7 @@ export const SCENARIOS = {
       latency,
       steps: ["state", "wait 3000", "state"],
     })),
+    { link: each("exec", SHORT_SESSION), steps: ["state", "wait 200", ...API_PUT], devices: 4 },
     { query: "?run=etcdctl+put+a+1%0Aetcdctl+get+a", steps: ["wait 2000"] },
     // This takes several frames to replay, as even a short link does on a slow device.
     { link: each("exec", [...SHORT_SESSION, "sleep 60"]), steps: ["wait 3000", "state"], devices: 3 },
@@ -213,7 +233,7 @@ export const SCENARIOS = {
     {
       query: "?view=store&lang=en&theme=light&at=1",
       inIframe: true,
-      steps: ["view store", ...each("block", SIMPLE), "look"],
+      steps: ["view store", ...each("block", [...SIMPLE, "etcdctl get greeting --print-value-only"]), "look"],
       devices: 4,
     },
     {

@@ -3,15 +3,13 @@
 //
 //   node tests/browser/load.mjs [--baseline DIR] [--dist DIR] [--runs N] [--only REGEX]
 
-import { existsSync, readFileSync } from "node:fs";
-import { createServer } from "node:http";
+import { existsSync } from "node:fs";
 import { cpus, loadavg } from "node:os";
-import { extname, join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
+import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { gzipSync } from "node:zlib";
 
-import { ROOT, launch } from "./browser.mjs";
+import { ROOT } from "./browser.mjs";
+import { serveSlowly, slowDown, withPage } from "./slow-phone.mjs";
 
 const { values: options } = parseArgs({
   options: {
@@ -21,44 +19,7 @@ const { values: options } = parseArgs({
     only: { type: "string", default: "" },
   },
 });
-const TYPES = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css", ".wasm": "application/wasm" };
-const [BYTES_PER_MS, LATENCY_MS, CHUNK_BYTES, CPU_SLOWDOWN] = [200, 150, 4000, 4];
-const POST = `<!doctype html><script async src="etcd-scope.js"></script>${[
-  "put hello world",
-  "get hello --print-value-only",
-]
-  .map((command) => `<etcd-scope view="store"><pre><code>etcdctl ${command}</code></pre></etcd-scope>`)
-  .join("")}`;
 const median = (numbers) => numbers.toSorted((a, b) => a - b)[numbers.length >> 1];
-
-/** Serves a directory gzipped. The server limits the speed, so that iframes and workers share one line. */
-async function serveSlowly(directory) {
-  const files = new Map([["post.html", gzipSync(POST)]]);
-  const site = { directory, isSlow: false };
-  let busyUntil = 0;
-  const server = createServer(async (request, response) => {
-    const name = new URL(request.url, "http://localhost").pathname.slice(1) || "index.html";
-    if (!files.has(name) && existsSync(join(directory, name)))
-      files.set(name, gzipSync(readFileSync(join(directory, name))));
-    const body = files.get(name);
-    if (!body) return response.writeHead(404).end();
-    if (site.isSlow) await sleep(LATENCY_MS);
-    response.writeHead(200, {
-      "content-type": TYPES[extname(name)] ?? "text/plain",
-      "content-encoding": "gzip",
-      "cache-control": "max-age=600",
-    });
-    for (let at = 0; at < body.length && !response.destroyed; at += CHUNK_BYTES) {
-      const chunk = body.subarray(at, at + CHUNK_BYTES);
-      if (site.isSlow)
-        await sleep((busyUntil = Math.max(busyUntil, Date.now() - 10) + chunk.length / BYTES_PER_MS) - Date.now());
-      response.write(chunk);
-    }
-    response.end();
-  });
-  await new Promise((resolve) => server.listen(0, "127.0.0.1", resolve).unref());
-  return Object.assign(site, { url: `http://127.0.0.1:${server.address().port}/` });
-}
 
 /** Runs in the page. Presses `button` whenever it is idle, until `count` visible elements match. */
 async function waitInPage({ selector, count = 1, button }) {
@@ -107,7 +68,7 @@ const ENTRIES = {
   "start page, API": { stages: [see(".tour h1"), exec(PUT), exec(GET)] },
   tour: { stages: [see(".tour h1"), press(".tour"), press(".tour")] },
   lesson: { query: "?lesson=leases", stages: [see(".player h1"), press(".player"), press(".player")] },
-  "lesson without a starter": { query: "?lesson=lock", stages: [see(".player h1"), press(".player")] },
+  "lesson without a starter": { query: "?lesson=backup", stages: [see(".player h1"), press(".player")] },
   "share link": {
     link: [PUT, "etcdctl lease grant 600", "etcdctl put b 1 --lease=$LEASE"],
     stages: [see(".app"), see("[data-testid=rev-3-0]"), type(GET, true)],
@@ -126,14 +87,6 @@ const ENTRIES = {
   "second visit, API": { isCached: true, stages: [see(".tour h1"), exec(PUT), exec(GET)] },
 };
 
-/** Runs `task` with a page of a new browser. */
-async function withPage(task) {
-  const browser = await launch();
-  const context = await browser.newContext({ viewport: { width: 1366, height: 650 }, locale: "en-US" });
-  context.setDefaultTimeout(120_000);
-  return task(await context.newPage()).finally(() => browser.close());
-}
-
 const createLink = (site, lines) =>
   withPage(async (page) => {
     await page.goto(site.url);
@@ -150,9 +103,7 @@ const measure = (site, { query = "", stages, isCached }, isSlow) =>
       await page.close();
       page = await page.context().newPage();
     }
-    if (isSlow)
-      await (await page.context().newCDPSession(page)).send("Emulation.setCPUThrottlingRate", { rate: CPU_SLOWDOWN });
-    site.isSlow = isSlow;
+    if (isSlow) await slowDown(page, site);
     const [start, times] = [Date.now(), []];
     await page.goto(site.url + query, { waitUntil: "commit" });
     for (const stage of stages) times.push(await stage(page).then(() => Date.now() - start));

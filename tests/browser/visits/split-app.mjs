@@ -29,15 +29,6 @@ function controlLoading(starter) {
   window.fetch = (url) => (url.includes("patch") ? gates.shift().then(() => fetch(url)) : fetch(url));
 }
 
-/** Runs in the page. Hides the complete module's arrival, after which an idle playground draws fewer frames.
-    The two apps would otherwise start their commands at different simulated times. */
-function keepFullFrameRate() {
-  const { getAttribute } = Element.prototype;
-  Element.prototype.getAttribute = function (name) {
-    return name === "data-partial" ? "" : getAttribute.call(this, name);
-  };
-}
-
 async function compare(browser, cases) {
   assertReplayTest();
   const host = await serveFaulty();
@@ -48,7 +39,7 @@ async function compare(browser, cases) {
       const [whole, split] = await Promise.all(
         ["", random.one(Object.keys(BUDGETS))].map(async (starter) => {
           const app = await openApp(browser, host.url + query, DEVICE, {
-            prepare: `(${installTraps})(${trapAt}); (${controlLoading})("${starter}"); (${keepFullFrameRate})()`,
+            prepare: `(${installTraps})(${trapAt}); (${controlLoading})("${starter}")`,
           });
           return app.call("tests/browser/split-play.browser.mjs", play, arrivesAt, commands).finally(app.close);
         }),

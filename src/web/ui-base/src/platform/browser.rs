@@ -500,3 +500,11 @@ pub fn is_in_chat_app() -> bool {
         .into_iter()
         .any(|name| agent.contains(name))
 }
+
+/// Whether this is an iframe that the user has scrolled out of view. `boot.js` keeps track of that. A post
+/// copies the picture of an iframe with `data-in-block`, and a partial module may lack the code for resting.
+pub fn is_off_screen() -> bool {
+    root_attribute("data-off-screen").is_some()
+        && root_attribute("data-in-block").is_none()
+        && !is_partly_loaded()
+}

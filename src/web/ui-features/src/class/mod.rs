@@ -171,7 +171,11 @@ fn render_export_buttons(rows: &Rc<Rows>, words: &'static Strings) -> Html {
     }
 }
 
-fn render_remove_all(rows: &UseReducerDispatcher<Rows>, is_confirming: &UseStateHandle<bool>, words: &Strings) -> Html {
+fn render_remove_all(
+    rows: &UseReducerDispatcher<Rows>,
+    is_confirming: &UseStateHandle<bool>,
+    words: &Strings,
+) -> Html {
     let (toggled, confirmed, rows) = (is_confirming.clone(), is_confirming.setter(), rows.clone());
     let remove = move |_| {
         rows.dispatch(RowsAction::RemoveAll);

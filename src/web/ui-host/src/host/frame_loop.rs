@@ -94,13 +94,14 @@ impl Host {
             }
             self.request_frame();
         }
+        let is_unseen = self.inner.driver.has_rested.get() && browser::is_off_screen();
         let wall = self.take_elapsed_wall_time(wall_ms);
         let budget_ms = match self.should_fast_forward_loop() {
             true => LOOP_FRAME_BUDGET_MS,
             false => FRAME_BUDGET_MS,
         };
         self.advance_for_elapsed_wall_time(wall, browser::wall_ms() + budget_ms);
-        if !defer_drawing {
+        if !defer_drawing && !is_unseen {
             self.show_frame(self.needs_another_frame());
         }
         if self.needs_another_frame() {
@@ -113,6 +114,7 @@ impl Host {
     /// Makes the next frame advance no time.
     pub(super) fn forget_last_frame(&self) {
         self.inner.driver.last_wall_ms.set(None);
+        self.inner.driver.has_rested.set(false);
     }
 
     /// Advances virtual time in chunks by the equivalent of `wall` at the current speed. Stops

@@ -1,4 +1,5 @@
-//! Lowers the frame rate of a playground in which nothing happens, so that it spares the battery.
+//! Lowers the frame rate of a playground in which nothing happens, so that it spares the battery. An
+//! idle embed that is off screen rests too, and draws nothing.
 //!
 //! Only the clock and the leases' countdowns change then, and they need few frames. Virtual time
 //! still follows the wall clock.
@@ -49,7 +50,7 @@ impl Host {
     }
 
     fn can_rest(&self) -> bool {
-        if !self.is_playground_shown() {
+        if !self.is_playground_shown() && !browser::is_off_screen() {
             return false;
         }
         let clock = self.clock();

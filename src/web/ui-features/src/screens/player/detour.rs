@@ -51,7 +51,9 @@ fn describe_restarted_leases(props: &Props) -> Option<String> {
     let (host, leases) = (&props.host.0, props.host.0.read(Session::leases));
     let is_recent = host.now().since(leases.promoted_at?) < RECENT_ELECTION;
     let cluster = (is_recent && !leases.leases.is_empty()).then(|| host.cluster())?;
-    Some((props.words.store.leases_restarted)(&cluster.members.get(cluster.leader?)?.name))
+    Some((props.words.store.leases_restarted)(
+        &cluster.members.get(cluster.leader?)?.name,
+    ))
 }
 
 pub(super) fn render_note(props: &Props) -> Html {
