@@ -1,8 +1,13 @@
 // The grade book has one row per student, whatever else is among the files.
 
 import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 
 import { violations } from "../axe.mjs";
+import { ROOT } from "../browser.mjs";
 import { PHONE, Student } from "../lessons.mjs";
 import { addFiles, classOf, download, openTab, rowsOf, summaryIs } from "../submissions.mjs";
 
@@ -11,6 +16,15 @@ async function gradesOf(teacher, files, size) {
   const count = Object.keys(files).length;
   await summaryIs(teacher, `${count} of ${count} checked, ${2 * Math.ceil(size / 10)} with problems`);
   return download(teacher, "Save grades as CSV");
+}
+
+function gradesFromCli(files) {
+  const directory = mkdtempSync(join(tmpdir(), "grades-"));
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(directory, name), text);
+  const binary = join(process.env.CARGO_TARGET_DIR ?? join(ROOT, "target"), "debug/etcdscope");
+  const { stdout } = spawnSync(binary, ["sheet", "--grades", directory], { encoding: "utf8" });
+  rmSync(directory, { recursive: true });
+  return stdout;
 }
 
 async function smallClass(browser, base) {
@@ -23,6 +37,7 @@ async function smallClass(browser, base) {
   // The other student solved the five tasks, and pressed Run for the rest.
   assert.match(second, /^"学生 001",1,1,1,1,1,5,/);
   assert.equal(end, "");
+  assert.equal(gradesFromCli(files), csv);
 
   await teacher.button("3 2 submissions").click();
   const attempts = (await rowsOf(teacher, "class-homework")).map((row) => row.split(" | ")[1]);

@@ -21,10 +21,6 @@ use ui_host::host::{
 /// The longest time that a replay may delay the first render.
 const STARTUP_BUDGET_MS: f64 = 400.0;
 
-/// The replay time slice while the user has not entered any input. It is longer than a frame's
-/// budget so that long sessions restore sooner, but short enough for typing to stay responsive.
-const IDLE_SLICE_MS: f64 = 40.0;
-
 /// The number of events that are replayed between two checks of the wall clock.
 const EVENTS_PER_CLOCK_CHECK: u64 = 500;
 
@@ -129,7 +125,7 @@ async fn continue_restore_in_background(host: Host, mut restorer: Restorer) {
             return;
         }
         let slice = if host.input_count() == 0 {
-            IDLE_SLICE_MS
+            links::REPLAY_SLICE_MS
         } else {
             FRAME_BUDGET_MS
         };
@@ -260,9 +256,8 @@ impl Restorer {
 
     /// Returns the restore status with the progress of the session that is being replayed.
     fn progress_status(&self) -> RestoreStatus {
-        let (done, total) = self.current_playback.progress();
         RestoreStatus::Restoring {
-            percent: done.0 * 100 / total.0.max(1),
+            percent: links::replay_percent(&self.current_playback),
             requested: self.mode != RestoreMode::Automatic,
         }
     }

@@ -102,14 +102,6 @@ fn render_screen(screen: Screen, context: Context, lesson: player::ActiveLesson)
         Screen::Slide => lecture::render_slide(&context),
         Screen::Plan(text) => html! { <lecture::PlanScreen {context} {text} /> },
         Screen::MyWork => html! { <my_work::MyWorkScreen ..context /> },
-        Screen::GradeBook => Frame {
-            title: context.words.teaching.collect,
-            is_catalog: true,
-            ..Frame::default()
-        }
-        .render(&context, html! {
-            <GradeBookPage words={context.words} host={context.host.clone()} page_id={context.page_id} top={context.render_link_to_teaching()} />
-        }),
         // The screens below need `prepare` to have run. A restored lesson must not take input meanwhile.
         _ if is_opening => frame::render_loading(&context),
         Screen::Custom if context.host.0.read(Session::lesson).is_none() => {
@@ -118,6 +110,14 @@ fn render_screen(screen: Screen, context: Context, lesson: player::ActiveLesson)
         Screen::Lesson { .. } | Screen::Homework(_) | Screen::Custom => {
             player::render(&context, lesson)
         }
+        Screen::GradeBook => Frame {
+            title: context.words.teaching.collect,
+            is_catalog: true,
+            ..Frame::default()
+        }
+        .render(&context, html! {
+            <GradeBookPage words={context.words} host={context.host.clone()} page_id={context.page_id} top={context.render_link_to_teaching()} />
+        }),
         Screen::Challenge(_) => html! { <challenge::ChallengeScreen ..context /> },
         Screen::Sheet(name) => html! { <sheet_page::SheetScreen {context} {name} /> },
         Screen::Error(name) => html! { <error::ErrorScreen {context} {name} /> },

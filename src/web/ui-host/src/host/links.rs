@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::{FRAME_BUDGET_MS, Host, OpenStatus, ReplayOutcome};
+use super::{Host, OpenStatus, ReplayOutcome};
 use session::{
     link::{LinkError, packed, validate_script},
     script::{Playback, ScriptError},
@@ -16,6 +16,16 @@ use units::{normalize_text, strip_ansi_escapes};
 
 /// The number of events to replay between checks of the wall clock.
 const EVENTS_PER_BATCH: u64 = 500;
+
+/// The time slice of a replay that the user is waiting for. It is longer than a frame's budget so that a
+/// long session opens sooner, but short enough for typing to stay responsive.
+pub const REPLAY_SLICE_MS: f64 = 40.0;
+
+/// Returns a replay's progress in steps of 5 percent, because each change redraws the whole app.
+pub fn replay_percent(playback: &Playback) -> u64 {
+    let (done, total) = playback.progress();
+    done.0 * 20 / total.0.max(1) * 5
+}
 
 /// Opens a link, or the text of a script, as a separate session. Returns `false` if the input
 /// contains no session or if another link was opened in the meantime.
@@ -86,9 +96,11 @@ async fn replay_link(
         )?
     };
     replay_script(host, &text, new_playback, &|percent| {
-        host.is_current_open_attempt(load_id)
-            .then(|| host.set_open_status(OpenStatus::Opening(percent)))
-            .is_some()
+        let is_current = host.is_current_open_attempt(load_id);
+        if is_current && host.open_status() != OpenStatus::Opening(percent) {
+            host.set_open_status(OpenStatus::Opening(percent));
+        }
+        is_current
     })
     .await
 }
@@ -114,7 +126,7 @@ async fn replay_script(
     let mut playback = new_playback(text).map_err(LinkError::Script)?;
     host.supply_cached_files(&mut playback);
     loop {
-        let deadline = browser::wall_ms() + FRAME_BUDGET_MS;
+        let deadline = browser::wall_ms() + REPLAY_SLICE_MS;
         while browser::wall_ms() < deadline {
             if playback
                 .play_next_events(EVENTS_PER_BATCH)
@@ -123,8 +135,7 @@ async fn replay_script(
                 return Ok(Some(playback));
             }
         }
-        let (done, total) = playback.progress();
-        if !on_progress(done.0 * 100 / total.0.max(1)) {
+        if !on_progress(replay_percent(&playback)) {
             return Ok(None);
         }
         browser::sleep_ms(0).await;
