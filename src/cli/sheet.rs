@@ -168,15 +168,8 @@ fn verify_homework(text: &str, earlier: &mut Vec<Homework>) -> Result<Verified> 
     if !others.is_empty() {
         line += &format!(" (same attempt as {others})");
     }
-    let entry = (!homework.is_edited).then(|| {
-        Entry::of_homework(
-            &homework,
-            &lesson,
-            &grade.lesson_text,
-            &grade.steps_done,
-            &tasks,
-        )
-    });
+    let entry = (!homework.is_edited)
+        .then(|| Entry::of_homework(&homework, &lesson, &grade.steps_done, &tasks));
     earlier.push(homework);
     Ok(Verified { line, entry })
 }

@@ -57,7 +57,7 @@ async function mixedClass(browser, base) {
   await teacher.page.getByLabel("Open files…").setInputFiles([releasedHomework("queue"), begun, fresh].map(toFile));
   await teacher.page.locator(".class-summary").getByText("3 of 3 checked, 0 with problems", { exact: true }).waitFor();
   const tables = [];
-  for (const index of [1, 2]) {
+  for (let index = 1; index < (await teacher.page.getByRole("tab").count()); index++) {
     await teacher.page.getByRole("tab").nth(index).click();
     const rows = await teacher
       .byTestId("class-homework")
@@ -65,8 +65,7 @@ async function mixedClass(browser, base) {
       .evaluateAll((all) => all.map(({ cells }) => `${cells[0].textContent} ${cells[cells.length - 4].textContent}`));
     tables.push(rows);
   }
-  tables.sort();
-  assert.deepEqual(tables, [["Ada 2/3", "Bo 1/3"], [`Cy 1/${CURRENT_STEPS}`]]);
+  assert.deepEqual(tables.flat().sort(), ["Ada 2/3", "Bo 1/3", `Cy 1/${CURRENT_STEPS}`]);
   await teacher.leave();
 }
 

@@ -34,7 +34,7 @@ async function assignAndCollect(browser, base) {
     .byTestId("lesson-preview")
     .getByText(/put tea green\s+OK/)
     .waitFor();
-  await teacher.button("Assign as homework").waitFor();
+  await teacher.page.locator("[popovertarget=assign]").first().waitFor();
   assert.deepEqual(await violations(teacher.page), []);
   await teacher.button("Assign as homework").click();
   const assignment = await copyLink(teacher);
@@ -55,9 +55,12 @@ async function assignAndCollect(browser, base) {
   await student.page.getByText("Steps done: 2 of 2. Questions answered: 1 of 1.").waitFor();
   assert.deepEqual(await violations(student.page), []);
   const [file, link] = [await download(student, "Save file"), await copyLink(student)];
+  await student.button("Discard my answers…").dblclick();
+  await student.page.evaluate(() => localStorage.setItem("etcdscope.homework.quorum", "1 0:0:1"));
   await student.button("Discard my answers…").click();
-  await student.page.getByRole("button", { name: /^Yes, discard/ }).click();
+  await student.page.getByRole("button", { name: /^Next student/ }).click();
   await student.byTestId("homework").waitFor({ state: "detached" });
+  assert.equal(await student.page.evaluate(() => localStorage.getItem("etcdscope.homework.quorum")), "discarded");
   assert.equal(await student.button("Edit this lesson").count(), 0);
   await student.page.goto(assignment);
   assert.equal(await student.byTestId("homework").getByLabel("Your name").inputValue(), "");

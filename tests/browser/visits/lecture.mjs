@@ -130,11 +130,14 @@ async function ownParts(browser, base) {
   for (const kind of ["exercise", "assignment"]) {
     await parts.selectOption(await parts.locator(`[value^=${kind}]`).getAttribute("value"));
   }
-  await page.getByText("Homework · Bring back the quorum").first().waitFor();
+  await page.getByRole("textbox", { name: "Demonstration" }).fill("One down");
   await teacher.byTestId("lecture-notes").getByText("homework=custom").waitFor();
   await teacher.button("Copy lecture link").click();
   await page.getByRole("button", { name: /Copied/ }).waitFor();
   const link = await page.evaluate(() => navigator.clipboard.readText());
+  await teacher.chooseFromMenu("My work");
+  await teacher.button("Delete: One down").click();
+  await page.getByText("because a lecture uses it").first().waitFor();
   await teacher.leave();
 
   const [other, lecturer] = await open(browser, base, "");

@@ -134,7 +134,7 @@ fn reaching_a_task_earns_no_point_for_the_task_before_it() {
         .to_string();
     let homework = Homework::parse(&saved).expect("valid homework");
     let (grade, _, tasks) = homework.grade_with_tasks("", None).expect("it replays");
-    let entry = gradebook::Entry::of_homework(&homework, &lesson, &text, &grade.steps_done, &tasks);
+    let entry = gradebook::Entry::of_homework(&homework, &lesson, &grade.steps_done, &tasks);
     assert_eq!(
         (tasks, entry.points, entry.assignment.points),
         (vec![false, true], 1, 2)
@@ -142,5 +142,24 @@ fn reaching_a_task_earns_no_point_for_the_task_before_it() {
     assert_eq!(
         (entry.hints, entry.handed_in, entry.attempt_id),
         (Some(2), Some(60), Some(7))
+    );
+}
+
+#[test]
+fn corrected_exercise_keeps_its_column_in_the_grade_book() {
+    let column = |text: &str| {
+        let lesson = parse("lesson", text).expect("a valid lesson");
+        let session = play::open_custom(&lesson, text).expect("it opens");
+        let homework = Homework::new(&session, "Ada", Vec::new()).expect("a short session");
+        gradebook::Entry::of_homework(&homework, &lesson, &[false], &[false]).assignment
+    };
+    let text = Language::En.strings().editor.examples[0].1;
+    assert_eq!(
+        column(text),
+        column(&text.replace("are down", "have crashed"))
+    );
+    assert_ne!(
+        column(text).id,
+        column(&text.replace("Bring back", "Restore")).id
     );
 }

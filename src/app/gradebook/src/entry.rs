@@ -14,7 +14,8 @@ use units::StateHash;
 /// A column of the grade book.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Assignment {
-    /// A hash of the lesson's name and text, or of the lab sheet's name.
+    /// Identifies a lesson by its title, and its numbers of questions and tasks. So a corrected text keeps
+    /// its column, and scores in a column are comparable.
     pub id: u64,
     pub title: Text,
     /// The highest possible score.
@@ -64,11 +65,10 @@ fn hash(parts: &[&str]) -> u64 {
 }
 
 impl Entry {
-    /// `lesson_text` is the text that `lesson` was parsed from. `tasks_solved` has a flag for each task.
+    /// `tasks_solved` has a flag for each task.
     pub fn of_homework(
         homework: &Homework,
         lesson: &Lesson,
-        lesson_text: &str,
         steps_done: &[bool],
         tasks_solved: &[bool],
     ) -> Self {
@@ -84,7 +84,11 @@ impl Entry {
         Self {
             student: homework.student.clone(),
             assignment: Assignment {
-                id: hash(&[homework.lesson.as_deref().unwrap_or_default(), lesson_text]),
+                id: hash(&[
+                    &lesson.title.en,
+                    &lesson.title.zh,
+                    &format!("{} {}", answers.total, tasks.total),
+                ]),
                 title: Text {
                     en: plain(&lesson.title.en),
                     zh: plain(&lesson.title.zh),

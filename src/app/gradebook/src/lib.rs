@@ -93,7 +93,7 @@ impl GradeBook {
         self.assignments.iter().map(|column| column.points).sum()
     }
 
-    /// Returns an assignment's title. Different versions with the same title get a short hash.
+    /// Returns an assignment's title. Different assignments with the same title get a short hash.
     pub fn title(&self, assignment: &Assignment, is_chinese: bool) -> String {
         let title = |assignment: &Assignment| match is_chinese {
             true => assignment.title.zh.clone(),

@@ -57,6 +57,7 @@ pub enum ActionKind {
     Reconnect,
     Freeze,
     Thaw,
+    MakeLeader,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -398,6 +399,19 @@ impl List<'_> {
             .map(|other| format!("{} {}", sim("heal"), cluster.member_name(other)))
             .collect();
         let is_running = member.power != Power::Down;
+        // Only the leader accepts a transfer.
+        let leader = cluster
+            .leader
+            .and_then(|leader| cluster.members.get(leader));
+        let can_lead = member.power == Power::Up && !member.learner && heals.is_empty();
+        let transfer = leader
+            .filter(|leader| can_lead && leader.id != member.id)
+            .map(|leader| {
+                format!(
+                    "etcdctl move-leader {} --endpoints={}",
+                    member.id, leader.client
+                )
+            });
         for (kind, applies, text) in [
             (ActionKind::Kill, is_running, sim("kill")),
             (ActionKind::Restart, !is_running, sim("restart")),
@@ -409,6 +423,11 @@ impl List<'_> {
             (ActionKind::Reconnect, !heals.is_empty(), heals.join("; ")),
             (ActionKind::Freeze, member.power == Power::Up, sim("freeze")),
             (ActionKind::Thaw, member.power == Power::Frozen, sim("thaw")),
+            (
+                ActionKind::MakeLeader,
+                transfer.is_some(),
+                transfer.unwrap_or_default(),
+            ),
         ] {
             if applies {
                 self.actions.push(Action {

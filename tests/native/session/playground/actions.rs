@@ -399,6 +399,20 @@ fn lease_actions_grant_attach_renew_and_stop() {
 }
 
 #[test]
+fn any_follower_can_be_made_the_leader() {
+    let mut session = ready_session();
+    for _ in 0..3 {
+        let next = (session.cluster().leader.expect("a leader") + 1) % 3;
+        act(
+            &mut session,
+            &Subject::Member(next),
+            &ActionKind::MakeLeader,
+        );
+        assert_eq!(session.cluster().leader, Some(next));
+    }
+}
+
+#[test]
 fn member_actions_inject_and_repair_their_fault() {
     let mut session = ready_session();
     for (kind, power, cut_links) in [

@@ -31,6 +31,7 @@ fn english_action(kind: &ActionKind) -> String {
         ActionKind::Reconnect => "Repair its links",
         ActionKind::Freeze => "Freeze",
         ActionKind::Thaw => "Unfreeze",
+        ActionKind::MakeLeader => "Make leader",
     }
     .to_owned()
 }
@@ -63,6 +64,7 @@ fn chinese_action(kind: &ActionKind) -> String {
         ActionKind::Reconnect => "修复它的链路",
         ActionKind::Freeze => "冻结",
         ActionKind::Thaw => "解冻",
+        ActionKind::MakeLeader => "设为 Leader",
     }
     .to_owned()
 }

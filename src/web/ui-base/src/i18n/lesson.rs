@@ -50,7 +50,7 @@ texts! {
 
     open_unvalidated: &'static str = "Open anyway", "仍然打开";
 
-    save_own: &'static str = "Save", "保存";
+    save_own: &'static str = "Save as a file", "保存为文件";
 
     edit_own: &'static str = "Edit this lesson", "编辑这一课";
 

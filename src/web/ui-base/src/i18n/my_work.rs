@@ -40,6 +40,10 @@ texts! {
     rename: &'static str = "Rename", "重命名";
     delete: &'static str = "Delete", "删除";
     deleted: fn(&str) -> String = |title| format!("Deleted “{title}”."), |title| format!("已删除“{title}”。");
+    in_lecture: &'static str = "In a lecture", "已用于讲座";
+    needed: fn(&str) -> String =
+        |title| format!("“{title}” was not deleted, because a lecture uses it. Remove it from the lecture's plan first."),
+        |title| format!("没有删除“{title}”，因为有讲座在使用它。请先把它从讲座计划中移除。");
     export: &'static str = "Export everything", "全部导出";
     export_about: &'static str =
         "The file also has your current playground, your progress and your grade book. Importing adds to what is here, and replaces nothing.",

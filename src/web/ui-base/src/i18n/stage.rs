@@ -200,6 +200,8 @@ texts! {
     /// The menu item that heals the member's links.
     heal: &'static str = "Heal links", "恢复链路";
 
+    connect_here: &'static str = "Connect here in a new shell", "在新终端中连接它";
+
     /// Why a menu item is disabled: the member is running.
     is_running: &'static str = "running", "运行中";
 

@@ -23,6 +23,9 @@ texts! {
     own_is_readable: &'static str =
         "The link contains your text without its solution. A student who decodes it can read the hints, the checks and the right answers to questions.",
         "链接里有你的题目文本，但不含解法。学生解码链接后，能看到提示、检查条件和选择题的正确答案。";
+    title_identifies: &'static str =
+        "The grade book knows an exercise by its title. A corrected version with the same title and as many questions and tasks shares its column, but needs its new link.",
+        "成绩册按标题识别题目。改正后的版本只要标题相同、题目和任务的数量不变，就记在同一列，但需要发送新的链接。";
     solution_is_readable: &'static str =
         "This puzzle needs its solution to run, so the link contains it. A student who decodes the link can read it.",
         "这个谜题要靠解法才能运行，所以链接里含有解法。学生解码链接后就能看到。";
@@ -69,9 +72,12 @@ texts! {
         "Files often can't be saved in this app's browser, so send the link or the text.",
         "这个应用的内置浏览器常常无法保存文件，请发送链接或文本。";
     discard: &'static str = "Discard my answers…", "放弃我的答案…";
-    confirm_discard: &'static str =
-        "Yes, discard them. The assignment link starts the homework again.",
-        "确认放弃。重新打开作业链接即可重做。";
+    discard_about: &'static str =
+        "Discarded answers can't be restored. To start again, open the assignment link.",
+        "放弃的答案无法恢复。要重做，请重新打开作业链接。";
+    confirm_discard: &'static str = "Yes, discard this homework", "确认放弃这份作业";
+    discard_all: &'static str = "Next student: discard all homework here", "换下一位学生：放弃本机上的所有作业";
+    keep_answers: &'static str = "Keep my answers", "保留我的答案";
 
     add_links: &'static str = "Add", "添加";
     remove: &'static str = "Remove", "移除";

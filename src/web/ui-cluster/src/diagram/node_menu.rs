@@ -98,7 +98,7 @@ impl MemberAction {
             Self::Thaw => strings.stage.thaw,
             Self::Isolate => strings.stage.isolate,
             Self::Heal => strings.stage.heal,
-            Self::OpenShell => strings.terminal.new_shell,
+            Self::OpenShell => strings.stage.connect_here,
         }
     }
 

@@ -181,7 +181,14 @@ pub(super) async fn read_text(file_name: &str, text: &str) -> Vec<Input> {
         return read_part(file_name, text).await;
     }
     let mut inputs = Vec::new();
-    for part in split_before_headers(text) {
+    let parts = split_before_headers(text);
+    let is_greeting = |part: &str| {
+        parts.len() > 1
+            && part.trim().lines().count() == 1
+            && !part.contains(['#', '|', '/'])
+            && !part.contains("etcdscope")
+    };
+    for part in parts.iter().filter(|part| !is_greeting(part)) {
         inputs.extend(read_part(file_name, part).await);
     }
     inputs

@@ -354,13 +354,7 @@ impl Rows {
                 let lesson =
                     parsed.or_else(|| homework.lesson_model(&grade.lesson_text).map(Rc::new));
                 lesson.map_or_else(failed, |lesson| {
-                    let entry = Entry::of_homework(
-                        homework,
-                        &lesson,
-                        &grade.lesson_text,
-                        &grade.steps_done,
-                        &tasks,
-                    );
+                    let entry = Entry::of_homework(homework, &lesson, &grade.steps_done, &tasks);
                     Check::Graded(Rc::new(GradedLesson {
                         steps_done: entry.steps.done,
                         done_flags: grade.steps_done,

@@ -292,25 +292,26 @@ impl<'a> Tables<'a> {
         cells
     }
 
+    /// Each version of a corrected lesson has its own charts, because its choices may differ.
     pub(super) fn render_questions(&self, assignment: u64) -> Option<Html> {
-        let lines: Vec<_> = self
+        let counted = self
             .homework(assignment)
-            .filter(|line| self.counts(&line.graded.entry))
-            .collect();
-        let lesson = &lines
-            .first()
-            .filter(|line| line.graded.entry.answers.total > 0)?
-            .graded
-            .lesson;
-        let question =
-            |(number, (step, question))| self.render_question(&lines, number, step, question);
-        Some(html! {
-            <>
-                <div class="cards cards--wide" role="group" aria-label={self.strings.teaching.by_question}>
-                    { for (1..).zip(lesson.questions()).map(question) }
-                </div>
-                <p class="text-caption">{ self.strings.grade_book.statistics }</p>
-            </>
+            .filter(|line| line.graded.entry.answers.total > 0 && self.counts(&line.graded.entry));
+        let lines: Vec<_> = counted.collect();
+        let version = |lines: &[&HomeworkLine<'_>]| {
+            let questions = (1..).zip(lines[0].graded.lesson.questions());
+            let charts = questions.map(|(number, (step, question))| {
+                self.render_question(lines, number, step, question)
+            });
+            html! { <div class="cards cards--wide" role="group" aria-label={self.strings.teaching.by_question}>{ for charts }</div> }
+        };
+        (!lines.is_empty()).then(|| {
+            html! {
+                <>
+                    { for lines.chunk_by(|a, b| a.graded.id == b.graded.id).map(version) }
+                    <p class="text-caption">{ self.strings.grade_book.statistics }</p>
+                </>
+            }
         })
     }
 

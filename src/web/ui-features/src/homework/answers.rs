@@ -138,6 +138,18 @@ impl Answers {
         }
     }
 
+    /// Discards every assignment and lab sheet in this browser, for the next student at a shared computer.
+    pub(super) fn discard_all() {
+        for name in Key::Homework("").suffixes() {
+            let suffixes = [ATTEMPT_ID, HINTS, FURTHEST_STEPS, FURTHEST_SCRIPT];
+            let is_record = !suffixes.iter().any(|suffix| name.ends_with(suffix));
+            Key::Homework(&name).set(if is_record { "discarded" } else { "" });
+        }
+        for name in Key::Sheet("").suffixes() {
+            Key::Sheet(&name).remove();
+        }
+    }
+
     /// Returns whether a lesson was ever homework in this browser.
     pub(crate) fn was_assigned(lesson: &LessonVersion) -> bool {
         !Key::Homework(&record_name(lesson)).text().is_empty()

@@ -181,6 +181,7 @@ pub(crate) fn AssignButton(props: &Props) -> Html {
                 { render_task_choice(props, *task, &choose) }
                 { body }
                 <Notice><p>{ secrecy }</p></Notice>
+                if secrecy != strings.built_in_is_public { <p class="text-caption">{ strings.title_identifies }</p> }
                 <p>{ ui_base::manual::link("teaching.md#assign-homework", props.words.menu.teaching_guide, props.words) }</p>
             </Dialog>
         </>

@@ -160,26 +160,38 @@ fn HandIn(HandInProps { bar, name }: &HandInProps) -> Html {
                 .with_attempt_id(answers.attempt_id()),
         ),
     };
-    let discard = {
-        let (version, is_confirming, on_discard) =
-            (bar.version(), is_confirming.clone(), bar.on_discard.clone());
-        move |event| match version.clone().filter(|_| *is_confirming) {
-            Some(version) => {
-                Answers::discard(&version);
-                Key::StudentName.set("");
-                browser::toggle_popover(DIALOG_ID);
-                on_discard.emit(event);
+    let discard = |is_everything: bool| {
+        let (version, on_discard) = (bar.version(), bar.on_discard.clone());
+        move |event| {
+            version.iter().for_each(Answers::discard);
+            if is_everything {
+                Answers::discard_all();
             }
-            None => is_confirming.set(true),
+            Key::StudentName.set("");
+            browser::toggle_popover(DIALOG_ID);
+            on_discard.emit(event);
         }
     };
+    let toggled = is_confirming.clone();
     html! {
         <>
             <p><b>{ progress }</b></p>
             <p>{ strings.hand_in_about }</p>
             { buttons }
-            <Button variant={if *is_confirming { Variant::Primary } else { Variant::Quiet }} onclick={discard}>
-                { if *is_confirming { strings.confirm_discard } else { strings.discard } }
+            // A phone's sheet grows upward, so a confirmation below this button would appear under the finger.
+            if *is_confirming {
+                <Notice tone={Tone::Caution}>
+                    <div class="stack">
+                        <p>{ strings.discard_about }</p>
+                        <div class="inline inline--wrap">
+                            <Button onclick={discard(false)}>{ strings.confirm_discard }</Button>
+                            <Button onclick={discard(true)}>{ strings.discard_all }</Button>
+                        </div>
+                    </div>
+                </Notice>
+            }
+            <Button variant={Variant::Quiet} onclick={move |_| toggled.set(!*toggled)}>
+                { if *is_confirming { strings.keep_answers } else { strings.discard } }
             </Button>
         </>
     }

@@ -151,6 +151,17 @@ impl Key<'_> {
         unsaved.or_else(|| kind.storage()?.get_item(&name).ok()?)
     }
 
+    /// Returns what follows this key's name in the names of all items that begin with it.
+    pub fn suffixes(self) -> Vec<String> {
+        let (prefix, kind) = self.name_and_kind();
+        let mut names = UNSAVED.with_borrow(NameMap::names);
+        if let Some(storage) = kind.storage() {
+            names.extend((0..).map_while(|index| storage.key(index).ok()?));
+        }
+        let suffixes = names.iter().filter_map(|name| name.strip_prefix(&prefix));
+        suffixes.map(str::to_owned).collect()
+    }
+
     /// Returns the item's text, or an empty string if there is none.
     pub fn text(self) -> String {
         self.get().unwrap_or_default()

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::{EditorView, Validation};
 use lesson::{Question, Step, Text};
 use ui_base::{
-    components::Notice,
+    components::{Notice, Tone},
     drawing::{
         icon::{Glyph, icon},
         prose::render_prose,
@@ -24,6 +24,7 @@ pub(super) fn render_preview(strings: &'static Strings, view: &EditorView) -> Ht
     let step = |(index, step)| render_step(strings, index, step, view.transcripts.get(index));
     html! {
         <div class="own-preview stack" data-testid="lesson-preview" data-outdated={is_outdated.to_string()}>
+            if lesson::parse("lesson", &view.text).is_err() { <Notice tone={Tone::Caution}>{ strings.editor.stale_preview }</Notice> }
             <h3>{ render_prose((strings.lesson.text)(&lesson.title)) }</h3>
             { for lesson.steps.iter().enumerate().map(step) }
             <ul>{ for lesson.recap.iter().map(|point| html! { <li>{ render_prose((strings.lesson.text)(point)) }</li> }) }</ul>

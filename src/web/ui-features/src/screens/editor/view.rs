@@ -13,7 +13,7 @@ use crate::{
 use lesson::parse;
 use session::play::LessonSource;
 use ui_base::{
-    components::{Button, Segmented, Target, Variant},
+    components::{Button, Segmented, Size, Target, Variant},
     drawing::{
         icon::{Glyph, icon},
         memo::AlwaysEqual,
@@ -126,6 +126,8 @@ fn render_actions(props: &Props) -> Html {
                     Some(_) => custom_assignment(&view.text),
                     None => Assignment::Lesson(LessonSource::Own(view.text.to_string()), lesson.clone()),
                 }} />
+            } else {
+                <Button variant={Variant::Quiet} size={Size::Small} icon={Glyph::Script} disabled=true title={props.words.editor.check_first}>{ props.words.teaching.assign }</Button>
             }
             <Button target={Target::generated_file("lesson.story")} onclick={move |event| browser::download_text_on_click(&event, &text)}>
                 { strings.save_own }

@@ -1,15 +1,18 @@
-//! The list of built-in lectures, and the links that open a lecture or its plan.
+//! The list of lectures, and the links that open a lecture or its plan.
 
 use yew::prelude::*;
 
 use super::texts::Texts;
-use crate::presentation;
+use crate::{presentation, screens::my_work::archive::Item};
 use lesson::lecture::{LECTURES, Lecture};
 use ui_base::{
     components::{ListRow, Target},
     drawing::icon::{Glyph, icon},
     i18n::Strings,
-    platform::route::{Mode, Param, Route, Screen, history},
+    platform::{
+        route::{Mode, Param, Route, Screen, history},
+        storage::saved_work::WorkKind,
+    },
 };
 use ui_host::host::Host;
 
@@ -47,25 +50,38 @@ pub(super) fn open_handler(host: &Host, route: Route) -> Callback<MouseEvent> {
 }
 
 pub(in crate::screens) fn render_lecture_list(host: &Host, words: &Strings) -> Html {
-    let row = |(name, _): (&str, _)| {
+    // `name` is a built-in lecture's name, or an own lecture's text.
+    let row = |name: &str, id: &str, own_title: Option<String>| {
         let (lecture, route) = (Lecture::parse(name).ok()?, lecture_route(name));
         let plan = Route::current()
             .without_presentation()
             .with_screen(Mode::Learn, &Screen::Plan(name.to_owned()));
-        let title = Texts::default().title(&lecture.parts[0].content, words);
+        let title =
+            own_title.unwrap_or_else(|| Texts::default().title(&lecture.parts[0].content, words));
         Some(html! {
             <>
-                <ListRow target={Target::Route(route.to_string())} test_id={format!("lecture-{name}")} onclick={open_handler(host, route.clone())}
+                <ListRow target={Target::Route(route.to_string())} test_id={format!("lecture-{id}")} onclick={open_handler(host, route.clone())}
                     lead={icon(Glyph::Screen)} note={(words.task.minutes)(lecture.minutes().into())}>
                     { &title }
                 </ListRow>
-                <ListRow target={Target::Route(plan.to_string())} test_id={format!("plan-{name}")} onclick={open_handler(host, plan.clone())}>
+                <ListRow target={Target::Route(plan.to_string())} test_id={format!("plan-{id}")} onclick={open_handler(host, plan.clone())}>
                     <span class="text-caption accent">{ words.lecture.edit }</span><span class="unseen">{ &title }</span>
                 </ListRow>
             </>
         })
     };
-    html! { <ul class="list catalog__lectures" aria-label={words.lecture.lectures}>{ for LECTURES.into_iter().filter_map(row) }</ul> }
+    let own = WorkKind::Lecture
+        .list()
+        .into_iter()
+        .filter_map(Item::load)
+        .filter_map(|item| {
+            let title = format!("{} · {}", words.my_work.title, item.describe(words).0);
+            row(&item.contents, &item.work.name, Some(title))
+        });
+    let built_in = LECTURES
+        .into_iter()
+        .filter_map(|(name, _)| row(name, name, None));
+    html! { <ul class="list catalog__lectures" aria-label={words.lecture.lectures}>{ for own.chain(built_in) }</ul> }
 }
 
 pub(in crate::screens) fn first_lecture_callback(host: &Host) -> Callback<()> {

@@ -24,7 +24,7 @@ use crate::{
 pub(super) use catalog::{first_lecture_callback, is_search_for_lectures, render_lecture_list};
 use lesson::lecture::{Content, Lecture, OwnPart};
 pub(super) use opening::prepare_part;
-pub(super) use own_parts::{import_from_url, with_moved_items};
+pub(super) use own_parts::{import_from_url, items_in_lectures, with_moved_items};
 pub(super) use pages::{PlanScreen, prepare_slide, render_slide};
 use session::{Seek, Session};
 pub(super) use texts::title_of;

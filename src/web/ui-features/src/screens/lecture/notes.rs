@@ -10,6 +10,7 @@ use lesson::{
     Step, Text,
     lecture::{Content, Lecture, OwnPart},
 };
+use session::{Action, script::Recording};
 use ui_base::{drawing::prose::render_prose, i18n::Strings};
 
 fn render_answer(text: &str, words: &Strings) -> Html {
@@ -64,6 +65,21 @@ fn render_step(step: &Step, words: &Strings) -> Html {
     }
 }
 
+/// Returns the commands that prepared a demonstration.
+fn demo_commands(content: &Content) -> Option<String> {
+    let recording = Recording::parse(&super::own_parts::item_of(content)?.load()?).ok()?;
+    let lines = recording
+        .branches
+        .last()?
+        .inputs
+        .iter()
+        .filter_map(|input| match &input.action {
+            Action::Submit { line, .. } => Some(format!("$ {line}\n")),
+            _ => None,
+        });
+    Some(lines.collect())
+}
+
 fn render_part(content: &Content, texts: &Texts, words: &Strings) -> Html {
     let all_steps = texts
         .lesson(content)
@@ -79,6 +95,9 @@ fn render_part(content: &Content, texts: &Texts, words: &Strings) -> Html {
             .iter()
             .map(|step| render_step(step, words))
             .collect(),
+        Content::Own(OwnPart::Demo, _) if let Some(commands) = demo_commands(content) => {
+            html! { <pre>{ commands }</pre> }
+        }
         Content::Puzzle(_) => {
             html! { <><p class="muted">{ words.lecture.puzzle_notes }</p>{ for all_steps.iter().map(|step| render_step(step, words)) }</> }
         }

@@ -32,6 +32,18 @@ pub(super) fn item_of(content: &Content) -> Option<SavedWork> {
     Some(SavedWork { kind, name })
 }
 
+/// Returns the items that the saved lectures refer to.
+pub(in crate::screens) fn items_in_lectures() -> Vec<SavedWork> {
+    let lectures = WorkKind::Lecture
+        .list()
+        .into_iter()
+        .filter_map(|item| Lecture::parse(&item.load()?).ok());
+    lectures
+        .flat_map(|lecture| lecture.parts)
+        .filter_map(|part| item_of(&part.content))
+        .collect()
+}
+
 /// Returns a lecture's text after its items were stored under other names. `moved` has the old and the new.
 pub(in crate::screens) fn with_moved_items(text: &str, moved: &[(SavedWork, SavedWork)]) -> String {
     let Ok(mut lecture) = Lecture::parse(text) else {

@@ -27,7 +27,7 @@ use ui_base::{
     platform::{
         browser,
         route::{Param, Route},
-        storage::saved_work::WorkKind,
+        storage::saved_work::{Details, WorkKind},
     },
 };
 use ui_host::host::StableHost;
@@ -79,12 +79,20 @@ pub(super) fn Plan(props: &Props) -> Html {
         .with(Param::Lecture, text);
     let link = use_state_eq(|| Some(String::new()));
     let on_link = link.setter();
-    use_effect_with((route, lecture.clone()), move |(route, lecture)| {
-        let (route, lecture) = (route.clone(), lecture.clone());
-        wasm_bindgen_futures::spawn_local(async move {
-            on_link.set(own_parts::link(route, &lecture).await)
-        });
-    });
+    let titles: Vec<_> = lecture
+        .parts
+        .iter()
+        .map(|part| view.texts.title(&part.content, words))
+        .collect();
+    use_effect_with(
+        (route, lecture.clone(), titles),
+        move |(route, lecture, _)| {
+            let (route, lecture) = (route.clone(), lecture.clone());
+            wasm_bindgen_futures::spawn_local(async move {
+                on_link.set(own_parts::link(route, &lecture).await)
+            });
+        },
+    );
     let undo = {
         let (text, on_change) = (text.clone(), props.on_change.clone());
         move |_| {
@@ -200,11 +208,13 @@ impl PlanView<'_> {
         let source = self.texts.slide_source(content, words);
         let from_here = lecture_route(text).with(Param::Part, &(index + 1).to_string());
         html! {
-            <li>
+            <li tabindex="-1">
                 <small class="text-caption">{ time_span(lecture, index) }</small>
                 <div>
                     if let Content::Text(text) = content {
                         <Field><textarea rows="4" aria-label={strings.own_slide} placeholder={strings.slide_syntax} maxlength={MAX_TEXT_CHARS.to_string()} value={text.clone()} oninput={set_text} /></Field>
+                    } else if let (Content::Own(OwnPart::Demo, _), Some(item)) = (content, own_parts::item_of(content).and_then(Item::load)) {
+                        { self.render_demo_name(item) }
                     } else {
                         <span class="text-label">{ &title }</span>
                         if let Content::Slide(_) = content {
@@ -219,6 +229,24 @@ impl PlanView<'_> {
                 { button("remove", words.teaching.remove, icon(Glyph::Cross), lecture.parts.len() > 1, self.edit(move |parts, _| drop(parts.remove(index)))) }
                 { button("present", strings.present_from, icon(Glyph::Play), true, open_handler(&self.props.host.0, from_here)) }
             </li>
+        }
+    }
+
+    fn render_demo_name(&self, item: Item) -> Html {
+        let (words, title) = (self.props.words, item.details.title.clone());
+        let (placeholder, redraw) = (item.describe(words).0, self.is_too_long.setter());
+        let oninput = move |event: InputEvent| {
+            let title = event.target_unchecked_into::<HtmlInputElement>().value();
+            item.work.set_details(&Details {
+                title,
+                ..item.details
+            });
+            redraw.set(false);
+        };
+        html! {
+            <label class="inline plan__steps text-label">
+                { words.lecture.demo }<Field><input type="text" maxlength="100" {placeholder} value={title} {oninput} /></Field>
+            </label>
         }
     }
 
@@ -274,12 +302,24 @@ impl PlanView<'_> {
             };
             parts.extend(part);
             select.set_value("");
-            browser::reveal_when_rendered(format!("#plan-present-{}", parts.len() - 1));
+            let field = if parts
+                .last()
+                .is_some_and(|part| matches!(part.content, Content::Text(_)))
+            {
+                " textarea"
+            } else {
+                ""
+            };
+            browser::reveal_when_rendered(format!(
+                ".plan__parts > li:nth-child({}){field}",
+                parts.len()
+            ));
         });
         let own = |label: &'static str, kind: WorkKind, part: OwnPart, minutes| {
             let option = |item: Item| {
                 let content = Content::Own(part, item.work.name.clone());
-                html! { <option value={Part { minutes, content }.to_string()}>{ item.describe(words).0 }</option> }
+                let title = self.texts.title(&content, words);
+                html! { <option value={Part { minutes, content }.to_string()}>{ title }</option> }
             };
             let options: Vec<Html> = kind
                 .list()

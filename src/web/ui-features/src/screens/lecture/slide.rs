@@ -49,13 +49,22 @@ pub(super) fn split_slide(source: &str) -> (Vec<&str>, String) {
 }
 
 fn render_paragraph(line: &str, words: &'static Strings) -> Html {
-    let is_link = line.contains("://") && !line.contains(' ');
+    // Code such as `--endpoints=http://…` is not meant to be scanned.
+    let start = line
+        .find("http://")
+        .or_else(|| line.find("https://"))
+        .or_else(|| line.find("file://"))
+        .filter(|start| !line[..*start].contains('`'));
+    let (before, rest) = line.split_at(start.unwrap_or(line.len()));
+    let (link, after) = rest.split_once(' ').unwrap_or((rest, ""));
     html! {
-        if is_link {
+        if start.is_some() {
+            if !before.is_empty() { <p>{ render_prose(before) }</p> }
             <div class="slide-link">
-                <div><QrCodeButton {words} link={line.to_owned()} is_open=true /></div>
-                if line.len() <= LONGEST_TYPED_LINK { <code>{ line }</code> }
+                <div><QrCodeButton {words} link={link.to_owned()} is_open=true /></div>
+                if link.len() <= LONGEST_TYPED_LINK { <code>{ link }</code> }
             </div>
+            if !after.is_empty() { <p>{ render_prose(after) }</p> }
         } else if let Some(item) = line.strip_prefix("- ") {
             <p>{ "• " }{ render_prose(item) }</p>
         } else {

@@ -12,6 +12,7 @@ use yew::prelude::*;
 use super::{
     editor, files,
     frame::{Context, Frame},
+    lecture,
     navigation::{self, link_to},
     puzzle,
     saved_progress::SavedProgress,
@@ -42,6 +43,8 @@ enum Change {
     /// Holds the exported progress.
     ResetProgress(String),
     Imported(usize),
+    /// The item was not deleted, because a lecture uses it.
+    Refused(Item),
 }
 
 thread_local! {
@@ -60,7 +63,7 @@ pub(super) fn import(host: &Host, text: &str) {
 
 fn record(change: Change) {
     CHANGES.with_borrow_mut(|changes| {
-        changes.retain(|change| !matches!(change, Change::Imported(_)));
+        changes.retain(|change| !matches!(change, Change::Imported(_) | Change::Refused(_)));
         changes.push(change);
     });
 }
@@ -69,7 +72,7 @@ fn undo() {
     match CHANGES.with_borrow_mut(Vec::pop) {
         Some(Change::Deleted(item)) => drop(item.store()),
         Some(Change::ResetProgress(progress)) => _ = archive::import_progress(&progress),
-        Some(Change::Imported(_)) | None => {}
+        Some(Change::Imported(_) | Change::Refused(_)) | None => {}
     }
 }
 
@@ -83,6 +86,7 @@ struct View<'a> {
     context: &'a Context,
     redraw: UseForceUpdateHandle,
     renamed: UseStateHandle<Option<SavedWork>>,
+    in_lectures: Vec<SavedWork>,
 }
 
 #[component]
@@ -92,6 +96,7 @@ pub(super) fn MyWorkScreen(context: &Context) -> Html {
         context,
         redraw: use_force_update(),
         renamed: use_state_eq(|| None),
+        in_lectures: lecture::items_in_lectures(),
     };
     let redraw = view.redraw.clone();
     use_effect_with((), move |()| {
@@ -154,18 +159,27 @@ impl View<'_> {
 
     fn render_last_change(&self) -> Option<Html> {
         let words = self.context.words;
-        let (text, can_undo) = CHANGES.with_borrow(|changes| {
+        let (text, tone) = CHANGES.with_borrow(|changes| {
             Some(match changes.last()? {
-                Change::Deleted(item) => ((words.my_work.deleted)(&item.describe(words).0), true),
-                Change::ResetProgress(_) => (words.my_work.progress_was_reset.to_owned(), true),
-                Change::Imported(count) => ((words.my_work.imported)(*count), false),
+                Change::Deleted(item) => (
+                    (words.my_work.deleted)(&item.describe(words).0),
+                    Tone::Caution,
+                ),
+                Change::ResetProgress(_) => {
+                    (words.my_work.progress_was_reset.to_owned(), Tone::Caution)
+                }
+                Change::Imported(count) => ((words.my_work.imported)(*count), Tone::Success),
+                Change::Refused(item) => (
+                    (words.my_work.needed)(&item.describe(words).0),
+                    Tone::Danger,
+                ),
             })
         })?;
         Some(html! {
             <div class="work__change">
-                <Notice tone={if can_undo { Tone::Caution } else { Tone::Success }}>
+                <Notice {tone}>
                     <p role="status" aria-live="off">{ announce::render_text_and_read_aloud(text) }</p>
-                    if can_undo { <Button size={Size::Small} act="undo-change" onclick={self.action(undo)}>{ words.course.undo }</Button> }
+                    if tone == Tone::Caution { <Button size={Size::Small} act="undo-change" onclick={self.action(undo)}>{ words.course.undo }</Button> }
                 </Notice>
             </div>
         })
@@ -204,8 +218,12 @@ impl View<'_> {
             return html! { <li {key} class="work__item">{ self.render_title_field(item, title) }</li> };
         }
         let time = gradebook::format_time(browser::to_local_time(item.details.time));
+        let is_needed = self.in_lectures.contains(&item.work);
         let (opened, renamed, work) = (item.clone(), self.renamed.setter(), item.work.clone());
         let delete = self.action(move || {
+            if is_needed {
+                return record(Change::Refused(item.clone()));
+            }
             // Another tab may have changed it since it was drawn.
             record(Change::Deleted(
                 Item::load(item.work.clone()).unwrap_or_else(|| item.clone()),
@@ -218,7 +236,7 @@ impl View<'_> {
                 <button type="button" class="list__row" onclick={move |_| opened.open(&host)}>
                     <span class="text-label truncate">{ &title }</span>
                     <small class="text-caption truncate">{ summary }</small>
-                    <small class="text-caption push">{ time }</small>
+                    <small class="text-caption push">if is_needed { <b>{ words.my_work.in_lecture }</b>{ " · " } }{ time }</small>
                 </button>
                 <IconButton icon={Glyph::Pen} label={format!("{}: {title}", words.my_work.rename)} onclick={move |_| renamed.set(Some(work.clone()))} />
                 <IconButton icon={Glyph::Cross} label={format!("{}: {title}", words.my_work.delete)} onclick={delete} />
