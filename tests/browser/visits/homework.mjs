@@ -59,11 +59,13 @@ async function assignAndCollect(browser, base) {
   await student.page.evaluate(() => localStorage.setItem("etcdscope.homework.quorum", "1 0:0:1"));
   await student.button("Discard my answers…").click();
   await student.page.getByRole("button", { name: /^Next student/ }).click();
-  await student.byTestId("homework").waitFor({ state: "detached" });
+  await student.atStep(1);
+  const name = student.byTestId("homework").getByLabel("Your name").first();
+  await student.until(async () => (await name.inputValue()) === "", "the next student has a name");
   assert.equal(await student.page.evaluate(() => localStorage.getItem("etcdscope.homework.quorum")), "discarded");
   assert.equal(await student.button("Edit this lesson").count(), 0);
-  await student.page.goto(assignment);
-  assert.equal(await student.byTestId("homework").getByLabel("Your name").inputValue(), "");
+  await student.page.locator("[data-act=hand-in]").click();
+  await student.page.getByText("Steps done: 0 of 2. Questions answered: 0 of 1.").waitFor();
   await student.page.goto(`${base}?lang=en&editor`);
   assert.doesNotMatch(await student.page.getByRole("textbox", { name: "Lesson text" }).inputValue(), /A wrong answer/);
   await student.leave();

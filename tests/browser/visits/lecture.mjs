@@ -124,7 +124,7 @@ async function ownParts(browser, base) {
   await teacher.enter("sim kill infra2; etcdctl put price 10", "OK");
   await teacher.chooseFromMenu("My work");
   await page.getByRole("link", { name: "New lecture" }).click();
-  await page.getByRole("textbox", { name: "Your own text" }).fill("Week 1");
+  await page.getByRole("textbox", { name: "Your own text" }).pressSequentially("Week 1");
   const parts = page.getByLabel("Add a part…");
   await parts.selectOption("current");
   for (const kind of ["exercise", "assignment"]) {
@@ -136,6 +136,8 @@ async function ownParts(browser, base) {
   await page.getByRole("button", { name: /Copied/ }).waitFor();
   const link = await page.evaluate(() => navigator.clipboard.readText());
   await teacher.chooseFromMenu("My work");
+  await teacher.byTestId("work-lecture").waitFor();
+  assert.deepEqual(await teacher.byTestId("work-lecture").locator(".text-label").allInnerTexts(), ["Week 1"]);
   await teacher.button("Delete: One down").click();
   await page.getByText("because a lecture uses it").first().waitFor();
   await teacher.leave();

@@ -35,6 +35,12 @@ texts! {
     empty_playground: &'static str = "Playground, empty", "自由练习（空集群）";
     current_playground: &'static str = "Playground, as it is now", "自由练习（当前的样子）";
     demo: &'static str = "Demonstration", "演示";
+    /// Takes the number of members, the leader and the revision.
+    demo_title: fn(usize, &str, u64) -> String =
+        |members, leader, revision| format!("{members} servers, leader {leader}, revision {revision}"),
+        |members, leader, revision| format!("{members} 台服务器，Leader 是 {leader}，revision {revision}");
+    continue_own: fn(&str) -> String = |title| format!("Continue your “{title}”"), |title| format!("继续编辑你的“{title}”");
+    scan_homework: &'static str = "Scan the code to open your homework.", "扫码打开作业。";
     demo_help: &'static str =
         "To prepare a demonstration, set up the cluster in the playground. Then add “Playground, as it is now”.",
         "要准备演示，先在“自由练习”里布置好集群，再添加“自由练习（当前的样子）”。";

@@ -73,8 +73,8 @@ texts! {
         "这个应用的内置浏览器常常无法保存文件，请发送链接或文本。";
     discard: &'static str = "Discard my answers…", "放弃我的答案…";
     discard_about: &'static str =
-        "Discarded answers can't be restored. To start again, open the assignment link.",
-        "放弃的答案无法恢复。要重做，请重新打开作业链接。";
+        "Discarded answers can't be restored. “Next student” starts this homework again. Otherwise, open the assignment link to do that.",
+        "放弃的答案无法恢复。选“换下一位学生”会重新开始这份作业；否则，请重新打开作业链接。";
     confirm_discard: &'static str = "Yes, discard this homework", "确认放弃这份作业";
     discard_all: &'static str = "Next student: discard all homework here", "换下一位学生：放弃本机上的所有作业";
     keep_answers: &'static str = "Keep my answers", "保留我的答案";

@@ -182,15 +182,14 @@ pub(super) async fn read_text(file_name: &str, text: &str) -> Vec<Input> {
     }
     let mut inputs = Vec::new();
     let parts = split_before_headers(text);
-    let is_greeting = |part: &str| {
-        parts.len() > 1
-            && part.trim().lines().count() == 1
-            && !part.contains(['#', '|', '/'])
-            && !part.contains("etcdscope")
-    };
-    for part in parts.iter().filter(|part| !is_greeting(part)) {
+    for part in &parts {
         inputs.extend(read_part(file_name, part).await);
     }
+    // The chat around a submission's text is no failed submission, unless it has lines of one.
+    let no_link = Err(message(|strings| strings.teaching.no_link.to_owned()));
+    inputs.retain(|input| {
+        parts.len() == 1 || input.content != no_link || input.label.starts_with('|')
+    });
     inputs
 }
 

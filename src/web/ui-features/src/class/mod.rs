@@ -106,6 +106,7 @@ pub(crate) fn GradeBookPage(props: &Props) -> Html {
         <>
             { render_import_controls(&rows.dispatcher(), &links_field, words) }
             if !rows.all.is_empty() { { render_progress(&rows, words) } }
+            if let Some(reason) = rows.last_pasted_problem(words) { { alert(reason) } }
             if rows.is_unsaved { { alert(words.teaching.not_saved.to_owned()) } }
             if rows.over_limit > 0 { { alert((words.teaching.over_limit)(rows.over_limit, MAX_ROWS)) } }
         </>

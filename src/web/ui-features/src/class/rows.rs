@@ -266,6 +266,19 @@ impl Rows {
         rows
     }
 
+    /// Returns why the last input is unreadable, if it was pasted.
+    pub(super) fn last_pasted_problem(&self, strings: &Strings) -> Option<String> {
+        let row = self
+            .all
+            .last()
+            .filter(|row| row.input.file_name.is_empty())?;
+        let Work::Unreadable(reason) = &*row.work else {
+            return None;
+        };
+        let language = usize::from(strings.language == ui_base::i18n::Language::Zh);
+        Some(format!("{}: {}", row.source(strings), reason[language]))
+    }
+
     pub(super) fn grade_book(&self) -> GradeBook {
         GradeBook::new(self.all.iter().filter_map(Row::entry).collect())
     }

@@ -162,10 +162,16 @@ fn HandIn(HandInProps { bar, name }: &HandInProps) -> Html {
     };
     let discard = |is_everything: bool| {
         let (version, on_discard) = (bar.version(), bar.on_discard.clone());
+        let is_puzzle = bar.puzzle.is_some();
         move |event| {
             version.iter().for_each(Answers::discard);
             if is_everything {
                 Answers::discard_all();
+                // A puzzle begins its next attempt when it reopens.
+                version
+                    .iter()
+                    .filter(|_| !is_puzzle)
+                    .for_each(Answers::begin);
             }
             Key::StudentName.set("");
             browser::toggle_popover(DIALOG_ID);

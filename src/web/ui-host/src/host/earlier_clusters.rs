@@ -17,13 +17,13 @@ fn inputs(script: &str) -> impl Iterator<Item = &str> {
     script.lines().filter(is_input)
 }
 
-fn script_of(session: &Session) -> Option<String> {
-    Some(session.save()?.to_script(Style::Short))
-}
-
-/// Returns `None` for a session that cannot be saved, or that belongs to an embed.
-fn list(session: &Session) -> Option<SavedWork> {
-    let script = script_of(session).filter(|_| !browser::is_in_iframe())?;
+/// Adds a session to *My work*, unless it is there. Returns `None` for a session that cannot be saved, or
+/// that belongs to an embed.
+pub fn list_cluster(session: &Session) -> Option<SavedWork> {
+    let script = session
+        .save()
+        .filter(|_| !browser::is_in_iframe())?
+        .to_script(Style::Short);
     let listed = WorkKind::Cluster.find(|other| inputs(other).eq(inputs(&script)));
     Some(listed.unwrap_or_else(|| WorkKind::Cluster.add("", &script)))
 }
@@ -32,22 +32,22 @@ impl Host {
     /// Saves the active session as an earlier cluster, unless the user has added nothing to it.
     pub fn list_as_earlier_cluster(&self) {
         if !self.is_untouched() && !self.read(Session::is_guided) {
-            self.read(list);
+            self.read(list_cluster);
         }
         self.set_panel_state(LISTED_KEY, "1".to_owned());
     }
 
-    /// Returns the script of the user's own playground, even while another session is active. It has no
-    /// other branches, because a lecture's link may carry it.
-    pub fn playground_script(&self) -> Option<String> {
-        let script = |session: &Session, origin| {
+    /// Returns a copy of the user's own playground, even while another session is active. It has no other
+    /// branches, because a lecture's link may carry it.
+    pub fn playground_session(&self) -> Option<Session> {
+        let copy = |session: &Session, origin| {
             (!session.is_guided() && origin != super::SessionOrigin::Tour)
-                .then(|| script_of(&session.without_other_branches()))
+                .then(|| session.without_other_branches())
         };
         let parked = self.inner.sessions.parked.borrow();
         let mut latest_first = parked.iter().rev();
-        self.read(|session| script(session, self.origin()))
-            .or_else(|| latest_first.find_map(|it| script(&it.session, it.origin())))?
+        self.read(|session| copy(session, self.origin()))
+            .or_else(|| latest_first.find_map(|it| copy(&it.session, it.origin())))
     }
 
     /// Lists the earlier clusters and edited programs that releases up to `206b9e22` stored only with a
@@ -57,7 +57,7 @@ impl Host {
             if saved::read_state(drafts, LISTED_KEY).is_empty()
                 && !saved::read_state(drafts, super::reset::LEFT_KEY).is_empty()
             {
-                list(session);
+                list_cluster(session);
             }
             super::programs::list_unlisted_programs(drafts);
         });

@@ -49,6 +49,7 @@ use units::Micros;
 pub use back_pressure::EffectProbe;
 pub use bench::run_benchmark;
 pub use clock::{Goal, GoalRun, LessonRun, PlaybackClock, Speed};
+pub use earlier_clusters::list_cluster;
 pub use editing::EditedFile;
 pub use external_clients::{ExternalClientStatus, PauseImpact, ServerStatus};
 pub use external_files::missing_file;

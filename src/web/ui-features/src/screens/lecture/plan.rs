@@ -15,7 +15,9 @@ use super::{
 use crate::screens::{my_work::archive::Item, puzzle::CopyButton};
 use lesson::{
     LessonSummary,
-    lecture::{Content, Lecture, MAX_MINUTES, MAX_PARTS, MAX_TEXT_CHARS, OwnPart, Part, SLIDES},
+    lecture::{
+        Content, LECTURES, Lecture, MAX_MINUTES, MAX_PARTS, MAX_TEXT_CHARS, OwnPart, Part, SLIDES,
+    },
 };
 use ui_base::{
     components::{Button, Field, Notice, Page, Size, Tone, Variant},
@@ -26,11 +28,11 @@ use ui_base::{
     i18n::Strings,
     platform::{
         browser,
-        route::{Param, Route},
+        route::{Param, Route, Screen},
         storage::saved_work::{Details, WorkKind},
     },
 };
-use ui_host::host::StableHost;
+use ui_host::host::{Host, StableHost, list_cluster};
 
 /// Many servers reject a request line of more than 8 kB.
 const MAX_QUERY_BYTES: usize = 7_000;
@@ -105,6 +107,7 @@ pub(super) fn Plan(props: &Props) -> Html {
     let guide = html! {
         <>
             <p class="text-caption">{ strings.demo_help }</p>
+            { view.render_own_version() }
             if *view.is_too_long { { problem(strings.too_long) } }
             if view.texts.has_failed { { problem(words.lesson.load_failed) } }
         </>
@@ -133,16 +136,38 @@ pub(super) fn Plan(props: &Props) -> Html {
     }
 }
 
+/// Saves the playground under a title that says who leads, and returns the part that shows it.
+fn save_demonstration(host: &Host, words: &Strings) -> Option<Part> {
+    let playground = host.playground_session()?;
+    let (item, cluster) = (list_cluster(&playground)?, playground.cluster());
+    let details = item.details();
+    if let Some(leader) = cluster.leader.filter(|_| details.title.is_empty()) {
+        let title = (words.lecture.demo_title)(
+            cluster.voters,
+            &cluster.member_name(leader),
+            cluster.revision,
+        );
+        item.set_details(&Details { title, ..details });
+    }
+    Some(Part {
+        minutes: 5,
+        content: Content::Own(OwnPart::Demo, item.name),
+    })
+}
+
 impl PlanView<'_> {
     fn edit<E>(&self, change: impl Fn(&mut Vec<Part>, E) + 'static) -> Callback<E> {
-        let (text, earlier, on_change) = (
-            self.props.text.clone(),
+        let (host, earlier, on_change) = (
+            self.props.host.0.clone(),
             self.earlier.clone(),
             self.props.on_change.clone(),
         );
         let is_too_long = self.is_too_long.setter();
         Callback::from(move |event| {
-            if let Ok(mut lecture) = Lecture::parse(&text) {
+            // The properties lag behind fast typing.
+            if let Some(Screen::Plan(text)) = host.page()
+                && let Ok(mut lecture) = Lecture::parse(&text)
+            {
                 change(&mut lecture.parts, event);
                 let fits = lecture_route(&lecture.to_string()).to_string().len() <= MAX_QUERY_BYTES;
                 is_too_long.set(!fits);
@@ -232,6 +257,22 @@ impl PlanView<'_> {
         }
     }
 
+    /// A built-in lecture's URL always opens the original, so this leads to the teacher's latest lecture.
+    fn render_own_version(&self) -> Option<Html> {
+        let Props {
+            words,
+            text,
+            on_change,
+            ..
+        } = self.props;
+        LECTURES.iter().find(|(name, _)| name == text)?;
+        let item = WorkKind::Lecture.list().into_iter().find_map(Item::load)?;
+        let label = (words.lecture.continue_own)(&item.describe(words).0);
+        Some(
+            html! { <Button onclick={on_change.reform(move |_| item.contents.clone())}>{ label }</Button> },
+        )
+    }
+
     fn render_demo_name(&self, item: Item) -> Html {
         let (words, title) = (self.props.words, item.details.title.clone());
         let (placeholder, redraw) = (item.describe(words).0, self.is_too_long.setter());
@@ -290,14 +331,11 @@ impl PlanView<'_> {
             ..
         } = self.props;
         let (strings, text) = (&words.lecture, words.lesson.text);
-        let host = self.props.host.0.clone();
+        let (host, words) = (self.props.host.0.clone(), *words);
         let onchange = self.edit(move |parts, event: Event| {
             let select: HtmlSelectElement = event.target_unchecked_into();
             let part = match select.value().as_str() {
-                CURRENT_PLAYGROUND => host.playground_script().map(|script| Part {
-                    minutes: 5,
-                    content: Content::Own(OwnPart::Demo, WorkKind::Cluster.add("", &script).name),
-                }),
+                CURRENT_PLAYGROUND => save_demonstration(&host, words),
                 text => Part::parse(text),
             };
             parts.extend(part);

@@ -103,7 +103,11 @@ impl Texts {
                 format!("\n{}", words.lecture.missing_help)
             }
             Content::Own(OwnPart::Assignment, _) => {
-                format!("\n{}", self.exercise(content).map_or("", |(.., link)| link))
+                format!(
+                    "\n{}\n{}",
+                    words.lecture.scan_homework,
+                    self.exercise(content).map_or("", |(.., link)| link)
+                )
             }
             _ => String::new(),
         }

@@ -7,7 +7,7 @@ use crate::{
     class::merge_stored_submissions,
     screens::{puzzle, saved_progress::SavedProgress},
 };
-use session::script::Recording;
+use session::script::{Recording, Style};
 use ui_base::{
     components::{Button, Size, Target, Variant},
     i18n::Strings,
@@ -101,7 +101,8 @@ fn export(host: &Host) -> String {
     let has_commands =
         |script: &String| Recording::parse(script).is_ok_and(|it| it.command_count() > 0);
     let playground = host
-        .playground_script()
+        .playground_session()
+        .and_then(|session| Some(session.save()?.to_script(Style::Short)))
         .filter(has_commands)
         .map(|contents| Item {
             work: SavedWork::unused(WorkKind::Cluster, "playground"),
