@@ -119,6 +119,10 @@ fn report(file: &str, text: &str, checker: &ArticleChecker, release: Release) ->
             ));
         }
     }
+    for (line, advice) in checker.advice() {
+        lines.push(format!("{file}:{}: {advice}", line + 1));
+    }
+    let has_invalid_option = checker.advice().iter().any(|(_, advice)| advice.is_error());
     let overlooked = &checker.article().overlooked;
     for line in overlooked {
         lines.push(format!(
@@ -143,7 +147,10 @@ fn report(file: &str, text: &str, checker: &ArticleChecker, release: Release) ->
         lines.push(format!("{file}: nothing was checked, because {reason}"));
     }
     lines.push(format!("{file}: {}\n", describe_summary(&summary, release)));
-    (lines.join("\n"), summary.passed() && overlooked.is_empty())
+    (
+        lines.join("\n"),
+        summary.passed() && overlooked.is_empty() && !has_invalid_option,
+    )
 }
 
 fn shorten(line: &str) -> String {

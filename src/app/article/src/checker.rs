@@ -3,7 +3,7 @@
 use bytes::Bytes;
 
 use super::{
-    Adapter, Instruction, Mode, Outcome, Runner, SkipReason, Substitution,
+    Adapter, Advice, GoCompleter, Instruction, Mode, Outcome, Runner, SkipReason, Substitution,
     compare::Comparison,
     evaluate::read_output,
     pause::{MAX_WAIT_SECS, seconds_to_expiries},
@@ -16,8 +16,7 @@ use units::{Micros, Release};
 /// The name of the session file that holds the article's text.
 pub const ARTICLE_FILE: &str = "article.md";
 
-/// The simulated time between two commands. A person typing them would be slower.
-const COMMAND_PAUSE: Micros = Micros::from_ms(200);
+const COMMAND_PAUSE: Micros = Runner::COMMAND_PAUSE;
 
 /// The simulated time after which a running command is interrupted.
 const COMMAND_TIMEOUT: Micros = Micros::from_secs(400);
@@ -101,12 +100,18 @@ struct RunningCommand {
 /// Creates a session with a fresh three-member cluster, or a Kubernetes control plane node if the
 /// article needs one. The cluster token is set to `ARTICLE_FILE`, which identifies the session as
 /// created for an article.
-fn new_session(article: &Article, release: Release) -> Session {
+fn new_session(article: &mut Article, release: Release) -> Session {
     let mut config = Config::tutorial();
+    config.flags.release = release;
+    if let Some((line, settings)) = &article.settings {
+        match session::script::parse_config(&format!("release={} {settings}", release.name())) {
+            Ok(chosen) => config = chosen,
+            Err(error) => article.advice.push((*line, Advice::InvalidSettings(error))),
+        }
+    }
     if article.targets_control_plane {
         (config.kubeadm, config.members) = (true, vec![Config::control_plane_member()]);
     }
-    config.flags.release = release;
     ARTICLE_FILE.clone_into(&mut config.token);
     Session::with_ready_cluster(config)
 }
@@ -125,7 +130,7 @@ impl ArticleChecker {
     /// # Errors
     /// Fails if the text is too large for a session file.
     pub fn open_session(text: &str, release: Release) -> Result<Session, Refusal> {
-        let mut session = new_session(&Article::parse(text), release);
+        let mut session = new_session(&mut Article::parse(text), release);
         store_article_file(&mut session, text)?;
         Ok(session)
     }
@@ -133,8 +138,8 @@ impl ArticleChecker {
     /// Parses an article and creates a simulation of the given etcd release to check it in.
     #[must_use]
     pub fn new(text: &str, release: Release) -> Self {
-        let article = Article::parse(text);
-        let mut session = new_session(&article, release);
+        let mut article = Article::parse(text);
+        let mut session = new_session(&mut article, release);
         // An article that is too large to store as a file can still be checked.
         drop(store_article_file(&mut session, text));
         let front = session.shells().first().map(|shell| shell.name.clone());
@@ -148,6 +153,14 @@ impl ArticleChecker {
             blocking: Vec::new(),
             finished: false,
         }
+    }
+
+    /// Sets the function that turns snippets of Go into programs. Only the web app needs to.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_go_completer(mut self, completer: GoCompleter) -> Self {
+        self.runner = self.runner.with_go_completer(completer);
+        self
     }
 
     /// Returns the text of the article that a session was created for, or `None` if it is not an
@@ -242,8 +255,13 @@ impl ArticleChecker {
         } else {
             COMMAND_TIMEOUT
         };
+        let ticket = self.session.exec(self.runner.shell(), &line, None);
+        let extras = self.article.extras.get(&self.runs.len());
+        if let Some(seconds) = extras.and_then(|extras| extras.wait) {
+            self.advance_time(Micros::from_secs(seconds));
+        }
         self.current = Some(RunningCommand {
-            ticket: self.session.exec(self.runner.shell(), &line, None),
+            ticket,
             line,
             skip_reason,
             deadline: self.session.now() + timeout,
@@ -363,6 +381,9 @@ impl ArticleChecker {
             && let Some(seconds) = seconds_to_expiries(&self.session).pop()
         {
             self.advance_time(Micros::from_secs(seconds));
+            let line = self.article.steps.last().map_or(0, |step| step.line);
+            let advice = Advice::MissingFinalWait(seconds + SETTLE_TIME.as_secs());
+            self.article.advice.push((line, advice));
         }
         for outcome in std::mem::take(&mut self.blocking) {
             self.evaluate_output(&outcome);

@@ -3,6 +3,7 @@
 use crate::{
     ArticleChecker, Outcome, OutputPlacement, PlannedCommand, SkipReason, Verdict, comments,
     compare::{CompareOptions, Comparison, compare_output},
+    go_blocks::compile_error,
     requirements::requirement_from_diagnostic,
 };
 use session::{Action, Session, Status, view::LineKind};
@@ -95,7 +96,14 @@ impl ArticleChecker {
             .find_map(|diagnostic| requirement_from_diagnostic(&diagnostic.0))
             .or_else(|| requirement_from_diagnostic(&missing?.clone().into()))
             .or_else(|| self.find_missing_requirement(index));
-        if let Some(reason) = self.find_excuse(index) {
+        let go_file = self
+            .article
+            .extras
+            .get(&index)
+            .and_then(|extra| extra.go_file.as_ref());
+        let error = go_file.and_then(|file| compile_error(&file.name, &self.runs[index].output));
+        let error = error.map(|error| SkipReason::GoDoesNotCompile(error.to_owned()));
+        if let Some(reason) = error.or_else(|| self.find_excuse(index)) {
             self.runs[index].skip_reason = Some(reason);
         }
     }

@@ -17,12 +17,17 @@ mod checker;
 mod comments;
 mod compare;
 mod compat;
+mod directives;
 mod evaluate;
+mod go_blocks;
+mod linger;
+mod options;
 mod other_terminal;
 mod outages;
 mod output_block;
 mod output_markers;
 mod overlooked;
+mod page;
 mod pause;
 mod plan;
 mod preconditions;
@@ -39,8 +44,12 @@ pub use comments::CommentStyle;
 pub use compare::{ClusterValueKind, Difference};
 #[doc(hidden)]
 pub use compat::root::*;
+#[doc(hidden)]
+pub use go_blocks::GoCompleter;
+#[doc(hidden)]
+pub use page::{Attributes, BlockOutline, redirect_job};
 pub use plan::{Article, BlockSpan, OutputPlacement, PlannedCommand, SpanKind};
 pub use preconditions::PreexistingKey;
 pub use runner::{Instruction, Mode, Outcome, Runner};
 pub use text::{Block, BlockKind, Row};
-pub use verdict::{CannotRunReason, ReplayCommand, SkipReason, Summary, Verdict};
+pub use verdict::{Advice, CannotRunReason, ReplayCommand, SkipReason, Summary, Verdict};

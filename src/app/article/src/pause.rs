@@ -45,6 +45,13 @@ pub(crate) fn find_pauses(article: &Article) -> BTreeMap<usize, Pause> {
             .max_by_key(|pause| pause.is_instruction)
     };
     for (block, spans) in &article.blocks {
+        // Comments in a program are not addressed to the reader.
+        if crate::go_blocks::is_source(block)
+            && spans.iter().all(|span| span.what == SpanKind::Aside)
+        {
+            pending = pending.filter(|pause: &Pause| pause.is_instruction);
+            continue;
+        }
         for span in spans {
             let rows = block
                 .rows
@@ -53,13 +60,18 @@ pub(crate) fn find_pauses(article: &Article) -> BTreeMap<usize, Pause> {
                 .take(span.count)
                 .map(|(_, row)| row.as_str());
             let SpanKind::Command(index) = span.what else {
-                let is_remark =
-                    |row: &&str| span.what == SpanKind::Aside || row.starts_with(['(', '（']);
+                let is_remark = |row: &&str| {
+                    (span.what == SpanKind::Aside || row.starts_with(['(', '（']))
+                        && crate::options::strip_marker(row).is_none()
+                };
                 pending = rows.filter(is_remark).fold(pending, stronger);
                 continue;
             };
             let line = &article.steps[index].command.line;
             let (command, comment) = line.split_at(paste::strip_comment(line).len());
+            if article.is_hidden(index) {
+                continue;
+            }
             // The text describes a command that does the waiting.
             if ["sleep ", "sim run ", "until ", "while ", "timeout"]
                 .iter()
@@ -130,7 +142,7 @@ impl Pause {
             }
     }
 
-    /// Returns the seconds to wait before `step`, which is about to run in `shell` as `line`.
+    /// Returns the seconds to wait, so that `step` prints its sample output when it runs in `shell` as `line`.
     pub(crate) fn seconds_before(
         self,
         step: &PlannedCommand,
@@ -161,6 +173,21 @@ impl Pause {
     pub(crate) const fn states_duration(self) -> bool {
         self.is_instruction && self.seconds.is_some()
     }
+}
+
+/// Returns the index of the command whose sample output tells whether time passes before the command
+/// `index`. A `get` that finds nothing prints nothing, so that is the next command of its block.
+pub(crate) fn find_witness(steps: &[PlannedCommand], index: usize) -> usize {
+    let is_silent_get = |step: &PlannedCommand| {
+        let line = &step.command.line;
+        !step.shows_output() && line.contains(" get ") && !line.contains(['(', '>', ';', '&'])
+    };
+    let rest = steps[index..]
+        .iter()
+        .take_while(|step| step.block == steps[index].block);
+    let found = rest.enumerate().find(|(_, step)| !is_silent_get(step));
+    let found = found.filter(|(_, step)| step.shows_output());
+    index + found.map_or(0, |(offset, _)| offset)
 }
 
 /// Returns the first of `waits`, in ascending seconds, after which a copy of the session `matches`.

@@ -4,7 +4,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{
+    Advice,
     comments::{self, CommentStyle},
+    go_blocks::{self, GoFile},
+    options::BlockOptions,
     other_terminal::command_in_comment,
     output_markers::strip_output_markers,
     overlooked::{find_command_in_prose, first_command_like_line},
@@ -32,6 +35,23 @@ pub struct Article {
     pub(super) labeled_outputs: BTreeSet<usize>,
     /// The pauses that the text describes, by the index of the command that they precede.
     pub(super) pauses: BTreeMap<usize, Pause>,
+    /// By the index of the command.
+    pub(super) extras: BTreeMap<usize, StepExtras>,
+    /// The cluster's settings, and the number of the line that has them.
+    pub(super) settings: Option<(usize, String)>,
+    pub(super) advice: Vec<(usize, Advice)>,
+}
+
+/// More about a command. [`PlannedCommand`] is frozen.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(super) struct StepExtras {
+    /// Whether the command comes from the `run` option.
+    pub is_hidden: bool,
+    /// The seconds of the `wait` option, if the command comes from there.
+    pub wait: Option<u64>,
+    /// Whether the author ended the command with `^C`.
+    pub is_interrupted: bool,
+    pub go_file: Option<GoFile>,
 }
 
 /// The directory of kubeadm's certificates and manifests. An article that mentions it may target a
@@ -144,18 +164,45 @@ impl Article {
     }
 
     fn parse_for_target(text: &str, targets_control_plane: bool) -> Self {
+        let blocks = text::parse_blocks(text);
+        let parse_options = |block: &Block| match block.kind {
+            BlockKind::Code(_) => BlockOptions::parse(block),
+            BlockKind::Text | BlockKind::Title => BlockOptions::default(),
+        };
+        let options: Vec<_> = blocks.iter().map(parse_options).collect();
+        Self::from_blocks(&blocks, &options, targets_control_plane)
+    }
+
+    /// `options` has an element for each block.
+    pub(super) fn from_blocks(
+        blocks: &[Block],
+        options: &[BlockOptions],
+        targets_control_plane: bool,
+    ) -> Self {
         let mut article = Self {
             targets_control_plane,
             ..Self::default()
         };
         let mut parser = Parser::new(targets_control_plane);
-        for block in text::parse_blocks(text) {
-            let first_step = article.steps.len();
-            let items = article.parse_block(&block, &parser);
+        let mut rows = blocks.iter().flat_map(|block| &block.rows);
+        let uses_go_client = rows.any(|row| row.1.contains("clientv3"));
+        for (index, block) in blocks.iter().enumerate() {
+            let (first_step, own) = (article.steps.len(), &options[index]);
+            let mut spans = article.apply_options(block, own);
+            if !own.is_off && (uses_go_client || own.is_chosen) && go_blocks::is_source(block) {
+                spans.extend(article.add_hidden_commands(block, own, 0, &parser));
+                let is_run_later = go_blocks::is_run_later(blocks, index, |at| options[at].is_off);
+                let file = (!is_run_later).then(|| go_blocks::file_for_block(blocks, index));
+                spans.push(article.add_go_block(block, file));
+            } else {
+                spans.extend(article.parse_block(block, own, &parser));
+                article.attach_go_files(blocks, first_step);
+            }
             for step in &article.steps[first_step..] {
                 parser.add_definitions(&step.command.line);
             }
-            article.blocks.push((block, items));
+            article.find_interruptions(block, &spans);
+            article.blocks.push((block.clone(), spans));
         }
         strip_output_markers(&mut article.steps);
         mark_v2_commands(&mut article.steps);
@@ -188,7 +235,12 @@ impl Article {
     }
 
     /// Splits a block into spans, and appends the commands that it contains to `steps`.
-    fn parse_block(&mut self, block: &Block, parser: &Parser) -> Vec<BlockSpan> {
+    fn parse_block(
+        &mut self,
+        block: &Block,
+        options: &BlockOptions,
+        parser: &Parser,
+    ) -> Vec<BlockSpan> {
         let whole = |what| BlockSpan {
             from: 0,
             count: block.rows.len(),
@@ -196,6 +248,9 @@ impl Article {
         };
         let is_output = self.is_labeled_output(block);
         let is_json = matches!(&block.kind, BlockKind::Code(language) if language == "json");
+        if options.is_chosen && !options.is_off {
+            return self.parse_chosen_block(block, options, parser);
+        }
         if !(may_contain_commands(block) || is_json && is_output) || self.take_key_listing(block) {
             return vec![whole(SpanKind::Aside)];
         }
@@ -217,13 +272,18 @@ impl Article {
             if !has_skipped_command && let Some(step) = self.attach_output_block(block) {
                 return vec![whole(SpanKind::Output(step))];
             }
-            self.overlooked.extend(first_command_like_line(block));
+            if !options.is_off {
+                self.overlooked.extend(first_command_like_line(block));
+            }
+        }
+        if options.is_off {
+            return vec![whole(SpanKind::Aside)];
         }
         self.add_pieces(block, parsed)
     }
 
     /// Appends the commands of a parsed block to `steps`, and returns the block's spans.
-    fn add_pieces(&mut self, block: &Block, parsed: ParsedText) -> Vec<BlockSpan> {
+    pub(super) fn add_pieces(&mut self, block: &Block, parsed: ParsedText) -> Vec<BlockSpan> {
         let (pieces, mut skipped) = (parsed.pieces, BTreeSet::from_iter(parsed.skipped));
         let prompted = pieces.iter().any(|piece| has_prompt(&piece.part));
         // `last_step` is the index of the command that any following output belongs to.
@@ -279,7 +339,7 @@ impl Article {
     }
 
     /// Appends a command to `steps` and returns its index.
-    fn add_command(&mut self, rows: &[Row], command: Command) -> usize {
+    pub(super) fn add_command(&mut self, rows: &[Row], command: Command) -> usize {
         let text: Vec<&str> = rows.iter().map(|row| row.1.as_str()).collect();
         let line = rows.first().map_or(0, |row| row.0);
         if let Some(previous) = self.steps.last_mut() {

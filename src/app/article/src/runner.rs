@@ -12,14 +12,17 @@ use crate::{
     Adapter, Article, PlannedCommand, Substitution,
     adapter::{Context, grants_lease},
     evaluate::read_output,
-    pause::Pause,
+    go_blocks::{self, GoCompleter},
+    linger,
+    pause::{Pause, find_witness},
+    plan::StepExtras,
 };
 use session::{
     Action, Session,
     view::{ShellKind, ShellState},
 };
 use shell::grammar::is_assignment;
-use units::Micros;
+use units::{LeaseId, Micros};
 
 /// The time after which a command that may never exit, such as a `lock` that waits for its turn, is
 /// left running.
@@ -86,6 +89,11 @@ pub struct Outcome {
     /// The command line after substitutions.
     pub line: String,
     pub is_running: bool,
+    /// Whether the command has exited, and printed something else than its sample output. The checker
+    /// does its own comparison, and leaves this `false`.
+    pub differs: bool,
+    /// Whether the command runs a block of Go that does not compile.
+    pub is_invalid_go: bool,
     /// The number of the command's first line in the shell's transcript.
     pub(crate) first_line: u64,
     pub(crate) substitutions: Vec<Substitution>,
@@ -108,6 +116,14 @@ enum Stage {
 pub struct Runner {
     steps: Vec<PlannedCommand>,
     pauses: BTreeMap<usize, Pause>,
+    extras: BTreeMap<usize, StepExtras>,
+    complete_go: GoCompleter,
+    /// The leases that existed when the current Go program started.
+    older_leases: Vec<LeaseId>,
+    /// The time until which to stay with the current command, once that has been decided.
+    linger_until: Option<Micros>,
+    /// When the current command was interrupted.
+    interrupted_at: Option<Micros>,
     /// Whether the article asked for a wait that is too long to simulate.
     missed_wait: bool,
     remaining: Range<usize>,
@@ -128,11 +144,20 @@ pub struct Runner {
 }
 
 impl Runner {
+    /// The simulated time that the checker and a page let pass at each [`Instruction::Prepare`]. A person
+    /// typing the commands would be slower.
+    pub const COMMAND_PAUSE: Micros = Micros::from_ms(200);
+
     /// Creates a runner for all commands of `article`, starting in `shell`.
     pub fn new(article: &Article, shell: &str, mode: Mode) -> Self {
         Self {
             steps: article.steps.clone(),
             pauses: article.pauses.clone(),
+            extras: article.extras.clone(),
+            complete_go: go_blocks::default_completer,
+            older_leases: Vec::new(),
+            linger_until: None,
+            interrupted_at: None,
             missed_wait: false,
             remaining: 0..article.steps.len(),
             mode,
@@ -153,6 +178,39 @@ impl Runner {
     pub fn with_steps(mut self, steps: Range<usize>) -> Self {
         self.remaining = steps.start..steps.end.min(self.steps.len());
         self
+    }
+
+    /// Ignores the wait that the prose describes before the first command, because the reader has waited.
+    #[must_use]
+    pub fn without_first_wait(mut self) -> Self {
+        self.pauses.remove(&self.remaining.start);
+        self
+    }
+
+    /// Sets the function that turns snippets of Go into programs. Only the web app needs to.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_go_completer(mut self, completer: GoCompleter) -> Self {
+        self.complete_go = completer;
+        self
+    }
+
+    /// Returns the command with this index as it would run now.
+    pub(crate) fn preview_line(
+        &self,
+        index: usize,
+        adapter: &Adapter,
+        session: &Session,
+    ) -> String {
+        let context = Context {
+            session,
+            shell: &self.shell,
+            step: &self.steps[index],
+            later_steps: &self.steps[index + 1..],
+            choices: &self.choices,
+            pending_variables: &BTreeSet::new(),
+        };
+        adapter.clone().rewrite(&context).0
     }
 
     /// Replaces the author's `value` with `replacement` instead of the adapter's proposal.
@@ -347,10 +405,19 @@ impl Runner {
             Stage::SetUp => {
                 self.setup.extend(adapter.setup_commands(&context));
                 self.stage = Stage::Pause;
+                let file = self.extras.get(&index)?.go_file.as_ref()?;
+                let source =
+                    (self.complete_go)(&file.source).unwrap_or_else(|| file.source.clone());
+                return Some(Instruction::Apply(Action::File {
+                    path: session.resolve_path(&self.shell, &file.name),
+                    bytes: source.into_bytes().into(),
+                }));
             }
             Stage::Pause => {
                 let for_lease = self.pauses.get(&index).and_then(|pause| {
-                    pause.seconds_before(step, &adapter.rewrite(&context).0, session, &self.shell)
+                    let witness = find_witness(&self.steps, index);
+                    let line = self.preview_line(witness, adapter, session);
+                    pause.seconds_before(&self.steps[witness], &line, session, &self.shell)
                 });
                 let seconds = for_lease.max(self.seconds_to_settle(session));
                 self.setup
@@ -425,11 +492,70 @@ impl Runner {
         adapter
             .shells
             .record_start(&self.shell, &line, typed, outcome.first_line);
+        (self.linger_until, self.interrupted_at) = (None, None);
+        if self.extras.contains_key(&outcome.step) {
+            self.older_leases = session
+                .leases()
+                .leases
+                .iter()
+                .map(|lease| lease.id)
+                .collect();
+        }
         self.stage = Stage::Running(outcome);
         Instruction::Run(line)
     }
 
+    /// Stays with a Go program or an interrupted command for as long as the author did, and then sends
+    /// the author's `^C`. Returns `None` for other commands, and afterward.
+    fn linger(&mut self, session: &Session) -> Option<Instruction> {
+        let Stage::Running(outcome) = &self.stage else {
+            return None;
+        };
+        let (extras, step) = (self.extras.get(&outcome.step)?, &self.steps[outcome.step]);
+        let (now, is_go) = (session.now(), extras.go_file.is_some());
+        let may_never_exit = match session.shell_state(&self.shell)? {
+            ShellState::Idle | ShellState::Reading => return None,
+            ShellState::Holding => true,
+            ShellState::Running => {
+                self.linger_until.is_some()
+                    || (is_go || step.command.holds) && self.running_time(now) >= BLOCKED_AFTER
+            }
+        };
+        if !may_never_exit || self.is_blocked || !(is_go || extras.is_interrupted) {
+            return None;
+        }
+        let until = *self.linger_until.get_or_insert_with(|| {
+            linger::find_end(
+                session,
+                step,
+                outcome,
+                extras.is_interrupted,
+                &self.older_leases,
+            )
+        });
+        if now < until {
+            return Some(Instruction::Wait);
+        }
+        if extras.is_interrupted && self.interrupted_at.is_none() {
+            self.interrupted_at = Some(now);
+            let shell = self.shell.clone();
+            return Some(Instruction::Apply(Action::Interrupt { shell }));
+        }
+        // A program may clean up before it exits, or ignore the signal.
+        if self
+            .interrupted_at
+            .is_some_and(|time| now.since(time) < BLOCKED_AFTER)
+        {
+            return Some(Instruction::Wait);
+        }
+        self.is_blocked = true;
+        None
+    }
+
     fn poll_command(&mut self, adapter: &mut Adapter, session: &Session) -> Instruction {
+        if let Some(instruction) = self.linger(session) {
+            return instruction;
+        }
         let (step, is_paste) = (&self.steps[self.remaining.start], self.is_paste());
         let Stage::Running(outcome) = &mut self.stage else {
             return Instruction::Wait;
@@ -460,14 +586,24 @@ impl Runner {
             Some(ShellState::Reading) if !is_paste => true,
             Some(ShellState::Running | ShellState::Reading) => return Instruction::Wait,
         };
-        let outcome = std::mem::take(outcome);
+        let mut outcome = std::mem::take(outcome);
         self.is_blocked = outcome.is_running;
         if grants_lease(&outcome.line) {
             adapter.note_newest_lease(session);
         }
         if self.mode != Mode::Check && !outcome.is_running && !step.printed.is_empty() {
             let output = read_output(session, &shell, outcome.first_line);
-            adapter.learn(&outcome.line, &mut step.compare(&output, false));
+            let mut comparison = step.compare(&output, false);
+            adapter.learn(&outcome.line, &mut comparison);
+            outcome.differs = !comparison.has_no_differences();
+        }
+        if let Some(file) = self
+            .extras
+            .get(&outcome.step)
+            .and_then(|extras| extras.go_file.as_ref())
+        {
+            let output = read_output(session, &shell, outcome.first_line);
+            outcome.is_invalid_go = go_blocks::compile_error(&file.name, &output).is_some();
         }
         self.end_step(Instruction::Report(outcome))
     }

@@ -8,7 +8,7 @@ use crate::{
     ArticleChecker, OutputPlacement, SkipReason, Verdict,
     compare::Comparison,
     evaluate::{REVISION_MISCOUNT_LIMIT, try_command},
-    pause::{find_matching_wait, seconds_to_expiries},
+    pause::{find_matching_wait, find_witness, seconds_to_expiries},
 };
 use paste::{ClusterValue, ClusterValueKind};
 use session::Session;
@@ -46,13 +46,30 @@ impl ArticleChecker {
     /// Changes the session or `line`, which is about to run, if only that yields the article's output.
     pub(super) fn reconcile_with_output(&mut self, line: &mut String) -> Option<SkipReason> {
         let index = self.runs.len();
-        let step = &self.article.steps[index];
         let mut waits = seconds_to_expiries(&self.session);
         waits.retain(|seconds| *seconds <= MAX_IMPLIED_WAIT_SECS);
         let revision = self.unexplained_revision(line);
-        if (waits.is_empty() && revision.is_none()) || !step.shows_output() || step.command.holds {
+        if waits.is_empty() && revision.is_none() {
             return None;
         }
+        let witness = find_witness(&self.article.steps, index);
+        let (step, revision) = (
+            &self.article.steps[witness],
+            revision.filter(|_| witness == index),
+        );
+        // A program's trial would end before the program does.
+        if !step.shows_output() || step.command.holds || self.article.go_source(witness).is_some() {
+            return None;
+        }
+        let mut witness_line;
+        let line = if witness == index {
+            line
+        } else {
+            witness_line = self
+                .runner
+                .preview_line(witness, &self.adapter, &self.session);
+            &mut witness_line
+        };
         // A caption is left out of the comparison, and so would match any command that prints nothing.
         let says_empty = step.shown == OutputPlacement::Beneath
             && step

@@ -64,9 +64,35 @@ sentences! {
     AuthorRevision(revision: i64)
         "it depends on revision {revision} of the author's cluster, and no earlier output shows a revision",
         "它依赖作者集群的 revision {revision}，而前面的输出中没有出现过 revision";
+    GoDoesNotCompile(error: String)
+        "this Go code does not compile by itself in the simulator: {error}",
+        "这段 Go 代码在模拟器中无法单独编译：{error}";
     ApplicationKeys
         "the output includes keys or values that only the article's application can have written",
         "输出中有些 key 或值只可能由文中的应用程序写入";
+}
+
+sentences! {
+    /// Something for the author to change that is not the verdict on one command.
+    #[derive(Clone, Debug, PartialEq, Eq)]
+    #[non_exhaustive]
+    pub enum Advice;
+
+    UnknownOption(name: String) "unknown option \"{name}\"", "未知的选项“{name}”";
+    InvalidWait(value: String)
+        "wait needs a number of seconds from 1 to 3600, not \"{value}\"",
+        "wait 需要 1 到 3600 之间的秒数，而不是“{value}”";
+    InvalidSettings(error: String) "invalid cluster settings: {error}", "集群设置无效：{error}";
+    MissingFinalWait(seconds: u64)
+        "the watch prints DELETE only after a lease has expired: add `sleep {seconds}` after this command",
+        "租约到期后监听才会输出 DELETE，请在这条命令后加上 `sleep {seconds}`";
+}
+
+impl Advice {
+    /// Whether a page with this mistake shows an error.
+    pub const fn is_error(&self) -> bool {
+        !matches!(self, Self::MissingFinalWait(_))
+    }
 }
 
 /// The number of an article's commands with each verdict.
@@ -219,6 +245,11 @@ impl ArticleChecker {
         }
         ignored.retain(|line, _| !self.article.overlooked.contains(line));
         ignored.into_values().collect()
+    }
+
+    /// Returns what the author should change besides the commands, with zero-based line numbers.
+    pub fn advice(&self) -> &[(usize, Advice)] {
+        &self.article.advice
     }
 
     /// Counts the verdicts of all commands.

@@ -127,6 +127,11 @@ impl Adapter {
         (paste::replace_ranges(context.line(), &edits), substitutions)
     }
 
+    /// Whether one of the article's commands has granted or named this simulated lease.
+    pub(crate) fn knows_lease(&self, id: u64) -> bool {
+        self.granted.contains(&id) || self.used.contains_key(&id)
+    }
+
     /// Learns IDs and revisions from the comparison of a command's output with the article's.
     pub(crate) fn learn(&mut self, line: &str, comparison: &mut Comparison) {
         self.author

@@ -109,6 +109,11 @@ impl AuthorCluster {
         self.id_map.get(&author_id).copied()
     }
 
+    /// Returns each of the author's IDs with the simulated ID that it corresponds to.
+    pub(crate) fn id_pairs(&self) -> impl Iterator<Item = (u64, u64)> {
+        self.id_map.iter().map(|(theirs, ours)| (*theirs, *ours))
+    }
+
     /// Returns the index of an address in order of first appearance, registering the address if it
     /// is new.
     pub(crate) fn host_index(&mut self, name: &str) -> usize {
