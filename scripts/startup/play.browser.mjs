@@ -142,7 +142,17 @@ const STEPS = {
   view: (view) => wait().then(() => postMessage({ type: "look", view })),
   block: (text) =>
     wait()
-      .then(() => postMessage({ type: "run", id: text, text, shell: "shell 1" }))
+      .then(() => {
+        const blocks = [
+          { isHeading: true, text: "A post" },
+          { text: "First, write a key." },
+          { language: "console", text, options: {} },
+          { text: "It prints:" },
+          { language: "text", text: "OK" },
+          { language: "go", text: "package main\n\nfunc main() {\n}", options: {} },
+        ];
+        return postMessage({ type: "block", id: text, blocks, index: 2, shell: "shell 1" });
+      })
       .then(() => wait(2000)),
 };
 

@@ -246,7 +246,7 @@ export const SCENARIOS = {
       inIframe: true,
       steps: [
         "view members",
-        ...each("block", [`# Note: First, write a key.\n${SIMPLE[0]}`, LEASE_TRANSCRIPT]),
+        ...each("block", [`# etcdscope: view=cluster\n${SIMPLE[0]}`, LEASE_TRANSCRIPT]),
         "view store",
         "wait 500",
       ],

@@ -6,6 +6,7 @@
 
 mod call;
 mod moments;
+mod post;
 mod reply;
 mod run;
 mod travel;
@@ -70,6 +71,12 @@ pub(crate) fn install_api(host: &Host) {
     // Only the app's own scripts call these, so they are not part of the API object.
     define_method(&window, "etcdscopeMoments", host, |host, _, _| {
         moments::list_moments(host)
+    });
+    define_method(&window, "etcdscopeRunBlock", host, |host, request, _| {
+        post::run_block(host, request)
+    });
+    define_method(&window, "etcdscopeJobOutput", host, |host, path, _| {
+        post::read_job_output(host, &path)
     });
     define_method(&window, "etcdscopeIsRestoring", host, |host, _, _| {
         let is_opening_link = matches!(host.open_status(), OpenStatus::Opening(_));

@@ -14,7 +14,7 @@ use session::{Ticket, commands};
 use ui_base::go;
 
 /// A command that has been submitted.
-enum Started {
+pub(super) enum Started {
     Running(Ticket),
     /// The command has this report already.
     Ended(JsValue),
@@ -97,7 +97,12 @@ async fn next_instruction(host: &Host, runner: &mut Runner) -> Instruction {
 
 /// Submits a command. A rejection becomes a failed report, so that later commands still run, as in a
 /// shell.
-async fn start_command(host: &Host, shell: &str, line: &str, is_strict: bool) -> Started {
+pub(super) async fn start_command(
+    host: &Host,
+    shell: &str,
+    line: &str,
+    is_strict: bool,
+) -> Started {
     if let Some(command) = commands::parse_clock_command(line) {
         let report = JsFuture::from(Promise::from(exec_clock_command(
             host, shell, command, is_strict,
@@ -115,7 +120,7 @@ async fn start_command(host: &Host, shell: &str, line: &str, is_strict: bool) ->
 }
 
 /// `started` is `None` for a watch that an earlier block started in `shell`.
-fn collect_report(host: &Host, started: Option<Started>, shell: &str) -> JsValue {
+pub(super) fn collect_report(host: &Host, started: Option<Started>, shell: &str) -> JsValue {
     reply::report_to_js(&match started {
         Some(Started::Ended(report)) => return report,
         Some(Started::Running(ticket)) => host

@@ -1,7 +1,8 @@
 // Runs a page's blocks (etcd-scope.js) on their shared cluster, one action at a time, and shows the results.
 
-import { proseAbove, segmentsOf } from "./block-text.js";
+import { BlockOutput, textOfReport } from "./block-output.js";
 import { Cluster, SLOW_MS } from "./cluster.js";
+import { hideRows, textOf } from "./code-box.js";
 import { LeaseList, keysOf } from "./lease-list.js";
 import {
   OPENS_IN_PANEL,
@@ -9,16 +10,19 @@ import {
   applyTheme,
   create,
   embed,
+  findKitProblem,
   onThemeChange,
   optionsOf,
   postTo,
   sheet,
 } from "./page.js";
+import { readPost } from "./post-text.js";
 import { stringsOf } from "./strings.js";
 
 /** @typedef {import("./etcd-scope.js").Block} Block */
 /** @typedef {import("./cluster.js").Message} Message */
-/** @typedef {{block: Block, output: HTMLElement, view?: HTMLElement, stop?: Element, showHere?: Element}} Result What a block shows after it ran. */
+/** @typedef {import("./cluster.js").Report} Report */
+/** @typedef {BlockOutput} Result */
 
 const PANEL_HEIGHT = 400;
 /** Pictures start at these heights, and grow with the store. @type {Record<string, number>} */
@@ -26,8 +30,8 @@ const PICTURE_HEIGHTS = { store: 260, members: 330, both: 340 };
 const VIEWS =
   /^(none|store|members|both|cluster|log|terminal|story|time|inspector|revisions|leases|watchers|storage|decisions|request|checks|program|redis|sides)$/;
 const MAX_HEIGHT = 760;
-/** style/legacy/embed.css stacks the two pictures below this width. */
-const SIDE_BY_SIDE_WIDTH = 762;
+/** style/embed.css stacks the two pictures below this width. */
+const SIDE_BY_SIDE_WIDTH = 722;
 /** The leader looks for expired leases twice per second. */
 const EXPIRY_DELAY_MS = 600;
 
@@ -42,17 +46,23 @@ class Post {
   current = {};
   /** @type {LeaseList | undefined} */
   leaseList;
-  /** The leases that expired since the last block ran. @type {string[]} */
+  /** The leases that expired between blocks, because the reader waited or the clock ran. @type {string[]} */
   expired = [];
+  /** Whether the reader has selected Wait since the last block ran. */
   hasWaited = false;
+  isRunning = false;
+  /** The author's lease IDs, by the simulated ones. @type {Record<string, string>} */
+  aliases = {};
+  /** The post and its live output should name a lease alike. @param {string} text */
+  withAuthorIds = (text) => text.replace(/\b[\da-f]{16,19}\b/g, (id) => this.aliases[id] ?? id);
   /** @type {(() => void) | undefined} */
   showDownloadState;
 
   /** @param {Block} first */
   constructor(first) {
     this.needsPanels = first.matches(OPENS_IN_PANEL);
-    // The pictures call the first shell "you". Setup commands and lessons need it for themselves.
-    this.shell = this.needsPanels || first.hasAttribute("run") ? "api" : "shell 1";
+    // The pictures call the first shell "you". Lessons need it for themselves.
+    this.shell = this.needsPanels ? "api" : "shell 1";
     this.cluster = new Cluster(first, (message) => {
       if (message.type === "download") this.showDownloadState?.();
       if (message.type === "leases") this.showLeases(message);
@@ -68,7 +78,8 @@ class Post {
   close() {
     this.cluster.close();
     post = undefined;
-    for (const block of this.results.keys()) {
+    for (const [block, result] of this.results) {
+      result?.restoreSamples();
       while (block.controls.nextSibling) block.controls.nextSibling.remove();
       while (block.button.nextSibling) block.button.nextSibling.remove();
       block.button.ariaBusy = "false";
@@ -78,13 +89,14 @@ class Post {
   /** @param {Block} block */
   createResult(block) {
     const [strings, { view = "none", height }] = [stringsOf(block), optionsOf(block)];
-    /** @type {Result} */
-    const result = { block, output: block.appendChild(create("pre", { ariaLive: "polite" })) };
-    result.output.dataset.label = strings.output;
+    const result = new BlockOutput(block, this.withAuthorIds);
     block.addButton(strings.startOver, () => {
       this.close();
-      for (const { code, original } of allBlocks())
-        code?.replaceChildren(...(original?.cloneNode(true).childNodes ?? []));
+      for (const { code, original } of allBlocks()) {
+        if (!code || !original || textOf(code) === textOf(original)) continue;
+        code.replaceChildren(...original.cloneNode(true).childNodes);
+        hideRows(code);
+      }
       block.button.focus();
     });
     if (!VIEWS.test(view)) block.fail(`etcdscope: unknown view "${view}". Use store, cluster or both.`);
@@ -107,13 +119,13 @@ class Post {
         sheet.insertRule(`etcd-scope .${name} { ${declaration} }`);
       shown.view.innerHTML = picture?.svg ?? "";
       applyTheme(shown.block);
-      shown.showHere = shown.block.addButton(stringsOf(shown.block).showHere, () => {
+      shown.showHereButton = shown.block.addButton(stringsOf(shown.block).showHere, () => {
         shown.block.button.focus({ preventScroll: true });
         this.enqueue(() => this.show(shown).then(() => this.fitPicture(shown)));
       });
     }
     [this.current.shown, cluster.placeholder] = [result, result.view];
-    result.showHere?.remove();
+    result.showHereButton?.remove();
     result.view?.replaceChildren();
     cluster.position();
     // Without a picture, the app draws nothing, unless a lesson needs its panel.
@@ -129,66 +141,52 @@ class Post {
     if (height > view.offsetHeight) view.style.height = `${Math.min(height + 8, MAX_HEIGHT)}px`;
   }
 
-  /** @param {Result} result @param {string} textContent */
-  addNote({ output }, textContent) {
-    output.after(create("p", { className: "etcdscope-note", role: "status", textContent }));
-  }
-
   /** @param {Message} message */
   showLeases({ leases = [], expired = [] }) {
     const { latest } = this.current;
-    this.expired.push(...expired.map(({ id }) => id));
+    if (!this.isRunning) this.expired.push(...expired.map(({ id }) => id));
     if (!latest || !this.cluster.hasManualClock) return;
-    for (const lease of expired.slice(0, 3))
-      this.addNote(latest, stringsOf(latest.block).expired(lease.id, keysOf(lease)));
+    for (const lease of expired.slice(0, 3)) latest.addNote(latest.strings.expired(lease.id, keysOf(lease)), "note");
     this.leaseList ??= new LeaseList(latest.block, (seconds) =>
       this.enqueue(() => {
         this.hasWaited = true;
+        this.current.latest?.addNote(latest.strings.secondsPass(Math.ceil(seconds)), "note");
         return this.cluster.request({ type: "play", ms: 1000 * seconds + EXPIRY_DELAY_MS });
       }),
     );
-    this.leaseList.show(leases);
+    this.leaseList.show(leases.map((lease) => ({ ...lease, id: this.withAuthorIds(lease.id) })));
   }
 
-  /** @param {Result} result @param {Message[]} responses The latest response for each segment of the block. */
-  print(result, responses) {
-    const reports = responses.flatMap((response) => response.reports ?? []);
-    const [{ block, output }, strings] = [result, stringsOf(result.block)];
-    // One command is right above its output. Several are repeated, to tell their output apart.
-    const parts = reports.flatMap(({ line, stdout, stderr }) => [
-      reports.length > 1 ? create("b", { textContent: `$ ${line.trimEnd()}\n` }) : "",
-      stdout + stderr,
-    ]);
-    output.replaceChildren(...[...parts, ...responses.map(({ error = "" }) => error)].filter(Boolean));
-    output.toggleAttribute("data-table", /^[+┌][-─]{3}/m.test(output.textContent ?? ""));
-    const running = reports.filter(({ status }) => status !== "done");
-    Object.assign(output.dataset, {
-      label: running.length ? strings.running : strings.output,
-      empty: running.length ? "" : strings.noOutput,
-    });
-    if (running.length) {
-      result.stop ??= block.addButton(strings.stop, () => {
+  /** Shows a block's reports. What is new in them also appears below the block that ran last. @param {Result} result @param {Report[]} reports */
+  print(result, reports) {
+    const [{ block }, { latest }] = [result, this.current];
+    for (const [index, report] of reports.entries()) {
+      const added = textOfReport(report).slice(textOfReport(result.reports[index] ?? report).length);
+      if (added.trim() && latest !== result && !report.line.includes("keep-alive"))
+        latest?.addEvents(report.line, added);
+    }
+    result.print(reports);
+    if (result.running.length) {
+      result.stopButton ??= block.addButton(result.strings.stop, () => {
         block.button.focus({ preventScroll: true });
         this.enqueue(() => this.interrupt(result));
       });
     } else {
-      result.stop?.remove();
-      result.stop = undefined;
+      result.stopButton?.remove();
+      result.stopButton = undefined;
     }
-    output.dataset.shells = running.map(({ shell }) => shell).join();
   }
 
   /** Stops the commands that a block has left running. @param {Result} result */
-  async interrupt({ output }) {
-    for (const shell of output.dataset.shells?.split(",").filter(Boolean) ?? [])
-      await this.cluster.request({ type: "interrupt", shell });
+  async interrupt({ running }) {
+    for (const { shell } of running) await this.cluster.request({ type: "interrupt", shell });
   }
 
   /** Says why a block has no output yet, until the returned function is called. @param {Result} result */
-  explainDelay({ block, output }) {
+  explainDelay({ block, element }) {
     const showState = () => {
       const [strings, state = "loading"] = [stringsOf(block), this.cluster.downloadState];
-      output.textContent = state === "loading" || state === "outdated" ? strings[state] : block.failure;
+      element.textContent = state === "loading" || state === "outdated" ? strings[state] : block.failure;
     };
     const timer = setTimeout(() => (this.showDownloadState = showState)(), SLOW_MS);
     return () => {
@@ -197,43 +195,51 @@ class Post {
     };
   }
 
-  /** @param {Result} result @param {boolean} isFirstRun @param {string} comment Precedes the block's text. */
-  async runCommands(result, isFirstRun, comment) {
-    const [{ block }, { cluster, shell }] = [result, this];
-    /** @type {Message[]} */
-    const responses = [];
-    for (const { text, isHidden, isInterrupted } of segmentsOf(block)) {
-      if (isHidden) {
-        const { reports = [] } = isFirstRun ? await cluster.request({ type: "run", shell: "shell 1", text }) : {};
-        const failed = reports.find(({ exitCode }) => exitCode);
-        if (failed) block.fail(`etcdscope: ${failed.line}: ${failed.stderr}`);
-        continue;
-      }
-      const index = responses.length;
-      const { reports, skipped = [] } = await cluster.request(
-        { type: "run", shell, text: (index ? "" : comment) + text },
-        (response) => {
-          responses[index] = response;
-          this.print(result, responses);
-        },
-      );
-      // With `run`, the author has provided a substitute.
-      const lines = block.hasAttribute("run") ? [] : skipped.filter((line) => line !== comment.trim());
-      if (lines.length) this.addNote(result, stringsOf(block).notRun + lines.join("; "));
-      // A watch stays, because the writes that it showed usually come later in the post.
-      const last = reports?.at(-1);
-      if (isInterrupted && last && last.status !== "done" && !/ watch /.test(last.line))
-        await cluster.request({ type: "interrupt", shell: last.shell });
-    }
+  /** Returns the block that runs this one, if this one is a Go program. @param {Result} result @param {boolean} isRepeated */
+  async runCommands(result, isRepeated) {
+    const [{ block, strings }, { blocks, elements }] = [result, readPost()];
+    const index = elements.indexOf(block);
+    const request = { type: "block", blocks, index, shell: this.shell, isRepeated, hasWaited: this.hasWaited };
+    result.reports = [];
+    const response = await this.cluster.request(request, ({ reports = [], aliases }) => {
+      Object.assign(this.aliases, aliases);
+      this.print(result, reports);
+    });
+    const { reports = [], skipped = [], problems = [], sampleRows = [], outputBlock = -1, startedBy = -1 } = response;
+    result.replaceSamples(sampleRows, reports.length ? elements[outputBlock] : undefined);
+    result.explainGo(blocks[index]?.text ?? "");
+    const failed = reports.find(({ isHidden, exitCode }) => isHidden && exitCode);
+    const problem = response.error ?? problems[0] ?? (failed && `${failed.line}: ${failed.stderr}`);
+    if (problem) block.fail(`etcdscope: ${problem}`);
+    // With `run`, the author has provided a substitute.
+    if (skipped.length && !block.hasAttribute("run")) result.addNote(strings.notRun + skipped.join("; "));
+    if (startedBy >= 0) result.element.dataset.empty = strings.startedBelow;
+    return /** @type {Block | undefined} */ (elements[startedBy]);
+  }
+
+  /** Offers to run the post again up to this block, if a lease that expired too early has spoiled it. @param {Result} result */
+  offerRetry(result) {
+    const { block, strings, reports } = result;
+    const hasFailed = reports.some(({ differs, exitCode, stderr }) => differs || (exitCode && /lease/.test(stderr)));
+    if (!this.expired.length || !hasFailed) return;
+    const note = result.addNote(
+      this.cluster.hasManualClock ? strings.waitedEarly : strings.expiredMeanwhile(this.expired[0]),
+    );
+    const retry = () => {
+      this.close();
+      block.button.focus({ preventScroll: true });
+      run(block);
+    };
+    block.addButton(strings.retry, retry, note);
   }
 
   /** @param {Block} block @param {Block} pressed The block whose button the reader pressed. */
   async run(block, pressed) {
     if (post !== this) return;
-    for (const note of block.querySelectorAll(":scope > [role=status]")) note.remove();
     if (block.alert.textContent === block.failure) block.alert.remove();
     const [{ cluster }, earlier] = [this, this.results.get(block)];
     const result = earlier ?? this.createResult(block);
+    result.clearNotes();
     const endDelay = this.explainDelay(result);
     if (!(await cluster.ready)) {
       this.close();
@@ -241,25 +247,15 @@ class Post {
     }
     await this.interrupt(result);
     await this.show(result);
-    if (this.current.latest && !cluster.hasManualClock) {
-      await cluster.request({ type: "play", ms: 0 });
-      for (const id of this.expired.slice(0, 3)) this.addNote(result, stringsOf(block).expiredMeanwhile(id));
-    }
-    const prose = proseAbove(block);
-    if (this.hasWaited && this.expired.length && !/wait|expir|after|later|等|期|后/i.test(prose))
-      this.addNote(result, stringsOf(block).waitedEarly);
+    if (this.current.latest && !cluster.hasManualClock) await cluster.request({ type: "play", ms: 0 });
     this.leaseList?.show([]);
-    const isRepeatedLate = earlier && this.current.latest !== result;
-    if (isRepeatedLate) this.addNote(result, stringsOf(block).repeated);
-    [this.leaseList, this.current.latest] = [undefined, result];
-    // If the paragraph above says to wait and the reader has not, the app waits, as it does for a comment.
-    await this.runCommands(
-      result,
-      !earlier,
-      prose && cluster.hasManualClock && !earlier && !this.hasWaited ? `# Note: ${prose}\n` : "",
-    );
+    if (earlier && this.current.latest !== result) result.addNote(result.strings.repeated);
+    [this.leaseList, this.current.latest, this.isRunning] = [undefined, result, true];
+    const starter = await this.runCommands(result, Boolean(earlier));
     endDelay();
-    [this.expired, this.hasWaited] = [[], false];
+    [this.isRunning, this.hasWaited] = [false, false];
+    this.offerRetry(result);
+    if (starter && block === pressed) run(starter);
     await this.fitPicture(result);
     block.button.ariaBusy = "false";
   }
@@ -271,19 +267,24 @@ onThemeChange(() => {
     postTo(post.cluster.iframe, { type: "theme", theme: optionsOf(post.current.shown.block).theme });
 });
 
+/** A block continues where the earlier ones ended, so those that have not run yet run first. @param {Block} pressed */
+function run(pressed) {
+  const all = allBlocks().filter((block) => block.code);
+  const blocks = all.slice(0, all.indexOf(pressed) + 1);
+  const problem = blocks.map(findKitProblem).find(Boolean);
+  if (problem) return pressed.fail(problem);
+  for (const block of blocks) {
+    const current = (post ??= new Post(block));
+    if (block !== pressed && current.results.has(block)) continue;
+    current.results.set(block, current.results.get(block));
+    block.button.ariaBusy = "true";
+    current.enqueue(() => current.run(block, pressed));
+  }
+}
+
 /** @type {typeof import("./etcd-scope.js").Block} */ (customElements.get("etcd-scope")).runner = {
   embed,
-  /** A block continues where the earlier ones ended, so those that have not run yet run first. */
-  run(pressed) {
-    const blocks = allBlocks().filter((block) => block.code);
-    for (const block of blocks.slice(0, blocks.indexOf(pressed) + 1)) {
-      const current = (post ??= new Post(block));
-      if (block !== pressed && current.results.has(block)) continue;
-      current.results.set(block, current.results.get(block));
-      block.button.ariaBusy = "true";
-      current.enqueue(() => current.run(block, pressed));
-    }
-  },
+  run,
   /** After client-side navigation, the next page gets a new cluster. */
   leave(block) {
     if (post?.results.has(block)) post.close();

@@ -3,7 +3,21 @@
 
 import { appUrl, create, optionsOf, postTo } from "./page.js";
 
-/** @typedef {{line: string, shell: string, stdout: string, stderr: string, status: string, exitCode: number | null}} Report */
+/**
+ * @typedef {object} Report How a command ran (bridge/post.rs).
+ * @property {string} line
+ * @property {string} shell
+ * @property {string} stdout
+ * @property {string} stderr
+ * @property {string} status
+ * @property {number | null} exitCode
+ * @property {number} [seconds] The simulated time that it took.
+ * @property {boolean} [differs] From its sample output.
+ * @property {boolean} [isHidden] It comes from the `run` option.
+ * @property {string} [jobFile] Where its background job writes.
+ * @property {string} [program] The Go source that it ran.
+ * @property {boolean} [isInvalidGo]
+ */
 /**
  * @typedef {object} Message A message from frame.js. The fields depend on the type.
  * @property {string} type
@@ -12,6 +26,11 @@ import { appUrl, create, optionsOf, postTo } from "./page.js";
  * @property {string} [state]
  * @property {Report[]} [reports]
  * @property {string[]} [skipped]
+ * @property {string[]} [problems] Mistakes in the block's options.
+ * @property {number[]} [sampleRows]
+ * @property {number} [outputBlock] The index of the block that holds only this one's sample output.
+ * @property {number} [startedBy] The index of the block whose `go run` starts this one.
+ * @property {Record<string, string>} [aliases] The author's lease IDs, by the simulated ones.
  * @property {number} [height]
  * @property {{svg: string, styles: Record<string, string>}} [picture]
  * @property {import("./lease-tracker.js").Lease[]} [leases]

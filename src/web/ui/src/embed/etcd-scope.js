@@ -1,6 +1,7 @@
 // The <etcd-scope> element, which gives a code block a Run button (docs/embedding.md). Every page of a
 // site may load this script, so everything that the first click needs is in blocks.js.
 
+import { hideRows } from "./code-box.js";
 import { upgradeFencedBlocks } from "./fenced.js";
 
 const { src } = /** @type {HTMLScriptElement} */ (document.currentScript);
@@ -23,7 +24,12 @@ async function loadRunner() {
 /** Lets the reader edit code, which stays plain text whatever is pasted. @param {HTMLElement} code */
 function makeEditable(code) {
   // mdBook would turn the page on an arrow key.
-  code.addEventListener("keydown", (event) => event.stopPropagation());
+  code.addEventListener("keydown", (event) => {
+    event.stopPropagation();
+    // The reader must not edit sample output that they can't see.
+    if (!/^(Tab|Shift|Control|Meta|Alt)$/.test(event.key)) hideRows(code);
+  });
+  code.spellcheck = false;
   try {
     code.contentEditable = "plaintext-only";
   } catch {
@@ -50,6 +56,8 @@ export class Block extends HTMLElement {
   isSetUp = false;
   /** @type {HTMLElement | undefined} */
   code;
+  /** The site's own box around the code, if this element follows it instead of containing it. @type {HTMLElement | undefined} */
+  box;
   /** The code before the reader edited it. @type {Node | undefined} */
   original;
   controls = Object.assign(document.createElement("div"), { className: "etcdscope-controls" });
@@ -66,10 +74,28 @@ export class Block extends HTMLElement {
     if (this.isSetUp) return;
     this.isSetUp = true;
     this.isChinese = /^zh/i.test(this.closest("[lang]")?.getAttribute("lang") || navigator.language);
-    if (this.matches("[lesson], [figure]") && !this.querySelector("pre, :scope > code")?.textContent?.trim()) {
+    if (this.matches("[data-fenced]") && !this.box) return;
+    if (
+      this.matches("[lesson], [figure]") &&
+      !this.code &&
+      !this.querySelector("pre, :scope > code")?.textContent?.trim()
+    ) {
       // If the script fails to load, the element keeps its own content, such as a link.
       return void loadRunner().then((runner) => runner?.embed(this));
     }
+    const code = (this.code ??= this.wrapOwnCode());
+    this.append(this.controls);
+    this.original = code.cloneNode(true);
+    if (!this.hasAttribute("readonly") && !settings.has("readonly")) {
+      makeEditable(code);
+      this.controls.dataset.hint = this.isChinese ? "代码可以直接修改" : "You can edit the code";
+    }
+    this.button.textContent = this.isChinese ? "▶\ufe0e 运行" : "▶\ufe0e Run";
+    if (this.dataset.unknown) this.fail(`etcdscope: unknown option "${this.dataset.unknown}"`);
+  }
+
+  /** Returns the code that the author has put inside this element. */
+  wrapOwnCode() {
     // Markdown wraps the tag in a paragraph, and the HTML parser ends both at the <pre>.
     const next = this.parentElement?.nextElementSibling;
     if (!this.children.length && next?.matches("pre, .highlight")) {
@@ -78,18 +104,11 @@ export class Block extends HTMLElement {
     }
     // A page from a router's cache has the buttons already, without their handlers.
     const source = this.querySelector(":scope > .etcdscope-code") ?? this;
-    const box = Object.assign(document.createElement("div"), { className: "etcdscope-code", spellcheck: false });
+    const box = Object.assign(document.createElement("div"), { className: "etcdscope-code" });
     box.append(...source.childNodes);
-    this.replaceChildren(box, this.controls);
+    this.replaceChildren(box);
     // If a highlighter numbers the lines, the first <code> holds the numbers.
-    this.code = [...box.querySelectorAll("code")].pop() ?? box.querySelector("pre") ?? box;
-    this.original = this.code.cloneNode(true);
-    if (!this.hasAttribute("readonly") && !settings.has("readonly")) {
-      makeEditable(this.code);
-      this.controls.dataset.hint = this.isChinese ? "代码可以直接修改" : "You can edit the code";
-    }
-    this.button.textContent = this.isChinese ? "▶\ufe0e 运行" : "▶\ufe0e Run";
-    if (this.dataset.unknown) this.fail(`etcdscope: unknown option "${this.dataset.unknown}"`);
+    return [...box.querySelectorAll("code")].pop() ?? box.querySelector("pre") ?? box;
   }
 
   disconnectedCallback() {
@@ -116,18 +135,27 @@ export class Block extends HTMLElement {
   }
 }
 
+/** VitePress and Docusaurus would drop parts of the page if they found elements that they did not render. */
+const isHydrating = () =>
+  document.documentElement.dataset.hasHydrated === "false" ||
+  ("__VP_HASH_MAP__" in window && !("__vue_app__" in (document.getElementById("app") ?? {})));
+
 function start() {
   // Client-side navigation may run this script again.
   if (customElements.get("etcd-scope")) return;
+  if (isHydrating()) return void setTimeout(start, 50);
   // A strict Content-Security-Policy allows a constructed style sheet. Colors derive from the text's.
   const sheet = new CSSStyleSheet();
   sheet.replaceSync(`
 etcd-scope { display: block; margin-bottom: 1.2em }
 etcd-scope .etcdscope-code :is(pre, .highlight, table) { margin-bottom: 0 !important }
+[data-etcdscope-hidden] { width: 0 !important; height: 0 !important; min-height: 0 !important; padding: 0 !important; overflow: hidden; vertical-align: top }
+[data-etcdscope-hidden=inline] { display: inline-block !important }
+.vp-code-group [class*=language-]:not(.active) + etcd-scope { display: none }
 .etcdscope-code pre { overflow-x: auto }
 .etcdscope-controls { display: flex; flex-wrap: wrap; align-items: center; gap: 8px; margin-top: 6px }
 .etcdscope-controls:has(:only-child)::after { content: attr(data-hint); font: 13px system-ui, sans-serif; opacity: .75 }
-etcd-scope :is(.etcdscope-controls, .etcdscope-lease) button {
+etcd-scope :is(.etcdscope-controls, .etcdscope-lease, .etcdscope-note) button {
 all: revert; min-height: 32px; padding: 0 14px; border: 1px solid token(--color-outline, light); border-radius: token(--radius-control);
 background: none; color: inherit; font: 14px system-ui, sans-serif; cursor: pointer;
 &:first-child { border-color: token(--color-accent, light); background: token(--color-accent, light); color: token(--color-on-solid, light); font-weight: 600 }

@@ -1,53 +1,57 @@
-// Finds a page's ordinary code blocks, and wraps those that should run in <etcd-scope>.
+// Finds a page's ordinary code blocks, and puts an <etcd-scope> after those that should run. The code
+// stays where it is, so that the site's style sheets and scripts still find it.
+
+import { OPTIONS, boxOf, findCode, hideRows, languageOf, textOf } from "./code-box.js";
 
 /** `etcdctl` where a command can begin, or a line that prepares for it. */
 const COMMAND =
   /(^|[$#%>❯➜~|(;&]|\b(do|sudo|time|exec .*)|\w=\S*) *(\S*\/)?etcdctl |^(.*[$%] )? *(sim |sleep \d|(export )?(ETCDCTL_|ENDPOINT)\w*=)/m;
-const SHELL_LANGUAGE = /^(|(ba|z)?sh|shell.*|sh-session|console|terminal|(plain)?text|txt|fallback)$/;
-/** A block's first line can hold its options, because generators disagree on attributes after a fence. */
-const OPTIONS = /^\s*#\s*etcdscope:(.*)\n?/;
+const SHELL_LANGUAGE = /^(|(ba|z)?sh|shell.*|sh-session|console|terminal|(plain)?text|txt|fallback|default)$/;
+/** Some sites label every block as Go, even commands. */
+const COMMAND_IN_GO = /^(\$ |\.\/)?etcdctl /m;
+/** What `go_blocks::is_source` in the article crate accepts, after any comments. */
+const GO_SOURCE = /^(\s*\/\/.*\n)*\s*((package|import|func|var|const|type) |[\w.]+\(|(?!\/\/)\S.* := )/;
 
-/** Removes the first characters of highlighted code. @param {Element} code @param {number} count */
-function removeStart(code, count) {
-  const walker = document.createTreeWalker(code, NodeFilter.SHOW_TEXT);
-  while (count > 0 && walker.nextNode()) {
-    const text = /** @type {Text} */ (walker.currentNode);
-    const { length } = text;
-    text.deleteData(0, count);
-    count -= length;
-  }
+/** @param {string} language @param {string} text */
+function looksRunnable(language, text) {
+  const isGo = /^go(lang)?$/.test(language);
+  if (!isGo && !SHELL_LANGUAGE.test(language)) return false;
+  if ((isGo ? COMMAND_IN_GO : COMMAND).test(text)) return true;
+  const runsGo = (isGo ? GO_SOURCE : /^(.*[$%] )?go run |^package main$/m).test(text);
+  return runsGo && findCode(document).some((code) => code.textContent?.includes("clientv3"));
 }
 
-/** Text that the reader has edited, or that has lost its options line, is not judged again. */
+/** Text that the reader has edited is not judged again. */
 const seen = new WeakSet();
 
 /** @param {URLSearchParams} settings The query of the script's URL. */
 export function upgradeFencedBlocks(settings) {
   const [languages, selector] = [settings.get("languages"), settings.get("selector")];
-  for (const code of document.querySelectorAll("pre > code")) {
+  // A router may replace the code alone, or restore a page from its cache without the buttons' handlers.
+  for (const block of document.querySelectorAll("etcd-scope[data-fenced]"))
+    if (!(/** @type {import("./etcd-scope.js").Block} */ (block).box?.isConnected)) block.remove();
+  for (const code of findCode(document)) {
     if (seen.has(code) || code.closest("etcd-scope")) continue;
     seen.add(code);
-    const text = code.textContent ?? "";
-    const language = /language-(\S+)/.exec(code.closest("[class*=language-]")?.className ?? "")?.[1] ?? "";
+    const [text, language] = [textOf(code), languageOf(code)];
     const [line, options = ""] = OPTIONS.exec(text) ?? [];
     const isChosen =
       line ||
       languages?.split(",").includes(language) ||
       (selector && code.closest(selector)) ||
-      (settings.has("auto") && SHELL_LANGUAGE.test(language) && COMMAND.test(text));
-    removeStart(code, line?.length ?? 0);
-    if (!isChosen || options.trim() === "off") continue;
-    const block = document.createElement("etcd-scope");
+      (settings.has("auto") && looksRunnable(language, text));
+    if (line) hideRows(code);
+    if (!isChosen || /(^|\s)off(\s|$)/.test(options.replace(/".*?"/g, ""))) continue;
+    const block = /** @type {import("./etcd-scope.js").Block} */ (document.createElement("etcd-scope"));
     for (const [, name, quoted, value] of options.matchAll(/([a-z]+)(?:=(?:"(.*?)"|(\S*)))?/g)) {
       // A code block can come from a reader's comment, so it must not set attributes such as `onclick`.
-      if (/^(view|height|readonly|run|clock|world|members|lesson|goto|figure|theme|lang)$/.test(name))
+      if (/^(view|height|readonly|run|wait|clock|world|members|lesson|goto|figure|theme|lang)$/.test(name))
         block.setAttribute(name, quoted ?? value ?? "");
       else block.dataset.unknown = name;
     }
-    const outer = /** @type {Element} */ (code.closest("div.highlight") ?? code.parentElement);
-    const place = new Text();
-    outer.replaceWith(place);
-    block.append(outer);
-    place.replaceWith(block);
+    block.dataset.fenced = "";
+    block.box = boxOf(code);
+    if (text.replace(OPTIONS, "").trim() || !block.matches("[lesson], [figure]")) block.code = code;
+    block.box.after(block);
   }
 }

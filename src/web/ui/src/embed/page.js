@@ -9,17 +9,25 @@ const LESSON_HEIGHT = "clamp(610px, 100svh, 720px)";
 /** Matches the blocks that name something which only a panel of the app can open. */
 export const OPENS_IN_PANEL = "[lesson], [article], [error], [task], [mode]";
 
+/** The kit's copy of this script sets the attribute (scripts/assembler/kit.mjs). */
+const IS_KIT = document.currentScript?.dataset.kit !== undefined;
+
 export const sheet = new CSSStyleSheet();
 // `:not(#_)` outranks the site's own rules for code blocks.
 sheet.replaceSync(`
-  etcd-scope > pre:not(#_) {
+  .etcdscope-output:not(#_) {
     all: revert; margin: 8px 0 0; padding: 6px 12px 8px; overflow-x: auto; border-left: 3px solid token(--color-accent); border-radius: 0 token(--radius-control) token(--radius-control) 0;
     background: color-mix(in srgb, token(--color-accent) 8%, transparent); font: clamp(13px, 0.85em, 16px)/1.5 ui-monospace, Menlo, Consolas, monospace; white-space: pre-wrap; overflow-wrap: anywhere;
     &[data-table] { white-space: pre; }
     &::before { display: block; content: attr(data-label); font: 600 12px/1.7 system-ui, sans-serif; }
     &:empty::after { content: attr(data-empty); font-style: italic; }
     & b { font-weight: 700; }
+    & i { font: italic 600 13px/1.8 system-ui, sans-serif; }
+    &[role=log] { border-left-style: dashed; }
   }
+  [data-etcdscope-replaced]:not(#_) { display: none; }
+  [data-etcdscope-replaced] + .etcdscope-output:not(#_) { margin-bottom: 1.2em; }
+  .etcdscope-note button:not(#_) { display: block; margin-top: 6px; }
   etcd-scope > :is(.etcdscope-note, .etcdscope-lease, [role=alert]):not(#_) { margin: 8px 0 0; font: 14px/1.4 system-ui, sans-serif; overflow-wrap: anywhere; }
   etcd-scope > :is([role=status], [role=alert]) { padding-left: 12px; border-left: 3px solid token(--color-caution); }
   .etcdscope-lease { display: grid; grid-template-columns: 1fr auto; align-items: center; gap: 2px 12px; font-variant-numeric: tabular-nums; }
@@ -60,18 +68,29 @@ export function optionsOf(block) {
     ...(block.code && Object.fromEntries(new URL(block.scriptUrl).searchParams)),
     ...Object.fromEntries([...block.attributes].map(({ name, value }) => [name, value])),
   };
-  // blocks.js runs these commands itself.
+  // These commands run with their block.
   if (block.code && block.hasAttribute("run")) delete options.run;
   // In a URL, `cluster` means the Workbench's panel.
   if (!block.matches(OPENS_IN_PANEL)) options.view = options.view === "cluster" ? "members" : (options.view ?? "none");
   return options;
 }
 
+/** From a disk and without an origin, browsers fetch no wasm module. @param {Block} block */
+const needsSingleFile = (block) => block.scriptUrl.startsWith("file:") || window.origin === "null";
+
+/** Returns an error if the site has the kit, and the block needs more. @param {Block} block */
+export function findKitProblem(block) {
+  if (!IS_KIT) return undefined;
+  const [strings, { view }] = [stringsOf(block), optionsOf(block)];
+  const screen = block.getAttributeNames().find((name) => OPENS_IN_PANEL.includes(`[${name}]`));
+  const panel = /^(none|store|members|both)$/.test(view) ? undefined : `view=${view}`;
+  const use = needsSingleFile(block) ? strings.offline : screen ? `${screen}=${block.getAttribute(screen)}` : panel;
+  return use && strings.needsFullPackage(use);
+}
+
 /** @param {Block} block @param {Record<string, string>} parameters */
 export function appUrl(block, parameters) {
-  // A disk has no directory index, and without an origin Safari runs no script of index.html.
-  const needsSingleFile = block.scriptUrl.startsWith("file:") || window.origin === "null";
-  const url = new URL(needsSingleFile ? "etcdscope.html" : ".", block.scriptUrl);
+  const url = new URL(IS_KIT ? "block.html" : needsSingleFile(block) ? "etcdscope.html" : ".", block.scriptUrl);
   url.search = new URLSearchParams({ ...parameters, ...optionsOf(block) }).toString();
   return url.href;
 }
@@ -96,6 +115,9 @@ export function applyTheme(block) {
 /** Fills an element with an exported figure, or with a whole lesson that has its own cluster. @param {Block} block */
 export function embed(block) {
   const [figure, height, strings] = [block.getAttribute("figure"), block.getAttribute("height"), stringsOf(block)];
+  const problem = figure ? undefined : findKitProblem(block);
+  block.box?.setAttribute("data-etcdscope-replaced", "");
+  if (problem) return block.fail(problem);
   const iframe = create("iframe", {
     loading: "lazy",
     title: figure ? strings.figure : strings.lesson,
@@ -116,8 +138,14 @@ export function embed(block) {
   iframe.onload = () => {
     applyTheme(block);
     if (!figure || (iframe.contentDocument?.title.endsWith("etcdscope") ?? true)) return;
+    // On a site under a sub-path, `/figure.html` may mean the directory that has our own.
+    const beside = new URL(`..${figure}`, block.scriptUrl);
+    if (figure.startsWith("/") && beside.origin === location.origin && iframe.src !== beside.href) {
+      iframe.src = beside.href;
+      return;
+    }
     iframe.remove();
-    block.fail(`etcdscope: there is no figure at ${iframe.src}`);
+    block.fail(`etcdscope: there is no figure at ${new URL(figure, document.baseURI)}`);
   };
   block.replaceChildren(iframe);
 }

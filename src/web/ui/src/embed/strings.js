@@ -11,7 +11,17 @@ const ENGLISH = {
   outdated: "A new version of etcdscope is available. Reload the page.",
   notRun: "The simulator could not run this, so the output may differ from the post: ",
   repeated: "Other blocks have run in the meantime. For the original result, select Start over.",
-  waitedEarly: "You let a lease expire before this block. If the output differs from the post, select Start over.",
+  waitedEarly: "You let a lease expire before this block, so the output differs from the post.",
+  retry: "Retry without the wait",
+  secondsPass: (/** @type {number} */ count) => (count === 1 ? "1 second passes" : `${count} seconds pass`),
+  printedBy: (/** @type {string} */ line) => `Meanwhile, from ${line}`,
+  startedBelow: "This program starts with go run, below.",
+  excerpt: "This excerpt doesn't compile by itself. The other blocks still run.",
+  addedMain: (/** @type {string} */ calls) =>
+    calls ? `This code has no main function, so it ran as: ${calls}` : "This code compiles, but has nothing to call.",
+  needsFullPackage: (/** @type {string} */ use) =>
+    `etcdscope: ${use} needs the full package, etcdscope.zip. This site has etcdscope-kit, which runs code blocks and figures over HTTP.`,
+  offline: "a page on a disk or in a sandbox",
   lesson: "etcdscope lesson",
   figure: "Animated figure",
   paused: "The clock is paused while you read.",
@@ -22,8 +32,7 @@ const ENGLISH = {
   lease: "Lease",
   expired: (/** @type {string} */ id, /** @type {string} */ keys) =>
     keys ? `A lease expired, which deleted ${keys}.` : `Lease ${id} expired.`,
-  expiredMeanwhile: (/** @type {string} */ id) =>
-    `Lease ${id} expired while you were reading. Select Start over, then run this block again.`,
+  expiredMeanwhile: (/** @type {string} */ id) => `Lease ${id} expired while you were reading.`,
 };
 
 /** @type {typeof ENGLISH} */
@@ -38,7 +47,17 @@ const CHINESE = {
   outdated: "etcdscope 有新版本，请重新加载页面。",
   notRun: "模拟器无法运行以下命令，输出可能和文章不同：",
   repeated: "这期间运行过其他代码块。想看最初的结果，请点“重新开始”。",
-  waitedEarly: "运行这一段之前，你已经让租约过期了。如果输出和文章不同，请点“重新开始”。",
+  waitedEarly: "运行这一段之前，你已经让租约过期了，所以输出和文章不同。",
+  retry: "不等待，重试",
+  secondsPass: (count) => `过了 ${count} 秒`,
+  printedBy: (line) => `与此同时，${line} 输出`,
+  startedBelow: "这个程序由下面的 go run 启动。",
+  excerpt: "这段节选无法单独编译。其他代码块仍可运行。",
+  addedMain: (calls) =>
+    calls ? `这段代码没有 main 函数，实际运行的是：${calls}` : "这段代码可以编译，但没有可调用的函数。",
+  needsFullPackage: (use) =>
+    `etcdscope：${use} 需要完整包 etcdscope.zip。本站使用的是 etcdscope-kit，只能通过 HTTP 运行代码块和动图。`,
+  offline: "磁盘或沙箱中的页面",
   lesson: "etcdscope 课程",
   figure: "动图",
   paused: "阅读时，时钟是暂停的。",
@@ -48,7 +67,7 @@ const CHINESE = {
   minutes: "分钟",
   lease: "租约",
   expired: (id, keys) => (keys ? `租约已过期，${keys} 随之删除。` : `租约 ${id} 已过期。`),
-  expiredMeanwhile: (id) => `租约 ${id} 在你阅读时过期了。请点“重新开始”，再运行这一段。`,
+  expiredMeanwhile: (id) => `租约 ${id} 在你阅读时过期了。`,
 };
 
 /** @param {{isChinese: boolean}} block */

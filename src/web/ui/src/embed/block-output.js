@@ -1,0 +1,129 @@
+// What a block shows after it ran: its live output, what running commands of other blocks printed
+// meanwhile, and notes. All of it stays outside the site's code box.
+
+import { hideRows } from "./code-box.js";
+import { create } from "./page.js";
+import { stringsOf } from "./strings.js";
+
+/** @typedef {import("./etcd-scope.js").Block} Block */
+/** @typedef {import("./cluster.js").Report} Report */
+
+/** Other commands take time only if they fail. */
+const TAKES_TIME = /\b(sleep|keep-alive|go run|sim run)\b/;
+
+/** @param {Report} report */
+export const textOfReport = ({ stdout, stderr }) => stdout + stderr;
+
+export class BlockOutput {
+  /** The latest reports of the block's commands. @type {Report[]} */
+  reports = [];
+  /** Where the picture goes. @type {HTMLElement | undefined} */
+  view;
+  /** @type {Element | undefined} */
+  stopButton;
+  /** @type {Element | undefined} */
+  showHereButton;
+  /** The site's box of sample output that the live output stands in for. @type {HTMLElement | undefined} */
+  sampleBox;
+  /** What each running command of another block has printed, by its command line. @type {Map<string, HTMLElement>} */
+  events = new Map();
+
+  /** @param {Block} block @param {(text: string) => string} withAuthorIds */
+  constructor(block, withAuthorIds) {
+    this.block = block;
+    this.withAuthorIds = withAuthorIds;
+    this.strings = stringsOf(block);
+    this.element = block.appendChild(create("pre", { className: "etcdscope-output", ariaLive: "polite" }));
+    this.element.dataset.label = this.strings.output;
+  }
+
+  get running() {
+    return this.reports.filter(({ status }) => status !== "done");
+  }
+
+  /** Removes the notes and events of the last run. */
+  clearNotes() {
+    for (const note of this.block.querySelectorAll(":scope > :is([role=status], [role=note], [role=log])"))
+      note.remove();
+    this.events.clear();
+  }
+
+  /** Gives the site its sample output back. */
+  restoreSamples() {
+    if (this.block.code) hideRows(this.block.code);
+    this.sampleBox?.removeAttribute("data-etcdscope-replaced");
+    this.block.controls.after(this.element);
+  }
+
+  /** @param {number[]} rows In the block's own code. @param {HTMLElement} [box] A block that holds only sample output. */
+  replaceSamples(rows, box) {
+    if (this.block.code) hideRows(this.block.code, rows);
+    this.sampleBox = box;
+    box?.setAttribute("data-etcdscope-replaced", "");
+    box?.after(this.element);
+  }
+
+  /** A warning has the role `status`. @param {string} text @param {"status" | "note"} role */
+  addNote(text, role = "status") {
+    return this.insert(create("p", { className: "etcdscope-note", role, textContent: this.withAuthorIds(text) }));
+  }
+
+  /** Adds an element above the picture and the leases. @template {Element} T @param {T} element */
+  insert(element) {
+    const earlier = this.block.querySelectorAll(
+      ":scope > :is(.etcdscope-controls, pre, [role=status], [role=note], [role=log])",
+    );
+    earlier[earlier.length - 1].after(element);
+    return element;
+  }
+
+  /** Shows what a command of another block has printed because of this one. @param {string} line @param {string} text */
+  addEvents(line, text) {
+    const log = this.events.get(line) ?? this.insert(create("div", { className: "etcdscope-output", role: "log" }));
+    this.events.set(line, log);
+    log.dataset.label = this.strings.printedBy(this.withAuthorIds(line.split("\n")[0]));
+    log.append(this.withAuthorIds(text));
+  }
+
+  /** @param {Report[]} reports */
+  print(reports) {
+    this.reports = reports;
+    const { element, strings } = this;
+    const visible = reports.filter(({ isHidden }) => !isHidden);
+    /** @param {Report} report */
+    const sleepSeconds = ({ line, exitCode }) => (exitCode ? 0 : Number(/^sleep (\d+)\s*(#.*)?$/.exec(line)?.[1] ?? 0));
+    // One command is right above its output. Several are repeated, to tell their output apart.
+    const repeatsLines = visible.filter((report) => !sleepSeconds(report)).length > 1;
+    const parts = visible.flatMap((report) => {
+      const { line, seconds = 0 } = report;
+      const passed = sleepSeconds(report) || (seconds > 1 && TAKES_TIME.test(line) ? seconds : 0);
+      const command = `$ ${this.withAuthorIds(line.trimEnd())}\n`;
+      return [
+        repeatsLines && !sleepSeconds(report) ? create("b", { textContent: command }) : "",
+        this.withAuthorIds(textOfReport(report)),
+        passed ? create("i", { textContent: `${strings.secondsPass(passed)}\n` }) : "",
+      ];
+    });
+    element.replaceChildren(...parts.filter(Boolean));
+    element.toggleAttribute("data-table", /^[+┌][-─]{3}/m.test(element.textContent ?? ""));
+    const isRunning = this.running.length > 0;
+    const mayPrint = isRunning || reports.some(({ jobFile }) => jobFile);
+    Object.assign(element.dataset, {
+      label: isRunning ? strings.running : strings.output,
+      empty: mayPrint ? "" : strings.noOutput,
+    });
+  }
+
+  /** Says what the app did with a block of Go that is not a whole program. @param {string} source */
+  explainGo(source) {
+    const { program = "", isInvalidGo } = this.reports.find(({ program }) => program) ?? {};
+    if (!program || /^func main\(/m.test(source) || this.reports.some(({ line }) => source.includes(line))) return;
+    const body = /^func main\(\) \{\n([^]*?)^\}/m.exec(program)?.[1] ?? "";
+    const calls = body
+      .split("\n")
+      .map((line) => line.trim())
+      .filter(Boolean);
+    if (isInvalidGo) this.addNote(this.strings.excerpt);
+    else if (/^(func|var|const|type) /m.test(source)) this.addNote(this.strings.addedMain(calls.join("; ")), "note");
+  }
+}
