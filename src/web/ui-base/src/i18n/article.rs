@@ -16,6 +16,18 @@ texts! {
         "粘贴一篇关于 etcd 的文章。etcdscope 会依次运行其中的命令，\
          并把文中的输出与实际输出进行比较。";
 
+    /// The text below the report's heading.
+    explanation: &'static str =
+        "Each command ran on a new cluster, and its output was compared with the article's.",
+        "每条命令都已在一个新集群上运行，并与文中的输出做了比较。";
+
+    show_terminal: &'static str = "Show terminal", "显示终端";
+
+    hide_terminal: &'static str = "Hide terminal", "隐藏终端";
+
+    /// A reason for `not_checked_because`. Takes the missing program, file or data.
+    needs: fn(&str) -> String = |what| format!("it needs {what}"), |what| format!("需要 {what}");
+
     /// The label of the text area.
     text: &'static str =
         "Article text (Markdown, HTML or plain text)",

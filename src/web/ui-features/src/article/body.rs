@@ -8,18 +8,15 @@ use yew::prelude::*;
 use super::{
     Props,
     check::CheckState,
+    findings::render_verdict_icon,
     run::{self, RunningSteps},
 };
-use ::article::{
-    Article, ArticleChecker, Block, BlockKind, BlockSpan, Difference, SpanKind, Verdict,
-};
+use ::article::{Article, ArticleChecker, Block, BlockKind, BlockSpan, SpanKind, Verdict};
 use ui_base::{
-    drawing::icon::{Glyph, icon},
+    components::{Button, Notice, Page, Size, Tone, Variant},
+    drawing::icon::Glyph,
     platform::announce::{self, Announcement},
 };
-
-/// The maximum number of differing lines shown for one output. The rest are only counted.
-const MAX_DIFF_LINES: usize = 8;
 
 /// The data for rendering an article, and the shared state that its buttons change.
 pub(super) struct ArticleView<'a> {
@@ -27,6 +24,8 @@ pub(super) struct ArticleView<'a> {
     pub(super) check: &'a CheckState,
     pub(super) shared_check: &'a Rc<RefCell<CheckState>>,
     pub(super) runner: &'a RunningSteps,
+    /// Whether the article is a panel beside the cluster, instead of a page of its own.
+    pub(super) shows_terminal: &'a UseStateHandle<bool>,
     pub(super) redraw: UseForceUpdateHandle,
 }
 
@@ -39,20 +38,25 @@ impl ArticleView<'_> {
             let blocks = article.blocks.iter().enumerate();
             blocks.map(move |(index, block)| self.render_block(article, index, block))
         });
-        html! {
+        let is_in_panel = **self.shows_terminal;
+        let shows_terminal = self.shows_terminal.clone();
+        let toggle = Callback::from(move |_| shows_terminal.set(!is_in_panel));
+        let foot = html! {
             <>
-                <div class="lesson-body article" data-testid="article">
-                    { self.render_summary(steps) }
-                    { for blocks }
-                </div>
-                <div class="lesson-foot">
-                    <button class="button button--quiet leave"
-                        onclick={self.props.leave.clone()}>{ strings.leave }</button>
-                    if steps > 0 {
-                        { self.render_run_button(0..steps, strings.run_all, true) }
-                    }
+                if steps > 0 { { self.render_run_button(0..steps, strings.run_all, true) } }
+                <div class="page__tools">
+                    <Button variant={Variant::Quiet} onclick={toggle}>
+                        { if is_in_panel { strings.hide_terminal } else { strings.show_terminal } }
+                    </Button>
+                    <Button variant={Variant::Quiet} onclick={self.props.leave.clone()}>{ strings.leave }</Button>
                 </div>
             </>
+        };
+        html! {
+            <Page test_id="article" {is_in_panel} heading={strings.open} text={strings.explanation}
+                guide={self.render_summary(steps)} {foot}>
+                <div class="article stack">{ for blocks }</div>
+            </Page>
         }
     }
 
@@ -76,7 +80,7 @@ impl ArticleView<'_> {
             html! { <li data-verdict={mark}>{ render_verdict_icon(mark) }{ text }</li> }
         };
         html! {
-            <section class="verdicts" role="status" aria-live="off"
+            <section class="verdicts text-label" role="status" aria-live="off"
                 data-over={doctor.is_finished().to_string()}>
                 if !doctor.is_finished() {
                     <p>{ (strings.progress)(doctor.completed_count(), steps) }</p>
@@ -95,8 +99,10 @@ impl ArticleView<'_> {
         (block, items): &(Block, Vec<BlockSpan>),
     ) -> Html {
         match block.kind {
-            BlockKind::Title => html! { <h3 key={index}>{ block.text() }</h3> },
-            BlockKind::Text => html! { <p key={index} class="written">{ block.text() }</p> },
+            BlockKind::Title => html! { <h3 key={index} class="text-title">{ block.text() }</h3> },
+            BlockKind::Text => {
+                html! { <p key={index} class="article__prose text-body">{ block.text() }</p> }
+            }
             BlockKind::Code(_) => {
                 let commands = items.iter().filter_map(|item| match item.what {
                     SpanKind::Command(step) => Some(step),
@@ -114,10 +120,18 @@ impl ArticleView<'_> {
                     self.render_code_item(article, block, item, ends_command)
                 });
                 html! {
-                    <div key={index} class="code">{ for rows }{ run }</div>
+                    <div key={index} class="card">{ for rows }{ self.render_advice(block) }<div>{ run }</div></div>
                 }
             }
         }
+    }
+
+    /// Renders the advice about the lines of a block.
+    fn render_advice(&self, block: &Block) -> Html {
+        let all = self.check.checker.iter().flat_map(ArticleChecker::advice);
+        let own = all.filter(|(line, _)| block.rows.iter().any(|row| row.0 == *line));
+        let language = self.props.words.language;
+        own.map(|(_, advice)| html! { <Notice tone={Tone::Caution}>{ language.localize(advice) }</Notice> }).collect()
     }
 
     /// Renders consecutive lines of a code block. If they are the last lines of a command or its
@@ -131,19 +145,25 @@ impl ArticleView<'_> {
     ) -> Html {
         let rows = block.rows.iter().skip(item.from).take(item.count);
         let rows: Vec<&str> = rows.map(|row| row.1.as_str()).collect();
-        let rows = rows.join("\n");
+        let rows = match item.what {
+            // The command comes from an option.
+            SpanKind::Command(step) if rows.is_empty() => article.steps[step].text.clone(),
+            _ => rows.join("\n"),
+        };
         let notes = command_index(item).filter(|_| ends_command);
         let notes = notes.map(|step| self.render_command_notes(article, step));
         match item.what {
-            SpanKind::Aside => html! { <pre class="aside">{ rows }</pre> },
-            SpanKind::Output(_) => html! { <><pre class="output">{ rows }</pre>{ notes }</> },
+            SpanKind::Aside => html! { <pre class="article__output">{ rows }</pre> },
+            SpanKind::Output(_) => {
+                html! { <><pre class="article__output">{ rows }</pre>{ notes }</> }
+            }
             SpanKind::Command(step) => {
                 let verdict = self.check.verdicts.get(step).unwrap_or(&Verdict::Waits);
                 let (mark, name) = self.verdict_status_and_label(verdict);
                 html! {
                     <>
-                        <div class="typed" data-verdict={mark}>
-                            <i class="mark" role="img" aria-label={name.clone()} title={name}
+                        <div class="article__command" data-verdict={mark}>
+                            <i role="img" aria-label={name.clone()} title={name}
                                 aria-description="">
                                 { render_verdict_icon(mark) }
                             </i>
@@ -156,108 +176,6 @@ impl ArticleView<'_> {
         }
     }
 
-    /// Returns a verdict's `data-verdict` value and its localized label.
-    fn verdict_status_and_label(&self, verdict: &Verdict) -> (&'static str, String) {
-        let strings = &self.props.words.article;
-        match verdict {
-            Verdict::Waits => ("waits", strings.not_run_yet.to_owned()),
-            Verdict::Equal(own) if own.is_empty() => ("equal", strings.equal.to_owned()),
-            Verdict::Equal(own) => {
-                let own: Vec<_> = own.iter().copied().collect();
-                ("equal", (strings.equal_except)(&own))
-            }
-            Verdict::Different(_) => ("different", strings.different.to_owned()),
-            Verdict::Impossible(..) => ("impossible", strings.impossible.to_owned()),
-            Verdict::Ran => ("ran", strings.ran.to_owned()),
-            Verdict::Elsewhere => ("elsewhere", strings.not_checked.to_owned()),
-            Verdict::Failed(exit, _) => ("failed", (strings.failed)(*exit)),
-        }
-    }
-
-    /// Renders the notes below a command: the values substituted for the author's IDs and
-    /// addresses, and the check's result.
-    fn render_command_notes(&self, article: &Article, step: usize) -> Html {
-        let carried = self
-            .check
-            .checker
-            .as_ref()
-            .map_or(&[][..], |doctor| doctor.substitutions(step));
-        let carried = carried.iter().map(|carried| {
-            // In the terminal, `$LEASE` refers to the most recently granted lease.
-            let replacement = if carried.lease { "$LEASE" } else { &carried.to };
-            let carried = (self.props.words.article.substituted)(&carried.from, replacement);
-            html! { <p class="carried">{ carried }</p> }
-        });
-        html! { <>{ for carried }{ self.render_command_problem(article, step) }</> }
-    }
-
-    fn render_command_problem(&self, article: &Article, step: usize) -> Html {
-        let strings = &self.props.words.article;
-        let Some(verdict) = self.check.verdicts.get(step) else {
-            return Html::default();
-        };
-        let line = article.steps[step].line;
-        let body = match verdict {
-            Verdict::Different(parts) => {
-                let more = parts.len().saturating_sub(MAX_DIFF_LINES);
-                html! {
-                    <>
-                        { for parts.iter().take(MAX_DIFF_LINES).map(|part| self.render_line_difference(part)) }
-                        if more > 0 { <p>{ (strings.more)(more) }</p> }
-                    </>
-                }
-            }
-            Verdict::Impossible(reason, alternative) => html! {
-                <>
-                    <p>{ self.props.words.language.localize(reason) }</p>
-                    if let Some(line) = alternative {
-                        <p>{ strings.corrected_command }</p>
-                        <pre>{ line.clone() }</pre>
-                    }
-                </>
-            },
-            Verdict::Elsewhere => {
-                let checker = self.check.checker.as_ref();
-                let reason = checker.and_then(|checker| checker.skip_reason(step));
-                let reason = reason.map(|reason| self.props.words.language.localize(reason));
-                let note = reason.map(|reason| (strings.not_checked_because)(&reason));
-                return html! { if let Some(note) = note { <p class="carried">{ note }</p> } };
-            }
-            Verdict::Failed(exit, output) => html! {
-                <><p>{ (strings.failed)(*exit) }</p><pre>{ output.clone() }</pre></>
-            },
-            _ => return Html::default(),
-        };
-        let (mark, _) = self.verdict_status_and_label(verdict);
-        let line = (line + 1).to_string();
-        html! { <div class="finding" data-verdict={mark} data-line={line}>{ body }</div> }
-    }
-
-    /// Renders a line of the article's output next to the line that etcd prints.
-    fn render_line_difference(&self, (line, part): &(usize, Difference)) -> Html {
-        let strings = &self.props.words.article;
-        let (text, actual) = match part {
-            Difference::Other(_, text, actual) => (Some(text), Some(actual)),
-            Difference::Extra(_, text) => (Some(text), None),
-            Difference::Missing(_, actual) => (None, Some(actual)),
-        };
-        let display = |text: &String| {
-            if text.trim().is_empty() {
-                "⏎".to_owned()
-            } else {
-                text.clone()
-            }
-        };
-        html! {
-            <dl>
-                <dt>{ (strings.article_line)(line + 1) }</dt>
-                <dd>{ text.map_or_else(|| "—".to_owned(), display) }</dd>
-                <dt>{ strings.actual_output }</dt>
-                <dd>{ actual.map_or_else(|| "—".to_owned(), display) }</dd>
-            </dl>
-        }
-    }
-
     /// Renders the button that runs these commands in the terminal, or stops them if they are
     /// running.
     fn render_run_button(&self, steps: Range<usize>, name: &'static str, is_primary: bool) -> Html {
@@ -265,7 +183,9 @@ impl ArticleView<'_> {
         let is_running = self.runner.borrow().as_ref() == Some(&steps);
         let (check, runner) = (self.shared_check.clone(), self.runner.clone());
         let (host, redraw) = (self.props.host.0.clone(), self.redraw.clone());
+        let shows_terminal = self.shows_terminal.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
+            shows_terminal.set(true);
             if is_running {
                 run::stop(&host);
             } else if let Some(doctor) = &check.borrow().checker {
@@ -282,12 +202,14 @@ impl ArticleView<'_> {
             }
             redraw.force_update();
         });
+        let (variant, size) = match is_primary {
+            true => (Variant::Primary, Size::Large),
+            false => (Variant::Normal, Size::Small),
+        };
         html! {
-            <button type="button" class={classes!("button", if is_primary { "button--primary" } else { "button--small" })}
-                {onclick}>
-                if !is_running { { icon(Glyph::Play) } }
+            <Button {variant} {size} icon={(!is_running).then_some(Glyph::Play)} {onclick}>
                 { if is_running { strings.stop } else { name } }
-            </button>
+            </Button>
         }
     }
 }
@@ -298,15 +220,5 @@ const fn command_index(item: &BlockSpan) -> Option<usize> {
     match item.what {
         SpanKind::Aside => None,
         SpanKind::Command(step) | SpanKind::Output(step) => Some(step),
-    }
-}
-
-/// Renders the icon for a `data-verdict` value.
-fn render_verdict_icon(mark: &str) -> Html {
-    match mark {
-        "equal" => icon(Glyph::Check),
-        "different" => html! { <i>{ "≠" }</i> },
-        "impossible" | "failed" => icon(Glyph::Cross),
-        _ => html! { <i>{ "·" }</i> },
     }
 }

@@ -6,7 +6,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::functional::UseForceUpdateHandle;
 
 use ::article::{ArticleChecker, Summary, Verdict};
-use ui_base::platform::browser;
+use ui_base::{go, platform::browser};
 use ui_host::host::FRAME_BUDGET_MS;
 use units::Release;
 
@@ -45,7 +45,16 @@ pub(super) fn spawn_article_check(
     spawn_local(async move {
         // Yield, so that the article's panel renders first.
         browser::sleep_ms(0).await;
-        let checker = ArticleChecker::new(&text, release);
+        let checker =
+            ArticleChecker::new(&text, release).with_go_completer(go::add_main_if_missing);
+        let mut lines = checker
+            .article()
+            .steps
+            .iter()
+            .map(|step| &step.command.line);
+        if lines.any(|line| go::needs_loading_for(line)) {
+            go::load_runner().await;
+        }
         *check.borrow_mut() = CheckState {
             checker: Some(checker),
             ..CheckState::default()

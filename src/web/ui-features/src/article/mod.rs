@@ -1,11 +1,12 @@
-//! Shows an article about etcd beside the terminal. Its commands can be run in place, and each
-//! output is compared with what the simulated etcd prints.
+//! Shows an article about etcd, and compares each output with what the simulated etcd prints. Its
+//! commands can also be run in the terminal, which then appears beside it.
 //!
 //! The article is stored in its session. It is checked in a separate simulation, in time slices, so
 //! that a long article doesn't block the UI and the user's actions don't affect the results.
 
 mod body;
 mod check;
+mod findings;
 pub mod open_dialog;
 mod run;
 
@@ -35,6 +36,7 @@ pub(crate) fn Article(props: &Props) -> Html {
     let redraw = use_force_update();
     let check = use_mut_ref(CheckState::default);
     let runner = use_mut_ref(|| None);
+    let shows_terminal = use_state(|| false);
     {
         let (check, host, redraw) = (check.clone(), props.host.0.clone(), redraw.clone());
         use_effect_with(props.text.clone(), move |text| {
@@ -56,6 +58,7 @@ pub(crate) fn Article(props: &Props) -> Html {
         check: &check.borrow(),
         shared_check: &check,
         runner: &runner,
+        shows_terminal: &shows_terminal,
         redraw,
     };
     view.render()
