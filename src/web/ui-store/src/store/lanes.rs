@@ -171,9 +171,14 @@ impl StoreDiagram<'_> {
             layout.revision_x(value.mod_revision) - self.value_bar_left_inset()
         });
         let width = mono_width(&labels::row_name(row), layout.name_font());
-        start
-            .min(layout.now_x - width - 6.0)
-            .max(layout.key_row_left_x() + 2.0)
+        // The outline around the deletions of one revision would cross a name that extends past them.
+        let deletion = row.values.last().and_then(KeyVersion::deletion);
+        let end = deletion
+            .filter(|revision| revision.main <= self.view.window.1 && !self.view.is_folded)
+            .map_or(layout.now_x - 6.0, |revision| {
+                self.deleted_span_end_x(revision.main)
+            });
+        start.min(end - width).max(layout.key_row_left_x() + 2.0)
     }
 
     /// Returns the x coordinates between which a row's name can be drawn.

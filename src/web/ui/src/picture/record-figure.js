@@ -72,7 +72,9 @@ export function planStops(moments, first, last) {
     approach(time - (isEvent ? EXCHANGE_TIME : 1), true);
     if (isEvent)
       stops.push({ time: Math.max(time - EXCHANGE_TIME, stops[stops.length - 1].time), caption, isSparse: true });
+    // The last command did not cause a later event, such as a lease's expiry.
     if (commands.length) caption = `$ ${commands.splice(0).join("; ")}`;
+    else if (isEvent) caption = "";
     if (next) approach(Math.min(isCommand ? time + EXCHANGE_TIME : time, limit), false);
     stops.push({ time: Math.min(time + COMMAND_TIME, limit), caption, isKey: true });
   }
