@@ -97,7 +97,9 @@ jobs:
         uses: actions/upload-artifact@v6
         with:
           name: site
-          path: target/etcdscope.zip
+          path: |
+            target/etcdscope.zip
+            target/etcdscope-kit.zip
           if-no-files-found: error
   publish:
     needs: test
