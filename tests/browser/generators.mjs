@@ -1,7 +1,7 @@
 // Builds the posts in tests/data/posts with real site generators, by the steps in docs/embedding.md.
 
 import { execFileSync } from "node:child_process";
-import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 
 import { ROOT } from "./browser.mjs";
@@ -13,13 +13,17 @@ const MATERIAL = `site_name: Notes
 theme:
   name: material
   font: false
-  features: [navigation.instant]
+  features: [navigation.instant, content.code.copy]
   palette:
     - { media: "(prefers-color-scheme: light)", scheme: default, toggle: { icon: material/brightness-7, name: Switch theme } }
     - { media: "(prefers-color-scheme: dark)", scheme: slate, toggle: { icon: material/brightness-4, name: Switch theme } }
 `;
 
-/** Each has the directory of its posts, its other files, the command that writes `public`, and a post's URL. */
+/** Hugo's themes add such a button. */
+const COPY_SCRIPT = `for (const box of document.querySelectorAll(".highlight")) box.append(Object.assign(document.createElement("button"),
+  { className: "copy", textContent: "Copy", onclick: () => navigator.clipboard.writeText(box.querySelector("code").innerText) }));`;
+
+/** Each has the directory of its posts, its other files, the command that writes `site`, and a post's URL. */
 export const GENERATORS = {
   Hugo: {
     posts: "content",
@@ -27,18 +31,33 @@ export const GENERATORS = {
       "hugo.toml": `baseURL = "${url}"`,
       // Hugo has no default theme.
       "layouts/_default/single.html": `<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">
-        <style>${read("tests/data/hugo-site/static/style.css")}</style>${snippet}{{ replace .Content "pictures.md" "../pictures/" | safeHTML }}`,
+        <style>${read("tests/data/hugo-site/static/style.css")}</style>${snippet}{{ replace .Content "pictures.md" "../pictures/" | safeHTML }}
+        <script>${COPY_SCRIPT}</script>`,
     }),
-    command: ["hugo", "--quiet"],
+    command: ["hugo", "--quiet", "--destination", "site"],
+    codeBox: ".highlight",
+    copyButton: "button.copy",
     path: "leases/",
     switchTheme: (page, colorScheme) => page.emulateMedia({ colorScheme }),
   },
   MkDocs: {
     posts: "docs",
     files: (snippet, url) => ({ "mkdocs.yml": `${MATERIAL}site_url: ${url}\n${snippet}` }),
-    command: [process.env.MKDOCS ?? "mkdocs", "build", "--quiet", "--site-dir", "public"],
+    command: [process.env.MKDOCS ?? "mkdocs", "build", "--quiet", "--site-dir", "site"],
+    codeBox: ".highlight",
+    copyButton: "[data-clipboard-target]",
     path: "leases/",
     switchTheme: (page) => page.locator("label[title='Switch theme']:visible").click(),
+  },
+  VitePress: {
+    posts: ".",
+    files: (snippet) => ({ ".vitepress/config.mjs": snippet }),
+    modules: process.env.VITEPRESS_MODULES,
+    command: [process.execPath, "node_modules/vitepress/bin/vitepress.js", "build", "--outDir", "site"],
+    codeBox: "div[class*=language-]",
+    copyButton: "button.copy",
+    path: "leases.html",
+    switchTheme: (page) => page.locator(".VPSwitchAppearance").first().dispatchEvent("click"),
   },
   mdBook: {
     posts: "src",
@@ -47,18 +66,33 @@ export const GENERATORS = {
       "src/SUMMARY.md": "- [Leases](leases.md)\n- [Pictures](pictures.md)\n",
       "theme/head.hbs": snippet,
     }),
-    command: ["mdbook", "build", "--dest-dir", "public"],
+    command: ["mdbook", "build", "--dest-dir", "site"],
     path: "leases.html",
     switchTheme: (page, theme) =>
       page.locator(`button.theme[id$=${theme === "dark" ? "navy" : "light"}]`).dispatchEvent("click"),
   },
 };
 
-/** Returns the project's directory. The site is in its `public`. */
-export function buildSite(name, url) {
+let kit;
+
+/** Packs the kit from dist/, and returns the directory that its zip file unpacks to. */
+export function unpackKit() {
+  if (!kit) {
+    const directory = folder({});
+    process.on("exit", () => rmSync(directory, { recursive: true }));
+    execFileSync(process.execPath, [join(ROOT, "scripts/assembler/kit.mjs"), join(ROOT, "dist"), directory]);
+    execFileSync("python3", ["-m", "zipfile", "-e", join(directory, "etcdscope-kit.zip"), directory]);
+    kit = join(directory, "etcdscope");
+  }
+  return kit;
+}
+
+/** Returns the project's directory. The site is in its `site`. */
+export function buildSite(name, url, app = join(ROOT, "dist/")) {
   const {
     posts,
     files,
+    modules,
     command: [program, ...args],
   } = GENERATORS[name];
   const [, assets, snippet] = /Unzip into `(\w+)`[^]*?```\w+\n([^]*?)```/.exec(
@@ -66,7 +100,8 @@ export function buildSite(name, url) {
   );
   const project = folder({});
   cpSync(join(ROOT, "tests/data/posts"), join(project, posts), { recursive: true });
-  cpSync(join(ROOT, "dist/"), join(project, assets, "etcdscope"), { recursive: true });
+  if (modules) symlinkSync(modules, join(project, "node_modules"));
+  cpSync(app, join(project, assets, "etcdscope"), { recursive: true });
   for (const [path, text] of Object.entries(files(snippet, url))) {
     mkdirSync(dirname(join(project, path)), { recursive: true });
     writeFileSync(join(project, path), text);

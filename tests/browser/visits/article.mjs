@@ -58,6 +58,7 @@ const paste = (lang) => async (browser, base) => {
   await field.fill(TEXT);
   await visitor.button(words.check).press("Enter");
   const article = await checked(visitor);
+  assert.ok((await article.boundingBox()).width > 0.9 * page.viewportSize().width, "the report fills the window");
   const counts = await article.locator(".verdicts li").allInnerTexts();
   assert.deepEqual(counts.map((it) => it.replace("≠", "").trim()), words.counts);
   const different = article.locator('.finding[data-verdict="different"]');
@@ -96,6 +97,7 @@ async function long(browser, base) {
   await file.setInputFiles({ name: "long.md", mimeType: "text/markdown", buffer: Buffer.from(text) });
   const article = visitor.byTestId("article");
   await article.locator(".verdicts").waitFor();
+  await visitor.button("Show terminal").click();
   await visitor.types("etcdctl put meanwhile 1", "OK");
   await checked(visitor);
   assert.match(await article.locator(".verdicts li").first().innerText(), /720 matching/);

@@ -117,6 +117,42 @@ async function backgroundWatch(browser) {
   await close();
 }
 
+async function backgroundJob(browser) {
+  const body = fences("(sleep 2; etcdctl put a 1) &\nJOB=$!", "wait $JOB\netcdctl get a");
+  const { page, close } = await openPost(browser, body, { query: "?selector=pre&clock=manual" });
+  assert.equal(await runBlock(page, 1), "$ wait $JOB\n$ etcdctl get a\na\n1\n");
+  assert.match(await page.locator("etcd-scope > pre").first().textContent(), /&\nOK\n\$ JOB/);
+  await close();
+}
+
+async function retryAfterWaiting(browser) {
+  const body = fences("etcdctl lease grant 30", "etcdctl put a 1", "$ etcdctl put b 1 --lease=$LEASE\nOK");
+  const { page, close } = await openPost(browser, body, { query: "?auto&clock=manual", reducedMotion: "reduce" });
+  await runBlock(page, 0);
+  await page.getByRole("button", { name: "Wait 30 s" }).click();
+  assert.match(await runBlock(page, 2), /requested lease not found/);
+  assert.equal(await page.getByRole("status").count(), 1);
+  const last = page.locator("etcd-scope").last();
+  await last.getByRole("button", { name: "Retry without the wait" }).click();
+  await last.locator("> pre").getByText("OK").waitFor();
+  await close();
+}
+
+async function editedGo(browser) {
+  const program = 'package main\n\nimport "fmt"\n\nfunc main() {\n\tfmt.Println("clientv3")\n}';
+  const body = `<pre><code class="language-go">${program}</code></pre>${fences("go run main.go")}
+    <p>It prints:</p><pre id="sample"><code>clientv3</code></pre>`;
+  const { page, close } = await openPost(browser, body, { query: "?auto&clock=manual" });
+  await page.locator("[contenteditable].language-go").fill(program.replace("clientv3", "edited"));
+  await runBlock(page, 0);
+  await page.locator("#sample + .etcdscope-output").getByText("edited").waitFor();
+  assert.equal(await page.locator("#sample").isVisible(), false);
+  await page.getByRole("button", { name: "Start over" }).first().click();
+  assert.equal(await page.locator("#sample").isVisible(), true);
+  assert.equal(await page.locator(".etcdscope-output").count(), 0);
+  await close();
+}
+
 async function stopKeepAlive(browser) {
   const body = fences("etcdctl lease grant 2\netcdctl put '&lt;i>' 1 --lease=$LEASE\netcdctl lease keep-alive $LEASE");
   const { page, close } = await openPost(browser, body, { query: "?selector=pre&clock=manual" });
@@ -192,7 +228,8 @@ async function badOptions(browser) {
   await page.getByText("must be on this site").waitFor();
   await page.getByText('unknown option "onclick"').waitFor();
   assert.equal(await page.locator("[onclick], iframe").count(), 0);
-  assert.equal(await page.locator("body > pre").innerText(), "etcdctl get a");
+  assert.equal(await page.locator("pre:last-of-type + etcd-scope").count(), 0);
+  assert.equal(await page.locator("pre:last-of-type [aria-hidden]").first().textContent(), "# etcdscope: off");
   await close();
 }
 
@@ -246,6 +283,9 @@ async function swipes(browser) {
 
 export const visits = [
   ["embeds: a background watch prints below its own block", backgroundWatch],
+  ["embeds: a background job prints below its own block", backgroundJob, { full: true }],
+  ["embeds: a reader who waited too early can retry from the block that failed", retryAfterWaiting, { full: true }],
+  ["embeds: edited Go runs, and its output replaces a block of sample output", editedGo],
   ["embeds: a list item can ask the reader to wait", waitInListItem],
   ["embeds: on a running clock, the reader is told that a lease expired", runningClock],
   ["embeds: a lease outlives a wait until its keep-alive is stopped", stopKeepAlive, { full: true }],

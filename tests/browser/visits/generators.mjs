@@ -1,4 +1,4 @@
-// Reads posts on sites that Hugo, MkDocs Material and mdBook have built. SHOTS=DIR saves screenshots.
+// Reads posts on sites that Hugo, MkDocs Material, VitePress and mdBook have built. SHOTS=DIR saves screenshots.
 
 import assert from "node:assert/strict";
 import { rmSync } from "node:fs";
@@ -13,7 +13,7 @@ const misfits = (page) =>
   page.locator("etcd-scope").evaluateAll((blocks) =>
     blocks
       .filter((block) => {
-        const boxes = [block.querySelector("pre"), ...[...block.children].slice(1)].map((part) =>
+        const boxes = [...(block.box ? [block.box] : []), ...block.children].map((part) =>
           part.getBoundingClientRect(),
         );
         return boxes.some((box, index) => box.top < boxes[index - 1]?.bottom || box.right > innerWidth);
@@ -34,7 +34,7 @@ async function readLeases(page, pressesWait) {
       .getByText(/\/svc\/web · \d s left/)
       .waitFor();
   }
-  assert.equal(await runBlock(page, 3), "/svc/db\n10.0.0.2\n");
+  assert.equal(await runBlock(page, 3), `${pressesWait ? "" : "16 seconds pass\n"}/svc/db\n10.0.0.2\n`);
   await blocks
     .nth(pressesWait ? 2 : 3)
     .getByText("expired, which deleted /svc/web.")
@@ -49,7 +49,7 @@ async function readPictures(page, name, theme) {
   await page.evaluate(() => (window.isSameDocument = true));
   await page.getByRole("link", { name: "The next post" }).click();
   await page.locator("etcd-scope[view=store]").waitFor();
-  assert.equal(await page.evaluate(() => window.isSameDocument ?? false), name === "MkDocs");
+  assert.equal(await page.evaluate(() => window.isSameDocument ?? false), ["MkDocs", "VitePress"].includes(name));
   assert.match(await runBlock(page, 0), /--prefix\ncolor\nred\n$/);
   await runBlock(page, 1);
   const [still, app] = [page.locator(".view > svg").first(), page.frameLocator("iframe[title=etcdscope]")];
@@ -73,7 +73,7 @@ const readSite = (name, width, colorScheme) => async (browser) => {
   const folders = {};
   const server = await host(folders);
   const project = buildSite(name, `${server.url}blog/`);
-  folders["/blog/"] = join(project, "public");
+  folders["/blog/"] = join(project, "site");
   const { page, context, troubles } = await watchedPage(browser, server.url, {
     mode: null,
     viewport: { width, height: 800 },

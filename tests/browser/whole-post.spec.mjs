@@ -1,0 +1,109 @@
+// One post with a lease, a watch and Go, on sites that real generators have built with the packed kit.
+// SHOTS=DIR saves screenshots.
+
+import { execFileSync } from "node:child_process";
+import { readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
+
+import { ROOT, TARGET } from "../../scripts/assembler/paths.mjs";
+import { GENERATORS, buildSite, unpackKit } from "./generators.mjs";
+import { expect, test } from "./playwright/fixtures.mjs";
+import { folder, host, runBlock } from "./post.mjs";
+
+const POST = join(ROOT, "tests/data/posts/whole.md");
+const [LEASE, OTHER_LEASE] = ["694d77aa9e38260f", "694d77aa9e382611"];
+const OUTPUTS = [
+  `$ etcdctl lease grant 30\nlease ${LEASE} granted with TTL(30s)\n$ etcdctl put --lease=${LEASE} /svc/web 10.0.0.1\nOK\n`,
+  "DELETE\n/svc/web\n\nPUT\n/svc/go\nup\nDELETE\n/svc/go\n\n",
+  `${`lease ${LEASE} keepalived with TTL(30)\n`.repeat(3)}20 seconds pass\n`,
+  `31 seconds pass\n$ etcdctl get --prefix /svc/\n$ etcdctl lease timetolive ${LEASE}\nlease ${LEASE} already expired\n`,
+  "",
+  "PUT 4\nDELETE 5\n5 seconds pass\n",
+  `$ etcdctl lease grant 10\nlease ${OTHER_LEASE} granted with TTL(10s)\n$ etcdctl put --lease=${OTHER_LEASE} lock me\nOK\n`,
+  `11 seconds pass\n$ etcdctl get lock\n$ etcdctl lease timetolive ${OTHER_LEASE}\nlease ${OTHER_LEASE} already expired\n`,
+];
+
+test.use({ permissions: ["clipboard-read", "clipboard-write"], viewport: { width: 390, height: 664 } });
+
+/** Returns what each Copy button copies, and where its box is. */
+async function copyAll(page, { copyButton, codeBox }) {
+  await expect(page.locator(copyButton)).toHaveCount(OUTPUTS.length);
+  const texts = [];
+  for (const button of await page.locator(copyButton).all()) {
+    await page.evaluate(() => navigator.clipboard.writeText(""));
+    await button.focus();
+    await button.dispatchEvent("click");
+    const read = () => page.evaluate(() => navigator.clipboard.readText());
+    await expect.poll(read).not.toBe("");
+    texts.push(await read());
+  }
+  const edges = await page
+    .locator(codeBox)
+    .evaluateAll((boxes) => boxes.map((box) => [box.offsetLeft, box.offsetWidth]));
+  return { texts, edges };
+}
+
+for (const name of ["Hugo", "MkDocs", "VitePress"]) {
+  test(`whole post: ${name} prints the sample output, and copies the same text`, { tag: "@full" }, async ({ page }) => {
+    test.slow();
+    const folders = {};
+    const server = await host(folders);
+    const project = buildSite(name, `${server.url}blog/`, unpackKit());
+    folders["/blog/"] = join(project, "site");
+    const url = `${server.url}blog/${GENERATORS[name].path.replace("leases", "whole")}`;
+    const missing = [];
+    page.on("response", (response) => response.status() === 404 && missing.push(response.url()));
+
+    await page.route("**/etcd-scope.js*", (route) => route.fulfill({ contentType: "text/javascript", body: "" }));
+    await page.goto(url, { waitUntil: "networkidle" });
+    const withoutScript = await copyAll(page, GENERATORS[name]);
+    await page.unrouteAll();
+    await page.reload();
+    const blocks = page.locator("etcd-scope");
+    await expect(blocks).toHaveCount(OUTPUTS.length);
+    expect(await copyAll(page, GENERATORS[name])).toEqual(withoutScript);
+
+    const box = page.locator(GENERATORS[name].codeBox).first();
+    const { height } = await box.boundingBox();
+    await runBlock(page, 3);
+    expect((await box.boundingBox()).height, "the sample output is hidden").toBeLessThan(height - 30);
+    await expect(blocks.nth(3).getByRole("log")).toHaveAttribute("data-label", /etcdctl watch --prefix \/svc\//);
+    expect(await blocks.nth(3).getByRole("log").textContent()).toBe("DELETE\n/svc/web\n\n");
+    expect(server.asked.join()).not.toContain("gorun");
+    await runBlock(page, OUTPUTS.length - 1);
+    expect(await blocks.locator("> pre").allTextContents()).toEqual(OUTPUTS);
+    expect(await copyAll(page, GENERATORS[name])).toEqual(withoutScript);
+    await expect(blocks.locator("[role=status], [role=alert]")).toHaveCount(0);
+    expect(missing).toEqual([]);
+    if (process.env.SHOTS)
+      await page.screenshot({ path: join(process.env.SHOTS, `whole-${name}.png`), fullPage: true });
+    server.close();
+    rmSync(project, { recursive: true });
+  });
+}
+
+test("whole post: the checker finds the same sample output", { tag: "@full" }, () => {
+  test.slow();
+  const binary = process.env.ETCDSCOPE;
+  const [program, ...args] = binary ? [binary] : ["cargo", "run", "--quiet", "--locked", "--target-dir", TARGET, "--"];
+  const report = execFileSync(program, [...args, "check", POST], { cwd: ROOT, encoding: "utf8" });
+  expect(report).toMatch(/^[^\n]*: 8 match, 0 differ, 0 cannot run, 0 fail, 4 have no output to compare, 0 skipped\n$/);
+  // The pages print every line of that sample output.
+  const samples = readFileSync(POST, "utf8").match(/^(lease \w+ \w+ .*|OK|PUT \d|DELETE \d)$/gm);
+  expect(samples.filter((line) => !OUTPUTS.join("").includes(line))).toEqual([]);
+});
+
+test("kit: other uses get an error that names the full package", { tag: "@full" }, async ({ page }) => {
+  const html = `<!doctype html><html lang="en"><script src="etcdscope/etcd-scope.js"></script>
+    <etcd-scope lesson="partition"></etcd-scope><etcd-scope view="log"><pre><code>etcdctl get a</code></pre></etcd-scope>`;
+  const server = await host({ "/": folder({ "index.html": html }), "/etcdscope/": unpackKit() });
+  await page.goto(server.url);
+  await page.getByRole("button", { name: "Run" }).click();
+  await expect(page.getByRole("alert")).toHaveText([
+    /lesson=partition needs the full package, etcdscope.zip/,
+    /view=log needs the full package, etcdscope.zip/,
+  ]);
+  await page.goto(`${server.url}etcdscope/?lesson=partition`);
+  await expect(page.getByRole("alert")).toContainText("etcdscope.zip");
+  server.close();
+});
