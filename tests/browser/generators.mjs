@@ -10,6 +10,7 @@ import { folder } from "./post.mjs";
 const read = (path) => readFileSync(join(ROOT, path), "utf8");
 
 const MATERIAL = `site_name: Notes
+markdown_extensions: [pymdownx.superfences]
 theme:
   name: material
   font: false

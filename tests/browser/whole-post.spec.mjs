@@ -15,10 +15,10 @@ const [LEASE, OTHER_LEASE] = ["694d77aa9e38260f", "694d77aa9e382611"];
 const OUTPUTS = [
   `$ etcdctl lease grant 30\nlease ${LEASE} granted with TTL(30s)\n$ etcdctl put --lease=${LEASE} /svc/web 10.0.0.1\nOK\n`,
   "DELETE\n/svc/web\n\nPUT\n/svc/go\nup\nDELETE\n/svc/go\n\n",
-  `${`lease ${LEASE} keepalived with TTL(30)\n`.repeat(3)}20 seconds pass\n`,
+  `${`lease ${LEASE} keepalived with TTL(30)\n`.repeat(3)}21 seconds passed while it ran\n`,
   `31 seconds pass\n$ etcdctl get --prefix /svc/\n$ etcdctl lease timetolive ${LEASE}\nlease ${LEASE} already expired\n`,
   "",
-  "PUT 4\nDELETE 5\n5 seconds pass\n",
+  "PUT 4\nDELETE 5\n5 seconds passed while it ran\n",
   `$ etcdctl lease grant 10\nlease ${OTHER_LEASE} granted with TTL(10s)\n$ etcdctl put --lease=${OTHER_LEASE} lock me\nOK\n`,
   `11 seconds pass\n$ etcdctl get lock\n$ etcdctl lease timetolive ${OTHER_LEASE}\nlease ${OTHER_LEASE} already expired\n`,
 ];

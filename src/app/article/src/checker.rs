@@ -206,6 +206,7 @@ impl ArticleChecker {
             Instruction::Apply(action) => self.apply_action(action),
             Instruction::Prepare(step) => {
                 self.advance_time(COMMAND_PAUSE);
+                self.mark_watch_offsets(step);
                 self.set_up_keys(step);
             }
             Instruction::Run(line) => self.start_command(line),
@@ -213,6 +214,21 @@ impl ArticleChecker {
             Instruction::Report(outcome) => self.record_outcome(outcome),
             Instruction::Skip(_, requirement) => self.skip_command(requirement),
             Instruction::Abort | Instruction::Done => self.finish(),
+        }
+    }
+
+    /// A watch's separate output may show only the events of the block above it, as a page does.
+    fn mark_watch_offsets(&mut self, next: usize) {
+        let steps = &self.article.steps;
+        if next > 0 && steps[next - 1].block == steps[next].block {
+            return;
+        }
+        for outcome in &self.blocking {
+            let shown_at = steps[outcome.step].printed.first().map_or(0, |row| row.0);
+            if shown_at > steps[next].line {
+                let printed = read_output(&self.session, &outcome.shell, outcome.first_line);
+                self.runs[outcome.step].watch_offsets = vec![printed.len()];
+            }
         }
     }
 

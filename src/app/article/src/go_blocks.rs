@@ -56,6 +56,8 @@ pub(crate) fn is_source(block: &Block) -> bool {
     let first = code_lines(block).next().unwrap_or_default();
     match language.as_str() {
         "go" | "golang" => starts_declaration(first) || starts_statement(first),
+        // Some generators leave out the language.
+        "" => starts_declaration(first) && code_lines(block).any(|line| line.starts_with("func ")),
         _ => first == "package main",
     }
 }

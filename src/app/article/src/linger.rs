@@ -16,7 +16,7 @@ const MAX_BUSY_SECS: u64 = 120;
 const TRIAL_STEP: Micros = Micros::from_ms(500);
 
 /// Returns the time at which the command exits, or has printed as much as the article shows. Returns
-/// the current time if neither happens soon. `older_leases` existed before the command started.
+/// a moment from now if neither happens soon. `older_leases` existed before the command started.
 pub(crate) fn find_end(
     session: &Session,
     step: &PlannedCommand,
@@ -25,22 +25,20 @@ pub(crate) fn find_end(
     older_leases: &[LeaseId],
 ) -> Micros {
     let now = session.now();
-    let limit = if step.command.line.contains("keep-alive") {
-        Micros::from_secs(MAX_SECS)
-    } else if session.shell_state(&outcome.shell) == Some(ShellState::Running) {
-        Micros::from_secs(MAX_BUSY_SECS)
-    } else {
+    let is_keep_alive = step.command.line.contains("keep-alive");
+    let needs_time = |trial: &Session| {
+        let elapsed = trial.now().since(now).as_secs();
+        let is_busy = trial.shell_state(&outcome.shell) == Some(ShellState::Running);
         // Waiting for any other lease would get ahead of the article.
-        let leases = session.leases().leases.into_iter();
-        let own = leases.filter(|lease| !older_leases.contains(&lease.id));
-        let expiry = own.filter_map(|lease| lease.expires).max();
-        let wait = expiry.map(|time| time.since(now) + Micros::from_secs(2));
-        wait.unwrap_or_default().min(Micros::from_secs(MAX_SECS))
+        let mut leases = trial.leases().leases.into_iter();
+        let has_lease = leases.any(|lease| !lease.kept_alive && !older_leases.contains(&lease.id));
+        elapsed < MAX_SECS && (is_keep_alive || has_lease || is_busy && elapsed < MAX_BUSY_SECS)
     };
     let is_output = |row: &str| !row.trim().is_empty() && !row.starts_with("^C") && row != "...";
     let shown = step.printed.iter().filter(|row| is_output(&row.1)).count();
     let (mut trial, mut printed_all_at) = (session.clone(), None);
-    loop {
+    // A program also blocks for a moment while it creates a watch, so every command gets one step.
+    while trial.apply(Action::Advance(TRIAL_STEP)).is_ok() {
         if trial.shell_state(&outcome.shell) == Some(ShellState::Idle) {
             return trial.now();
         }
@@ -49,9 +47,9 @@ pub(crate) fn find_end(
             let count = output.iter().filter(|row| is_output(row)).count();
             printed_all_at = (count >= shown).then(|| trial.now());
         }
-        let is_over = trial.now() >= now + limit || is_interrupted && printed_all_at.is_some();
-        if is_over || trial.apply(Action::Advance(TRIAL_STEP)).is_err() {
-            return printed_all_at.unwrap_or(now);
+        if !needs_time(&trial) || is_interrupted && printed_all_at.is_some() {
+            break;
         }
     }
+    printed_all_at.unwrap_or(now + TRIAL_STEP)
 }

@@ -1,3 +1,5 @@
+//! Checks what options, waits and blocks of Go mean, by running small posts.
+
 use super::*;
 use crate::{ArticleChecker, SkipReason, Verdict};
 use units::Release;
@@ -101,6 +103,15 @@ fn watch_that_needs_a_final_wait_gets_advice() {
 }
 
 #[test]
+fn separate_watch_output_may_show_only_the_last_block_s_events() {
+    let checker = check(
+        "```sh\netcdctl watch a\n```\n```sh\netcdctl put a 1\n```\n```sh\netcdctl del a\n```\n\
+         The watch shows:\n```\nDELETE\na\n```",
+    );
+    assert_matches(&checker, 0);
+}
+
+#[test]
 fn keep_alive_renews_as_often_as_shown_and_then_stops() {
     let renewals = "lease 694d77aa9e38260f keepalived with TTL(30)\n".repeat(3);
     let checker = check(&format!(
@@ -129,6 +140,7 @@ fn go_run_starts_the_program_above_and_waits_for_its_lease() {
         "{GRANT}{PROGRAM}```console\n$ go run .\nPUT\nDELETE\n$ etcdctl get a\na\n1\n```"
     ));
     assert_eq!(checker.article.outline(1).started_by, Some(2));
+    assert!(!checker.runs[2].has_own_shell, "the program has exited");
     assert_matches(&checker, 2);
     assert_matches(&checker, 3);
 }

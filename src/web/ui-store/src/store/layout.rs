@@ -56,6 +56,8 @@ pub struct LayoutOptions {
     pub row_size: RowSize,
     /// The row whose values get the spare width.
     pub selected_row: Option<usize>,
+    /// Whether all rows share the spare width, instead of keeping it for later revisions.
+    pub widens_all_rows: bool,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -432,6 +434,11 @@ impl StoreLayout {
         self.excess_revisions = (0..needed.len()).take_while(overflows).count() as u64;
         if let Some(row) = options.selected_row {
             self.widen_for_row(&mut needed, view, row, available);
+        }
+        if options.widens_all_rows {
+            for row in (0..view.rows.len()).rev() {
+                self.widen_for_row(&mut needed, view, row, available);
+            }
         }
         self.columns = self.fit_columns(needed, available, view.window.0);
         self.step = self

@@ -67,6 +67,9 @@ pub(super) fn use_model_and_layout(
         names_changed_fields: step.is_none(),
         row_size: choose_row_size(&props.store),
         selected_row: None,
+        // The reader of a post cannot select a row in a figure, or in the copy of a picture.
+        widens_all_rows: browser::is_recording_figure()
+            || browser::root_attribute("data-in-block").is_some(),
     };
     let fitted = use_memo(
         (

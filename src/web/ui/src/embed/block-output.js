@@ -96,14 +96,17 @@ export class BlockOutput {
     const repeatsLines = visible.filter((report) => !sleepSeconds(report)).length > 1;
     const parts = visible.flatMap((report) => {
       const { line, seconds = 0 } = report;
-      const passed = sleepSeconds(report) || (seconds > 1 && TAKES_TIME.test(line) ? seconds : 0);
+      const [slept, tookTime] = [sleepSeconds(report), seconds > 1 && TAKES_TIME.test(line)];
+      const time = slept ? strings.secondsPass(slept) : tookTime && strings.secondsPassed(seconds);
       const command = `$ ${this.withAuthorIds(line.trimEnd())}\n`;
       return [
-        repeatsLines && !sleepSeconds(report) ? create("b", { textContent: command }) : "",
+        repeatsLines && !slept ? create("b", { textContent: command }) : "",
         this.withAuthorIds(textOfReport(report)),
-        passed ? create("i", { textContent: `${strings.secondsPass(passed)}\n` }) : "",
+        time ? create("i", { textContent: `${time}\n` }) : "",
       ];
     });
+    // Events arrive before the reports that tell which of the author's leases they are about.
+    for (const log of this.events.values()) log.textContent = this.withAuthorIds(log.textContent ?? "");
     element.replaceChildren(...parts.filter(Boolean));
     element.toggleAttribute("data-table", /^[+┌][-─]{3}/m.test(element.textContent ?? ""));
     const isRunning = this.running.length > 0;

@@ -42,7 +42,7 @@ class Post {
   /** The blocks that have run or are queued. @type {Map<Block, Result | undefined>} */
   results = new Map();
   queue = Promise.resolve();
-  /** The block that ran last, and the one that has the live picture. @type {{latest?: Result, shown?: Result}} */
+  /** The block that ran last, and the one that has the live picture. @type {{latest?: Result, lastWithCommands?: Result, shown?: Result}} */
   current = {};
   /** @type {LeaseList | undefined} */
   leaseList;
@@ -249,11 +249,14 @@ class Post {
     await this.show(result);
     if (this.current.latest && !cluster.hasManualClock) await cluster.request({ type: "play", ms: 0 });
     this.leaseList?.show([]);
-    if (earlier && this.current.latest !== result) result.addNote(result.strings.repeated);
     [this.leaseList, this.current.latest, this.isRunning] = [undefined, result, true];
     const starter = await this.runCommands(result, Boolean(earlier));
     endDelay();
     [this.isRunning, this.hasWaited] = [false, false];
+    if (result.reports.length) {
+      if (earlier && this.current.lastWithCommands !== result) result.addNote(result.strings.repeated);
+      this.current.lastWithCommands = result;
+    }
     this.offerRetry(result);
     if (starter && block === pressed) run(starter);
     await this.fitPicture(result);

@@ -37,7 +37,7 @@ const leavesOf = (node) =>
     const isNumber = child.matches(".ln, .linenos") || [userSelect, webkitUserSelect].includes("none");
     if (isNumber && /^\s*\d+\s*$/.test(child.textContent ?? "")) return [];
     const leaves = leavesOf(child);
-    const endsLine = child.matches("br, div") && !leaves.at(-1)?.[1].endsWith("\n");
+    const endsLine = child.matches("br") || (child.matches("div") && leaves.at(-1)?.[1].endsWith("\n") === false);
     return endsLine ? [...leaves, [child, "\n"]] : leaves;
   });
 

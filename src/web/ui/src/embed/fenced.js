@@ -17,7 +17,9 @@ function looksRunnable(language, text) {
   const isGo = /^go(lang)?$/.test(language);
   if (!isGo && !SHELL_LANGUAGE.test(language)) return false;
   if ((isGo ? COMMAND_IN_GO : COMMAND).test(text)) return true;
-  const runsGo = (isGo ? GO_SOURCE : /^(.*[$%] )?go run |^package main$/m).test(text);
+  const runsGo = isGo
+    ? GO_SOURCE.test(text)
+    : /^(.*[$%] )?go run |^package main$/m.test(text) || (!language && GO_SOURCE.test(text) && /^func /m.test(text));
   return runsGo && findCode(document).some((code) => code.textContent?.includes("clientv3"));
 }
 

@@ -21,7 +21,7 @@ sheet.replaceSync(`
     &[data-table] { white-space: pre; }
     &::before { display: block; content: attr(data-label); font: 600 12px/1.7 system-ui, sans-serif; }
     &:empty::after { content: attr(data-empty); font-style: italic; }
-    & b { font-weight: 700; }
+    & b { display: block; overflow: hidden; font-weight: 400; opacity: 0.75; white-space: nowrap; text-overflow: ellipsis; }
     & i { font: italic 600 13px/1.8 system-ui, sans-serif; }
     &[role=log] { border-left-style: dashed; }
   }
