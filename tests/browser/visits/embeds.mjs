@@ -153,6 +153,20 @@ async function editedGo(browser) {
   await close();
 }
 
+async function figureUnderSubPath(browser) {
+  const html = `<!doctype html><script src="etcdscope/etcd-scope.js"></script>${fences("# etcdscope: figure=/figure.html")}`;
+  const files = { "index.html": html, "figure.html": "<title>etcdscope</title><p>Found" };
+  // Hosts answer with a page of their own where there is no file.
+  const root = folder({ "figure.html": "<title>Not found</title>" });
+  const blog = await host({ "/": root, "/blog/": folder(files), "/blog/etcdscope/": join(ROOT, "dist") });
+  const page = await browser.newPage();
+  await page.goto(`${blog.url}blog/`);
+  await page.frameLocator("iframe").getByText("Found", { exact: true }).waitFor();
+  assert.equal(await page.locator("pre").isVisible(), false);
+  await page.close();
+  blog.close();
+}
+
 async function stopKeepAlive(browser) {
   const body = fences("etcdctl lease grant 2\netcdctl put '&lt;i>' 1 --lease=$LEASE\netcdctl lease keep-alive $LEASE");
   const { page, close } = await openPost(browser, body, { query: "?selector=pre&clock=manual" });
@@ -286,6 +300,7 @@ export const visits = [
   ["embeds: a background job prints below its own block", backgroundJob, { full: true }],
   ["embeds: a reader who waited too early can retry from the block that failed", retryAfterWaiting, { full: true }],
   ["embeds: edited Go runs, and its output replaces a block of sample output", editedGo],
+  ["embeds: a figure is found under a sub-path", figureUnderSubPath],
   ["embeds: a list item can ask the reader to wait", waitInListItem],
   ["embeds: on a running clock, the reader is told that a lease expired", runningClock],
   ["embeds: a lease outlives a wait until its keep-alive is stopped", stopKeepAlive, { full: true }],

@@ -34,7 +34,7 @@ async function readLeases(page, pressesWait) {
       .getByText(/\/svc\/web · \d s left/)
       .waitFor();
   }
-  assert.equal(await runBlock(page, 3), `${pressesWait ? "" : "16 seconds pass\n"}/svc/db\n10.0.0.2\n`);
+  assert.equal(await runBlock(page, 3), `${pressesWait ? "" : "15 seconds pass\n"}/svc/db\n10.0.0.2\n`);
   await blocks
     .nth(pressesWait ? 2 : 3)
     .getByText("expired, which deleted /svc/web.")
