@@ -78,6 +78,8 @@ pub(super) fn spawn_article_check(
             if !has_more || browser::wall_ms() - last_redraw > REDRAW_INTERVAL_MS {
                 check.borrow_mut().refresh_results();
                 redraw.force_update();
+                // The interval starts after the render, which can take longer than the interval.
+                browser::sleep_ms(0).await;
                 last_redraw = browser::wall_ms();
             }
             if !has_more {
