@@ -7,7 +7,7 @@ use yew::functional::UseForceUpdateHandle;
 
 use ::article::{ArticleChecker, Summary, Verdict};
 use ui_base::{go, platform::browser};
-use ui_host::host::FRAME_BUDGET_MS;
+use ui_host::host::links::REPLAY_SLICE_MS;
 use units::Release;
 
 /// The number of checker steps between checks of the wall clock.
@@ -61,26 +61,28 @@ pub(super) fn spawn_article_check(
         };
         check.borrow_mut().refresh_results();
         redraw.force_update();
-        let mut last_redraw = browser::wall_ms();
+        let mut next_redraw = browser::wall_ms() + REDRAW_INTERVAL_MS;
         loop {
             browser::sleep_ms(0).await;
             if !*is_mounted.borrow() {
                 return;
             }
             let (slice_start, mut has_more) = (browser::wall_ms(), true);
-            while has_more && browser::wall_ms() - slice_start < FRAME_BUDGET_MS {
+            while has_more && browser::wall_ms() - slice_start < REPLAY_SLICE_MS {
                 let mut check = check.borrow_mut();
                 has_more = check
                     .checker
                     .as_mut()
                     .is_some_and(|checker| checker.run_steps(STEPS_PER_CLOCK_CHECK));
             }
-            if !has_more || browser::wall_ms() - last_redraw > REDRAW_INTERVAL_MS {
+            if !has_more || browser::wall_ms() > next_redraw {
+                let start = browser::wall_ms();
                 check.borrow_mut().refresh_results();
                 redraw.force_update();
-                // The interval starts after the render, which can take longer than the interval.
                 browser::sleep_ms(0).await;
-                last_redraw = browser::wall_ms();
+                // A long article is redrawn less often, so that most of the time goes to the check.
+                let end = browser::wall_ms();
+                next_redraw = end + REDRAW_INTERVAL_MS.max(4.0 * (end - start));
             }
             if !has_more {
                 return;

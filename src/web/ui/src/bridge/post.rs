@@ -162,7 +162,7 @@ impl BlockRun<'_> {
                 Instruction::Apply(action) => {
                     match &action {
                         Action::File { bytes, .. } => {
-                            program = Some(String::from_utf8_lossy(bytes).into_owned())
+                            program = Some(String::from_utf8_lossy(bytes).into_owned());
                         }
                         Action::Submit { line, .. } if line.starts_with("sleep ") => {
                             (started_at, is_sleeping) = (host.now(), true);
@@ -203,7 +203,7 @@ impl BlockRun<'_> {
                     self.finished.push(outcome.step);
                 }
                 Instruction::Skip(step, _) => {
-                    _ = self.skipped.push(&article.steps[step].title().into())
+                    _ = self.skipped.push(&article.steps[step].title().into());
                 }
                 _ => return,
             }

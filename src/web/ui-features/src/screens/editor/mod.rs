@@ -221,7 +221,7 @@ impl Controller {
         match action {
             EditorAction::StartDraft(text) => self.show_draft(text, false),
             EditorAction::SetFormat(format) => {
-                self.update_draft(&text, &with_format(&text, format))
+                self.update_draft(&text, &with_format(&text, format));
             }
             EditorAction::Edit(edited) => self.update_draft(&text, &edited),
             EditorAction::CheckAndOpen => self.show_draft(&text, true),

@@ -91,7 +91,7 @@ pub(super) fn Plan(props: &Props) -> Html {
         move |(route, lecture, _)| {
             let (route, lecture) = (route.clone(), lecture.clone());
             wasm_bindgen_futures::spawn_local(async move {
-                on_link.set(own_parts::link(route, &lecture).await)
+                on_link.set(own_parts::link(route, &lecture).await);
             });
         },
     );
@@ -144,7 +144,7 @@ fn save_demonstration(host: &Host, words: &Strings) -> Option<Part> {
     if let Some(leader) = cluster.leader.filter(|_| details.title.is_empty()) {
         let title = (words.lecture.demo_title)(
             cluster.voters,
-            &cluster.member_name(leader),
+            cluster.member_name(leader),
             cluster.revision,
         );
         item.set_details(&Details { title, ..details });

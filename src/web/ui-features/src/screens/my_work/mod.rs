@@ -106,7 +106,7 @@ pub(super) fn MyWorkScreen(context: &Context) -> Html {
         move || drop(listener)
     });
     use_effect_with(view.renamed.is_some(), |_| {
-        browser::focus_and_select(RENAME_FIELD_ID)
+        browser::focus_and_select(RENAME_FIELD_ID);
     });
     let on_file = {
         let host = host.clone();
