@@ -107,3 +107,22 @@ test("kit: other uses get an error that names the full package", { tag: "@full" 
   await expect(page.getByRole("alert")).toContainText("etcdscope.zip");
   server.close();
 });
+
+test("whole post: a lease that the reader let expire stays expired", { tag: "@full" }, async ({ page }) => {
+  const html = `<!doctype html><html lang="en"><script src="etcdscope/etcd-scope.js?auto&clock=manual"></script>
+<pre><code>$ etcdctl lease grant 30
+lease ${LEASE} granted with TTL(30s)</code></pre>
+<pre><code>$ etcdctl lease keep-alive --once ${LEASE}
+lease ${LEASE} keepalived with TTL(30)</code></pre>`;
+  const server = await host({ "/": folder({ "index.html": html }), "/etcdscope/": unpackKit() });
+  await page.goto(server.url);
+  await runBlock(page, 0);
+  await page.getByRole("button", { name: /^Wait/ }).click();
+  await expect(page.locator(".etcdscope-lease")).toHaveCount(0);
+  await runBlock(page, 1);
+  const output = page.locator("etcd-scope > pre").last();
+  await expect(output).toContainText("requested lease not found");
+  await page.getByRole("button", { name: "Retry without the wait" }).click();
+  await expect(output).toContainText("keepalived with TTL(30)");
+  server.close();
+});

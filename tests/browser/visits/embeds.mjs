@@ -46,6 +46,8 @@ async function storeAndStartOver(browser) {
 
   await second.getByRole("button", { name: "Start over" }).click();
   assert.equal(await page.locator("etcd-scope > pre, iframe").count(), 0);
+  assert.equal(await code.innerText(), "etcdctl put a edited");
+  await second.getByRole("button", { name: "Undo my edits" }).click();
   assert.equal(await code.innerText(), "etcdctl put a 2");
   await code.fill("etcdctl get '' --prefix");
   await run.click();

@@ -113,7 +113,7 @@ impl Adapter {
         value.of == ClusterValueKind::Lease
             && (attaches_key(context) || shows_live_lease(context))
             && (self.map_lease(value, context).is_none()
-                || self.is_used_after_its_end(value, context))
+                || (!self.keeps_ended_leases && self.is_used_after_its_end(value, context)))
     }
 
     /// Whether the article shows a command succeeding with a lease that has ended. Authors join the

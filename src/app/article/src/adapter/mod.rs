@@ -43,6 +43,7 @@ pub struct Adapter {
     used: BTreeMap<u64, bool>,
     /// The author's ID of an ended lease, if the latest setup commands grant another in its place.
     pub(crate) replaced_lease: Option<String>,
+    keeps_ended_leases: bool,
     /// The address variables that the adapter has set.
     supplied: BTreeSet<String>,
     pub(crate) shells: shells::Shells,
@@ -73,6 +74,12 @@ impl Context<'_> {
 }
 
 impl Adapter {
+    /// An article that shows a lease in use after its end normally gets a new one. Set this if the reader
+    /// may have caused that end, so that the command fails as it would on a real cluster.
+    pub const fn set_keeps_ended_leases(&mut self, keeps: bool) {
+        self.keeps_ended_leases = keeps;
+    }
+
     /// Parses pasted text, or one code block, that is to run in `session`.
     pub fn parse(&self, text: &str, session: &Session) -> Article {
         let mut parser = paste::Parser::new(session.world().config().kubeadm);

@@ -40,6 +40,16 @@ impl Host {
         self.read(|session| read(&terminal.runs.adapter, session))
     }
 
+    /// See [`Adapter::set_keeps_ended_leases`].
+    pub fn set_keeps_ended_leases(&self, keeps: bool) {
+        self.inner
+            .typed
+            .borrow_mut()
+            .runs
+            .adapter
+            .set_keeps_ended_leases(keeps);
+    }
+
     /// Polls a runner that the caller drives itself.
     pub fn poll_runner(&self, runner: &mut Runner) -> Instruction {
         let mut terminal = self.inner.typed.borrow_mut();

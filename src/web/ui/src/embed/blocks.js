@@ -38,6 +38,22 @@ const EXPIRY_DELAY_MS = 600;
 /** @type {Post | undefined} */
 let post;
 
+/** @param {Block} block */
+const isEdited = ({ code, original }) => code && original && textOf(code) !== textOf(original);
+
+/** Starting over keeps the reader's edits, and each edited block gets this button. @param {Block} block */
+function offerOriginal(block) {
+  while (block.button.nextSibling) block.button.nextSibling.remove();
+  const button = block.addButton(stringsOf(block).undoEdits, () => {
+    const { code, original } = block;
+    if (!code || !original) return;
+    code.replaceChildren(...original.cloneNode(true).childNodes);
+    hideRows(code);
+    block.button.focus();
+    button.remove();
+  });
+}
+
 class Post {
   /** The blocks that have run or are queued. @type {Map<Block, Result | undefined>} */
   results = new Map();
@@ -92,11 +108,7 @@ class Post {
     const result = new BlockOutput(block, this.withAuthorIds);
     block.addButton(strings.startOver, () => {
       this.close();
-      for (const { code, original } of allBlocks()) {
-        if (!code || !original || textOf(code) === textOf(original)) continue;
-        code.replaceChildren(...original.cloneNode(true).childNodes);
-        hideRows(code);
-      }
+      allBlocks().filter(isEdited).forEach(offerOriginal);
       block.button.focus();
     });
     if (!VIEWS.test(view)) block.fail(`etcdscope: unknown view "${view}". Use store, cluster or both.`);
@@ -198,8 +210,8 @@ class Post {
   /** Returns the block that runs this one, if this one is a Go program. @param {Result} result @param {boolean} isRepeated */
   async runCommands(result, isRepeated) {
     const [{ block, strings }, { blocks, elements }] = [result, readPost()];
-    const index = elements.indexOf(block);
-    const request = { type: "block", blocks, index, shell: this.shell, isRepeated, hasWaited: this.hasWaited };
+    const [index, hasWaited, hasExpired] = [elements.indexOf(block), this.hasWaited, this.expired.length > 0];
+    const request = { type: "block", blocks, index, shell: this.shell, isRepeated, hasWaited, hasExpired };
     result.reports = [];
     const response = await this.cluster.request(request, ({ reports = [], aliases }) => {
       Object.assign(this.aliases, aliases);
@@ -220,7 +232,9 @@ class Post {
   /** Offers to run the post again up to this block, if a lease that expired too early has spoiled it. @param {Result} result */
   offerRetry(result) {
     const { block, strings, reports } = result;
-    const hasFailed = reports.some(({ differs, exitCode, stderr }) => differs || (exitCode && /lease/.test(stderr)));
+    const hasFailed = reports.some(
+      ({ differs, exitCode, stderr }) => (differs && !isEdited(block)) || (exitCode && /lease/.test(stderr)),
+    );
     if (!this.expired.length || !hasFailed) return;
     const note = result.addNote(
       this.cluster.hasManualClock ? strings.waitedEarly : strings.expiredMeanwhile(this.expired[0]),

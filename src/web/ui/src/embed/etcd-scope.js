@@ -30,6 +30,7 @@ function makeEditable(code) {
     if (!/^(Tab|Shift|Control|Meta|Alt)$/.test(event.key)) hideRows(code);
   });
   code.spellcheck = false;
+  code.dataset.etcdscopeEditable = "";
   try {
     code.contentEditable = "plaintext-only";
   } catch {
@@ -153,6 +154,8 @@ etcd-scope .etcdscope-code :is(pre, .highlight, table) { margin-bottom: 0 !impor
 [data-etcdscope-hidden=inline] { display: inline-block !important }
 .vp-code-group [class*=language-]:not(.active) + etcd-scope { display: none }
 .etcdscope-code pre { overflow-x: auto }
+pre [data-etcdscope-editable] { outline: 0 }
+pre:has([data-etcdscope-editable]:focus-visible) { outline: 2px solid token(--color-accent, light); outline-offset: -2px }
 .etcdscope-controls { display: flex; flex-wrap: wrap; align-items: center; gap: 8px; margin-top: 6px }
 .etcdscope-controls:has(:only-child)::after { content: attr(data-hint); font: 13px system-ui, sans-serif; opacity: .75 }
 etcd-scope :is(.etcdscope-controls, .etcdscope-lease, .etcdscope-note) button {

@@ -5,6 +5,7 @@ const ENGLISH = {
   running: "Live output · still running",
   noOutput: "(no output)",
   startOver: "Start over",
+  undoEdits: "Undo my edits",
   stop: "Stop (Ctrl-C)",
   showHere: "Update picture",
   loading: "Please wait…",
@@ -16,7 +17,7 @@ const ENGLISH = {
   secondsPass: (/** @type {number} */ count) => (count === 1 ? "1 second passes" : `${count} seconds pass`),
   secondsPassed: (/** @type {number} */ count) => `${count} seconds passed while it ran`,
   printedBy: (/** @type {string} */ line) => `Meanwhile, from ${line}`,
-  startedBelow: "This program starts with go run, below.",
+  startedBelow: "This program's output and errors appear at its go run, below.",
   excerpt: "This excerpt doesn't compile by itself. The other blocks still run.",
   addedMain: (/** @type {string} */ calls) =>
     calls ? `This code has no main function, so it ran as: ${calls}` : "This code compiles, but has nothing to call.",
@@ -42,6 +43,7 @@ const CHINESE = {
   running: "实时输出 · 仍在运行",
   noOutput: "（没有输出）",
   startOver: "重新开始",
+  undoEdits: "撤销我的修改",
   stop: "停止（Ctrl-C）",
   showHere: "更新配图",
   loading: "请稍候……",
@@ -53,7 +55,7 @@ const CHINESE = {
   secondsPass: (count) => `过了 ${count} 秒`,
   secondsPassed: (count) => `运行期间过了 ${count} 秒`,
   printedBy: (line) => `与此同时，${line} 输出`,
-  startedBelow: "这个程序由下面的 go run 启动。",
+  startedBelow: "这个程序的输出和错误显示在下面的 go run 处。",
   excerpt: "这段节选无法单独编译。其他代码块仍可运行。",
   addedMain: (calls) =>
     calls ? `这段代码没有 main 函数，实际运行的是：${calls}` : "这段代码可以编译，但没有可调用的函数。",
