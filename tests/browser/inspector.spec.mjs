@@ -98,7 +98,7 @@ test("jobs: a keep-alive has one name, and its lease shows when its only member 
 
   await user.button("Kill the leader").click();
   await user.health("leader", /infra[23]/);
-  await expect(user.page.locator(".learn-client.down text")).toHaveText(["Renewing", "lease A"]);
+  await expect(user.page.locator(".learn-client.down text")).toHaveText(["Stalled:", "lease A"]);
   await expect(user.byTestId("playground-note")).toContainText("A client still waits for infra1");
   await user.page.locator("[data-renewal=stalled] .store-bar").click();
   await expect(user.byTestId("selection")).toContainText("gets no answers from infra1, its only endpoint");

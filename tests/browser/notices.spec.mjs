@@ -21,7 +21,7 @@ const state = (page) => page.evaluate(async () => (await window.etcdscopeReady).
 
 test("notices: an invalid cluster setting is named, and the others apply", async ({ page }) => {
   await page.goto("?world=members=5+relase=3.5&lang=en");
-  await expect(page.locator(".legacy-notice[data-calm]")).toContainText("relase=3.5 is not a valid cluster setting");
+  await expect(page.locator(".notice-bar[data-calm]")).toContainText("relase=3.5 is not a valid cluster setting");
   expect((await state(page)).members).toHaveLength(5);
 });
 
@@ -29,7 +29,7 @@ test("notices: a script without a release says what it runs on", async ({ page }
   await page.goto("?mode=workbench&lang=en");
   await state(page);
   await drop(page, "mine.txt", "etcdscope 6\n5s $ etcdctl put a 1\nend 6s\n");
-  await expect(page.locator(".legacy-notice[data-calm]")).toContainText("This script names no release");
+  await expect(page.locator(".notice-bar[data-calm]")).toContainText("This script names no release");
 });
 
 test("notices: a script may be larger than other text files, which get their limit", async ({ page }) => {

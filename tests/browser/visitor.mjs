@@ -101,7 +101,7 @@ export class Visitor {
 
   /** Replaces the Workbench's guide, if it is shown, with the list of lessons. */
   async openLessons() {
-    const button = this.page.locator(".lesson:has(.workbench-guide) .panel-head .button");
+    const button = this.page.locator(".lesson:has(.workbench-guide) .panel__head .button");
     if (!(await button.count())) return;
     await button.click();
     await this.page.locator(".lesson .page").waitFor();
@@ -216,7 +216,7 @@ export class Visitor {
 
   /** What is said above the panels of a visit from elsewhere; another one speaks of a kept visit. */
   notice() {
-    return this.page.locator(".legacy-notice:not([data-testid])");
+    return this.page.locator(".notice-bar:not([data-testid], .not-etcd)");
   }
 
   async chooseShell(name) {

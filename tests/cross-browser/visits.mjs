@@ -51,9 +51,9 @@ async function firstPut(page, base) {
 /** Runs every line of a lesson's step, and waits until it is done. */
 async function walkStep(page, at) {
   const step = `[data-testid="step-${at}"]`;
-  const count = await page.until((it) => document.querySelectorAll(`${it} .legacy-chip`).length, step);
+  const count = await page.until((it) => document.querySelectorAll(`${it} .chip--line`).length, step);
   for (let line = 1; line <= count; line += 1) {
-    const chip = `${step} .chips > :nth-child(${line}) .legacy-chip`;
+    const chip = `${step} .chips > :nth-child(${line}) .chip--line`;
     // A line may name a lease that an earlier one grants.
     await page.until((it) => !document.querySelector(it).hasAttribute("aria-disabled"), chip);
     await page.click(chip);

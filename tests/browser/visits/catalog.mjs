@@ -20,7 +20,7 @@ async function search(browser, base) {
   assert.deepEqual(await found(student), ["no-space", "space"]);
   assert.deepEqual(await violations(student.page), []);
   await box.press("Enter");
-  await student.byTestId("error-no-space").locator(".legacy-chip").first().click();
+  await student.byTestId("error-no-space").locator(".chip--line").first().click();
   assert.equal(await student.page.locator("#command").inputValue(), "etcdctl endpoint status --cluster -w table");
   await student.button("All lessons").click();
   await box.fill("split brain");

@@ -154,7 +154,7 @@ async function figure8(visitor, span) {
     await step.getByRole("button").first().click();
     await visitor.keepDrawing(span);
     if (at % 2) await visitor.button("Show me").click();
-    else await step.locator(".legacy-chip").click();
+    else await step.locator(".chip--line").click();
     await visitor.until(async () => (await step.getAttribute("data-state")) === "done",
       `step ${at} is not done`);
   }
@@ -167,7 +167,7 @@ async function figure8(visitor, span) {
 /** What tells why a lesson stands takes its place with it: nothing below moves. */
 async function noticeKeepsItsPlace(browser, base) {
   const visitor = await Visitor.open(browser, base, { query: "&lesson=reads" });
-  const chip = visitor.page.locator(".lesson [aria-current] .legacy-chip").first();
+  const chip = visitor.page.locator(".lesson [aria-current] .chip--line").first();
   const before = await chip.boundingBox();
   await visitor.button("Resume").click();
   await visitor.button(visitor.names.pause).waitFor();

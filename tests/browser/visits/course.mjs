@@ -12,7 +12,7 @@ const shown = (visitor) => visitor.page.locator(".lesson li[aria-current]");
 
 /** Runs the lines of the step that shows, each once the one before has ended, until it is done. */
 async function run(visitor) {
-  const chips = shown(visitor).locator(".legacy-chip");
+  const chips = shown(visitor).locator(".chip--line");
   await chips.first().waitFor();
   for (let at = 0; at < (await chips.count()); at += 1) {
     await chips.nth(at).click();

@@ -20,7 +20,7 @@ const errors = (lang, words) => async (browser, base) => {
   const entry = visitor.byTestId("error-no-space");
   await entry.waitFor();
   assert.match(await entry.innerText(), words.quota);
-  await entry.locator(".legacy-chip").first().click();
+  await entry.locator(".chip--line").first().click();
   assert.equal(await visitor.prompt().inputValue(), "etcdctl endpoint status --cluster -w table");
   await lessons.click();
   // Half of it is like several.

@@ -59,7 +59,7 @@ async function lesson(browser, base) {
   const { page } = visitor;
   await visitor.openLessons();
   await clicked(visitor, visitor.byTestId("continue"), "a lesson began");
-  const chip = page.locator('[data-testid="step-1"] .legacy-chip').first();
+  const chip = page.locator('[data-testid="step-1"] .chip--line').first();
   await chip.click();
   await visitor.until(async () => (await chip.getAttribute("data-ran")) === "true", "it did not run");
   const before = await visitor.commands();
@@ -223,7 +223,7 @@ async function reach(browser, base) {
   await visitor.pause();
   const wanted = await page.evaluate(() => {
     const all = document.querySelectorAll(
-      "button:not([popover] *, .heard), summary, select, textarea, a[href]:not([popover] *), [role=slider], " +
+      "button:not([popover] *, .unseen), summary, select, textarea, a[href]:not([popover] *), [role=slider], " +
       ".member-hit, .link, .wall, .scene .message",
     );
     const shown = [...all].filter(

@@ -96,7 +96,7 @@ async function smallPanes(browser, base) {
   const { page } = visitor;
   for (let more = 0; more < 3; more += 1) await visitor.newShell();
   await visitor.chooseShell("shell 1");
-  const row = await box(page.locator(".terminal .legacy-tabs"));
+  const row = await box(page.locator(".terminal .tabs"));
   for (const tab of await visitor.shellTabs().all()) {
     const { left, right } = await box(tab);
     assert.ok(left >= row.left - 1 && right <= row.right + 1, "a shell's tab is out of sight");
@@ -159,7 +159,7 @@ async function narrowCluster(browser, base) {
     });
   });
   assert.ok(near.every((far) => far > 30), `a thread crosses its member: ${near}`);
-  const cut = await page.locator(".legacy-progress text").evaluateAll((all) => all.filter((it) =>
+  const cut = await page.locator(".log-progress text").evaluateAll((all) => all.filter((it) =>
     it.getBoundingClientRect().right > it.ownerSVGElement.getBoundingClientRect().right + 1).map((it) => it.textContent));
   assert.deepEqual(cut, [], "words at the log's edge");
   // The cross of a suggestion stands beside its words.

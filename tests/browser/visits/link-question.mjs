@@ -47,11 +47,11 @@ async function own(browser, base) {
   await panel.getByText(/copied/i).first().waitFor();
   await visitor.page.reload();
   await visitor.settled();
-  await visitor.page.locator(".legacy-notice .asked").getByText("Which entry was lost?").waitFor();
+  await visitor.page.locator(".notice-bar .asked").getByText("Which entry was lost?").waitFor();
   await show(visitor);
   await visitor.page.waitForURL(/mode=playground/);
   await visitor.keepDrawing(500);
-  assert.ok(await visitor.page.locator(".legacy-notice .asked").isVisible());
+  assert.ok(await visitor.page.locator(".notice-bar .asked").isVisible());
   await visitor.leave();
 }
 

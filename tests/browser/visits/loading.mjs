@@ -310,7 +310,7 @@ const blockOffline = (browser) =>
     await page.locator("etcd-scope > pre").getByText("OK").waitFor();
     assert.equal(await page.getByRole("alert").count(), 0);
     assert.equal(
-      await page.frameLocator("iframe").locator(".legacy-panel").count(),
+      await page.frameLocator("iframe").locator(".panel").count(),
       0,
       "a block without a picture has no panels",
     );

@@ -10,7 +10,7 @@ const keys = (user) =>
     (await (await window.etcdscopeReady).exec("etcdctl get my/ --prefix --keys-only")).stdout.trim(),
   );
 const onTab = (user, name) => user.page.locator(`[data-rest=here] [data-tab=${name}]`).waitFor();
-const notices = (user) => user.page.locator(".legacy-notice[data-shown=true]").allInnerTexts();
+const notices = (user) => user.page.locator(".notice-bar[data-shown=true]:not(.not-etcd)").allInnerTexts();
 
 async function backAndForward(browser, base) {
   const user = await Student.open(browser, base, { query: "&mode=playground" });

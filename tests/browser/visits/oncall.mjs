@@ -6,7 +6,7 @@ import { Visitor } from "../visitor.mjs";
 
 /** Runs the lines of a lesson's step by their buttons, in their order. */
 async function runStep(visitor, at) {
-  const chips = visitor.byTestId(`step-${at}`).locator(".legacy-chip");
+  const chips = visitor.byTestId(`step-${at}`).locator(".chip--line");
   for (let nth = 0; nth < (await chips.count()); nth += 1) {
     await chips.nth(nth).click();
     await visitor.until(

@@ -15,7 +15,7 @@ const dialog = (visitor) => visitor.page.locator("#rules");
 const status = (visitor) => visitor.byTestId("hunt");
 
 async function openRules(visitor) {
-  await visitor.page.locator(".cluster .panel-head [data-act=rules]").click();
+  await visitor.page.locator(".cluster .panel__head [data-act=rules]").click();
   await checks(visitor).getByRole("switch").first().waitFor();
 }
 

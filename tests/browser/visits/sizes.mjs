@@ -203,7 +203,7 @@ async function seams(browser, base) {
   assert.ok(await page.locator(".log").isVisible());
   await page.keyboard.press("Escape");
   await visitor.until(async () => (await wide()) < 900, "the others are back");
-  await page.locator(".stage .panel-head h2").dblclick();
+  await page.locator(".stage .panel__head h2").dblclick();
   await visitor.until(async () => (await wide()) > 1_400, "a double click makes it large");
   const name = await page.locator(".member-name").first().boundingBox();
   assert.ok(name.height > 24, `a name can be read from the back row: ${name.height} px`);

@@ -128,7 +128,7 @@ async function hide(browser, base) {
   const link = await pastLink(visitor);
   await visitor.page.evaluate((it) => etcdscope.open(it), link);
   const notice = visitor.notice();
-  const panel = () => visitor.page.locator(".legacy-panel.lesson").boundingBox();
+  const panel = () => visitor.page.locator("aside.lesson").boundingBox();
   await visitor.button("Hide").waitFor();
   const before = await panel();
   await visitor.button("Hide").click();
@@ -157,7 +157,7 @@ async function thin(browser, base) {
     assert.ok(lines.every((it) => it <= 44), `${lang}: lines of ${lines} px`);
     const entries = visitor.page.locator('[data-testid^="entry-infra1-"]');
     const box = await entries.last().boundingBox();
-    const below = await visitor.page.locator(".legacy-panel.terminal").boundingBox();
+    const below = await visitor.page.locator(".panel.terminal").boundingBox();
     assert.ok(box.y + box.height <= below.y, `${lang}: the log is cut off`);
     await visitor.leave();
   }

@@ -71,7 +71,7 @@ async function valuesInLanes(browser, base) {
   assert.deepEqual([dots[2].y, dots[3].y].map(Math.round), [dots[0].y, dots[1].y].map(Math.round));
   // The first put does not switch tabs, and a low window shows the store instead of the log.
   assert.equal(await visitor.page.locator("#tab-revisions").getAttribute("aria-selected"), "true");
-  assert.equal(await visitor.page.locator(".legacy-panel.timeline").isVisible(), false);
+  assert.equal(await visitor.page.locator(".panel.timeline").isVisible(), false);
   await visitor.leave();
 }
 

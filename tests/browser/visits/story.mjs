@@ -40,7 +40,7 @@ async function press(visitor, name, key = "Tab") {
 
 /** Runs every line of the step that shows, in their order. */
 async function runLines(visitor, words, step) {
-  const chips = step.locator(".legacy-chip");
+  const chips = step.locator(".chip--line");
   const count = await chips.count();
   assert.ok(count > 0, "a step has lines");
   for (let at = 0; at < count; at += 1) {
@@ -72,7 +72,7 @@ const walk = (lang) => async (browser, base) => {
   await visitor.byTestId("lesson-article").waitFor();
   await press(visitor, words.start, "Shift+Tab");
   await visitor.health("revision", /21$/);
-  assert.match(await lesson.locator(".panel-head .aside").innerText(), words.step);
+  assert.match(await lesson.locator(".panel__head .aside").innerText(), words.step);
   const first = `1${await lesson.locator("h3 span").first().innerText()}`;
   await visitor.until(async () => (await focused(visitor)) === first, "the first step has no focus");
   const steps = await lesson.locator("ol > li").count();
@@ -115,16 +115,16 @@ const past = async (browser, base) => {
     async () => (await step.getAttribute("data-state")) === wanted,
     `step 1 is not ${wanted}`,
   );
-  await step.locator(".legacy-chip").click();
+  await step.locator(".chip--line").click();
   await state("done");
   await visitor.pause();
   const { time } = await visitor.state();
   await visitor.exec("sim seek 1.6s");
   assert.ok((await visitor.state()).time < time);
   await state("current");
-  await step.locator(".legacy-chip").click();
+  await step.locator(".chip--line").click();
   await state("done");
-  assert.equal(await step.locator(".legacy-chip").getAttribute("aria-label"),
+  assert.equal(await step.locator(".chip--line").getAttribute("aria-label"),
     "Run go run client-prefix.go");
   await visitor.leave();
 };
@@ -132,7 +132,7 @@ const past = async (browser, base) => {
 /** Of two lines that are alike one run marks one; Show me runs both. */
 const twice = async (browser, base) => {
   const visitor = await Visitor.open(browser, base, { query: "&lesson=space" });
-  const chips = visitor.byTestId("step-1").locator(".legacy-chip");
+  const chips = visitor.byTestId("step-1").locator(".chip--line");
   await chips.first().waitFor();
   const ran = () => chips.evaluateAll((all) => all.map((it) => it.dataset.ran));
   await chips.nth(0).click();

@@ -153,7 +153,7 @@ async function enlarges(visitor, mode) {
   await button.click();
   await waitFor(false);
   if (mode !== "workbench") return;
-  await terminal.locator(".panel-head").dispatchEvent("dblclick");
+  await terminal.locator(".panel__head").dispatchEvent("dblclick");
   await waitFor(true);
   await visitor.page.keyboard.press("Escape");
   await waitFor(false);

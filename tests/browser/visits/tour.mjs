@@ -11,7 +11,7 @@ function census() {
   const isSeen = (element) => {
     const { width, height } = element.getBoundingClientRect();
     return (
-      width > 2 && height > 2 && element.checkVisibility({ visibilityProperty: true }) && !element.closest(".heard")
+      width > 2 && height > 2 && element.checkVisibility({ visibilityProperty: true }) && !element.closest(".unseen")
     );
   };
   const selector = "button, a[href], input, select, textarea, summary, [role=button], [role=slider], [tabindex='0']";

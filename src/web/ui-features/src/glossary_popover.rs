@@ -314,7 +314,7 @@ pub fn GlossaryPopover(props: &Props) -> Html {
     // A click in the popover must not take the focus from the prompt.
     let onmousedown = |event: MouseEvent| event.prevent_default();
     html! {
-        <div id={POPOVER_ID} class="beside explanation" popover="manual" role="note" ref={popover}
+        <div id={POPOVER_ID} class="menu beside explanation" popover="manual" role="note" ref={popover}
             {onmousedown}>
             <span class="hairline" aria-hidden="true" />
             <p>{ (props.words.terms.definition)(term) }</p>

@@ -164,7 +164,7 @@ pub fn render_link_notice(host: &Host, strings: &'static Strings) -> Html {
         .collect::<Vec<_>>()
         .join(" ");
     html! {
-        <div class="legacy-notice" data-shown={shown.to_string()} data-alarm={is_error.to_string()}
+        <div class="notice-bar" data-shown={shown.to_string()} data-alarm={is_error.to_string()}
             data-calm={is_informational.to_string()}>
             <div role="status" aria-live="off">
                 <Announcement first={true} text={announcement} />

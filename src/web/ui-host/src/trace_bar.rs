@@ -217,7 +217,7 @@ pub fn trace_bar(pane: &PanelProps) -> Html {
                     { history_button(SelectionAction::Back, &pane.follow.back, strings.back, "‹") }
                     { history_button(SelectionAction::Forward, &pane.follow.forward, strings.forward, "›") }
                     <nav aria-label={strings.following}>
-                        <span class="dim">{ strings.following }</span>
+                        <span class="muted">{ strings.following }</span>
                         <ol>
                             if links.is_empty() {
                                 if !name.is_empty() {

@@ -1,4 +1,4 @@
-//! Detects the on-screen keyboard, so that `style/legacy/small-screen.css` can give the rest of the screen
+//! Detects the on-screen keyboard, so that `style/keyboard.css` can give the rest of the screen
 //! to the terminal or the Go editor.
 //!
 //! A media query is not enough, because iOS shrinks only the visual viewport. `:focus-within` is not

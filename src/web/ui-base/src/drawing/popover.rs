@@ -192,7 +192,7 @@ pub fn Popover(props: &Props) -> Html {
         })
     };
     html! {
-        <div class="beside" popover="manual" ref={node} role={props.role}
+        <div class="menu beside" popover="manual" ref={node} role={props.role}
             aria-label={props.label.clone()} {onfocusout} {onmousedown} {onkeydown}>
             <span class="hairline" aria-hidden="true" />
             { props.children.clone() }

@@ -186,6 +186,9 @@ texts! {
 
     watching: fn(&str) -> String = |key| format!("Watching {key}"), |key| format!("正在监听 {key}");
 
+    /// The name of a watch or a keep-alive that gets no answers. Takes its key or its lease.
+    stalled_job: fn(&str) -> String = |subject| format!("Stalled: {subject}"), |subject| format!("已停滞 {subject}");
+
     /// The name of `etcdctl lock`. Takes the label of its lease, and whether it is waiting.
     lock_job: fn(&str, bool) -> String =
         |letter, waits| format!("Lock {} {letter}", if waits { "waiter" } else { "holder" }),

@@ -7,6 +7,7 @@ texts! {
 
     /// The button that collapses the lesson panel.
     collapse: &'static str = "Collapse lessons", "收起课程";
+    collapse_guide: &'static str = "Collapse guide", "收起说明";
 
     /// Comes before the next lesson's title, at the end of a lesson.
     next: &'static str = "All steps are done. Next:", "所有步骤都已完成。下一课：";

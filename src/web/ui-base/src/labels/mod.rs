@@ -11,10 +11,10 @@ use crate::{
         formatting,
         geometry::text::{elide_middle, mono_width},
     },
-    i18n::store::Store as Words,
+    i18n::{Strings, store::Store as Words},
 };
 use session::{
-    model::Row,
+    model::{Job, JobKind, Row},
     view::{EntryAction, RequestOutcome, WatchRow},
 };
 use units::Micros;
@@ -180,6 +180,19 @@ pub fn mark_outcome(
         }) => ("txn: Then".to_owned(), tint),
         Some(RequestOutcome::Branch { .. }) => ("txn: Else".to_owned(), tint),
         _ => (label, tint),
+    }
+}
+
+/// Returns the label of a job's tab and client. A stalled job is neither watching nor renewing, so
+/// the verb at the start of its `name` is replaced.
+pub fn job_label(job: &Job, name: &str, words: &Strings) -> String {
+    let has_verb = matches!(
+        job.kind,
+        JobKind::Watching { .. } | JobKind::Renewing { .. }
+    );
+    match name.split_once(' ') {
+        Some((_, subject)) if has_verb && job.is_stalled => (words.inspector.stalled_job)(subject),
+        _ => name.to_owned(),
     }
 }
 

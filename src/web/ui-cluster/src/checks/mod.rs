@@ -52,7 +52,7 @@ fn render_disabled_rules_banner(
         rules => (strings.rules.not_etcd)(&rules.join(", ")),
     };
     html! {
-        <div class="not-etcd" data-shown={(!disabled_rules.is_empty()).to_string()}>
+        <div class="notice-bar not-etcd" data-shown={(!disabled_rules.is_empty()).to_string()}>
             <Announcement first={true} text={message.clone()} />
             if !disabled_rules.is_empty() {
                 <p role="status" aria-live="off">{ &message }</p>

@@ -2,7 +2,7 @@
 
 use super::LessonOptions;
 use session::{FIRST_SHELL, view::ClientActor};
-use ui_base::drawing::geometry::text::elide_middle;
+use ui_base::{drawing::geometry::text::elide_middle, labels};
 use ui_host::{
     PanelProps, host::Session, jobs::jobs_shown_by_name, visible_shells::active_shell_name,
 };
@@ -52,7 +52,9 @@ pub(super) fn choose_clients(
         .filter(|actor| job_of(actor).is_none())
         .count();
     let text = |actor: &ClientActor| match (staging, job_of(actor)) {
-        (_, Some((_, name))) if actor.shell.starts_with("shell ") => wrap(name),
+        (_, Some((job, name))) if actor.shell.starts_with("shell ") => {
+            wrap(&labels::job_label(job, name, pane.words))
+        }
         (Some(_), _) if actor.shell == FIRST_SHELL => pane.words.learn.you.to_owned(),
         (Some(staging), _) if !actor.shell.starts_with("shell ") => {
             staging.client_name(&actor.shell)
@@ -80,7 +82,7 @@ pub(super) fn choose_clients(
                 ..ClientActor::default()
             },
             ClientLabel {
-                text: wrap(name),
+                text: wrap(&labels::job_label(job, name, pane.words)),
                 is_stalled: job.is_stalled,
             },
         ));

@@ -157,8 +157,11 @@ impl ClusterRenderer<'_> {
             message_path_between(self.layout, a, b),
             Size::new(sans_width(label, 13.0), 14.0),
         );
+        // Firefox's text boxes are larger, so leave a margin if there is room for one.
+        let (padded, texts) = (Size::new(size.w + 6.0, size.h + 6.0), self.text_areas(&[]));
         let clear = link
-            .longest_clear_part(size, &self.text_areas(&[]))
+            .longest_clear_part(padded, &texts)
+            .or_else(|| link.longest_clear_part(size, &texts))
             .unwrap_or(link);
         Some((label, Rect::centered(clear.point_at(0.5), size)))
     }

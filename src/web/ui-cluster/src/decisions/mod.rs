@@ -53,7 +53,7 @@ pub fn Decisions(pane: &PanelProps) -> Html {
                 { for members.map(|(index, member)| filter_button(Some(index), &member.name)) }
             </div>
             if decisions.is_empty() {
-                <p class="hint">{ strings.decisions.none }</p>
+                <p class="text-caption">{ strings.decisions.none }</p>
             }
             <ol class="why-list" aria-label={strings.decisions.decisions}>
                 <IncrementalChildren key={member_filter.map_or(0, |member_filter| member_filter + 1)} each={ROWS_PER_CHUNK}>

@@ -34,7 +34,7 @@ pub fn render_menu_item(menu: &MenuContext<'_>, item: MenuItem, action: StageAct
     };
     let role = item.checked.map_or("menuitem", |_| "menuitemradio");
     html! {
-        <button type="button" {role} tabindex="-1" data-deed={item.action_id} data-key={item.shortcut}
+        <button type="button" class="menu__item" {role} tabindex="-1" data-deed={item.action_id} data-key={item.shortcut}
             aria-keyshortcuts={(!item.shortcut.is_empty()).then_some(item.shortcut)}
             aria-label={item.aria_label} aria-checked={item.checked.map(|checked| checked.to_string())}
             aria-disabled={item.disabled_reason.is_some().to_string()} {onclick}>

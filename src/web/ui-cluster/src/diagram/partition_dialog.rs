@@ -46,7 +46,7 @@ fn render_member_checkbox(
         }))
     });
     html! {
-        <label class="legacy-choice">
+        <label class="list__row">
             <input type="checkbox" checked={selected & bit != 0} {onchange} />
             { name }
         </label>

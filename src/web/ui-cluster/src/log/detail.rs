@@ -136,7 +136,7 @@ pub fn render_entry_detail(
             true => strings.log.empty_state,
             false => strings.log.hint,
         };
-        return html! { <p class="log-detail hint">{ hint }</p> };
+        return html! { <p class="log-detail muted">{ hint }</p> };
     };
     let (before, kind, after) = (&facts[..2], &facts[2], &facts[3..]);
     let explained = match glossary_term_for_entry_kind(entry.kind) {

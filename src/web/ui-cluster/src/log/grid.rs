@@ -149,7 +149,7 @@ pub struct GridRow<'a> {
     pub header: RowHeader,
 }
 
-/// The font size of a member's name. It must match `style/legacy/log.css`.
+/// The font size of a member's name. It must match `style/log.css`.
 const NAME_FONT_SIZE: f64 = 12.5;
 /// The offset of the entry cells from the top of their row.
 const CELL_TOP: f64 = 3.0;

@@ -131,8 +131,8 @@ fn render_header(
         <><path class="commit" d="M4 8V-7" /><path class="commit-flag" d="M4-8h-7l7 7z" /></>
     };
     html! {
-        <header class="log-head">
-            <h3>{ render_glossary_term(FieldTerm::Log, strings.title) }</h3>
+        <header class="panel__head log-head">
+            <h3 class="panel__title">{ render_glossary_term(FieldTerm::Log, strings.title) }</h3>
             <ul class="key" aria-hidden="true">
                 { render_legend_item(FieldTerm::Committed, commit, strings.commit) }
                 { render_legend_item(FieldTerm::Applied, html! { <path class="applied" d="M-8 0H8" /> },
@@ -282,11 +282,11 @@ pub fn Log(pane: &PanelProps) -> Html {
     let count = headers.len().to_string();
     let heights = canvas_heights(view.rows.len());
     html! {
-        <div class="log" data-rows={count} {onpointerleave}>
+        <div class="panel log" data-rows={count} {onpointerleave}>
             { render_header(pane, &view, &headers, &scroll) }
             <div class="log-body" ref={body} data-sheets={log_canvas_sizes(&heights).to_json()}>
                 if view.rows.is_empty() {
-                    <p class="hint">{ pane.words.log.empty_state }</p>
+                    <p class="text-caption">{ pane.words.log.empty_state }</p>
                 } else {
                     { render_log_grid(&LogGrid {
                         view, headers, width: canvas.w, rows, scroll: *scroll, tab_stop, followed,

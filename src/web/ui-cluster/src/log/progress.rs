@@ -13,7 +13,7 @@ use ui_base::drawing::{
     glossary::FieldTerm,
 };
 
-/// The font size of the progress labels. It must match `style/legacy/log.css`.
+/// The font size of the progress labels. It must match `style/log.css`.
 const FONT_SIZE: f64 = 11.0;
 
 /// Returns etcd's name for a progress state, and the glossary term that explains it.
@@ -41,7 +41,7 @@ pub fn render_progress_markers(progress: Progress, columns: ColumnLayout, width:
     let is_match_visible =
         progress.matched.0 >= columns.first && progress.matched.0 <= columns.last;
     html! {
-        <g class="legacy-progress">
+        <g class="log-progress">
             <text class="progress-state" x={svg_number(NAME_X)} y={svg_number(baseline)} data-state={state}
                 data-explains={term.name()} role="button" tabindex="-1">{ state }</text>
             if is_match_visible {

@@ -64,7 +64,7 @@ pub fn RedisPanel(pane: &PanelProps) -> Html {
     };
     html! {
         <div class="sides" data-testid="sides">
-            <table>
+            <table class="table">
                 <caption>{ strings.redis.about }</caption>
                 <thead>
                     <tr>
@@ -193,7 +193,7 @@ fn render_replica_cell(held: Option<&ReplicaValue>, strings: &'static Strings) -
 
 fn render_value(value: Option<&[u8]>, strings: &'static Strings) -> Html {
     let Some(value) = value else {
-        return html! { <span class="dim">{ strings.redis.no_value }</span> };
+        return html! { <span class="muted">{ strings.redis.no_value }</span> };
     };
     let value = escape_bytes(value);
     html! { <code title={value.clone()}>{ elide_middle(&value, MAX_CELL_CHARS) }</code> }

@@ -47,8 +47,8 @@ pub fn render_stage_header(
     let split = on_action.reform(|()| StageAction::Open(Overlay::PartitionDialog(0)));
     let heal = on_action.reform(|()| StageAction::RunCommands(vec!["sim heal".to_owned()]));
     html! {
-        <header class="panel-head">
-            <h2>{ app_strings.app.cluster }</h2>
+        <header class="panel__head">
+            <h2 class="panel__title">{ app_strings.app.cluster }</h2>
             <ul class="key" aria-hidden="true">
                 { render_message_legend_item(MessageKind::Append, "MsgApp", false) }
                 { render_message_legend_item(MessageKind::AppendResponse, "MsgAppResp", false) }

@@ -176,7 +176,7 @@ pub fn render_legend(strings: &'static Strings) -> Html {
 
 fn render_legend_popover(strings: &'static Strings) -> Html {
     html! {
-        <div id={ID} class="legend" popover="auto" role="dialog" aria-label={strings.stage.legend}>
+        <div id={ID} class="menu legend" popover="auto" role="dialog" aria-label={strings.stage.legend}>
             { render_number_prefixes(strings) }
             <div class="legend-columns">
                 { render_message_section(strings) }

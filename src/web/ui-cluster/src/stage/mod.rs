@@ -154,7 +154,7 @@ pub fn Stage(pane: &PanelProps) -> Html {
         messages,
     };
     html! {
-        <div class="stage" ref={stage.clone()}>
+        <div class="panel stage" ref={stage.clone()}>
             { render_stage_header(&view, open, strings, &on_action) }
             <div class="stage-body" ref={body} data-crowd={is_crowded.to_string()}
                 data-sheets={sheets.to_json()}>

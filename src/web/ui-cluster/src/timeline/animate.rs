@@ -22,7 +22,7 @@ use units::Micros;
 /// The width of a ruler label, in pixels.
 const RULER_LABEL_WIDTH: f64 = 36.0;
 
-/// The duration of the CSS transition that moves the playhead. It must match `style/legacy/timeline.css`.
+/// The duration of the CSS transition that moves the playhead. It must match `style/timeline.css`.
 const GLIDE_DURATION: Micros = Micros::from_ms(70);
 
 /// Translates the selected element horizontally and returns it. The element has its own layer, so

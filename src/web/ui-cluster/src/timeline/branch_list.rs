@@ -7,7 +7,12 @@ use yew::prelude::*;
 
 use super::{branches::branch_label, events::TimelineEvents};
 use session::{Action, view::BranchSummary};
-use ui_base::{components::IconButton, drawing::icon::Glyph, i18n::Strings, platform::browser};
+use ui_base::{
+    components::{Field, IconButton},
+    drawing::icon::Glyph,
+    i18n::Strings,
+    platform::browser,
+};
 
 /// The DOM ID of the branch list popover.
 pub const BRANCH_LIST_ID: &str = "branches";
@@ -52,8 +57,8 @@ fn render_branch_name_input(
         }
     });
     html! {
-        <input id={RENAME_INPUT_ID} aria-label={strings.timeline.branch_name} value={branch.name.clone()}
-            maxlength="40" {onkeydown} onblur={move |_: FocusEvent| stop_renaming.emit(None)} />
+        <Field><input id={RENAME_INPUT_ID} aria-label={strings.timeline.branch_name} value={branch.name.clone()}
+            maxlength="40" {onkeydown} onblur={move |_: FocusEvent| stop_renaming.emit(None)} /></Field>
     }
 }
 
@@ -84,7 +89,7 @@ fn render_branch_item(
     let label = (strings.timeline.rename)(&branch.name);
     html! {
         <>
-            <button type="button" aria-pressed={is_current.to_string()} onclick={on_switch}
+            <button type="button" class="menu__item" aria-pressed={is_current.to_string()} onclick={on_switch}
                 onkeydown={on_f2}>
                 <i class="dot" />{ branch_label(branch, strings) }
             </button>
@@ -111,7 +116,7 @@ pub fn render_branch_list_popover(
         }
     });
     html! {
-        <div class="beside branch-list" id={BRANCH_LIST_ID} popover="auto" role="dialog"
+        <div class="menu beside branch-list" id={BRANCH_LIST_ID} popover="auto" role="dialog"
             aria-label={strings.timeline.branches}>
             <ul>{ for rows }</ul>
         </div>

@@ -206,9 +206,9 @@ pub fn Timeline(props: &Props) -> Html {
         strings,
     };
     html! {
-        <section class="legacy-panel timeline" aria-label={strings.timeline.region}
+        <section class="panel timeline" aria-label={strings.timeline.region}
             data-testid="timeline">
-            <h2 class="heard">{ strings.timeline.region }</h2>
+            <h2 class="unseen">{ strings.timeline.region }</h2>
             { sidebar::render_timeline_sidebar(&events, &lanes, strings) }
             { render_timeline_body(&events, &body, render_diagram(&diagram), scrubber(&events, &strip, strings)) }
             { branch_list::render_branch_list_popover(&events, *renaming, strings) }

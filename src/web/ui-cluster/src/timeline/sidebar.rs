@@ -42,7 +42,7 @@ fn render_seek_to_mark_button(
         }
     });
     html! {
-        <button type="button" class="way-to" aria-label={name} title={name} aria-description=""
+        <button type="button" class="icon-button way-to" aria-label={name} title={name} aria-description=""
             aria-keyshortcuts={key} aria-disabled={at_end.to_string()} onclick={seek.reform(drop)}>
             { command.map(|command| command.bind(&seek)) }
             <span aria-hidden="true">{ if forward { "›" } else { "‹" } }</span>

@@ -66,7 +66,7 @@ pub fn render_external_clients_notice(host: &Host, strings: &'static Strings) ->
         _ => text.clone(),
     };
     html! {
-        <div class="legacy-notice" data-testid="outside" data-shown="true">
+        <div class="notice-bar" data-testid="outside" data-shown="true">
             <p role="status" aria-live="off">{ text }<Announcement text={announcement} /></p>
             if is_too_large && programs.size_warning != SizeWarning::HistoryDiscarded {
                 <a class="button" href="#" download="etcdscope.txt" onclick={save}>

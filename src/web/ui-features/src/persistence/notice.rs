@@ -109,7 +109,7 @@ pub fn render_restore_notice(host: &Host, strings: &'static Strings) -> Html {
     };
     let button = |label: &'static str, action| labeled_button(label.to_owned(), action);
     html! {
-        <div class="legacy-notice" data-testid="kept" data-shown={is_shown.to_string()}
+        <div class="notice-bar" data-testid="kept" data-shown={is_shown.to_string()}
             data-quiet={matches!(status, RestoreStatus::Restored { .. }).to_string()}>
             <p role="status" aria-live="off">{ text }<Announcement first={true} text={announcement} /></p>
             if is_shown {

@@ -8,7 +8,7 @@ use yew::prelude::*;
 use ui_base::platform::browser;
 
 /// The sizes of a step's text, in percent. Below the smallest, the text scrolls.
-const TEXT_SCALES: std::ops::RangeInclusive<usize> = 70..=124;
+const TEXT_SCALES: std::ops::RangeInclusive<usize> = 70..=142;
 
 /// While presenting, fits the layout after each change of the text, the terminal or the window.
 #[hook]

@@ -1,4 +1,4 @@
-//! Presentation mode: the Learn view at projector size (`style/legacy/presentation.css`), driven by a
+//! Presentation mode: the Learn view at projector size (`style/presentation.css`), driven by a
 //! clicker. It is on while the URL has the parameter `present` or `lecture`, so it belongs to one
 //! browser tab and survives a reload.
 

@@ -99,7 +99,7 @@ fn render_fix_command(context: &Context, fix: &Mend) -> Html {
         Callback::from(move |_: MouseEvent| browser::replace_field_text("command", &text));
     html! {
         <li>
-            <button type="button" class="legacy-chip" aria-label={label} {onclick}>
+            <button type="button" class="chip chip--line" aria-label={label} {onclick}>
                 { icon(Glyph::Pen) }<code lang="en">{ code }</code>
             </button>
         </li>

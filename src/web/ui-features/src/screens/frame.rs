@@ -159,13 +159,13 @@ impl Frame<'_> {
             </button>
         };
         let panel = html! {
-            <aside class="legacy-panel lesson" aria-label={if self.is_guide { words.learn.workbench } else { words.app.lesson }} data-testid="story"
+            <aside class={classes!("lesson", (!context.is_in_learn).then_some("panel"))} aria-label={if self.is_guide { words.learn.workbench } else { words.app.lesson }} data-testid="story"
                 data-open={(!context.is_collapsed).to_string()} data-density={(!context.is_in_learn).then_some("compact")}
                 ondragover={files::allow_drop}
                 ondrop={files::text_drop_handler(&context.host.0)}>
                 <PageTitle text={words.page_title(self.title)} />
                 if !context.is_in_learn {
-                    <div class="panel-head">{ self.render_header(context) }</div>
+                    <div class="panel__head">{ self.render_header(context) }</div>
                 } else if !self.is_catalog {
                     <>{ Top { label: back, ..Top::default() }.render() }</>
                 }
@@ -192,6 +192,7 @@ impl Frame<'_> {
     fn render_header(&self, context: &Context) -> Html {
         let (strings, is_open) = (&context.words.lesson, !context.is_collapsed);
         let (label, glyph) = match is_open {
+            true if self.is_guide => (strings.collapse_guide, Glyph::Left),
             true => (strings.collapse, Glyph::Left),
             false => (context.words.app.lesson, Glyph::Book),
         };
@@ -202,7 +203,7 @@ impl Frame<'_> {
         html! {
             <>
                 if self.is_guide {
-                    <h2>{ context.words.learn.workbench }</h2>
+                    <h2 class="panel__title">{ context.words.learn.workbench }</h2>
                     <span class="grow" />
                     <Button variant={Variant::Quiet} {onclick}>{ strings.lessons }</Button>
                 } else if is_open {
@@ -212,10 +213,10 @@ impl Frame<'_> {
                             { strings.lessons }
                         </Button>
                     } else {
-                        <h2>{ context.words.app.lesson }</h2>
+                        <h2 class="panel__title">{ context.words.app.lesson }</h2>
                     }
                     <span class="grow" />
-                    <span class="aside">{ self.step_label.clone() }</span>
+                    <span class="aside text-caption">{ self.step_label.clone() }</span>
                     if self.is_catalog && context.has_room_for_guide && !context.has_activity {
                         <IconButton icon={Glyph::Cross} label={context.words.app.close_lessons} onclick={LayoutCommand::CloseLessons.on_click()} />
                     }

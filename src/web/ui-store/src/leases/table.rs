@@ -35,11 +35,11 @@ fn render_keys_cell(lease: &Lease, strings: &'static Strings) -> Html {
     html! {
         <td>
             if lease.keys_count == 0 {
-                <span class="dim">{ strings.no_keys }</span>
+                <span class="muted">{ strings.no_keys }</span>
             }
             { for named }
             if more > 0 {
-                <span class="dim">{ (strings.more_keys)(more) }</span>
+                <span class="muted">{ (strings.more_keys)(more) }</span>
             }
             if lease.revoking {
                 <span class="lease-note warn">{ strings.revoking }</span>
@@ -72,7 +72,7 @@ fn render_lease_row(panel: &LeasePanel, heap_index: Option<usize>, lease: &Lease
     let heap_index = heap_index.map_or_else(String::new, |heap_index| format!("[{heap_index}]"));
     html! {
         <tr key={id.0} data-followed={followed.to_string()} {onclick}>
-            <td class="dim">{ heap_index }</td>
+            <td class="muted">{ heap_index }</td>
             <td>
                 <button type="button" class="link" aria-pressed={followed.to_string()}>
                     <b>{ letter }</b>{ " " }<code>{ id.to_string() }</code>
@@ -110,7 +110,7 @@ pub fn render_lease_table(panel: &LeasePanel, max_rows: usize) -> Html {
         );
     }
     html! {
-        <table class="lease-table">
+        <table class="table lease-table">
             <thead>
                 <tr>
                     <th scope="col">{ strings.heap_index }</th>

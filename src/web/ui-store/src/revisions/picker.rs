@@ -3,7 +3,7 @@
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use ui_base::i18n::Strings;
+use ui_base::{components::Field, i18n::Strings};
 
 /// Renders a dropdown of member names. `on_select` receives the index of the selected member.
 pub fn render_member_picker(
@@ -22,7 +22,7 @@ pub fn render_member_picker(
     html! {
         <label class="store-of">
             <span>{ strings.revisions.data_from }</span>
-            <select {onchange}>{ for names.iter().enumerate().map(option) }</select>
+            <Field><select {onchange}>{ for names.iter().enumerate().map(option) }</select></Field>
         </label>
     }
 }

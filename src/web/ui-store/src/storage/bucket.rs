@@ -45,7 +45,7 @@ pub(super) fn render_bucket_buttons(
         <div class="buckets" role="group" aria-label={strings.storage.buckets}>
             { for visible.map(button) }
             if empty_count > 0 {
-                <span class="dim">{ (strings.storage.empty)(empty_count) }</span>
+                <span class="muted">{ (strings.storage.empty)(empty_count) }</span>
             }
         </div>
     }
@@ -77,7 +77,7 @@ pub(super) fn render_bucket_rows(
     html! {
         <>
             <div class="bucket-rows">
-                <table>
+                <table class="table">
                     <thead>
                         <tr>{
                             for columns.map(|column| html! { <th scope="col">{ *column }</th> })
@@ -85,7 +85,7 @@ pub(super) fn render_bucket_rows(
                     </thead>
                     <tbody>
                         if view.before > 0 {
-                            <tr><td colspan="2" class="dim">{ (strings.more_above)(view.before) }</td></tr>
+                            <tr><td colspan="2" class="muted">{ (strings.more_above)(view.before) }</td></tr>
                         }
                         { for view.rows.iter().enumerate().map(row) }
                     </tbody>
@@ -162,7 +162,7 @@ fn render_value_fields(row: &BucketRow, strings: &'static Strings) -> Html {
         }
     };
     html! {
-        <table class="bucket-value" data-testid="bucket-value">
+        <table class="table bucket-value" data-testid="bucket-value">
             <caption>{ (strings.storage.value)(&name, row.value.len()) }</caption>
             <tbody>{ for row.fields.iter().enumerate().map(field) }</tbody>
         </table>

@@ -140,7 +140,7 @@ pub(super) fn render_page_map(
                 }) }
             </svg>
             <ul>{ for file.uses.iter().map(kind) }</ul>
-            <p class="dim">
+            <p class="muted">
                 { render_glossary_term(FieldTerm::Compaction, "compaction") }{ strings.compaction_note[0] }
                 { render_glossary_term(FieldTerm::Defragmentation, "defrag") }{ strings.compaction_note[1] }
             </p>

@@ -34,7 +34,7 @@ pub(super) fn render_tree_index(
                     { for view.tree.iter().map(|key| render_key_generations(key, pane, at)) }
                 </ul>
                 if omitted > 0 {
-                    <p class="dim">{ (strings.more)(omitted) }</p>
+                    <p class="muted">{ (strings.more)(omitted) }</p>
                 }
             } else {
                 <p>{ strings.no_memory }</p>
@@ -54,7 +54,7 @@ fn render_key_generations(
         let revisions = revisions.iter().skip(hidden);
         html! {
             <li key={index}>
-                if hidden > 0 { <span class="dim">{ format!("{hidden} …") }</span> }
+                if hidden > 0 { <span class="muted">{ format!("{hidden} …") }</span> }
                 { for revisions.map(|change| render_revision_button(&tree_key.key, *change, pane, at)) }
             </li>
         }
@@ -80,7 +80,7 @@ fn render_revision_button(
         .toggle_callback()
         .reform(move |_: MouseEvent| target.clone());
     html! {
-        <button type="button" data-gone={tombstone.to_string()}
+        <button type="button" class="chip" data-gone={tombstone.to_string()}
             aria-pressed={followed.to_string()} {onclick}>
             { revision.to_string() }
             if tombstone { { "†" } }

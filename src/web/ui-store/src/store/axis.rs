@@ -16,6 +16,8 @@ use ui_base::{
 use units::Micros;
 
 const TITLE_Y: f64 = 19.0;
+/// The space that labels leave on each side of the handle.
+const HANDLE_GAP: f64 = 4.0;
 
 impl StoreDiagram<'_> {
     /// Returns the revisions that get a number on the axis, spaced so that the numbers don't
@@ -63,7 +65,7 @@ impl StoreDiagram<'_> {
         let (layout, y) = (self.layout, self.numbers_y());
         let handle_x = self.handle_x();
         let half_number = sans_width(&self.view.window.1.to_string(), 14.0) / 2.0;
-        let clearance = self.handle_width() / 2.0 + half_number;
+        let clearance = self.handle_width() / 2.0 + half_number + HANDLE_GAP;
         let mut parts: Vec<Html> = layout
             .scale
             .map(|scale| self.render_lease_axis(scale))

@@ -275,7 +275,7 @@ impl StoreDiagram<'_> {
             let command = self.get_command_at_revision(revision);
             let onclick = UiCommand::ProposeCommand(Command::new(command.clone())).on_click();
             html! {
-                <button type="button" class="store-command" title={self.strings.insert_command} {onclick}>
+                <button type="button" class="chip store-command" title={self.strings.insert_command} {onclick}>
                     <code>{ command }</code>
                 </button>
             }
@@ -375,7 +375,7 @@ impl StoreDiagram<'_> {
         let heading = |text: &'static str| html! { <th scope="col">{ text }</th> };
         html! {
             if !rows.is_empty() {
-                <div class="heard">
+                <div class="unseen">
                     <table>
                         <caption>{ (self.strings.table_caption)(revision) }</caption>
                         <thead><tr>{ for self.strings.columns.map(heading) }</tr></thead>

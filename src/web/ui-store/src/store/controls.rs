@@ -15,7 +15,7 @@ use super::{
 use inspect::Subject;
 use session::model::StoreModel;
 use ui_base::{
-    components::{Button, Size, Variant},
+    components::{Button, Field, Size, Variant},
     drawing::icon::{Glyph, icon},
     i18n::store::Store as Words,
     platform::{browser, focus},
@@ -214,7 +214,7 @@ impl StoreControls {
         let button = |label: &'static str, glyph: Glyph, until: u64| {
             let onclick = self.updater(move |state, view, _| state.set_window_end(until, view));
             html! {
-                <button type="button" class="store-page" aria-label={label} {onclick}>
+                <button type="button" class="button button--quiet button--small store-page" aria-label={label} {onclick}>
                     { icon(glyph) }<span>{ label }</span>
                 </button>
             }
@@ -258,9 +258,9 @@ impl StoreControls {
         });
         html! {
             <>
-                <input type="text" aria-label={strings.filter} placeholder={strings.filter}
+                <Field><input type="text" aria-label={strings.filter} placeholder={strings.filter}
                     title={strings.filter_help} spellcheck="false" autocomplete="off"
-                    autocapitalize="off" autocorrect="off" value={self.handle.state.borrow().filter.clone()} {oninput} {onkeydown} />
+                    autocapitalize="off" autocorrect="off" value={self.handle.state.borrow().filter.clone()} {oninput} {onkeydown} /></Field>
                 <span>{ (strings.key_count)(self.view.key_count, self.view.omitted_keys) }</span>
             </>
         }

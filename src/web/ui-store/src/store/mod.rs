@@ -287,9 +287,9 @@ fn StoreContent(props: &StoreContentProps) -> Html {
                     { controls.render_time_buttons(&pane.host, &diagram) }
                     if rows_below > 0 && presentation.is_none() { { scrolling::render_more_button(rows_below, &body, strings) } }
                     if has_switch {
-                        <button type="button" class="store-switch" role="switch"
+                        <button type="button" class="button button--quiet button--small store-switch" role="switch"
                             aria-checked={shows_internals.to_string()} onclick={on_internals}>
-                            { strings.internals }<i />
+                            { strings.internals }<i class="switch" />
                         </button>
                     }
                 </div>

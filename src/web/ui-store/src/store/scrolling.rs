@@ -94,5 +94,5 @@ pub(super) fn render_more_button(rows_below: usize, body: &NodeRef, strings: &Wo
             body.set_scroll_top(body.scroll_top() + body.client_height() * 4 / 5);
         }
     };
-    html! { <button type="button" class="store-page" data-act="more-rows" {onclick}>{ (strings.more_rows)(rows_below) }{ icon(Glyph::Down) }</button> }
+    html! { <button type="button" class="button button--quiet button--small store-page" data-act="more-rows" {onclick}>{ (strings.more_rows)(rows_below) }{ icon(Glyph::Down) }</button> }
 }

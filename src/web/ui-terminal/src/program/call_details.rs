@@ -47,7 +47,7 @@ pub(super) fn render_call_details(pane: &PanelProps, run: u64, call: &GoCall) ->
                 { render_detail_row(strings.revision, render_revision_link(pane, call, revision)) }
             }
             { render_detail_row(strings.response, match &details.answer {
-                None => html! { <span class="dim">{ strings.no_response_yet }</span> },
+                None => html! { <span class="muted">{ strings.no_response_yet }</span> },
                 Some(Ok(text)) => html! { <code>{ text }</code> },
                 Some(Err(error)) => html! { <code class="refused">{ error }</code> },
             }) }

@@ -25,7 +25,7 @@ pub(super) fn Calls(props: &Props) -> Html {
     let picked = picked.map(|(_, number)| number);
     let last = run.calls.last().map(|call| call.number);
     let Some(number) = picked.or(last) else {
-        return html! { <p class="hint program-none">{ strings.no_calls }</p> };
+        return html! { <p class="text-caption program-none">{ strings.no_calls }</p> };
     };
     let render_call = |call: &GoCall| {
         let call_id = (run.run, call.number);
@@ -33,7 +33,7 @@ pub(super) fn Calls(props: &Props) -> Html {
         let next = (picked != Some(call.number)).then_some(call_id);
         let onclick = Callback::from(move |_: MouseEvent| chosen.set(next));
         let end = match &call.end {
-            CallStatus::Waits => html! { <span class="dim">{ strings.no_response_yet }</span> },
+            CallStatus::Waits => html! { <span class="muted">{ strings.no_response_yet }</span> },
             CallStatus::Refused(_) => html! { <span class="refused">{ strings.failed }</span> },
             CallStatus::Answered => Html::default(),
         };

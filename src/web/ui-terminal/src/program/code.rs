@@ -26,7 +26,7 @@ const MAX_HIGHLIGHTED_BYTES: usize = 100_000;
 
 /// Below this width, long lines wrap in the Workbench too. In the Learn view, they always do.
 const WRAP_BELOW_PX: i32 = 400;
-/// The width of a character, and of the line numbers and padding, as in `style/legacy/program.css`.
+/// The width of a character, and of the line numbers and padding, as in `style/go-editor.css`.
 const CHARACTER_PX: usize = 8;
 const GUTTER_PX: usize = 56;
 /// How many of the latest outcomes may be listed below the code.

@@ -11,7 +11,7 @@ use super::{
 use forms::quoting::shell_quote;
 use session::Session;
 use ui_base::{
-    components::{Button, Variant},
+    components::{Button, Field, Variant},
     i18n::Strings,
     platform::browser,
 };
@@ -163,9 +163,9 @@ impl FileControls<'_> {
         };
         html! {
             <>
-                <select class="program-name" aria-label={strings.program.programs} {onchange}>
+                <Field><select class="program-name" aria-label={strings.program.programs} {onchange}>
                     { for others.iter().chain(&samples).map(option) }
-                </select>
+                </select></Field>
                 <Button variant={Variant::Quiet} onclick={new}>
                     { strings.program.new }
                 </Button>
@@ -224,12 +224,12 @@ impl FileControls<'_> {
         html! {
             <div class="program-file" key={name.clone()} lang="en">
                 <code>{ "go run" }</code>
-                <input type="text" class="legacy-field" aria-label={strings.file_name} spellcheck="false"
+                <Field><input type="text" aria-label={strings.file_name} spellcheck="false"
                     autocapitalize="off" autocorrect="off" autocomplete="off" value={shown}
-                    oninput={on_name_input} onchange={rename} />
-                <input type="text" class="legacy-field" aria-label={strings.arguments} spellcheck="false"
+                    oninput={on_name_input} onchange={rename} /></Field>
+                <Field><input type="text" aria-label={strings.arguments} spellcheck="false"
                     autocapitalize="off" autocorrect="off" autocomplete="off" placeholder={strings.arguments}
-                    value={program_arguments(self.host, &name)} oninput={on_arguments_input} onkeydown={enter} />
+                    value={program_arguments(self.host, &name)} oninput={on_arguments_input} onkeydown={enter} /></Field>
             </div>
         }
     }

@@ -66,7 +66,7 @@ pub fn Program(pane: &PanelProps) -> Html {
     let ready = use_go_runtime();
     let strings = pane.words;
     if !ready {
-        return html! { <p class="hint" role="status" aria-live="off">{ strings.program.loading }</p> };
+        return html! { <p class="text-caption" role="status" aria-live="off">{ strings.program.loading }</p> };
     }
     html! { <Editor ..PanelProps { host, ..pane.clone() } /> }
 }
@@ -525,7 +525,7 @@ fn render_goroutine_picker(
         html! {
             <button class="button button--small" type="button" {onclick} aria-pressed={pressed.to_string()}>
                 { (strings.program.goroutine)(number, line) }
-                if !goroutine.waits.is_empty() { <span class="dim">{ &goroutine.waits }</span> }
+                if !goroutine.waits.is_empty() { <span class="muted">{ &goroutine.waits }</span> }
             </button>
         }
     };

@@ -193,7 +193,7 @@ fn render_field_trace(
     };
     html! {
         <div class="field-way" role="group" aria-label={strings.requests.fields}>
-            <span class="dim">{ strings.requests.fields }</span>
+            <span class="muted">{ strings.requests.fields }</span>
             { for fields.iter().map(button) }
             <p {lang} data-testid="field-way">{ steps }<Announcement text={announcement} /></p>
         </div>
@@ -244,7 +244,8 @@ fn render_stored_key_value(rows: &[FieldRow], lit: &str, strings: &'static Strin
             </tr>
         }
     };
-    let table = html! { <table class="fields"><tbody>{ for rows.iter().map(row) }</tbody></table> };
+    let table =
+        html! { <table class="table fields"><tbody>{ for rows.iter().map(row) }</tbody></table> };
     html! {
         <section class="tongue" data-testid="tongue-stored" aria-label={strings.requests.stored}>
             <h3>{ strings.requests.stored }</h3>
@@ -269,7 +270,7 @@ fn render_form_section(
             { copy_button }
             { match content {
                 Ok(text) => html! { <pre lang="en" tabindex="0"><code>{ text }</code></pre> },
-                Err(reason) => html! { <p class="dim">{ (strings.requests.unsupported_reason)(reason) }</p> },
+                Err(reason) => html! { <p class="muted">{ (strings.requests.unsupported_reason)(reason) }</p> },
             } }
             { extra }
         </section>

@@ -33,7 +33,7 @@ pub fn Requests(pane: &PanelProps) -> Html {
         } else {
             strings.requests.none
         };
-        return html! { <p class="hint">{ hint }</p> };
+        return html! { <p class="text-caption">{ hint }</p> };
     };
     let call_button = |number: usize| {
         let chosen = chosen.setter();
@@ -46,7 +46,7 @@ pub fn Requests(pane: &PanelProps) -> Html {
         <div class="requests">
             <p class="requests-of">
                 <code lang="en">{ &requests.command }</code>
-                if !has_selection { <span class="dim">{ strings.requests.last }</span> }
+                if !has_selection { <span class="muted">{ strings.requests.last }</span> }
             </p>
             if requests.calls.len() > 1 {
                 <div class="why-whose" role="group" aria-label={strings.requests.calls}>

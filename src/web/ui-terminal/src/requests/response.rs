@@ -34,9 +34,9 @@ pub(super) fn render_response(call: &RequestDetail, strings: &Strings) -> Html {
             if let Some(error) = &call.refused {
                 <p class="refused" lang="en">{ error }</p>
             } else if call.rows.is_empty() {
-                <p class="dim">{ texts.no_response }</p>
+                <p class="muted">{ texts.no_response }</p>
             } else {
-                <table class="fields">
+                <table class="table fields">
                     <tbody>{ for call.rows.iter().map(|field| render_field_row(field, strings)) }</tbody>
                 </table>
             }

@@ -353,7 +353,7 @@ fn render_critical_path(waterfall: &Waterfall, strings: &'static Strings) -> Htm
         <>
             <p>
                 <b>{ describe_request(waterfall, strings) }</b>{ " " }
-                <span class="dim">{ waterfall_strings.simulated }</span>
+                <span class="muted">{ waterfall_strings.simulated }</span>
             </p>
             <ol>{ for waterfall.critical.iter().map(part) }</ol>
             if let Some(awaited) = awaited {

@@ -56,7 +56,7 @@ pub(super) fn render_completion_list(
     // Keep the focus in the prompt.
     let keep_focus = Callback::from(|event: MouseEvent| event.prevent_default());
     html! {
-        <div class="completions" ref={node} onmousedown={keep_focus}>
+        <div class="menu completions" ref={node} onmousedown={keep_focus}>
             { render_options(popup, words, "pick", on_accept) }
             <p aria-hidden="true">
                 <kbd>{ "Tab" }</kbd>{ strings.accept }

@@ -161,10 +161,10 @@ pub fn Terminal(pane: &PanelProps) -> Html {
     let names = [Some(&active.name), other.map(|shell| &shell.name)];
     let is_visible = |shell: &&view::Shell| names.contains(&Some(&shell.name));
     html! {
-        <section class="legacy-panel terminal" aria-label={pane.words.terminal.region}
+        <section class="panel terminal" aria-label={pane.words.terminal.region}
             data-testid="terminal" data-enlarged={is_enlarged.then_some("true")}>
-            <div class="panel-head">
-                <h2 class="heard">{ pane.words.terminal.region }</h2>
+            <div class="panel__head">
+                <h2 class="unseen">{ pane.words.terminal.region }</h2>
                 { render_tab_bar(&row) }
                 { enlarge::render_enlarge_button(is_enlarged, toggle_enlarged, pane.words) }
                 { render_shell_menu(&menu) }
@@ -191,9 +191,9 @@ fn title_by_job(pane: &PanelProps, shells: &[view::Shell]) -> Vec<(view::Shell, 
             .iter()
             .find(|(job, _)| is_named_by(job) && shell.name.starts_with("shell "))
         {
-            Some((_, name)) => (
+            Some((job, name)) => (
                 view::Shell {
-                    title: name.clone(),
+                    title: ui_base::labels::job_label(job, name, pane.words),
                     ..shell.clone()
                 },
                 true,

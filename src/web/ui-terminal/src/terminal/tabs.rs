@@ -95,7 +95,7 @@ pub(super) fn render_tab_bar(bar: &TabBar<'_>) -> Html {
     let closable = bar.tabs.len() > 1;
     html! {
         <>
-            <div class="legacy-tabs" role="tablist" aria-label={strings.shells}
+            <div class="tabs tabs--panel" role="tablist" aria-label={strings.shells}
                 onkeydown={tab_navigation_handler(bar)}>
                 { for bar.tabs.iter().map(|tab| render_tab_button(bar, tab)) }
             </div>

@@ -116,7 +116,7 @@ pub(super) fn render_transcript(transcript: &Transcript<'_>) -> Html {
     html! {
         <>
             if transcript.lines.has_earlier {
-                <button class="earlier" onclick={earlier}>{ strings.earlier }</button>
+                <button class="button button--quiet button--small earlier" onclick={earlier}>{ strings.earlier }</button>
             }
             <div role="log" aria-label={(strings.output)(&name)}
                 aria-live={announce::transcript_aria_live(transcript.just_switched)}
@@ -125,7 +125,7 @@ pub(super) fn render_transcript(transcript: &Transcript<'_>) -> Html {
                 onclick={transcript.release_diffs.badge_click_handler()}>
                 { for rendered }
             </div>
-            <span class="heard" role="status" aria-live="off">{ for render_more_lines_screen_reader_notice(transcript) }</span>
+            <span class="unseen" role="status" aria-live="off">{ for render_more_lines_screen_reader_notice(transcript) }</span>
         </>
     }
 }

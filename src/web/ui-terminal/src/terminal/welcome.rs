@@ -80,11 +80,11 @@ pub(super) fn render_welcome_message(
     html! {
         <div class="welcome">
             <p>{ sentence }</p>
-            <p class="heard" id={WELCOME_DESCRIPTION_ID}>{ (strings.welcome_announcement)(line) }</p>
+            <p class="unseen" id={WELCOME_DESCRIPTION_ID}>{ (strings.welcome_announcement)(line) }</p>
             <button class="first-line" aria-label={(strings.run_line)(line)} onclick={run}>
                 // The DOM order matches the accessible name. The style sheet puts the command first
                 // and adds the key's label.
-                <span class="run">
+                <span class="button button--primary run">
                     { icon(Glyph::Play) }{ strings.run }<kbd data-key="Enter" />
                 </span>
                 { " " }<code><i>{ if is_go { "go> " } else { "$ " } }</i>

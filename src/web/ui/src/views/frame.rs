@@ -109,5 +109,5 @@ pub(super) fn panel_of_title_bar(event: &MouseEvent) -> Option<PanelId> {
     let panel = PanelId::ALL
         .into_iter()
         .rfind(|panel| is_within(&format!(".{}", panel.as_str())));
-    panel.filter(|_| is_within(".panel-head, .log-head") && !is_within("button, select, input"))
+    panel.filter(|_| is_within(".panel__head") && !is_within("button, select, input"))
 }

@@ -155,11 +155,11 @@ pub fn Inspector(pane: &PanelProps) -> Html {
         })
     };
     html! {
-        <section class="legacy-panel inspector" aria-label={pane.words.app.inspector}
+        <section class="panel inspector" aria-label={pane.words.app.inspector}
             data-testid="inspector">
-            <div class="panel-head">
-                <h2 class="heard">{ pane.words.app.inspector }</h2>
-                <div class="legacy-tabs" role="tablist" aria-label={pane.words.app.inspector_tabs}
+            <div class="panel__head">
+                <h2 class="unseen">{ pane.words.app.inspector }</h2>
+                <div class="tabs tabs--panel" role="tablist" aria-label={pane.words.app.inspector_tabs}
                     onkeydown={on_keydown}>
                     { for all.iter().map(|tab| render_tab_button(pane, *tab, selected_tab)) }
                 </div>

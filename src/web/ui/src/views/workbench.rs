@@ -73,7 +73,7 @@ pub(crate) fn Workbench(props: &Props) -> Html {
         <div class="app" data-density="compact" data-shape={layout.shape.as_str()} data-shown={shown_panel_names(layout)}
             data-large={large.is_some().to_string()}>
             // A skip link, so that keyboard users reach the prompt quickly.
-            <button type="button" class="heard" onclick={UiCommand::FocusPrompt.on_click()}>{ strings.terminal.to_prompt }</button>
+            <button type="button" class="unseen" onclick={UiCommand::FocusPrompt.on_click()}>{ strings.terminal.to_prompt }</button>
             <Header host={StableHost(stable.host.clone())} mode={Mode::Workbench} {tab} is_presenting=false shared_view={SharedView::Workbench}
                 settings={Route::current().settings()} prefs={props.prefs} on_prefs={&props.on_prefs} on_switch={props.on_learn.clone()} />
             { render_status_bar(host, strings, !layout.shows_guide()) }{ props.children.clone() }
@@ -83,7 +83,7 @@ pub(crate) fn Workbench(props: &Props) -> Html {
             <main {ondblclick}>
                 <Outlet pane={pane.clone()} stable_pane={stable.clone()} guide={layout.shows_guide().then(|| render_guide(stable))} />
                 if shown.contains(&PanelId::Lesson) { { render_splitter(&splitters, Splitter::Lesson) } }
-                <section class="legacy-panel cluster" aria-label={strings.app.cluster}
+                <section class="cluster" aria-label={strings.app.cluster}
                     data-testid="stage">
                     <Stage ..stable.clone() />
                     <Log ..stable.clone() />
@@ -95,7 +95,7 @@ pub(crate) fn Workbench(props: &Props) -> Html {
                     if host.is_startup_complete() {
                         <Inspector ..stable.clone() />
                     } else {
-                        <section class="legacy-panel inspector" />
+                        <section class="panel inspector" />
                     }
                     if !shown.contains(&PanelId::Inspector) { { trace_bar(&pane) } }
                 </div>
@@ -104,7 +104,7 @@ pub(crate) fn Workbench(props: &Props) -> Html {
             if host.is_startup_complete() {
                 <Timeline {pane} />
             } else {
-                <section class="legacy-panel timeline" />
+                <section class="panel timeline" />
             }
             <footer class="foot">
                 { render_panel_switcher(&shown, large, strings) }

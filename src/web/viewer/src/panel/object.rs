@@ -22,7 +22,7 @@ use super::{
 use crate::strings::ViewerText;
 
 /// The media query under which the style sheet uses a single column.
-const SINGLE_COLUMN_QUERY: &str = "(max-width: 1099px)";
+const SINGLE_COLUMN_QUERY: &str = "(max-width: 999px)";
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct Props {

@@ -8,8 +8,8 @@ use super::{closest, focus_without_scrolling, target_element};
 
 /// The selector for the regions that F6 cycles through. The terminal has two: its tabs and its
 /// prompt.
-const REGION_SELECTOR: &str = ".app > .header, .legacy-notice, .not-etcd, .banner, .lesson, .legacy-panel.cluster, \
-                       .terminal > .panel-head, .halves, .legacy-panel.inspector, .timeline, \
+const REGION_SELECTOR: &str = ".app > .header, .notice-bar, .banner, .lesson, section.cluster, \
+                       .terminal > .panel__head, .halves, .panel.inspector, .timeline, \
                        .time-bar--workbench, .places";
 /// The selector suffix for regions that only F6 treats as separate: the Raft log, and the
 /// terminal's transcript with its line tags.

@@ -25,7 +25,7 @@ use ui_host::PanelProps;
 /// With more members than this, a cell has room only for the entry's term.
 const MAX_MEMBERS_WITH_LABELS: usize = 5;
 
-/// The sizes of the table's parts, in pixels, as `style/legacy/pictures.css` sets them.
+/// The sizes of the table's parts, in pixels, as `style/pictures.css` sets them.
 const NAMES_WIDTH: f64 = 62.0;
 const TERM_WIDTH: f64 = 54.0;
 const HEADER_HEIGHT: f64 = 22.0;
@@ -174,7 +174,7 @@ pub(super) fn LogPicture(pane: &PanelProps) -> Html {
     let page_button = |page: usize, glyph: Glyph, end: u64| {
         let (chosen, label) = (chosen.setter(), strings.pictures.log_pages[page]);
         let onclick = move |_| chosen.set(Some((subject, end)));
-        html! { <button type="button" class="store-page" data-page={page.to_string()} aria-label={label} title={label} {onclick}>{ icon(glyph) }</button> }
+        html! { <button type="button" class="button button--quiet button--small store-page" data-page={page.to_string()} aria-label={label} title={label} {onclick}>{ icon(glyph) }</button> }
     };
     let pager = [
         (start > first).then(|| page_button(0, Glyph::Left, start - 1)),
@@ -203,7 +203,7 @@ pub(super) fn LogPicture(pane: &PanelProps) -> Html {
                         { if is_compact { entry.term.0.to_string() } else { (strings.store.term)(entry.term.0) } }
                     </small>
                     if !is_compact { <span>{ label }</span> }
-                    <i class="heard">{ state }</i>
+                    <i class="unseen">{ state }</i>
                 </div>
             </td>
         }

@@ -198,7 +198,7 @@ pub(super) fn Pictures(props: &Props) -> Html {
             _ => Some((strings.pictures.title)(*picture)),
         };
         html! {
-            <div key={picture.as_str()} class="picture" data-picture={picture.as_str()}
+            <div key={picture.as_str()} class="panel picture" data-picture={picture.as_str()}
                 data-current={(current == Some(*picture)).to_string()}>
                 if let Some(title) = title { <h2>{ title }</h2> }
                 { props.render_picture(*picture) }

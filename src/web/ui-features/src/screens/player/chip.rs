@@ -33,7 +33,7 @@ pub(super) fn render_run_command_button(props: &Props, line: &LessonLine, index:
             if let Some(shell) = &line.shell {
                 <span class="where">{ props.words.shell_name(shell) }</span>
             }
-            <button class="legacy-chip" data-ran={state} data-failed={failed.then_some("true")}
+            <button class="chip chip--line" data-ran={state} data-failed={failed.then_some("true")}
                 aria-label={name}
                 aria-disabled={needs_lease.then_some("true")}
                 title={needs_lease.then_some(strings.no_lease)} onclick={press}>

@@ -190,7 +190,7 @@ fn render_hints_and_commands(props: &Props, step: &Step, done: bool) -> Html {
     html! {
         <>
             { for shown_hints.iter().map(|text| html! {
-                <p class="hinted">{ prose::render_prose((strings.text)(text)) }</p>
+                <p class="text-captioned">{ prose::render_prose((strings.text)(text)) }</p>
             }) }
             if shows_commands {
                 <ul class="chips">

@@ -38,14 +38,14 @@ impl LevelScreen<'_> {
         };
         html! {
             <>
-                <div class="puzzle-card puzzle-program">
+                <div class="panel puzzle-program">
                     <div class="puzzle-source" role="group" aria-label={self.words.puzzle.code} tabindex="0">
                         <div class="puzzle-code">{ for render_lines(&self.game.shown_code()).into_iter().enumerate().map(line) }</div>
                         { self.render_helpers() }
                     </div>
                     <div class="puzzle-clients">{ for clients.iter().enumerate().map(|(index, client)| self.render_client(index, client)) }</div>
                 </div>
-                <div class="picture puzzle-store" data-keys={has_several_keys.then_some("several")}><Store pane={self.pane.clone()} presentation={LessonPresentation::default()} /></div>
+                <div class="panel picture puzzle-store" data-keys={has_several_keys.then_some("several")}><Store pane={self.pane.clone()} presentation={LessonPresentation::default()} /></div>
                 if has_faults { { self.render_cluster() } }
                 { self.render_move_list() }
             </>

@@ -52,7 +52,7 @@ impl LevelScreen<'_> {
                 }
             };
             html! {
-                <div class="puzzle-card puzzle-patch" role="group" aria-label={(self.words.lesson.text)(&patch.title).to_owned()}>
+                <div class="panel puzzle-patch" role="group" aria-label={(self.words.lesson.text)(&patch.title).to_owned()}>
                     <div>
                         <h2>{ self.prose(&patch.title) }</h2>
                         <Button onclick={self.on_click(PuzzleAction::Apply(Fix::Patch(index)))}>{ self.words.puzzle.apply }</Button>
@@ -77,7 +77,7 @@ impl LevelScreen<'_> {
             self.act.reform(|()| PuzzleAction::Apply(Fix::Own)),
         );
         html! {
-            <div class="puzzle-card puzzle-editor">
+            <div class="panel puzzle-editor">
                 { snippet::render_editor(self.words, self.state.own_code(), snippet::parse_compile_errors(compiler_output), &on_change, run) }
                 { self.render_helpers() }
             </div>

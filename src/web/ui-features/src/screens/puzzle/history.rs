@@ -43,7 +43,7 @@ impl LevelScreen<'_> {
                 }),
                 ..LessonPresentation::default()
             };
-            html! { <div class={classes!("picture", if is_goal { "puzzle-goal" } else { "puzzle-store" })}><Store pane={pane.clone()} {presentation} /></div> }
+            html! { <div class={classes!("panel", "picture", if is_goal { "puzzle-goal" } else { "puzzle-store" })}><Store pane={pane.clone()} {presentation} /></div> }
         };
         html! {
             <>
@@ -77,7 +77,7 @@ impl LevelScreen<'_> {
                 "txn" => self.on_click(PuzzleAction::Play(command.to_owned())),
                 _ => UiCommand::FillPrompt(format!("{command} ")).on_click(),
             };
-            html! { <button type="button" {onclick}><b>{ command }</b>{ " " }{ arguments }if command == "put" && is_known("lease") { { " [--lease=$A]" } }</button> }
+            html! { <button type="button" class="chip" {onclick}><b>{ command }</b>{ " " }{ arguments }if command == "put" && is_known("lease") { { " [--lease=$A]" } }</button> }
         };
         html! {
             <div class="puzzle-commands" role="group" aria-label={self.words.puzzle.commands}>

@@ -294,14 +294,14 @@ impl LevelScreen<'_> {
             moves: Some(moves),
             ..LessonOptions::with_clients(&[], self.words)
         };
-        html! { <div class="picture puzzle-cluster"><h2>{ (self.words.pictures.title)(Picture::Cluster) }</h2><ClusterPicture pane={self.pane.clone()} {staging} /></div> }
+        html! { <div class="panel picture puzzle-cluster"><h2>{ (self.words.pictures.title)(Picture::Cluster) }</h2><ClusterPicture pane={self.pane.clone()} {staging} /></div> }
     }
 
     fn render_cluster_board(&self) -> Html {
         html! {
             <>
                 { self.render_cluster() }
-                <div class="picture puzzle-raft">
+                <div class="panel picture puzzle-raft">
                     <h2>{ (self.words.pictures.title)(Picture::Log) }</h2>
                     <LivePicture pane={self.pane.clone()} picture={Picture::Log} />
                 </div>

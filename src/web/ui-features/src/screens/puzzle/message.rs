@@ -395,7 +395,7 @@ impl LevelScreen<'_> {
     fn render_runs(&self, trial: &Trial) -> Html {
         let button = |run: usize| {
             html! {
-                <button type="button" aria-pressed={(trial.shown_run == Some(run)).to_string()} onclick={self.on_click(PuzzleAction::ShowRun(run))}>
+                <button type="button" class="button button--quiet button--small" aria-pressed={(trial.shown_run == Some(run)).to_string()} onclick={self.on_click(PuzzleAction::ShowRun(run))}>
                     { self.attack_name(run) }if run > 0 { { format!(" {run}") } }
                 </button>
             }

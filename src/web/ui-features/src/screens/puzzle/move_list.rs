@@ -22,7 +22,7 @@ impl LevelScreen<'_> {
             self.words.learn.narration
         };
         html! {
-            <div class="puzzle-card narration puzzle-moves" data-testid="puzzle-moves">
+            <div class="panel narration puzzle-moves" data-testid="puzzle-moves">
                 <h2>{ title }</h2>
                 <div role="group" aria-label={title} tabindex="0">
                     if count == 0 { <small>{ strings.no_moves }</small> } else { <ol>{ for (0..count).filter(is_listed).map(|index| self.render_turn(index)) }</ol> }
@@ -58,7 +58,7 @@ impl LevelScreen<'_> {
         ];
         let button = |((glyph, action), name): ((Glyph, PuzzleAction), &'static str)| {
             html! {
-                <button type="button" title={name} aria-label={format!("{name} {}: {label}", index + 1)} onclick={self.on_click(action)}>{ icon(glyph) }</button>
+                <button type="button" class="icon-button" title={name} aria-label={format!("{name} {}: {label}", index + 1)} onclick={self.on_click(action)}>{ icon(glyph) }</button>
             }
         };
         let events = if matches!(mark, "played" | "stopped") {

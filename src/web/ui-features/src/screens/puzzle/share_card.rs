@@ -36,7 +36,7 @@ impl LevelScreen<'_> {
             "⭐".repeat(record.stars())
         );
         html! {
-            <div class="puzzle-card puzzle-share">
+            <div class="panel puzzle-share">
                 <p>{ subject }</p>
                 <h2>{ headline }</h2>
                 { render_stars(record.stars(), words) }

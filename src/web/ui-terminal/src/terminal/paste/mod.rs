@@ -14,7 +14,7 @@ use super::{
 };
 use paste::{Change, Command, Piece, PieceKind};
 use ui_base::{
-    components::{Button, Size},
+    components::{Button, Field, Size},
     i18n::Strings,
 };
 
@@ -348,10 +348,10 @@ fn render_substitution_picker(
     html! {
         <label class="remark" key={format!("tie-{index}")}>
             <span><code lang="en">{ truncate_line(&tie.text) }</code>{ " " }{ description }</span>
-            <select {onchange}>
+            <Field><select {onchange}>
                 <option value="" selected={tie.chosen.is_none()}>{ strings.keep_original }</option>
                 { for tie.choices.iter().enumerate().map(option) }
-            </select>
+            </select></Field>
         </label>
     }
 }

@@ -81,7 +81,7 @@ fn on_paste(event: &Event) -> Option<()> {
 pub(super) fn render(pane: PanelProps) -> Html {
     let (strings, host) = (&pane.words.learn, pane.host.clone());
     html! {
-        <section class="learn-editor" aria-label={strings.go_editor} tabindex="-1">
+        <section class="panel learn-editor" aria-label={strings.go_editor} tabindex="-1">
             <Program ..pane />
             <IconButton icon={Glyph::Cross} label={strings.close_editor} onclick={move |_| set_open(&host, false)} />
         </section>
