@@ -21,9 +21,9 @@ const LEARN_WINDOWS = [
   ["(max-width: 620px) and (max-height: 749px)", [364, 170], [364, 188]],
   ["(max-width: 620px)", [364, 170], [364, 368]],
   ["(max-width: 999px)", [742, 270], [742, 595]],
-  ["(max-width: 1279px)", [662, 126], [662, 271]],
+  ["(max-aspect-ratio: 149/100)", [662, 126], [662, 271]],
   ["(min-width: 2100px) and (min-height: 900px)", [718, 981], [1198, 991]],
-  ["(min-width: 1800px) and (min-height: 900px)", [486, 655], [812, 665]],
+  ["(min-width: 1700px) and (min-height: 900px)", [486, 655], [812, 665]],
   ["(min-height: 800px)", [363, 539], [606, 559]],
   ["all", [343, 352], [573, 372]],
 ];

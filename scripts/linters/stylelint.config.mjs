@@ -4,9 +4,9 @@
 const TOKEN = String.raw`var\(--[\w-]+\)`;
 const TOKEN_OR_INHERIT = [`/^${TOKEN}$/`, "inherit"];
 
-/** The sheets that may have literal values: the tokens, the sheets that they replace, the messages for browsers that
- * cannot read them, and the fixed-size preview image. */
-export const EXEMPT_SHEETS = /^(style\/(tokens\.css|legacy\/|boot\.css)|scripts\/site\/card\.css|tests\/)/;
+/** The sheets that may have literal values: the tokens, the messages for browsers that cannot read them, and the
+ * fixed-size preview image. */
+export const EXEMPT_SHEETS = /^(style\/(tokens\.css|boot\.css)|scripts\/site\/card\.css|tests\/)/;
 
 /** @type {import("stylelint").Config} */
 export default {
@@ -21,8 +21,8 @@ export default {
     },
     "media-feature-range-notation": "prefix",
     "media-feature-name-value-allowed-list": {
-      "max-width": ["719px", "1099px"],
-      "min-width": ["1700px"],
+      "max-width": ["719px", "999px"],
+      "min-width": ["560px", "1700px"],
     },
     "media-feature-name-disallowed-list": ["/height$/"],
     "at-rule-disallowed-list": ["container"],

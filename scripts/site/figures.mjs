@@ -71,7 +71,7 @@ export function renderTranscript(blocks, omittedLabel) {
       const shown = runsOf(rows, (row) => row.kind === "command").flatMap((run) => shorten(run, omittedLabel));
       const parts = runsOf(shown, (row) => row.isTable).map((run) =>
         run[0].isTable
-          ? `<span class="table" tabindex="0">${run.map(renderRow).join("")}</span>`
+          ? `<span class="dense-table" tabindex="0">${run.map(renderRow).join("")}</span>`
           : run.map(renderRow).join(""),
       );
       return `<pre>${blocks.length > 1 ? `<small>${escapeHtml(shell)}</small>` : ""}${parts.join("")}</pre>\n`;

@@ -53,7 +53,7 @@ test("an exemption for a file that does not exist is an error", (context) => {
   assert.match(stderr, /src\/gone\.js does not exist/);
 });
 
-test("literal font sizes, radii, colors and new breakpoints are reported, except in legacy sheets", (context) => {
+test("literal font sizes, radii, colors and new breakpoints are reported, except in the tokens", (context) => {
   const literals = [
     "a { font-size: 13px }",
     "a { font: 600 1rem var(--font-sans) }",
@@ -66,6 +66,6 @@ test("literal font sizes, radii, colors and new breakpoints are reported, except
   ];
   const allowed = "@media (max-width: 719px) { a { font: var(--text-body); border-radius: var(--radius-panel) 0 } }";
   const sheet = [...literals, allowed].join("\n");
-  const { stderr } = lint(context, { "style/new.css": sheet, "style/legacy/old.css": sheet });
+  const { stderr } = lint(context, { "style/new.css": sheet, "style/tokens.css": sheet });
   assert.deepEqual(new Set(stderr.match(/\w+\.css:\d+/g)), new Set(literals.map((_, index) => `new.css:${index + 1}`)));
 });

@@ -58,7 +58,7 @@ pub(super) fn ClientOperations(pane: &PanelProps) -> Html {
                 // Announce only violations to screen readers.
                 <Announcement first={true} text={if is_violated { message } else { String::new() }} />
             </p>
-            <table class="table operations">
+            <table class="dense-table operations">
                 <thead>
                     <tr>{ for columns }</tr>
                 </thead>

@@ -64,7 +64,7 @@ pub fn RedisPanel(pane: &PanelProps) -> Html {
     };
     html! {
         <div class="sides" data-testid="sides">
-            <table class="table">
+            <table class="dense-table">
                 <caption>{ strings.redis.about }</caption>
                 <thead>
                     <tr>

@@ -113,8 +113,8 @@ pub(super) fn StudentReview(props: &Props) -> Html {
                 if let Some(link) = link { <a href={link.clone()} target="_blank" rel="noopener">{ strings.open_session }</a> }
             </div>
             <div key={current.unwrap_or(0)} class="picture-cards">
-                <div class="picture"><ClusterPicture pane={pane.clone()} {staging} /></div>
-                <div class="picture"><Store {pane} /></div>
+                <div class="panel picture"><ClusterPicture pane={pane.clone()} {staging} /></div>
+                <div class="panel picture"><Store {pane} /></div>
             </div>
         </div>
     }

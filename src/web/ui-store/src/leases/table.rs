@@ -110,7 +110,7 @@ pub fn render_lease_table(panel: &LeasePanel, max_rows: usize) -> Html {
         );
     }
     html! {
-        <table class="table lease-table">
+        <table class="dense-table lease-table">
             <thead>
                 <tr>
                     <th scope="col">{ strings.heap_index }</th>

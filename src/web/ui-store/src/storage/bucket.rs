@@ -77,7 +77,7 @@ pub(super) fn render_bucket_rows(
     html! {
         <>
             <div class="bucket-rows">
-                <table class="table">
+                <table class="dense-table">
                     <thead>
                         <tr>{
                             for columns.map(|column| html! { <th scope="col">{ *column }</th> })
@@ -162,7 +162,7 @@ fn render_value_fields(row: &BucketRow, strings: &'static Strings) -> Html {
         }
     };
     html! {
-        <table class="table bucket-value" data-testid="bucket-value">
+        <table class="dense-table bucket-value" data-testid="bucket-value">
             <caption>{ (strings.storage.value)(&name, row.value.len()) }</caption>
             <tbody>{ for row.fields.iter().enumerate().map(field) }</tbody>
         </table>

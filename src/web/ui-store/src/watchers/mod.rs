@@ -118,7 +118,7 @@ fn render_watch_events_table(all: &[WatchEvent], pane: &PanelProps) -> Html {
     let labels = &pane.words.watchers;
     let columns = labels.columns.iter();
     html! {
-        <table class="table watch-events">
+        <table class="dense-table watch-events">
             <caption>{ labels.events }</caption>
             <thead>
                 <tr>

@@ -244,8 +244,7 @@ fn render_stored_key_value(rows: &[FieldRow], lit: &str, strings: &'static Strin
             </tr>
         }
     };
-    let table =
-        html! { <table class="table fields"><tbody>{ for rows.iter().map(row) }</tbody></table> };
+    let table = html! { <table class="dense-table fields"><tbody>{ for rows.iter().map(row) }</tbody></table> };
     html! {
         <section class="tongue" data-testid="tongue-stored" aria-label={strings.requests.stored}>
             <h3>{ strings.requests.stored }</h3>

@@ -36,7 +36,7 @@ pub(super) fn render_response(call: &RequestDetail, strings: &Strings) -> Html {
             } else if call.rows.is_empty() {
                 <p class="muted">{ texts.no_response }</p>
             } else {
-                <table class="table fields">
+                <table class="dense-table fields">
                     <tbody>{ for call.rows.iter().map(|field| render_field_row(field, strings)) }</tbody>
                 </table>
             }
