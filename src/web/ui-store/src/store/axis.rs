@@ -169,9 +169,9 @@ impl StoreDiagram<'_> {
             {
                 continue;
             }
-            let (class, at) = match time == scale.span {
-                true => ("store-note end", at.translated(6.0, 0.0)),
-                false => ("store-note middle", at),
+            let class = match time == scale.span {
+                true => "store-note end",
+                false => "store-note middle",
             };
             parts.push(svg::text(
                 class,
