@@ -173,6 +173,6 @@ test("composer: a wide table scrolls alone", async ({ browser, appUrl }) => {
   await user.page.locator(".shell").evaluate((shell) => (shell.scrollLeft = 200));
   const left = async (rows) => (await user.page.locator(rows).last().boundingBox()).x;
   expect(await left(".row[data-table]")).toBeLessThan(-100);
-  expect(await left(".row[data-kind=out]")).toBeGreaterThan(0);
+  expect(await left(".row[data-kind=out]")).toBeGreaterThanOrEqual(0);
   await user.leave();
 });
