@@ -21,7 +21,7 @@ use ui_base::{
     drawing::{
         geometry::{
             Point, Rect, Size, circle_dash_array,
-            links::message_path_between,
+            links::{Segment, message_path_between},
             svg_number,
             text::{elide_middle, sans_width},
         },
@@ -34,6 +34,9 @@ use units::Index;
 
 /// Outside a lesson, a dropped entry is shown until this many later ones are committed.
 const DROPPED_SHOWN_FOR: u64 = 4;
+
+/// The distances from its link at which a fault's label may stand, in order of preference.
+const FAULT_LABEL_OFFSETS: [f64; 7] = [0.0, 8.0, -8.0, 16.0, -16.0, 24.0, -24.0];
 
 pub(super) fn last_dropped_entry(
     pane: &PanelProps,
@@ -157,10 +160,27 @@ impl ClusterRenderer<'_> {
             message_path_between(self.layout, a, b),
             Size::new(sans_width(label, 13.0), 14.0),
         );
-        // Firefox's text boxes are larger, so leave a margin if there is room for one.
-        let (padded, texts) = (Size::new(size.w + 6.0, size.h + 6.0), self.text_areas(&[]));
-        let clear = link
-            .longest_clear_part(padded, &texts)
+        let texts = self.text_areas(&[]);
+        let body = Size::new(self.layout.radius * 2.0, self.layout.radius * 2.0);
+        let members = self.layout.members.iter();
+        let obstacles: Vec<Rect> = members
+            .map(|at| Rect::centered(*at, body))
+            .chain(texts.clone())
+            .collect();
+        // If the link is too short for the label, the label moves sideways until it clears both members.
+        let direction = link.start.direction_to(link.end);
+        let beside = |offset: f64| {
+            let shift =
+                |point: Point| point.translated(direction.y * offset, -direction.x * offset);
+            let parallel = Segment {
+                start: shift(link.start),
+                end: shift(link.end),
+            };
+            parallel.longest_clear_part(size, &obstacles)
+        };
+        let clear = FAULT_LABEL_OFFSETS
+            .into_iter()
+            .find_map(beside)
             .or_else(|| link.longest_clear_part(size, &texts))
             .unwrap_or(link);
         Some((label, Rect::centered(clear.point_at(0.5), size)))
