@@ -108,6 +108,24 @@ test("kit: other uses get an error that names the full package", { tag: "@full" 
   server.close();
 });
 
+test(
+  "whole post: unlabeled Go runs, and output repeats the author's docker command",
+  { tag: "@full" },
+  async ({ page }) => {
+    const html = `<!doctype html><html lang="en"><script src="etcdscope/etcd-scope.js?auto&clock=manual"></script>
+<pre><code>cli.Put(ctx, "a", "from Go", clientv3.WithPrevKV())</code></pre>
+<pre><code>client.put("a", "from Python")</code></pre>
+<pre><code>$ docker stop etcd3
+$ etcdctl get a</code></pre>`;
+    const server = await host({ "/": folder({ "index.html": html }), "/etcdscope/": unpackKit() });
+    await page.goto(server.url);
+    await expect(page.locator("etcd-scope")).toHaveCount(2);
+    await runBlock(page, 1);
+    await expect(page.locator("etcd-scope > pre").last()).toHaveText(/^\$ docker stop etcd3\n[^]*from Go/);
+    server.close();
+  },
+);
+
 test("whole post: a lease that the reader let expire stays expired", { tag: "@full" }, async ({ page }) => {
   const html = `<!doctype html><html lang="en"><script src="etcdscope/etcd-scope.js?auto&clock=manual"></script>
 <pre><code>$ etcdctl lease grant 30

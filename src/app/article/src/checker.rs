@@ -79,6 +79,8 @@ pub(super) struct CommandRun {
     /// has.
     pub(super) missing_requirement: Option<String>,
     pub(super) skip_reason: Option<SkipReason>,
+    /// The seconds from the end of the command until the last lease would expire.
+    pub(super) seconds_to_last_expiry: Option<u64>,
     pub(super) comparison: Comparison,
     pub(super) done: bool,
 }
@@ -315,6 +317,7 @@ impl ArticleChecker {
             substitutions: outcome.substitutions.clone(),
             has_own_shell: outcome.is_running,
             stdin_lines: outcome.input.clone(),
+            seconds_to_last_expiry: seconds_to_expiries(&self.session).pop(),
             ..CommandRun::default()
         };
         // A repeated watch starts no command.
@@ -380,27 +383,38 @@ impl ArticleChecker {
         }
     }
 
+    /// A watch may show the deletion of a key whose lease has not expired yet. Lets it expire, and
+    /// advises a wait above that output, or at the end if the output is beneath the watch itself.
+    fn wait_for_shown_deletion(&mut self) {
+        let steps = &self.article.steps;
+        let awaited = self.blocking.iter().find_map(|outcome| {
+            let output = read_output(&self.session, &outcome.shell, outcome.first_line);
+            let mut shown = steps[outcome.step].printed.iter();
+            let (line, _) = shown.find(|(_, row)| row.contains("DELETE"))?;
+            let differs = !self.best_comparison(outcome, &output).has_no_differences();
+            differs.then_some((outcome.step, *line))
+        });
+        let (Some((watch, shown_at)), Some(seconds)) =
+            (awaited, seconds_to_expiries(&self.session).pop())
+        else {
+            return;
+        };
+        let above = (watch + 1..steps.len()).rfind(|at| steps[*at].line < shown_at);
+        let (step, wait) = above
+            .and_then(|at| Some((at, self.runs[at].seconds_to_last_expiry?)))
+            .unwrap_or((steps.len() - 1, seconds + SETTLE_TIME.as_secs()));
+        let advice = (steps[step].line, Advice::MissingFinalWait(wait));
+        self.article.advice.push(advice);
+        self.advance_time(Micros::from_secs(seconds));
+    }
+
     /// Evaluates the commands that are still running.
     fn finish(&mut self) {
         while self.runs.len() < self.article.steps.len() {
             self.skip_command("more shells than a session can have".to_owned());
         }
         self.advance_time(SETTLE_TIME);
-        // A watch may show the deletion of a key whose lease expires after the last command.
-        let awaits_deletion = |outcome: &Outcome| {
-            let output = read_output(&self.session, &outcome.shell, outcome.first_line);
-            let mut shown = self.article.steps[outcome.step].printed.iter();
-            shown.any(|(_, row)| row.contains("DELETE"))
-                && !self.best_comparison(outcome, &output).has_no_differences()
-        };
-        if self.blocking.iter().any(awaits_deletion)
-            && let Some(seconds) = seconds_to_expiries(&self.session).pop()
-        {
-            self.advance_time(Micros::from_secs(seconds));
-            let line = self.article.steps.last().map_or(0, |step| step.line);
-            let advice = Advice::MissingFinalWait(seconds + SETTLE_TIME.as_secs());
-            self.article.advice.push((line, advice));
-        }
+        self.wait_for_shown_deletion();
         for outcome in std::mem::take(&mut self.blocking) {
             self.evaluate_output(&outcome);
         }

@@ -48,6 +48,16 @@ fn starts_statement(line: &str) -> bool {
     line.contains(" := ") || line.split_once('(').is_some_and(|(name, _)| is_name(name))
 }
 
+/// Whether a statement looks like no other language's: it has `:=`, or calls an exported name.
+fn is_distinctly_go(line: &str) -> bool {
+    let callee = line.split_once('(').map_or("", |(name, _)| name);
+    let calls_export = (callee.rsplit_once('.'))
+        .is_some_and(|(_, name)| name.starts_with(|ch: char| ch.is_ascii_uppercase()));
+    line.starts_with(|ch: char| ch.is_ascii_lowercase() || ch == '_')
+        && starts_statement(line)
+        && (line.contains(" := ") || calls_export)
+}
+
 /// Whether a block is Go that could run. Some sites label every block as Go, even commands.
 pub(crate) fn is_source(block: &Block) -> bool {
     let BlockKind::Code(language) = &block.kind else {
@@ -57,7 +67,8 @@ pub(crate) fn is_source(block: &Block) -> bool {
     match language.as_str() {
         "go" | "golang" => starts_declaration(first) || starts_statement(first),
         // Some generators leave out the language.
-        "" => starts_declaration(first) && code_lines(block).any(|line| line.starts_with("func ")),
+        "" if starts_declaration(first) => code_lines(block).any(|line| line.starts_with("func ")),
+        "" => is_distinctly_go(first),
         _ => first == "package main",
     }
 }

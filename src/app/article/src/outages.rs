@@ -30,7 +30,7 @@ fn reports_outage(row: &str) -> bool {
 
 impl PlannedCommand {
     /// Whether the article stops or starts a container, and this command does that to a simulated member.
-    pub(super) fn acts_on_container(&self) -> bool {
+    pub fn acts_on_container(&self) -> bool {
         self.command.changes.iter().any(|change| {
             matches!(change, Change::Path(text) if paste::sim_command_for_containers(text, &[]).is_some())
         })

@@ -103,6 +103,34 @@ fn watch_that_needs_a_final_wait_gets_advice() {
 }
 
 #[test]
+fn advised_wait_comes_before_the_watch_s_separate_output() {
+    let post = |wait: &str| {
+        check(&format!(
+            "{GRANT}```sh\netcdctl watch a\n```\n```sh\nsleep 5\n{wait}```\n\
+             The watch prints:\n```\nDELETE\na\n```\n```sh\netcdctl put b 1\n```"
+        ))
+    };
+    let checker = post("");
+    let [(10, Advice::MissingFinalWait(seconds))] = checker.advice() else {
+        panic!("{:?}", checker.advice());
+    };
+    let corrected = post(&format!("sleep {seconds}\n"));
+    assert_eq!(corrected.advice(), []);
+    assert_matches(&corrected, 2);
+}
+
+#[test]
+fn go_statements_run_without_a_language_label() {
+    let checker = check(
+        "```\n_, err := cli.Put(ctx, \"a\", \"1\", clientv3.WithPrevKV())\nif err != nil {\n\tpanic(err)\n}\n```\n\
+         ```\ncli.Put(ctx, \"b\", \"2\")\n```\n```\nclient.put(\"c\", \"3\")\n```\n\
+         ```\n$ etcdctl get a d\na\n1\nb\n2\n```",
+    );
+    assert_eq!(checker.runs.len(), 3);
+    assert_matches(&checker, 2);
+}
+
+#[test]
 fn separate_watch_output_may_show_only_the_last_block_s_events() {
     let checker = check(
         "```sh\netcdctl watch a\n```\n```sh\netcdctl put a 1\n```\n```sh\netcdctl del a\n```\n\

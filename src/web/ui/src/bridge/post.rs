@@ -200,6 +200,9 @@ impl BlockRun<'_> {
                     set_property(&report, "isInvalidGo", &outcome.is_invalid_go.into());
                     set_property(&report, "jobFile", &job_file.take().into());
                     set_property(&report, "program", &program.take().into());
+                    let step = &article.steps[outcome.step];
+                    let written = step.acts_on_container().then(|| step.title());
+                    set_property(&report, "written", &written.into());
                     self.add_report(&report, &outcome.line, &outcome.shell);
                     self.finished.push(outcome.step);
                 }

@@ -98,7 +98,7 @@ export class BlockOutput {
       const { line, seconds = 0 } = report;
       const [slept, tookTime] = [sleepSeconds(report), seconds > 1 && TAKES_TIME.test(line)];
       const time = slept ? strings.secondsPass(slept) : tookTime && strings.secondsPassed(seconds);
-      const command = `$ ${this.withAuthorIds(line.trimEnd())}\n`;
+      const command = `$ ${this.withAuthorIds(report.written ?? line.trimEnd())}\n`;
       return [
         repeatsLines && !slept ? create("b", { textContent: command }) : "",
         this.withAuthorIds(textOfReport(report)),

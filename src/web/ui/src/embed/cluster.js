@@ -6,6 +6,7 @@ import { appUrl, create, optionsOf, postTo } from "./page.js";
 /**
  * @typedef {object} Report How a command ran (bridge/post.rs).
  * @property {string} line
+ * @property {string} [written] The author's command, such as `docker stop`, if `line` only stands in for it.
  * @property {string} shell
  * @property {string} stdout
  * @property {string} stderr

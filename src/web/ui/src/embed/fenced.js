@@ -11,15 +11,16 @@ const SHELL_LANGUAGE = /^(|(ba|z)?sh|shell.*|sh-session|console|terminal|(plain)
 const COMMAND_IN_GO = /^(\$ |\.\/)?etcdctl /m;
 /** What `go_blocks::is_source` in the article crate accepts, after any comments. */
 const GO_SOURCE = /^(\s*\/\/.*\n)*\s*((package|import|func|var|const|type) |[\w.]+\(|(?!\/\/)\S.* := )/;
+/** What it accepts without a language, besides declarations with a function. */
+const DISTINCTLY_GO = /^(\s*\/\/.*\n)*\s*[a-z_]([\w.]*\.[A-Z]\w*\(|.* := )/;
 
 /** @param {string} language @param {string} text */
 function looksRunnable(language, text) {
   const isGo = /^go(lang)?$/.test(language);
   if (!isGo && !SHELL_LANGUAGE.test(language)) return false;
   if ((isGo ? COMMAND_IN_GO : COMMAND).test(text)) return true;
-  const runsGo = isGo
-    ? GO_SOURCE.test(text)
-    : /^(.*[$%] )?go run |^package main$/m.test(text) || (!language && GO_SOURCE.test(text) && /^func /m.test(text));
+  const isUnlabeledGo = !language && (DISTINCTLY_GO.test(text) || (GO_SOURCE.test(text) && /^func /m.test(text)));
+  const runsGo = isGo ? GO_SOURCE.test(text) : isUnlabeledGo || /^(.*[$%] )?go run |^package main$/m.test(text);
   return runsGo && findCode(document).some((code) => code.textContent?.includes("clientv3"));
 }
 

@@ -29,7 +29,8 @@ sheet.replaceSync(`
   [data-etcdscope-replaced] + .etcdscope-output:not(#_) { margin-bottom: 1.2em; }
   .etcdscope-note button:not(#_) { display: block; margin-top: 6px; }
   etcd-scope > :is(.etcdscope-note, .etcdscope-lease, [role=alert]):not(#_) { margin: 8px 0 0; font: 14px/1.4 system-ui, sans-serif; overflow-wrap: anywhere; }
-  etcd-scope > :is([role=status], [role=alert]) { padding-left: 12px; border-left: 3px solid token(--color-caution); }
+  etcd-scope > :is([role=status], [role=alert], [role=note]) { padding-left: 12px; border-left: 3px solid token(--color-caution); }
+  etcd-scope > [role=note] { border-left-color: token(--color-accent); }
   .etcdscope-lease { display: grid; grid-template-columns: 1fr auto; align-items: center; gap: 2px 12px; font-variant-numeric: tabular-nums; }
   .etcdscope-lease progress { all: revert; grid-area: 2 / 1; width: 100%; accent-color: token(--color-lease); }
   .etcdscope-lease button:not(#_) { grid-area: 1 / 2 / 3; min-width: 104px; }

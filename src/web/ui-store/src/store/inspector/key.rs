@@ -18,6 +18,9 @@ use units::LeaseId;
 
 /// The maximum number of bytes shown of a value. `etcdctl get` prints the whole value.
 const VALUE_BYTES_MAX: usize = 64 * 1024;
+
+/// Each comma of a value up to this size adds an element, where the line can wrap.
+const WRAPPED_VALUE_BYTES_MAX: usize = 2 * 1024;
 const HISTORY_ROWS_MAX: usize = 50;
 /// The room for a value in the history, in characters.
 const HISTORY_COLUMNS: f64 = 27.0;
@@ -87,6 +90,16 @@ fn render_value(context: &Context<'_>, detail: &KeyDetail) -> Html {
             .collect::<Vec<_>>()
             .join("\n")
     };
+    // Compact JSON has no spaces, and would otherwise wrap in the middle of a word.
+    let with_breaks = |bytes: &[u8]| -> Html {
+        let text = with_lines(bytes);
+        if detail.value.len() > WRAPPED_VALUE_BYTES_MAX {
+            return html! { text };
+        }
+        text.split_inclusive(',')
+            .map(|field| html! { <>{ field }if field.ends_with(',') { <wbr /> }</> })
+            .collect()
+    };
     let value = if omitted > 0 {
         html! { <>{ text }<span class="muted">{ " " }{ (context.words.revisions.more_bytes)(omitted) }</span></> }
     } else if detail.value.is_empty() {
@@ -99,8 +112,8 @@ fn render_value(context: &Context<'_>, detail: &KeyDetail) -> Html {
         .into_iter();
         segments
             .map(|(kind, bytes)| match kind {
-                DiffKind::Same => html! { with_lines(bytes) },
-                DiffKind::New => html! { <ins>{ with_lines(bytes) }</ins> },
+                DiffKind::Same => with_breaks(bytes),
+                DiffKind::New => html! { <ins>{ with_breaks(bytes) }</ins> },
                 DiffKind::Gone => Html::default(),
             })
             .collect()
