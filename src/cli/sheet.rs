@@ -33,7 +33,7 @@ Examples:
   etcdscope sheet submissions
 
   # Save the grade book, with one row per student
-  etcdscope sheet --grades submissions > grades.csv")]
+  etcdscope sheet --grades homework > grades.csv")]
 pub(super) struct Args {
     /// Submitted files, or directories that contain `.sheet` and `.homework` files
     #[arg(value_name = "PATH", required = true)]

@@ -1,3 +1,5 @@
+//! Checks how the grade book scores repeated, copied and reordered submissions.
+
 use super::*;
 use lesson::Text;
 use units::Rng;

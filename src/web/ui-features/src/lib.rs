@@ -14,6 +14,7 @@ pub mod presentation;
 pub mod reconnect;
 pub mod save_picture;
 pub mod screens;
+pub(crate) mod send_buttons;
 pub mod share;
 pub(crate) mod share_url;
 pub(crate) mod sheet;

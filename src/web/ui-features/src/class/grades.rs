@@ -74,7 +74,7 @@ pub(super) fn Results(
             .chain(
                 book.assignments
                     .iter()
-                    .map(|it| (Tab::Assignment(it.id), title(it))),
+                    .map(|assignment| (Tab::Assignment(assignment.id), title(assignment))),
             )
             .chain(counted(
                 Tab::Problems,
@@ -160,7 +160,7 @@ fn render_grades(tables: &Tables<'_>, open: &OpenCell) -> Html {
                 <thead>
                     <tr>
                         <th scope="col">{ words.sheet.columns[0] }</th>
-                        { for book.assignments.iter().map(|it| heading(book.title(it, words.language == Language::Zh), it.points)) }
+                        { for book.assignments.iter().map(|assignment| heading(book.title(assignment, words.language == Language::Zh), assignment.points)) }
                         { heading(words.grade_book.total.to_owned(), book.possible_points()) }
                     </tr>
                 </thead>

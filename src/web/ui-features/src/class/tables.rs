@@ -195,7 +195,7 @@ impl<'a> Tables<'a> {
     pub(super) fn counted_sheets(&self, assignment: u64) -> Vec<Submission> {
         let submissions = self.sheets(assignment).map(|line| line.submission);
         submissions
-            .filter(|it| self.counts(&Entry::of_sheet(it)))
+            .filter(|sheet| self.counts(&Entry::of_sheet(sheet)))
             .cloned()
             .collect()
     }

@@ -3,8 +3,11 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::{Answers, SendButtons};
-use crate::{homework::version::LessonVersion, sheet::file_name_for};
+use super::Answers;
+use crate::{
+    homework::version::LessonVersion,
+    send_buttons::{SendButtons, file_name_for},
+};
 use lesson::Lesson;
 use session::{
     Session,

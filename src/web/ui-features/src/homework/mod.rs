@@ -4,11 +4,9 @@
 mod answers;
 mod assign;
 mod hand_in;
-mod send;
 pub mod version;
 
 pub use answers::Answers;
 pub(crate) use assign::{AssignButton, Assignment, Secrecy, assignment_in_url, assignment_link};
 pub use hand_in::DIALOG_ID as HAND_IN_DIALOG_ID;
 pub use hand_in::HomeworkBar;
-pub(crate) use send::SendButtons;

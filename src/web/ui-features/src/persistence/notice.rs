@@ -8,9 +8,9 @@ use super::{
     restore::{self, RestoreMode},
     serialize, storage,
 };
-use crate::{persistence::database_copy, screens};
+use crate::persistence::database_copy;
 use ui_base::{
-    components::{Button, Size, Variant},
+    components::Button,
     i18n::{self, Strings},
     platform::{announce::Announcement, browser, route::history},
 };
@@ -88,11 +88,16 @@ fn status_message(
 }
 
 /// Renders the notice about the saved session. The element is rendered even while empty, and its
-/// text is announced to screen readers from the first render on.
-pub fn render_restore_notice(host: &Host, strings: &'static Strings) -> Html {
+/// text is announced to screen readers from the first render on. `export_button` renders the way out
+/// when storage is full.
+pub fn render_restore_notice(
+    host: &Host,
+    strings: &'static Strings,
+    export_button: impl FnOnce() -> Html,
+) -> Html {
     let file_prompt = database_copy::missing_file_prompt(host, strings)
         .filter(|_| host.restore_status() == RestoreStatus::NeedsFile);
-    let (words, strings) = (strings, &strings.saved_session);
+    let strings = &strings.saved_session;
     let status = host.restore_status();
     let prompt_text = file_prompt.as_ref().map(|(text, _)| text.clone());
     let text = status_message(host, strings).or(prompt_text);
@@ -140,7 +145,7 @@ pub fn render_restore_notice(host: &Host, strings: &'static Strings) -> Html {
                             }
                         </>
                     },
-                    RestoreStatus::StorageFull => screens::render_export_button(host, words, Variant::Normal, Size::Medium),
+                    RestoreStatus::StorageFull => export_button(),
                     _ => Html::default(),
                 } }
                 if !matches!(status, RestoreStatus::Restoring { .. }) {

@@ -27,14 +27,6 @@ pub(crate) fn sheet_title(strings: &Strings, sheet: Sheet) -> String {
     (strings.lesson.text)(&gradebook::sheet_title(sheet)).to_owned()
 }
 
-/// Returns the name under which a student's submission is saved.
-pub(crate) fn file_name_for(student: &str, assignment: &str, extension: &str) -> String {
-    // Replace characters that some systems don't allow in file names.
-    let name = format!("{student} {assignment}")
-        .replace(['/', '\\', ':', '*', '?', '"', '<', '>', '|', '.'], " ");
-    format!("{}.{extension}", name.trim())
-}
-
 /// Renders the lesson catalog's list of lab sheets (student assignments), and the button that opens
 /// the grade book.
 pub(crate) fn render_sheet_list(

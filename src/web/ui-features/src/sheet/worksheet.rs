@@ -4,10 +4,13 @@
 use yew::prelude::*;
 
 use super::{
-    dot_plot, file_name_for,
+    dot_plot,
     form::{FormAction, SheetForm},
 };
-use crate::{guide::Foot, homework::SendButtons};
+use crate::{
+    guide::Foot,
+    send_buttons::{SendButtons, file_name_for},
+};
 use session::sheet::{Attempt, Measure, Outcome, RUNS_PER_EXPERIMENT, Sheet, Submission};
 use ui_base::{
     components::{Button, Field, Variant},

@@ -47,7 +47,7 @@ impl Host {
         let parked = self.inner.sessions.parked.borrow();
         let mut latest_first = parked.iter().rev();
         self.read(|session| copy(session, self.origin()))
-            .or_else(|| latest_first.find_map(|it| copy(&it.session, it.origin())))
+            .or_else(|| latest_first.find_map(|other| copy(&other.session, other.origin())))
     }
 
     /// Lists the earlier clusters and edited programs that releases up to `206b9e22` stored only with a

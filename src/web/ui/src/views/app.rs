@@ -10,11 +10,12 @@ use crate::views::{
 };
 use session::PaneData;
 use ui_base::{
+    components::{Size, Variant},
     i18n::Strings,
     platform::{announce, browser, route::Mode},
     prefs::Prefs,
 };
-use ui_features::{link_notice::render_link_notice, outside, persistence};
+use ui_features::{link_notice::render_link_notice, outside, persistence, screens};
 use ui_host::{
     PanelProps,
     follow::{
@@ -95,7 +96,8 @@ fn render_notices(host: &Host, stable_host: &Host, strings: &'static Strings) ->
             <ui_host::host::EffectProbe host={stable_host.clone()} />
             <ClusterEventAnnouncer host={stable_host.clone()} words={strings} />
             { announce::render_aria_live_regions() }
-            { render_link_notice(host, strings) }{ persistence::render_restore_notice(host, strings) }
+            { render_link_notice(host, strings) }
+            { persistence::render_restore_notice(host, strings, || screens::render_export_button(host, strings, Variant::Normal, Size::Medium)) }
             if host.may_have_external_client_notice() { { outside::render_external_clients_notice(host, strings) } }
         </>
     }

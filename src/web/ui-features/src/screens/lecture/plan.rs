@@ -27,7 +27,7 @@ use ui_base::{
     },
     i18n::Strings,
     platform::{
-        browser,
+        announce, browser,
         route::{Param, Route, Screen},
         storage::saved_work::{Details, WorkKind},
     },
@@ -103,7 +103,7 @@ pub(super) fn Plan(props: &Props) -> Html {
             on_change.emit(previous);
         }
     };
-    let problem = |text: &'static str| html! { <Notice tone={Tone::Danger}><p role="alert">{ text }</p></Notice> };
+    let problem = |text: &'static str| html! { <Notice tone={Tone::Danger}><p>{ announce::render_error_and_read_aloud(text) }</p></Notice> };
     let guide = html! {
         <>
             <p class="text-caption">{ strings.demo_help }</p>

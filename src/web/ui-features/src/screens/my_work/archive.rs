@@ -98,8 +98,9 @@ pub(in crate::screens) fn import_progress(text: &str) -> bool {
 }
 
 fn export(host: &Host) -> String {
-    let has_commands =
-        |script: &String| Recording::parse(script).is_ok_and(|it| it.command_count() > 0);
+    let has_commands = |script: &String| {
+        Recording::parse(script).is_ok_and(|recording| recording.command_count() > 0)
+    };
     let playground = host
         .playground_session()
         .and_then(|session| Some(session.save()?.to_script(Style::Short)))

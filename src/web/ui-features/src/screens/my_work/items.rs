@@ -42,18 +42,21 @@ impl Item {
             WorkKind::Program => (Some(self.work.name.clone()), lines()),
             WorkKind::Lecture => Lecture::parse(text).map_or_else(
                 |_| Default::default(),
-                |it| {
+                |plan| {
                     (
-                        lecture::title_of(&it, words),
-                        (strings.lecture)(it.parts.len(), it.minutes()),
+                        lecture::title_of(&plan, words),
+                        (strings.lecture)(plan.parts.len(), plan.minutes()),
                     )
                 },
             ),
             WorkKind::Cluster => Recording::parse(text).map_or_else(
                 |_| Default::default(),
-                |it| {
-                    let title = (strings.cluster)(it.config.members.len(), it.command_count());
-                    (Some(title), last_command(&it).unwrap_or_default())
+                |recording| {
+                    let title = (strings.cluster)(
+                        recording.config.members.len(),
+                        recording.command_count(),
+                    );
+                    (Some(title), last_command(&recording).unwrap_or_default())
                 },
             ),
         };

@@ -21,6 +21,14 @@ pub(crate) struct Props {
     pub link_prefix: String,
 }
 
+/// Returns the name under which a student's submission is saved.
+pub(crate) fn file_name_for(student: &str, assignment: &str, extension: &str) -> String {
+    // Replace characters that some systems don't allow in file names.
+    let name = format!("{student} {assignment}")
+        .replace(['/', '\\', ':', '*', '?', '"', '<', '>', '|', '.'], " ");
+    format!("{}.{extension}", name.trim())
+}
+
 /// The result of a press.
 #[derive(Clone, PartialEq)]
 enum Copy {
