@@ -149,9 +149,19 @@ const STEPS = {
           { language: "console", text, options: {} },
           { text: "It prints:" },
           { language: "text", text: "OK" },
+          { language: "", text: "$ etcdctl get a\na\n1" },
+          { language: "bash", text: "etcdctl get a", options: {} },
           { language: "go", text: "package main\n\nfunc main() {\n}", options: {} },
         ];
         return postMessage({ type: "block", id: text, blocks, index: 2, shell: "shell 1" });
+      })
+      .then(() => wait(2000)),
+  // A page with nothing but one block, whose language has no label.
+  loneBlock: (text) =>
+    wait()
+      .then(() => {
+        const blocks = [{ language: "", text, options: { wait: null, run: null } }];
+        return postMessage({ type: "block", id: `lone ${text}`, blocks, index: 0, shell: "shell 1" });
       })
       .then(() => wait(2000)),
 };

@@ -12,7 +12,7 @@
  */
 
 /** The limit for each starter in kB, together with the page, its styles and its scripts. @type {Record<string, number>} */
-export const BUDGETS = { start: 640, playground: 730, lesson: 770, puzzle: 640, workbench: 730, link: 810, embed: 560 };
+export const BUDGETS = { start: 635, playground: 635, lesson: 755, puzzle: 615, workbench: 730, link: 805, embed: 545 };
 
 const CORE_LESSONS = ["keys", "revisions", "leases", "watches", "transactions", "locks", "elections", "partitions"].map(
   (name) => `core-${name}`,
@@ -235,6 +235,11 @@ export const SCENARIOS = {
       inIframe: true,
       steps: ["view store", ...each("block", [...SIMPLE, "etcdctl get greeting --print-value-only"]), "look"],
       devices: 4,
+    },
+    {
+      query: "?view=store&lang=en&theme=light&at=1",
+      inIframe: true,
+      steps: ["view store", ...each("loneBlock", [...SIMPLE, "$ etcdctl get greeting"])],
     },
     {
       query: "?view=store&lang=zh&theme=dark&at=1",

@@ -65,7 +65,7 @@ async function closes(browser, base) {
       visitor.troubles.length = 0;
     }
     if (/^Present/.test(name)) await visitor.button("Exit presentation").click();
-    if (/^Teaching/.test(name)) await visitor.page.goBack();
+    if (/^(Teaching|My work)/.test(name)) await visitor.page.goBack();
     // What it opens is fetched first.
     if (/snapshot/.test(name)) await visitor.page.locator("dialog[open]").waitFor();
     assert.ok(!(await menu(visitor).isVisible()), `it stays open behind "${name}"`);

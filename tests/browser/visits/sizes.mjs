@@ -166,7 +166,7 @@ async function seams(browser, base) {
   const visitor = await Visitor.open(browser, base);
   const { page } = visitor;
   const side = page.getByRole("separator", { name: "Terminal and inspector width" });
-  const wide = async () => (await visitor.byTestId("stage").boundingBox()).width;
+  const wide = async () => (await visitor.byTestId("stage").boundingBox())?.width;
   const first = await wide();
   await side.focus();
   await page.keyboard.press("ArrowLeft");
@@ -180,7 +180,7 @@ async function seams(browser, base) {
   const moved = await wide();
   await page.reload();
   await visitor.settled();
-  assert.ok(Math.abs((await wide()) - moved) < 2, "the next visit finds it where it was");
+  await visitor.until(async () => Math.abs((await wide()) - moved) < 2, "the next visit finds it where it was");
   await side.dblclick({ position: { x: 0, y: 80 } });
   await visitor.until(async () => Math.abs((await wide()) - first) < 2, "a double click resets it");
   // Enter folds, the row brings back.

@@ -2,6 +2,8 @@
 
 use yew::prelude::*;
 
+use crate::platform::browser;
+
 /// What the browser does when a control is pressed, besides calling its `onclick`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Target {
@@ -64,6 +66,20 @@ impl Control {
         let (is_button, is_new_tab) = (href.is_none(), matches!(self.target, Target::NewTab(_)));
         // An empty description keeps screen readers from repeating the tooltip.
         let description = (self.label.is_some() && self.label == self.title).then_some("");
+        let onclick = match (&self.target, self.onclick) {
+            // The browser closes nothing if the handler's render has removed the button.
+            (&Target::Close(id), Some(onclick)) => {
+                Some(Callback::from(move |event: MouseEvent| {
+                    onclick.emit(event.clone());
+                    if !event.default_prevented()
+                        && browser::element_exists(&format!("#{id}:popover-open"))
+                    {
+                        browser::toggle_popover(id);
+                    }
+                }))
+            }
+            (_, onclick) => onclick,
+        };
         let as_text = |flag: bool| if flag { "true" } else { "false" };
         html! {
             <@{ if is_button { "button" } else { "a" } } type={is_button.then_some("button")} class={self.class}
@@ -76,7 +92,7 @@ impl Control {
                 aria-keyshortcuts={self.shortcut} aria-expanded={self.is_expanded.map(as_text)}
                 aria-checked={self.is_checked.map(as_text)} aria-current={self.is_current.then_some("true")}
                 aria-pressed={self.is_pressed.map(as_text)} aria-disabled={self.is_unavailable.then_some("true")}
-                data-testid={self.test_id} data-act={self.act} disabled={self.disabled} onclick={self.onclick}>
+                data-testid={self.test_id} data-act={self.act} disabled={self.disabled} {onclick}>
                 { children }
             </@>
         }

@@ -23,7 +23,7 @@ use ui_base::{
             Point, Rect, Size, circle_dash_array,
             links::{Segment, message_path_between},
             svg_number,
-            text::{elide_middle, sans_width},
+            text::{elide_middle, mono_width, sans_width},
         },
         svg::{self, centered_rect},
     },
@@ -160,7 +160,13 @@ impl ClusterRenderer<'_> {
             message_path_between(self.layout, a, b),
             Size::new(sans_width(label, 13.0), 14.0),
         );
-        let texts = self.text_areas(&[]);
+        let mut texts = self.text_areas(&[]);
+        let font = self.layout.font_size;
+        texts.extend((0..self.layout.members.len()).filter_map(|member| {
+            let (_, text) = self.dropped_entry_label(member)?;
+            let size = Size::new(mono_width(&text, font), font * 1.3);
+            Some(Rect::centered(self.layout.log_row_center(member), size))
+        }));
         let body = Size::new(self.layout.radius * 2.0, self.layout.radius * 2.0);
         let members = self.layout.members.iter();
         let obstacles: Vec<Rect> = members
@@ -314,6 +320,18 @@ impl ClusterRenderer<'_> {
         Some(self.render_boxed_entry_label(entry, at, self.is_committed(member, entry)))
     }
 
+    /// Returns the last entry that a member dropped and its text, if there is room to show it.
+    fn dropped_entry_label(&self, member: usize) -> Option<(DroppedEntry, String)> {
+        let bottom = self.layout.log_row_center(member).y + self.layout.font_size / 2.0;
+        let entry = last_dropped_entry(self.pane, member, self.staging.is_some())
+            .filter(|_| bottom <= self.layout.size.h)?;
+        let command = entry.asked.trim_start_matches("etcdctl ");
+        let text = self
+            .staging
+            .map_or_else(|| elide_middle(command, 16), |_| command.to_owned());
+        Some((entry, text))
+    }
+
     /// Renders the area under a member: its latest write, and the last entry that it dropped.
     pub(super) fn render_member_log(&self, index: usize, member: &Member) -> Html {
         let (font, row) = (self.layout.font_size, self.layout.log_row_center(index));
@@ -324,12 +342,7 @@ impl ClusterRenderer<'_> {
                 .is_none()
                 .then(|| format!("{kind}-{}-{}", member.name, entry.0))
         };
-        let dropped = last_dropped_entry(self.pane, index, self.staging.is_some());
-        if let Some(entry) = dropped.filter(|_| row.y + font / 2.0 <= self.layout.size.h) {
-            let command = entry.asked.trim_start_matches("etcdctl ");
-            let command = self
-                .staging
-                .map_or_else(|| elide_middle(command, 16), |_| command.to_owned());
+        if let Some((entry, command)) = self.dropped_entry_label(index) {
             parts.push(html! {
                 <g data-testid={test_id("dropped", entry.index)}>
                     <title>{ (self.words.dropped)(&entry.asked) }</title>{ svg::text("learn-dropped middle", row, font, command) }
