@@ -12,7 +12,7 @@ const LANGUAGES = ["en", "zh"];
 /** Drawings whose size is the panel's; the rule for their sheets stands beside them. */
 const SHEETS = "[data-sheets]";
 /** Only a telephone's panels are narrower, and those are low. */
-const NARROW = 435;
+const NARROW = 385;
 const LOW = 240;
 
 /** Windows that the Learn view is drawn for, with the sizes of its store and cluster pictures there.
