@@ -43,6 +43,7 @@ async function storeAndStartOver(browser) {
   await code.fill("etcdctl put a edited");
   await run.click();
   await app.getByTestId("rev-5-0").waitFor();
+  await second.getByRole("button", { name: "Undo my edits" }).waitFor();
 
   await second.getByRole("button", { name: "Start over" }).click();
   assert.equal(await page.locator("etcd-scope > pre, iframe").count(), 0);
@@ -124,6 +125,17 @@ async function backgroundJob(browser) {
   const { page, close } = await openPost(browser, body, { query: "?selector=pre&clock=manual" });
   assert.equal(await runBlock(page, 1), "$ wait $JOB\n$ etcdctl get a\na\n1\n");
   assert.match(await page.locator("etcd-scope > pre").first().textContent(), /&\nOK\n\$ JOB/);
+  await close();
+}
+
+async function repeatedGrant(browser) {
+  const body = fences("$ etcdctl lease grant 60\nlease 32695410dcc0ca06 granted with TTL(60s)");
+  const { page, close } = await openPost(browser, body, { query: "?auto&clock=manual" });
+  await runBlock(page, 0);
+  assert.match(await runBlock(page, 0), /lease 32695410dcc0ca06 granted/);
+  const leases = page.locator(".etcdscope-lease");
+  await leases.nth(1).waitFor();
+  assert.equal(await leases.filter({ hasText: "32695410dcc0ca06" }).count(), 1);
   await close();
 }
 
@@ -301,6 +313,7 @@ export const visits = [
   ["embeds: a background watch prints below its own block", backgroundWatch],
   ["embeds: a background job prints below its own block", backgroundJob, { full: true }],
   ["embeds: a reader who waited too early can retry from the block that failed", retryAfterWaiting, { full: true }],
+  ["embeds: only the newest lease of a repeated grant has the author's ID", repeatedGrant, { full: true }],
   ["embeds: edited Go runs, and its output replaces a block of sample output", editedGo],
   ["embeds: a figure is found under a sub-path", figureUnderSubPath],
   ["embeds: a list item can ask the reader to wait", waitInListItem],

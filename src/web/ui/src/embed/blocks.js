@@ -41,10 +41,11 @@ let post;
 /** @param {Block} block */
 const isEdited = ({ code, original }) => code && original && textOf(code) !== textOf(original);
 
-/** Starting over keeps the reader's edits, and each edited block gets this button. @param {Block} block */
+/** Gives an edited block a button that restores its code. Starting over keeps the edits. @param {Block} block */
 function offerOriginal(block) {
-  while (block.button.nextSibling) block.button.nextSibling.remove();
-  const button = block.addButton(stringsOf(block).undoEdits, () => {
+  const label = stringsOf(block).undoEdits;
+  if (!isEdited(block) || [...block.controls.children].some(({ textContent }) => textContent === label)) return;
+  const button = block.addButton(label, () => {
     const { code, original } = block;
     if (!code || !original) return;
     code.replaceChildren(...original.cloneNode(true).childNodes);
@@ -108,7 +109,7 @@ class Post {
     const result = new BlockOutput(block, this.withAuthorIds);
     block.addButton(strings.startOver, () => {
       this.close();
-      allBlocks().filter(isEdited).forEach(offerOriginal);
+      allBlocks().forEach(offerOriginal);
       block.button.focus();
     });
     if (!VIEWS.test(view)) block.fail(`etcdscope: unknown view "${view}". Use store, cluster or both.`);
@@ -213,8 +214,11 @@ class Post {
     const [index, hasWaited, hasExpired] = [elements.indexOf(block), this.hasWaited, this.expired.length > 0];
     const request = { type: "block", blocks, index, shell: this.shell, isRepeated, hasWaited, hasExpired };
     result.reports = [];
-    const response = await this.cluster.request(request, ({ reports = [], aliases }) => {
-      Object.assign(this.aliases, aliases);
+    const response = await this.cluster.request(request, ({ reports = [], aliases = {} }) => {
+      // A grant that runs again takes the author's ID from the earlier lease.
+      const taken = Object.values(aliases);
+      const kept = Object.entries(this.aliases).filter(([, authorId]) => !taken.includes(authorId));
+      this.aliases = { ...Object.fromEntries(kept), ...aliases };
       this.print(result, reports);
     });
     const { reports = [], skipped = [], problems = [], sampleRows = [], outputBlock = -1, startedBy = -1 } = response;
@@ -254,6 +258,7 @@ class Post {
     const [{ cluster }, earlier] = [this, this.results.get(block)];
     const result = earlier ?? this.createResult(block);
     result.clearNotes();
+    offerOriginal(block);
     const endDelay = this.explainDelay(result);
     if (!(await cluster.ready)) {
       this.close();
