@@ -209,6 +209,8 @@ export const SCENARIOS = {
     },
     { query: WORKBENCH, steps: ["$ ", "$ put a 1", "$ get a", ...each("$", SHORT_SESSION)], devices: 4 },
     { query: WORKBENCH, steps: LATE_PUT, devices: 4 },
+    // A slow device needs this long to animate both commands.
+    { query: WORKBENCH, steps: [...each("$", [SIMPLE[0], "etcdctl lease grant 60"]), "wait 20000"], devices: 4 },
   ],
   link: [
     {
@@ -228,6 +230,12 @@ export const SCENARIOS = {
     { query: "?run=etcdctl+put+a+1%0Aetcdctl+get+a", steps: ["wait 2000"] },
     // This takes several frames to replay, as even a short link does on a slow device.
     { link: each("exec", [...SHORT_SESSION, "sleep 60"]), steps: ["wait 3000", "state"], devices: 3 },
+    // A link opens paused, so the next command waits for "Run until response".
+    {
+      link: ["wait 15000", ...each("exec", SHORT_SESSION)],
+      steps: ["wait 3000", `$ ${SIMPLE[1]}`, "click [data-testid=run-on]", "wait 3000"],
+      devices: 4,
+    },
   ],
   embed: [
     {
