@@ -113,18 +113,26 @@ export async function playLesson(name, stepCount) {
   return figures;
 }
 
-/** Opens a lesson from the catalog, and returns the HTML of the whole screen. @param {string} name */
-export async function captureFirstScreen(name) {
-  await rendered();
-  (await find(`[data-testid="lesson-${name}"]`)).click();
-  await find(".player");
-  if (document.querySelector("[data-picture=program]")) await find("[data-testid=program-code]");
+/** Waits for an element, and returns the HTML of the whole screen. @param {string} selector */
+export async function captureScreen(selector) {
+  await find(selector);
   await rendered();
   await rendered();
   const screen = /** @type {Element} */ ((await find(".learn")).cloneNode(true));
   for (const region of screen.querySelectorAll(":scope > [aria-live]")) region.replaceChildren();
-  (await find("[data-act=catalog]")).click();
   return screen.outerHTML.replace(/(<[^<>]* )style="/g, '$1data-style="');
+}
+
+/** Opens a lesson from the catalog, and returns the HTML of the whole screen. @param {string} name */
+export async function captureLesson(name) {
+  await rendered();
+  (await find(`[data-testid="lesson-${name}"]`)).click();
+  await find(".player");
+  const html = await captureScreen(
+    document.querySelector("[data-picture=program]") ? "[data-testid=program-code]" : ".player",
+  );
+  (await find("[data-act=catalog]")).click();
+  return html;
 }
 
 /** Plays the tour from its first screen. @param {number} stageCount @returns {Promise<Stage[]>} */

@@ -122,7 +122,13 @@ async function startersSuffice(browser, base) {
           .then(() => page.frameLocator("iframe").getByTestId("rev-2-0").waitFor()),
     ],
   ];
-  for (const [options, test] of entries) await visit(browser, { rest: "stall" }, options, test);
+  const explain = (page) => async (error) => {
+    const frame = page.frames().at(-1);
+    const stack = await frame.evaluate(() => performance.getEntriesByName("etcdscope-pause")[0]?.detail);
+    assert.fail(`${error.message}\nThe starter paused at: ${stack}`);
+  };
+  for (const [options, test] of entries)
+    await visit(browser, { rest: "stall" }, options, (page) => test(page).catch(explain(page)));
 }
 
 const slowTypist = (browser) =>
@@ -279,6 +285,16 @@ const lessonScreen = (browser) =>
     assert.equal(await page.locator(".player h1").innerText(), title);
   });
 
+const puzzleScreen = (browser) =>
+  visit(browser, { first: "stall" }, { query: "?puzzle=one-more-revision" }, async (page, host) => {
+    const title = await page.locator("[data-prerendered] .puzzle h1").innerText();
+    await page.locator("#command").fill("etcdctl put typed ahead");
+    await page.keyboard.press("Enter");
+    host.repair("first");
+    await output(page, "OK");
+    assert.equal(await page.locator(".puzzle h1").innerText(), title);
+  });
+
 const embeddedLesson = (browser) =>
   visit(browser, {}, post('<etcd-scope lesson="partition"></etcd-scope>'), async (page, host) => {
     const lesson = page.frameLocator("iframe");
@@ -332,6 +348,7 @@ export const visits = [
   ["loading: random input is neither lost nor repeated", randomInput(1, 2), { replay: true }],
   ["loading: more random input is neither lost nor repeated", randomInput(3, 12), { ...full, replay: true }],
   ["loading: a lesson shows its first screen before the app", lessonScreen],
+  ["loading: the first puzzle shows its screen before the app", puzzleScreen],
   ["loading: an embedded lesson downloads the app when the reader starts", embeddedLesson],
   ["loading: two embeds share one download", sharedDownload, full],
   ["loading: a block says when the app cannot be loaded, and then recovers", blockOffline],
