@@ -140,6 +140,10 @@ const STEPS = {
   state: () => [api().state(), api().position()],
   link: () => api().link(),
   view: (view) => wait().then(() => postMessage({ type: "look", view })),
+  request: (type) =>
+    wait()
+      .then(() => postMessage({ type, id: type, ms: 0 }))
+      .then(() => wait(1500)),
   block: (text) =>
     wait()
       .then(() => {

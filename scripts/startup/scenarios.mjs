@@ -160,6 +160,8 @@ export const SCENARIOS = {
         ...["both", "cluster", "log", "leases", "terminal"].flatMap((view) => [`view ${view}`, "wait 500"]),
       ],
     },
+    // A script can use the API before a lesson has loaded, or afterward.
+    ...[0, 3000].map((ms) => ({ query: "?lesson=discovery", steps: [`wait ${ms}`, ...API_PUT] })),
   ],
   start: [
     { steps: ["press", "look", "press"], devices: 4 },
@@ -273,6 +275,17 @@ export const SCENARIOS = {
         "view store",
         "wait 4000",
       ],
+    },
+    // The page measures the picture after each block, and asks for the leases before the next one.
+    {
+      query: "?view=store&lang=en&theme=light&at=1",
+      inIframe: true,
+      steps: [SIMPLE[0], `${SIMPLE[1]} --print-value-only`].flatMap((line) => [
+        "view store",
+        `loneBlock ${line}`,
+        "request measure",
+        "request play",
+      ]),
     },
   ],
 };
