@@ -231,7 +231,7 @@ export const SCENARIOS = {
     { link: each("exec", SHORT_SESSION), steps: ["state", "wait 200", ...API_PUT], devices: 4 },
     { query: "?run=etcdctl+put+a+1%0Aetcdctl+get+a", steps: ["wait 2000"] },
     // This takes several frames to replay, as even a short link does on a slow device.
-    { link: each("exec", [...SHORT_SESSION, "sleep 60"]), steps: ["wait 3000", "state"], devices: 3 },
+    { link: each("exec", [...SHORT_SESSION, "sleep 300"]), steps: ["wait 9000", "state"], devices: 3 },
     // A link opens paused, so the next command waits for "Run until response".
     {
       link: ["wait 15000", ...each("exec", SHORT_SESSION)],
