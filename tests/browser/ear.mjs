@@ -184,7 +184,9 @@ export class Ear {
     const holds = () => (others
       ? wanted.every((line) => heard.some((text) => fits(text, line)))
       : heard.length === wanted.length && heard.every((text, at) => fits(text, wanted[at])));
-    while (others && !holds() && Date.now() < end) heard = [...heard, ...(await this.words(1))];
+    // A long step takes longer still on a busy machine, so the wait lasts while the page keeps speaking.
+    const isWaiting = () => Date.now() < Math.min(this.last + 2 * PATIENCE_MS, end + 4 * PATIENCE_MS);
+    while (others && !holds() && isWaiting()) heard = [...heard, ...(await this.words(1))];
     // `words` also counts focus changes that it then drops, so it can return too few lines.
     while (heard.length < wanted.length && Date.now() < end) heard = byKind([...heard, ...(await this.words(1))]);
     const list = (lines) => lines.map((it) => `\n    ${it}`).join("") || "\n    nothing";

@@ -115,13 +115,13 @@ test(
     const html = `<!doctype html><html lang="en"><script src="etcdscope/etcd-scope.js?auto&clock=manual"></script>
 <pre><code>cli.Put(ctx, "a", "from Go", clientv3.WithPrevKV())</code></pre>
 <pre><code>client.put("a", "from Python")</code></pre>
-<pre><code>$ docker stop etcd3
+<pre><code>$ docker stop etcd2
 $ etcdctl get a</code></pre>`;
     const server = await host({ "/": folder({ "index.html": html }), "/etcdscope/": unpackKit() });
     await page.goto(server.url);
     await expect(page.locator("etcd-scope")).toHaveCount(2);
     await runBlock(page, 1);
-    await expect(page.locator("etcd-scope > pre").last()).toHaveText(/^\$ docker stop etcd3\n[^]*from Go/);
+    await expect(page.locator("etcd-scope > pre").last()).toHaveText(/^\$ docker stop etcd2\n[^]*from Go/);
     server.close();
   },
 );
