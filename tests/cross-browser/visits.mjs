@@ -242,7 +242,7 @@ async function missingCode(page) {
     await printed(page, "PARIS");
     await printed(page, "second");
     await page.click("button", "Pause time");
-    assert.deepEqual(host.requests.filter((it) => it.endsWith("_bg.wasm.xz")), ["_start_bg.wasm.xz"]);
+    assert.deepEqual(host.requests.filter((it) => it.endsWith("_bg.wasm.xz")), ["_playground_bg.wasm.xz"]);
   } finally {
     host.close();
   }
@@ -254,7 +254,7 @@ async function stalledDownload(page) {
     await page.go(`${host.url}?mode=playground&lang=en`);
     await page.until(() => document.documentElement.dataset.rest === "here");
     await page.click("button", "Pause time");
-    assert.equal(host.requests.filter((it) => it === "_start_rest.wasm-patch.xz").length, 2);
+    assert.equal(host.requests.filter((it) => it === "_playground_rest.wasm-patch.xz").length, 2);
   } finally {
     host.close();
   }
