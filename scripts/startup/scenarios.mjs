@@ -276,7 +276,7 @@ export const SCENARIOS = {
         "wait 4000",
       ],
     },
-    // The page measures the picture after each block, and asks for the leases before the next one.
+    // The page measures the picture after each block, and requests the leases before the next one.
     {
       query: "?view=store&lang=en&theme=light&at=1",
       inIframe: true,

@@ -184,7 +184,7 @@ export class Ear {
     const holds = () => (others
       ? wanted.every((line) => heard.some((text) => fits(text, line)))
       : heard.length === wanted.length && heard.every((text, at) => fits(text, wanted[at])));
-    // A long step takes longer still on a busy machine, so the wait lasts while the page keeps speaking.
+    // A long step takes longer still on a busy machine, so each announcement extends the timeout.
     const isWaiting = () => Date.now() < Math.min(this.last + 2 * PATIENCE_MS, end + 4 * PATIENCE_MS);
     while (others && !holds() && isWaiting()) heard = [...heard, ...(await this.words(1))];
     // `words` also counts focus changes that it then drops, so it can return too few lines.
