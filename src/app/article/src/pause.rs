@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::{Article, BlockKind, PlannedCommand, SpanKind, evaluate::try_command};
+use crate::{Article, BlockKind, BlockSpan, PlannedCommand, SpanKind, evaluate::try_command};
 use session::{Action, Session};
 use units::{Arrange, Micros};
 
@@ -52,6 +52,12 @@ pub(crate) fn find_pauses(article: &Article) -> BTreeMap<usize, Pause> {
             pending = pending.filter(|pause: &Pause| pause.is_instruction);
             continue;
         }
+        if prepares_its_own_wait(article, spans) {
+            pending = pending.map(|pause| Pause {
+                is_instruction: false,
+                ..pause
+            });
+        }
         for span in spans {
             let rows = block
                 .rows
@@ -98,6 +104,26 @@ pub(crate) fn find_pauses(article: &Article) -> BTreeMap<usize, Pause> {
         }
     }
     pauses
+}
+
+/// Whether a block sleeps before it reads anything, as in `watch` followed by `sleep 31`. The text
+/// above such a block describes that sleep, and asks for no second wait.
+fn prepares_its_own_wait(article: &Article, spans: &[BlockSpan]) -> bool {
+    let mut commands = spans.iter().filter_map(|span| match span.what {
+        SpanKind::Command(index) if !article.is_hidden(index) => {
+            Some(paste::strip_comment(&article.steps[index].command.line))
+        }
+        _ => None,
+    });
+    let sleeps = |line: &str| line.starts_with("sleep ") || line.starts_with("sim run ");
+    let reads = |line: &str| {
+        [" get ", " timetolive ", " list"]
+            .iter()
+            .any(|word| line.contains(word))
+    };
+    commands
+        .find(|line| sleeps(line) || reads(line))
+        .is_some_and(sleeps)
 }
 
 impl Pause {

@@ -85,6 +85,18 @@ fn mentioned_expiry_comes_before_a_get_without_output() {
 }
 
 #[test]
+fn waiting_sentence_describes_the_sleep_in_its_block() {
+    let run = |commands: &str| {
+        check(&format!(
+            "{GRANT}Wait for the lease to expire.\n```sh\n{commands}\n```"
+        ))
+    };
+    let attach = "etcdctl put --lease=694d77aa9e38260f b 1\nsleep 31";
+    assert_eq!(output(&run(attach), 2), "OK");
+    assert_eq!(output(&run("etcdctl get a\nsleep 1"), 2), "");
+}
+
+#[test]
 fn missing_wait_is_reported_before_a_get_without_output() {
     let checker = check(&format!("{GRANT}```console\n{EXPIRED}"));
     assert_eq!(checker.skip_reason(2), Some(&SkipReason::MissingWait(31)));
