@@ -238,6 +238,12 @@ export const SCENARIOS = {
       steps: ["wait 3000", `$ ${SIMPLE[1]}`, "click [data-testid=run-on]", "wait 3000"],
       devices: 4,
     },
+    // A keyframe that falls inside a command copies its job. With this many in a row, some keyframes do.
+    ...[["put a 1"], ["get a"], ["lease grant 90", "lease revoke $LEASE"]].map((commands) => ({
+      link: each("exec", etcdctl(...Array(150).fill(commands).flat())),
+      steps: ["wait 9000", "state"],
+      devices: 1,
+    })),
   ],
   embed: [
     {
