@@ -85,8 +85,10 @@ async fn prepare(host: Host, screen: Screen, origin: Origin) -> Prepared {
 
 /// Opens a screen as a link within the app does. The current one stays until the new one is ready.
 pub fn open(host: &Host, screen: Screen) {
-    LayoutCommand::ExpandLesson.send();
+    // Expanding removes the focused button. A screen that is ready by then takes the focus in the same
+    // render, so that a screen reader does not announce the prompt in between.
     open_from(host, screen, Origin::Link);
+    LayoutCommand::ExpandLesson.send();
 }
 
 fn open_from(host: &Host, screen: Screen, origin: Origin) {
