@@ -25,7 +25,7 @@ pub enum WindowShape {
     Strip,
     /// A narrow, tall window: one column.
     Tower,
-    /// Like `Tower`, but too low for the timeline.
+    /// Like `Tower`, but with room for only one picture above the terminal.
     Short,
     /// A phone with its keyboard open: a single panel.
     Slot,
@@ -115,13 +115,13 @@ impl WindowShape {
             (Self::Pair | Self::Strip | Self::Tower | Self::Short, Some(Lesson)) => {
                 &[Terminal, Lesson]
             }
-            (Self::Strip, Some(Log)) => &[Log, Terminal],
+            (Self::Strip | Self::Short, Some(Log)) => &[Log, Terminal],
             (Self::Strip, _) => &[Cluster, Terminal],
             (Self::Pair, _) => &[Cluster, Log, Terminal],
             (_, Some(Inspector)) => &[Inspector],
             (_, Some(Lesson)) => &[Lesson],
             (Self::Tower, _) => &[Cluster, Log, Terminal, Timeline],
-            (Self::Short, _) => &[Cluster, Log, Terminal],
+            (Self::Short, _) => &[Cluster, Terminal],
             (Self::Slot, Some(Cluster)) => &[Cluster],
             (Self::Slot, Some(Log)) => &[Log],
             (Self::Slot, _) => &[Terminal],
