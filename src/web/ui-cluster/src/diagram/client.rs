@@ -27,7 +27,7 @@ fn font_size(layout: &Layout) -> f64 {
 pub fn client_size(layout: &Layout, label: &str) -> Size {
     let width = match label.split_once('\n') {
         Some((first, second)) => {
-            text::sans_width(first, WRAPPED_FONT).max(text::sans_width(second, WRAPPED_FONT)) + 10.0
+            text::sans_width(first, WRAPPED_FONT).max(text::sans_width(second, WRAPPED_FONT)) + 14.0
         }
         None => text::sans_width(label, font_size(layout)) + 18.0,
     };

@@ -23,12 +23,18 @@ struct ClientBox {
 }
 
 /// Shortens a client's title to `max_columns` columns. A Go program loses its `.go` extension and
-/// keeps the start of its name.
+/// keeps the start of its name, and a command keeps its verb.
 fn shorten_title(title: &str, max_columns: usize) -> String {
     match title.strip_suffix(".go") {
         Some(stem) if stem.len() > max_columns => {
             let head: String = stem.chars().take(max_columns - 1).collect();
             head + "…"
+        }
+        None if title.len() > max_columns
+            && let Some((verb @ ("watch" | "lease" | "lock" | "elect"), _)) =
+                title.split_once(' ') =>
+        {
+            verb.to_owned()
         }
         stem => elide_middle(stem.unwrap_or(title), max_columns),
     }
@@ -126,6 +132,8 @@ mod tests {
         assert_eq!(brief("discovery.go"), "discov…");
         assert_eq!(brief("lock.go"), "lock");
         assert_eq!(brief("终端 1"), "终端 1");
-        assert_eq!(brief("watch a/b/c"), "wat…b/c");
+        assert_eq!(brief("watch a/b/c"), "watch");
+        assert_eq!(brief("watch a"), "watch a");
+        assert_eq!(brief("worker one"), "wor…one");
     }
 }

@@ -14,6 +14,8 @@ const MAX_CLIENTS_IN_COLUMNS: usize = 3;
 const DIRECTIONS: u32 = 24;
 /// The gaps between a member and a client's box that are tried.
 const GAPS: [f64; 3] = [22.0, 50.0, 90.0];
+/// Boxes that are closer to each other than this look like one.
+const BOX_SPACING: f64 = 6.0;
 
 /// A client's box, and the center of its member.
 #[derive(Clone, Copy)]
@@ -68,7 +70,16 @@ fn clutter(layout: &Layout, client: Placed, others: &[Placed]) -> usize {
     let covered_links = layout
         .pairs()
         .filter(|(a, b)| crosses(layout.members[*a], layout.members[*b], client.bounds));
+    let Rect { w, h, .. } = client.bounds;
+    let spaced = Rect::centered(
+        client.center(),
+        Size::new(w + 2.0 * BOX_SPACING, h + 2.0 * BOX_SPACING),
+    );
     areas.map(cost).sum::<usize>()
+        + others
+            .iter()
+            .filter(|other| other.bounds.intersects(spaced))
+            .count()
         + 5 * others
             .iter()
             .filter(|other| other.line_crosses(client.bounds))
