@@ -224,7 +224,7 @@ fn render_main_button(
             Glyph::FastForward,
             LessonAction::RunOwnCommand(SKIP_COMMAND.to_owned()),
         ),
-        _ => (help.as_deref()?, Glyph::Eye, LessonAction::ShowHint),
+        _ => (help.as_deref()?, Glyph::Hint, LessonAction::ShowHint),
     };
     let purpose = match action {
         LessonAction::SkipAhead => Purpose::Skip,

@@ -61,9 +61,7 @@ impl LevelScreen<'_> {
             label: render_link(self.app, Screen::Puzzle(String::new()), "guide__back", back),
             position: html! {
                 <>
-                    if let Some(screen) = related {
-                        { render_link(self.app, screen, "puzzle-link", html! { strings.lesson }) }
-                    } else {
+                    if related.is_none() {
                         <CopyButton words={self.words} label={strings.copy_level} text={share_url(&lesson.name, None)} />
                     }
                     if self.purpose == Purpose::Practice {
@@ -76,13 +74,23 @@ impl LevelScreen<'_> {
                 .map(|(index, count)| progress_bar(index + 1, count))
                 .unwrap_or_default(),
         };
+        let paragraph = |(index, text)| {
+            html! {
+                <p>
+                    { self.prose(text) }
+                    if let Some(screen) = related.clone().filter(|_| index + 1 == paragraphs.len()) {
+                        { " " }{ render_link(self.app, screen, "puzzle-lesson", html! { strings.lesson }) }
+                    }
+                </p>
+            }
+        };
         let body = html! {
             <div class="guide__body" tabindex="0" role="group" aria-labelledby="puzzle-title">
                 <h1 id="puzzle-title" class="text-title"><span class="muted">{ level_label(self.levels, lesson) }</span>{ " " }{ self.prose(&lesson.title) }</h1>
                 if let Some(title) = fix_title {
                     <p><strong>{ title }</strong></p><p>{ strings.attack_needs }</p>
                 } else {
-                    { for paragraphs.iter().map(|text| html! { <p>{ self.prose(text) }</p> }) }
+                    { for paragraphs.iter().enumerate().map(paragraph) }
                 }
                 if !is_fixing { <ul class="task-goals stack" aria-label={self.words.course.goals}>{ for self.render_goals() }</ul> }
                 { render_hints(hints.iter().map(self.words.lesson.text)) }
