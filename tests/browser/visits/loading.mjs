@@ -125,10 +125,25 @@ async function startersSuffice(browser, base) {
   const explain = (page) => async (error) => {
     const frame = page.frames().at(-1);
     const stack = await frame.evaluate(() => performance.getEntriesByName("etcdscope-pause")[0]?.detail);
-    assert.fail(`${error.message}\nThe starter paused at: ${stack}`);
+    assert.fail(`${page.url()}: ${error.message}\nThe starter paused at: ${stack}`);
   };
   for (const [options, test] of entries)
     await visit(browser, { rest: "stall" }, options, (page) => test(page).catch(explain(page)));
+}
+
+async function keyAtStartup(browser, base) {
+  const page = await browser.newPage({ serviceWorkers: "block" });
+  await page.addInitScript(() => {
+    const pressKey = () => {
+      if (document.documentElement.dataset.boot !== "stands") return;
+      document.activeElement.dispatchEvent(new KeyboardEvent("keydown", { key: "e", bubbles: true }));
+      window.receiver = document.activeElement.localName;
+    };
+    new MutationObserver(pressKey).observe(document, { subtree: true, attributeFilter: ["data-boot"] });
+  });
+  await page.goto(`${base}?mode=workbench`);
+  await started(page);
+  assert.equal(await page.evaluate(() => window.receiver), "textarea");
 }
 
 const slowTypist = (browser) =>
@@ -337,6 +352,7 @@ export const visits = [
   ["loading: a lesson that arrives after the user has left it stays closed", leaveLoadingLesson],
   ["loading: each entry gives its first answer on its starter", startersSuffice, full],
   ["loading: a first put that takes half a minute to type needs only the starter", slowTypist, full],
+  ["loading: a key pressed just as the app starts reaches the prompt", keyAtStartup, full],
   ["loading: a worker compiles the starter without disturbing the app", workerPrecompiles, full],
   ["loading: the app loads where workers are unavailable", withoutWorkers, full],
   ["loading: Run pressed early shows progress and then plays once", runPressedEarly],

@@ -204,10 +204,22 @@ function holdClick(event, element) {
   hold({ target, event: copyEvent(event) });
 }
 
+/**
+ * The app replaces the prerendered prompt a moment before it focuses its own. This sends a character
+ * that is typed in between to the new prompt.
+ * @param {Event} event
+ */
+function refocusReplacedPrompt(event) {
+  const isCharacter = event instanceof KeyboardEvent && /^\S$/.test(event.key);
+  if (isCharacter && event.target === document.body && lastFocused?.matches(`[data-prerendered] ${PROMPT}`))
+    findPrompt()?.focus({ preventScroll: true });
+}
+
 /** @param {Event} event */
 function onUserEvent(event) {
   const { target, type } = event;
   const isHolding = !runningApp || pause || (held.length > 0 && event.isTrusted);
+  if (!isHolding) refocusReplacedPrompt(event);
   if (
     isDispatching ||
     !(isHolding || isPartial()) ||
