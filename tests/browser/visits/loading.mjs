@@ -269,7 +269,9 @@ const randomInput = (firstSeed, count) => async (browser) => {
         if (!random.below(3)) await page.keyboard.press("Escape");
         await page.mouse.move(random.below(1440), random.below(900));
         const harmless = await page.locator(":is(.inspector [role=tab], .header [data-act=language]):visible").all();
-        await random.one(harmless)?.click({ force: true });
+        // The app may replace a prerendered button at any moment, so this clicks its position.
+        const box = await random.one(harmless)?.boundingBox();
+        if (box) await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
         await page.evaluate(
           (count) => window.importsUntilTrap <= 0 && (window.importsUntilTrap = count),
           1 + random.below(3000),
