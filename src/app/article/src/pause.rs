@@ -16,6 +16,10 @@ pub(crate) const NEEDS_LONG_WAIT: &str = "a longer wait than the limit of 1 hour
 /// The number of upcoming lease expiries at which a command is tried.
 const MAX_TRIALS: usize = 8;
 
+const SLEEP_COMMANDS: [&str; 2] = ["sleep ", "sim run "];
+const POLL_COMMANDS: [&str; 3] = ["until ", "while ", "timeout"];
+const READ_COMMANDS: [&str; 3] = [" get ", " timetolive ", " list"];
+
 const WAIT_WORDS: [&str; 4] = ["wait", "sleep", "等待", "等"];
 const EXPIRY_WORDS: [&str; 8] = [
     "expir", "ttl", "runs out", "elapse", "过期", "到期", "失效", "超时",
@@ -79,10 +83,7 @@ pub(crate) fn find_pauses(article: &Article) -> BTreeMap<usize, Pause> {
                 continue;
             }
             // The text describes a command that does the waiting.
-            if ["sleep ", "sim run ", "until ", "while ", "timeout"]
-                .iter()
-                .any(|word| command.contains(word))
-            {
+            if contains_any(command, &SLEEP_COMMANDS) || contains_any(command, &POLL_COMMANDS) {
                 pending = None;
                 continue;
             }
@@ -109,21 +110,24 @@ pub(crate) fn find_pauses(article: &Article) -> BTreeMap<usize, Pause> {
 /// Whether a block sleeps before it reads anything, as in `watch` followed by `sleep 31`. The text
 /// above such a block describes that sleep, and asks for no second wait.
 fn prepares_its_own_wait(article: &Article, spans: &[BlockSpan]) -> bool {
-    let mut commands = spans.iter().filter_map(|span| match span.what {
+    let lines = spans.iter().filter_map(|span| match span.what {
         SpanKind::Command(index) if !article.is_hidden(index) => {
             Some(paste::strip_comment(&article.steps[index].command.line))
         }
         _ => None,
     });
-    let sleeps = |line: &str| line.starts_with("sleep ") || line.starts_with("sim run ");
-    let reads = |line: &str| {
-        [" get ", " timetolive ", " list"]
-            .iter()
-            .any(|word| line.contains(word))
+    let sleeps = |command: &str| {
+        let command = command.trim_start();
+        SLEEP_COMMANDS.iter().any(|word| command.starts_with(word))
     };
-    commands
-        .find(|line| sleeps(line) || reads(line))
+    lines
+        .flat_map(|line| line.split([';', '&']))
+        .find(|command| sleeps(command) || contains_any(command, &READ_COMMANDS))
         .is_some_and(sleeps)
+}
+
+fn contains_any(text: &str, words: &[&str]) -> bool {
+    words.iter().any(|word| text.contains(word))
 }
 
 impl Pause {
@@ -143,7 +147,7 @@ impl Pause {
         let clause = FILLER_WORDS
             .iter()
             .fold(clause, |rest, word| rest.trim_start_matches(word));
-        let mentions = |words: &[&str]| words.iter().any(|word| clause.contains(word));
+        let mentions = |words: &[&str]| contains_any(clause, words);
         let seconds = parse_duration(clause);
         let says_wait = WAIT_WORDS.iter().any(|word| clause.starts_with(word));
         let is_instruction = (says_wait || clause.ends_with("later"))

@@ -91,8 +91,10 @@ fn waiting_sentence_describes_the_sleep_in_its_block() {
             "{GRANT}Wait for the lease to expire.\n```sh\n{commands}\n```"
         ))
     };
-    let attach = "etcdctl put --lease=694d77aa9e38260f b 1\nsleep 31";
-    assert_eq!(output(&run(attach), 2), "OK");
+    for sleep in ["sleep 31", "etcdctl watch b & sleep 31"] {
+        let attach = format!("etcdctl put --lease=694d77aa9e38260f b 1\n{sleep}");
+        assert_eq!(output(&run(&attach), 2), "OK", "{sleep}");
+    }
     assert_eq!(output(&run("etcdctl get a\nsleep 1"), 2), "");
 }
 
