@@ -60,3 +60,37 @@ test("slow rendering: switching views updates the URL and resumes the tour", asy
   await expect(learner.page).not.toHaveURL(/mode=workbench/);
   await learner.leave();
 });
+
+test("slow rendering: Enter on a glossary term focuses its lesson link", async ({ browser, appUrl }) => {
+  const user = await Visitor.open(browser, appUrl, { prepare });
+  await expect(user.page.locator("html")).toHaveAttribute("data-terms", "explained");
+  await user.exec("etcdctl put a 1");
+  await user.health("revision", /2$/);
+  await expect(user.prompt()).toBeFocused();
+  const link = user.page.locator("#explanation").getByRole("link");
+  await user.page.locator('[data-explains="quorum"]:visible').first().focus();
+  await expect(link).toBeVisible();
+  await user.page.keyboard.press("Escape");
+  await expect(link).toHaveCount(0);
+  await user.page.keyboard.press("Enter");
+  await expect(link).toBeFocused();
+  await user.leave();
+});
+
+test("slow rendering: Home in the log focuses only the first entry", async ({ browser, appUrl }) => {
+  const user = await Visitor.open(browser, appUrl, { prepare });
+  await user.exec("etcdctl put a 1");
+  await user.byTestId("entry-infra3-9").focus();
+  const focused = await user.page.evaluateHandle(() => {
+    const ids = new Set();
+    const record = () => ids.add(document.activeElement.dataset.testid);
+    record();
+    document.addEventListener("focusin", record);
+    new MutationObserver(record).observe(document.activeElement, { attributeFilter: ["data-testid"] });
+    return ids;
+  });
+  await user.page.keyboard.press("Home");
+  await expect(user.byTestId("entry-infra3-1")).toBeFocused();
+  expect(await focused.evaluate((ids) => [...ids])).toEqual(["entry-infra3-9", "entry-infra3-1"]);
+  await user.leave();
+});

@@ -62,6 +62,8 @@ struct PopoverController {
     pending: RefCell<Option<Element>>,
     /// A counter that increases whenever the pending term changes, which cancels earlier timers.
     generation: Cell<u32>,
+    /// Whether the lesson link takes the focus as soon as the popover is open.
+    should_focus_link: Cell<bool>,
     redraw: UseForceUpdateHandle,
 }
 
@@ -69,6 +71,7 @@ impl PopoverController {
     fn show(&self, term: Option<Element>) {
         if *self.shown.borrow() != term {
             self.shown.replace(term);
+            self.should_focus_link.set(false);
             self.redraw.force_update();
         }
     }
@@ -180,10 +183,8 @@ impl PopoverController {
                 if target.has_attribute(TERM_ATTRIBUTE) && target.tag_name() != "BUTTON" =>
             {
                 self.show(Some(target));
-                spawn_local(async {
-                    browser::sleep_ms(0).await;
-                    browser::focus_by_id(LESSON_LINK_ID);
-                });
+                self.should_focus_link.set(true);
+                self.redraw.force_update();
             }
             _ => return None,
         }
@@ -270,6 +271,7 @@ pub fn GlossaryPopover(props: &Props) -> Html {
             shown: RefCell::default(),
             pending: RefCell::default(),
             generation: Cell::default(),
+            should_focus_link: Cell::default(),
             redraw,
         })
     }))
@@ -303,6 +305,14 @@ pub fn GlossaryPopover(props: &Props) -> Html {
                 if let Some((term, _)) = both {
                     drop(term.remove_attribute("aria-describedby"));
                 }
+            }
+        });
+    }
+    {
+        let (controller, should_focus) = (controller.clone(), controller.should_focus_link.get());
+        use_effect(move || {
+            if should_focus && controller.should_focus_link.take() {
+                browser::focus_by_id(LESSON_LINK_ID);
             }
         });
     }

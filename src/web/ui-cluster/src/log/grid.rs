@@ -302,9 +302,8 @@ pub fn render_entry_cell(row: &GridRow<'_>, entry: Entry) -> Html {
     let onpointerenter = grid
         .on_inspect
         .reform(move |_: PointerEvent| (row_index, entry));
-    // Use the index modulo the column count as the Yew key, so that an element that scrolls out on
-    // one side is reused on the other.
-    let key = entry.index.0 % (columns.last + 1 - columns.first);
+    // An element must not be reused for another entry, because it may have the focus.
+    let key = entry.index.0;
     html! {
         <g {key} role="gridcell" aria-colindex={(entry.index.0 + 1).to_string()}>
             <g class="entry" role="button"

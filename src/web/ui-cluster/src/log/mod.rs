@@ -275,7 +275,10 @@ pub fn Log(pane: &PanelProps) -> Html {
     let on_look = Callback::from(move |entry| set_inspected.set(Some(entry)));
     let clear_inspected = inspected.setter();
     let onpointerleave = Callback::from(move |_: PointerEvent| clear_inspected.set(None));
-    let tab_stop = tab_stop_cell(&view, *inspected, shown);
+    // If scrolling removes the focused entry, the focus falls back to the tab stop.
+    let tab_stop = pending_focus
+        .filter(|(_, index)| (shown.first..=shown.last).contains(&index.0))
+        .or_else(|| tab_stop_cell(&view, *inspected, shown));
     let onkeydown = keydown_handler(&view, drawing.clone(), pending_focus.setter(), choose);
     let inspected = inspected.or_else(|| detail::locate_entry(&view, followed?));
     let detail_line = render_entry_detail(&view, &headers, inspected, pane.words);
