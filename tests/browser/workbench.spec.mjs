@@ -33,3 +33,15 @@ test("workbench: the guide shows the selection, unless the lessons take its plac
   await expect(inGuide).toContainText("first");
   await user.leave();
 });
+
+test("workbench: the diagram tells two keep-alives apart", async ({ browser, appUrl }) => {
+  const user = await Visitor.open(browser, appUrl, LAPTOP);
+  const keepAlive = "etcdctl lease keep-alive $(etcdctl lease grant 60 | cut -d' ' -f2)";
+  await user.type(keepAlive);
+  await user.button("Open another shell").click();
+  await expect.poll(() => user.chosenShell()).toBe("shell 2");
+  await user.page.locator("#command").fill(keepAlive);
+  await user.page.keyboard.press("Enter");
+  await expect(user.page.locator(".stage .client")).toHaveText([/A$/, /B$/]);
+  await user.leave();
+});

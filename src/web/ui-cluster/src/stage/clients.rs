@@ -23,20 +23,22 @@ struct ClientBox {
 }
 
 /// Shortens a client's title to `max_columns` columns. A Go program loses its `.go` extension and
-/// keeps the start of its name, and a command keeps its verb.
+/// keeps the start of its name.
 fn shorten_title(title: &str, max_columns: usize) -> String {
     match title.strip_suffix(".go") {
         Some(stem) if stem.len() > max_columns => {
             let head: String = stem.chars().take(max_columns - 1).collect();
             head + "…"
         }
-        None if title.len() > max_columns
-            && let Some((verb @ ("watch" | "lease" | "lock" | "elect"), _)) =
-                title.split_once(' ') =>
-        {
-            verb.to_owned()
-        }
         stem => elide_middle(stem.unwrap_or(title), max_columns),
+    }
+}
+
+/// Shortens a job's name as a crowded tab does, to the key or lease that ends it.
+fn shorten_job_name(name: &str, max_columns: usize) -> String {
+    match (shorten_title(name, max_columns), name.rsplit_once(' ')) {
+        (short, Some((_, last_word))) if short != name => shorten_title(last_word, max_columns),
+        (short, _) => short,
     }
 }
 
@@ -52,9 +54,14 @@ fn boxes_of_member(backdrop: &Backdrop, member: usize, limit: usize) -> Vec<Clie
             Some(shell) => backdrop.strings.shell_tab_title(shell, &client.title),
             None => client.title.clone(),
         };
+        let mut jobs = backdrop.jobs.iter();
+        let label = match jobs.find(|(shell, _)| client.shell.as_ref() == Some(shell)) {
+            Some((_, name)) => shorten_job_name(name, max_columns),
+            None => shorten_title(&title, max_columns),
+        };
         ClientBox {
             member,
-            label: shorten_title(&title, max_columns),
+            label,
             title,
             shell: client.shell.clone(),
             is_busy: client.busy,
@@ -132,7 +139,6 @@ mod tests {
         assert_eq!(brief("discovery.go"), "discov…");
         assert_eq!(brief("lock.go"), "lock");
         assert_eq!(brief("终端 1"), "终端 1");
-        assert_eq!(brief("watch a/b/c"), "watch");
         assert_eq!(brief("watch a"), "watch a");
         assert_eq!(brief("worker one"), "wor…one");
     }

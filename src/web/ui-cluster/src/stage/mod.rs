@@ -139,8 +139,14 @@ pub fn Stage(pane: &PanelProps) -> Html {
     let strings = pane.words;
     let pointer =
         cut_gesture::pointer_handlers(&view, &layout, &drawing, &pointer_state, open, &on_action);
+    let jobs = ui_host::jobs::jobs_shown_by_name(&pane.host, strings)
+        .into_iter()
+        .filter(|(job, _)| !job.is_background && job.shell.starts_with("shell "))
+        .map(|(job, name)| (job.shell, name))
+        .collect();
     let diagram = Scene {
         view: view.clone(),
+        jobs,
         is_fast: fast,
         layout,
         strings,

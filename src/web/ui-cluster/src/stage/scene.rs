@@ -38,6 +38,8 @@ use units::{Index, Term};
 #[derive(Default)]
 pub struct Scene {
     pub view: Rc<Cluster>,
+    /// The shell and the name of each foreground job.
+    pub jobs: Vec<(String, String)>,
     /// Whether the simulation runs too fast for timers to be readable.
     pub is_fast: bool,
     /// The positions of the members and the other parts of the diagram.
@@ -89,6 +91,7 @@ pub struct Backdrop {
     /// The cluster view without its frequently changing fields, so that this layer is rarely
     /// re-rendered.
     pub view: Cluster,
+    pub jobs: Vec<(String, String)>,
     pub layout: Rc<Layout>,
     pub groups: Vec<Vec<usize>>,
     pub strings: &'static Strings,
@@ -115,6 +118,7 @@ impl Backdrop {
         };
         Self {
             view,
+            jobs: scene.jobs.clone(),
             layout: scene.layout.clone(),
             groups: partition_groups_to_draw(scene),
             strings: scene.strings,
