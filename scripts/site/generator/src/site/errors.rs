@@ -57,13 +57,13 @@ fn render_links<'a>(language: Language, errors: impl Iterator<Item = &'a KnownEr
 }
 
 pub(super) fn page(language: Language, error: &KnownError, lesson: &Lesson) -> Page {
-    let cause = language.plain(&error.why);
+    let cause = language.plain(&error.why).replace('\n', " ");
     let mut body = format!(
         "<header>\n<p class=\"label\">{}</p>\n<h1 class=\"message\" lang=\"en\">{}</h1>\n\
          </header>\n<p>{}</p>\n<section>\n<h2>{}</h2>\n",
         language.pick("Cause and fix", "原因与解决方法"),
         escape(error.title()),
-        language.html(&error.why),
+        language.html(&error.why).replace('\n', "</p>\n<p>"),
         language.pick("How to fix it", "解决方法")
     );
     body += &render_fix(language, &error.lines);

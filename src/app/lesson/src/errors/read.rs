@@ -54,6 +54,13 @@ struct EntryBuilder {
     source: Option<Source>,
 }
 
+fn push_paragraph(text: &mut String, paragraph: &str) {
+    if !text.is_empty() {
+        text.push('\n');
+    }
+    text.push_str(paragraph);
+}
+
 impl EntryBuilder {
     fn add_line(&mut self, keyword: &str, rest: &str) -> Result<(), &'static str> {
         if rest.is_empty() {
@@ -64,8 +71,8 @@ impl EntryBuilder {
             "error" => self.name = text,
             "text" => self.texts.push(text),
             "why" => match rest.split_once(' ') {
-                Some(("en", text)) => text.clone_into(&mut self.why.en),
-                Some(("zh", text)) => text.clone_into(&mut self.why.zh),
+                Some(("en", text)) => push_paragraph(&mut self.why.en, text),
+                Some(("zh", text)) => push_paragraph(&mut self.why.zh, text),
                 _ => return Err("missing language: use \"why en\" or \"why zh\""),
             },
             "$" => self.lines.push(Mend::Here(text)),
@@ -131,6 +138,13 @@ impl EntryBuilder {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn repeated_why_lines_are_paragraphs() {
+        let entry = "error a\ntext b\nwhy en c\nwhy en d\nwhy zh e\n$ f\nlesson g\nrecorded h\n";
+        let errors = read(entry).expect("the entry is valid");
+        assert_eq!(errors[0].why.en, "c\nd");
+    }
 
     #[test]
     fn invalid_entry_is_rejected_with_its_line_number() {

@@ -60,7 +60,7 @@ fn render_explanation(context: &Context, error: &KnownError) -> Html {
             <h2 tabindex="-1" lang="en">
                 <code>{ announce::render_text_and_read_aloud(error.title().to_owned()) }</code>
             </h2>
-            <p>{ render_prose((strings.text)(&error.why)) }</p>
+            { for (strings.text)(&error.why).lines().map(|line| html! { <p>{ render_prose(line) }</p> }) }
             <h3>{ strings.how_to_fix }</h3>
             if error.lines.iter().any(|line| matches!(line, Mend::Here(_))) {
                 <p class="aside">{ strings.try_command_hint }</p>
