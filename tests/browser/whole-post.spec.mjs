@@ -83,10 +83,7 @@ for (const name of ["Hugo", "MkDocs", "VitePress"]) {
 }
 
 test("whole post: the checker finds the same sample output", { tag: "@full" }, () => {
-  test.slow();
-  const binary = process.env.ETCDSCOPE;
-  const [program, ...args] = binary ? [binary] : ["cargo", "run", "--quiet", "--locked", "--target-dir", TARGET, "--"];
-  const report = execFileSync(program, [...args, "check", POST], { cwd: ROOT, encoding: "utf8" });
+  const report = execFileSync(join(TARGET, "debug/etcdscope"), ["check", POST], { cwd: ROOT, encoding: "utf8" });
   expect(report).toMatch(/^[^\n]*: 8 match, 0 differ, 0 cannot run, 0 fail, 4 have no output to compare, 0 skipped\n$/);
   // The pages print every line of that sample output.
   const samples = readFileSync(POST, "utf8").match(/^(lease \w+ \w+ .*|OK|PUT \d|DELETE \d)$/gm);
