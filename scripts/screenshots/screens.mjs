@@ -55,6 +55,8 @@ export const SCREENS = {
   "lab-sheet": { url: "?sheet=leader" },
   homework: { url: "?homework=quorum" },
   submissions: { url: "?submissions" },
+  "my-work": { url: "?work" },
+  report: { url: PLAYGROUND, steps: ["click [popovertarget=menu]", "click [popovertarget=report]"] },
   editor: { url: "?editor" },
   error: { url: "?error=no-space" },
   lectures: { url: "?present" },

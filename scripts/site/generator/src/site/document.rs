@@ -115,15 +115,15 @@ impl Page {
         };
         [
             link(Section::Lessons, TOUR, language.pick("Tour", "导览")),
-            link(Section::Lessons, "", language.pick("Lessons", "课程")),
-            link(Section::Errors, "", language.pick("Errors", "报错")),
-            link(Section::Paper, "", language.pick("Raft paper", "Raft 论文")),
-            link(Section::Manual, "", language.pick("Manual", "手册")),
             format!(
                 "<a href=\"{}\">{}</a>\n",
                 app_url("mode=playground", language),
                 language.pick("Playground", "自由练习")
             ),
+            link(Section::Lessons, "", language.pick("Lessons", "课程")),
+            link(Section::Errors, "", language.pick("Errors", "报错")),
+            link(Section::Paper, "", language.pick("Raft paper", "Raft 论文")),
+            link(Section::Manual, "", language.pick("Manual", "手册")),
         ]
         .concat()
     }

@@ -75,7 +75,6 @@ pub(super) fn render_teacher_section(context: &Context) -> Html {
                     { strings.teaching.collect }
                 </Button>
                 <Button size={Size::Small} onclick={context.opens(Screen::Editor { from_session: false })}>{ strings.lecture.own_exercise }</Button>
-                <Button size={Size::Small} onclick={context.opens(Screen::MyWork)}>{ strings.my_work.title }</Button>
                 { ui_base::manual::link("teaching.md", strings.menu.teaching_guide, strings) }
             </p>
             { lecture::render_lecture_list(&context.host.0, context.words) }
