@@ -1,5 +1,6 @@
 // Pasting several lines at the prompt.
 
+import { Learner } from "./learn.mjs";
 import { expect, test } from "./playwright/fixtures.mjs";
 
 test("paste: an Enter that reaches the prompt runs the pasted lines, not the text that they replace", async ({
@@ -33,4 +34,33 @@ test("paste: lines replace the selection, also while the app is loading", async 
     const read = async () => (await window.etcdscope.exec("get '' --prefix", { shell: "reader" })).stdout;
     await expect.poll(() => page.evaluate(read)).toBe(keys);
   }
+});
+
+test("paste: a here-document runs beside a watch, and is one history entry", async ({ browser, appUrl }) => {
+  const user = await Learner.open(browser, appUrl, { query: "&mode=playground" });
+  const { page } = user;
+  const [prompt, terminal] = [page.locator("#command"), page.getByTestId("terminal")];
+  const transaction = `etcdctl txn <<'END'\nmod("a") = "0"\n\nput a green\n\nget a\n\nEND`;
+  await prompt.fill("etcdctl watch a");
+  await prompt.press("Enter");
+  await expect(prompt).toHaveAttribute("placeholder", "Runs in a second shell");
+  await user.paste(transaction);
+  await expect.soft(page.locator(".paste li:visible")).toHaveCount(8);
+  await page.locator("#run-lines").click();
+  await expect(terminal).toContainText("SUCCESS");
+  await expect.soft(terminal.getByRole("tab")).toHaveCount(2);
+  await expect.soft(terminal).toContainText("PUT");
+
+  await prompt.press("ArrowUp");
+  await expect(prompt).toHaveValue(transaction);
+  await page.keyboard.press("Enter");
+  await expect(terminal).toContainText("FAILURE");
+
+  await page.reload();
+  await expect(terminal).toContainText("FAILURE");
+  await prompt.press("ArrowUp");
+  await expect(prompt).toHaveValue(transaction);
+  await page.keyboard.press("ArrowUp");
+  await expect(prompt).toHaveValue("etcdctl watch a");
+  await user.leave();
 });

@@ -531,7 +531,11 @@ impl PromptEvents {
         &self,
         step: fn(&mut PromptMemory, &str) -> Option<String>,
     ) -> bool {
-        if self.field.text().contains('\n') {
+        // In several lines, the arrows move the caret, unless it is still where a recall left it.
+        let is_at_end =
+            || self.field.text_around_selection().1.is_empty() || self.transaction().is_some();
+        let is_browsing = (self.props.memory.borrow()).is_browsing_history(&self.props.shell);
+        if self.field.text().contains('\n') && !(is_browsing && is_at_end()) {
             return false;
         }
         let recalled = step(&mut self.props.memory.borrow_mut(), &self.props.shell);

@@ -9,6 +9,8 @@ use ui_base::platform::storage::Key;
 const MAX_ENTRIES: usize = 500;
 /// The size of the longest command that is saved for later sessions, in bytes.
 const MAX_STORED_ENTRY_BYTES: usize = 1_000;
+/// Stands for a line break inside a stored entry, because a line feed separates the entries.
+const STORED_LINE_BREAK: &str = "\r";
 
 /// The command history. Each entry keeps its number when older entries are dropped.
 #[derive(Debug)]
@@ -36,6 +38,9 @@ impl History {
         append_entries(&mut saved, lines);
         saved.retain(|text| text.len() <= MAX_STORED_ENTRY_BYTES);
         drop_oldest_entries(&mut saved);
+        for entry in &mut saved {
+            *entry = entry.replace('\n', STORED_LINE_BREAK);
+        }
         Key::CommandHistory.set(&saved.join("\n"));
     }
 
@@ -62,7 +67,10 @@ impl History {
 fn load_stored_entries() -> Vec<String> {
     let text = Key::CommandHistory.text();
     let mut lines = Vec::new();
-    append_entries(&mut lines, text.lines());
+    let entries = text
+        .lines()
+        .map(|line| line.replace(STORED_LINE_BREAK, "\n"));
+    append_entries(&mut lines, entries);
     drop_oldest_entries(&mut lines);
     lines
 }

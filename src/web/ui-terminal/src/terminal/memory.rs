@@ -105,6 +105,11 @@ impl PromptMemory {
         std::mem::take(&mut self.shell_mut(shell).can_restore_input)
     }
 
+    /// Whether the prompt shows a history entry that the user has not edited.
+    pub(super) fn is_browsing_history(&self, shell: &str) -> bool {
+        (self.shells.get(shell)).is_some_and(|state| state.recalled.is_some())
+    }
+
     /// Handles ↑ by recalling the previous history entry. Returns `None` if there is no older one.
     pub(super) fn recall_older(&mut self, shell: &str) -> Option<String> {
         let state = self.shells.entry(shell);

@@ -232,7 +232,7 @@ impl PromptEvents {
         self.props
             .memory
             .borrow_mut()
-            .record_submission(shell, &pasted.lines());
+            .record_submission(shell, &pasted.whole_commands());
         self.props.on_enter.emit(());
         if let Some(second_shell) = pasted.run(host, shell)
             && browser::matches_media("(min-width: 40.01em)")

@@ -9,6 +9,7 @@ use super::{
     composer::render_chip,
     events::{PromptEvents, is_for_input_method},
     field::PromptField,
+    memory::PromptMemory,
 };
 use inspect::transaction::{Transaction, clean_section};
 use units::{Arrange as _, golang::quote};
@@ -98,11 +99,17 @@ impl PromptEvents {
 
     fn set_section(&self, section: usize, text: &str, caret: usize) {
         if let Some(mut transaction) = self.transaction() {
+            let is_edit = transaction.sections[section] != clean_section(text);
             transaction.sections[section] = clean_section(text);
             let caret = transaction.text_before(section).len()
                 + transaction.sections[section].floor_char_boundary(caret);
             let command = transaction.text();
-            self.set_text(&command[..caret], &command[caret..]);
+            let (before, after) = command.split_at(caret);
+            // Saving a draft would end the browsing of the history.
+            match is_edit {
+                true => self.set_text(before, after),
+                false => self.field.set_text(before, after),
+            }
         }
     }
 
@@ -128,6 +135,8 @@ impl PromptEvents {
             }
             "Enter" => _ = self.submit(),
             "Escape" => self.clear(),
+            "ArrowUp" if after.is_empty() && self.recall_history(PromptMemory::recall_older) => {}
+            "ArrowDown" if after.is_empty() && self.recall_history(PromptMemory::recall_newer) => {}
             _ => return,
         }
         event.prevent_default();

@@ -72,7 +72,9 @@ impl PendingPaste {
             revision_mismatch: revision.map(|revision| (revision, newest)),
             article,
             preview,
-            is_shell_blocked: state == Some(ShellState::Holding),
+            // The Learn view moves all input from an occupied shell to a free one.
+            is_shell_blocked: state == Some(ShellState::Holding)
+                && !context.host.clock().is_learn_view,
             split_shells: true,
             is_deferred: false,
         }
@@ -159,6 +161,16 @@ impl PendingPaste {
 
     /// Returns all lines to run, in order, with the replacements that are known so far.
     pub(in super::super) fn lines(&self) -> Vec<String> {
+        let commands = self.whole_commands();
+        if self.pieces.is_empty() {
+            return commands;
+        }
+        let lines = commands.iter().flat_map(|command| command.split('\n'));
+        lines.map(str::to_owned).collect()
+    }
+
+    /// Like [`Self::lines`], but keeps the lines of a loop or a here-document together.
+    pub(in super::super) fn whole_commands(&self) -> Vec<String> {
         if self.pieces.is_empty() {
             return split_commands(&self.text)
                 .into_iter()
@@ -167,11 +179,7 @@ impl PendingPaste {
         }
         let mut lines = self.preview.setup.clone();
         for (index, command) in self.commands().enumerate() {
-            lines.extend(
-                self.substituted_command(index, command)
-                    .split('\n')
-                    .map(str::to_owned),
-            );
+            lines.push(self.substituted_command(index, command));
             lines.extend(command.typed.iter().cloned());
         }
         lines
