@@ -239,8 +239,10 @@ async function reach(browser, base) {
     const [at, nth] = await page.evaluate(() => {
       const it = document.activeElement;
       window.seen ??= new Map([[document.body, 0]]);
-      if (!window.seen.has(it)) window.seen.set(it, window.seen.size);
-      return [window.seen.get(it), it.dataset.reach];
+      // A log entry gets a new element each time it scrolls into view.
+      const key = it.matches(".entry") ? it.dataset.testid : it;
+      if (!window.seen.has(key)) window.seen.set(key, window.seen.size);
+      return [window.seen.get(key), it.dataset.reach];
     });
     assert.notEqual(at, 0, "the focus is on nothing");
     if (nth !== undefined) reached.add(nth);
