@@ -70,9 +70,15 @@ test("slow rendering: Enter on a glossary term focuses its lesson link", async (
   const link = user.page.locator("#explanation").getByRole("link");
   await user.page.locator('[data-explains="quorum"]:visible').first().focus();
   await expect(link).toBeVisible();
+  // Enter arrives after the popover is removed, and before the effects of that render run.
+  await user.page.locator("#explanation").evaluate((popover) => {
+    new MutationObserver((_, observer) => {
+      if (popover.isConnected) return;
+      observer.disconnect();
+      document.activeElement.dispatchEvent(new KeyboardEvent("keydown", { key: "Enter", bubbles: true }));
+    }).observe(popover.parentNode, { childList: true });
+  });
   await user.page.keyboard.press("Escape");
-  await expect(link).toHaveCount(0);
-  await user.page.keyboard.press("Enter");
   await expect(link).toBeFocused();
   await user.leave();
 });

@@ -58,6 +58,8 @@ pub struct Props {
 /// Tracks the term that the popover is showing and the term it is about to show.
 struct PopoverController {
     shown: RefCell<Option<Element>>,
+    /// The number of changes of `shown`. A term can close and reopen before Yew runs any effect.
+    change_count: Cell<u32>,
     /// The term that the mouse or the focus reached most recently.
     pending: RefCell<Option<Element>>,
     /// A counter that increases whenever the pending term changes, which cancels earlier timers.
@@ -71,6 +73,7 @@ impl PopoverController {
     fn show(&self, term: Option<Element>) {
         if *self.shown.borrow() != term {
             self.shown.replace(term);
+            self.change_count.update(|count| count.wrapping_add(1));
             self.should_focus_link.set(false);
             self.redraw.force_update();
         }
@@ -269,6 +272,7 @@ pub fn GlossaryPopover(props: &Props) -> Html {
     let controller: Rc<PopoverController> = (*use_memo((), |()| {
         Rc::new(PopoverController {
             shown: RefCell::default(),
+            change_count: Cell::default(),
             pending: RefCell::default(),
             generation: Cell::default(),
             should_focus_link: Cell::default(),
@@ -289,9 +293,10 @@ pub fn GlossaryPopover(props: &Props) -> Html {
     let shown = controller.shown.borrow().clone();
     {
         let (controller, popover) = (controller.clone(), popover.clone());
-        use_effect_with(shown.clone(), move |shown| {
+        let shown = shown.clone();
+        use_effect_with(controller.change_count.get(), move |_| {
             let popover = popover.cast::<HtmlElement>();
-            let both = shown.clone().zip(popover);
+            let both = shown.zip(popover);
             if let Some((term, popover)) = &both {
                 popover::show_in_top_layer(popover);
                 browser::set_attribute_if_changed(term, "aria-describedby", POPOVER_ID);
