@@ -34,7 +34,7 @@ test("workbench: the guide shows the selection, unless the lessons take its plac
   await user.leave();
 });
 
-test("workbench: the diagram tells two keep-alives apart", async ({ browser, appUrl }) => {
+test("workbench: two keep-alives have different labels", async ({ browser, appUrl }) => {
   const user = await Visitor.open(browser, appUrl, LAPTOP);
   const keepAlive = "etcdctl lease keep-alive $(etcdctl lease grant 60 | cut -d' ' -f2)";
   await user.type(keepAlive);
