@@ -86,7 +86,19 @@ const START_MS = 30_000;
 
 export async function startWebKit(program) {
   const screen = await startScreen();
-  return { open: (size) => open(program, screen.name, size), close: async () => screen.close() };
+  // Each page has its own driver process, which keeps Node running until it is stopped.
+  const drivers = [];
+  return {
+    async open(size) {
+      const session = await begin(program, screen.name);
+      drivers.push(session.driver);
+      return open(session, size);
+    },
+    async close() {
+      for (const driver of drivers) driver.close();
+      screen.close();
+    },
+  };
 }
 
 /** A driver of its own with an empty page; a second and third where one doesn't come. */
@@ -103,8 +115,7 @@ async function begin(program, display, tries = 3) {
   }
 }
 
-async function open(program, display, { width, height }) {
-  const { driver, sessionId } = await begin(program, display);
+async function open({ driver, sessionId }, { width, height }) {
   const page = `${driver.url}/session/${sessionId}`;
   const send = (path, body) => ask(`${page}/${path}`, "POST", body);
   const act = (type, id, actions) => send("actions", { actions: [{ type, id, actions }] });
