@@ -6,8 +6,6 @@ import assert from "node:assert/strict";
 import { Visitor } from "../visitor.mjs";
 
 const LINES = 10_000;
-/** What a slow machine needs for as many lines, in ms. */
-const PATIENCE = 400_000;
 
 /** From here on the page counts its frames and remembers the longest time between two. */
 function watchFrames(visitor) {
@@ -44,8 +42,13 @@ async function tenThousandLines(browser, base) {
   assert.equal(await panel.locator("li").count(), 20);
   assert.equal(await visitor.commands(), 0, "a paste ran before anyone said so");
   await visitor.page.keyboard.press("Enter");
-  await visitor.health("revision", new RegExp(`${LINES + 1}$`), PATIENCE);
-  await visitor.until(async () => (await visitor.shellState()) === "idle", "still busy", PATIENCE);
+  // The timeout applies to each hundred lines, so that a stall fails and a slow machine does not.
+  const revision = async () => Number(/\d+$/.exec(await visitor.health("revision")));
+  for (let done = 100; done <= LINES; done += 100) {
+    await visitor.until(async () => (await revision()) > done, `the paste stalled before line ${done}`);
+  }
+  assert.equal(await revision(), LINES + 1);
+  await visitor.until(async () => (await visitor.shellState()) === "idle", "still busy");
   await drew(visitor, 100, `${LINES} lines in ${((Date.now() - start) / 1000).toFixed(1)} s, `);
   const count = await visitor.exec("etcdctl get /pasted/ --prefix --count-only --write-out=fields");
   assert.match(count.stdout, new RegExp(`"Count" : ${LINES}\\n`));
