@@ -138,6 +138,27 @@ async function challenge(browser, base) {
   await student.leave();
 }
 
+/** On a busy machine, the terminal can be resized before it gets the event for the scroll to the highlight. */
+const keepsHighlight =
+  ({ hasScrollEvents }) =>
+  async (browser, base) => {
+    const student = await Student.open(browser, base, { query: "&lesson=quorum&step=4", viewport: PHONE, lang: "zh" });
+    const { page } = student;
+    if (!hasScrollEvents)
+      await page.evaluate(() => addEventListener("scroll", (event) => event.stopPropagation(), true));
+    await page.getByRole("radio").first().check();
+    await student.finishStep();
+    const mark = ".terminal [data-spot] mark";
+    await page.locator(".terminal .below").waitFor();
+    assert.deepEqual(await student.marksInView({ [mark]: 1 }), [mark]);
+    await page.locator(mark).evaluate((element) => {
+      const shell = element.closest(".shell");
+      shell.style.maxHeight = `${element.getBoundingClientRect().top - shell.getBoundingClientRect().top}px`;
+    });
+    assert.deepEqual(await student.marksInView({ [mark]: 1 }), [mark], "the resize hid the highlight");
+    await student.leave();
+  };
+
 const groups = Array.from({ length: Math.ceil(LESSONS.length / GROUP_SIZE) }, (_, index) =>
   LESSONS.slice(index * GROUP_SIZE, (index + 1) * GROUP_SIZE),
 );
@@ -159,6 +180,8 @@ export const visits = [
       ],
     ]),
   ),
+  ["player: highlighted output stays in view when the terminal shrinks", keepsHighlight({ hasScrollEvents: true })],
+  ["player: a resize does not undo the scroll to highlighted output", keepsHighlight({ hasScrollEvents: false })],
   ["player: the quiz says whether the answer was right, and going back rewinds", quiz],
   ["player: a waiting step says why and can be skipped", waits, { full: true }],
   ["player: the Go switch is remembered", goSwitch, { full: true }],

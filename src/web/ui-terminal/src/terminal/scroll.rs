@@ -2,6 +2,7 @@
 //!
 //! The view follows the end until the user scrolls away. When a command finishes with more output
 //! than fits, the view stays at the top of that output instead, until the user scrolls or types.
+//! Output that a lesson highlights stays in view when only the layout changes.
 
 use std::{cell::RefCell, rc::Rc};
 
@@ -38,6 +39,8 @@ struct State {
     last_scroll_top: i32,
     /// The height of the content at that time.
     last_scroll_height: i32,
+    /// The next line ID and the view's height at the last update. `None` if the user has typed since.
+    last_view: Option<(u64, i32)>,
     /// The key of the last command's row.
     command: Option<String>,
     /// Whether the last command's output has yet to be measured.
@@ -115,10 +118,10 @@ pub(super) fn use_scroll(input: &ScrollInput<'_>) -> Scroll {
     );
     let first_key = lines.rows.first().map(|row| row.0.clone());
     let (is_idle, shows_welcome) = (input.is_idle, input.shows_welcome);
-    let effect = scroll.clone();
-    use_effect_with((sizes, lines.next_id, first_key, key, is_idle), move |_| {
+    let (effect, next_id) = (scroll.clone(), lines.next_id);
+    use_effect_with((sizes, next_id, first_key, key, is_idle), move |_| {
         if !shows_welcome {
-            effect.scroll_to_anchor(is_idle);
+            effect.update_position(next_id, is_idle);
         }
     });
     scroll
@@ -130,14 +133,27 @@ impl Scroll {
         self.scroller.cast()
     }
 
-    fn scroll_to_anchor(&self, is_idle: bool) {
+    /// Scrolls to the anchor, but lets only new output or typing push a highlight out of view.
+    fn update_position(&self, next_id: u64, is_idle: bool) {
         let Some(scroller) = self.element() else {
             return;
         };
+        let height = scroller.client_height();
+        let last_view = self.state.borrow_mut().last_view.replace((next_id, height));
+        let highlight = last_view
+            .filter(|(last_id, _)| *last_id == next_id)
+            .and_then(|(_, last_height)| highlight_in_view(&scroller, last_height.max(height)));
+        self.scroll_to_anchor(&scroller, is_idle);
+        if let Some((top, bottom)) = highlight {
+            scroller.set_scroll_top(scroller.scroll_top().max(bottom - height).min(top));
+        }
+    }
+
+    fn scroll_to_anchor(&self, scroller: &Element, is_idle: bool) {
         let mut state = self.state.borrow_mut();
         let top = match state.anchor {
-            Anchor::OutputTop => top_of_long_output(&scroller),
-            Anchor::End if state.awaits_output => top_of_long_output(&scroller),
+            Anchor::OutputTop => top_of_long_output(scroller),
+            Anchor::End if state.awaits_output => top_of_long_output(scroller),
             Anchor::End | Anchor::Free => None,
         };
         // If output overflows while its command is still running, as a watch's does, keep following
@@ -212,8 +228,12 @@ impl Scroll {
         let target = focus::target_element(event.target());
         let is_at_prompt =
             target.is_some_and(|target| focus::closest(&target, ".prompt").is_some());
+        if !is_at_prompt {
+            return;
+        }
+        self.state.borrow_mut().last_view = None;
         let has_more = self.state.borrow().has_more;
-        if is_at_prompt && has_more {
+        if has_more {
             self.scroll_to_end_and_follow();
         }
     }
@@ -241,6 +261,20 @@ impl Scroll {
             </div>
         }
     }
+}
+
+/// Returns the offsets of the top and bottom of the highlighted output, if a view of this height
+/// shows its middle.
+fn highlight_in_view(scroller: &Element, view_height: i32) -> Option<(i32, i32)> {
+    let mark = scroller.query_selector("[data-spot] mark").ok()??;
+    let bounds = mark.get_bounding_client_rect();
+    let view_top = scroller.get_bounding_client_rect().top();
+    let top = (bounds.top() - view_top).round() as i32;
+    let bottom = (bounds.bottom() - view_top).round() as i32;
+    let offset = scroller.scroll_top();
+    (0..view_height)
+        .contains(&top.midpoint(bottom))
+        .then_some((offset + top, offset + bottom))
 }
 
 /// Returns the scroll offset that shows the last command's output from its top. Returns `None` if
