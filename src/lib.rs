@@ -19,7 +19,7 @@
 //!
 //! # Upgrading from commit `474a7b4b`
 //!
-//! A program that compiles against commit `2926b7da` or `206b9e22` keeps compiling. Between
+//! A program that compiles against commit `2926b7da` or a later release keeps compiling. Between
 //! `474a7b4b` and `2926b7da`, the types below gained fields or variants. Add the new fields to your
 //! struct literals, `..` to your struct patterns, and a `_` arm to your matches. The table uses the
 //! old names, which remain as deprecated aliases where a type was renamed.
