@@ -12,15 +12,16 @@ const isSeekTarget = (target) =>
 
 /**
  * @param {Api} api The app's methods. While the app is loading, each of them may return a promise.
+ * @param {Api[string]} fetch The gateway's `fetch`, which `api` gets only when the app has finished loading.
  * @returns {Api}
  */
-export function asyncApi(api) {
+export function asyncApi(api, fetch) {
   /** @type {Api} */
   const methods = {
     ...api,
     exec: (line, options) => api.exec(line, { ...options, strict: true }),
     run: (text, options) => api.run(text, { ...options, strict: true }),
-    fetch: (path, init) => Reflect.get(window, "etcdscope").fetch(path, init),
+    fetch,
     seek: (target) =>
       isSeekTarget(target) ? api.seek(target) : new TypeError('seek needs a time, a position, "back" or "forward"'),
   };

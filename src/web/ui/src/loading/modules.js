@@ -173,7 +173,10 @@ export class ModuleLoader {
     this.#hooks.onComplete();
   }
 
-  /** The last resort, for a synchronous API method that cannot wait. */
+  /**
+   * The last resort, for a synchronous API method that is called before `etcdscope.fetch` exists. It fails in Chrome
+   * if the module is larger than 8 MiB.
+   */
   #resumeBlocking() {
     try {
       while (this.#app?.isPaused) {
