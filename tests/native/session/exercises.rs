@@ -9,11 +9,12 @@ use etcdscope::{
 };
 use lesson::{FILES, extract_task, parse, without_solutions};
 use ui_base::i18n::Language;
+use ui_features::i18n::FeatureStrings as _;
 
 #[test]
 fn renamed_copy_is_flagged_but_identical_attempts_are_not() {
-    let session =
-        puzzle_session(Language::En.strings().editor.examples[1].1, "wait").expect("a short text");
+    let session = puzzle_session(Language::En.strings().editor().examples[1].1, "wait")
+        .expect("a short text");
     let unmarked = |name| Homework::new(&session, name, Vec::new()).expect("a short session");
     let save = |name, id| {
         Homework::parse(&unmarked(name).with_attempt_id(id).to_string()).expect("valid homework")
@@ -42,7 +43,7 @@ fn puzzle_is_graded_by_its_allowed_moves() {
         ("", false),
         ("cut 1 2\tcut 1 3\twait", false),
     ] {
-        let session = puzzle_session(Language::En.strings().editor.examples[1].1, moves)
+        let session = puzzle_session(Language::En.strings().editor().examples[1].1, moves)
             .expect("a short text");
         let homework = Homework::new(&session, "Ada", Vec::new())
             .expect("a short session")
@@ -104,9 +105,9 @@ fn checks_that_echo_or_waiting_pass_are_weak() {
 fn editor_examples_are_valid_and_have_no_weak_check() {
     for strings in [Language::En, Language::Zh].map(Language::strings) {
         for text in [
-            strings.lesson.template,
-            strings.editor.examples[0].1,
-            strings.editor.examples[1].1,
+            strings.lesson().template,
+            strings.editor().examples[0].1,
+            strings.editor().examples[1].1,
         ] {
             let lesson = parse("lesson", text).expect(text);
             assert_eq!(
@@ -153,7 +154,7 @@ fn corrected_exercise_keeps_its_column_in_the_grade_book() {
         let homework = Homework::new(&session, "Ada", Vec::new()).expect("a short session");
         gradebook::Entry::of_homework(&homework, &lesson, &[false], &[false]).assignment
     };
-    let text = Language::En.strings().editor.examples[0].1;
+    let text = Language::En.strings().editor().examples[0].1;
     assert_eq!(
         column(text),
         column(&text.replace("are down", "have crashed"))

@@ -6,6 +6,7 @@ use etcdscope::session::{
     task::Task,
     view::{ElectionOutlook, Health, MemberCondition},
 };
+use ui::i18n::LayoutStrings as _;
 use ui_base::i18n::Language;
 
 use super::*;
@@ -14,7 +15,8 @@ use super::*;
 fn status_in_both_languages(session: &Session) -> [String; 2] {
     let (cluster, health) = (session.cluster(), session.health());
     let name = |index: usize| cluster.members[index].name.clone();
-    [Language::En, Language::Zh].map(|language| (language.strings().status.cluster)(&health, &name))
+    [Language::En, Language::Zh]
+        .map(|language| (language.strings().status().cluster)(&health, &name))
 }
 
 /// Submits `lines` to a cluster led by infra1, advances time by `span`, and returns the session.

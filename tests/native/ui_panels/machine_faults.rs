@@ -15,13 +15,16 @@ use ui_base::{
     },
     i18n::Strings,
 };
-use ui_cluster::diagram::{
-    machine_faults::summarize_machine_faults,
-    machine_menu::machine_menu,
-    node_menu::render_member_menu,
-    overlay::{MenuContext, Overlay},
+use ui_cluster::{
+    diagram::{
+        machine_faults::summarize_machine_faults,
+        machine_menu::machine_menu,
+        node_menu::render_member_menu,
+        overlay::{MenuContext, Overlay},
+    },
+    i18n::ClusterStrings as _,
+    stage::scene::{self, Scene},
 };
-use ui_cluster::stage::scene::{self, Scene};
 use yew::{Callback, Html, NodeRef};
 
 use super::{
@@ -138,7 +141,7 @@ fn down_member_shows_its_exit_reason() {
             let mut view = sample_cluster();
             view.members[2].power = Power::Down;
             view.members[2].exit = Some(exit);
-            let reason = (strings.machine.exit)(exit);
+            let reason = (strings.machine().exit)(exit);
             assert!(
                 render_cluster_diagram(&view, strings).contains(reason),
                 "{reason}"

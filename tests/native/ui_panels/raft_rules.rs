@@ -2,8 +2,10 @@
 //! cluster settings.
 
 use etcdscope::{proof::checkers::Invariant, raft::Rules, session::script};
-use ui_base::i18n::{invariants::invariant_statement, rules::rule_source};
-use ui_cluster::checks::SETTINGS;
+use ui_cluster::{
+    checks::SETTINGS,
+    i18n::{ClusterStrings as _, invariants::invariant_statement, rules::rule_source},
+};
 
 use super::{chinese_strings, english_strings};
 
@@ -11,11 +13,11 @@ use super::{chinese_strings, english_strings};
 fn every_raft_rule_has_translations_and_an_etcd_source_file() {
     for (name, _) in Rules::ALL {
         let [en, zh] = [english_strings(), chinese_strings()]
-            .map(|strings| (strings.rules.rule_description)(name));
+            .map(|strings| (strings.rules().rule_description)(name));
         assert!(en.len() > 40 && zh.len() > 40 && en != zh, "{name}");
         assert!(rule_source(name).contains(".go"), "{name}");
     }
-    assert_eq!((english_strings().rules.rule_description)("gravity"), "");
+    assert_eq!((english_strings().rules().rule_description)("gravity"), "");
 }
 
 #[test]
@@ -25,7 +27,7 @@ fn every_invariant_is_described_in_both_languages() {
             invariant_statement(invariant.name()).expect("the invariant has a description");
         assert!(!en.is_empty() && !zh.is_empty(), "{invariant}");
         assert_eq!(
-            (chinese_strings().rules.invariant_statement)(invariant.name()),
+            (chinese_strings().rules().invariant_statement)(invariant.name()),
             zh
         );
         assert!(!zh.is_ascii(), "{invariant} is said in Chinese");
@@ -37,7 +39,7 @@ fn every_invariant_is_described_in_both_languages() {
 fn every_setting_has_a_label_and_its_values_round_trip() {
     for (name, values, _) in SETTINGS {
         for strings in [english_strings(), chinese_strings()] {
-            assert!(!(strings.rules.setting_label)(name).is_empty(), "{name}");
+            assert!(!(strings.rules().setting_label)(name).is_empty(), "{name}");
         }
         for (index, value) in values.iter().enumerate() {
             let setting = format!("{name}={value}");

@@ -10,10 +10,13 @@ use etcdscope::{
 };
 use inspect::Subject;
 use ui_base::{drawing::geometry::Size, i18n::Strings};
-use ui_store::store::{
-    StoreDiagram,
-    layout::{LayoutOptions, StoreLayout},
-    state::DiagramState,
+use ui_store::{
+    i18n::StoreStrings as _,
+    store::{
+        StoreDiagram,
+        layout::{LayoutOptions, StoreLayout},
+        state::DiagramState,
+    },
 };
 
 use super::{chinese_strings, count_matches, english_strings, render_html};
@@ -82,11 +85,11 @@ pub(crate) fn render_store_diagram(
         is_past: false,
         layout: &StoreLayout::new(
             view,
-            &strings.store,
+            strings.store(),
             Size::new(860.0, 300.0),
             LayoutOptions::default(),
         ),
-        strings: &strings.store,
+        strings: strings.store(),
         read: state.read,
         can_look_ahead: false,
         future: None,

@@ -4,6 +4,7 @@ pub mod checks;
 pub mod cluster;
 pub mod decisions;
 pub mod diagram;
+pub mod i18n;
 pub mod log;
 pub mod redis;
 pub mod stage;

@@ -14,6 +14,7 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, HtmlElement, Node};
 use yew::prelude::*;
 
+use crate::i18n::FeatureStrings as _;
 use lesson::LessonSummary;
 use ui_base::{
     drawing::{
@@ -332,7 +333,7 @@ pub fn GlossaryPopover(props: &Props) -> Html {
         <div id={POPOVER_ID} class="menu beside explanation" popover="manual" role="note" ref={popover}
             {onmousedown}>
             <span class="hairline" aria-hidden="true" />
-            <p>{ (props.words.terms.definition)(term) }</p>
+            <p>{ (props.words.terms().definition)(term) }</p>
             { lesson_link(props, term, &controller) }
         </div>
     }
@@ -342,7 +343,7 @@ pub fn GlossaryPopover(props: &Props) -> Html {
 fn lesson_link(props: &Props, term: FieldTerm, controller: &Rc<PopoverController>) -> Option<Html> {
     let name = term.lesson_name()?;
     let head = props.heads.iter().find(|head| head.name == name)?;
-    let title = (props.words.lesson.text)(&head.title);
+    let title = (props.words.labels.text)(&head.title);
     let (controller, AlwaysEqual(learn)) = (controller.clone(), props.learn.clone());
     let onclick = move |event: MouseEvent| {
         // With a modifier key, let the browser open the link in a new tab or window.
@@ -354,7 +355,7 @@ fn lesson_link(props: &Props, term: FieldTerm, controller: &Rc<PopoverController
     };
     Some(html! {
         <a id={LESSON_LINK_ID} href={format!("?lesson={name}")} {onclick}>
-            { (props.words.terms.lesson)(title) }
+            { (props.words.terms().lesson)(title) }
         </a>
     })
 }

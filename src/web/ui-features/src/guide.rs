@@ -3,6 +3,7 @@
 
 use yew::prelude::*;
 
+use crate::i18n::FeatureStrings as _;
 use ui_base::{
     components::{Button, GoalState, Notice, Tone, Variant, goal_mark},
     drawing::{
@@ -128,7 +129,7 @@ pub(crate) fn render_goal(text: &str, is_met: bool, strings: &Strings) -> Html {
     html! {
         <li class="goal" data-met={is_met.to_string()}>
             { goal_mark(if is_met { GoalState::Met } else { GoalState::Open }) }
-            if is_met { <span class="unseen" role="img" aria-label={strings.lesson.done} /> }
+            if is_met { <span class="unseen" role="img" aria-label={strings.lesson().done} /> }
             <span>{ render_prose(text) }</span>
         </li>
     }

@@ -6,6 +6,7 @@ pub mod class;
 pub mod glossary_popover;
 pub mod guide;
 pub mod homework;
+pub mod i18n;
 pub mod link_notice;
 pub mod narration;
 pub mod outside;

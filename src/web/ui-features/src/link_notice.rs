@@ -6,13 +6,14 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use crate::persistence::database_copy;
+use crate::{i18n::FeatureStrings as _, persistence::database_copy};
 use session::{link::LinkError, script::ScriptError};
 use ui_base::{
     components::Button,
     i18n::Strings,
     platform::{announce::Announcement, browser, route::Route},
 };
+use ui_cluster::i18n::ClusterStrings as _;
 use ui_host::host::{
     Host, OpenStatus, ReplayOutcome, RestoreStatus, SessionOrigin,
     links::{link_question, open_link_up_to_first_error},
@@ -23,19 +24,19 @@ use ui_host::host::{
 /// show.
 fn notice_text(host: &Host, strings: &'static Strings) -> Option<(String, bool)> {
     let opened = match host.origin() {
-        SessionOrigin::Link => strings.share.opened,
-        SessionOrigin::CustomSettings => strings.rules.custom_cluster_opened,
-        SessionOrigin::Counterexample => strings.rules.counterexample_opened,
-        SessionOrigin::DatabaseCopy => strings.database_copy.copied,
-        SessionOrigin::Earlier => strings.saved_session.restored,
-        SessionOrigin::Own | SessionOrigin::Tour => strings.share.own_shown,
+        SessionOrigin::Link => strings.share().opened,
+        SessionOrigin::CustomSettings => strings.rules().custom_cluster_opened,
+        SessionOrigin::Counterexample => strings.rules().counterexample_opened,
+        SessionOrigin::DatabaseCopy => strings.database_copy().copied,
+        SessionOrigin::Earlier => strings.saved_session().restored,
+        SessionOrigin::Own | SessionOrigin::Tour => strings.share().own_shown,
     };
     let (missing, unread, no_dialog) = (
-        strings.rules.load_failed,
-        strings.database_copy.viewer_load_failed,
+        strings.rules().load_failed,
+        strings.database_copy().viewer_load_failed,
         strings.menu.save_picture_failed,
     );
-    let (language, strings) = (strings.language, &strings.share);
+    let (language, strings) = (strings.language, strings.share());
     let text = match host.open_status() {
         OpenStatus::Idle | OpenStatus::Opened(ReplayOutcome::Identical)
             if browser::is_in_iframe() =>
@@ -75,7 +76,7 @@ fn notice_text(host: &Host, strings: &'static Strings) -> Option<(String, bool)>
     Some((text, false))
 }
 
-fn link_error_message(strings: &ui_base::i18n::share::Share, error: &LinkError) -> String {
+fn link_error_message(strings: &crate::i18n::share::Share, error: &LinkError) -> String {
     match error {
         LinkError::Version(version) => (strings.version)(version),
         LinkError::Letters | LinkError::Packing => strings.damaged.to_owned(),
@@ -88,12 +89,12 @@ fn link_error_message(strings: &ui_base::i18n::share::Share, error: &LinkError) 
 /// no such session.
 pub fn switch_session_label(host: &Host, strings: &'static Strings) -> Option<&'static str> {
     Some(match host.set_aside_origin()? {
-        SessionOrigin::Own | SessionOrigin::Tour => strings.share.back_to_own,
-        SessionOrigin::Link => strings.share.back_to_shared,
+        SessionOrigin::Own | SessionOrigin::Tour => strings.share().back_to_own,
+        SessionOrigin::Link => strings.share().back_to_shared,
         SessionOrigin::CustomSettings
         | SessionOrigin::Counterexample
         | SessionOrigin::DatabaseCopy
-        | SessionOrigin::Earlier => strings.rules.back_to_other,
+        | SessionOrigin::Earlier => strings.rules().back_to_other,
     })
 }
 
@@ -150,7 +151,7 @@ pub fn render_link_notice(host: &Host, strings: &'static Strings) -> Html {
     // Presentation mode hides a purely informational notice, except for its question.
     let is_informational = !is_error && !is_loading && file_picker.is_none();
     let switch_label = switch_session_label(host, strings);
-    let strings = &strings.share;
+    let strings = strings.share();
     // Announce only that the session is loading, not every percentage.
     let announcement = if is_loading {
         strings.opening_announcement.to_owned()

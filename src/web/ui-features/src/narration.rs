@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::i18n::FeatureStrings as _;
 use session::play::narration::{Event, narrate};
 use ui_base::{
     components::IconButton,
@@ -26,7 +27,7 @@ pub fn render_recent_events(
 ) -> Html {
     let (events, title) = (
         pane.host.read(|session| narrate(session, Micros::ZERO)),
-        pane.words.learn.narration,
+        pane.words.learn().narration,
     );
     let mut faults = faults
         .iter()
@@ -43,7 +44,7 @@ pub fn render_recent_events(
     let recent = lines.split_off(lines.len().saturating_sub(MAX_EVENTS_SHOWN));
     html! {
         <div class="narration" data-testid="narration">
-            <h2>{ title }<IconButton icon={Glyph::Cross} label={pane.words.puzzle.close} onclick={on_close} /></h2>
+            <h2>{ title }<IconButton icon={Glyph::Cross} label={pane.words.puzzle().close} onclick={on_close} /></h2>
             <div role="group" aria-label={title} tabindex="0"><div>{ for recent }</div></div>
         </div>
     }

@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::i18n::FeatureStrings as _;
 use session::{Action, Session, view::Power};
 use ui_base::{
     components::{Button, Size},
@@ -44,6 +45,6 @@ pub fn render_reconnect_button(host: &Host, words: &Strings) -> Option<(String, 
     };
     Some((
         down.name.clone(),
-        html! { <Button size={Size::Small} {onclick}>{ (words.learn.use_member)(&leader.name) }</Button> },
+        html! { <Button size={Size::Small} {onclick}>{ (words.learn().use_member)(&leader.name) }</Button> },
     ))
 }

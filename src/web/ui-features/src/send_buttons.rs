@@ -4,7 +4,7 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-use crate::{share, share_url};
+use crate::{i18n::FeatureStrings as _, share, share_url};
 use ui_base::{
     components::{Button, Field, Target, Variant},
     i18n::Strings,
@@ -61,9 +61,10 @@ pub(crate) fn SendButtons(props: &Props) -> Html {
             spawn_local(async move {
                 let link = if wants_link { link(&props).await } else { None };
                 // An old browser cannot compress a link, but the text does as well.
-                let (text, done) = link.map_or((props.text, words.teaching.text_copied), |link| {
-                    (link, words.sheet.copied)
-                });
+                let (text, done) = link
+                    .map_or((props.text, words.teaching().text_copied), |link| {
+                        (link, words.sheet().copied)
+                    });
                 result.set(Some(match clipboard::copy_to_clipboard(&text).await {
                     true => Copy::Done(done),
                     false => Copy::Denied(text),
@@ -82,27 +83,27 @@ pub(crate) fn SendButtons(props: &Props) -> Html {
     let save = html! {
         <Button variant={variant(!prefers_link)} target={Target::generated_file(&props.file_name)}
             onclick={move |event| browser::download_text_on_click(&event, &text)}>
-            { if props.file_name.ends_with(".sheet") { words.sheet.save } else { words.teaching.save_file } }
+            { if props.file_name.ends_with(".sheet") { words.sheet().save } else { words.teaching().save_file } }
         </Button>
     };
     let status = match &*result {
         Some(Copy::Done(text)) => text,
-        Some(Copy::Denied(_)) => words.teaching.select_and_copy,
+        Some(Copy::Denied(_)) => words.teaching().select_and_copy,
         None => "",
     };
     html! {
         <div class="stack">
-            if prefers_link { <p>{ words.teaching.downloads_may_fail }</p> }
+            if prefers_link { <p>{ words.teaching().downloads_may_fail }</p> }
             <div class="inline inline--wrap">
                 if !prefers_link { { save.clone() } }
-                <Button variant={variant(prefers_link)} onclick={copy(true)}>{ words.sheet.copy }</Button>
-                <Button onclick={copy(false)}>{ words.teaching.copy_text }</Button>
+                <Button variant={variant(prefers_link)} onclick={copy(true)}>{ words.sheet().copy }</Button>
+                <Button onclick={copy(false)}>{ words.teaching().copy_text }</Button>
                 if prefers_link { { save } }
             </div>
             <p role="status" aria-live="off">{ announce::render_text_and_read_aloud(status) }</p>
             if let Some(Copy::Denied(text)) = &*result {
                 <Field>
-                    <textarea rows="4" readonly=true aria-label={words.teaching.select_and_copy} value={text.clone()}
+                    <textarea rows="4" readonly=true aria-label={words.teaching().select_and_copy} value={text.clone()}
                         onfocus={|event: FocusEvent| event.target_unchecked_into::<HtmlTextAreaElement>().select()} />
                 </Field>
             }

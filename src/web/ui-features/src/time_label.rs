@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::i18n::FeatureStrings as _;
 use ui_base::{
     drawing::formatting::{format_minutes_seconds, format_seconds},
     i18n::Strings,
@@ -38,7 +39,7 @@ pub fn TimeLabel(props: &Props) -> Html {
 }
 
 fn describe_time(props: &Props) -> String {
-    let (host, strings) = (&props.host, &props.words.player);
+    let (host, strings) = (&props.host, props.words.player());
     let (state, elapsed) = (host.time_state(), host.now().since(props.start));
     let is_slow = || {
         let clock = host.clock();

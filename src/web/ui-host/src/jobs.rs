@@ -13,14 +13,14 @@ const KEY_COLUMNS_MAX: usize = 16;
 
 fn describe(kind: &JobKind, words: &Strings) -> String {
     match kind {
-        JobKind::Renewing { letter } => (words.store.renewing)(letter),
-        JobKind::Watching { key } if key[..] == [0] => (words.inspector.watching)("…"),
+        JobKind::Renewing { letter } => (words.labels.renewing)(letter),
+        JobKind::Watching { key } if key[..] == [0] => (words.labels.watching)("…"),
         JobKind::Watching { key } => {
-            (words.inspector.watching)(&elide_middle(&escape_key(key), KEY_COLUMNS_MAX))
+            (words.labels.watching)(&elide_middle(&escape_key(key), KEY_COLUMNS_MAX))
         }
-        JobKind::Lock { letter, is_waiting } => (words.inspector.lock_job)(letter, *is_waiting),
+        JobKind::Lock { letter, is_waiting } => (words.labels.lock_job)(letter, *is_waiting),
         JobKind::Election { letter, is_waiting } => {
-            (words.inspector.election_job)(letter, *is_waiting)
+            (words.labels.election_job)(letter, *is_waiting)
         }
         JobKind::Program(title) => title.clone(),
         _ => String::new(),

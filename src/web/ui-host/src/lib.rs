@@ -31,6 +31,7 @@ pub mod changes_since;
 pub mod errors;
 pub mod follow;
 pub mod host;
+pub mod i18n;
 pub mod jobs;
 pub mod snapshot_viewer;
 pub mod trace_bar;

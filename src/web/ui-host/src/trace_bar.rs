@@ -7,6 +7,7 @@ use yew::prelude::*;
 use crate::{
     PanelProps,
     follow::{RequestTrace, SelectionAction, TraceTarget},
+    i18n::HostStrings as _,
 };
 use session::view::RecordKind;
 use ui_base::{
@@ -32,7 +33,7 @@ fn selected_item_label(target: &TraceTarget, trace: &RequestTrace, strings: &Str
         TraceTarget::Entry(index, _) => index.to_string(),
         TraceTarget::Revision(_, revision) => revision.to_string(),
         TraceTarget::Lease(lease) => {
-            (strings.follow.lease)(&lookup::abbreviate_lease_id(*lease, 8))
+            (strings.follow().lease)(&lookup::abbreviate_lease_id(*lease, 8))
         }
     }
 }
@@ -53,7 +54,7 @@ pub fn breadcrumbs(
             Some(TraceTarget::Line { shell, line }),
         ));
     } else if revoked {
-        links.push((strings.follow.lease_expired.to_owned(), None));
+        links.push((strings.follow().lease_expired.to_owned(), None));
     }
     if let Some((index, term)) = trace.entry {
         links.push((index.to_string(), Some(TraceTarget::Entry(index, term))));
@@ -75,13 +76,13 @@ pub fn breadcrumbs(
     if let Some(lease) = trace.lease
         && (granted || revoked || matches!(target, TraceTarget::Lease(_)))
     {
-        let name = (strings.follow.lease)(&lookup::abbreviate_lease_id(lease, 8));
+        let name = (strings.follow().lease)(&lookup::abbreviate_lease_id(lease, 8));
         links.push((name, Some(TraceTarget::Lease(lease))));
     }
     let sent = trace.events.len().max(trace.sent as usize);
     if sent > 0 {
         links.push((
-            (strings.follow.events)(sent),
+            (strings.follow().events)(sent),
             next_watch_event(target, trace),
         ));
     }
@@ -168,14 +169,14 @@ pub(crate) fn trace_status(trace: &RequestTrace, strings: &Strings) -> String {
     }
     let applied = trace
         .applied
-        .map(|at| (strings.decisions.applied)(&format_seconds(at)));
+        .map(|at| (strings.follow().applied)(&format_seconds(at)));
     applied.unwrap_or_default()
 }
 
 /// Renders the breadcrumb bar and its screen reader announcement. The bar appears below the
 /// terminal when the inspector is hidden.
 pub fn trace_bar(pane: &PanelProps) -> Html {
-    let strings = &pane.words.follow;
+    let strings = pane.words.follow();
     let (target, trace) = (&pane.follow.selected, &*pane.follow.trace);
     let is_following = *target != TraceTarget::Nothing;
     let links = breadcrumbs(target, trace, pane.words);

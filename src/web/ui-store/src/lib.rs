@@ -1,5 +1,6 @@
 //! The web app's panels for keys, revisions, leases, watchers and storage.
 
+pub mod i18n;
 pub mod leases;
 pub mod revisions;
 pub mod storage;

@@ -11,6 +11,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{EventTarget, HtmlElement, js_sys::Reflect};
 use yew::prelude::*;
 
+use crate::i18n::TerminalStrings as _;
 use ui_base::{i18n::Strings, platform::browser};
 
 /// A viewport that has shrunk to this fraction of its height has a keyboard below it.
@@ -99,5 +100,5 @@ pub(crate) fn close() {
 
 /// Renders the button that closes the keyboard. It is visible only while the keyboard is open.
 pub(crate) fn render_done_button(strings: &Strings) -> Html {
-    html! { <button class="button typing-done" type="button" onclick={|_| close()}>{ strings.terminal.done_typing }</button> }
+    html! { <button class="button typing-done" type="button" onclick={|_| close()}>{ strings.terminal().done_typing }</button> }
 }

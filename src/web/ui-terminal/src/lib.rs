@@ -1,5 +1,6 @@
 //! The web app's terminal, Go editor and list of requests.
 
+pub mod i18n;
 mod keyboard;
 pub mod program;
 pub mod requests;

@@ -8,6 +8,7 @@
 //! This crate arranges the panels of the `ui-*` crates. [`ui_host`] states the rules for a panel.
 
 mod bridge;
+pub mod i18n;
 pub mod views;
 
 use ui_base::{platform, prefs};

@@ -165,14 +165,14 @@ pub fn compile_errors(release: Release, name: &str, text: &str) -> String {
 /// Returns the source with a `main` function added, or `None` if it already has one or none can be
 /// generated.
 pub fn add_main_if_missing(text: &str) -> Option<String> {
-    let note = ui_language().strings().program.added_main_comment;
+    let note = ui_language().strings().go_comments.added_main_comment;
     send_editor_query(What::WithMain, &[note, text]).texts.pop()
 }
 
 /// Returns a zip file for running the program against a real etcd. `members` are the endpoints of
 /// the simulated cluster. The result is empty if the Go runner isn't loaded.
 pub fn export_zip(release: Release, text: &str, members: &[String]) -> Vec<u8> {
-    let note = ui_language().strings().program.endpoint_comment;
+    let note = ui_language().strings().go_comments.endpoint_comment;
     let members = members.iter().map(String::as_str);
     let texts: Vec<&str> = [note].into_iter().chain(members).chain([text]).collect();
     let response = call_runner_if_loaded(GoRequest {

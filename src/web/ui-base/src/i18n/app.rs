@@ -85,4 +85,12 @@ texts! {
     footer: &'static str =
         "A reimplementation, tested against real etcd. Not affiliated with etcd or the CNCF.",
         "独立实现，已对照真实 etcd 测试。与 etcd、CNCF 无隶属关系。";
+
+    /// Reports a command that was skipped because of a placeholder. Takes the command.
+    unfilled: fn(&str) -> String =
+        |line| format!("Not run, because a placeholder needs a value: {line}"),
+        |line| format!("占位符尚未填写，因此未运行：{line}");
+
+    /// The link from the Workbench's terminal to the lessons on operating a cluster.
+    broken_cluster: &'static str = "My cluster is broken", "我的集群出故障了";
 }

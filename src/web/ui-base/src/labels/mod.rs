@@ -11,7 +11,7 @@ use crate::{
         formatting,
         geometry::text::{elide_middle, mono_width},
     },
-    i18n::{Strings, store::Store as Words},
+    i18n::{Strings, labels::Labels as Words},
 };
 use session::{
     model::{Job, JobKind, Row},
@@ -191,7 +191,7 @@ pub fn job_label(job: &Job, name: &str, words: &Strings) -> String {
         JobKind::Watching { .. } | JobKind::Renewing { .. }
     );
     match name.split_once(' ') {
-        Some((_, subject)) if has_verb && job.is_stalled => (words.inspector.stalled_job)(subject),
+        Some((_, subject)) if has_verb && job.is_stalled => (words.labels.stalled_job)(subject),
         _ => name.to_owned(),
     }
 }

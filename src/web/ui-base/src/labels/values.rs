@@ -3,7 +3,7 @@
 use super::{MIN_CHARS, columns_in_width, common_prefix_len, truncate_to_fit, word_start};
 use crate::{
     drawing::{formatting::truncate_and_escape_bytes, geometry::text::mono_width},
-    i18n::store::Store as Words,
+    i18n::labels::Labels as Words,
 };
 
 /// The maximum number of bytes of a value to format. No row is wide enough for more.
@@ -215,7 +215,7 @@ mod tests {
         let values: Vec<(u64, &[u8])> = (2..)
             .zip(values.iter().map(|value| value.as_bytes()))
             .collect();
-        let labels = ValueLabel::for_values(&values, &crate::i18n::store::EN);
+        let labels = ValueLabel::for_values(&values, &crate::i18n::labels::EN);
         let room = vec![(mono_width("0", 10.0) * columns as f64 + 0.1, 10.0); labels.len()];
         fit_value_labels(&labels, &room)
             .into_iter()

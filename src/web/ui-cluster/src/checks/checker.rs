@@ -7,6 +7,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::result::{CheckResult, render_check_result};
+use crate::i18n::ClusterStrings as _;
 use ui_base::{
     components::{Button, Size},
     platform::{
@@ -122,7 +123,7 @@ pub fn InvariantCheck(pane: &PanelProps) -> Html {
     html! {
         <div class="judge">
             { render_check_result(&result, host, strings) }
-            <Button size={Size::Small} act="judge" title={strings.rules.check_intro} {onclick}>{ strings.rules.check_session }</Button>
+            <Button size={Size::Small} act="judge" title={strings.rules().check_intro} {onclick}>{ strings.rules().check_session }</Button>
         </div>
     }
 }

@@ -3,6 +3,7 @@
 
 use yew::prelude::*;
 
+use crate::i18n::ClusterStrings as _;
 use proof::{
     clients::{ClientLinearizability, check_linearizability},
     linearizability::Op,
@@ -23,7 +24,7 @@ const MAX_SHOWN_OPERATIONS: usize = 20;
 
 #[component]
 pub(super) fn ClientOperations(pane: &PanelProps) -> Html {
-    let strings = &pane.words.checks;
+    let strings = pane.words.checks();
     let operations = pane.host.read(Session::operations);
     let analysis = use_memo(operations, |operations| {
         (operations.clone(), check_linearizability(operations))
@@ -112,7 +113,7 @@ fn render_operation_row(
     index: usize,
     axis: &EventAxis,
 ) -> Html {
-    let strings = &pane.words.checks;
+    let strings = pane.words.checks();
     let operation = &operations.all[index];
     let order = match explained {
         ClientLinearizability::By(order) => order.iter().position(|nth| *nth == index),

@@ -15,6 +15,7 @@ mod switches;
 
 use yew::prelude::*;
 
+use crate::i18n::ClusterStrings as _;
 use checker::use_checker;
 pub use panel::render_checks_panel;
 use result::{CheckResult, render_check_result};
@@ -49,7 +50,7 @@ fn render_disabled_rules_banner(
 ) -> Html {
     let message = match disabled_rules {
         [] => String::new(),
-        rules => (strings.rules.not_etcd)(&rules.join(", ")),
+        rules => (strings.rules().not_etcd)(&rules.join(", ")),
     };
     html! {
         <div class="notice-bar not-etcd" data-shown={(!disabled_rules.is_empty()).to_string()}>
@@ -58,7 +59,7 @@ fn render_disabled_rules_banner(
                 <p role="status" aria-live="off">{ &message }</p>
                 { render_check_result(result, host, strings) }
                 <Button size={Size::Small} onclick={|_: MouseEvent| scroll_to_raft_rule_switches()}>
-                    { strings.rules.title[0] }
+                    { strings.rules().title[0] }
                 </Button>
             }
         </div>
@@ -77,7 +78,7 @@ pub fn Rules(pane: &PanelProps) -> Html {
     html! {
         <>
             { render_disabled_rules_banner(host, strings, &disabled_rules, &result) }
-            <Dialog id={SETTINGS_DIALOG_ID} title={strings.rules.settings} words={strings}>
+            <Dialog id={SETTINGS_DIALOG_ID} title={strings.rules().settings} words={strings}>
                 { render_settings_form(host, strings, &chosen) }
             </Dialog>
         </>

@@ -6,6 +6,7 @@ use super::{
     checker::InvariantCheck, clients::ClientOperations, search::Search,
     switches::render_rule_switches,
 };
+use crate::i18n::ClusterStrings as _;
 use proof::checkers::Invariant;
 use ui_base::{
     components::{Button, Size, Target},
@@ -25,24 +26,24 @@ pub fn render_checks_panel(pane: &PanelProps, search: &Search) -> Html {
             // displace the rule switches while the user is looking at them.
             <IncrementalChildren>
                 <section key="hold">
-                    <h3>{ (strings.checks.invariants_heading)(Invariant::ALL.len()) }</h3>
+                    <h3>{ (strings.checks().invariants_heading)(Invariant::ALL.len()) }</h3>
                     // While a rule is off, the banner above the app shows the result instead.
                     if disabled_rules.is_empty() { <InvariantCheck ..pane.clone() /> }
                     { render_invariant_list(strings) }
                 </section>
                 <section key="told">
-                    <h3>{ strings.checks.client_history }</h3>
+                    <h3>{ strings.checks().client_history }</h3>
                     <ClientOperations ..pane.clone() />
                 </section>
                 <section key="rules" id="checks-rules">
-                    <h3>{ strings.rules.title[1] }</h3>
+                    <h3>{ strings.rules().title[1] }</h3>
                     <Button size={Size::Small} target={Target::Dialog(super::SETTINGS_DIALOG_ID)}>
-                        { strings.checks.settings }
+                        { strings.checks().settings }
                     </Button>
                     { render_rule_switches(host, strings, &disabled_rules) }
                 </section>
                 <section key="find">
-                    <h3>{ strings.rules.find }</h3>
+                    <h3>{ strings.rules().find }</h3>
                     { search.render(host, strings) }
                 </section>
             </IncrementalChildren>
@@ -56,14 +57,14 @@ fn render_invariant_list(strings: &'static Strings) -> Html {
         let name = invariant.name();
         html! {
             <li key={name}>
-                <b title={invariant.source()}>{ (strings.rules.invariant_statement)(name) }</b>
-                <span>{ (strings.checks.symptom)(name) }</span>
+                <b title={invariant.source()}>{ (strings.rules().invariant_statement)(name) }</b>
+                <span>{ (strings.checks().symptom)(name) }</span>
             </li>
         }
     };
     html! {
         <details>
-            <summary>{ strings.checks.all }</summary>
+            <summary>{ strings.checks().all }</summary>
             <ul class="property-list">{ for Invariant::ALL.iter().map(row) }</ul>
         </details>
     }

@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::i18n::ClusterStrings as _;
 use session::Seek;
 use ui_base::{
     components::{Button, Size},
@@ -58,7 +59,7 @@ impl CheckResult {
 
     /// Returns the result as a localized sentence.
     pub(super) fn message(&self, strings: &'static Strings) -> String {
-        let (symptom, strings) = (strings.checks.symptom, &strings.rules);
+        let (symptom, strings) = (strings.checks().symptom, strings.rules());
         match self {
             Self::NotChecked => String::new(),
             Self::Checking => strings.checking.to_owned(),
@@ -87,7 +88,7 @@ pub(super) fn render_check_result(
             let onclick = Callback::from(move |_: MouseEvent| host.seek(Seek::To(to)));
             html! {
                 <Button size={Size::Small} {onclick}>
-                    { strings.rules.go_to_violation }
+                    { strings.rules().go_to_violation }
                 </Button>
             }
         }

@@ -1,5 +1,6 @@
 //! The counterexample search's form, progress and result. The search itself runs in a web worker.
 
+use crate::i18n::{ClusterStrings as _, rules::Rules};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -7,7 +8,7 @@ use yew::prelude::*;
 use raft::Rules as Known;
 use ui_base::{
     components::{Button, Variant},
-    i18n::{Strings, rules::Rules},
+    i18n::Strings,
     platform::{
         announce::Announcement,
         browser,
@@ -218,7 +219,7 @@ pub(super) fn render_search_panel(
     on_start: Callback<MouseEvent>,
     strings: &'static Strings,
 ) -> Html {
-    let strings = &strings.rules;
+    let strings = strings.rules();
     let is_running = state.started_at_ms.is_some();
     html! {
         <>

@@ -3,6 +3,7 @@
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
+use crate::i18n::ClusterStrings as _;
 use session::{Session, script};
 use ui_base::{
     components::{Button, Field, Target, Variant},
@@ -80,7 +81,7 @@ fn render_setting(
     }
     let option = |value: &str| {
         let label = if value == "0" {
-            strings.rules.version_default
+            strings.rules().version_default
         } else {
             value
         };
@@ -88,9 +89,9 @@ fn render_setting(
     };
     html! {
         <li key={name}>
-            <label for={format!("setting-{name}")}>{ (strings.rules.setting_label)(name) }</label>
+            <label for={format!("setting-{name}")}>{ (strings.rules().setting_label)(name) }</label>
             if !can_be_set {
-                <small>{ (strings.rules.library_only_note)(name) }</small>
+                <small>{ (strings.rules().library_only_note)(name) }</small>
             }
             <Field>
                 <select id={format!("setting-{name}")} {onchange}>
@@ -134,13 +135,13 @@ pub(super) fn render_settings_form(
     });
     html! {
         <>
-            <p>{ strings.rules.settings_intro }</p>
+            <p>{ strings.rules().settings_intro }</p>
             <ul class="setting-list">
                 { for SETTINGS.iter().map(|known| render_setting(*known, chosen, &current, strings)) }
             </ul>
             <Button variant={Variant::Primary} act="open-new"
                 target={Target::Close(super::SETTINGS_DIALOG_ID)} {onclick}>
-                { strings.rules.open_new }
+                { strings.rules().open_new }
             </Button>
         </>
     }

@@ -1,6 +1,7 @@
 //! Chooses the clients that the Learn view draws, and their labels.
 
 use super::LessonOptions;
+use crate::i18n::ClusterStrings as _;
 use session::{FIRST_SHELL, view::ClientActor};
 use ui_base::{drawing::geometry::text::elide_middle, labels};
 use ui_host::{
@@ -55,14 +56,14 @@ pub(super) fn choose_clients(
         (_, Some((job, name))) if actor.shell.starts_with("shell ") => {
             wrap(&labels::job_label(job, name, pane.words))
         }
-        (Some(_), _) if actor.shell == FIRST_SHELL => pane.words.learn.you.to_owned(),
+        (Some(_), _) if actor.shell == FIRST_SHELL => pane.words.picture().you.to_owned(),
         (Some(staging), _) if !actor.shell.starts_with("shell ") => {
             staging.client_name(&actor.shell)
         }
         (None, _)
             if actor.shell == active && (free_shells == 1 || actor.shell.starts_with("shell ")) =>
         {
-            pane.words.learn.you.to_owned()
+            pane.words.picture().you.to_owned()
         }
         _ => elide_middle(&pane.words.shell_name(&actor.shell), 12),
     };

@@ -234,12 +234,12 @@ impl ClusterRenderer<'_> {
         let is_isolated = others.peek().is_some()
             && others.all(|other| is_cut_between(self.cluster, index, other));
         let (class, role) = match (member.power, member.role) {
-            (Power::Down, _) => ("down", strings.down),
-            (Power::Frozen, _) => ("down", strings.frozen),
-            (_, Role::Leader) => ("leader", strings.leader),
-            (_, Role::Candidate) => ("candidate", strings.candidate),
-            _ if member.learner => ("follower", strings.learner),
-            _ => ("follower", strings.follower),
+            (Power::Down, _) => ("down", strings.labels.down),
+            (Power::Frozen, _) => ("down", strings.labels.frozen),
+            (_, Role::Leader) => ("leader", strings.labels.leader),
+            (_, Role::Candidate) => ("candidate", strings.labels.candidate),
+            _ if member.learner => ("follower", strings.labels.learner),
+            _ => ("follower", strings.labels.follower),
         };
         // A puzzle's timers fire only during a wait.
         let is_puzzle = self.moves().is_some();

@@ -104,7 +104,7 @@ impl ClusterRenderer<'_> {
                 labels::tint_class(key),
             )
         } else {
-            let (verb, object) = labels::describe_entry(&entry.action, &self.pane.words.store);
+            let (verb, object) = labels::describe_entry(&entry.action, &self.pane.words.labels);
             (
                 text::elide_middle(format!("{verb} {object}").trim_end(), 16),
                 "tint-none",

@@ -19,6 +19,7 @@ use crate::{
         overlay::{MenuContext, Overlay, StageAction},
         short_menu::render_move_menu,
     },
+    i18n::{ClusterStrings as _, picture::Picture as Words},
 };
 use lesson::{Text, puzzle::Move};
 use messages::AnimatedMessage;
@@ -26,17 +27,14 @@ use session::{
     FIRST_SHELL, PaneData,
     view::{ClientActor, Cluster, LogTail},
 };
-use ui_base::{
-    drawing::{
-        geometry::{
-            Size,
-            members::{Detail, Layout},
-            svg_number,
-        },
-        measure::use_picture_size,
-        spotlight::{Spotlight, use_spotlight},
+use ui_base::drawing::{
+    geometry::{
+        Size,
+        members::{Detail, Layout},
+        svg_number,
     },
-    i18n::learn::Learn as Words,
+    measure::use_picture_size,
+    spotlight::{Spotlight, use_spotlight},
 };
 use ui_host::{
     PanelProps, host::motion::use_animation, use_panel_updates, visible_shells::TerminalLabels,
@@ -67,8 +65,8 @@ impl LessonOptions {
     /// Creates settings for an interactive diagram, with the lesson's client names translated into
     /// the user's language.
     pub fn with_clients(clients: &[Text], strings: &ui_base::i18n::Strings) -> Self {
-        let name = |text: &Text| (text.en.clone(), (strings.lesson.text)(text).to_owned());
-        let own = (FIRST_SHELL.to_owned(), strings.learn.you.to_owned());
+        let name = |text: &Text| (text.en.clone(), (strings.labels.text)(text).to_owned());
+        let own = (FIRST_SHELL.to_owned(), strings.picture().you.to_owned());
         Self {
             is_interactive: true,
             leader_continues: false,
@@ -82,7 +80,7 @@ impl LessonOptions {
         strings: &ui_base::i18n::Strings,
     ) -> TerminalLabels {
         TerminalLabels {
-            placeholder: strings.learn.placeholder,
+            placeholder: strings.picture().placeholder,
             has_composer: false,
             shells: staging
                 .map(|staging| staging.client_names.clone())
@@ -170,7 +168,7 @@ pub fn ClusterPicture(props: &Props) -> Html {
         .unzip();
     let picture = ClusterRenderer {
         pane,
-        words: &pane.words.learn,
+        words: pane.words.picture(),
         staging: props.staging.as_ref(),
         cluster: &cluster,
         actors,

@@ -3,6 +3,7 @@
 use raft::Role;
 
 use super::messages::is_write;
+use crate::i18n::ClusterStrings as _;
 use session::{
     Session,
     view::{Cluster, EntryAction, LogEntry, LogTail, Power, RequestOutcome},
@@ -18,14 +19,14 @@ pub fn status_line(
     words: &Strings,
     is_lesson: bool,
 ) -> (&'static str, usize, String) {
-    let (strings, health) = (&words.learn, session.health());
+    let (strings, health) = (words.picture(), session.health());
     let (voters, reachable) = (health.voters.len(), health.reachable_voter_count());
     if let Some(read) = session.stale_read() {
         let value = elide_value(&read.value, 12);
         return (
             "warning",
             0,
-            (words.store.stale_read)(cluster.member_name(read.member), &value),
+            (words.picture().stale_read)(cluster.member_name(read.member), &value),
         );
     }
     let running = cluster
@@ -70,7 +71,7 @@ pub fn status_line(
             .or_else(|| session.entry_outcome(write?));
         if let Some((kind, text)) = outcome
             .as_ref()
-            .and_then(|outcome| labels::describe_outcome(outcome, &words.store))
+            .and_then(|outcome| labels::describe_outcome(outcome, &words.labels))
         {
             return (kind, 0, text.to_owned());
         }

@@ -3,6 +3,7 @@
 
 use yew::prelude::*;
 
+use crate::i18n::ClusterStrings as _;
 use session::{Seek, view::Cluster};
 use sim::DecisionRecord;
 use ui_base::{drawing::formatting::format_seconds, i18n::Strings, platform::browser};
@@ -76,7 +77,7 @@ pub fn render_decision_row(
         <li key={record.number} data-routine={record.decision.is_frequent_in_healthy_cluster().to_string()}
             onclick={seek_to_decision_click_handler(record, host)}>
             <button type="button" class="why-at"
-                aria-label={(strings.decisions.jump_to)(&at)} title={(strings.decisions.jump_to)(&at)}
+                aria-label={(strings.decisions().jump_to)(&at)} title={(strings.decisions().jump_to)(&at)}
                 aria-description="">
                 <span aria-hidden="true">{ at.clone() }</span>
             </button>

@@ -5,6 +5,7 @@
 use yew::prelude::*;
 
 use super::entry::{render_decision_with_etcd_source, seek_to_decision_click_handler};
+use crate::i18n::ClusterStrings as _;
 use session::view::Cluster;
 use sim::DecisionRecord;
 use ui_base::drawing::formatting::format_seconds;
@@ -21,7 +22,7 @@ fn render_decision_list(
     decisions: &[DecisionRecord],
     show_times: bool,
 ) -> Html {
-    let strings = &pane.words.decisions;
+    let strings = pane.words.decisions();
     let row = |record: &DecisionRecord| {
         let has_happened = record.at <= view.now;
         html! {
@@ -56,7 +57,7 @@ pub fn render_sender_and_receiver_decisions(
     view: &Cluster,
     message: u64,
 ) -> Html {
-    let strings = &pane.words.decisions;
+    let strings = pane.words.decisions();
     let Some(found) = view
         .messages
         .iter()

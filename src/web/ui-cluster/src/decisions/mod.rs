@@ -14,6 +14,7 @@ pub use menu::{render_recent_member_decisions, render_sender_and_receiver_decisi
 
 use yew::prelude::*;
 
+use crate::i18n::ClusterStrings as _;
 use ui_base::{
     command::{Layout, LayoutCommand},
     drawing::pieces::IncrementalChildren,
@@ -48,14 +49,14 @@ pub fn Decisions(pane: &PanelProps) -> Html {
     let members = view.members.iter().enumerate();
     html! {
         <div class="why">
-            <div class="why-whose" role="group" aria-label={strings.decisions.member_filter}>
-                { filter_button(None, strings.decisions.all_members) }
+            <div class="why-whose" role="group" aria-label={strings.decisions().member_filter}>
+                { filter_button(None, strings.decisions().all_members) }
                 { for members.map(|(index, member)| filter_button(Some(index), &member.name)) }
             </div>
             if decisions.is_empty() {
-                <p class="text-caption">{ strings.decisions.none }</p>
+                <p class="text-caption">{ strings.decisions().none }</p>
             }
-            <ol class="why-list" aria-label={strings.decisions.decisions}>
+            <ol class="why-list" aria-label={strings.decisions().decisions}>
                 <IncrementalChildren key={member_filter.map_or(0, |member_filter| member_filter + 1)} each={ROWS_PER_CHUNK}>
                     { for decisions.iter().map(|record| render_decision_row(record, &view, &pane.host, strings)) }
                 </IncrementalChildren>

@@ -1,6 +1,7 @@
 //! Pure queries about the network faults in the cluster view: cuts, delays, message loss, and which
 //! groups keep a quorum.
 
+use crate::i18n::ClusterStrings as _;
 use session::{
     commands::{format_delay, format_percent},
     view::{Cluster, Link, Power},
@@ -87,7 +88,7 @@ pub fn describe_quorums(
     groups: &[Vec<usize>],
     strings: &'static Strings,
 ) -> Vec<String> {
-    let strings = &strings.stage;
+    let strings = strings.stage();
     let describe = |group: &Vec<usize>| {
         let quorum = if has_quorum(view, group) {
             strings.keeps_quorum
@@ -107,13 +108,17 @@ pub fn describe_degradation(link: &Link, strings: &'static Strings) -> String {
         parts.push(format!("+{}", format_delay(link.delay)));
     }
     if link.loss_ppm > 0 {
-        parts.push((strings.stage.loses)(&format_percent(link.loss_ppm)));
+        parts.push((strings.stage().loses)(&format_percent(link.loss_ppm)));
     }
     if link.duplicate_ppm > 0 {
-        parts.push((strings.stage.repeats)(&format_percent(link.duplicate_ppm)));
+        parts.push((strings.stage().repeats)(&format_percent(
+            link.duplicate_ppm,
+        )));
     }
     if link.reorder_ppm > 0 {
-        parts.push((strings.stage.reorders)(&format_percent(link.reorder_ppm)));
+        parts.push((strings.stage().reorders)(&format_percent(
+            link.reorder_ppm,
+        )));
     }
-    parts.join(strings.stage.comma)
+    parts.join(strings.stage().comma)
 }

@@ -8,6 +8,7 @@ use super::{
     menu::{MenuItem, render_menu, render_menu_item, render_menu_row},
     overlay::{MenuContext, Overlay, StageAction},
 };
+use crate::i18n::ClusterStrings as _;
 use session::{
     commands::{format_delay, format_percent},
     view::Cluster,
@@ -24,7 +25,7 @@ const PERCENT_OPTIONS: [u32; 4] = [0, 5, 20, 50];
 /// Renders the two menu items that cut or heal the link: one for this direction, and one for both
 /// directions.
 fn render_cut_items(menu: &MenuContext<'_>, view: &Cluster, (from, to): (usize, usize)) -> Html {
-    let strings = &menu.strings.stage;
+    let strings = menu.strings.stage();
     let name = |index| view.member_name(index);
     let (is_forward_cut, is_backward_cut) = (is_cut(view, from, to), is_cut(view, to, from));
     let menu_item = |action_id: &'static str, label: String, ends: String| {
@@ -60,7 +61,7 @@ pub fn render_link_menu(
     view: &Cluster,
     (from, to): (usize, usize),
 ) -> Html {
-    let strings = &context.strings.stage;
+    let strings = context.strings.stage();
     let name = |index| view.member_name(index);
     let state = find_link(view, from, to).unwrap_or_default();
     let radio_item = |action_id, label: String, checked, command: String| {

@@ -3,6 +3,7 @@
 
 use yew::prelude::*;
 
+use crate::i18n::ClusterStrings as _;
 use session::{
     commands::{format_clock_offset, format_drift},
     view::{DiskState, Member},
@@ -19,7 +20,7 @@ pub fn has_healable_fault(member: &Member) -> bool {
 
 /// Returns a short description of each clock or disk fault, such as `clock +2s` or `disk full`.
 pub fn describe_machine_faults(member: &Member, strings: &'static Strings) -> Vec<String> {
-    let strings = &strings.machine;
+    let strings = strings.machine();
     // Truncate to milliseconds, because the offset of a drifting clock changes continuously.
     let offset_micros = member.clock_offset / 1_000 * 1_000;
     let mut faults = Vec::new();
@@ -42,7 +43,7 @@ pub fn summarize_machine_faults(member: &Member, strings: &'static Strings) -> O
     let faults = describe_machine_faults(member, strings);
     let mut summary = faults.first()?.clone();
     for (index, fault) in faults.iter().enumerate().skip(1) {
-        let longer = format!("{summary}{}{fault}", strings.stage.comma);
+        let longer = format!("{summary}{}{fault}", strings.stage().comma);
         let is_last = index + 1 == faults.len();
         if longer.chars().count() + if is_last { 0 } else { 2 } > MAX_SUMMARY_CHARS {
             return Some(summary + " …");
@@ -102,15 +103,15 @@ pub fn render_machine_badges(member: &Member, distance: f64, strings: &'static S
             if member.syncing || state != "sound" {
                 <g class="badge-sync" data-disk={state} data-syncing={member.syncing.to_string()}
                     transform={format!("translate(-{distance} {distance})")}>
-                    <title>{ if state == "sound" { strings.stage.syncing.to_owned() } else {
-                        strings.machine.describe_disk_faults(member.disk).join(strings.stage.comma)
+                    <title>{ if state == "sound" { strings.stage().syncing.to_owned() } else {
+                        strings.machine().describe_disk_faults(member.disk).join(strings.stage().comma)
                     } }</title>
                     { render_disk_icon(state) }
                 </g>
             }
             if has_clock_fault {
                 <g class="badge-clock" transform={format!("translate({distance} -{distance})")}>
-                    <title>{ describe_machine_faults(member, strings).join(strings.stage.comma) }</title>
+                    <title>{ describe_machine_faults(member, strings).join(strings.stage().comma) }</title>
                     { render_clock_icon() }
                 </g>
             }

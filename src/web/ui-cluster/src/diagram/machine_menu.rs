@@ -7,6 +7,7 @@ use super::{
     menu::{MenuItem, render_menu, render_menu_item, render_menu_row},
     overlay::{MenuContext, Overlay, StageAction},
 };
+use crate::i18n::ClusterStrings as _;
 use session::{
     commands::{format_clock_offset, format_delay, format_drift},
     view::{Member, Power},
@@ -40,7 +41,7 @@ fn render_radio_item(
 
 /// Renders the menu rows for clock skew and clock drift.
 fn render_clock_rows(menu: &MenuContext<'_>, member: &Member) -> Html {
-    let (strings, name) = (&menu.strings.machine, &member.name);
+    let (strings, name) = (menu.strings.machine(), &member.name);
     let skews = SKEW_OPTIONS_SECS.map(|seconds| {
         let offset_micros = seconds * 1_000_000;
         let label = match offset_micros {
@@ -79,14 +80,14 @@ fn render_clock_rows(menu: &MenuContext<'_>, member: &Member) -> Html {
 /// Renders the menu rows for disk latency and free space, and the items that tear, damage or wipe
 /// the disk of a member that is down.
 fn render_disk_rows(menu: &MenuContext<'_>, member: &Member) -> Html {
-    let (strings, name) = (&menu.strings.machine, &member.name);
+    let (strings, name) = (menu.strings.machine(), &member.name);
     let slow = DISK_DELAY_OPTIONS_MS.map(|ms| {
         let delay = Delay {
             base: Micros::from_ms(ms),
             spread: Micros::ZERO,
         };
         let label = if ms == 0 {
-            menu.strings.stage.none.to_owned()
+            menu.strings.stage().none.to_owned()
         } else {
             format_delay(delay)
         };
@@ -107,7 +108,7 @@ fn render_disk_rows(menu: &MenuContext<'_>, member: &Member) -> Html {
             command,
         )
     });
-    let running = (member.power != Power::Down).then_some(menu.strings.stage.is_running);
+    let running = (member.power != Power::Down).then_some(menu.strings.stage().is_running);
     let wiped = member.disk.wiped.then_some(strings.is_wiped);
     let torn = member.disk.torn.then_some(strings.is_torn);
     let damaged = member.disk.damaged.then_some(strings.is_damaged);
@@ -138,13 +139,13 @@ fn render_disk_rows(menu: &MenuContext<'_>, member: &Member) -> Html {
 
 /// Renders the menu of clock and disk faults for one member.
 pub fn machine_menu(context: &MenuContext<'_>, (member_index, member): (usize, &Member)) -> Html {
-    let strings = &context.strings.machine;
+    let strings = context.strings.machine();
     let name = &member.name;
     let faults = describe_machine_faults(member, context.strings);
     let heal = MenuItem {
         action_id: "heal",
         label: strings.heal.to_owned(),
-        disabled_reason: (!has_healable_fault(member)).then_some(context.strings.stage.not_cut),
+        disabled_reason: (!has_healable_fault(member)).then_some(context.strings.stage().not_cut),
         ..MenuItem::default()
     };
     let back = MenuItem {
@@ -157,7 +158,7 @@ pub fn machine_menu(context: &MenuContext<'_>, (member_index, member): (usize, &
             <p class="menu-title"><strong>{ (strings.title)(name) }</strong></p>
             <p class="menu-note">
                 if faults.is_empty() { { strings.healthy } } else {
-                    { faults.join(context.strings.stage.comma) }
+                    { faults.join(context.strings.stage().comma) }
                 }
             </p>
             <hr />

@@ -9,6 +9,7 @@ use super::{
     message_glyph::render_message_glyph,
     overlay::{MenuContext, StageAction},
 };
+use crate::i18n::ClusterStrings as _;
 use session::{
     commands::format_duration,
     view::{Cluster, Message, MessagePart},
@@ -22,7 +23,7 @@ const DELAY_OPTIONS_MS: [u64; 3] = [5, 100, 2_000];
 /// Returns a sentence that says when the message was lost, when the user put it on hold, or when it
 /// will arrive.
 fn delivery_status(menu: &MenuContext<'_>, message: &Message, now: Micros) -> String {
-    let strings = &menu.strings.stage;
+    let strings = menu.strings.stage();
     if let Some(lost) = message.lost {
         return (strings.lost_at)(&format_seconds(lost));
     }
@@ -43,7 +44,7 @@ fn format_bundled_message(part: &MessagePart) -> (&'static str, String) {
 
 /// Renders the menu items that hold or release, delay, duplicate, deliver and drop a message.
 fn render_message_actions(menu: &MenuContext<'_>, message: &Message, cut: bool) -> Html {
-    let strings = &menu.strings.stage;
+    let strings = menu.strings.stage();
     let id = message.id;
     let (is_lost, is_held) = (message.lost.is_some(), message.held.is_some());
     let disabled_reason =
@@ -98,7 +99,7 @@ pub fn render_message_menu(
     message: &Message,
     decisions: Html,
 ) -> Html {
-    let strings = &context.strings.stage;
+    let strings = context.strings.stage();
     let name = |index: usize| view.member_name(index);
     let ends = format!("{} → {}", name(message.from), name(message.to));
     let mut fields = message

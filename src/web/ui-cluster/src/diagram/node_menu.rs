@@ -8,6 +8,7 @@ use super::{
     menu::{MenuItem, render_menu, render_menu_fields, render_menu_item, render_menu_row},
     overlay::{MenuContext, Overlay, StageAction},
 };
+use crate::i18n::ClusterStrings as _;
 use raft::Role;
 use session::view::{Cluster, Member, Power};
 use ui_base::{command::LayoutCommand, i18n::Strings};
@@ -89,16 +90,16 @@ impl MemberAction {
 
     fn label(self, strings: &'static Strings) -> &'static str {
         match self {
-            Self::Stop => strings.stage.stop,
-            Self::Kill => strings.stage.kill,
-            Self::PowerFailure => strings.machine.power,
-            Self::TimeOut => strings.machine.time_out,
-            Self::Restart => strings.stage.restart,
-            Self::Freeze => strings.stage.freeze,
-            Self::Thaw => strings.stage.thaw,
-            Self::Isolate => strings.stage.isolate,
-            Self::Heal => strings.stage.heal,
-            Self::OpenShell => strings.stage.connect_here,
+            Self::Stop => strings.stage().stop,
+            Self::Kill => strings.stage().kill,
+            Self::PowerFailure => strings.machine().power,
+            Self::TimeOut => strings.machine().time_out,
+            Self::Restart => strings.stage().restart,
+            Self::Freeze => strings.stage().freeze,
+            Self::Thaw => strings.stage().thaw,
+            Self::Isolate => strings.stage().isolate,
+            Self::Heal => strings.stage().heal,
+            Self::OpenShell => strings.stage().connect_here,
         }
     }
 
@@ -146,7 +147,7 @@ impl MemberAction {
         state: MemberState,
         strings: &'static Strings,
     ) -> Option<&'static str> {
-        let (strings, machine) = (&strings.stage, &strings.machine);
+        let (strings, machine) = (strings.stage(), strings.machine());
         let disable_if = |is_disabled: bool, reason: &'static str| is_disabled.then_some(reason);
         match self {
             Self::Stop | Self::Kill | Self::PowerFailure => {
@@ -218,7 +219,7 @@ fn render_link_row(
     member_index: usize,
     other: usize,
 ) -> Html {
-    let strings = &menu.strings.stage;
+    let strings = menu.strings.stage();
     let name = |index: usize| view.member_name(index);
     let label = (strings.link_to)(name(other));
     let cut = is_cut(view, member_index, other) && is_cut(view, other, member_index);
@@ -255,7 +256,7 @@ pub fn render_member_menu(
     (member_index, member): (usize, &Member),
     decisions: Html,
 ) -> Html {
-    let strings = &context.strings.stage;
+    let strings = context.strings.stage();
     let state = MemberState::from_view(view, member_index);
     let action = |action: MemberAction| {
         let menu_item = MenuItem {
@@ -279,18 +280,18 @@ pub fn render_member_menu(
         (strings.fact_revision, format!("r{}", member.revision)),
     ];
     if let Some(queues) = member.queues {
-        let [append, apply] = context.strings.machine.queues;
+        let [append, apply] = context.strings.machine().queues;
         fields.push((append, queues.append.to_string()));
         fields.push((apply, queues.apply.to_string()));
     }
     let all_decisions = MenuItem {
         action_id: "why",
-        label: context.strings.decisions.all.to_owned(),
+        label: context.strings.decisions().all.to_owned(),
         ..MenuItem::default()
     };
     let machine = MenuItem {
         action_id: "machine",
-        label: context.strings.machine.open.to_owned(),
+        label: context.strings.machine().open.to_owned(),
         ..MenuItem::default()
     };
     let children = html! {
@@ -302,7 +303,7 @@ pub fn render_member_menu(
             if let Some(exit) = member.exit.filter(|exit| exit.is_self_initiated()) {
                 <p class="menu-note menu-exit">
                     <code>{ exit.to_string() }</code>
-                    if !context.in_challenge { { (context.strings.machine.remedy)(exit) } }
+                    if !context.in_challenge { { (context.strings.machine().remedy)(exit) } }
                 </p>
             }
             { decisions }

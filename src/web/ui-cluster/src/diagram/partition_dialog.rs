@@ -9,6 +9,7 @@ use super::{
     menu::render_menu_popover,
     overlay::{MenuContext, Overlay, StageAction},
 };
+use crate::i18n::ClusterStrings as _;
 use session::view::Cluster;
 use ui_base::{
     components::{Button, Variant},
@@ -55,7 +56,7 @@ fn render_member_checkbox(
 
 /// Renders the partition dialog, with a preview of which side would keep a quorum.
 pub fn render_partition_dialog(menu: &MenuContext<'_>, view: &Cluster, selected: u32) -> Html {
-    let strings = &menu.strings.stage;
+    let strings = menu.strings.stage();
     let sides = split_members_by_selection(view, selected);
     let is_valid = sides.len() > 1;
     let command = format!("sim partition {}", format_groups(view, &sides));

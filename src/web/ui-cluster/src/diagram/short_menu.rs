@@ -9,6 +9,7 @@ use super::{
     node_menu::{MemberAction, MemberState},
     overlay::{MenuContext, Overlay, StageAction},
 };
+use crate::i18n::ClusterStrings as _;
 use lesson::puzzle::Move;
 use session::view::Cluster;
 
@@ -21,7 +22,7 @@ pub fn render_move_menu(
 ) -> Html {
     let item = |offered: &Move| {
         let item = MenuItem {
-            label: context.strings.puzzle.describe_move(offered),
+            label: context.strings.moves().describe_move(offered),
             ..MenuItem::default()
         };
         let action = StageAction::RunCommands(vec![offered.to_string()]);
@@ -33,13 +34,13 @@ pub fn render_move_menu(
         .map(item);
     render_menu(
         context,
-        (context.strings.stage.actions)(cluster.member_name(member)),
+        (context.strings.stage().actions)(cluster.member_name(member)),
         items.collect(),
     )
 }
 
 pub fn render_fault_menu(context: &MenuContext<'_>, cluster: &Cluster) -> Html {
-    let strings = &context.strings.learn;
+    let strings = context.strings.picture();
     let entry = |deed: &'static str, label: &str, act| {
         render_menu_item(
             context,
@@ -70,7 +71,7 @@ pub fn render_fault_menu(context: &MenuContext<'_>, cluster: &Cluster) -> Html {
             });
             render_menu(
                 context,
-                (context.strings.stage.actions)(cluster.member_name(index)),
+                (context.strings.stage().actions)(cluster.member_name(index)),
                 items.collect(),
             )
         }

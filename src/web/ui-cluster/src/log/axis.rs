@@ -3,6 +3,7 @@
 
 use yew::prelude::*;
 
+use crate::i18n::ClusterStrings as _;
 use session::view::{Log, TermBand};
 use ui_base::{
     drawing::{
@@ -46,10 +47,10 @@ fn render_index_labels(
     };
     html! {
         <>
-            <text class="axis-name" x={svg_number(NAME_X)} y={y.clone()}>{ strings.log.index }</text>
+            <text class="axis-name" x={svg_number(NAME_X)} y={y.clone()}>{ strings.log().index }</text>
             if columns.collapsed_width > 0.0 && columns.first == view.start.0 + 1 {
                 <text class="axis-name" x={svg_number(columns.left - 6.0)} y={y.clone()}
-                    text-anchor="end">{ strings.log.start_up }</text>
+                    text-anchor="end">{ strings.log().start_up }</text>
             }
             { for (columns.first..=columns.last).map(index) }
         </>
@@ -121,7 +122,7 @@ pub fn render_axis(
             { render_index_labels(view, columns, rows, strings) }
             <text class="axis-name" x={svg_number(NAME_X)} y={y.clone()}
                 data-explains={FieldTerm::Revision.name()}>
-                { strings.log.revision }
+                { strings.log().revision }
             </text>
             { for revisions }
         </g>

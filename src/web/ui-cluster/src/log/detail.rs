@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use super::{dropped, grid::RowHeader, labels::entry_kind_label};
+use crate::i18n::ClusterStrings as _;
 use session::view::{DroppedEntry, Entry, EntryState, Log, RecordKind};
 use ui_base::{
     drawing::glossary::{FieldTerm, render_glossary_term},
@@ -43,13 +44,13 @@ pub fn describe_entry(
     let mut facts = vec![
         current.index.to_string(),
         current.term.to_string(),
-        entry_kind_label(current.kind, &strings.log).to_owned(),
+        entry_kind_label(current.kind, strings.log()).to_owned(),
     ];
     facts.extend(current.revision.map(|revision| format!("r{revision}")));
     match current.state {
         EntryState::Committed | EntryState::Appended => {}
-        EntryState::Missing => facts.push((strings.log.missing)(member)),
-        EntryState::Conflict => facts.push((strings.log.conflict)(member)),
+        EntryState::Missing => facts.push((strings.log().missing)(member)),
+        EntryState::Conflict => facts.push((strings.log().conflict)(member)),
     }
     let replaced = row
         .dropped
@@ -74,9 +75,9 @@ pub fn describe_entry(
         .filter(|row| committed(&row.entries) && row.applied >= current.index)
         .count();
     facts.push(match current.state {
-        EntryState::Appended if count == 0 => strings.log.appended.to_owned(),
-        EntryState::Conflict if count == 0 => strings.log.uncommitted.to_owned(),
-        _ => (strings.log.replication_status)(count, applied, rows.len()),
+        EntryState::Appended if count == 0 => strings.log().appended.to_owned(),
+        EntryState::Conflict if count == 0 => strings.log().uncommitted.to_owned(),
+        _ => (strings.log().replication_status)(count, applied, rows.len()),
     });
     Some(facts)
 }
@@ -110,7 +111,7 @@ fn describe_dropped_entries(view: &Log, strings: &Strings) -> String {
     let names = newest
         .iter()
         .map(|entry| dropped::describe_dropped_entry(entry, strings));
-    names.collect::<Vec<_>>().join(strings.log.separator)
+    names.collect::<Vec<_>>().join(strings.log().separator)
 }
 
 /// Renders the detail line for the inspected entry. Without one, the line lists recently dropped
@@ -133,8 +134,8 @@ pub fn render_entry_detail(
             return html! { <p class="log-detail">{ dropped_text }</p> };
         }
         let hint = match view.last <= view.start {
-            true => strings.log.empty_state,
-            false => strings.log.hint,
+            true => strings.log().empty_state,
+            false => strings.log().hint,
         };
         return html! { <p class="log-detail muted">{ hint }</p> };
     };

@@ -4,6 +4,7 @@
 use yew::prelude::*;
 
 use super::grid::GridRow;
+use crate::i18n::ClusterStrings as _;
 use session::view::DroppedEntry;
 use ui_base::{
     drawing::{formatting::format_seconds, geometry::svg_number},
@@ -14,12 +15,12 @@ use ui_base::{
 pub fn describe_dropped_entry(entry: &DroppedEntry, strings: &Strings) -> String {
     let name = (strings.write_outcome.dropped)(&entry.asked, entry.index.0, entry.term.0);
     let by = entry.by.as_ref();
-    let by = by.map(|(leader, term)| (strings.log.overwritten_by)(leader, term.0));
+    let by = by.map(|(leader, term)| (strings.log().overwritten_by)(leader, term.0));
     let at = format_seconds(entry.at);
     format!(
         "{name}{}{}{at} s",
         by.unwrap_or_default(),
-        strings.stage.comma
+        strings.stage().comma
     )
 }
 

@@ -8,7 +8,7 @@ use yew::prelude::*;
 use super::{
     axis::render_axis, dropped::render_dropped_markers, labels::entry_aria_label, progress,
 };
-use crate::diagram::member::render_role_glyph;
+use crate::{diagram::member::render_role_glyph, i18n::ClusterStrings as _};
 use raft::Role;
 use session::view::{Entry, EntryState, Log, LogRow, Power};
 use ui_base::{
@@ -118,7 +118,7 @@ pub fn render_log_grid(grid: &LogGrid) -> Html {
             viewBox={format!("0 0 {} {}", svg_number(width), svg_number(height))}
             onkeydown={grid.onkeydown.clone()}>
             { render_axis(&grid.view, columns, sizes, width, grid.followed, strings) }
-            <g role="grid" aria-label={strings.log.title}
+            <g role="grid" aria-label={strings.log().title}
                 aria-colcount={(grid.view.last.0 + 1).to_string()}>
                 { for rows.iter().map(render_member_row) }
             </g>
@@ -164,7 +164,7 @@ fn render_collapsed_entries(row: &GridRow<'_>) -> Html {
         return html! {};
     }
     let last = columns.first - 1;
-    let strings = &row.grid.words.log;
+    let strings = row.grid.words.log();
     let is_in_log = row.log.first.0 <= last;
     let width = columns.collapsed_width - 6.0;
     let first = row.log.first.0;

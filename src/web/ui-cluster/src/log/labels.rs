@@ -2,11 +2,11 @@
 //! a whole.
 
 use super::grid::GridRow;
+use crate::i18n::{ClusterStrings as _, log::Log};
 use session::view::{Entry, EntryState, RecordKind};
-use ui_base::i18n;
 
 /// Returns the display name of a kind of log entry. etcd's request names are not translated.
-pub fn entry_kind_label(kind: RecordKind, strings: &i18n::log::Log) -> &'static str {
+pub fn entry_kind_label(kind: RecordKind, strings: &Log) -> &'static str {
     match kind {
         RecordKind::ConfChange => strings.conf_change,
         RecordKind::Empty => strings.empty,
@@ -26,7 +26,7 @@ pub fn entry_kind_label(kind: RecordKind, strings: &i18n::log::Log) -> &'static 
 /// Returns the accessible name of an entry's cell: its index, term, kind and state on the row's
 /// member.
 pub fn entry_aria_label(row: &GridRow<'_>, entry: Entry) -> String {
-    let (view, strings) = (&row.grid.view, &row.grid.words.log);
+    let (view, strings) = (&row.grid.view, row.grid.words.log());
     let mut name = (strings.entry)(
         entry.index.0,
         entry.term.0,

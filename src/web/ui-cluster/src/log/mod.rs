@@ -10,6 +10,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, SvgElement};
 use yew::prelude::*;
 
+use crate::i18n::ClusterStrings as _;
 use session::{
     PaneData,
     view::{self, Entry},
@@ -118,7 +119,7 @@ fn render_header(
     headers: &[RowHeader],
     scroll: &UseStateHandle<Scroll>,
 ) -> Html {
-    let strings = &pane.words.log;
+    let strings = pane.words.log();
     let leader = view
         .seen_by
         .and_then(|seen_by| headers.get(seen_by))
@@ -289,7 +290,7 @@ pub fn Log(pane: &PanelProps) -> Html {
             { render_header(pane, &view, &headers, &scroll) }
             <div class="log-body" ref={body} data-sheets={log_canvas_sizes(&heights).to_json()}>
                 if view.rows.is_empty() {
-                    <p class="text-caption">{ pane.words.log.empty_state }</p>
+                    <p class="text-caption">{ pane.words.log().empty_state }</p>
                 } else {
                     { render_log_grid(&LogGrid {
                         view, headers, width: canvas.w, rows, scroll: *scroll, tab_stop, followed,

@@ -5,13 +5,14 @@
 
 use yew::prelude::*;
 
+use crate::i18n::ClusterStrings as _;
 use lesson::Target;
 use session::view::{AcknowledgedWrite, ReplicaValue, ServerRole, System, SystemMachine};
-use ui_base::drawing::spotlight::{Spotlight, use_spotlight};
 use ui_base::{
     drawing::{
         formatting::{escape_bytes, format_millis},
         geometry::text::elide_middle,
+        spotlight::{Spotlight, use_spotlight},
     },
     i18n::Strings,
 };
@@ -40,12 +41,12 @@ pub fn RedisPanel(pane: &PanelProps) -> Html {
     let run = pane.host.make_run_line_callback();
     let etcd = SystemLabels {
         name: "etcd",
-        role_names: [strings.stage.leader, strings.stage.follower],
+        role_names: [strings.stage().leader, strings.stage().follower],
         write_command: "etcdctl put price 10",
     };
     let redis = SystemLabels {
         name: "Redis",
-        role_names: [strings.redis.primary, strings.redis.replica],
+        role_names: [strings.redis().primary, strings.redis().replica],
         write_command: "redis-cli SET price 10",
     };
     let both = [(&systems.etcd, &etcd), (&systems.redis, &redis)];
@@ -59,17 +60,17 @@ pub fn RedisPanel(pane: &PanelProps) -> Html {
             .peekable();
         let is_cut_off = links.peek().is_some() && links.all(|link| link.cut_since.is_some());
         is_cut_off.then(
-            || html! { <>{ " " }<strong class="side-cut">{ strings.redis.cut_off }</strong></> },
+            || html! { <>{ " " }<strong class="side-cut">{ strings.redis().cut_off }</strong></> },
         )
     };
     html! {
         <div class="sides" data-testid="sides">
             <table class="dense-table">
-                <caption>{ strings.redis.about }</caption>
+                <caption>{ strings.redis().about }</caption>
                 <thead>
                     <tr>
-                        <th scope="col">{ strings.redis.key }</th>
-                        <th scope="col">{ strings.redis.acknowledged }</th>
+                        <th scope="col">{ strings.redis().key }</th>
+                        <th scope="col">{ strings.redis().acknowledged }</th>
                         { for machines.map(|(member, system)| html! { <th scope="col">{ &system.name }{ cut_off_label(member) }</th> }) }
                     </tr>
                 </thead>
@@ -79,8 +80,8 @@ pub fn RedisPanel(pane: &PanelProps) -> Html {
                 </tbody>
             </table>
             <p class="aside">
-                { strings.redis.model }{ " " }
-                <a href={strings.redis.differences_url} target="_blank">{ strings.redis.differences_label }</a>
+                { strings.redis().model }{ " " }
+                <a href={strings.redis().differences_url} target="_blank">{ strings.redis().differences_label }</a>
             </p>
         </div>
     }
@@ -99,8 +100,8 @@ fn render_system_rows(
         let duty = match machine.duty {
             ServerRole::Leads => labels.role_names[0],
             ServerRole::Follows => labels.role_names[1],
-            ServerRole::Stands => strings.stage.candidate,
-            ServerRole::Down => strings.stage.down,
+            ServerRole::Stands => strings.stage().candidate,
+            ServerRole::Down => strings.stage().down,
         };
         // The column headers name the etcd members. A Redis server is identified by its port.
         let port = machine.name.strip_prefix(':').map(|_| &machine.name);
@@ -125,7 +126,7 @@ fn render_system_rows(
             if system.promises.is_empty() {
                 <tr>
                     <td class="side-none" colspan={(system.machines.len() + 2).to_string()}>
-                        { strings.redis.empty_state }{ " " }
+                        { strings.redis().empty_state }{ " " }
                         <button type="button" {onclick}><code>{ command }</code></button>
                     </td>
                 </tr>
@@ -141,7 +142,7 @@ fn render_disk_syncs_row(
 ) -> Html {
     html! {
         <tr>
-            <th scope="row" colspan="2">{ (strings.redis.syncs)(labels.name) }</th>
+            <th scope="row" colspan="2">{ (strings.redis().syncs)(labels.name) }</th>
             { for system.machines.iter().map(|machine| html! { <td>{ machine.syncs }</td> }) }
         </tr>
     }
@@ -164,9 +165,9 @@ fn render_write_row(
                 { render_value(write.value.as_deref(), strings) }{ " " }
                 <span class="side-note">
                     if lost {
-                        <strong>{ strings.redis.lost }</strong>
+                        <strong>{ strings.redis().lost }</strong>
                     } else {
-                        { (strings.redis.took)(&format_millis(write.took)) }
+                        { (strings.redis().took)(&format_millis(write.took)) }
                     }
                 </span>
             </td>
@@ -185,7 +186,7 @@ fn render_replica_cell(held: Option<&ReplicaValue>, strings: &'static Strings) -
             if let Some(held) = held {
                 { render_value(held.value.as_deref(), strings) }
             } else {
-                { strings.redis.unknown }
+                { strings.redis().unknown }
             }
         </td>
     }
@@ -193,7 +194,7 @@ fn render_replica_cell(held: Option<&ReplicaValue>, strings: &'static Strings) -
 
 fn render_value(value: Option<&[u8]>, strings: &'static Strings) -> Html {
     let Some(value) = value else {
-        return html! { <span class="muted">{ strings.redis.no_value }</span> };
+        return html! { <span class="muted">{ strings.redis().no_value }</span> };
     };
     let value = escape_bytes(value);
     html! { <code title={value.clone()}>{ elide_middle(&value, MAX_CELL_CHARS) }</code> }

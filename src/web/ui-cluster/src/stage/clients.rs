@@ -3,7 +3,10 @@
 use yew::prelude::*;
 
 use super::scene::Backdrop;
-use crate::diagram::client::{client_size, render_client_body};
+use crate::{
+    diagram::client::{client_size, render_client_body},
+    i18n::ClusterStrings as _,
+};
 use session::view::Client;
 use ui_base::{
     command::UiCommand,
@@ -24,7 +27,7 @@ struct ClientBox {
 
 /// Shortens a client's title to `max_columns` columns. A Go program loses its `.go` extension and
 /// keeps the start of its name.
-fn shorten_title(title: &str, max_columns: usize) -> String {
+pub fn shorten_title(title: &str, max_columns: usize) -> String {
     match title.strip_suffix(".go") {
         Some(stem) if stem.len() > max_columns => {
             let head: String = stem.chars().take(max_columns - 1).collect();
@@ -76,7 +79,7 @@ fn boxes_of_member(backdrop: &Backdrop, member: usize, limit: usize) -> Vec<Clie
         let more = boxes.drain(limit - 1..).count();
         boxes.push(ClientBox {
             member,
-            title: (backdrop.strings.stage.more_clients)(more),
+            title: (backdrop.strings.stage().more_clients)(more),
             label: format!("+{more}"),
             shell: None,
             is_busy: true,
@@ -121,25 +124,10 @@ pub fn render_clients(backdrop: &Backdrop) -> Html {
         html! {
             <g class={classes!("client", "learn-client", client.is_busy.then_some("busy"))} role="img"
                 data-busy={client.is_busy.to_string()}
-                aria-label={(backdrop.strings.stage.client)(&client.title, name)} {onclick}>
+                aria-label={(backdrop.strings.stage().client)(&client.title, name)} {onclick}>
                 { for render_client_body(&backdrop.layout, at, client.label, Some(client.member)) }
             </g>
         }
     };
     html! { <g class="clients">{ for place_boxes(backdrop, MAX_BOXES).into_iter().map(render) }</g> }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::shorten_title;
-
-    #[test]
-    fn shortened_client_title_drops_go_extension_and_fits_the_width() {
-        let brief = |title| shorten_title(title, 7);
-        assert_eq!(brief("discovery.go"), "discov…");
-        assert_eq!(brief("lock.go"), "lock");
-        assert_eq!(brief("终端 1"), "终端 1");
-        assert_eq!(brief("watch a"), "watch a");
-        assert_eq!(brief("worker one"), "wor…one");
-    }
 }

@@ -9,9 +9,12 @@ use web_sys::{Element, SvgElement};
 use yew::prelude::*;
 
 use super::{PointerState, keyboard::handle_cluster_diagram_key};
-use crate::diagram::{
-    link_faults::{connected_groups, describe_quorums, format_groups, is_cut},
-    overlay::{Overlay, StageAction},
+use crate::{
+    diagram::{
+        link_faults::{connected_groups, describe_quorums, format_groups, is_cut},
+        overlay::{Overlay, StageAction},
+    },
+    i18n::ClusterStrings as _,
 };
 use session::view::Cluster;
 use ui_base::{
@@ -68,11 +71,11 @@ pub fn render_cut_preview(
 ) -> Html {
     let CutPlan { groups, commands } = plan_link_cuts_for_dragged_line(view, layout, a, b);
     let captions = match commands.first() {
-        None => vec![strings.stage.draw_across.to_owned()],
+        None => vec![strings.stage().draw_across.to_owned()],
         Some(first) if first.starts_with("sim cut") => {
             let ends = |text: &String| text.replace("sim cut ", "").replace(' ', " – ");
             let cut: Vec<String> = commands.iter().map(ends).collect();
-            vec![(strings.stage.cuts)(&cut.join(strings.stage.comma))]
+            vec![(strings.stage().cuts)(&cut.join(strings.stage().comma))]
         }
         Some(_) => describe_quorums(view, &groups, strings),
     };

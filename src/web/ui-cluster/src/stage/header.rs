@@ -4,12 +4,15 @@
 use yew::prelude::*;
 
 use super::legend;
-use crate::checks;
-use crate::diagram::{
-    link_faults::has_fault,
-    machine_faults::has_healable_fault,
-    message_glyph::render_message_glyph,
-    overlay::{Overlay, StageAction},
+use crate::{
+    checks,
+    diagram::{
+        link_faults::has_fault,
+        machine_faults::has_healable_fault,
+        message_glyph::render_message_glyph,
+        overlay::{Overlay, StageAction},
+    },
+    i18n::ClusterStrings as _,
 };
 use session::view::{Cluster, MessageKind};
 use ui_base::{
@@ -38,8 +41,8 @@ pub fn render_stage_header(
     app_strings: &'static Strings,
     on_action: &Callback<StageAction>,
 ) -> Html {
-    let strings = &app_strings.stage;
-    let [what_if, rules] = app_strings.rules.title;
+    let strings = app_strings.stage();
+    let [what_if, rules] = app_strings.rules().title;
     let has_held_message = view.messages.iter().any(|message| message.held.is_some());
     let has_network_fault = has_held_message || view.links.iter().any(has_fault);
     let has_fault = has_network_fault || view.members.iter().any(has_healable_fault);

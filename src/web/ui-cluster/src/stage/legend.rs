@@ -3,11 +3,14 @@
 use yew::prelude::*;
 
 use super::{legend_marks::render_log_and_store_legend, message::PAUSE_MARK_PATH};
-use crate::diagram::{
-    link::render_cut_mark,
-    machine_faults::{render_clock_icon, render_disk_icon},
-    member::{render_role_glyph, render_state_glyph},
-    message_glyph::render_message_glyph,
+use crate::{
+    diagram::{
+        link::render_cut_mark,
+        machine_faults::{render_clock_icon, render_disk_icon},
+        member::{render_role_glyph, render_state_glyph},
+        message_glyph::render_message_glyph,
+    },
+    i18n::ClusterStrings as _,
 };
 use raft::Role;
 use session::view::{MessageKind, Power};
@@ -86,7 +89,7 @@ fn render_crowded_link_glyph() -> Html {
 /// Renders the explanation of the number prefixes: `#` for an index, `r` for a revision, `v` for a
 /// version and `t` for a term.
 fn render_number_prefixes(strings: &'static Strings) -> Html {
-    let strings = &strings.stage;
+    let strings = strings.stage();
     let number = |sample: &'static str, term: FieldTerm, name: &'static str| {
         let explained = match term {
             FieldTerm::Index => render_tabbable_glossary_term(term, name),
@@ -112,21 +115,21 @@ fn render_message_section(strings: &'static Strings) -> Html {
     });
     html! {
         <section class="legend-messages">
-            <h3>{ strings.stage.legend_messages }</h3>
+            <h3>{ strings.stage().legend_messages }</h3>
             <ul>
                 { for kinds }
                 { render_glossary_entry(render_message_glyph(MessageKind::Lease, false), FieldTerm::LeaseOverHttp,
-                    strings.stage.legend_lease) }
-                { render_legend_entry(render_message_glyph(MessageKind::Heartbeat, true), strings.stage.legend_lost) }
-                { render_legend_entry(render_held_message_glyph(), strings.stage.legend_held) }
-                { render_legend_entry(render_crowded_link_glyph(), strings.stage.legend_grouped) }
+                    strings.stage().legend_lease) }
+                { render_legend_entry(render_message_glyph(MessageKind::Heartbeat, true), strings.stage().legend_lost) }
+                { render_legend_entry(render_held_message_glyph(), strings.stage().legend_held) }
+                { render_legend_entry(render_crowded_link_glyph(), strings.stage().legend_grouped) }
             </ul>
         </section>
     }
 }
 
 fn render_member_section(strings: &'static Strings) -> Html {
-    let (strings, machine) = (&strings.stage, &strings.machine);
+    let (strings, machine) = (strings.stage(), strings.machine());
     let role = |role: Role, term, name: &'static str| {
         render_glossary_entry(render_role_glyph(role, Power::Up, 6.5), term, name)
     };
@@ -176,7 +179,7 @@ pub fn render_legend(strings: &'static Strings) -> Html {
 
 fn render_legend_popover(strings: &'static Strings) -> Html {
     html! {
-        <div id={ID} class="menu legend" popover="auto" role="dialog" aria-label={strings.stage.legend}>
+        <div id={ID} class="menu legend" popover="auto" role="dialog" aria-label={strings.stage().legend}>
             { render_number_prefixes(strings) }
             <div class="legend-columns">
                 { render_message_section(strings) }

@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use super::legend::{render_glossary_entry, render_legend_entry};
+use crate::i18n::ClusterStrings as _;
 use ui_base::{
     drawing::{
         geometry::Point,
@@ -27,7 +28,7 @@ fn render_log_entry_glyph(term: &'static str, state: &'static str, followed: boo
 
 /// Renders the legend section for the Raft log.
 fn render_log_section(strings: &'static Strings) -> Html {
-    let strings = &strings.log;
+    let strings = strings.log();
     html! {
         <section>
             <h3>{ strings.legend }</h3>
@@ -56,7 +57,7 @@ fn render_log_section(strings: &'static Strings) -> Html {
 
 /// Renders the legend section for the store diagram.
 fn render_store_section(strings: &'static Strings) -> Html {
-    let (store, strings) = (&strings.store, &strings.revisions);
+    let strings = strings.store_legend();
     let (origin, area) = (Point::new(0.0, 0.0), centered_rect(-9.0, 9.0, 0.0, 12.0));
     let value = |class| {
         let parts = vec![
@@ -82,7 +83,7 @@ fn render_store_section(strings: &'static Strings) -> Html {
                 { render_legend_entry(value("tint-blue store-value old"), strings.is_earlier) }
                 { render_glossary_entry(svg::group("store-tombstone", tombstone), FieldTerm::Tombstone, strings.is_tombstone) }
                 { render_glossary_entry(hatching, FieldTerm::Compaction, strings.compacted) }
-                { render_glossary_entry(svg::group("", lease), FieldTerm::Lease, store.leases) }
+                { render_glossary_entry(svg::group("", lease), FieldTerm::Lease, strings.leases) }
             </ul>
         </section>
     }

@@ -4,10 +4,13 @@
 use yew::prelude::*;
 
 use super::scene::Backdrop;
-use crate::diagram::{
-    link::{linked_pairs, render_wire},
-    link_faults::{degraded_link_directions, describe_degradation, is_degraded},
-    overlay::{Overlay, StageAction},
+use crate::{
+    diagram::{
+        link::{linked_pairs, render_wire},
+        link_faults::{degraded_link_directions, describe_degradation, is_degraded},
+        overlay::{Overlay, StageAction},
+    },
+    i18n::ClusterStrings as _,
 };
 use session::view::Link;
 use ui_base::drawing::geometry::{
@@ -43,7 +46,7 @@ fn render_link(link: &Link, backdrop: &Backdrop) -> Html {
     html! {
         <g class="link" role="button" tabindex="-1" aria-haspopup="menu"
             aria-expanded={(backdrop.open == menu).to_string()}
-            aria-label={(backdrop.strings.stage.link)(name(link.from), name(link.to))}
+            aria-label={(backdrop.strings.stage().link)(name(link.from), name(link.to))}
             data-link={format!("{}-{}", link.from, link.to)} {onclick}>
             <path class="lane-hit" d={path.clone()} />
             <path class="lane" data-cut={link.cut_since.is_some().to_string()}

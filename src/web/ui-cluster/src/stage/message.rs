@@ -3,10 +3,13 @@
 use yew::prelude::*;
 
 use super::{in_flight::MessageLabel, scene::Scene};
-use crate::diagram::{
-    flight::FlightPath,
-    message_glyph::{is_directional, render_message_glyph},
-    overlay::{Overlay, StageAction},
+use crate::{
+    diagram::{
+        flight::FlightPath,
+        message_glyph::{is_directional, render_message_glyph},
+        overlay::{Overlay, StageAction},
+    },
+    i18n::ClusterStrings as _,
 };
 use session::view::{Message, MessageKind};
 use ui_base::{
@@ -21,14 +24,14 @@ pub const PAUSE_MARK_PATH: &str = "M-2.5 9.5v5.5M2.5 9.5v5.5";
 /// other messages.
 fn describe_payload(message: &Message, strings: &'static Strings) -> String {
     if let Some((first, last)) = message.entries {
-        return (strings.stage.with_entries)(first.0, last.0);
+        return (strings.stage().with_entries)(first.0, last.0);
     }
     match message.kind {
         MessageKind::Vote
         | MessageKind::VoteResponse
         | MessageKind::PreVote
         | MessageKind::PreVoteResponse
-        | MessageKind::TimeoutNow => (strings.stage.with_term)(message.term.0),
+        | MessageKind::TimeoutNow => (strings.stage().with_term)(message.term.0),
         MessageKind::Append
         | MessageKind::AppendResponse
         | MessageKind::Heartbeat
@@ -48,7 +51,7 @@ pub fn message_aria_label(
     (from, to): (&str, &str),
     strings: &'static Strings,
 ) -> String {
-    (strings.stage.message)(message.name, &describe_payload(message, strings), from, to)
+    (strings.stage().message)(message.name, &describe_payload(message, strings), from, to)
 }
 
 /// Returns the SVG attributes that position or hide a message's label. Rendering and animation both

@@ -8,10 +8,13 @@ use super::{
     ring::{self, render_timer_ring},
     votes,
 };
-use crate::diagram::{
-    machine_faults,
-    member::{member_state_name, render_member_body},
-    overlay::{Overlay, StageAction},
+use crate::{
+    diagram::{
+        machine_faults,
+        member::{member_state_name, render_member_body},
+        overlay::{Overlay, StageAction},
+    },
+    i18n::ClusterStrings as _,
 };
 use raft::Role;
 use session::view::{Member, Power, Queues};
@@ -73,34 +76,34 @@ impl MemberNode {
 /// to start or removed.
 pub fn role_label(member: &Member, strings: &'static Strings) -> &'static str {
     match member_state_name(member) {
-        "removed" => return strings.stage.removed,
-        "waiting" => return strings.stage.waiting,
-        "learner" if member.power == Power::Up => return strings.stage.learner,
+        "removed" => return strings.stage().removed,
+        "waiting" => return strings.stage().waiting,
+        "learner" if member.power == Power::Up => return strings.stage().learner,
         _ => {}
     }
     match (member.power, member.role) {
-        (Power::Down, _) => strings.stage.down,
-        (Power::Frozen, _) => strings.stage.frozen,
-        (Power::Up, Role::Leader) => strings.stage.leader,
-        (Power::Up, Role::Follower) => strings.stage.follower,
-        (Power::Up, Role::Candidate) => strings.stage.candidate,
-        (Power::Up, Role::PreCandidate) => strings.stage.pre_candidate,
+        (Power::Down, _) => strings.stage().down,
+        (Power::Frozen, _) => strings.stage().frozen,
+        (Power::Up, Role::Leader) => strings.stage().leader,
+        (Power::Up, Role::Follower) => strings.stage().follower,
+        (Power::Up, Role::Candidate) => strings.stage().candidate,
+        (Power::Up, Role::PreCandidate) => strings.stage().pre_candidate,
     }
 }
 
 /// Returns the accessible name of a member: its name, role, term and machine faults.
 pub fn member_aria_label(member: &Member, strings: &'static Strings) -> String {
-    let name = (strings.stage.member)(&member.name, role_label(member, strings), member.term.0);
+    let name = (strings.stage().member)(&member.name, role_label(member, strings), member.term.0);
     let faults = machine_faults::describe_machine_faults(member, strings).into_iter();
     let parts: Vec<String> = Some(name).into_iter().chain(faults).collect();
-    parts.join(strings.stage.comma)
+    parts.join(strings.stage().comma)
 }
 
 /// Returns the most useful status text for a member's label, whether that text is a warning, and
 /// the glossary term that explains it.
 pub fn status_line(node: &MemberNode) -> (String, bool, Option<FieldTerm>) {
     let member = &node.member;
-    let strings = &node.strings.stage;
+    let strings = node.strings.stage();
     let timer = if node.has_narrow_caption() {
         strings.timer_short
     } else {
@@ -120,11 +123,11 @@ pub fn status_line(node: &MemberNode) -> (String, bool, Option<FieldTerm>) {
             return (strings.not_started.to_owned(), true, None);
         }
         Power::Down if member.disk.wiped => {
-            return (node.strings.machine.wiped.to_owned(), true, None);
+            return (node.strings.machine().wiped.to_owned(), true, None);
         }
         Power::Down => {
             let exit = member.exit.unwrap_or(Exit::Killed);
-            return ((node.strings.machine.exit)(exit).to_owned(), true, None);
+            return ((node.strings.machine().exit)(exit).to_owned(), true, None);
         }
         Power::Frozen => return (strings.stopped.to_owned(), true, None),
         Power::Up => {}
@@ -136,7 +139,7 @@ pub fn status_line(node: &MemberNode) -> (String, bool, Option<FieldTerm>) {
     if let Some(Queues { append, apply }) = member.queues
         && append + apply > 0
     {
-        return ((node.strings.machine.queued)(append, apply), false, None);
+        return ((node.strings.machine().queued)(append, apply), false, None);
     }
     let (status, warn) = match member.role {
         Role::Leader => {
@@ -176,7 +179,7 @@ fn format_addresses(node: &MemberNode) -> String {
         Some((peer_host, peer_port)) if peer_host == host => format!(":{peer_port}"),
         _ => peer.clone(),
     };
-    let label = node.strings.stage.peer;
+    let label = node.strings.stage().peer;
     if node.has_narrow_caption() {
         format!(":{port} · {label} {peer}")
     } else {
@@ -205,9 +208,9 @@ fn render_caption(node: &MemberNode, center: Point) -> Option<Html> {
         <g class="member-label" text-anchor={side.text_anchor()}>
             <text class="member-position" x={x.clone()} y={line(0)} aria-hidden="true">
                 <tspan class="member-term" data-explains={FieldTerm::Term.name()}>{ node.member.term.to_string() }</tspan>
-                if lines > 1 && !names_role { { format!(" · {}", node.strings.stage.log) } }
+                if lines > 1 && !names_role { { format!(" · {}", node.strings.stage().log) } }
                 { format!(" {}", node.member.last_index) }
-                if names_role { { format!(" · {}", node.strings.stage.pre_candidate) } }
+                if names_role { { format!(" · {}", node.strings.stage().pre_candidate) } }
             </text>
             if lines > 1 {
                 <text class="member-fact" data-warn={warn.to_string()} x={x.clone()}
@@ -279,7 +282,7 @@ pub fn render_member_node(node: &MemberNode) -> Html {
     };
     let state = member_state_name(&node.member);
     let is_stale = node.member.term < node.latest_term;
-    let vote = node.voted_for.as_deref().map(node.strings.stage.voted);
+    let vote = node.voted_for.as_deref().map(node.strings.stage().voted);
     let label_parts = [member_aria_label(&node.member, node.strings)]
         .into_iter()
         .chain(vote);
@@ -300,7 +303,7 @@ pub fn render_member_node(node: &MemberNode) -> Html {
             <circle class="member-hit" r={svg_number(node.layout.ring_radius() + 2.0)}
                 data-member={index.to_string()} data-testid={format!("node-{}", node.member.name)}
                 role="button" tabindex={if node.is_tab_stop { "0" } else { "-1" }}
-                aria-label={label_parts.join(node.strings.stage.comma)}
+                aria-label={label_parts.join(node.strings.stage().comma)}
                 aria-haspopup="menu" aria-expanded={node.is_menu_open.to_string()}
                 {onfocus} />
             // The button covers the role, so this area opens the role's glossary entry.

@@ -15,10 +15,13 @@ use super::{
     rendered_view::{ms_until_heartbeat, without_animated_fields},
     walls::render_walls,
 };
-use crate::diagram::{
-    link_faults::{connected_groups, degraded_link_directions, has_quorum},
-    overlay::{Overlay, StageAction},
-    partition_dialog::split_members_by_selection,
+use crate::{
+    diagram::{
+        link_faults::{connected_groups, degraded_link_directions, has_quorum},
+        overlay::{Overlay, StageAction},
+        partition_dialog::split_members_by_selection,
+    },
+    i18n::ClusterStrings as _,
 };
 use session::view::{Cluster, Member};
 use ui_base::{
@@ -164,7 +167,7 @@ fn render_partition_groups(view: &Cluster, layout: &Layout, groups: &[Vec<usize>
 fn render_crowded_link_count(scene: &Scene, (from, to, count): (usize, usize, usize)) -> Html {
     let at = message_path_between(&scene.layout, from, to).point_at(0.5);
     let name = |index: usize| scene.view.member_name(index);
-    let label = (scene.strings.stage.grouped)(count, name(from), name(to));
+    let label = (scene.strings.stage().grouped)(count, name(from), name(to));
     html! {
         <g class="crowd" role="img" aria-label={label}
             transform={format!("translate({})", at.to_svg_coords())}>
@@ -206,7 +209,7 @@ pub fn render_scene(scene: &Scene) -> Html {
     let pointer = &scene.pointer;
     html! {
         <svg class="scene" ref={scene.drawing.clone()} role="group" tabindex="-1"
-            aria-label={strings.stage.topology} viewBox={format!("0 0 {w} {h}")}
+            aria-label={strings.stage().topology} viewBox={format!("0 0 {w} {h}")}
             onpointerdown={&pointer.down} onpointermove={&pointer.moved}
             onpointerup={&pointer.up} onpointercancel={&pointer.cancel} onkeydown={&pointer.key}>
             { render_memoized(Backdrop::from_scene(scene), Backdrop::render) }

@@ -7,10 +7,13 @@ use super::{
     cuts::{Cut, compute_cuts},
     scene::Backdrop,
 };
-use crate::diagram::{
-    link::{linked_pairs, render_cut_mark},
-    link_faults::{connected_groups, format_groups},
-    overlay::StageAction,
+use crate::{
+    diagram::{
+        link::{linked_pairs, render_cut_mark},
+        link_faults::{connected_groups, format_groups},
+        overlay::StageAction,
+    },
+    i18n::ClusterStrings as _,
 };
 use session::view::Cluster;
 use ui_base::drawing::{
@@ -33,7 +36,7 @@ fn commands_to_heal_cut(cut: &Cut, view: &Cluster) -> Vec<String> {
 /// Returns the caption of a cut. It is the time of the cut if no message has been lost. Otherwise
 /// it is the number of lost messages, followed by the time if there is space.
 fn caption_for_network_cut(lost: u64, since: Micros, backdrop: &Backdrop) -> String {
-    let (strings, layout) = (&backdrop.strings.stage, &backdrop.layout);
+    let (strings, layout) = (backdrop.strings.stage(), &backdrop.layout);
     let since = format_seconds(since);
     match (lost, layout.size.w < 620.0) {
         (0, _) => (strings.cut_since)(&since),
@@ -81,8 +84,8 @@ fn render_wall(cut: &Cut, backdrop: &Backdrop) -> Html {
     };
     let name = |index: usize| backdrop.view.member_name(index);
     let label = match cut.one_way {
-        Some((from, to)) => (backdrop.strings.stage.one_way)(name(from), name(to)),
-        None => (backdrop.strings.stage.partition)(&format_groups(
+        Some((from, to)) => (backdrop.strings.stage().one_way)(name(from), name(to)),
+        None => (backdrop.strings.stage().partition)(&format_groups(
             &backdrop.view,
             &connected_groups(&backdrop.view, &[]),
         )),
@@ -95,7 +98,7 @@ fn render_wall(cut: &Cut, backdrop: &Backdrop) -> Html {
     html! {
         <g class="wall" role="button" tabindex="-1"
             aria-label={format!("{label}. {caption}")} {onclick}>
-            <title>{ backdrop.strings.stage.click_heals }</title>
+            <title>{ backdrop.strings.stage().click_heals }</title>
             { for cut.pairs.iter().flat_map(mark) }
         </g>
     }

@@ -6,6 +6,7 @@ use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 use super::{branches::branch_label, events::TimelineEvents};
+use crate::i18n::ClusterStrings as _;
 use session::{Action, view::BranchSummary};
 use ui_base::{
     components::{Field, IconButton},
@@ -57,7 +58,7 @@ fn render_branch_name_input(
         }
     });
     html! {
-        <Field><input id={RENAME_INPUT_ID} aria-label={strings.timeline.branch_name} value={branch.name.clone()}
+        <Field><input id={RENAME_INPUT_ID} aria-label={strings.timeline().branch_name} value={branch.name.clone()}
             maxlength="40" {onkeydown} onblur={move |_: FocusEvent| stop_renaming.emit(None)} /></Field>
     }
 }
@@ -86,7 +87,7 @@ fn render_branch_item(
         })
     };
     let is_current = index == events.state.borrow().view.branch;
-    let label = (strings.timeline.rename)(&branch.name);
+    let label = (strings.timeline().rename)(&branch.name);
     html! {
         <>
             <button type="button" class="menu__item" aria-pressed={is_current.to_string()} onclick={on_switch}
@@ -117,7 +118,7 @@ pub fn render_branch_list_popover(
     });
     html! {
         <div class="menu beside branch-list" id={BRANCH_LIST_ID} popover="auto" role="dialog"
-            aria-label={strings.timeline.branches}>
+            aria-label={strings.timeline().branches}>
             <ul>{ for rows }</ul>
         </div>
     }

@@ -4,6 +4,7 @@
 use yew::prelude::*;
 
 use super::diagram::TimelineDiagram;
+use crate::i18n::ClusterStrings as _;
 use session::view::BranchSummary;
 use ui_base::{
     drawing::{
@@ -16,7 +17,7 @@ use ui_base::{
 /// Returns a branch's accessible name, such as `fork A, from 20.300`.
 pub fn branch_label(branch: &BranchSummary, strings: &'static Strings) -> String {
     match branch.parent {
-        Some((_, at)) => (strings.timeline.branch)(&branch.name, &format_seconds(at)),
+        Some((_, at)) => (strings.timeline().branch)(&branch.name, &format_seconds(at)),
         None => branch.name.clone(),
     }
 }
@@ -104,7 +105,7 @@ pub fn render_branches_row(diagram: &TimelineDiagram<'_>) -> Html {
     let mut free = [0.0; 2];
     let count = diagram.view.branches.len();
     html! {
-        <g class="lane" role="group" aria-label={diagram.strings.timeline.branches}>
+        <g class="lane" role="group" aria-label={diagram.strings.timeline().branches}>
             { for (0..count).map(|index| render_branch(diagram, index, y, &mut free)) }
         </g>
     }

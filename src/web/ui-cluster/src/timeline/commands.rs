@@ -7,6 +7,7 @@ use super::{
     diagram::{TimelineDiagram, render_row_of_marks},
     mark::{Mark, MarkTarget, render_mark},
 };
+use crate::i18n::ClusterStrings as _;
 use ui_base::drawing::geometry::{Point, text::elide_middle, time::Lane};
 
 /// Renders the timeline's Commands row, if it is visible.
@@ -17,7 +18,7 @@ pub fn render_commands_row(diagram: &TimelineDiagram<'_>) -> Html {
     let marks = diagram.view.commands.iter().map(|command| {
         let line = elide_middle(&command.text, 80);
         let name = if command.count > 1 {
-            (diagram.strings.timeline.and_more)(&line, command.count - 1)
+            (diagram.strings.timeline().and_more)(&line, command.count - 1)
         } else {
             format!("{line}, {}", diagram.strings.shell_name(&command.shell))
         };
@@ -35,5 +36,5 @@ pub fn render_commands_row(diagram: &TimelineDiagram<'_>) -> Html {
             glyph: html! { <path data-made={has_entry} d="M-3-5.5L4.5 0-3 5.5z" /> },
         })
     });
-    render_row_of_marks(diagram.strings.timeline.commands, marks)
+    render_row_of_marks(diagram.strings.timeline().commands, marks)
 }

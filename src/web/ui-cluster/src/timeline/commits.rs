@@ -7,7 +7,7 @@ use super::{
     diagram::{TimelineDiagram, render_row_of_marks},
     mark::{Mark, MarkTarget, render_mark},
 };
-use crate::log::labels::entry_kind_label;
+use crate::{i18n::ClusterStrings as _, log::labels::entry_kind_label};
 use session::view::CommitMark;
 use ui_base::drawing::geometry::{
     Point, svg_number,
@@ -23,9 +23,9 @@ const FULL_BAR_LOG2_ENTRIES: f64 = 7.0;
 fn commit_label(diagram: &TimelineDiagram<'_>, commit: &CommitMark) -> String {
     let index = commit.index.to_string();
     if commit.count > 1 {
-        return (diagram.strings.timeline.commits_up_to)(commit.count, &index);
+        return (diagram.strings.timeline().commits_up_to)(commit.count, &index);
     }
-    let kind_name = entry_kind_label(commit.kind, &diagram.strings.log);
+    let kind_name = entry_kind_label(commit.kind, diagram.strings.log());
     match commit.revision {
         Some(revision) => format!("{index}, {kind_name}, r{revision}"),
         None => format!("{index}, {kind_name}"),
@@ -110,7 +110,7 @@ pub fn render_commits_row(diagram: &TimelineDiagram<'_>) -> Html {
         })
     });
     render_row_of_marks(
-        diagram.strings.timeline.commits,
+        diagram.strings.timeline().commits,
         marks.chain(render_lost_write_marks(diagram, y)),
     )
 }

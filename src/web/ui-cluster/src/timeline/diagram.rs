@@ -11,6 +11,7 @@ use super::{
     faults::render_faults_row, leases::render_leases_row, playhead::render_playhead, ruler,
     scheduled::render_scheduled_events, terms::render_terms_row,
 };
+use crate::i18n::ClusterStrings as _;
 use session::view::{Member, Timeline};
 use ui_base::{
     drawing::geometry::{
@@ -109,7 +110,7 @@ pub fn render_diagram(diagram: &TimelineDiagram<'_>) -> Html {
     let view_box = format!("0 0 {w} {h}");
     html! {
         <>
-            <svg class="axis-picture" role="group" aria-label={diagram.strings.timeline.region}
+            <svg class="axis-picture" role="group" aria-label={diagram.strings.timeline().region}
                 width={w.clone()} height={h.clone()} viewBox={view_box.clone()}>
                 { render_no_leader_hatch_pattern() }
                 { ruler::render_ruler(diagram, diagram.height()) }

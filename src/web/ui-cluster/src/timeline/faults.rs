@@ -6,6 +6,7 @@ use super::{
     diagram::{TimelineDiagram, render_row_of_marks},
     mark::{Mark, MarkTarget, render_mark},
 };
+use crate::i18n::ClusterStrings as _;
 use session::view::FaultSpan;
 use ui_base::drawing::geometry::{Point, svg_number, text, time::Lane};
 
@@ -77,7 +78,7 @@ fn fault_labels(
             .map(|index| names[*index].as_str())
             .collect();
         let text = match brevity {
-            0 => all.join(diagram.strings.stage.comma),
+            0 => all.join(diagram.strings.stage().comma),
             1 => format!("{} +{}", names[carrier], all.len() - 1),
             _ => all.len().to_string(),
         };
@@ -101,7 +102,7 @@ fn render_fault_mark(
     let LabelSpace { start, end, .. } = space;
     let name = diagram.strings.language.localize(&span.what);
     let full_name = match span.to {
-        Some(to) if to > span.from => (diagram.strings.timeline.until)(&name, to),
+        Some(to) if to > span.from => (diagram.strings.timeline().until)(&name, to),
         Some(_) | None => name,
     };
     let position = place_label(&label, space);
@@ -150,5 +151,5 @@ pub fn render_faults_row(diagram: &TimelineDiagram<'_>) -> Html {
         .zip(spaces);
     let marks = shown.iter().zip(labels);
     let marks = marks.map(|(span, label)| render_fault_mark(diagram, span, y, label));
-    render_row_of_marks(diagram.strings.timeline.faults, marks)
+    render_row_of_marks(diagram.strings.timeline().faults, marks)
 }

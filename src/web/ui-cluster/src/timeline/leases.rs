@@ -6,6 +6,7 @@ use super::{
     diagram::{TimelineDiagram, render_row_of_marks},
     mark::{Mark, MarkTarget, render_mark},
 };
+use crate::i18n::ClusterStrings as _;
 use session::view::LeaseSpan;
 use ui_base::drawing::geometry::{Point, svg_number, time::Lane};
 use units::LeaseId;
@@ -66,7 +67,7 @@ pub fn render_leases_row(diagram: &TimelineDiagram<'_>) -> Html {
         span.from <= diagram.lens.end() && span.to.is_none_or(|to| diagram.lens.start <= to)
     });
     let marks = shown.map(|span| {
-        let strings = &diagram.strings.timeline;
+        let strings = diagram.strings.timeline();
         let id = span.lease.to_string();
         let name = match span.to {
             Some(to) if span.expired => (strings.lease_expired)(&id, to),
@@ -87,5 +88,5 @@ pub fn render_leases_row(diagram: &TimelineDiagram<'_>) -> Html {
             glyph: render_lease_glyph(diagram, span),
         })
     });
-    render_row_of_marks(diagram.strings.timeline.leases, marks)
+    render_row_of_marks(diagram.strings.timeline().leases, marks)
 }

@@ -11,6 +11,7 @@ use std::{
 
 use yew::prelude::*;
 
+use crate::i18n::ClusterStrings as _;
 use session::view;
 use ui_base::{
     drawing::{
@@ -91,7 +92,7 @@ fn update_slider_aria(
     let view = &state.view;
     if is_running {
         let (term, revision) = (state.cluster.term.0.to_string(), state.cluster.revision);
-        let value_text = (strings.timeline.value_playing)(&term, revision);
+        let value_text = (strings.timeline().value_playing)(&term, revision);
         return browser::set_attribute_if_changed(&slider, "aria-valuetext", &value_text);
     }
     let value_text = playhead::slider_value_text(view.at, view.end, &state.cluster, strings);
@@ -107,7 +108,7 @@ fn scrubber(events: &TimelineEvents, slider: &NodeRef, strings: &'static Strings
     let release = events.drag.clone();
     html! {
         <div class="scrubber" ref={slider} role="slider" tabindex="0"
-            aria-label={strings.timeline.playhead} aria-valuemin="0" aria-valuenow="0"
+            aria-label={strings.timeline().playhead} aria-valuemin="0" aria-valuenow="0"
             aria-valuemax="0" data-testid="playhead"
             onpointerdown={move |event: PointerEvent| press.on_ruler_pointer_down(&event)}
             onpointermove={move |event: PointerEvent| drag.continue_drag(&event)}
@@ -206,9 +207,9 @@ pub fn Timeline(props: &Props) -> Html {
         strings,
     };
     html! {
-        <section class="panel timeline" aria-label={strings.timeline.region}
+        <section class="panel timeline" aria-label={strings.timeline().region}
             data-testid="timeline">
-            <h2 class="unseen">{ strings.timeline.region }</h2>
+            <h2 class="unseen">{ strings.timeline().region }</h2>
             { sidebar::render_timeline_sidebar(&events, &lanes, strings) }
             { render_timeline_body(&events, &body, render_diagram(&diagram), scrubber(&events, &strip, strings)) }
             { branch_list::render_branch_list_popover(&events, *renaming, strings) }

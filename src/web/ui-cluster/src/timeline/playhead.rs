@@ -5,6 +5,7 @@
 use yew::prelude::*;
 
 use super::diagram::TimelineDiagram;
+use crate::i18n::ClusterStrings as _;
 use session::view::Cluster;
 use ui_base::{
     drawing::{
@@ -45,14 +46,14 @@ pub fn slider_value_text(
     strings: &'static Strings,
 ) -> String {
     let (at, end) = (format_seconds(at), format_seconds(end));
-    (strings.timeline.value)(&at, &end, &cluster.term.0.to_string(), cluster.revision)
+    (strings.timeline().value)(&at, &end, &cluster.term.0.to_string(), cluster.revision)
 }
 
 /// Renders the playhead at the left edge. `animate::position_moving_parts` moves it into position.
 pub fn render_playhead(diagram: &TimelineDiagram<'_>) -> Html {
     let now = format!(
         "{} {}",
-        diagram.strings.timeline.now,
+        diagram.strings.timeline().now,
         format_seconds(diagram.view.end)
     );
     html! {

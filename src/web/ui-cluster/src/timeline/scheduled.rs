@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use super::{diagram::TimelineDiagram, leases::lease_row_offset};
+use crate::i18n::ClusterStrings as _;
 use session::view::{Scheduled, ScheduledKind};
 use ui_base::drawing::{
     formatting::format_seconds,
@@ -38,7 +39,7 @@ fn expiry_mark(
         y: y + lease_row_offset(diagram, lease),
         kind: "expiry",
         path: "M-4.5 0a4.5 4.5 0 1 0 9 0a4.5 4.5 0 1 0-9 0M-2-2l4 4M2-2l-4 4",
-        text: (diagram.strings.timeline.expires_at)(&format!("…{tail}"), &format_seconds(time)),
+        text: (diagram.strings.timeline().expires_at)(&format!("…{tail}"), &format_seconds(time)),
         prefers_label_before: true,
         lease_start_x: diagram.time_to_x(from) + 4.0,
     }
@@ -55,7 +56,7 @@ fn scheduled_mark(diagram: &TimelineDiagram<'_>, event: &Scheduled) -> Option<Sc
             diagram.lane_center_y(Lane::Leases)?,
         )),
         ScheduledKind::Timeout(place) => {
-            let text = (diagram.strings.timeline.times_out)(
+            let text = (diagram.strings.timeline().times_out)(
                 diagram.member_name(place),
                 &format_seconds(event.time),
             );

@@ -4,6 +4,7 @@
 use yew::prelude::*;
 
 use super::{branch_list, events::TimelineEvents};
+use crate::i18n::ClusterStrings as _;
 use session::{Seek, view::Landmark};
 use ui_base::{
     command::UiCommand,
@@ -53,7 +54,7 @@ fn render_seek_to_mark_button(
 /// Renders a timeline row's name and its seek buttons. For the Branches row, renders the button
 /// that opens the branch list.
 fn render_row_header(events: &TimelineEvents, lane: Lane, strings: &'static Strings) -> Html {
-    let strings = &strings.timeline;
+    let strings = strings.timeline();
     let (name, which) = match lane {
         Lane::Terms => (strings.terms, Landmark::Election),
         Lane::Faults => (strings.faults, Landmark::Fault),
@@ -98,7 +99,7 @@ pub fn render_timeline_sidebar(
         let events = events.clone();
         Callback::from(move |_: MouseEvent| events.zoom_to_fit())
     };
-    let text = &strings.timeline;
+    let text = strings.timeline();
     html! {
         <div class="axis-names">
             <div class="axis-tools">

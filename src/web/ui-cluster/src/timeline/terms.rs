@@ -7,6 +7,7 @@ use super::{
     diagram::{TimelineDiagram, render_row_of_marks},
     mark::{Mark, MarkTarget, render_mark},
 };
+use crate::i18n::ClusterStrings as _;
 use session::view::TermSpan;
 use ui_base::drawing::geometry::{Point, svg_number, text, time::Lane};
 
@@ -45,7 +46,7 @@ fn render_election_mark(diagram: &TimelineDiagram<'_>, span: &TermSpan, y: f64) 
         kind: "election",
         position: Point::new(diagram.time_to_x(span.from), y),
         time: span.from,
-        name: (diagram.strings.timeline.elected)(&span.term.to_string(), &span.leader),
+        name: (diagram.strings.timeline().elected)(&span.term.to_string(), &span.leader),
         target: MarkTarget::None,
         followed: false,
         tab_stop: false,
@@ -71,7 +72,7 @@ pub fn render_terms_row(diagram: &TimelineDiagram<'_>) -> Html {
                 width={svg_number(diagram.width)} height="18" />
             { for shown().map(|span| render_term_band(diagram, span, y)) }
             { for shown().map(|span| render_term_label(diagram, span, y)) }
-            { render_row_of_marks(diagram.strings.timeline.terms, elections.map(|span| render_election_mark(diagram, span, y))) }
+            { render_row_of_marks(diagram.strings.timeline().terms, elections.map(|span| render_election_mark(diagram, span, y))) }
         </>
     }
 }

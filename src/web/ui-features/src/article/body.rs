@@ -11,6 +11,7 @@ use super::{
     findings::render_verdict_icon,
     run::{self, RunningSteps},
 };
+use crate::i18n::FeatureStrings as _;
 use ::article::{Article, ArticleChecker, Block, BlockKind, BlockSpan, SpanKind, Verdict};
 use ui_base::{
     components::{Button, Notice, Page, Size, Tone, Variant},
@@ -31,7 +32,7 @@ pub(super) struct ArticleView<'a> {
 
 impl ArticleView<'_> {
     pub(super) fn render(&self) -> Html {
-        let strings = &self.props.words.article;
+        let strings = self.props.words.article();
         let article = self.check.checker.as_ref().map(ArticleChecker::article);
         let steps = article.map_or(0, |article| article.steps.len());
         let blocks = article.into_iter().flat_map(|article| {
@@ -62,7 +63,7 @@ impl ArticleView<'_> {
 
     /// Renders the check's progress and the number of commands with each result.
     fn render_summary(&self, steps: usize) -> Html {
-        let strings = &self.props.words.article;
+        let strings = self.props.words.article();
         let Some(doctor) = &self.check.checker else {
             return html! { <p role="status" aria-live="off">{ (strings.progress)(0, 0) }</p> };
         };
@@ -111,7 +112,7 @@ impl ArticleView<'_> {
                 let commands: Vec<usize> = commands.collect();
                 let run = commands.first().zip(commands.last());
                 let run = run.map(|(first, last)| {
-                    self.render_run_button(*first..*last + 1, self.props.words.article.run, false)
+                    self.render_run_button(*first..*last + 1, self.props.words.article().run, false)
                 });
                 let rows = items.iter().enumerate().map(|(position, item)| {
                     let ends_command = items
@@ -179,7 +180,7 @@ impl ArticleView<'_> {
     /// Renders the button that runs these commands in the terminal, or stops them if they are
     /// running.
     fn render_run_button(&self, steps: Range<usize>, name: &'static str, is_primary: bool) -> Html {
-        let strings = &self.props.words.article;
+        let strings = self.props.words.article();
         let is_running = self.runner.borrow().as_ref() == Some(&steps);
         let (check, runner) = (self.shared_check.clone(), self.runner.clone());
         let (host, redraw) = (self.props.host.0.clone(), self.redraw.clone());

@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use super::body::ArticleView;
+use crate::i18n::FeatureStrings as _;
 use ::article::{Article, Difference, Verdict};
 use ui_base::{
     components::{Notice, Tone},
@@ -15,7 +16,7 @@ const MAX_DIFF_LINES: usize = 8;
 impl ArticleView<'_> {
     /// Returns a verdict's `data-verdict` value and its localized label.
     pub(super) fn verdict_status_and_label(&self, verdict: &Verdict) -> (&'static str, String) {
-        let strings = &self.props.words.article;
+        let strings = self.props.words.article();
         match verdict {
             Verdict::Waits => ("waits", strings.not_run_yet.to_owned()),
             Verdict::Equal(own) if own.is_empty() => ("equal", strings.equal.to_owned()),
@@ -42,14 +43,14 @@ impl ArticleView<'_> {
         let carried = carried.iter().map(|carried| {
             // In the terminal, `$LEASE` refers to the most recently granted lease.
             let replacement = if carried.lease { "$LEASE" } else { &carried.to };
-            let carried = (self.props.words.article.substituted)(&carried.from, replacement);
+            let carried = (self.props.words.article().substituted)(&carried.from, replacement);
             html! { <p class="text-caption">{ carried }</p> }
         });
         html! { <>{ for carried }{ self.render_command_problem(article, step) }</> }
     }
 
     fn render_command_problem(&self, article: &Article, step: usize) -> Html {
-        let strings = &self.props.words.article;
+        let strings = self.props.words.article();
         let Some(verdict) = self.check.verdicts.get(step) else {
             return Html::default();
         };
@@ -94,7 +95,7 @@ impl ArticleView<'_> {
 
     /// Renders a line of the article's output next to the line that etcd prints.
     fn render_line_difference(&self, (line, part): &(usize, Difference)) -> Html {
-        let strings = &self.props.words.article;
+        let strings = self.props.words.article();
         let (text, actual) = match part {
             Difference::Other(_, text, actual) => (Some(text), Some(actual)),
             Difference::Extra(_, text) => (Some(text), None),

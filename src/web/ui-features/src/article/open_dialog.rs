@@ -4,6 +4,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
+use crate::i18n::FeatureStrings as _;
 use ui_base::{
     components::{Button, Dialog, Field, FileButton, Target, Variant},
     drawing::memo::AlwaysEqual,
@@ -31,7 +32,7 @@ pub struct Props {
 /// The dialog for pasting or uploading an article. Escape or a click outside closes it.
 #[component]
 pub(crate) fn OpenArticleDialog(props: &Props) -> Html {
-    let strings = &props.words.article;
+    let strings = props.words.article();
     let field = use_node_ref();
     let onclick = {
         let (field, submit) = (field.clone(), props.text.0.clone());

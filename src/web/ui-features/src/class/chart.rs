@@ -3,7 +3,10 @@
 
 use yew::prelude::*;
 
-use crate::sheet::{axis_maximum, format_measurement};
+use crate::{
+    i18n::FeatureStrings as _,
+    sheet::{axis_maximum, format_measurement},
+};
 use session::sheet::{Measure, Sheet, Submission, median};
 use ui_base::{
     components::{Button, Size},
@@ -152,7 +155,7 @@ pub(super) struct Props {
 /// default, so that no student is singled out.
 #[component]
 pub(super) fn PredictionCharts(props: &Props) -> Html {
-    let strings = &props.words.sheet;
+    let strings = props.words.sheet();
     let shows_names = use_state_eq(|| false);
     let charts = Sheet::ALL.into_iter().flat_map(|sheet| {
         let asked = sheet.predicted_measures().enumerate();
@@ -164,7 +167,7 @@ pub(super) fn PredictionCharts(props: &Props) -> Html {
             let points: Vec<DataPoint> = sheets
                 .filter_map(|submission| data_point_for_submission(submission, measure_index))
                 .collect();
-            let label = props.words.sheet.text_for(sheet).labels[measure_index];
+            let label = props.words.sheet().text_for(sheet).labels[measure_index];
             (!points.is_empty()).then_some((label, measure, points))
         })
     });
@@ -194,7 +197,7 @@ fn render_scatter_plot(
     shows_names: bool,
 ) -> Html {
     let end = shared_axis_max(measure, points);
-    let columns = strings.sheet.columns;
+    let columns = strings.sheet().columns;
     let median_of = |field: fn(&DataPoint) -> u64| {
         format_measurement(
             measure,
@@ -203,7 +206,7 @@ fn render_scatter_plot(
     };
     let spots = merge_into_dots(points, end);
     let dots = spots.iter().zip(place_labels(&spots));
-    let summary = (strings.sheet.chart_caption)(
+    let summary = (strings.sheet().chart_caption)(
         points.len(),
         &median_of(|point| point.predicted),
         &median_of(|point| point.measured),

@@ -5,7 +5,7 @@ use super::{
     report::{HomeworkLine, Report, SheetLine},
     rows::{Row, Work},
 };
-use crate::sheet::sheet_title;
+use crate::{i18n::FeatureStrings as _, sheet::sheet_title};
 use gradebook::quote;
 use session::sheet::{Outcome, median};
 use ui_base::i18n::Strings;
@@ -14,7 +14,7 @@ use ui_base::i18n::Strings;
 type Cells = Vec<(String, String)>;
 
 fn sheet_cells(line: &SheetLine<'_>, strings: &Strings) -> Cells {
-    let [_, _, predicted, measured, rerun, _] = strings.sheet.columns;
+    let [_, _, predicted, measured, rerun, _] = strings.sheet().columns;
     let mut cells = Cells::new();
     for (index, measure) in line.submission.sheet.measures().iter().enumerate() {
         let median_of =
@@ -32,7 +32,7 @@ fn sheet_cells(line: &SheetLine<'_>, strings: &Strings) -> Cells {
 }
 
 fn homework_cells(line: &HomeworkLine<'_>, all_strings: &Strings) -> Cells {
-    let (strings, lesson) = (&all_strings.teaching, &line.graded.lesson);
+    let (strings, lesson) = (all_strings.teaching(), &line.graded.lesson);
     let (correct, questions) = line.homework.score_for_model(lesson);
     let counts = [
         (strings.steps_done, line.graded.steps_done),
@@ -72,9 +72,9 @@ struct Line<'a> {
 fn lines<'a>(report: &'a Report<'_>, strings: &Strings) -> Vec<Line<'a>> {
     let checked = |row: &'a Row, assignment, cells, explanation| {
         let result = match row.is_verified() {
-            Some(true) if matches!(*row.work, Work::Homework(_)) => strings.teaching.verified,
-            Some(true) => strings.sheet.same,
-            Some(false) => strings.sheet.other,
+            Some(true) if matches!(*row.work, Work::Homework(_)) => strings.teaching().verified,
+            Some(true) => strings.sheet().same,
+            Some(false) => strings.sheet().other,
             None => "",
         };
         let result = report.with_name_warning(row, result.to_owned(), strings);
@@ -132,17 +132,17 @@ pub(super) fn to_csv(report: &Report<'_>, strings: &Strings) -> String {
             .collect();
         cells.join(",") + "\r\n"
     };
-    let [name, .., explanation] = strings.sheet.columns;
+    let [name, .., explanation] = strings.sheet().columns;
     // Without a BOM, Excel reads the file in the system's legacy encoding.
     let mut text = "\u{feff}".to_owned();
     text += &join(
         [
             name,
-            strings.teaching.assignment,
-            strings.sheet.result_column,
+            strings.teaching().assignment,
+            strings.sheet().result_column,
         ],
         headers.iter().map(|header| quote(header)).collect(),
-        [explanation, strings.teaching.source],
+        [explanation, strings.teaching().source],
     );
     for line in &lines {
         let cell = |header: &&str| {

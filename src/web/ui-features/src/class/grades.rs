@@ -10,6 +10,7 @@ use super::{
     rows::Rows,
     tables::Tables,
 };
+use crate::i18n::FeatureStrings as _;
 use gradebook::{Assignment, Cell, GradeBook, Student, student_key};
 use ui_base::{
     components::Tabs,
@@ -69,7 +70,7 @@ pub(super) fn Results(
     let counted =
         |tab, label: &str, count: usize| (count > 0).then(|| (tab, format!("{label} ({count})")));
     let (tabs, options): (Vec<Tab>, Vec<String>) =
-        counted(Tab::Grades, words.grade_book.grades, book.students.len())
+        counted(Tab::Grades, words.grade_book().grades, book.students.len())
             .into_iter()
             .chain(
                 book.assignments
@@ -78,19 +79,19 @@ pub(super) fn Results(
             )
             .chain(counted(
                 Tab::Problems,
-                words.teaching.attention,
+                words.teaching().attention,
                 tables.problems().len(),
             ))
             .chain(counted(
                 Tab::Copies,
-                words.grade_book.copies,
+                words.grade_book().copies,
                 tables.copies().len(),
             ))
             .unzip();
     let selected = tabs.iter().position(|other| *other == *tab).unwrap_or(0);
     let content = match tabs.get(selected) {
         Some(Tab::Grades) => html! {
-            <><p class="text-caption">{ words.grade_book.summary }</p>{ render_grades(&tables, &open_cell) }</>
+            <><p class="text-caption">{ words.grade_book().summary }</p>{ render_grades(&tables, &open_cell) }</>
         },
         Some(Tab::Assignment(id)) => html! {
             <>
@@ -105,7 +106,7 @@ pub(super) fn Results(
     };
     html! {
         <section class="panel grade-book__results">
-            <Tabs label={words.teaching.collect} {options} {selected} onselect={move |index: usize| tab.set(tabs[index])} />
+            <Tabs label={words.teaching().collect} {options} {selected} onselect={move |index: usize| tab.set(tabs[index])} />
             <div key={selected} class="stack" role="tabpanel">{ content }</div>
         </section>
     }
@@ -120,7 +121,7 @@ fn render_grades(tables: &Tables<'_>, open: &OpenCell) -> Html {
     students.arrange_by(|a, b| compare_names(&a.name, &b.name, words));
     let heading = |title: String, points| {
         html! {
-            <th scope="col">{ title }<small class="text-caption">{ (words.grade_book.out_of)(points) }</small></th>
+            <th scope="col">{ title }<small class="text-caption">{ (words.grade_book().out_of)(points) }</small></th>
         }
     };
     let row = |student: &Student| {
@@ -134,7 +135,7 @@ fn render_grades(tables: &Tables<'_>, open: &OpenCell) -> Html {
                         <button type="button" class="grade" aria-expanded={is_open.to_string()}
                             onclick={move |_| open.set(place.clone().filter(|_| !is_open))}>{ render_score(cell, words) }</button>
                     } else {
-                        <span class="muted" role="img" aria-label={words.grade_book.not_handed_in} title={words.grade_book.not_handed_in}>{ "–" }</span>
+                        <span class="muted" role="img" aria-label={words.grade_book().not_handed_in} title={words.grade_book().not_handed_in}>{ "–" }</span>
                     }
                 </td>
             }
@@ -155,13 +156,13 @@ fn render_grades(tables: &Tables<'_>, open: &OpenCell) -> Html {
         }
     };
     html! {
-        <div class="table" tabindex="0" role="group" aria-label={words.grade_book.grades}>
+        <div class="table" tabindex="0" role="group" aria-label={words.grade_book().grades}>
             <table data-testid="grades">
                 <thead>
                     <tr>
-                        <th scope="col">{ words.sheet.columns[0] }</th>
+                        <th scope="col">{ words.sheet().columns[0] }</th>
                         { for book.assignments.iter().map(|assignment| heading(book.title(assignment, words.language == Language::Zh), assignment.points)) }
-                        { heading(words.grade_book.total.to_owned(), book.possible_points()) }
+                        { heading(words.grade_book().total.to_owned(), book.possible_points()) }
                     </tr>
                 </thead>
                 <tbody>{ for students.into_iter().map(row) }</tbody>
@@ -171,7 +172,7 @@ fn render_grades(tables: &Tables<'_>, open: &OpenCell) -> Html {
 }
 
 fn render_score(cell: &Cell, words: &Strings) -> Html {
-    let strings = &words.grade_book;
+    let strings = words.grade_book();
     let facts: Vec<String> = [
         (cell.attempts > 1).then(|| (strings.submissions)(cell.attempts)),
         cell.hints.filter(|hints| *hints > 0).map(strings.hints),

@@ -3,7 +3,7 @@
 
 use wasm_bindgen::JsValue;
 
-use crate::share;
+use crate::{i18n::FeatureStrings as _, share};
 use session::{homework::Homework, sheet::Submission};
 use ui_base::{
     i18n::{Language, Strings},
@@ -186,7 +186,7 @@ pub(super) async fn read_text(file_name: &str, text: &str) -> Vec<Input> {
         inputs.extend(read_part(file_name, part).await);
     }
     // The chat around a submission's text is no failed submission, unless it has lines of one.
-    let no_link = Err(message(|strings| strings.teaching.no_link.to_owned()));
+    let no_link = Err(message(|strings| strings.teaching().no_link.to_owned()));
     inputs.retain(|input| {
         parts.len() == 1 || input.content != no_link || input.label.starts_with('|')
     });
@@ -224,14 +224,16 @@ async fn read_part(file_name: &str, text: &str) -> Vec<Input> {
     let mut inputs = Vec::new();
     for (label, piece) in split_into_pieces(text) {
         match piece {
-            Piece::Text => inputs.push(input(&label, problem(|strings| strings.teaching.no_link))),
+            Piece::Text => {
+                inputs.push(input(&label, problem(|strings| strings.teaching().no_link)))
+            }
             Piece::SessionLink => inputs.push(input(
                 &label,
-                problem(|strings| strings.teaching.session_link),
+                problem(|strings| strings.teaching().session_link),
             )),
             Piece::OtherLink => inputs.push(input(
                 &label,
-                problem(|strings| strings.teaching.other_link),
+                problem(|strings| strings.teaching().other_link),
             )),
             Piece::Submission {
                 name,
@@ -246,14 +248,14 @@ async fn read_part(file_name: &str, text: &str) -> Vec<Input> {
                             .map_or_else(|_| name.to_owned(), String::from);
                         Input {
                             student: name.chars().take(Submission::NAME_MAX).collect(),
-                            ..input(&label, problem(|strings| strings.teaching.broken_link))
+                            ..input(&label, problem(|strings| strings.teaching().broken_link))
                         }
                     }
                 });
                 inputs.extend(
                     unused
                         .iter()
-                        .map(|line| input(line, problem(|strings| strings.teaching.no_link))),
+                        .map(|line| input(line, problem(|strings| strings.teaching().no_link))),
                 );
             }
         }
@@ -276,12 +278,14 @@ pub(super) async fn read_files(files: Vec<JsValue>, is_directory: bool) -> Vec<I
             match file_upload::read_file(&file, MAX_FILE_BYTES).await {
                 Some((_, bytes)) => decode_text_file(&bytes)
                     .map_err(|reason| message(|strings| strings.language.localize(&reason))),
-                None => Err(message(|strings| strings.teaching.too_large.to_owned())),
+                None => Err(message(|strings| strings.teaching().too_large.to_owned())),
             }
         } else if file_name.starts_with('.') {
             continue;
         } else {
-            Err(message(|strings| strings.teaching.skipped_file.to_owned()))
+            Err(message(|strings| {
+                strings.teaching().skipped_file.to_owned()
+            }))
         };
         match text {
             Ok(text) => inputs.extend(read_text(&file_name, &text).await),

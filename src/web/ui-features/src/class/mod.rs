@@ -19,6 +19,7 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
+use crate::i18n::FeatureStrings as _;
 use grades::Results;
 use report::Report;
 pub(crate) use rows::merge_stored_submissions;
@@ -60,7 +61,7 @@ fn import_files(rows: &UseReducerDispatcher<Rows>, source: &JsValue, is_director
 
 #[component]
 pub(crate) fn GradeBookPage(props: &Props) -> Html {
-    let (words, strings) = (props.words, &props.words.grade_book);
+    let (words, strings) = (props.words, props.words.grade_book());
     let rows = use_reducer(Rows::load);
     let is_confirming = use_state_eq(|| false);
     let links_field = use_node_ref();
@@ -107,8 +108,8 @@ pub(crate) fn GradeBookPage(props: &Props) -> Html {
             { render_import_controls(&rows.dispatcher(), &links_field, words) }
             if !rows.all.is_empty() { { render_progress(&rows, words) } }
             if let Some(reason) = rows.last_pasted_problem(words) { { alert(reason) } }
-            if rows.is_unsaved { { alert(words.teaching.not_saved.to_owned()) } }
-            if rows.over_limit > 0 { { alert((words.teaching.over_limit)(rows.over_limit, MAX_ROWS)) } }
+            if rows.is_unsaved { { alert(words.teaching().not_saved.to_owned()) } }
+            if rows.over_limit > 0 { { alert((words.teaching().over_limit)(rows.over_limit, MAX_ROWS)) } }
         </>
     };
     let foot = html! {
@@ -123,7 +124,7 @@ pub(crate) fn GradeBookPage(props: &Props) -> Html {
     };
     html! {
         <div class="grade-book" {ondrop}>
-            <Page test_id="grade-book" top={props.top.clone()} heading={words.teaching.collect} text={strings.about} {guide} {foot}>
+            <Page test_id="grade-book" top={props.top.clone()} heading={words.teaching().collect} text={strings.about} {guide} {foot}>
                 <div class="stack">
                     if rows.all.is_empty() {
                         <p class="grade-book__drop text-body">{ strings.empty }</p>
@@ -147,11 +148,11 @@ fn render_progress(rows: &Rows, words: &Strings) -> Html {
         let originals = rows.all.iter().filter(|row| row.duplicate_of.is_none());
         originals.filter(|row| row.is_verified() == result).count()
     };
-    let (done, summary) = (all - count(None), words.sheet.count);
+    let (done, summary) = (all - count(None), words.sheet().count);
     let text = summary(all, done, count(Some(false)));
     html! {
         <div class="stack class-summary">
-            if done < all { <progress aria-label={words.teaching.check} max={all.to_string()} value={done.to_string()} /> }
+            if done < all { <progress aria-label={words.teaching().check} max={all.to_string()} value={done.to_string()} /> }
             <p class="text-label" role="status" aria-live="off">{ &text }if done == all { <Announcement text={text.clone()} /> }</p>
         </div>
     }
@@ -165,9 +166,9 @@ fn render_export_buttons(rows: &Rc<Rows>, words: &'static Strings) -> Html {
     html! {
         <>
             <Button variant={Variant::Primary} size={Size::Large} target={Target::generated_file("etcdscope-grades.csv")}
-                onclick={save(|rows, words| rows.grade_book().to_csv(words.language == Language::Zh))}>{ words.grade_book.save }</Button>
+                onclick={save(|rows, words| rows.grade_book().to_csv(words.language == Language::Zh))}>{ words.grade_book().save }</Button>
             <Button target={Target::generated_file("etcdscope-submissions.csv")}
-                onclick={save(|rows, words| csv::to_csv(&Report::new(rows, words), words))}>{ words.sheet.save_table }</Button>
+                onclick={save(|rows, words| csv::to_csv(&Report::new(rows, words), words))}>{ words.sheet().save_table }</Button>
         </>
     }
 }
@@ -184,8 +185,8 @@ fn render_remove_all(
     };
     html! {
         <>
-            <Button variant={Variant::Quiet} is_expanded={**is_confirming} onclick={move |_| toggled.set(!*toggled)}>{ words.teaching.remove_all }</Button>
-            if **is_confirming { <Button onclick={remove}>{ words.teaching.confirm_remove_all }</Button> }
+            <Button variant={Variant::Quiet} is_expanded={**is_confirming} onclick={move |_| toggled.set(!*toggled)}>{ words.teaching().remove_all }</Button>
+            if **is_confirming { <Button onclick={remove}>{ words.teaching().confirm_remove_all }</Button> }
         </>
     }
 }
@@ -228,15 +229,15 @@ fn render_import_controls(
     html! {
         <div class="inline inline--wrap grade-book__import">
             <FileButton multiple={true} onchange={onchange.clone()}>
-                { strings.sheet.files }
+                { strings.sheet().files }
             </FileButton>
             <FileButton is_directory={true} {onchange}>
-                { strings.sheet.open_directory }
+                { strings.sheet().open_directory }
             </FileButton>
             <Field>
-                <textarea rows="1" ref={links_field} aria-label={strings.sheet.links} placeholder={strings.sheet.links} {oninput} />
+                <textarea rows="1" ref={links_field} aria-label={strings.sheet().links} placeholder={strings.sheet().links} {oninput} />
             </Field>
-            <Button onclick={add.reform(|_| ())}>{ strings.teaching.add_links }</Button>
+            <Button onclick={add.reform(|_| ())}>{ strings.teaching().add_links }</Button>
         </div>
     }
 }

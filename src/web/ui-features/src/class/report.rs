@@ -5,6 +5,7 @@ use std::cmp::Ordering;
 use js_sys::{Array, JsString, Object};
 
 use super::rows::{Check, GradedLesson, Row, Rows, Work};
+use crate::i18n::FeatureStrings as _;
 use session::{
     homework::Homework,
     sheet::{Outcome, Submission},
@@ -15,6 +16,7 @@ use ui_base::{
     name_map::NameMap,
     platform::browser,
 };
+use ui_cluster::i18n::ClusterStrings as _;
 use units::Arrange;
 
 pub(super) struct SheetLine<'a> {
@@ -82,7 +84,7 @@ impl<'a> Report<'a> {
             if let Some(first) = row.duplicate_of {
                 report.problems.push((
                     row,
-                    (strings.teaching.duplicate_of)(&rows.all[first].source(strings)),
+                    (strings.teaching().duplicate_of)(&rows.all[first].source(strings)),
                 ));
                 continue;
             }
@@ -107,7 +109,7 @@ impl<'a> Report<'a> {
                 }),
                 (Work::Homework(homework), _) if homework.is_edited => report
                     .problems
-                    .push((row, strings.teaching.edited.to_owned())),
+                    .push((row, strings.teaching().edited.to_owned())),
                 (Work::Homework(homework), Check::Graded(graded)) => report.add_homework(
                     HomeworkLine {
                         row,
@@ -134,7 +136,7 @@ impl<'a> Report<'a> {
         {
             Some(section) => section.lines.push(line),
             None => {
-                let title = strip_markup((strings.lesson.text)(&line.graded.lesson.title));
+                let title = strip_markup((strings.labels.text)(&line.graded.lesson.title));
                 self.lessons.push(LessonSection {
                     title,
                     lines: vec![line],
@@ -156,7 +158,7 @@ impl<'a> Report<'a> {
                 .count()
                 > 1
             {
-                section.title += &(strings.teaching.version)(&format!(
+                section.title += &(strings.teaching().version)(&format!(
                     "{:04x}",
                     section.lines[0].graded.id >> 48
                 ));
@@ -175,7 +177,7 @@ impl<'a> Report<'a> {
                 .iter()
                 .copied(),
         );
-        (!names.is_empty()).then(|| (strings.teaching.same_attempt)(&names.join(", ")))
+        (!names.is_empty()).then(|| (strings.teaching().same_attempt)(&names.join(", ")))
     }
 
     /// Changes a row's result if its attempt has several names, or its name has several submissions.
@@ -184,8 +186,8 @@ impl<'a> Report<'a> {
         match self.name_counts.get(&assignment_and_student(row)) {
             Some(count) if *count > 1 => format!(
                 "{result}{}{}",
-                strings.log.separator,
-                (strings.teaching.same_name)(*count)
+                strings.log().separator,
+                (strings.teaching().same_name)(*count)
             ),
             _ => result,
         }
@@ -201,7 +203,7 @@ impl HomeworkLine<'_> {
         self.graded.lesson.questions().map(|(step, question)| {
             let choice = self.homework.answer(step)?;
             Some((
-                strip_markup((strings.lesson.text)(&question.choices.get(choice)?.text)),
+                strip_markup((strings.labels.text)(&question.choices.get(choice)?.text)),
                 choice == 0,
             ))
         })

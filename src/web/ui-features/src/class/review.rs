@@ -6,7 +6,7 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use crate::share;
+use crate::{i18n::FeatureStrings as _, share};
 use lesson::Lesson;
 use session::homework::{Homework, Review};
 use ui_base::{drawing::prose::render_prose, go, i18n::Strings, platform::route::Route};
@@ -57,7 +57,7 @@ async fn replay(
 
 #[component]
 pub(super) fn StudentReview(props: &Props) -> Html {
-    let (words, strings) = (props.words, &props.words.teaching);
+    let (words, strings) = (props.words, props.words.teaching());
     let (replayed, chosen) = (use_state(|| None), use_state_eq(|| usize::MAX));
     {
         let (props, replayed) = (props.clone(), replayed.setter());
@@ -78,7 +78,7 @@ pub(super) fn StudentReview(props: &Props) -> Html {
         ))
     });
     let Some((review, link)) = review else {
-        return html! { <p>{ if replayed.is_some() { strings.check_failed } else { words.sheet.pending } }</p> };
+        return html! { <p>{ if replayed.is_some() { strings.check_failed } else { words.sheet().pending } }</p> };
     };
     let Some((host, follow, output)) = (*result).clone() else {
         return html! { <p>{ strings.no_commands }</p> };
@@ -90,7 +90,7 @@ pub(super) fn StudentReview(props: &Props) -> Html {
             .filter(|_| index == 0 || review.commands[index - 1].task != command.task);
         html! {
             <li>
-                if let Some(step) = new_task.and_then(|step| props.lesson.steps.get(step)) { <b>{ words.course.your_turn }{ " · " }{ render_prose((words.lesson.text)(&step.title)) }</b> }
+                if let Some(step) = new_task.and_then(|step| props.lesson.steps.get(step)) { <b>{ words.course().your_turn }{ " · " }{ render_prose((words.labels.text)(&step.title)) }</b> }
                 if command.follows_undo { <small>{ strings.went_back }</small> }
                 <button type="button" lang="en" aria-pressed={(current == Some(index)).to_string()} onclick={move |_| chosen.set(index)}>{ &command.text }</button>
                 if current == Some(index) && !output.is_empty() { <pre lang="en">{ &output }</pre> }

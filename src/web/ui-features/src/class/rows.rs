@@ -9,6 +9,7 @@ use serde_json::Value;
 use yew::prelude::*;
 
 use super::import::{Input, Message, message};
+use crate::i18n::FeatureStrings as _;
 use gradebook::{Entry, GradeBook};
 use lesson::{Lesson, Text};
 use session::{
@@ -118,8 +119,8 @@ fn parse_work(input: &Input) -> Work {
             }
             Submission::parse(text).map(Work::Sheet).map_err(|error| {
                 message(|strings| match error.wrong {
-                    SubmissionErrorKind::NoSheet => strings.teaching.not_a_submission.to_owned(),
-                    _ => (strings.sheet.line_error)(error.line, &error.wrong),
+                    SubmissionErrorKind::NoSheet => strings.teaching().not_a_submission.to_owned(),
+                    _ => (strings.sheet().line_error)(error.line, &error.wrong),
                 })
             })
         });
@@ -162,7 +163,7 @@ impl Row {
             file_name, label, ..
         } = &*self.input;
         let origin = if file_name.is_empty() {
-            (strings.teaching.pasted)(self.number)
+            (strings.teaching().pasted)(self.number)
         } else {
             file_name.clone()
         };
@@ -350,7 +351,11 @@ impl Rows {
     }
 
     fn record_check(&mut self, index: usize, result: WorkerMessage) {
-        let failed = || Check::Failed(message(|strings| strings.teaching.check_failed.to_owned()));
+        let failed = || {
+            Check::Failed(message(|strings| {
+                strings.teaching().check_failed.to_owned()
+            }))
+        };
         self.all[index].check = match (result, &*self.all[index].work) {
             (WorkerMessage::Measured(outcome), _) => Check::Measured(outcome),
             (WorkerMessage::Graded(Err(reason)), _) => Check::Failed(reason),

@@ -7,7 +7,10 @@ use super::{
     review::StudentReview,
     rows::{Check, Row, Rows, RowsAction, Work},
 };
-use crate::sheet::{format_measurement, sheet_title, summarize_outcome};
+use crate::{
+    i18n::FeatureStrings as _,
+    sheet::{format_measurement, sheet_title, summarize_outcome},
+};
 use gradebook::{Assignment, Count, Entry, GradeBook, format_time, student_key};
 use lesson::Question;
 use session::sheet::{Outcome, Sheet, Submission, median};
@@ -59,7 +62,7 @@ impl<'a> Tables<'a> {
     fn columns(&self, names: impl IntoIterator<Item = String>) -> Vec<String> {
         names
             .into_iter()
-            .chain([self.strings.teaching.actions.to_owned()])
+            .chain([self.strings.teaching().actions.to_owned()])
             .collect()
     }
 
@@ -67,7 +70,7 @@ impl<'a> Tables<'a> {
         let (rows, number) = (self.dispatch.clone(), row.number);
         let label = format!(
             "{} {}",
-            self.strings.teaching.remove,
+            self.strings.teaching().remove,
             row.source(self.strings)
         );
         html! {
@@ -89,7 +92,7 @@ impl<'a> Tables<'a> {
             .filter(|line| line.row.is_verified() == Some(false));
         problems
             .filter(|(row, _)| row.duplicate_of.is_none())
-            .chain(sheets.map(|line| (line.row, self.strings.grade_book.not_reproduced)))
+            .chain(sheets.map(|line| (line.row, self.strings.grade_book().not_reproduced)))
             .collect()
     }
 
@@ -110,7 +113,7 @@ impl<'a> Tables<'a> {
         match (&*row.work, &row.check) {
             (Work::Sheet(submission), _) => sheet_title(self.strings, submission.sheet),
             (_, Check::Graded(graded)) => {
-                (self.strings.lesson.text)(&graded.entry.assignment.title).to_owned()
+                (self.strings.labels.text)(&graded.entry.assignment.title).to_owned()
             }
             (Work::Homework(homework), _) => homework.lesson.clone().unwrap_or_default(),
             (Work::Unreadable(_), _) => String::new(),
@@ -134,10 +137,10 @@ impl<'a> Tables<'a> {
                     .collect(),
             )
         };
-        let columns = self.columns(self.strings.teaching.attention_columns.map(str::to_owned));
+        let columns = self.columns(self.strings.teaching().attention_columns.map(str::to_owned));
         html! {
             <>
-                <p class="text-body">{ self.strings.grade_book.problems_about }</p>
+                <p class="text-body">{ self.strings.grade_book().problems_about }</p>
                 { render_table("class-problems", &columns, self.problems().into_iter().map(line).collect()) }
             </>
         }
@@ -155,10 +158,10 @@ impl<'a> Tables<'a> {
                 ],
             )
         };
-        let columns = self.strings.teaching.attention_columns.map(str::to_owned);
+        let columns = self.strings.teaching().attention_columns.map(str::to_owned);
         html! {
             <>
-                <p class="text-body">{ self.strings.grade_book.copies_about }</p>
+                <p class="text-body">{ self.strings.grade_book().copies_about }</p>
                 { render_table("class-copies", &columns[..3], self.copies().into_iter().map(line).collect()) }
             </>
         }
@@ -211,11 +214,11 @@ impl<'a> Tables<'a> {
             return self.render_sheets(self.sheets(assignment).filter(|line| is_shown(line.row)));
         };
         let (strings, book, entry) = (
-            &self.strings.teaching,
-            &self.strings.grade_book,
+            self.strings.teaching(),
+            self.strings.grade_book(),
             &first.graded.entry,
         );
-        let columns = [self.strings.sheet.columns[0], book.score]
+        let columns = [self.strings.sheet().columns[0], book.score]
             .map(str::to_owned)
             .into_iter()
             .chain((1..=entry.answers.total).map(strings.question))
@@ -232,14 +235,14 @@ impl<'a> Tables<'a> {
         match self.counts(entry) {
             true => html! { <b>{ score }</b> },
             false => {
-                html! { <>{ score }{ " " }<small class="text-caption">{ self.strings.grade_book.replaced }</small></> }
+                html! { <>{ score }{ " " }<small class="text-caption">{ self.strings.grade_book().replaced }</small></> }
             }
         }
     }
 
     fn homework_cells(&self, line: &HomeworkLine<'_>) -> Vec<Html> {
         let (strings, lesson, entry) = (
-            &self.strings.teaching,
+            self.strings.teaching(),
             &line.graded.lesson,
             &line.graded.entry,
         );
@@ -255,7 +258,7 @@ impl<'a> Tables<'a> {
         }));
         if entry.tasks.total > 0 {
             let goals = line.graded.open_goals().map(|(text, is_met)| html! {
-                <div data-right={is_met.to_string()}>{ if *is_met { "✓ " } else { "✗ " } }{ render_prose((self.strings.lesson.text)(text)) }</div>
+                <div data-right={is_met.to_string()}>{ if *is_met { "✓ " } else { "✗ " } }{ render_prose((self.strings.labels.text)(text)) }</div>
             });
             cells.push(html! { <div>{ fraction(entry.tasks) }{ for goals }</div> });
         }
@@ -303,13 +306,13 @@ impl<'a> Tables<'a> {
             let charts = questions.map(|(number, (step, question))| {
                 self.render_question(lines, number, step, question)
             });
-            html! { <div class="cards cards--wide" role="group" aria-label={self.strings.teaching.by_question}>{ for charts }</div> }
+            html! { <div class="cards cards--wide" role="group" aria-label={self.strings.teaching().by_question}>{ for charts }</div> }
         };
         (!lines.is_empty()).then(|| {
             html! {
                 <>
                     { for lines.chunk_by(|a, b| a.graded.id == b.graded.id).map(version) }
-                    <p class="text-caption">{ self.strings.grade_book.statistics }</p>
+                    <p class="text-caption">{ self.strings.grade_book().statistics }</p>
                 </>
             }
         })
@@ -323,7 +326,7 @@ impl<'a> Tables<'a> {
         step: usize,
         question: &Question,
     ) -> Html {
-        let (strings, translate) = (&self.strings.teaching, self.strings.lesson.text);
+        let (strings, translate) = (self.strings.teaching(), self.strings.labels.text);
         let count = |choice| {
             lines
                 .iter()
@@ -368,10 +371,10 @@ impl<'a> Tables<'a> {
             ];
             (*row, cells)
         };
-        let [name, _, predicted, measured, _, explanation] = self.strings.sheet.columns;
+        let [name, _, predicted, measured, _, explanation] = self.strings.sheet().columns;
         let columns = [
             name,
-            self.strings.grade_book.score,
+            self.strings.grade_book().score,
             predicted,
             measured,
             explanation,

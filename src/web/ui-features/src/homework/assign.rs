@@ -9,7 +9,7 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use crate::{share, share_url};
+use crate::{i18n::FeatureStrings as _, share, share_url};
 use lesson::{Lesson, current_edition, extract_task, is_in_course, without_solutions};
 use session::play::LessonSource;
 use ui_base::{
@@ -111,7 +111,7 @@ enum Link {
 /// The button that assigns a lesson as homework, and its dialog.
 #[component]
 pub(crate) fn AssignButton(props: &Props) -> Html {
-    let strings = &props.words.teaching;
+    let strings = props.words.teaching();
     let link = use_state_eq(|| Link::NotRequested);
     let status = use_state_eq(|| "");
     let task = use_state_eq(|| None);
@@ -144,7 +144,7 @@ pub(crate) fn AssignButton(props: &Props) -> Html {
         Link::Ready(link) => {
             let code = link.find('?').filter(|_| link.starts_with("file:"));
             let link = &link[code.unwrap_or(0)..].to_owned();
-            let messages = [strings.copy_by_hand, props.words.sheet.copied];
+            let messages = [strings.copy_by_hand, props.words.sheet().copied];
             let on_copied = status.setter();
             let copy = clipboard::copy_handler(link.clone(), move |is_copied| {
                 on_copied.set(messages[usize::from(is_copied)]);
@@ -156,7 +156,7 @@ pub(crate) fn AssignButton(props: &Props) -> Html {
                         <Field>
                             <input type="text" readonly={true} aria-label={strings.assignment_link} value={link.clone()} />
                         </Field>
-                        <Button variant={Variant::Primary} onclick={copy}>{ props.words.sheet.copy }</Button>
+                        <Button variant={Variant::Primary} onclick={copy}>{ props.words.sheet().copy }</Button>
                     </div>
                     <p role="status" aria-live="off">{ announce::render_text_and_read_aloud(*status) }</p>
                     if code.is_none() { <share::QrCodeButton words={props.words} link={link.clone()} /> }
@@ -195,7 +195,7 @@ fn render_task_choice(
     choose: &Callback<Option<usize>>,
 ) -> Option<Html> {
     let (strings, Assignment::Lesson(LessonSource::Course(_), lesson)) =
-        (&props.words.teaching, &props.assignment)
+        (props.words.teaching(), &props.assignment)
     else {
         return None;
     };
@@ -205,7 +205,7 @@ fn render_task_choice(
         html! {
             <label class="inline">
                 <input type="radio" name="assigned" checked={task == chosen} onclick={choose.reform(move |_| task)} />
-                if let Some(step) = task { { strings.only_task }{ render_prose((props.words.lesson.text)(&lesson.steps[step].title)) } } else { { strings.whole_lesson } }
+                if let Some(step) = task { { strings.only_task }{ render_prose((props.words.labels.text)(&lesson.steps[step].title)) } } else { { strings.whole_lesson } }
             </label>
         }
     };

@@ -6,6 +6,7 @@ use yew::prelude::*;
 use super::Answers;
 use crate::{
     homework::version::LessonVersion,
+    i18n::FeatureStrings as _,
     send_buttons::{SendButtons, file_name_for},
 };
 use lesson::Lesson;
@@ -86,7 +87,7 @@ impl Props {
 
 #[component]
 pub fn HomeworkBar(props: &Props) -> Html {
-    let strings = &props.words.teaching;
+    let strings = props.words.teaching();
     let name = use_state_eq(|| Key::StudentName.text());
     let is_open = use_state_eq(|| false);
     let oninput = {
@@ -100,7 +101,7 @@ pub fn HomeworkBar(props: &Props) -> Html {
     let name_field = html! {
         <Field>
             <input type="text" autocomplete="name" maxlength={Submission::NAME_MAX.to_string()}
-                aria-label={props.words.sheet.student} placeholder={props.words.sheet.student} value={(*name).clone()} {oninput} />
+                aria-label={props.words.sheet().student} placeholder={props.words.sheet().student} value={(*name).clone()} {oninput} />
         </Field>
     };
     let ontoggle = {
@@ -138,7 +139,7 @@ struct HandInProps {
 /// The content of the open dialog.
 #[component]
 fn HandIn(HandInProps { bar, name }: &HandInProps) -> Html {
-    let strings = &bar.words.teaching;
+    let strings = bar.words.teaching();
     // The file and the link get the same time, so that they are the same submission.
     let (time, is_confirming) = (use_state(browser::unix_time), use_state_eq(|| false));
     let Some(answers) = bar.version().as_ref().and_then(Answers::load) else {
@@ -208,7 +209,7 @@ fn HandIn(HandInProps { bar, name }: &HandInProps) -> Html {
 
 fn render_buttons(bar: &Props, homework: &Homework) -> Html {
     let strings = bar.words;
-    let title: String = (strings.lesson.text)(&bar.lesson.title)
+    let title: String = (strings.labels.text)(&bar.lesson.title)
         .chars()
         .take(40)
         .collect();

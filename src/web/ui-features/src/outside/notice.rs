@@ -7,13 +7,16 @@ use yew::prelude::*;
 use ui_base::{
     components::Button,
     drawing::lookup::abbreviate_lease_id,
-    i18n::{
-        Strings,
-        external_clients::{ExternalClientStrings, SizeWarning},
-    },
+    i18n::Strings,
     platform::{announce::Announcement, browser},
 };
-use ui_host::host::{ExternalClientStatus, Host, ServerStatus, Session};
+use ui_host::{
+    host::{ExternalClientStatus, Host, ServerStatus, Session},
+    i18n::{
+        HostStrings as _,
+        external_clients::{ExternalClientStrings, SizeWarning},
+    },
+};
 
 fn status_message(
     programs: &ExternalClientStatus,
@@ -49,7 +52,7 @@ fn status_message(
 /// messages have a dismiss button.
 pub fn render_external_clients_notice(host: &Host, strings: &'static Strings) -> Html {
     let programs = host.external_client_status();
-    let Some(text) = status_message(&programs, &strings.external_clients) else {
+    let Some(text) = status_message(&programs, strings.external_clients()) else {
         return Html::default();
     };
     let is_too_large = programs.size_warning != SizeWarning::Nothing;
@@ -62,7 +65,9 @@ pub fn render_external_clients_notice(host: &Host, strings: &'static Strings) ->
     });
     // The seconds are only displayed, so that screen readers don't announce every change.
     let announcement = match &programs.pause_impact {
-        Some(blocked) if !is_too_large => (strings.external_clients.paused)(blocked.pending_calls),
+        Some(blocked) if !is_too_large => {
+            (strings.external_clients().paused)(blocked.pending_calls)
+        }
         _ => text.clone(),
     };
     html! {
@@ -70,11 +75,11 @@ pub fn render_external_clients_notice(host: &Host, strings: &'static Strings) ->
             <p role="status" aria-live="off">{ text }<Announcement text={announcement} /></p>
             if is_too_large && programs.size_warning != SizeWarning::HistoryDiscarded {
                 <a class="button" href="#" download="etcdscope.txt" onclick={save}>
-                    { strings.external_clients.save }
+                    { strings.external_clients().save }
                 </a>
             }
             if is_too_large || (programs.disconnected_by_rewind && programs.pause_impact.is_none()) {
-                <Button {onclick}>{ strings.external_clients.dismiss }</Button>
+                <Button {onclick}>{ strings.external_clients().dismiss }</Button>
             }
         </div>
     }

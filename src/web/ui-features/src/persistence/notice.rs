@@ -8,10 +8,13 @@ use super::{
     restore::{self, RestoreMode},
     serialize, storage,
 };
-use crate::persistence::database_copy;
+use crate::{
+    i18n::{FeatureStrings as _, saved_session::SavedSessionStrings},
+    persistence::database_copy,
+};
 use ui_base::{
     components::Button,
-    i18n::{self, Strings},
+    i18n::Strings,
     platform::{announce::Announcement, browser, route::history},
 };
 use ui_host::host::{Host, ReplayOutcome, RestoreStatus};
@@ -35,10 +38,7 @@ pub fn is_restored_unchanged(host: &Host) -> bool {
 
 /// Returns the message that describes the state of the restore, or `None` if there is nothing to
 /// report.
-fn status_message(
-    host: &Host,
-    strings: &i18n::saved_session::SavedSessionStrings,
-) -> Option<String> {
+fn status_message(host: &Host, strings: &SavedSessionStrings) -> Option<String> {
     let another_suffix = |another| {
         if another {
             strings.earlier_available
@@ -97,7 +97,7 @@ pub fn render_restore_notice(
 ) -> Html {
     let file_prompt = database_copy::missing_file_prompt(host, strings)
         .filter(|_| host.restore_status() == RestoreStatus::NeedsFile);
-    let strings = &strings.saved_session;
+    let strings = strings.saved_session();
     let status = host.restore_status();
     let prompt_text = file_prompt.as_ref().map(|(text, _)| text.clone());
     let text = status_message(host, strings).or(prompt_text);

@@ -9,8 +9,11 @@ use js_sys::Reflect;
 use wasm_bindgen_futures::spawn_local;
 
 use crate::share;
-use ui_base::{i18n::external_clients::SizeWarning, platform::browser};
-use ui_host::host::{Drafts, Host, RestoreStatus, SessionSlot, Speed};
+use ui_base::platform::browser;
+use ui_host::{
+    host::{Drafts, Host, RestoreStatus, SessionSlot, Speed},
+    i18n::external_clients::SizeWarning,
+};
 
 const RECORD_SEPARATOR: char = '\u{1e}';
 const FIELD_SEPARATOR: char = '\u{1f}';

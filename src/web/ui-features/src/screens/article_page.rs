@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::frame::{Context, Frame};
-use crate::article::Article;
+use crate::{article::Article, i18n::FeatureStrings as _};
 use article::ArticleChecker;
 
 #[component]
@@ -14,7 +14,7 @@ pub(super) fn ArticleScreen(context: &Context) -> Html {
         .read(ArticleChecker::article_text_of)
         .unwrap_or_default();
     let frame = Frame {
-        title: context.words.article.open,
+        title: context.words.article().open,
         has_cluster: true,
         ..Frame::default()
     };

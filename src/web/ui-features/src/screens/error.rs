@@ -17,6 +17,7 @@ use ui_base::{
     platform::{announce, browser, route::Screen},
 };
 use ui_host::errors;
+use ui_terminal::i18n::TerminalStrings as _;
 
 /// Fetches the error catalog. An unknown name leads to the session's own screen.
 pub(super) async fn prepare(name: String) -> Prepared {
@@ -93,7 +94,7 @@ fn render_fix_command(context: &Context, fix: &Mend) -> Html {
             };
         }
     };
-    let label = (context.words.terminal.insert_command)(&text);
+    let label = (context.words.terminal().insert_command)(&text);
     let code = render_command_line(&text);
     let onclick =
         Callback::from(move |_: MouseEvent| browser::replace_field_text("command", &text));

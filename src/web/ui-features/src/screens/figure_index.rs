@@ -7,7 +7,7 @@ use super::{
     library,
     navigation::{Prepared, load_failed},
 };
-use crate::homework::version::LessonVersion;
+use crate::{homework::version::LessonVersion, i18n::FeatureStrings as _};
 use lesson::{FIGURES, Lesson, Step, is_in_course};
 use session::play::LessonSource;
 use ui_base::{
@@ -32,7 +32,7 @@ pub(super) async fn prepare() -> Prepared {
 #[component]
 pub(super) fn FigureIndexScreen(context: &Context) -> Html {
     Frame {
-        title: context.words.learn.lessons,
+        title: context.words.learn().lessons,
         ..Frame::default()
     }
     .render(context, render_index(context))
@@ -40,7 +40,7 @@ pub(super) fn FigureIndexScreen(context: &Context) -> Html {
 
 /// Renders the index of the Raft paper's figures, each with its description and links to its steps.
 fn render_index(context: &Context) -> Html {
-    let strings = &context.words.lesson;
+    let strings = context.words.lesson();
     html! {
         <div class="lesson-body figures">
             <h2>{ strings.figures }</h2>
@@ -52,19 +52,19 @@ fn render_index(context: &Context) -> Html {
 }
 
 fn render_index_entry(context: &Context, lesson: &Lesson) -> Html {
-    let strings = &context.words.lesson;
+    let strings = context.words.lesson();
     let open = |step_index| context.opens(Screen::lesson(&lesson.name, Some(step_index)));
     let step_item = |(step_index, step): (usize, &Step)| {
         html! {
             <li key={step_index}>
-                <button onclick={open(step_index)}>{ strip_markup((strings.text)(&step.title)) }</button>
+                <button onclick={open(step_index)}>{ strip_markup((strings.labels.text)(&step.title)) }</button>
             </li>
         }
     };
     html! {
         <section key={lesson.name.clone()} data-testid={lesson.name.clone()}>
             <h3>
-                <button onclick={open(0)}>{ strip_markup((strings.text)(&lesson.title)) }</button>
+                <button onclick={open(0)}>{ strip_markup((strings.labels.text)(&lesson.title)) }</button>
             </h3>
             <ol>{ for lesson.steps.iter().enumerate().map(step_item) }</ol>
             { render_data_loss_button(context, lesson, strings.without_rule) }
@@ -93,6 +93,6 @@ pub(super) fn render_data_loss_button(
 /// Renders the button that opens the index of the Raft paper's figures.
 pub(super) fn render_figure_index_link(context: &Context) -> Html {
     html! {
-        <p><Button size={Size::Small} icon={Glyph::Book} onclick={context.opens(Screen::Figures)}>{ context.words.lesson.figures }</Button></p>
+        <p><Button size={Size::Small} icon={Glyph::Book} onclick={context.opens(Screen::Figures)}>{ context.words.lesson().figures }</Button></p>
     }
 }

@@ -9,7 +9,7 @@ use super::{
     my_work::{self, archive},
     navigation::{self, words},
 };
-use crate::{persistence::database_copy, presentation};
+use crate::{i18n::FeatureStrings as _, persistence::database_copy, presentation};
 use article::ArticleChecker;
 use ui_base::platform::{browser, file_upload, route::Mode};
 use ui_host::{
@@ -76,7 +76,7 @@ pub(super) fn open_file(host: &Host, file: JsValue) {
             if start.is_empty() || start.contains(['\0', '\x1f']) || is_ascii_armored(&start) {
                 return open_binary_file(&host, file).await;
             }
-            return host.set_screen_error(Some((words().lesson.too_large)(limit >> 20)));
+            return host.set_screen_error(Some((words().lesson().too_large)(limit >> 20)));
         };
         match decode_text_file(&bytes) {
             Ok(text) if is_ascii_armored(&text) && !is_session_script(&text) => {
@@ -103,7 +103,7 @@ async fn open_binary_file(host: &Host, file: JsValue) {
 pub(super) fn open_text(host: &Host, name: &str, text: &str) {
     let text = &*normalize_text(&strip_ansi_escapes(text));
     if text.trim().is_empty() {
-        return host.set_screen_error(Some(words().lesson.empty.to_owned()));
+        return host.set_screen_error(Some(words().lesson().empty.to_owned()));
     }
     host.set_screen_error(None);
     if is_session_script(text) {
@@ -151,7 +151,7 @@ pub(super) fn open_go_program(host: &Host, name: &str, source: String) {
 /// simulated etcd.
 fn open_article(host: &Host, text: &str) {
     let Ok(session) = ArticleChecker::open_session(text, Release::default()) else {
-        return host.set_screen_error(Some(words().article.too_long.to_owned()));
+        return host.set_screen_error(Some(words().article().too_long.to_owned()));
     };
     let shows_article = |session: &Session| {
         ArticleChecker::article_text_of(session).is_some_and(|bytes| bytes == text.as_bytes())

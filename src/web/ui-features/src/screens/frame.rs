@@ -15,6 +15,7 @@ use super::{
 };
 use crate::{
     guide::{MAIN_BUTTON_ID, Top},
+    i18n::FeatureStrings as _,
     tab::Tab,
 };
 use lesson::Reference;
@@ -102,7 +103,7 @@ impl Context {
 
     /// Renders the link from one of the teacher's pages to their list.
     pub(super) fn render_link_to_teaching(&self) -> Html {
-        let label = html! { <>{ icon(Glyph::Left) }{ self.words.lecture.for_teachers }</> };
+        let label = html! { <>{ icon(Glyph::Left) }{ self.words.lecture().for_teachers }</> };
         let link = navigation::render_link(
             &self.host.0,
             Screen::Plan(String::new()),
@@ -123,7 +124,7 @@ impl Context {
             html! { <li><a href={url.clone()} target="_blank" rel="noreferrer">{ title }</a></li> }
         };
         (!references.is_empty()).then(|| html! {
-            <div class="references"><small>{ self.words.catalog.sources }</small><ul>{ for references.iter().map(link) }</ul></div>
+            <div class="references"><small>{ self.words.catalog().sources }</small><ul>{ for references.iter().map(link) }</ul></div>
         })
     }
 }
@@ -150,8 +151,8 @@ impl Frame<'_> {
     pub(super) fn render(self, context: &Context, body: Html) -> Html {
         let words = context.words;
         let (parent, parent_label) = match highlighted_tab(&context.host.0) {
-            Tab::Puzzles => (Tab::Puzzles.screen(), words.puzzle.all_puzzles),
-            _ => (Screen::Catalog, words.lesson.all),
+            Tab::Puzzles => (Tab::Puzzles.screen(), words.puzzle().all_puzzles),
+            _ => (Screen::Catalog, words.lesson().all),
         };
         let back = html! {
             <button type="button" class="guide__back" data-act="catalog" onclick={context.opens(parent)}>
@@ -159,7 +160,7 @@ impl Frame<'_> {
             </button>
         };
         let panel = html! {
-            <aside class={classes!("lesson", (!context.is_in_learn).then_some("panel"))} aria-label={if self.is_guide { words.learn.workbench } else { words.app.lesson }} data-testid="story"
+            <aside class={classes!("lesson", (!context.is_in_learn).then_some("panel"))} aria-label={if self.is_guide { words.learn().workbench } else { words.app.lesson }} data-testid="story"
                 data-open={(!context.is_collapsed).to_string()} data-density={(!context.is_in_learn).then_some("compact")}
                 ondragover={files::allow_drop}
                 ondrop={files::text_drop_handler(&context.host.0)}>
@@ -190,7 +191,7 @@ impl Frame<'_> {
     /// Renders the Workbench's header: the title or catalog button, the step counter, and the collapse
     /// button.
     fn render_header(&self, context: &Context) -> Html {
-        let (strings, is_open) = (&context.words.lesson, !context.is_collapsed);
+        let (strings, is_open) = (context.words.lesson(), !context.is_collapsed);
         let (label, glyph) = match is_open {
             true if self.is_guide => (strings.collapse_guide, Glyph::Left),
             true => (strings.collapse, Glyph::Left),
@@ -203,7 +204,7 @@ impl Frame<'_> {
         html! {
             <>
                 if self.is_guide {
-                    <h2 class="panel__title">{ context.words.learn.workbench }</h2>
+                    <h2 class="panel__title">{ context.words.learn().workbench }</h2>
                     <span class="grow" />
                     <Button variant={Variant::Quiet} {onclick}>{ strings.lessons }</Button>
                 } else if is_open {
@@ -238,7 +239,7 @@ pub(super) fn render_announcement(text: String) -> Html {
 
 pub(super) fn render_loading(context: &Context) -> Html {
     Frame::default().render(context, html! {
-        <div class="lesson-body"><p role="status" aria-live="off">{ context.words.lesson.loading }</p></div>
+        <div class="lesson-body"><p role="status" aria-live="off">{ context.words.lesson().loading }</p></div>
     })
 }
 

@@ -31,7 +31,7 @@ use yew::prelude::*;
 
 use crate::{
     article::open_dialog::OpenArticleDialog, class::GradeBookPage,
-    glossary_popover::GlossaryPopover,
+    glossary_popover::GlossaryPopover, i18n::FeatureStrings as _,
 };
 pub use current::{current, current_tab, highlighted_tab, shared_view, update_url};
 pub use frame::PageTitle;
@@ -111,7 +111,7 @@ fn render_screen(screen: Screen, context: Context, lesson: player::ActiveLesson)
             player::render(&context, lesson)
         }
         Screen::GradeBook => Frame {
-            title: context.words.teaching.collect,
+            title: context.words.teaching().collect,
             is_catalog: true,
             ..Frame::default()
         }

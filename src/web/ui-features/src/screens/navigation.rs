@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use super::{challenge, current::activity_screen, editor, error, figure_index, lecture, player};
 use crate::{
+    i18n::FeatureStrings as _,
     presentation,
     tab::{self, Tab},
 };
@@ -54,7 +55,7 @@ pub(super) fn words() -> &'static Strings {
 }
 
 pub(super) fn load_failed() -> String {
-    words().lesson.load_failed.to_owned()
+    words().lesson().load_failed.to_owned()
 }
 
 /// Fetches what a screen needs, and switches to its session if it has one.
@@ -273,7 +274,7 @@ fn open_playground(host: &Host, scene: Option<String>) {
             host.open_scene(scene, initial_session::config_from_url());
             Tab::Playground.select(host);
         }
-        Some(Err(name)) => host.set_screen_error(Some((words().scenes.unknown)(&name))),
+        Some(Err(name)) => host.set_screen_error(Some((words().scenes().unknown)(&name))),
         None => {}
     }
 }

@@ -6,7 +6,7 @@ use super::{
     challenge,
     frame::{Context, Frame},
 };
-use crate::sheet::Worksheet;
+use crate::{i18n::FeatureStrings as _, sheet::Worksheet};
 use session::sheet::Sheet;
 
 #[derive(PartialEq, Properties)]
@@ -24,7 +24,7 @@ pub(super) fn SheetScreen(Props { context, name }: &Props) -> Html {
         _ => html! { <Worksheet key={sheet.name()} {sheet} words={context.words} /> },
     });
     let frame = Frame {
-        title: context.words.sheet.heading,
+        title: context.words.sheet().heading,
         has_cluster: true,
         ..Frame::default()
     };

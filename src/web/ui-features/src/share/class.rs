@@ -5,6 +5,7 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use crate::i18n::FeatureStrings as _;
 use ui_base::{
     components::{Button, Field},
     i18n::Strings,
@@ -42,7 +43,7 @@ struct QrCode {
 /// Renders the question field, followed by the QR code or a button that generates it.
 #[component]
 pub(super) fn ClassroomOptions(props: &Props) -> Html {
-    let strings = &props.words.share;
+    let strings = props.words.share();
     // Save on every keystroke, because the dialog can re-render while the user is typing.
     let oninput = {
         let (host, on_edit) = (props.host.clone(), props.writes.clone());
@@ -82,7 +83,7 @@ pub(crate) struct QrCodeProps {
 /// A button that is replaced by the link's QR code when it is pressed.
 #[component]
 pub(crate) fn QrCodeButton(props: &QrCodeProps) -> Html {
-    let strings = &props.words.share;
+    let strings = props.words.share();
     let is_requested = use_state_eq(|| props.is_open);
     match use_qr_code(&props.link, *is_requested) {
         None if props.is_open => Html::default(),
@@ -128,7 +129,7 @@ fn use_qr_code(link: &str, is_requested: bool) -> Option<WorkerMessage> {
 fn render_qr_code(side: u64, path: &str, strings: &Strings) -> Html {
     let total_side = side + 8;
     html! {
-        <svg class="qr" role="img" aria-label={strings.share.qr_code}
+        <svg class="qr" role="img" aria-label={strings.share().qr_code}
             viewBox={format!("-4 -4 {total_side} {total_side}")} shape-rendering="crispEdges">
             <path fill="#fff" d={format!("M-4-4h{total_side}v{total_side}h-{total_side}z")} />
             <path fill="#000" d={path.to_owned()} />

@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use super::panel::SharedSession;
+use crate::i18n::FeatureStrings as _;
 use session::{Session, view::ExportError};
 use ui_base::{
     components::{Button, Target},
@@ -27,20 +28,20 @@ impl ExportFormat {
         (Self::Snapshot, "snapshot.db"),
     ];
 
-    const fn label(self, strings: &Strings) -> &'static str {
+    fn label(self, strings: &Strings) -> &'static str {
         match self {
-            Self::Script => strings.share.shell_script,
-            Self::Program => strings.share.go_program,
-            Self::Page => strings.share.page,
-            Self::Snapshot => strings.share.snapshot,
+            Self::Script => strings.share().shell_script,
+            Self::Program => strings.share().go_program,
+            Self::Page => strings.share().page,
+            Self::Snapshot => strings.share().snapshot,
         }
     }
 
     fn generate(self, session: &Session, strings: &Strings) -> Result<Vec<u8>, ExportError> {
         Ok(match self {
-            Self::Script => export::script(session, &strings.share.export)?.into(),
-            Self::Program => export::export_go_program(session, &strings.share.export)?.into(),
-            Self::Page => export::export_html_page(session, &strings.share.printed).into(),
+            Self::Script => export::script(session, &strings.share().export)?.into(),
+            Self::Program => export::export_go_program(session, &strings.share().export)?.into(),
+            Self::Page => export::export_html_page(session, &strings.share().printed).into(),
             Self::Snapshot => export::export_snapshot(session).into(),
         })
     }
@@ -72,8 +73,8 @@ pub(super) fn render_export_links(
     });
     html! {
         <section class="stack" aria-labelledby="take-away">
-            <h3 class="card__title" id="take-away">{ strings.share.export_heading }</h3>
-            <p>{ strings.share.export_note }</p>
+            <h3 class="card__title" id="take-away">{ strings.share().export_heading }</h3>
+            <p>{ strings.share().export_note }</p>
             <div class="inline inline--wrap">{ for links }</div>
         </section>
     }

@@ -4,6 +4,7 @@
 use yew::prelude::*;
 
 use super::panel::SharedSession;
+use crate::i18n::FeatureStrings as _;
 use ui_base::i18n::Strings;
 
 /// The maximum total size of embedded files. Larger files must be sent separately from the script.
@@ -38,7 +39,7 @@ pub(super) fn render_embed_files_checkbox(
     html! {
         <label class="inline">
             <input type="checkbox" checked={shared.embeds_files} {onchange} />
-            { (strings.database_copy.embed_file)(&names.join(", ")) }
+            { (strings.database_copy().embed_file)(&names.join(", ")) }
         </label>
     }
 }

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::share_url;
+use crate::{i18n::FeatureStrings as _, share_url};
 use lesson::base_lesson_name;
 use ui_base::{
     components::{Button, Target},
@@ -30,7 +30,7 @@ pub(super) fn render_lesson_links(
         // Without access to the clipboard, the link is shown for copying by hand.
         clipboard::copy_handler(link.clone(), move |is_copied| {
             on_status.emit(if is_copied {
-                words.sheet.copied.to_owned()
+                words.sheet().copied.to_owned()
             } else {
                 link.clone()
             });
@@ -38,10 +38,10 @@ pub(super) fn render_lesson_links(
     });
     Some(html! {
         <>
-            <p>{ words.share.lesson_links_note }</p>
+            <p>{ words.share().lesson_links_note }</p>
             <div class="inline inline--wrap">
-                if let Some(onclick) = on_copy { <Button {onclick}>{ words.player.copy_link }</Button> }
-                <Button target={Target::NewTab(article)}>{ words.player.read_article }</Button>
+                if let Some(onclick) = on_copy { <Button {onclick}>{ words.player().copy_link }</Button> }
+                <Button target={Target::NewTab(article)}>{ words.player().read_article }</Button>
             </div>
         </>
     })

@@ -8,6 +8,7 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;
 
+use crate::i18n::FeatureStrings as _;
 use ui_base::{
     components::{Button, Dialog, Target},
     i18n::Strings,
@@ -41,7 +42,7 @@ pub struct Props {
 /// A dialog that downloads the offline file as soon as it opens, and explains how to distribute it.
 #[component]
 pub fn OfflineDialog(props: &Props) -> Html {
-    let strings = &props.words.share;
+    let strings = props.words.share();
     let state = use_state_eq(|| DownloadState::Checking);
     let dialog = use_node_ref();
     {

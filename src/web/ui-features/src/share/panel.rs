@@ -12,7 +12,7 @@ use super::{
     lesson_links::render_lesson_links,
     view::SharedView,
 };
-use crate::save_picture;
+use crate::{i18n::FeatureStrings as _, save_picture};
 use session::{link::fragment, script::Style};
 use ui_base::{
     components::{Button, Dialog, Field, IconButton, Tabs, Target, Variant},
@@ -26,6 +26,7 @@ use ui_base::{
         route::{Route, Screen, history},
     },
 };
+use ui_cluster::i18n::ClusterStrings as _;
 use ui_host::host::{Host, Session, links::link_question};
 
 /// The DOM ID of the dialog, which the Share button uses as its `popovertarget`.
@@ -139,10 +140,10 @@ pub struct Props {
 /// any disabled rules.
 fn summarize_session(session: &Session, strings: &'static Strings) -> String {
     let Some(recording) = session.to_recording() else {
-        return strings.share.history_discarded.to_owned();
+        return strings.share().history_discarded.to_owned();
     };
     let (commands, branches) = (recording.command_count(), recording.branches.len());
-    let summary = (strings.share.summary)(
+    let summary = (strings.share().summary)(
         commands,
         branches,
         &format_seconds(recording.playhead_time()),
@@ -153,7 +154,7 @@ fn summarize_session(session: &Session, strings: &'static Strings) -> String {
     }
     format!(
         "{summary} {}",
-        (strings.rules.not_etcd)(&disabled_rules.join(", "))
+        (strings.rules().not_etcd)(&disabled_rules.join(", "))
     )
 }
 
@@ -168,7 +169,7 @@ async fn copy_and_get_status_message(
         return success_message.to_owned();
     }
     browser::focus_and_select(LINK_FIELD_ID);
-    strings.share.clipboard_blocked.to_owned()
+    strings.share().clipboard_blocked.to_owned()
 }
 
 /// Generates the link and returns the new dialog state. A link that is short enough is copied to
@@ -179,8 +180,8 @@ async fn create_and_copy_link(
     strings: &'static Strings,
 ) -> DialogState {
     let summary = match shared.view {
-        SharedView::Page(_) if shared.view.url().is_none() => strings.share.local_page.to_owned(),
-        SharedView::Page(_) => strings.share.page_summary.to_owned(),
+        SharedView::Page(_) if shared.view.url().is_none() => strings.share().local_page.to_owned(),
+        SharedView::Page(_) => strings.share().page_summary.to_owned(),
         _ => summarize_session(&shared.included(), strings),
     };
     let link = shared.link(&link_question(&host)).await.unwrap_or_default();
@@ -194,12 +195,12 @@ async fn create_and_copy_link(
         }
         copy_and_get_status_message(
             &link,
-            (strings.share.copied)(is_in_address_bar && !browser::is_in_iframe()),
+            (strings.share().copied)(is_in_address_bar && !browser::is_in_iframe()),
             strings,
         )
         .await
     } else if shared.view.url().is_none() && !shared.view.is_page() {
-        strings.share.local.to_owned()
+        strings.share().local.to_owned()
     } else {
         String::new()
     };
@@ -256,7 +257,7 @@ pub fn ShareButton(props: &Props) -> Html {
             .and_then(|_| render_lesson_tab(props, &state)),
     ];
     let (options, contents): (Vec<String>, Vec<Html>) =
-        (strings.share.tabs.into_iter().zip(contents))
+        (strings.share().tabs.into_iter().zip(contents))
             .filter_map(|(name, content)| Some((name.to_owned(), content?)))
             .unzip();
     let selected = (*tab).min(options.len() - 1);
@@ -269,9 +270,9 @@ pub fn ShareButton(props: &Props) -> Html {
     };
     html! {
         <>
-            { render_button(onclick, strings.share.share) }
-            <Dialog id={ID} title={if is_page { strings.share.page_title } else { strings.share.title }} words={strings}>
-                <Tabs label={strings.share.tab_list} {options} {selected} {onselect} />
+            { render_button(onclick, strings.share().share) }
+            <Dialog id={ID} title={if is_page { strings.share().page_title } else { strings.share().title }} words={strings}>
+                <Tabs label={strings.share().tab_list} {options} {selected} {onselect} />
                 <div class="share stack" role="tabpanel">{ contents[selected].clone() }</div>
                 <p role="status" aria-live="off">
                     { &state.status }<Announcement text={state.status.clone()} count={state.status_count} />
@@ -297,7 +298,7 @@ fn render_link_tab(
     let is_usable = (1..=MAX_LINK_LENGTH).contains(&link.len());
     html! {
         <>
-            if is_usable { <p>{ strings.share.link_note }</p> }
+            if is_usable { <p>{ strings.share().link_note }</p> }
             { field }
             <p class={is_usable.then_some("text-caption")}>{ &state.summary }{ " " }{ link_length_message(link.len(), strings) }</p>
             { render_contents_checkboxes(shared, regenerate, strings) }
@@ -315,7 +316,7 @@ fn render_picture_tab(props: &Props) -> Option<Html> {
     let strings = props.words;
     (!matches!(props.view, SharedView::Page(Screen::Puzzle(_)))).then(|| html! {
         <>
-            <p>{ strings.share.picture_note }</p>
+            <p>{ strings.share().picture_note }</p>
             <Button target={Target::Close(ID)} onclick={save_picture::open_dialog_handler(&props.host)}>{ strings.menu.save_picture }</Button>
             <p>{ ui_base::manual::link("embedding.md", strings.menu.embedding_guide, strings) }</p>
         </>
@@ -330,7 +331,7 @@ fn render_files_tab(
 ) -> Html {
     html! {
         <>
-            <p>{ strings.share.script_note }</p>
+            <p>{ strings.share().script_note }</p>
             { render_contents_checkboxes(shared, regenerate, strings) }
             { render_script_buttons(shared, state, strings) }
             { downloads::render_export_links(shared, strings, &make_status_setter(state)) }
@@ -346,8 +347,8 @@ fn render_lesson_tab(props: &Props, state: &UseStateHandle<DialogState>) -> Opti
     }
     (props.host.input_count() > 0).then(|| html! {
         <>
-            <p>{ strings.share.make_lesson_note }</p>
-            <Button target={Target::Close(ID)} onclick={props.on_make_lesson.clone()}>{ strings.editor.from_session }</Button>
+            <p>{ strings.share().make_lesson_note }</p>
+            <Button target={Target::Close(ID)} onclick={props.on_make_lesson.clone()}>{ strings.editor().from_session }</Button>
         </>
     })
 }
@@ -387,7 +388,7 @@ fn render_branches_checkbox(
         html! {
             <label class="inline">
                 <input type="checkbox" checked={shared.has_all_branches} {onchange} />
-                { (strings.share.other_branches)(others) }
+                { (strings.share().other_branches)(others) }
             </label>
         }
     })
@@ -415,9 +416,9 @@ fn make_link_refresh_callback(
 fn link_length_message(characters: usize, strings: &'static Strings) -> String {
     let format_message = match characters {
         0 => return String::new(),
-        count if count <= SAFE_LINK_LENGTH => strings.share.length,
-        count if count <= MAX_LINK_LENGTH => strings.share.long,
-        _ => strings.share.too_long,
+        count if count <= SAFE_LINK_LENGTH => strings.share().length,
+        count if count <= MAX_LINK_LENGTH => strings.share().long,
+        _ => strings.share().too_long,
     };
     format_message(characters)
 }
@@ -450,10 +451,10 @@ fn render_link_field(
         <div class="inline inline--wrap">
             <Field>
                 <input type="text" id={LINK_FIELD_ID} readonly={true}
-                    aria-label={strings.share.link} value={state.link.clone()} />
+                    aria-label={strings.share().link} value={state.link.clone()} />
             </Field>
             <Button variant={Variant::Primary} {onclick}>
-                { strings.share.copy }
+                { strings.share().copy }
             </Button>
         </div>
     }
@@ -471,7 +472,7 @@ fn render_script_buttons(
         let state = dialog.clone();
         spawn_local(async move {
             let status =
-                copy_and_get_status_message(&text, strings.share.script_copied, strings).await;
+                copy_and_get_status_message(&text, strings.share().script_copied, strings).await;
             state.set(state.with_status(status));
         });
     });
@@ -481,9 +482,9 @@ fn render_script_buttons(
     });
     html! {
         <div class="inline inline--wrap">
-            <Button {onclick}>{ strings.share.script }</Button>
+            <Button {onclick}>{ strings.share().script }</Button>
             <Button target={Target::generated_file("etcdscope.txt")} onclick={save}>
-                { strings.share.save }
+                { strings.share().save }
             </Button>
         </div>
     }

@@ -3,6 +3,7 @@
 
 use yew::prelude::*;
 
+use crate::i18n::FeatureStrings as _;
 use session::sheet::{Measure, median};
 use ui_base::i18n::Strings;
 use units::Arrange;
@@ -50,7 +51,7 @@ pub(super) fn summarize_values(strings: &Strings, measure: &Measure, values: &[u
     let [min, max] = [values.iter().min(), values.iter().max()];
     let [min, max] =
         [min, max].map(|number| format_measurement(measure, number.copied().unwrap_or(0)));
-    (strings.sheet.result_summary)(&format_measurement(measure, median(values)), &min, &max)
+    (strings.sheet().result_summary)(&format_measurement(measure, median(values)), &min, &max)
 }
 
 /// Renders the values of all runs as a dot plot, with a marker for the prediction if there is one.
@@ -77,7 +78,7 @@ pub(super) fn render_dot_plot(
     let predicted = predicted.map(|predicted| {
         (
             predicted,
-            (strings.sheet.predicted)(&format_measurement(measure, predicted)),
+            (strings.sheet().predicted)(&format_measurement(measure, predicted)),
         )
     });
     let summary = summarize_values(strings, measure, values);

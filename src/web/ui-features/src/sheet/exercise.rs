@@ -12,6 +12,7 @@ use super::{
     sheet_title,
     worksheet::{FORM_ID, SheetView, render_submit_foot},
 };
+use crate::i18n::FeatureStrings as _;
 use session::{
     sheet::{Attempt, Experiment, Outcome, Sheet},
     task::{Task, TaskResult},
@@ -64,7 +65,7 @@ pub(crate) async fn build_measure_request(
 /// Formats a challenge's outcome on one line: whether it was solved, the time taken, and all other
 /// nonzero counts.
 pub(crate) fn summarize_outcome(strings: &Strings, sheet: Sheet, outcome: &Outcome) -> String {
-    let labels = strings.sheet.text_for(sheet).labels.iter();
+    let labels = strings.sheet().text_for(sheet).labels.iter();
     let counts = labels.zip(outcome.measured.iter().flatten());
     let solved = outcome.measured.iter().flatten().next() == Some(&0);
     // Index 1 is the time taken, which is shown even if it is zero.
@@ -72,7 +73,7 @@ pub(crate) fn summarize_outcome(strings: &Strings, sheet: Sheet, outcome: &Outco
         .enumerate()
         .filter(|(index, (_, count))| *index == 1 || **count > 0);
     let details = details.map(|(_, (label, count))| format!("{label}: {count}"));
-    let headline = (strings.task.solved)(solved).to_owned();
+    let headline = (strings.task().solved)(solved).to_owned();
     [headline]
         .into_iter()
         .chain(details)
@@ -132,11 +133,11 @@ pub(crate) fn Exercise(props: &Props) -> Html {
         strings,
         form: &form,
     };
-    let paper = strings.sheet.text_for(sheet);
+    let paper = strings.sheet().text_for(sheet);
     let error_message = match (form.failed, form.attempt.is_empty()) {
         (false, _) => String::new(),
-        (true, true) => strings.sheet.too_long.to_owned(),
-        (true, false) => strings.sheet.no_worker.to_owned(),
+        (true, true) => strings.sheet().too_long.to_owned(),
+        (true, false) => strings.sheet().no_worker.to_owned(),
     };
     html! {
         <>
@@ -156,7 +157,7 @@ pub(crate) fn Exercise(props: &Props) -> Html {
             if has_started {
                 { props.foot.clone() }
             } else if form.outcome.is_none() {
-                { render_submit_foot(strings.sheet.begin, Html::default()) }
+                { render_submit_foot(strings.sheet().begin, Html::default()) }
             }
         </>
     }

@@ -15,6 +15,7 @@ pub(crate) use worksheet::Worksheet;
 
 use yew::prelude::*;
 
+use crate::i18n::FeatureStrings as _;
 use session::{sheet::Sheet, task::TaskKind};
 use ui_base::{
     components::{Button, ListRow, Size},
@@ -24,7 +25,7 @@ use ui_base::{
 
 /// Returns the localized title of a lab sheet.
 pub(crate) fn sheet_title(strings: &Strings, sheet: Sheet) -> String {
-    (strings.lesson.text)(&gradebook::sheet_title(sheet)).to_owned()
+    (strings.labels.text)(&gradebook::sheet_title(sheet)).to_owned()
 }
 
 /// Renders the lesson catalog's list of lab sheets (student assignments), and the button that opens
@@ -34,7 +35,7 @@ pub(crate) fn render_sheet_list(
     open: impl Fn(Sheet) -> Callback<MouseEvent>,
     open_grade_book: Callback<MouseEvent>,
 ) -> Html {
-    let strings = &app_strings.sheet;
+    let strings = app_strings.sheet();
     let row = |sheet: Sheet| {
         let mark = match sheet {
             Sheet::Task(..) => icon(Glyph::Clock),
@@ -53,7 +54,7 @@ pub(crate) fn render_sheet_list(
             <p class="text-caption">{ strings.exercises }</p>
             <ul class="list">{ for exercises.map(row) }</ul>
             <Button size={Size::Small} onclick={open_grade_book}>
-                { app_strings.teaching.collect }
+                { app_strings.teaching().collect }
             </Button>
         </div>
     }

@@ -9,6 +9,7 @@ use super::{
 };
 use crate::{
     guide::Foot,
+    i18n::FeatureStrings as _,
     send_buttons::{SendButtons, file_name_for},
 };
 use session::sheet::{Attempt, Measure, Outcome, RUNS_PER_EXPERIMENT, Sheet, Submission};
@@ -71,7 +72,7 @@ pub(crate) fn Worksheet(props: &Props) -> Html {
         strings,
         form: &form,
     };
-    let paper = strings.sheet.text_for(sheet);
+    let paper = strings.sheet().text_for(sheet);
     html! {
         <>
             <div class="lesson-body guide__body task sheet" data-testid="sheet">
@@ -119,7 +120,7 @@ impl SheetView<'_> {
     }
 
     fn render_predictions(&self) -> Html {
-        let (strings, form) = (&self.strings.sheet, self.form);
+        let (strings, form) = (self.strings.sheet(), self.form);
         let labels = strings.text_for(form.sheet).labels.iter();
         let measures = form.sheet.predicted_measures().zip(labels).enumerate();
         html! {
@@ -137,7 +138,7 @@ impl SheetView<'_> {
     pub(super) fn render_name_field(&self, is_locked: bool) -> Html {
         html! {
             <label>
-                <span>{ self.strings.sheet.student }</span>
+                <span>{ self.strings.sheet().student }</span>
                 <Field><input type="text" required={true} readonly={is_locked} pattern=".*\\S.*"
                     maxlength={Submission::NAME_MAX.to_string()} autocomplete="name"
                     value={self.form.name.clone()} oninput={self.input_callback(FormAction::Name)} /></Field>
@@ -163,7 +164,7 @@ impl SheetView<'_> {
     }
 
     fn render_run_section(&self) -> Html {
-        let strings = &self.strings.sheet;
+        let strings = self.strings.sheet();
         html! {
             <>
                 <h3>{ strings.run }</h3>
@@ -175,7 +176,7 @@ impl SheetView<'_> {
 
     /// Renders the button that starts or stops the experiment, and its progress.
     fn render_run_foot(&self) -> Html {
-        let (strings, form) = (&self.strings.sheet, self.form);
+        let (strings, form) = (self.strings.sheet(), self.form);
         let status = match form.completed_runs {
             Some(done) => (strings.progress)(done, RUNS_PER_EXPERIMENT),
             None if form.failed => strings.no_worker.to_owned(),
@@ -199,7 +200,7 @@ impl SheetView<'_> {
     /// Renders the results of each measure: a summary sentence, and a dot plot if the student had
     /// to predict the measure.
     fn render_measurements(&self, outcome: &Outcome) -> Html {
-        let (strings, form) = (&self.strings.sheet, self.form);
+        let (strings, form) = (self.strings.sheet(), self.form);
         let labels = strings.text_for(form.sheet).labels;
         let measures = form
             .sheet
@@ -233,7 +234,7 @@ impl SheetView<'_> {
 
     /// Renders the explanation field and the buttons that submit or reset the sheet.
     pub(super) fn render_explanation(&self) -> Html {
-        let (strings, form) = (&self.strings.sheet, self.form);
+        let (strings, form) = (self.strings.sheet(), self.form);
         let reset = form.dispatcher();
         let reset = Callback::from(move |_: MouseEvent| reset.dispatch(FormAction::Reset));
         html! {

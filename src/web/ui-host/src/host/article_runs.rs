@@ -146,7 +146,7 @@ impl Host {
         }
         drop(terminal);
         if let Some(line) = skipped {
-            let note = (Prefs::load().language.strings().paste.unfilled)(&line);
+            let note = (Prefs::load().language.strings().app.unfilled)(&line);
             self.print_line(&shell, LineKind::Note, &note);
         }
         match instruction {

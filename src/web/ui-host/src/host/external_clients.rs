@@ -13,12 +13,13 @@ use ports::{
 use wasm_bindgen_futures::spawn_local;
 
 use super::{Action, Host, Session, frame_loop::ms_to_micros};
+use crate::i18n::external_clients::SizeWarning;
 use gateway::grpc::{ResponsePart, Status};
 use session::{
     ExternalAction,
     commands::{ClockCommand, parse_clock_command},
 };
-use ui_base::{i18n::external_clients::SizeWarning, platform::browser};
+use ui_base::platform::browser;
 use units::{LeaseId, Micros};
 
 /// The state of the app's connection to `etcdscope-serve`, which forwards requests from real etcd

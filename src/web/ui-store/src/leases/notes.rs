@@ -5,6 +5,7 @@ use ::bytes::Bytes;
 use yew::prelude::*;
 
 use super::panel::LeasePanel;
+use crate::i18n::StoreStrings as _;
 use session::view::{Expired, LastRenewal, Leases, Power, RenewalHistory};
 use ui_base::{
     drawing::{
@@ -22,7 +23,7 @@ const MAX_KEY_CHARS: usize = 32;
 
 /// Describes when the next lease will expire, and which keys will be deleted with it.
 fn describe_next_expiry(panel: &LeasePanel) -> Option<String> {
-    let strings = &panel.words.leases;
+    let strings = panel.words.leases();
     let root = panel.view.next_expiry()?;
     let lease = find_lease(&panel.view, root.lease)?;
     let expiry = (strings.next_expiry)(
@@ -44,9 +45,9 @@ fn format_key_list(all: &[Bytes], count: usize, strings: &Strings) -> String {
         .map(|key| elide_middle(&escape_bytes(key), MAX_KEY_CHARS))
         .collect();
     let more = count - keys.len().min(count);
-    let mut keys = keys.join(strings.leases.comma);
+    let mut keys = keys.join(strings.leases().comma);
     if more > 0 {
-        keys.push_str(&format!(" {}", (strings.leases.more_keys)(more)));
+        keys.push_str(&format!(" {}", (strings.leases().more_keys)(more)));
     }
     keys
 }
@@ -58,10 +59,10 @@ pub fn render_last_expiry(view: &Leases, strings: &Strings) -> Html {
         return Html::default();
     };
     let keys = format_key_list(&ended.keys, ended.keys.len(), strings);
-    let text = (strings.leases.last_expired)(&format_seconds(ended.at), &keys, ended.revision);
+    let text = (strings.leases().last_expired)(&format_seconds(ended.at), &keys, ended.revision);
     let cause = match &ended.renewals {
         RenewalHistory::Unknown => String::new(),
-        RenewalHistory::Never => strings.leases.never_renewed.to_owned(),
+        RenewalHistory::Never => strings.leases().never_renewed.to_owned(),
         RenewalHistory::Last(last) => describe_last_renewal(last, strings),
     };
     html! { <p class="lease-ended">{ text }{ strings.voice.sentence_separator }{ cause }</p> }
@@ -70,7 +71,7 @@ pub fn render_last_expiry(view: &Leases, strings: &Strings) -> Html {
 /// Describes the last attempt to renew a lease: which client sent it to which member, whether it
 /// was answered, and whether that member is down or frozen.
 fn describe_last_renewal(last: &LastRenewal, strings: &Strings) -> String {
-    let lease_strings = &strings.leases;
+    let lease_strings = strings.leases();
     let client = match last.by.as_str() {
         "" => lease_strings.unknown_client,
         program => program,
@@ -99,7 +100,7 @@ pub fn describe_expired_leases(expired: &Expired, strings: &Strings) -> String {
     let count = (expired.count > 1).then(|| (strings.voice.several_leases)(expired.count));
     let last = expired.last.as_ref().map(|ended| {
         let keys = format_key_list(&ended.keys, ended.keys.len(), strings);
-        (strings.leases.last_expired)(&format_seconds(ended.at), &keys, ended.revision)
+        (strings.leases().last_expired)(&format_seconds(ended.at), &keys, ended.revision)
     });
     let sentences: Vec<String> = count.into_iter().chain(last).collect();
     if sentences.is_empty() {
@@ -109,7 +110,7 @@ pub fn describe_expired_leases(expired: &Expired, strings: &Strings) -> String {
 }
 
 pub fn render_lease_notes(panel: &LeasePanel) -> Html {
-    let strings = &panel.words.leases;
+    let strings = panel.words.leases();
     html! {
         <div class="lease-notes">
             { render_last_expiry(&panel.view, panel.words) }

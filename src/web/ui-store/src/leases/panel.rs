@@ -8,6 +8,7 @@ use super::{
     notes::{render_last_expiry, render_lease_notes},
     table::render_lease_table,
 };
+use crate::i18n::StoreStrings as _;
 use session::view::Leases;
 use ui_base::{
     drawing::{lookup::find_lease, pieces::render_empty_state},
@@ -48,7 +49,7 @@ fn count_stale_heap_nodes(view: &Leases) -> Option<usize> {
 /// Renders the header, which shows the number of leases and of stale nodes in the expiry heap. If
 /// the member is not the primary lessor (the leader, which expires leases), it says that instead.
 fn render_header(panel: &LeasePanel) -> Html {
-    let strings = &panel.words.leases;
+    let strings = panel.words.leases();
     html! {
         <p class="lease-head">
             if panel.view.primary {
@@ -74,7 +75,7 @@ fn render_show_more_button(panel: &LeasePanel, rows: &UseStateHandle<usize>) -> 
     };
     html! {
         <button class="button lease-more" type="button" {onclick}>
-            { (panel.words.leases.more_rows)(remaining.min(ROWS_PER_PAGE)) }
+            { (panel.words.leases().more_rows)(remaining.min(ROWS_PER_PAGE)) }
         </button>
     }
 }
@@ -84,7 +85,7 @@ fn render_show_more_button(panel: &LeasePanel, rows: &UseStateHandle<usize>) -> 
 #[hook]
 pub fn use_lease_panel(panel: &LeasePanel) -> Html {
     let rows = use_state_eq(|| ROWS_PER_PAGE);
-    let strings = &panel.words.leases;
+    let strings = panel.words.leases();
     if panel.view.leases.is_empty() {
         let command = "etcdctl lease grant 60";
         let instruction = match panel.view.ended {

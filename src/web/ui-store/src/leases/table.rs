@@ -4,6 +4,7 @@
 use yew::prelude::*;
 
 use super::panel::LeasePanel;
+use crate::i18n::StoreStrings as _;
 use session::view::Lease;
 use ui_base::{
     drawing::{
@@ -24,7 +25,7 @@ const MAX_KEY_CHARS: usize = 20;
 /// Renders the table cell that lists a lease's keys and notes whether it is being revoked or kept
 /// alive.
 fn render_keys_cell(lease: &Lease, strings: &'static Strings) -> Html {
-    let strings = &strings.leases;
+    let strings = strings.leases();
     let named = lease.keys.iter().take(MAX_LISTED_KEYS).map(|content| {
         let key = escape_bytes(content);
         html! { <><code title={key.clone()}>{ elide_middle(&key, MAX_KEY_CHARS) }</code>{ " " }</> }
@@ -52,7 +53,7 @@ fn render_keys_cell(lease: &Lease, strings: &'static Strings) -> Html {
 
 /// Formats the time until `expires` in seconds, or says that it is unknown or has passed.
 fn format_time_left(panel: &LeasePanel, expires: Option<Micros>) -> String {
-    let strings = &panel.words.leases;
+    let strings = panel.words.leases();
     match expires {
         None => strings.unknown.to_owned(),
         Some(at) if at <= panel.now => strings.expired.to_owned(),
@@ -87,7 +88,7 @@ fn render_lease_row(panel: &LeasePanel, heap_index: Option<usize>, lease: &Lease
 
 /// Renders the lease table with at most `max_rows` rows.
 pub fn render_lease_table(panel: &LeasePanel, max_rows: usize) -> Html {
-    let strings = &panel.words.leases;
+    let strings = panel.words.leases();
     let view = &panel.view;
     // Only the primary lessor has an expiry heap. Other members list their leases by ID.
     let heap = view.heap.iter().enumerate().filter(|_| view.primary);

@@ -2,7 +2,10 @@
 
 use yew::prelude::*;
 
-use crate::store::{Store, inspector::Inspector, workbench::WorkbenchOptions};
+use crate::{
+    i18n::StoreStrings as _,
+    store::{Store, inspector::Inspector, workbench::WorkbenchOptions},
+};
 use inspect::Subject;
 use session::PaneData;
 use ui_base::{
@@ -85,7 +88,7 @@ pub fn Revisions(pane: &PanelProps) -> Html {
             <div class="store-tab revisions" data-empty={is_empty.to_string()}>
                 <Store pane={pane.clone()} {workbench} />
                 if is_empty {
-                    { render_empty_state(strings.revisions.empty_state, strings.revisions.run_this,
+                    { render_empty_state(strings.revisions().empty_state, strings.revisions().run_this,
                         "etcdctl put hello world", &pane.host.make_run_line_callback()) }
                 } else if !has_guide {
                     <SelectionInspector pane={pane.clone()} />

@@ -3,6 +3,7 @@
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
+use crate::i18n::StoreStrings as _;
 use ui_base::{components::Field, i18n::Strings};
 
 /// Renders a dropdown of member names. `on_select` receives the index of the selected member.
@@ -21,7 +22,7 @@ pub fn render_member_picker(
     };
     html! {
         <label class="store-of">
-            <span>{ strings.revisions.data_from }</span>
+            <span>{ strings.revisions().data_from }</span>
             <Field><select {onchange}>{ for names.iter().enumerate().map(option) }</select></Field>
         </label>
     }

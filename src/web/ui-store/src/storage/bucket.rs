@@ -3,6 +3,7 @@
 
 use yew::prelude::*;
 
+use crate::i18n::StoreStrings as _;
 use session::view::{BucketRow, FieldValue, Storage, ValueField};
 use ui_base::{
     drawing::{
@@ -42,10 +43,10 @@ pub(super) fn render_bucket_buttons(
         .iter()
         .filter(|bucket| bucket.1 > 0 || bucket.0 == selected);
     html! {
-        <div class="buckets" role="group" aria-label={strings.storage.buckets}>
+        <div class="buckets" role="group" aria-label={strings.storage().buckets}>
             { for visible.map(button) }
             if empty_count > 0 {
-                <span class="muted">{ (strings.storage.empty)(empty_count) }</span>
+                <span class="muted">{ (strings.storage().empty)(empty_count) }</span>
             }
         </div>
     }
@@ -58,7 +59,7 @@ pub(super) fn render_bucket_rows(
     on_select: &Callback<usize>,
     app_strings: &'static Strings,
 ) -> Html {
-    let strings = &app_strings.storage;
+    let strings = app_strings.storage();
     let row = |(index, row): (usize, &BucketRow)| {
         let is_selected = selected == Some(index);
         let onclick = on_select.reform(move |_: MouseEvent| index);
@@ -163,7 +164,7 @@ fn render_value_fields(row: &BucketRow, strings: &'static Strings) -> Html {
     };
     html! {
         <table class="dense-table bucket-value" data-testid="bucket-value">
-            <caption>{ (strings.storage.value)(&name, row.value.len()) }</caption>
+            <caption>{ (strings.storage().value)(&name, row.value.len()) }</caption>
             <tbody>{ for row.fields.iter().enumerate().map(field) }</tbody>
         </table>
     }

@@ -3,6 +3,7 @@
 
 use yew::prelude::*;
 
+use crate::i18n::StoreStrings as _;
 use etcd::PageKind;
 use session::view::{DatabaseFile, Storage};
 use ui_base::{
@@ -41,7 +42,7 @@ pub(super) fn render_progress_bars(
     width: f64,
     app_strings: &'static Strings,
 ) -> Html {
-    let (strings, reach) = (&app_strings.storage, &view.reach);
+    let (strings, reach) = (app_strings.storage(), &view.reach);
     let last = reach.written.max(reach.memory).0;
     let first = reach.file.0.min(last.saturating_sub(MIN_AXIS_ENTRIES)) + 1;
     let column = (width - ROW_LABEL_WIDTH - END_LABEL_WIDTH)
@@ -99,7 +100,7 @@ pub(super) fn render_page_map(
     width: f64,
     app_strings: &'static Strings,
 ) -> Html {
-    let strings = &app_strings.storage;
+    let strings = app_strings.storage();
     let columns = ((width / CELL_SIZE) as usize).max(1);
     let rows = file.cells.len().div_ceil(columns).max(1);
     let path = |kind: PageKind| {

@@ -10,7 +10,7 @@ mod tree;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use crate::revisions::picker::render_member_picker;
+use crate::{i18n::StoreStrings as _, revisions::picker::render_member_picker};
 use session::view::StorageQuery;
 use ui_base::{
     drawing::{geometry::Size, measure::use_size},
@@ -93,7 +93,7 @@ pub fn Storage(pane: &PanelProps) -> Html {
         <div class="storage" ref={body} data-testid="storage">
             <div class="storage-head">
                 { render_member_picker(strings, &names, query.member, &on_select_member) }
-                <p>{ (strings.storage.recovery)(&name, view.runs, &view.reach) }</p>
+                <p>{ (strings.storage().recovery)(&name, view.runs, &view.reach) }</p>
             </div>
             { file::render_progress_bars(&view, &name, width, strings) }
             { bucket::render_bucket_buttons(&view, query.bucket, &on_select_bucket, strings) }

@@ -4,6 +4,7 @@
 use bytes::Bytes;
 use yew::prelude::*;
 
+use crate::i18n::StoreStrings as _;
 use session::view::{Storage, TreeKey};
 use ui_base::drawing::{
     formatting::escape_key,
@@ -24,7 +25,7 @@ pub(super) fn render_tree_index(
     pane: &PanelProps,
     at: Option<&(Bytes, Revision)>,
 ) -> Html {
-    let strings = &pane.words.storage;
+    let strings = pane.words.storage();
     let omitted = view.keys.saturating_sub(view.tree.len());
     html! {
         <section class="tree-index">

@@ -69,7 +69,7 @@ impl StoreDiagram<'_> {
     /// Returns the `data-kind` and the sentence for a write that was not simply applied.
     fn describe_outcome(&self) -> Option<(&'static str, String)> {
         let (outcome, strings) = (self.activity.outcome.as_ref()?, self.strings);
-        let (kind, summary) = labels::describe_outcome(outcome, strings)?;
+        let (kind, summary) = labels::describe_outcome(outcome, strings.labels)?;
         let changed = match outcome {
             RequestOutcome::Rejected(error) | RequestOutcome::AppliedWithError(error) => {
                 return Some((
@@ -316,8 +316,8 @@ impl StoreDiagram<'_> {
             let lease = lease.map(|lease| {
                 format!(
                     "{}, {}",
-                    (strings.lease)(&lease.letter),
-                    (strings.keys)(lease.key_count)
+                    (strings.labels.lease)(&lease.letter),
+                    (strings.labels.keys)(lease.key_count)
                 )
             });
             let watch = watch.map(|lane| {
@@ -351,7 +351,7 @@ impl StoreDiagram<'_> {
         let revision = self.read_revision();
         let row = |row: &Row| {
             if let Some(group) = row.group.as_ref().filter(|group| !group.is_open) {
-                let count = (self.strings.keys)(group.keys_at(revision));
+                let count = (self.strings.labels.keys)(group.keys_at(revision));
                 return Some(
                     html! { <tr><th scope="row">{ formatting::escape_key(&row.key) }</th><td colspan="3">{ count }</td></tr> },
                 );

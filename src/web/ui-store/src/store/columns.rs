@@ -5,14 +5,12 @@ use super::{
     layout::{LayoutOptions, StoreLayout},
     watches,
 };
+use crate::i18n::store::Store as Words;
 use session::{
     model::StoreModel,
     view::{Ending, KeyVersion, WatchLane},
 };
-use ui_base::{
-    drawing::geometry::text::{mono_width, sans_width},
-    i18n::store::Store as Words,
-};
+use ui_base::drawing::geometry::text::{mono_width, sans_width};
 
 /// The width of revision 1, which is the empty store and needs no space for a value.
 const EMPTY_STORE_WIDTH: f64 = 36.0;

@@ -12,12 +12,12 @@ use super::{
     state::{DiagramState, change_of, nearest_change},
     workbench::WorkbenchOptions,
 };
+use crate::i18n::store::Store as Words;
 use inspect::Subject;
 use session::model::StoreModel;
 use ui_base::{
     components::{Button, Field, Size, Variant},
     drawing::icon::{Glyph, icon},
-    i18n::store::Store as Words,
     platform::{browser, focus},
 };
 use ui_host::host::{Goal, Host};

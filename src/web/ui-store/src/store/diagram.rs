@@ -7,12 +7,13 @@ use super::{
     StoreInternals, callouts::LessonPresentation, future::Future, layout::StoreLayout,
     state::find_row,
 };
+use crate::i18n::store::Store as Words;
 use inspect::{Subject, preview::Preview};
 use session::{
     model::{Row, StoreModel},
     view::{RequestTrace, StoreActivity},
 };
-use ui_base::{drawing::svg, i18n::store::Store as Words};
+use ui_base::drawing::svg;
 
 /// All inputs for drawing the store diagram. They do not include the current time, because the
 /// `motion` module positions the parts that move with time.

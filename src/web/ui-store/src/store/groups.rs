@@ -70,7 +70,7 @@ impl StoreDiagram<'_> {
         if start.is_none() && right < left + 4.0 {
             return None;
         }
-        let mut labels = vec![(strings.keys)(keys), keys.to_string()];
+        let mut labels = vec![(strings.labels.keys)(keys), keys.to_string()];
         let is_current = end.is_none() && self.view.window.1 == self.view.revision;
         // The outlook also has the keys that a filter hides.
         let gone = if is_current && !self.is_filtered {

@@ -5,13 +5,11 @@
 use yew::prelude::*;
 
 use super::{StoreDiagram, StoreInternals, layout::LeaseScale};
+use crate::i18n::store::Store as Words;
 use session::{Session, view::Leases};
-use ui_base::{
-    drawing::{
-        geometry::{Point, text::sans_width},
-        svg,
-    },
-    i18n::store::Store as Words,
+use ui_base::drawing::{
+    geometry::{Point, text::sans_width},
+    svg,
 };
 use units::{LeaseId, Micros};
 

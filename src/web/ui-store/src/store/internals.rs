@@ -208,7 +208,7 @@ impl StoreDiagram<'_> {
     }
 
     fn render_log_entry(&self, entry: &LogEntry, at: Point, height: f64) -> Html {
-        let (verb, object) = labels::describe_entry(&entry.action, self.strings);
+        let (verb, object) = labels::describe_entry(&entry.action, self.strings.labels);
         let tint = match &entry.action {
             EntryAction::Put { key, .. } | EntryAction::Delete { key } => labels::tint_class(key),
             _ => "tint-none",

@@ -1,13 +1,13 @@
 //! Computes the positions in the store diagram. Left of the *now* line, the x axis shows revisions.
 //! Right of it, the x axis shows the time until a lease expires.
 
+use crate::i18n::store::Store as Words;
 use session::{
     model::{Renewal, StoreModel},
     view::EntryAction,
 };
 use ui_base::{
     drawing::geometry::{Size, text},
-    i18n::store::Store as Words,
     labels::{self, ValueLabel},
 };
 use units::Micros;
@@ -184,7 +184,7 @@ impl StoreLayout {
                 .iter()
                 .map(|value| (value.mod_revision, &value.value[..]))
                 .collect();
-            ValueLabel::for_values(&values, strings)
+            ValueLabel::for_values(&values, strings.labels)
         };
         let mut layout = Self {
             size: available,

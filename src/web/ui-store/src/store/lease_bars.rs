@@ -175,7 +175,7 @@ impl StoreDiagram<'_> {
         let (shape, title) = match lease.renewal {
             Renewal::Active => (
                 "m3.4 -2a4 4 0 1 0 .6 2.6m-.3 -5.4v3.2h-3.2",
-                (self.strings.renewing)(&lease.letter),
+                (self.strings.labels.renewing)(&lease.letter),
             ),
             Renewal::Stalled => (
                 "m0 -4v4.5m0 3v.5",

@@ -35,6 +35,7 @@ pub mod workbench;
 
 use yew::prelude::*;
 
+use crate::i18n::StoreStrings as _;
 use callouts::LessonPresentation;
 pub use comparison::ComparedStore;
 use controls::{StateHandle, StoreControls};
@@ -145,7 +146,7 @@ fn use_diagram_state(step: Option<&LessonPresentation>, session_id: u32) -> Stat
 #[component]
 fn StoreContent(props: &StoreContentProps) -> Html {
     let (pane, presentation) = (&props.store.pane, props.store.presentation.as_ref());
-    let (strings, workbench) = (&pane.words.store, props.store.workbench.as_ref());
+    let (strings, workbench) = (pane.words.store(), props.store.workbench.as_ref());
     let has_own_inspector = workbench.is_none() && !props.store.is_playground;
     // A puzzle's pictures show one session after another in the same step.
     let handle = use_diagram_state(

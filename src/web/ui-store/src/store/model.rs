@@ -9,6 +9,7 @@ use super::{
     layout::{self, LayoutOptions, RowSize, StoreLayout},
     state::{DiagramState, find_row},
 };
+use crate::i18n::StoreStrings as _;
 use inspect::preview::Preview;
 use session::{
     model::{ModelQuery, StoreModel},
@@ -41,7 +42,7 @@ pub(super) fn use_model_and_layout(
     preview: Option<&Rc<Preview>>,
 ) -> (Rc<StoreModel>, Rc<StoreLayout>) {
     let (pane, step) = (&props.store.pane, props.store.presentation.as_ref());
-    let (strings, span) = (&pane.words.store, layout::visible_revision_count(size.w));
+    let (strings, span) = (pane.words.store(), layout::visible_revision_count(size.w));
     let highlighted = step
         .iter()
         .flat_map(|step| &step.highlighted)

@@ -19,10 +19,10 @@ use super::{
     layout::LeaseScale,
     lease_bars::LABEL_FONT,
 };
+use crate::i18n::store::Store as Words;
 use session::model::{LeaseModel, Renewal};
 use ui_base::{
     drawing::geometry::{Point, svg_number, text::sans_width},
-    i18n::store::Store as Words,
     labels,
     platform::browser::{self, set_attribute_if_changed},
 };
@@ -256,10 +256,10 @@ impl AnimatedParts {
         };
         time.extend((more > 0).then(|| format!(" +{more}")));
         let job = (self.names_jobs && lease.renewal == Renewal::Active)
-            .then(|| (self.strings.renewing)(&lease.letter));
+            .then(|| (self.strings.labels.renewing)(&lease.letter));
         let names = job
             .into_iter()
-            .chain([(self.strings.lease)(&lease.letter)])
+            .chain([(self.strings.labels.lease)(&lease.letter)])
             .filter(|_| is_above);
         let mut labels = names.map(|name| format!("{name} · {time}"));
         let long =

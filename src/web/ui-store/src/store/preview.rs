@@ -10,6 +10,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::{StoreContentProps, StoreDiagram, captions::short_key};
+use crate::i18n::StoreStrings as _;
 use inspect::preview::{Comparison, Effect, Preview, SETTLE_SECS, last_comparisons};
 use session::view::{KeyVersion, RequestOutcome};
 use ui_base::{
@@ -83,7 +84,7 @@ fn describe_comparison(comparison: &Comparison, words: &Strings) -> String {
     };
     let subject = format!("{}({})", comparison.target, short_key(&comparison.key));
     let expected = format!("{} {}", comparison.operator, operand(&comparison.expected));
-    (words.preview.compares)(
+    (words.preview().compares)(
         &subject,
         expected.trim_start_matches("= "),
         comparison.found.as_ref().map(operand).as_deref(),
@@ -115,7 +116,7 @@ pub(super) fn explain_failed_transaction(
 }
 
 fn describe(preview: &Preview, words: &Strings) -> Vec<String> {
-    let (strings, revision) = (&words.preview, preview.revision.unwrap_or_default());
+    let (strings, revision) = (words.preview(), preview.revision.unwrap_or_default());
     let letter = |lease: LeaseId| preview.after.lease_letter(lease);
     let changes = (strings.changes)(preview.written.len(), preview.deleted.len(), revision);
     match &preview.effect {
@@ -182,7 +183,7 @@ pub(super) fn render_caption(preview: &Preview, words: &Strings) -> Html {
         _ => Tone::Caution,
     };
     html! {
-        <Caption {tone} tag={words.preview.tag}>
+        <Caption {tone} tag={words.preview().tag}>
             <p id="preview" data-testid="preview">{ describe(preview, words).join(words.voice.sentence_separator) }</p>
         </Caption>
     }

@@ -4,12 +4,10 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::StoreDiagram;
-use ui_base::{
-    drawing::{
-        geometry::Size,
-        icon::{Glyph, icon},
-    },
-    i18n::store::Store as Words,
+use crate::i18n::store::Store as Words;
+use ui_base::drawing::{
+    geometry::Size,
+    icon::{Glyph, icon},
 };
 
 /// Scrolls the diagram's most relevant row into view when that row, the selection or the layout

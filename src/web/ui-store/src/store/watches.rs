@@ -8,6 +8,7 @@ use super::{
     lanes::{SpanEdge, render_value_bar},
     layout::EYE_WIDTH,
 };
+use crate::i18n::store::Store as Words;
 use inspect::Subject;
 use session::{
     model::Row,
@@ -21,7 +22,6 @@ use ui_base::{
         },
         svg::{self, centered_rect},
     },
-    i18n::store::Store as Words,
     labels,
 };
 
@@ -72,7 +72,7 @@ fn lane_name(lane: &WatchLane, all: &[WatchLane], strings: &Words) -> String {
         true => lane
             .shell
             .strip_prefix("shell ")
-            .map_or_else(|| lane.shell.clone(), strings.shell),
+            .map_or_else(|| lane.shell.clone(), strings.labels.shell),
         false => labels::watch_key_label(&lane.watch),
     }
 }

@@ -3,6 +3,7 @@
 
 use yew::prelude::*;
 
+use crate::i18n::StoreStrings as _;
 use session::view::{WatchMark, WatchMessageKind, Watcher};
 use ui_base::{
     drawing::{geometry::svg_number, glossary::FieldTerm},
@@ -65,7 +66,7 @@ pub(super) fn render_watcher_axis(
     };
     let compacted = watcher.compacted.min(last);
     html! {
-        <svg class="watcher-axis" role="img" aria-label={(strings.watchers.axis)(watcher)}
+        <svg class="watcher-axis" role="img" aria-label={(strings.watchers().axis)(watcher)}
             width={svg_number(width)} height={svg_number(HEIGHT)}
             viewBox={format!("0 0 {} {HEIGHT}", svg_number(width))}>
             <path class="axis-line" d={line(first, last)} />

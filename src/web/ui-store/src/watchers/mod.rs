@@ -7,6 +7,7 @@ mod axis;
 
 use yew::prelude::*;
 
+use crate::i18n::StoreStrings as _;
 use session::view::{self, WatchEvent, WatcherSyncState};
 use ui_base::{
     drawing::{
@@ -38,7 +39,7 @@ pub fn Watchers(pane: &PanelProps) -> Html {
     let strings = pane.words;
     let inner = if view.all.is_empty() {
         let line = "etcdctl watch hello --rev=1";
-        let labels = &strings.watchers;
+        let labels = strings.watchers();
         render_empty_state(
             labels.empty_state,
             labels.run_this,
@@ -51,7 +52,7 @@ pub fn Watchers(pane: &PanelProps) -> Html {
         let cards = view.all.iter().enumerate();
         html! {
             <>
-                <p class="watchers-head">{ (strings.watchers.count)(view.all.len(), view.head) }</p>
+                <p class="watchers-head">{ (strings.watchers().count)(view.all.len(), view.head) }</p>
                 {
                     for cards.map(|(index, watcher)| {
                         render_watcher_card(watcher, index, &cluster, view.head, width, strings)
@@ -73,7 +74,7 @@ fn render_watcher_card(
     width: f64,
     strings: &'static Strings,
 ) -> Html {
-    let labels = &strings.watchers;
+    let labels = strings.watchers();
     let member = watcher
         .member
         .map_or("–", |index| cluster.member_name(index));
@@ -115,7 +116,7 @@ fn render_watch_events_table(all: &[WatchEvent], pane: &PanelProps) -> Html {
     if all.is_empty() {
         return Html::default();
     }
-    let labels = &pane.words.watchers;
+    let labels = pane.words.watchers();
     let columns = labels.columns.iter();
     html! {
         <table class="dense-table watch-events">

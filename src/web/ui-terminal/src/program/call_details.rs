@@ -3,9 +3,12 @@
 
 use yew::prelude::*;
 
-use crate::requests::render_clientv3_op;
+use crate::{
+    i18n::{TerminalStrings as _, program::Program},
+    requests::render_clientv3_op,
+};
 use session::view::{GoCall, GoCallDetail};
-use ui_base::i18n::{Strings, program::Program};
+use ui_base::i18n::Strings;
 use ui_host::{PanelProps, follow::TraceTarget, trace_bar};
 
 /// Renders one titled row of a call's details.
@@ -21,7 +24,7 @@ pub(super) fn render_call_details(pane: &PanelProps, run: u64, call: &GoCall) ->
     else {
         return Html::default();
     };
-    let strings: &Program = &pane.words.program;
+    let strings: &Program = pane.words.program();
     let (interface, declared) = &details.interface;
     html! {
         <dl class="beneath" data-testid="beneath">
@@ -58,7 +61,7 @@ pub(super) fn render_call_details(pane: &PanelProps, run: u64, call: &GoCall) ->
 /// Renders the client's endpoints, the member that received the call, and the number of attempts if
 /// it was retried.
 fn render_endpoints(details: &GoCallDetail, strings: &'static Strings) -> Html {
-    let texts = &strings.program;
+    let texts = strings.program();
     html! {
         <>
             <code>{ details.endpoints.join(", ") }</code>

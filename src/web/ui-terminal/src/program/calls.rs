@@ -5,6 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::call_details::render_call_details;
+use crate::i18n::TerminalStrings as _;
 use session::view::{CallStatus, GoCall, GoRun};
 use ui_host::PanelProps;
 
@@ -20,7 +21,7 @@ pub(super) struct Props {
 pub(super) fn Calls(props: &Props) -> Html {
     let chosen = use_state_eq(|| None::<(u64, u32)>);
     let Props { pane, run } = props;
-    let strings = &pane.words.program;
+    let strings = pane.words.program();
     let picked = chosen.filter(|(run_id, _)| *run_id == run.run);
     let picked = picked.map(|(_, number)| number);
     let last = run.calls.last().map(|call| call.number);

@@ -10,6 +10,7 @@ use super::{
     effects::LineAnnotation,
     go,
 };
+use crate::i18n::TerminalStrings as _;
 use goprogram::Highlight;
 use lesson::Target;
 use session::view::{GoroutineSnapshot, VariableSnapshot};
@@ -130,13 +131,13 @@ pub(super) fn Code(props: &Props) -> Html {
                         { for lines.iter().zip(1..).map(|(pieces, line_number)| render_line(props, pieces, line_number, current_line, &marked, &inline_effects, wraps)) }
                     </pre>
                     <div class="code-numbers" aria-hidden="true">{ numbers }</div>
-                    <textarea id={EDITOR_ID} aria-label={props.words.program.text}
+                    <textarea id={EDITOR_ID} aria-label={props.words.program().text}
                         autocomplete="off" autocapitalize="off" autocorrect="off" spellcheck="false" wrap={if wraps { "soft" } else { "off" }}
                         value={text} {oninput} {onkeydown} {onfocus} />
                 </div>
             </div>
             <p key="effects" class="code-effects">
-                { for listed_effects.iter().take(MAX_LISTED_EFFECTS).rev().map(|effect| render_effect(effect, &(props.words.program.at_line)(effect.line, &effect.text))) }
+                { for listed_effects.iter().take(MAX_LISTED_EFFECTS).rev().map(|effect| render_effect(effect, &(props.words.program().at_line)(effect.line, &effect.text))) }
             </p>
         </div>
     }

@@ -8,6 +8,7 @@ use super::{
     files::{NEW_PROGRAM_TEMPLATE, back_up_draft},
     go,
 };
+use crate::i18n::TerminalStrings as _;
 use session::{Session, view::GoRun};
 use ui_base::{
     i18n::{Language, Strings},
@@ -218,6 +219,6 @@ pub(super) fn render_reset_sample_button(
         spawn_local(async move { browser::replace_field_text(EDITOR_ID, &text) });
     });
     Some(html! {
-        <button class="button button--quiet program-reset" type="button" {onclick} title={strings.program.reset_help}>{ strings.program.reset }</button>
+        <button class="button button--quiet program-reset" type="button" {onclick} title={strings.program().reset_help}>{ strings.program().reset }</button>
     })
 }

@@ -1,5 +1,6 @@
 //! Annotates each line of a running program with what its latest call caused.
 
+use crate::i18n::TerminalStrings as _;
 use session::{
     Session,
     view::{CallStatus, EntryAction, GoCall, GoRun},
@@ -37,7 +38,7 @@ pub(super) fn annotate_lines(
             _ => None,
         }
     };
-    let (strings, leases) = (&strings.pictures, session.leases().leases);
+    let (strings, leases) = (strings.program(), session.leases().leases);
     let describe = |call: &GoCall| match (&call.end, granted(call), call.revision) {
         (CallStatus::Waits, ..) if run.runs => ("waiting", strings.call_waits.to_owned()),
         (CallStatus::Waits, ..) => ("waiting", strings.call_unanswered.to_owned()),

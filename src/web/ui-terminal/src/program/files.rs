@@ -8,6 +8,7 @@ use super::{
     draft::{Draft, session_go_files},
     go,
 };
+use crate::i18n::TerminalStrings as _;
 use forms::quoting::shell_quote;
 use session::Session;
 use ui_base::{
@@ -137,7 +138,7 @@ impl FileControls<'_> {
         others.arrange();
         others.dedup();
         let option = |name: &String| {
-            let about = (strings.program.topic)(name);
+            let about = (strings.program().topic)(name);
             let dash = if about.is_empty() { "" } else { " · " };
             html! {
                 <option key={name.clone()} value={name.clone()} selected={*name == *draft.name}>
@@ -163,11 +164,11 @@ impl FileControls<'_> {
         };
         html! {
             <>
-                <Field><select class="program-name" aria-label={strings.program.programs} {onchange}>
+                <Field><select class="program-name" aria-label={strings.program().programs} {onchange}>
                     { for others.iter().chain(&samples).map(option) }
                 </select></Field>
                 <Button variant={Variant::Quiet} onclick={new}>
-                    { strings.program.new }
+                    { strings.program().new }
                 </Button>
             </>
         }
@@ -175,7 +176,7 @@ impl FileControls<'_> {
 
     /// Renders the `go run` line, with editable fields for the file name and the arguments.
     pub(super) fn render_command_fields(&self) -> Html {
-        let strings = &self.words.program;
+        let strings = self.words.program();
         let name = self.draft.name.to_string();
         let rename = {
             let (host, draft, change) = (
@@ -250,8 +251,8 @@ pub(super) fn render_export_link(host: &Host, strings: &'static Strings, draft: 
         browser::download_bytes_on_click(&event, &go::export_zip(release, &text, &members));
     });
     html! {
-        <a class="button" href="#" download={file} title={strings.program.export_help} {onclick}>
-            { strings.program.export }
+        <a class="button" href="#" download={file} title={strings.program().export_help} {onclick}>
+            { strings.program().export }
         </a>
     }
 }

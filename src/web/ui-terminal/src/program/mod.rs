@@ -20,7 +20,7 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use crate::keyboard;
+use crate::{i18n::TerminalStrings as _, keyboard};
 pub use draft::select_program;
 use draft::{Draft, use_draft};
 use files::FileControls;
@@ -66,7 +66,7 @@ pub fn Program(pane: &PanelProps) -> Html {
     let ready = use_go_runtime();
     let strings = pane.words;
     if !ready {
-        return html! { <p class="text-caption" role="status" aria-live="off">{ strings.program.loading }</p> };
+        return html! { <p class="text-caption" role="status" aria-live="off">{ strings.program().loading }</p> };
     }
     html! { <Editor ..PanelProps { host, ..pane.clone() } /> }
 }
@@ -201,7 +201,7 @@ fn render_repair(context: &EditorContext<'_>) -> Option<Html> {
     let (repair, name, strings) = (
         paste::repair_go(&context.draft.text)?,
         context.draft.name.clone(),
-        &context.words.composer,
+        context.words.composer(),
     );
     let onclick = context
         .on_change
@@ -215,7 +215,7 @@ fn render_repair(context: &EditorContext<'_>) -> Option<Html> {
 fn render_compile_error((line, message): &(u32, String), strings: &Strings) -> Html {
     html! {
         <p class="program-note refused" role="alert" aria-live="off">
-            { announce::render_error_and_read_aloud((strings.program.at_line)(*line, message)) }
+            { announce::render_error_and_read_aloud((strings.program().at_line)(*line, message)) }
         </p>
     }
 }
@@ -228,7 +228,7 @@ fn render_other_run_notice(context: &EditorContext<'_>, run: &GoRun) -> Html {
     let (host, draft) = (context.host.clone(), context.draft.clone());
     html! {
         <p class="program-note">
-            { (strings.program.running_differs)(&name) }
+            { (strings.program().running_differs)(&name) }
             <Button size={Size::Small}
                 onclick={context.on_change.reform(move |_: MouseEvent| {
                     if *name == *draft.name {
@@ -236,7 +236,7 @@ fn render_other_run_notice(context: &EditorContext<'_>, run: &GoRun) -> Html {
                     }
                     Draft::new(&name, &text)
                 })}>
-                { strings.program.show }
+                { strings.program().show }
             </Button>
         </p>
     }
@@ -255,7 +255,7 @@ fn render_variables(routine: &GoroutineSnapshot, strings: &Strings) -> Html {
         return Html::default();
     }
     html! {
-        <div class="program-values" role="group" aria-label={strings.program.variables}
+        <div class="program-values" role="group" aria-label={strings.program().variables}
             tabindex="0">{ for routine.values.iter().map(render_value) }</div>
     }
 }
@@ -311,7 +311,7 @@ fn render_run_picker(
         }
     };
     html! {
-        <div class="program-routines" role="group" aria-label={context.words.program.instances}
+        <div class="program-routines" role="group" aria-label={context.words.program().instances}
             data-testid="program-instances">
             { for running_programs.iter().map(render_button) }
         </div>
@@ -370,7 +370,7 @@ fn compile_and_run(host: &Host, draft: &Draft, change: &Callback<Draft>, start_p
 }
 
 fn render_toolbar(context: &EditorContext<'_>) -> Html {
-    let strings = &context.words.program;
+    let strings = context.words.program();
     let is_running = context.run.is_some_and(|run| run.runs);
     let is_paused = is_running && context.routine.is_some() && !context.host.clock().is_running();
     let run = if is_paused {
@@ -440,7 +440,7 @@ fn render_toolbar(context: &EditorContext<'_>) -> Html {
 /// Renders the buttons that freeze a program or cut its network, the faults that break leases and
 /// locks in production.
 fn render_fault_buttons(context: &EditorContext<'_>) -> Html {
-    let strings = &context.words.program;
+    let strings = context.words.program();
     let run = context.run.filter(|run| run.runs);
     let [frozen, cut] = [
         run.is_some_and(|run| run.frozen),
@@ -524,13 +524,13 @@ fn render_goroutine_picker(
         let onclick = choose.reform(move |_: MouseEvent| looked);
         html! {
             <button class="button button--small" type="button" {onclick} aria-pressed={pressed.to_string()}>
-                { (strings.program.goroutine)(number, line) }
+                { (strings.program().goroutine)(number, line) }
                 if !goroutine.waits.is_empty() { <span class="muted">{ &goroutine.waits }</span> }
             </button>
         }
     };
     html! {
-        <div class="program-routines" role="group" aria-label={strings.program.goroutines}>
+        <div class="program-routines" role="group" aria-label={strings.program().goroutines}>
             { for run.routines.iter().map(render_button) }
         </div>
     }

@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::i18n::TerminalStrings as _;
 use session::{PaneData, view::LineKind};
 use ui_base::command::{Layout, PanelId};
 use ui_host::use_panel_updates;
@@ -35,7 +36,7 @@ pub(super) fn Output(props: &super::calls::Props) -> Html {
         .collect();
     let text = printed[printed.len().saturating_sub(MAX_LINES)..].join("\n");
     html! {
-        <section class="program-output" aria-label={pane.words.program.output} tabindex="0">
+        <section class="program-output" aria-label={pane.words.program().output} tabindex="0">
             <pre>{ format!("$ {}\n{text}", props.run.line) }</pre>
         </section>
     }

@@ -6,6 +6,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::response::render_field_name;
+use crate::i18n::TerminalStrings as _;
 use forms::{canonical_field_name, field_set_by_option};
 use session::view::{FieldRow, FormResult, RequestDetail, Segment};
 use ui_base::{
@@ -95,7 +96,7 @@ pub(super) fn RequestForms(props: &Props) -> Html {
     let copy_status = use_state_eq(|| "");
     let handlers = use_field_highlight();
     let highlight = *handlers.highlight;
-    let texts = &strings.requests;
+    let texts = strings.requests();
     let forms = &call.forms;
     let pieces = &call.pieces;
     let head = format!("{} ", forms.method);
@@ -181,7 +182,7 @@ fn render_field_trace(
     let steps = if is_highlighted {
         field_spelling_at_each_layer(call, highlight.field).join(" → ")
     } else {
-        strings.requests.field_hint.to_owned()
+        strings.requests().field_hint.to_owned()
     };
     let lang = is_highlighted.then_some("en");
     // Announce only a pinned field. The hint about hovering and the fields that the pointer passes
@@ -192,8 +193,8 @@ fn render_field_trace(
         String::new()
     };
     html! {
-        <div class="field-way" role="group" aria-label={strings.requests.fields}>
-            <span class="muted">{ strings.requests.fields }</span>
+        <div class="field-way" role="group" aria-label={strings.requests().fields}>
+            <span class="muted">{ strings.requests().fields }</span>
             { for fields.iter().map(button) }
             <p {lang} data-testid="field-way">{ steps }<Announcement text={announcement} /></p>
         </div>
@@ -240,14 +241,14 @@ fn render_stored_key_value(rows: &[FieldRow], lit: &str, strings: &'static Strin
             <tr data-unset={row.unset.then_some("true")} data-field={field} data-lit={lit}>
                 <th scope="row" lang="en">{ render_field_name(row) }</th>
                 <td lang="en">{ &row.value }</td>
-                <td>{ (strings.requests.field)(row.within, row.name) }</td>
+                <td>{ (strings.requests().field)(row.within, row.name) }</td>
             </tr>
         }
     };
     let table = html! { <table class="dense-table fields"><tbody>{ for rows.iter().map(row) }</tbody></table> };
     html! {
-        <section class="tongue" data-testid="tongue-stored" aria-label={strings.requests.stored}>
-            <h3>{ strings.requests.stored }</h3>
+        <section class="tongue" data-testid="tongue-stored" aria-label={strings.requests().stored}>
+            <h3>{ strings.requests().stored }</h3>
             { table }
         </section>
     }
@@ -269,7 +270,7 @@ fn render_form_section(
             { copy_button }
             { match content {
                 Ok(text) => html! { <pre lang="en" tabindex="0"><code>{ text }</code></pre> },
-                Err(reason) => html! { <p class="muted">{ (strings.requests.unsupported_reason)(reason) }</p> },
+                Err(reason) => html! { <p class="muted">{ (strings.requests().unsupported_reason)(reason) }</p> },
             } }
             { extra }
         </section>
@@ -286,13 +287,13 @@ fn render_copy_button(
     let Ok(text) = text else {
         return Html::default();
     };
-    let name = (strings.requests.copy)(title);
+    let name = (strings.requests().copy)(title);
     let (text, copy_status) = (text.clone(), copy_status.clone());
     let onclick = Callback::from(move |_: MouseEvent| {
         let (text, copy_status) = (text.clone(), copy_status.clone());
         spawn_local(async move {
             let done = copy_to_clipboard(&text).await;
-            let texts = &strings.terminal;
+            let texts = strings.terminal();
             copy_status.set(if done { texts.copied } else { texts.not_copied });
         });
     });

@@ -10,6 +10,7 @@ mod waterfall;
 
 use yew::prelude::*;
 
+use crate::i18n::TerminalStrings as _;
 use forms::RequestForms;
 pub use forms::render_clientv3_op;
 use response::{render_response, render_write_outcome};
@@ -29,9 +30,9 @@ pub fn Requests(pane: &PanelProps) -> Html {
     let call_index = (*chosen).min(requests.calls.len().saturating_sub(1));
     let Some(call) = requests.calls.get(call_index) else {
         let hint = if has_selection {
-            strings.requests.unknown
+            strings.requests().unknown
         } else {
-            strings.requests.none
+            strings.requests().none
         };
         return html! { <p class="text-caption">{ hint }</p> };
     };
@@ -46,10 +47,10 @@ pub fn Requests(pane: &PanelProps) -> Html {
         <div class="requests">
             <p class="requests-of">
                 <code lang="en">{ &requests.command }</code>
-                if !has_selection { <span class="muted">{ strings.requests.last }</span> }
+                if !has_selection { <span class="muted">{ strings.requests().last }</span> }
             </p>
             if requests.calls.len() > 1 {
-                <div class="why-whose" role="group" aria-label={strings.requests.calls}>
+                <div class="why-whose" role="group" aria-label={strings.requests().calls}>
                     { for (0..requests.calls.len()).map(call_button) }
                 </div>
             }

@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::i18n::TerminalStrings as _;
 use session::view::{FieldRow, RequestDetail};
 use ui_base::{
     drawing::{
@@ -27,7 +28,7 @@ pub(super) fn render_write_outcome(call: &RequestDetail, strings: &Strings) -> H
 
 /// Renders the fields of the response, or the error, or a note that there is no response.
 pub(super) fn render_response(call: &RequestDetail, strings: &Strings) -> Html {
-    let texts = &strings.requests;
+    let texts = strings.requests();
     html! {
         <section class="tongue" data-testid="tongue-answer" aria-label={texts.response_fields}>
             <h3>{ texts.response_fields }</h3>
@@ -71,7 +72,7 @@ fn render_field_row(row: &FieldRow, strings: &Strings) -> Html {
         <tr data-unset={row.unset.then_some("true")} data-depth={row.depth.min(6).to_string()}>
             <th scope="row" lang="en">{ render_field_name(row) }</th>
             <td lang="en">{ &row.value }</td>
-            <td>{ (strings.requests.field)(row.within, row.name) }</td>
+            <td>{ (strings.requests().field)(row.within, row.name) }</td>
         </tr>
     }
 }

@@ -3,6 +3,7 @@
 
 use yew::prelude::*;
 
+use crate::i18n::TerminalStrings as _;
 use session::view::{
     Actor, Endpoint, RequestKey, SpanKind, Waterfall, WaterfallSpan, WaterfallSubject,
 };
@@ -119,7 +120,7 @@ impl WaterfallScale<'_> {
 
 fn actor_name<'a>(waterfall: &'a Waterfall, actor: Actor, strings: &'static Strings) -> &'a str {
     match actor {
-        None => strings.waterfall.client,
+        None => strings.waterfall().client,
         Some(member_index) => waterfall
             .members
             .get(member_index)
@@ -171,14 +172,14 @@ fn render_diagram(waterfall: &Waterfall, width: f64, strings: &'static Strings) 
 /// Describes a request in one line: its kind, how long it took and its outcome.
 fn describe_request(waterfall: &Waterfall, strings: &'static Strings) -> String {
     let took = format_millis(waterfall.ends.since(waterfall.begins));
-    let about = (strings.waterfall.heading_prefix)(waterfall.about);
-    about + &(strings.waterfall.duration)(&took, waterfall.outcome)
+    let about = (strings.waterfall().heading_prefix)(waterfall.about);
+    about + &(strings.waterfall().duration)(&took, waterfall.outcome)
 }
 
 /// Renders the client's endpoints, each marked as used, unresponsive or unused. Renders nothing if
 /// there are fewer than two.
 fn render_endpoints(waterfall: &Waterfall, strings: &'static Strings) -> Html {
-    let waterfall_strings = &strings.waterfall;
+    let waterfall_strings = strings.waterfall();
     let endpoint = |endpoint: &Endpoint| {
         let member = endpoint
             .member
@@ -282,7 +283,7 @@ fn render_commit_marker(scale: &WaterfallScale<'_>, strings: &'static Strings) -
             <path class="way-commit" d={format!("M{} {}v20", svg_number(x), svg_number(y - 10.0))} />
             <text class="way-quorum" data-explains={FieldTerm::Quorum.name()}
                 x={svg_number(x - 5.0)} y={svg_number(y - 6.0)} text-anchor="end">
-                { (strings.waterfall.quorum)(&index.to_string()) }
+                { (strings.waterfall().quorum)(&index.to_string()) }
             </text>
         </>
     }
@@ -328,7 +329,7 @@ fn render_span_description(kind: SpanKind, text: String) -> Html {
 /// Renders the request's summary and the list of spans that the response waited for, with their
 /// durations.
 fn render_critical_path(waterfall: &Waterfall, strings: &'static Strings) -> Html {
-    let waterfall_strings = &strings.waterfall;
+    let waterfall_strings = strings.waterfall();
     let longest = waterfall.longest_critical_span();
     let part = |index: &usize| {
         let span = &waterfall.parts[*index];

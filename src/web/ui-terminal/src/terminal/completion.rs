@@ -1,6 +1,7 @@
 //! Tab completion at the prompt. Candidates come from etcdctl's command tables, the other programs,
 //! and the live cluster state.
 
+use crate::i18n::TerminalStrings as _;
 use ctl::CompletionKind;
 use session::commands;
 use shell::{
@@ -47,7 +48,7 @@ fn complete_command(
         completions_from_cluster_state(host, strings, lease, live, prefix)
     };
     let sim_help = typed.first().and_then(|text| {
-        let help = (strings.terminal.help)(text);
+        let help = (strings.terminal().help)(text);
         commands::help(text).map(|english| help.unwrap_or(english))
     });
     if last.file {
@@ -79,7 +80,7 @@ fn complete_command(
     let programs = programs
         .into_iter()
         .filter(|program| program.starts_with(word));
-    let programs = programs.map(|name| new_completion(name, (strings.terminal.program)(name)));
+    let programs = programs.map(|name| new_completion(name, (strings.terminal().program)(name)));
     found.picks.splice(
         ..0,
         programs.chain(complete_number(host, strings, &typed, word)),
@@ -96,7 +97,7 @@ fn complete_number(
 ) -> Vec<CompletionItem> {
     match (typed.strip_prefix(&["etcdctl"]).unwrap_or(typed), word) {
         (["lease", "grant"], "") => Vec::from(
-            ["10", "30", "60", "300"].map(|ttl| new_completion(ttl, strings.composer.seconds)),
+            ["10", "30", "60", "300"].map(|ttl| new_completion(ttl, strings.composer().seconds)),
         ),
         (["get" | "watch", ..], "--rev=") | (["compaction" | "compact"], "") => {
             host.read(|session| {
@@ -107,7 +108,7 @@ fn complete_number(
                     let note = match &changes.first[..] {
                         [] => String::new(),
                         [(key, _)] => escape_key(key),
-                        _ => (strings.store.keys)(changes.count),
+                        _ => (strings.labels.keys)(changes.count),
                     };
                     new_completion(&format!("{word}{revision}"), &note)
                 };
@@ -269,7 +270,7 @@ fn completions_from_cluster_state(
                 let remaining_secs = lease.expires.map(|at| at.since(now).as_secs());
                 new_completion(
                     &lease.id.to_string(),
-                    &(strings.terminal.lease_note)(remaining_secs, lease.keys_count),
+                    &(strings.terminal().lease_note)(remaining_secs, lease.keys_count),
                 )
             });
             variable.into_iter().chain(leases).collect()
@@ -314,7 +315,7 @@ mod tests {
                 commands::help(typed[0]).expect("the program has a help text"),
                 &typed,
             );
-            let help = Language::Zh.strings().terminal.help;
+            let help = Language::Zh.strings().terminal().help;
             let chinese = words(help(typed[0]).expect("the program has a help text"), &typed);
             assert_eq!(english, chinese, "{line}");
             assert!(!english.is_empty(), "{line}");

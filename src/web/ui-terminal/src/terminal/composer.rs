@@ -9,7 +9,7 @@ use super::{
     assist::CompletionPopup, completion_notes::localize_note, events::PromptEvents, listbox,
     memory::PromptMemory, pasting::LONG_LINE_BYTES,
 };
-use crate::keyboard::is_touch_screen;
+use crate::{i18n::TerminalStrings as _, keyboard::is_touch_screen};
 use session::{
     play::Reason,
     view::{ShellKind, ShellState},
@@ -98,7 +98,7 @@ impl PromptEvents {
     }
 
     fn render_verbs(&self) -> Html {
-        let strings = &self.props.words.composer;
+        let strings = self.props.words.composer();
         let verb = |(verb, note): (&str, &str)| {
             if verb == "txn" {
                 return self.render_transaction_opener(note);
@@ -163,12 +163,12 @@ impl PromptEvents {
                 .state()
                 .lessor
                 .get(id)?;
-            Some((self.props.words.store.lease)(&session.lease_letter(id)))
+            Some((self.props.words.labels.lease)(&session.lease_letter(id)))
         })
     }
 
     fn render_next_words(&self, before: &str, after: &str) -> Html {
-        let (words, strings) = (finished_words(before), &self.props.words.composer);
+        let (words, strings) = (finished_words(before), self.props.words.composer());
         let request = match words[..] {
             ["txn"] if after.is_empty() => return self.render_transaction_opener("if, then, else"),
             ["put" | "get" | "del" | "watch"] => Some(strings.type_key),
@@ -235,7 +235,7 @@ impl PromptEvents {
         };
         // A new key resets the scroll position. The prompt keeps the focus, and with it a phone's keyboard.
         html! {
-            <div key={before.len()} class="composer__choices" role="group" aria-label={self.props.words.composer.choices}
+            <div key={before.len()} class="composer__choices" role="group" aria-label={self.props.words.composer().choices}
                 onmousedown={|event: MouseEvent| event.prevent_default()}>{ choices }</div>
         }
     }

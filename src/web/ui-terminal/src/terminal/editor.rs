@@ -11,6 +11,7 @@ use super::{
     vi::{Effect, Status, Vi},
     vi_binding::{ViBinding, render_vi_status_line},
 };
+use crate::i18n::TerminalStrings as _;
 use ui_base::{
     components::{Button, Variant},
     i18n::Strings,
@@ -162,7 +163,7 @@ pub(super) fn Editor(props: &Props) -> Html {
         .clone()
         .map(|modal| Callback::from(move |_: InputEvent| modal.on_input()));
     let onpointerup = vi.map(|modal| Callback::from(move |tap: PointerEvent| modal.on_tap(&tap)));
-    let strings = &props.words.terminal;
+    let strings = props.words.terminal();
     let text = field.clone();
     let on_save = Callback::from(move |_: MouseEvent| {
         if let Some(field) = text.cast::<HtmlTextAreaElement>() {

@@ -3,6 +3,7 @@
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
+use crate::i18n::TerminalStrings as _;
 use session::view::Shell;
 use ui_base::i18n::Strings;
 use ui_host::host::{Action, Host, Session};
@@ -63,14 +64,14 @@ pub(super) fn render_endpoint_picker(
             .iter()
             .map(|member| member.client.as_str())
             .collect();
-        options.push((all.join(","), strings.terminal.all_endpoints.to_owned()));
+        options.push((all.join(","), strings.terminal().all_endpoints.to_owned()));
     }
     if options.iter().all(|(value, _)| *value != shell.endpoint) {
         options.insert(0, (shell.endpoint.clone(), shell.endpoint.clone()));
     }
     html! {
         <select key={shell.name.clone()} ref={picker.clone()} class="endpoint"
-            aria-label={strings.terminal.endpoint} data-testid="endpoint" onchange={choose}>
+            aria-label={strings.terminal().endpoint} data-testid="endpoint" onchange={choose}>
             { for options.into_iter().map(|(value, label)| html! {
                 <option key={value.clone()} selected={value == shell.endpoint} value={value.clone()}>{ label }</option>
             }) }

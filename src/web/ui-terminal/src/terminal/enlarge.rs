@@ -5,6 +5,7 @@
 
 use yew::prelude::*;
 
+use crate::i18n::TerminalStrings as _;
 use ui_base::{
     command::{Layout, LayoutCommand, PanelId},
     drawing::icon::{Glyph, icon},
@@ -29,7 +30,7 @@ pub(super) fn render_enlarge_button(
     onclick: Callback<MouseEvent>,
     strings: &Strings,
 ) -> Html {
-    let name = strings.terminal.enlarge;
+    let name = strings.terminal().enlarge;
     html! {
         <button class="icon-button enlarge" type="button" aria-label={name} title={name} aria-description=""
             aria-pressed={is_enlarged.to_string()} {onclick}>

@@ -16,7 +16,7 @@ use super::{
     retry,
     welcome::suggested_first_command,
 };
-use crate::keyboard::is_touch_screen;
+use crate::{i18n::TerminalStrings as _, keyboard::is_touch_screen};
 use session::view::{ShellKind, ShellState};
 use shell::grammar;
 use ui_base::{command::UiCommand, platform::browser};
@@ -523,7 +523,7 @@ impl PromptEvents {
         let idle = state == Some(ShellState::Idle)
             && !self.props.host.is_display_only()
             && self.props.kind != ShellKind::Go;
-        let text = (self.props.words.terminal.help)(&topic).filter(|_| idle)?;
+        let text = (self.props.words.terminal().help)(&topic).filter(|_| idle)?;
         Some((line, text))
     }
 

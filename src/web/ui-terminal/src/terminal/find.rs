@@ -4,6 +4,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::{body::Props, lines::VisibleLines};
+use crate::i18n::TerminalStrings as _;
 use session::view::ShellKind;
 use ui_base::{
     components::IconButton,
@@ -86,7 +87,7 @@ fn render_find_bar(
     oninput: Callback<InputEvent>,
     count: &str,
 ) -> Html {
-    let strings = &props.words.terminal;
+    let strings = props.words.terminal();
     let close = props.on_find.reform(|()| false);
     let keys = {
         let (on_step, close) = (on_step.clone(), close.clone());

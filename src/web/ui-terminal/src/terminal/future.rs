@@ -8,6 +8,7 @@ use super::{
     wrap::{Keep, render_text_keeping_words_whole},
     write_outcome::{self, OutcomeContext},
 };
+use crate::i18n::TerminalStrings as _;
 use session::view::{Line, LineKind};
 use ui_base::{
     drawing::{
@@ -36,7 +37,7 @@ pub(super) fn render_future_transcript_section(
         return html! {
             <div class="row here">
                 { icon(Glyph::Clock) }
-                <span>{ (strings.terminal.here)(&format_precise_time(host.now())) }</span>
+                <span>{ (strings.terminal().here)(&format_precise_time(host.now())) }</span>
             </div>
         };
     }
@@ -45,11 +46,11 @@ pub(super) fn render_future_transcript_section(
         <>
             <div class="row here">
                 { icon(Glyph::Clock) }
-                <span>{ (strings.terminal.you_are_here)(&format_precise_time(host.now())) }</span>
+                <span>{ (strings.terminal().you_are_here)(&format_precise_time(host.now())) }</span>
                 <ChangesSinceButton host={host.clone()} words={strings} />
             </div>
             { for write_outcome::render_future_write_outcomes(context, rows) }
-            <div class="future" role="group" aria-label={strings.terminal.future}>
+            <div class="future" role="group" aria-label={strings.terminal().future}>
                 { for lines.iter().take(MAX_FUTURE_LINES).map(|line| render_future_transcript_row(line, strings)) }
             </div>
         </>

@@ -13,6 +13,7 @@ use super::{
     wrap::{Keep, render_text_keeping_words_whole},
     write_outcome::last_output_index,
 };
+use crate::i18n::TerminalStrings as _;
 use session::view::{HintKind, LeaseLabelHint, Line, LineKind, ShellState, Waiting};
 use ui_base::{
     components::{Button, Size},
@@ -203,7 +204,7 @@ fn render_suggested_command_button(transcript: &Transcript<'_>, line: &str) -> H
         field.set_text(&text, "");
         field.focus();
     });
-    let label = (transcript.strings.terminal.insert_command)(line);
+    let label = (transcript.strings.terminal().insert_command)(line);
     html! {
         <Button size={Size::Small} {label} {onclick}>
             { icon(Glyph::Pen) }<code lang="en">{ render_text_keeping_words_whole(&abbreviate_command(line), Keep::Words) }</code>

@@ -4,7 +4,7 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use super::{assist::CompletionPopup, completion_notes::localize_note};
-use crate::keyboard::is_touch_screen;
+use crate::{i18n::TerminalStrings as _, keyboard::is_touch_screen};
 use ui_base::{
     i18n::{Language, Strings},
     platform::browser,
@@ -42,7 +42,7 @@ pub(super) fn render_options(
     let rows = (first..count)
         .take(row_count)
         .map(|index| render_completion_row(popup, index, strings.language, class, on_accept));
-    html! { <div role="listbox" id="completions" aria-label={strings.terminal.completions}>{ for rows }</div> }
+    html! { <div role="listbox" id="completions" aria-label={strings.terminal().completions}>{ for rows }</div> }
 }
 
 /// Renders the completions as a popup, for a prompt without the composer.
@@ -52,7 +52,7 @@ pub(super) fn render_completion_list(
     node: &NodeRef,
     on_accept: &Callback<usize>,
 ) -> Html {
-    let (strings, count) = (&words.terminal, popup.items.len());
+    let (strings, count) = (words.terminal(), popup.items.len());
     // Keep the focus in the prompt.
     let keep_focus = Callback::from(|event: MouseEvent| event.prevent_default());
     html! {

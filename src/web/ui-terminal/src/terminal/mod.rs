@@ -51,7 +51,7 @@ use std::{cell::RefCell, rc::Rc};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use crate::keyboard;
+use crate::{i18n::TerminalStrings as _, keyboard};
 use body::ShellBody;
 use endpoint::{render_endpoint_picker, use_endpoint_picker};
 use enlarge::use_terminal_enlarged_state;
@@ -161,10 +161,10 @@ pub fn Terminal(pane: &PanelProps) -> Html {
     let names = [Some(&active.name), other.map(|shell| &shell.name)];
     let is_visible = |shell: &&view::Shell| names.contains(&Some(&shell.name));
     html! {
-        <section class="panel terminal" aria-label={pane.words.terminal.region}
+        <section class="panel terminal" aria-label={pane.words.terminal().region}
             data-testid="terminal" data-enlarged={is_enlarged.then_some("true")}>
             <div class="panel__head">
-                <h2 class="unseen">{ pane.words.terminal.region }</h2>
+                <h2 class="unseen">{ pane.words.terminal().region }</h2>
                 { render_tab_bar(&row) }
                 { enlarge::render_enlarge_button(is_enlarged, toggle_enlarged, pane.words) }
                 { render_shell_menu(&menu) }
@@ -266,7 +266,7 @@ fn render_split_header(
         Some((_, title)) => title.clone(),
         None => pane.words.shell_tab_title(&shell.name, &shell.title),
     };
-    let hide = (pane.words.terminal.hide)(&title);
+    let hide = (pane.words.terminal().hide)(&title);
     let (host, name) = (pane.host.clone(), shell.name.clone());
     let onclick = Callback::from(move |event: MouseEvent| {
         event.stop_propagation();

@@ -10,7 +10,7 @@ use super::{
     paste::{PasteActions, PendingPaste},
     prompt::Props,
 };
-use crate::program;
+use crate::{i18n::TerminalStrings as _, program};
 use session::view::{LineKind, ShellKind, ShellState};
 use ui_base::{command::UiCommand, platform::browser};
 use ui_host::{
@@ -143,7 +143,7 @@ impl PromptEvents {
             ..
         } = &self.props;
         let name = program::import_program(host, program::DEFAULT_FILE_NAME, text);
-        host.print_line(shell, LineKind::Out, &(strings.program.pasted)(&name));
+        host.print_line(shell, LineKind::Out, &(strings.program().pasted)(&name));
         host.notify_changed();
         program::reveal_editor_for_import(text);
     }

@@ -20,6 +20,7 @@ use super::{
     suggestion::render_next_command_suggestion,
     welcome::WELCOME_DESCRIPTION_ID,
 };
+use crate::i18n::TerminalStrings as _;
 use session::{
     play::SuggestedCommand,
     view::{ShellKind, ShellState},
@@ -184,7 +185,7 @@ pub(super) fn Prompt(props: &Props) -> Html {
         (ShellKind::Go, ShellState::Idle) => Some(r#"cli.Get(ctx, "hello")"#),
         (ShellKind::Etcdctl, ShellState::Idle) => placeholder,
         (ShellKind::Etcdctl, ShellState::Holding) => {
-            placeholder.and(Some(props.words.terminal.second_shell))
+            placeholder.and(Some(props.words.terminal().second_shell))
         }
         _ => None,
     };
@@ -201,7 +202,7 @@ pub(super) fn Prompt(props: &Props) -> Html {
                     { form.unwrap_or_default() }
                 </div>
                 if props.has_composer {
-                    <IconButton icon={Glyph::Cross} label={props.words.composer.clear} onclick={events.callback(|events, _| events.clear())} />
+                    <IconButton icon={Glyph::Cross} label={props.words.composer().clear} onclick={events.callback(|events, _| events.clear())} />
                 }
                 { render_run_button(&events) }
                 if !props.has_composer {
@@ -225,7 +226,7 @@ fn render_prompt_textarea(events: &PromptEvents, placeholder: Option<&'static st
     let list = chosen.is_some().then_some("completions");
     html! {
         <textarea id={events.props.id} ref={events.field.0.clone()} rows="1"
-            aria-label={events.props.words.terminal.command} aria-autocomplete="list"
+            aria-label={events.props.words.terminal().command} aria-autocomplete="list"
             aria-controls={list} aria-activedescendant={chosen}
             aria-describedby={if events.props.first_visit { WELCOME_DESCRIPTION_ID } else { "preview" }}
             placeholder={placeholder.unwrap_or(" ")}
@@ -284,8 +285,8 @@ fn render_completion_overlay(events: &PromptEvents, list: &NodeRef) -> Html {
             }
             if aid.unanswered_tabs > 0 {
                 <p class="no-completions">
-                    { strings.terminal.no_completions }
-                    <Announcement first={true} text={strings.terminal.no_completions}
+                    { strings.terminal().no_completions }
+                    <Announcement first={true} text={strings.terminal().no_completions}
                         count={aid.unanswered_tabs} />
                 </p>
             }
@@ -339,7 +340,7 @@ fn render_insert_lease_button(events: &PromptEvents) -> Html {
         ShellKind::Go => format!("0x{id}"),
         ShellKind::Etcdctl => id,
     };
-    let name = (events.props.words.terminal.insert_lease)(&id);
+    let name = (events.props.words.terminal().insert_lease)(&id);
     let insert = {
         let (events, id) = (events.clone(), id.clone());
         Callback::from(move |_: MouseEvent| events.insert_at_caret(&id))
@@ -354,7 +355,7 @@ fn render_insert_lease_button(events: &PromptEvents) -> Html {
 /// Renders the Run button. Without the composer, only a touch screen shows it, where a tap can insert a
 /// command without opening a keyboard. The prompt keeps the focus.
 fn render_run_button(events: &PromptEvents) -> Html {
-    let strings = &events.props.words.terminal;
+    let strings = events.props.words.terminal();
     html! {
         if !events.props.past {
             <span class="prompt__run" onmousedown={|event: MouseEvent| event.prevent_default()}>
@@ -372,7 +373,7 @@ fn render_fork_and_run_button(events: &PromptEvents) -> Html {
     }
     html! {
         <Button variant={Variant::Primary} onclick={events.callback(PromptEvents::on_run_click)}>
-            { icon(Glyph::Fork) }{ events.props.words.terminal.fork_and_run }
+            { icon(Glyph::Fork) }{ events.props.words.terminal().fork_and_run }
             <kbd aria-hidden="true">{ "Enter" }</kbd>
         </Button>
     }

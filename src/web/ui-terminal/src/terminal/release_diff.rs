@@ -11,6 +11,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::{lines::VisibleLines, memory::PromptMemory};
+use crate::i18n::TerminalStrings as _;
 use session::view::{Line, LineKind};
 use ui_base::{i18n::Strings, platform::browser};
 use ui_host::host::{Host, Session};
@@ -161,7 +162,7 @@ impl ReleaseDiffs {
                 <span data-kind={if is_error { "err" } else { "out" }}>{ &line.text }{ "\n" }</span>
             }
         };
-        let heading = (strings.terminal.other_prints)(self.scope.1.version(), output.is_empty());
+        let heading = (strings.terminal().other_prints)(self.scope.1.version(), output.is_empty());
         Some(html! {
             <div class="row" data-kind="otherwise" key={format!("{} otherwise", command.id)}>
                 <span class="text">

@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use super::{events::PromptEvents, pasting::LONG_LINE_BYTES};
+use crate::i18n::TerminalStrings as _;
 use paste::{Repair, RepairKind};
 use session::view::{LineKind, ShellKind, ShellState};
 use ui_base::{
@@ -38,7 +39,7 @@ impl PromptEvents {
     pub(super) fn render_repair(&self) -> Option<Html> {
         let (repair, strings) = (
             self.aid.borrow().repair.clone()?,
-            &self.props.words.composer,
+            self.props.words.composer(),
         );
         let reason = match repair.kind {
             RepairKind::CapitalizedCommand => strings.capitalized,

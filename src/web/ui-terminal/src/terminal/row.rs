@@ -6,6 +6,7 @@ use std::ops::Range;
 use yew::prelude::*;
 
 use super::wrap::{Keep, render_parts_keeping_words_whole};
+use crate::i18n::TerminalStrings as _;
 use session::view::{Line, LineKind};
 use ui_base::{
     components::{Button, Size},
@@ -90,7 +91,7 @@ pub(super) fn Row(props: &Props) -> Html {
                 { render_line_text(props, head, find) }
                 if rest > 0 {
                     <Button size={Size::Small} lang={ui_language} onclick={show}>
-                        { (props.words.terminal.show_more_characters)(rest) }
+                        { (props.words.terminal().show_more_characters)(rest) }
                     </Button>
                 }
             </span>
@@ -253,7 +254,7 @@ fn split_for_highlighting(text: &str) -> Vec<(&'static str, &str)> {
 /// Renders a row's gutter: the release difference badge, the revision or log entry tag, and the
 /// timestamp.
 fn render_row_gutter(props: &Props) -> Html {
-    let (line, strings) = (&props.line, &props.words.terminal);
+    let (line, strings) = (&props.line, props.words.terminal());
     let did = line.did.as_deref().copied().unwrap_or_default();
     let tag = match (did.revision, did.index) {
         (Some(revision), _) if line.kind != LineKind::Command => {

@@ -11,6 +11,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::lines::VisibleLines;
+use crate::i18n::TerminalStrings as _;
 use session::view::LineKind;
 use ui_base::{
     components::{self, Button},
@@ -246,9 +247,9 @@ impl Scroll {
     ) -> Html {
         let state = self.state.borrow();
         let label = if state.has_more {
-            strings.terminal.rest_of_output
+            strings.terminal().rest_of_output
         } else if lines.next_id > state.seen.1 {
-            strings.terminal.new_output
+            strings.terminal().new_output
         } else {
             return Html::default();
         };

@@ -4,6 +4,7 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
+use crate::i18n::TerminalStrings as _;
 use session::view::LineKind;
 use ui_base::{
     components::{IconButton, Menu, MenuItem, Target},
@@ -33,7 +34,7 @@ pub(super) struct ShellMenu<'a> {
 
 /// Renders the menu, its button and the result of the last copy.
 pub(super) fn render_shell_menu(tools: &ShellMenu<'_>) -> Html {
-    let strings = &tools.strings.terminal;
+    let strings = tools.strings.terminal();
     let output = {
         let (host, shell) = (tools.host.clone(), tools.shell.to_owned());
         Callback::from(move |_: MouseEvent| transcript_text(&host, &shell))
@@ -78,7 +79,7 @@ fn place_menu(event: &MouseEvent) -> Option<()> {
 
 /// Returns a click handler that copies text to the clipboard and reports whether that succeeded.
 fn copy_handler(tools: &ShellMenu<'_>, text: Callback<MouseEvent, String>) -> Callback<MouseEvent> {
-    let (strings, status) = (&tools.strings.terminal, tools.copy_status.clone());
+    let (strings, status) = (tools.strings.terminal(), tools.copy_status.clone());
     Callback::from(move |event: MouseEvent| {
         let (text, status) = (text.emit(event), status.clone());
         spawn_local(async move {

@@ -10,6 +10,7 @@ use super::{
     events::PromptEvents,
     wrap::{Keep, render_text_keeping_words_whole},
 };
+use crate::i18n::TerminalStrings as _;
 use lesson::LessonLine;
 use session::play::Reason;
 use ui_base::{
@@ -30,7 +31,7 @@ pub(super) fn render_next_command_suggestion(events: &PromptEvents) -> Html {
     let Some(next) = &events.props.next else {
         return Html::default();
     };
-    let strings = &events.props.words.terminal;
+    let strings = events.props.words.terminal();
     // The translation of a Redis command is only copied to the prompt, so that the user reads it
     // first.
     let runs_on_click = !matches!(next.reason, Reason::Redis(_));

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use yew::prelude::*;
 
 use super::unread::UnreadEvents;
+use crate::i18n::TerminalStrings as _;
 use session::view::{Shell, ShellState};
 use ui_base::{
     components::IconButton,
@@ -89,7 +90,7 @@ pub(super) struct TabBar<'a> {
 
 /// Renders the tabs, followed by the buttons that open and close shells.
 pub(super) fn render_tab_bar(bar: &TabBar<'_>) -> Html {
-    let strings = &bar.strings.terminal;
+    let strings = bar.strings.terminal();
     let open = bar.on_open.reform(|_: MouseEvent| false);
     let active = bar.tabs.iter().find(|tab| tab.name == bar.active);
     let closable = bar.tabs.len() > 1;
@@ -129,7 +130,7 @@ fn render_tab_button(bar: &TabBar<'_>, tab: &Tab) -> Html {
                 <span class="tab-title">{ &tab.title }</span>
             }
             if tab.unread_events > 0 {
-                <small class="tab-new">{ (bar.strings.terminal.new_events)(tab.unread_events) }</small>
+                <small class="tab-new">{ (bar.strings.terminal().new_events)(tab.unread_events) }</small>
             }
             <i class="dot" data-state={tab.state_css_name()}
                 data-serves={tab.is_serving.then_some("true")} data-stalled={bar.stalled.contains(&tab.name).then_some("true")} />
@@ -165,7 +166,7 @@ fn tab_navigation_handler(bar: &TabBar<'_>) -> Callback<KeyboardEvent> {
 
 /// Renders the button that closes the selected shell.
 fn render_close_shell_button(bar: &TabBar<'_>, tab: &Tab) -> Html {
-    let name = (bar.strings.terminal.close)(&tab.title);
+    let name = (bar.strings.terminal().close)(&tab.title);
     let close = {
         let (close, shell) = (bar.on_close.clone(), tab.name.clone());
         Callback::from(move |_: MouseEvent| close.emit(shell.clone()))

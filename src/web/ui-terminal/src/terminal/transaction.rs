@@ -11,6 +11,7 @@ use super::{
     field::PromptField,
     memory::PromptMemory,
 };
+use crate::i18n::TerminalStrings as _;
 use inspect::transaction::{Transaction, clean_section};
 use units::{Arrange as _, golang::quote};
 
@@ -145,7 +146,7 @@ impl PromptEvents {
 
     /// Returns the comparisons that hold now for the keys that start with `prefix`, each with its description.
     fn true_comparisons(&self, prefix: &str) -> Vec<(String, &'static str)> {
-        let (strings, mut comparisons) = (&self.props.words.composer, Vec::new());
+        let (strings, mut comparisons) = (self.props.words.composer(), Vec::new());
         self.props.host.read(|session| {
             let keys = recent_keys(session, prefix);
             for (key, revision) in &keys {
@@ -239,7 +240,7 @@ impl PromptEvents {
             };
             let verbs = ["put", "get", "del"]
                 .into_iter()
-                .zip(self.props.words.composer.verbs);
+                .zip(self.props.words.composer().verbs);
             chips.extend(verbs.map(|(verb, note)| chip(verb, note, kept, &format!("{verb} "))));
         }
         chips.into_iter().collect()

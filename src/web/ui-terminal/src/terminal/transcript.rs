@@ -14,6 +14,7 @@ use super::{
     usage,
     write_outcome::{self, OutcomeContext},
 };
+use crate::i18n::TerminalStrings as _;
 use etcd::api::Error;
 use session::{
     commands::is_get_command,
@@ -57,7 +58,7 @@ pub(super) struct Transcript<'a> {
 
 /// Renders the transcript's lines with their hints and annotations.
 pub(super) fn render_transcript(transcript: &Transcript<'_>) -> Html {
-    let strings = &transcript.strings.terminal;
+    let strings = transcript.strings.terminal();
     let name = transcript.strings.shell_name(transcript.shell);
     let earlier = transcript.on_show_earlier.reform(|_: MouseEvent| ());
     let trace = &*transcript.follow.trace;
@@ -147,7 +148,7 @@ fn move_focus_between_revision_tags(event: &KeyboardEvent) {
 /// announced.
 fn render_more_lines_screen_reader_notice(transcript: &Transcript<'_>) -> Option<Html> {
     let (key, lines) = transcript.lines.trailing_lines_not_read_aloud()?;
-    let text = (transcript.strings.terminal.more_output)(lines);
+    let text = (transcript.strings.terminal().more_output)(lines);
     // The row key ensures that the same count is announced again after another command.
     let text = AttrValue::from(text);
     Some(html! { <span key={key.to_owned()}>{ &text }<Announcement first={true} {text} /></span> })
@@ -197,7 +198,7 @@ fn render_annotation_rows(
 fn render_note_for_confusing_result(transcript: &Transcript<'_>, index: usize) -> Option<Html> {
     let rows = &transcript.lines.rows;
     let (key, line) = &rows[index];
-    let strings = &transcript.strings.terminal;
+    let strings = transcript.strings.terminal();
     let succeeded = line.did.as_ref().is_some_and(|did| did.exit == Some(0));
     let printed_nothing = rows.get(index + 1).is_none_or(|(_, next)| {
         matches!(

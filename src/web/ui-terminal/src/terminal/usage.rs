@@ -6,6 +6,7 @@ use std::ops::RangeInclusive;
 use yew::prelude::*;
 
 use super::{lines::KeyedLine, transcript::Transcript};
+use crate::i18n::TerminalStrings as _;
 use session::view::LineKind;
 
 /// Usage text of up to this many lines is not folded, because folding would save no space.
@@ -58,7 +59,7 @@ pub(super) fn fold_usage_rows(
                 let found =
                     |row_index: usize| transcript.find.1.as_ref() == Some(&rows[row_index].0);
                 let open = help.clone().any(found);
-                let text = (transcript.strings.terminal.usage)(inside.len());
+                let text = (transcript.strings.terminal().usage)(inside.len());
                 let key = format!("help {}", rows[*help.start()].0);
                 let lines = std::mem::take(&mut inside);
                 shown.push(html! {

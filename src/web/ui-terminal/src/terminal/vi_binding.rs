@@ -10,6 +10,7 @@ use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use super::vi::{Buffer, Effect, Status, Vi};
+use crate::i18n::TerminalStrings as _;
 use ui_base::{i18n::Strings, platform::announce::Announcement};
 
 /// The vi state, together with the DOM elements and callbacks that it operates on.
@@ -193,7 +194,7 @@ impl ViBinding {
 
 /// Renders vi's bottom line: the command line input, and the current mode or message.
 pub(super) fn render_vi_status_line(strings: &Strings, modal: &ViBinding) -> Html {
-    let strings = &strings.terminal;
+    let strings = strings.terminal();
     let status = match &*modal.status {
         Status::Normal => strings.editor_commands.to_owned(),
         Status::Insert => strings.editor_insert.to_owned(),

@@ -1,6 +1,7 @@
 //! The row that says what a busy shell is waiting for, with buttons to interrupt it or to jump
 //! ahead in time.
 
+use crate::i18n::{TerminalStrings as _, terminal::Terminal};
 use yew::prelude::*;
 
 use super::{paused::render_controls_while_paused, retry};
@@ -9,7 +10,7 @@ use ui_base::{
     command::UiCommand,
     components::{Button, Size},
     drawing::icon::{Glyph, icon},
-    i18n::{Strings, terminal::Terminal},
+    i18n::Strings,
     platform::{announce::Announcement, browser},
 };
 use ui_host::host::{Goal, Host, Session};
@@ -30,7 +31,7 @@ pub(super) fn render_busy_shell_status_row(
     shell: &Shell,
     all_strings: &'static Strings,
 ) -> Html {
-    let strings = &all_strings.terminal;
+    let strings = all_strings.terminal();
     let queued = host.queued_command_count(&shell.name);
     let interrupt_hint = match shell.state {
         ShellState::Idle => return Html::default(),
@@ -84,7 +85,7 @@ fn busy_shell_screen_reader_text(host: &Host, shell: &Shell, strings: &'static S
     let stuck = shell.waiting.as_ref().is_some_and(Waiting::is_stuck);
     let is_long_wait = stuck || since.is_some_and(|span| span >= ANNOUNCE_WAIT_AFTER);
     let queued = host.queued_command_count(&shell.name);
-    let queued = (queued > 0 && is_long_wait).then(|| (strings.terminal.queued)(queued));
+    let queued = (queued > 0 && is_long_wait).then(|| (strings.terminal().queued)(queued));
     let retry = retry::suggest_retry(host, &shell.name);
     let enter = match &retry {
         Some(again) => Some((strings.write_outcome.retry_on)(&again.other.member)),
@@ -95,8 +96,8 @@ fn busy_shell_screen_reader_text(host: &Host, shell: &Shell, strings: &'static S
     let paused = paused.then(|| strings.bar.paused.to_owned());
     let parts = match shell.state {
         ShellState::Reading => [
-            Some(strings.terminal.reading.to_owned()),
-            Some(strings.terminal.end_input.to_owned()),
+            Some(strings.terminal().reading.to_owned()),
+            Some(strings.terminal().end_input.to_owned()),
             None,
             None,
         ],
@@ -139,7 +140,7 @@ fn split_view_handler() -> Callback<MouseEvent> {
 /// Returns a sentence that describes what the shell is waiting for, if that is known.
 fn wait_reason(shell: &Shell, strings: &'static Strings) -> Option<String> {
     if shell.state == ShellState::Reading {
-        return Some(strings.terminal.reading.to_owned());
+        return Some(strings.terminal().reading.to_owned());
     }
     let waiting = shell.waiting.as_ref();
     waiting.map(|waiting| strings.language.localize(waiting))

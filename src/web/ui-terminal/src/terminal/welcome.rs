@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use super::wrap::{Keep, render_text_keeping_words_whole};
+use crate::i18n::TerminalStrings as _;
 use lesson::Door;
 use session::view::{Shell, ShellKind};
 use ui_base::{
@@ -42,7 +43,7 @@ fn render_troubleshooting_button(strings: &'static Strings) -> Html {
     });
     html! {
         <Button size={Size::Small} {onclick}>
-            { strings.catalog.broken }
+            { strings.app.broken_cluster }
         </Button>
     }
 }
@@ -57,7 +58,7 @@ pub(super) fn render_welcome_message(
     let opener = (!browser::is_in_iframe()).then(|| {
         html! { <>{ snapshot_viewer::render_open_viewer_button(host, strings) }{ " " }{ render_troubleshooting_button(strings) }</> }
     });
-    let (strings, is_go) = (&strings.terminal, shell.kind == ShellKind::Go);
+    let (strings, is_go) = (strings.terminal(), shell.kind == ShellKind::Go);
     let cluster = host.read(Session::cluster);
     let leader = cluster
         .leader

@@ -3,7 +3,7 @@
 
 use yew::prelude::*;
 
-use crate::views::banner;
+use crate::{i18n::LayoutStrings as _, views::banner};
 use session::{
     PaneData,
     view::{ElectionOutlook, Event, Health},
@@ -16,7 +16,7 @@ use ui_base::{
         browser,
     },
 };
-use ui_cluster::{decisions, log};
+use ui_cluster::{decisions, i18n::ClusterStrings as _, log};
 use ui_host::host::{Host, Session, use_host_updates};
 use ui_store::leases;
 use units::{Micros, Term};
@@ -102,7 +102,7 @@ fn describe_changes(
     let elected = leadership(now).is_some() && leadership(previous) != leadership(now);
     let term = elected.then_some(now.term);
     let state = |observed: &ObservedState| {
-        (strings.status.cluster_announcement)(&observed.health, term, &name)
+        (strings.status().cluster_announcement)(&observed.health, term, &name)
     };
     if elected || state(previous) != state(now) {
         messages.push((AnnouncementKind::Event, state(now)));
@@ -161,7 +161,9 @@ fn describe_event(host: &Host, event: Event, strings: &'static Strings) -> Strin
     let name = |index: usize| cluster.member_name(index);
     match event {
         Event::Fault(summary) => strings.language.localize(&*summary),
-        Event::Elected(term, leader) => (strings.timeline.elected)(&term.to_string(), name(leader)),
+        Event::Elected(term, leader) => {
+            (strings.timeline().elected)(&term.to_string(), name(leader))
+        }
         Event::Leaderless => strings.voice.leaderless.to_owned(),
         Event::Expired(lease) => (strings.voice.expired)(&lookup::abbreviate_lease_id(lease, 8)),
         Event::Command(line) => line,
@@ -173,7 +175,7 @@ fn describe_event(host: &Host, event: Event, strings: &'static Strings) -> Strin
         }
         Event::Committed(index, kind) => (strings.voice.committed)(
             &index.to_string(),
-            log::labels::entry_kind_label(kind, &strings.log),
+            log::labels::entry_kind_label(kind, strings.log()),
         ),
         Event::Sent(message, [from, to]) => (strings.voice.sent)(message, name(from), name(to)),
     }

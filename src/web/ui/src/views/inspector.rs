@@ -18,6 +18,7 @@ use ui_base::{
 use ui_cluster::{
     checks::{Search, render_checks_panel, use_search},
     decisions::Decisions,
+    i18n::ClusterStrings as _,
     redis::RedisPanel,
 };
 use ui_host::{
@@ -26,8 +27,12 @@ use ui_host::{
     trace_bar::trace_bar,
     use_panel_updates,
 };
-use ui_store::{leases::Leases, revisions::Revisions, storage::Storage, watchers::Watchers};
+use ui_store::{
+    i18n::StoreStrings as _, leases::Leases, revisions::Revisions, storage::Storage,
+    watchers::Watchers,
+};
 use ui_terminal::{
+    i18n::TerminalStrings as _,
     program::{self, Program},
     requests::Requests,
 };
@@ -57,13 +62,13 @@ fn tab_title(tab: InspectorTab, strings: &Strings) -> &'static str {
     match tab {
         InspectorTab::Revisions => strings.app.revisions,
         InspectorTab::Leases => strings.app.leases,
-        InspectorTab::Watchers => strings.watchers.title,
-        InspectorTab::Storage => strings.storage.title,
-        InspectorTab::Decisions => strings.decisions.decisions,
-        InspectorTab::Checks => strings.checks.title,
-        InspectorTab::Request => strings.requests.request,
-        InspectorTab::Program => strings.program.title,
-        InspectorTab::Redis => strings.redis.title,
+        InspectorTab::Watchers => strings.watchers().title,
+        InspectorTab::Storage => strings.storage().title,
+        InspectorTab::Decisions => strings.decisions().decisions,
+        InspectorTab::Checks => strings.checks().title,
+        InspectorTab::Request => strings.requests().request,
+        InspectorTab::Program => strings.program().title,
+        InspectorTab::Redis => strings.redis().title,
     }
 }
 

@@ -5,6 +5,7 @@ use session::{
     view::{RecordKind, Span},
 };
 use ui_base::i18n::Strings;
+use ui_features::i18n::FeatureStrings as _;
 use ui_host::host::Host;
 use units::Micros;
 
@@ -129,7 +130,7 @@ fn find_all_marks(host: &Host, strings: &Strings) -> Vec<Mark> {
         add(
             term.from,
             Kind::Election,
-            (strings.player.elected)(&term.leader),
+            (strings.player().elected)(&term.leader),
             None,
         );
     }

@@ -11,12 +11,13 @@ use ui_base::{
     drawing::icon::{Glyph, icon},
     i18n::Strings,
 };
+use ui_terminal::i18n::TerminalStrings as _;
 
 fn label_and_icon(panel: PanelId, strings: &'static Strings) -> (&'static str, Glyph) {
     match panel {
         PanelId::Cluster => (strings.app.cluster, Glyph::Hexagon),
         PanelId::Log => (strings.app.log, Glyph::Script),
-        PanelId::Terminal => (strings.terminal.region, Glyph::Prompt),
+        PanelId::Terminal => (strings.terminal().region, Glyph::Prompt),
         PanelId::Inspector => (strings.app.inspector, Glyph::Eye),
         PanelId::Lesson => (strings.app.lesson, Glyph::Book),
         PanelId::Timeline => (strings.app.time, Glyph::Clock),

@@ -29,7 +29,7 @@ use ui_host::{
     trace_bar::trace_bar,
 };
 use ui_store::revisions::SelectionInspector;
-use ui_terminal::terminal::Terminal;
+use ui_terminal::{i18n::TerminalStrings as _, terminal::Terminal};
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct Props {
@@ -73,7 +73,7 @@ pub(crate) fn Workbench(props: &Props) -> Html {
         <div class="app" data-density="compact" data-shape={layout.shape.as_str()} data-shown={shown_panel_names(layout)}
             data-large={large.is_some().to_string()}>
             // A skip link, so that keyboard users reach the prompt quickly.
-            <button type="button" class="unseen" onclick={UiCommand::FocusPrompt.on_click()}>{ strings.terminal.to_prompt }</button>
+            <button type="button" class="unseen" onclick={UiCommand::FocusPrompt.on_click()}>{ strings.terminal().to_prompt }</button>
             <Header host={StableHost(stable.host.clone())} mode={Mode::Workbench} {tab} is_presenting=false shared_view={SharedView::Workbench}
                 settings={Route::current().settings()} prefs={props.prefs} on_prefs={&props.on_prefs} on_switch={props.on_learn.clone()} />
             { render_status_bar(host, strings, !layout.shows_guide()) }{ props.children.clone() }

@@ -7,6 +7,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::read_and_supply_file;
+use crate::i18n::FeatureStrings as _;
 use ui_base::{i18n::Strings, platform::file_upload};
 use ui_host::host::Host;
 
@@ -17,7 +18,7 @@ pub(crate) fn missing_file_prompt(
     strings: &'static Strings,
 ) -> Option<(String, Html)> {
     let missing = host.file_needed_to_open_session()?;
-    let mut text = (strings.database_copy.needs_file)(&missing.path, &format_size(missing.size));
+    let mut text = (strings.database_copy().needs_file)(&missing.path, &format_size(missing.size));
     if let Some(mismatch) = host.provided_file_mismatch() {
         text = format!("{} {text}", strings.language.localize(&mismatch));
     }
@@ -57,7 +58,7 @@ pub(crate) fn missing_file_prompt(
     let picker = html! {
         <label class="button" data-testid="borrowed" {ondrop} {ondragover}>
             <input type="file" class="unseen" {onchange} />
-            { strings.database_copy.choose }
+            { strings.database_copy().choose }
         </label>
     };
     Some((text, picker))

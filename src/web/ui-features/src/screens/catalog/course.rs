@@ -3,8 +3,11 @@
 use yew::prelude::*;
 
 use super::{Catalog, render_lesson_row};
-use crate::guide::render_up_next;
-use crate::screens::{navigation::link_to, thumbnail::Thumbnail};
+use crate::{
+    guide::render_up_next,
+    i18n::FeatureStrings as _,
+    screens::{navigation::link_to, thumbnail::Thumbnail},
+};
 use lesson::{CORE, LessonSummary, Track};
 use ui_base::{
     components::{
@@ -47,7 +50,7 @@ pub(super) fn render_progress(catalog: &Catalog<'_>) -> Html {
         .count();
     html! {
         <>
-            <p class="inline">{ catalog.words.course.your_progress }<span class="push">{ format!("{done} / {}", CORE.len()) }</span></p>
+            <p class="inline">{ catalog.words.course().your_progress }<span class="push">{ format!("{done} / {}", CORE.len()) }</span></p>
             { progress_bar(done, CORE.len()) }
         </>
     }
@@ -60,7 +63,7 @@ pub(super) fn render_course(catalog: &Catalog<'_>) -> Html {
     };
     html! {
         <>
-            { section_title("course", (catalog.words.catalog.track)(Track::Core), "") }
+            { section_title("course", (catalog.words.catalog().track)(Track::Core), "") }
             <ul class={if catalog.is_in_learn { "cards catalog__course" } else { "list" }} data-testid="track-core">
                 { for core_lessons(catalog).enumerate().map(entry) }
             </ul>
@@ -82,16 +85,16 @@ fn render_lesson_card(catalog: &Catalog<'_>, index: usize, summary: &LessonSumma
             <Card target={catalog.lesson_target(summary)} onclick={catalog.opens_lesson(summary)} {is_current}
                 test_id={format!("lesson-{}", summary.name)}>
                 { THUMBNAILS.get(index).map(|thumbnail| thumbnail.render()) }
-                <b>{ strip_markup((words.lesson.text)(title)) }</b>
+                <b>{ strip_markup((words.labels.text)(title)) }</b>
                 <span class="card__foot inline text-caption">
-                    { (words.course.lesson_number)(index + 1) }
+                    { (words.course().lesson_number)(index + 1) }
                     <span class="push">
                         if state != GoalState::Open {
                             { goal_mark(state) }
                         } else if is_current {
-                            <span class="accent">{ words.learn.up_next }</span>
+                            <span class="accent">{ words.learn().up_next }</span>
                         } else {
-                            { (words.task.minutes)(summary.estimated_minutes() as u64) }
+                            { (words.task().minutes)(summary.estimated_minutes() as u64) }
                         }
                     </span>
                     { catalog.describe_progress(summary) }
@@ -116,14 +119,14 @@ fn next_lesson<'a>(catalog: &'a Catalog<'_>) -> Option<&'a LessonSummary> {
 pub(super) fn render_continue_button(catalog: &Catalog<'_>) -> Option<Html> {
     let summary = next_lesson(catalog)?;
     let label = match catalog.done.completed_steps(summary) {
-        0 if summary.name == CORE[0] => catalog.words.course.start.to_owned(),
-        0 => catalog.words.player.resume.to_owned(),
-        done => (catalog.words.catalog.resume)(done + 1, summary.steps),
+        0 if summary.name == CORE[0] => catalog.words.course().start.to_owned(),
+        0 => catalog.words.player().resume.to_owned(),
+        done => (catalog.words.catalog().resume)(done + 1, summary.steps),
     };
-    let title = strip_markup((catalog.words.lesson.text)(&summary.title));
+    let title = strip_markup((catalog.words.labels.text)(&summary.title));
     Some(html! {
         <>
-            <div class="text-label" data-testid="next-lesson">{ render_up_next(catalog.words.learn.up_next, &title) }</div>
+            <div class="text-label" data-testid="next-lesson">{ render_up_next(catalog.words.learn().up_next, &title) }</div>
             <Button variant={Variant::Primary} size={Size::Large} icon={Glyph::Play} test_id="continue" {title}
                 target={catalog.lesson_target(summary)} onclick={catalog.opens_lesson(summary)}>{ label }</Button>
         </>
@@ -131,7 +134,7 @@ pub(super) fn render_continue_button(catalog: &Catalog<'_>) -> Option<Html> {
 }
 
 fn render_next_steps(catalog: &Catalog<'_>) -> Html {
-    let [puzzles, electives, real] = catalog.words.course.next_steps;
+    let [puzzles, electives, real] = catalog.words.course().next_steps;
     let content = |glyph, [title, text]: [&'static str; 2]| {
         html! {
             <><b class="inline">{ icon(glyph) }{ title }</b><span class="text-caption">{ render_prose(text) }</span></>

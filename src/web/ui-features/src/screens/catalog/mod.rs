@@ -18,7 +18,7 @@ use super::{
     navigation::link_to,
     saved_progress::SavedProgress,
 };
-use crate::sheet;
+use crate::{i18n::FeatureStrings as _, sheet};
 use lesson::{Door, LessonSummary, Track};
 use session::{play::LessonSource, sheet::Sheet};
 pub(super) use teaching::render_teacher_page;
@@ -69,7 +69,7 @@ impl Catalog<'_> {
     fn describe_progress(&self, summary: &LessonSummary) -> Option<Html> {
         let done = Some(self.done.completed_steps(summary)).filter(|done| *done > 0)?;
         Some(
-            html! { <span class="unseen">{ (self.words.lesson.progress)(done, summary.steps) }</span> },
+            html! { <span class="unseen">{ (self.words.lesson().progress)(done, summary.steps) }</span> },
         )
     }
 
@@ -95,7 +95,7 @@ pub(super) fn CatalogScreen(context: &Context) -> Html {
     let search = search::use_search(context);
     let search_error = search
         .has_failed
-        .then(|| context.words.catalog.unavailable.to_owned());
+        .then(|| context.words.catalog().unavailable.to_owned());
     let context = &Context {
         error: context.error.clone().or(search_error),
         ..context.clone()
@@ -127,7 +127,7 @@ pub(super) fn CatalogScreen(context: &Context) -> Html {
         })
     };
     let title = if context.is_in_learn {
-        context.words.learn.lessons
+        context.words.learn().lessons
     } else {
         ""
     };
@@ -140,12 +140,12 @@ pub(super) fn CatalogScreen(context: &Context) -> Html {
 }
 
 fn render_catalog(catalog: &Catalog<'_>) -> Html {
-    let (strings, StableHost(host)) = (&catalog.words.catalog, &catalog.host);
+    let (strings, StableHost(host)) = (catalog.words.catalog(), &catalog.host);
     let open_snapshot = {
         let host = host.clone();
         move |_| snapshot_viewer::open_snapshot_viewer(&host, &wasm_bindgen::JsValue::UNDEFINED)
     };
-    let course = &catalog.words.course;
+    let course = catalog.words.course();
     let (heading, about) = if catalog.done.is_course_complete() {
         (course.completed, course.abilities)
     } else {
@@ -163,7 +163,7 @@ fn render_catalog(catalog: &Catalog<'_>) -> Html {
         <div class={classes!("stack", has_request.then_some("catalog__aside"))}>
             { course::render_continue_button(catalog) }
             <div class="page__tools">
-                if catalog.is_in_learn { <Button variant={Variant::Quiet} {target} {onclick}>{ catalog.words.lecture.for_teachers }</Button> }
+                if catalog.is_in_learn { <Button variant={Variant::Quiet} {target} {onclick}>{ catalog.words.lecture().for_teachers }</Button> }
                 <Button variant={Variant::Quiet} title={strings.stays_local} onclick={open_snapshot}>{ strings.open_snapshot }</Button>
             </div>
         </div>
@@ -191,7 +191,7 @@ fn render_catalog(catalog: &Catalog<'_>) -> Html {
 
 /// Renders the catalog's sections. Those requested by the URL parameter `door` come first.
 fn render_sections(catalog: &Catalog<'_>) -> impl Iterator<Item = Html> {
-    let strings = &catalog.words.catalog;
+    let strings = catalog.words.catalog();
     let is_requested = |doors: &[Door]| catalog.door.is_some_and(|door| doors.contains(&door));
     let tracks = Track::ALL
         .into_iter()
@@ -206,7 +206,7 @@ fn render_sections(catalog: &Catalog<'_>) -> impl Iterator<Item = Html> {
         html! { <>{ render_section_heading(title, None) }<p class="text-caption">{ about }</p>{ body }</> }
     };
     let open_sheet = |sheet: Sheet| catalog.opens(Screen::Sheet(sheet.name().to_string()));
-    let sheets = &catalog.words.sheet;
+    let sheets = catalog.words.sheet();
     let others = [
         (
             is_requested(&[Door::Broken, Door::Exam]),
@@ -240,7 +240,7 @@ fn render_sections(catalog: &Catalog<'_>) -> impl Iterator<Item = Html> {
             false,
             section(
                 strings.own_files,
-                catalog.words.lesson.files,
+                catalog.words.lesson().files,
                 own_files::render_import_export_controls(catalog),
             ),
         ),
@@ -262,7 +262,7 @@ fn render_section_heading(title: &'static str, door: Option<Door>) -> Html {
 }
 
 fn render_track(catalog: &Catalog<'_>, track: Track) -> Html {
-    let strings = &catalog.words.catalog;
+    let strings = catalog.words.catalog();
     let heads = || {
         catalog
             .heads
@@ -287,8 +287,8 @@ fn render_lesson_row(catalog: &Catalog<'_>, summary: &LessonSummary) -> Html {
     html! {
         <ListRow key={summary.name.clone()} target={catalog.lesson_target(summary)} onclick={catalog.opens_lesson(summary)}
             test_id={format!("lesson-{}", summary.name)} is_current={catalog.is_open(summary)} lead={goal_mark(catalog.state_of(summary))}
-            note={(catalog.words.task.minutes)(summary.estimated_minutes() as u64)}>
-            { strip_markup((catalog.words.lesson.text)(&summary.title)) }{ catalog.describe_progress(summary) }
+            note={(catalog.words.task().minutes)(summary.estimated_minutes() as u64)}>
+            { strip_markup((catalog.words.labels.text)(&summary.title)) }{ catalog.describe_progress(summary) }
         </ListRow>
     }
 }

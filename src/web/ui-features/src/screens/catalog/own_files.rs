@@ -7,6 +7,7 @@ use yew::prelude::*;
 use super::Catalog;
 use crate::{
     article::open_dialog,
+    i18n::FeatureStrings as _,
     screens::{
         files::{open_file, open_text},
         my_work::archive::export_progress,
@@ -20,7 +21,7 @@ use ui_base::{
 /// Renders the controls to write a lesson, open a file or an article, export progress, and paste
 /// text.
 pub(super) fn render_import_export_controls(catalog: &Catalog<'_>) -> Html {
-    let strings = &catalog.words.lesson;
+    let strings = catalog.words.lesson();
     let save = |event: MouseEvent| browser::download_text_on_click(&event, &export_progress());
     let choose = {
         let host = catalog.host.0.clone();
@@ -51,20 +52,20 @@ pub(super) fn render_import_export_controls(catalog: &Catalog<'_>) -> Html {
     };
     html! {
         <div class="inline inline--wrap" data-testid="own-files">
-            <Button size={Size::Small} onclick={catalog.opens(Screen::MyWork)}>{ catalog.words.my_work.title }</Button>
+            <Button size={Size::Small} onclick={catalog.opens(Screen::MyWork)}>{ catalog.words.my_work().title }</Button>
             <Button size={Size::Small} onclick={catalog.opens(Screen::Editor { from_session: false })}>
                 { strings.own_lesson }
             </Button>
             if !catalog.has_activity {
                 <Button size={Size::Small} onclick={catalog.opens(Screen::Editor { from_session: true })}>
-                    { catalog.words.editor.from_session }
+                    { catalog.words.editor().from_session }
                 </Button>
             }
             <FileButton size={Size::Small} onchange={choose}>
                 { strings.open_file }
             </FileButton>
             <Button size={Size::Small} target={Target::Dialog(open_dialog::DIALOG_ID)}>
-                { catalog.words.article.open }
+                { catalog.words.article().open }
             </Button>
             <Button size={Size::Small} target={Target::generated_file("etcdscope-lessons.txt")}
                 onclick={save}>

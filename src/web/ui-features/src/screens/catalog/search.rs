@@ -8,10 +8,13 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use super::Catalog;
-use crate::screens::{
-    frame::Context,
-    navigation::{open, open_pasted_assignment},
-    session_local::SessionLocal,
+use crate::{
+    i18n::FeatureStrings as _,
+    screens::{
+        frame::Context,
+        navigation::{open, open_pasted_assignment},
+        session_local::SessionLocal,
+    },
 };
 use lesson::{Answer, Hit, errors::KnownError, parse_answers, search};
 use ui_base::{
@@ -127,7 +130,7 @@ pub(super) fn use_search(context: &Context) -> Search {
 }
 
 pub(super) fn render_search_box(catalog: &Catalog<'_>) -> Html {
-    let (strings, Search { query, results, .. }) = (&catalog.words.catalog, &catalog.search);
+    let (strings, Search { query, results, .. }) = (catalog.words.catalog(), &catalog.search);
     let (typed, cleared) = (query.setter(), query.setter());
     let oninput = move |event: InputEvent| {
         typed.set(
@@ -165,14 +168,14 @@ pub(super) fn render_search_box(catalog: &Catalog<'_>) -> Html {
 pub(super) fn render_search_results(catalog: &Catalog<'_>, found: &[SearchResult]) -> Html {
     html! {
         <div class="catalog__results" data-testid="found">
-            <p class="page__section inline card__title" role="status" aria-live="off">{ announce::render_text_and_read_aloud((catalog.words.catalog.results)(found.len())) }</p>
+            <p class="page__section inline card__title" role="status" aria-live="off">{ announce::render_text_and_read_aloud((catalog.words.catalog().results)(found.len())) }</p>
             <ul class="stack">{ for found.iter().filter_map(|found| render_search_result(catalog, found)) }</ul>
         </div>
     }
 }
 
 fn render_search_result(catalog: &Catalog<'_>, found: &SearchResult) -> Option<Html> {
-    let (strings, text) = (&catalog.words.catalog, catalog.words.lesson.text);
+    let (strings, text) = (catalog.words.catalog(), catalog.words.labels.text);
     let head = |name: &str| catalog.heads.iter().find(|head| head.name == name);
     let link = |kind: &'static str, name: &str, title: Html, about: &str, screen: Screen| {
         html! {

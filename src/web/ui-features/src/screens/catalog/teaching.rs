@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use crate::{
+    i18n::FeatureStrings as _,
     presentation,
     screens::{
         figure_index,
@@ -28,24 +29,24 @@ fn render_demo_list(context: &Context, test_id_prefix: &str) -> Html {
         let summary = library::summary(base_lesson_name(lesson));
         html! {
             <ListRow key={lesson} test_id={format!("{test_id_prefix}-{lesson}")} onclick={open} lead={icon(Glyph::Play)}
-                note={summary.map(|summary| (context.words.task.minutes)(summary.estimated_minutes() as u64)).unwrap_or_default()}>
+                note={summary.map(|summary| (context.words.task().minutes)(summary.estimated_minutes() as u64)).unwrap_or_default()}>
                 { context.words.language.localize(&demo) }
             </ListRow>
         }
     };
-    html! { <ul class="list" aria-label={context.words.lesson.demos}>{ for CLASSROOM_DEMOS.map(row) }</ul> }
+    html! { <ul class="list" aria-label={context.words.lesson().demos}>{ for CLASSROOM_DEMOS.map(row) }</ul> }
 }
 
 /// Renders the page that presentation mode shows in place of the catalog.
 pub(super) fn render_presentation_menu(context: &Context, show_all: Callback<MouseEvent>) -> Html {
-    let strings = &context.words.lesson;
+    let strings = context.words.lesson();
     html! {
         <div class="lesson-body presentation-menu">
-            <h1 tabindex="-1">{ context.words.lecture.lectures }</h1>
+            <h1 tabindex="-1">{ context.words.lecture().lectures }</h1>
             <section class="card">{ lecture::render_lecture_list(&context.host.0, context.words) }</section>
             <h2>{ strings.demos }</h2>
             <section class="card">{ render_demo_list(context, "room") }</section>
-            <p>{ context.words.teaching.clicker_help }{ " " }{ ui_base::manual::link("teaching.md#present-a-lecture", context.words.menu.teaching_guide, context.words) }</p>
+            <p>{ context.words.teaching().clicker_help }{ " " }{ ui_base::manual::link("teaching.md#present-a-lecture", context.words.menu.teaching_guide, context.words) }</p>
             if context.place.is_none() { { UiCommand::NextSlide.bind(&lecture::first_lecture_callback(&context.host.0)) } }
             <p class="inline inline--wrap">
                 <Button act="all-lessons"
@@ -68,13 +69,13 @@ pub(super) fn render_teacher_section(context: &Context) -> Html {
             <p class="inline inline--wrap">
                 if !context.is_presenting {
                     <Button size={Size::Small} onclick={presentation::toggle_handler(&context.host.0)} icon={Glyph::Screen}>
-                        { strings.lesson.presentation_mode }
+                        { strings.lesson().presentation_mode }
                     </Button>
                 }
                 <Button size={Size::Small} onclick={context.opens(Screen::GradeBook)}>
-                    { strings.teaching.collect }
+                    { strings.teaching().collect }
                 </Button>
-                <Button size={Size::Small} onclick={context.opens(Screen::Editor { from_session: false })}>{ strings.lecture.own_exercise }</Button>
+                <Button size={Size::Small} onclick={context.opens(Screen::Editor { from_session: false })}>{ strings.lecture().own_exercise }</Button>
                 { ui_base::manual::link("teaching.md", strings.menu.teaching_guide, strings) }
             </p>
             { lecture::render_lecture_list(&context.host.0, context.words) }
@@ -95,9 +96,9 @@ pub(in crate::screens) fn render_teacher_page(context: &Context, error: Option<S
         Screen::GradeBook,
     ];
     let titles = [
-        words.my_work.title,
-        words.lecture.own_exercise,
-        words.teaching.collect,
+        words.my_work().title,
+        words.lecture().own_exercise,
+        words.teaching().collect,
     ];
     let card = |((screen, title), about): ((Screen, &'static str), &'static str)| {
         let (target, onclick) = link_to(host, screen);
@@ -107,24 +108,24 @@ pub(in crate::screens) fn render_teacher_page(context: &Context, error: Option<S
         host,
         Screen::Catalog,
         "guide__back",
-        html! { <>{ icon(Glyph::Left) }{ words.lesson.all }</> },
+        html! { <>{ icon(Glyph::Left) }{ words.lesson().all }</> },
     );
     let guide = html! {
         if let Some(error) = error { <Notice tone={Tone::Danger}><p data-testid="lecture-error">{ error }</p></Notice> }
     };
     let foot = html! {
         <div class="page__tools">
-            <Button variant={Variant::Quiet} icon={Glyph::Screen} onclick={presentation::toggle_handler(host)}>{ words.lesson.presentation_mode }</Button>
+            <Button variant={Variant::Quiet} icon={Glyph::Screen} onclick={presentation::toggle_handler(host)}>{ words.lesson().presentation_mode }</Button>
             <Button variant={Variant::Quiet} target={Target::NewTab(ui_base::manual::url("teaching.md", words))}>{ words.menu.teaching_guide }</Button>
         </div>
     };
     html! {
-        <Page test_id="teaching" top={html! { <p class="inline">{ back }</p> }} heading={words.lecture.for_teachers} text={words.lecture.teaching_about} {guide} {foot}>
+        <Page test_id="teaching" top={html! { <p class="inline">{ back }</p> }} heading={words.lecture().for_teachers} text={words.lecture().teaching_about} {guide} {foot}>
             <div class="stack">
-                <div class="cards cards--wide">{ for screens.into_iter().zip(titles).zip(words.lecture.tools_about).map(card) }</div>
-                <section class="card"><h2 class="card__title">{ words.lecture.lectures }</h2>{ lecture::render_lecture_list(host, words) }</section>
+                <div class="cards cards--wide">{ for screens.into_iter().zip(titles).zip(words.lecture().tools_about).map(card) }</div>
+                <section class="card"><h2 class="card__title">{ words.lecture().lectures }</h2>{ lecture::render_lecture_list(host, words) }</section>
                 <section class="card">
-                    <h2 class="card__title">{ words.lesson.demos }</h2>
+                    <h2 class="card__title">{ words.lesson().demos }</h2>
                     { render_demo_list(context, "moment") }
                     { figure_index::render_figure_index_link(context) }
                 </section>

@@ -12,6 +12,7 @@ use super::{
 };
 use crate::{
     guide::{Foot, render_tool},
+    i18n::FeatureStrings as _,
     sheet::Exercise,
     time_label::TimeLabel,
 };
@@ -37,15 +38,15 @@ use ui_host::host::{Session, StableHost};
 /// Renders a button for each kind of challenge. Clicking one starts a random challenge of that
 /// kind.
 pub(super) fn render_challenge_list(context: &Context, done: &SavedProgress) -> Html {
-    let strings = &context.words.task;
+    let strings = context.words.task();
     let row = |kind: TaskKind| {
         let minutes = Task { kind, seed: 0 }.time_limit_minutes();
         let solved = done.stored_step_count(&actions::solved_progress_key(kind)) > 0;
         html! {
             <ListRow key={kind.name()} test_id={format!("task-{}", kind.name())} onclick={opens_random(context, kind)}
                 lead={goal_mark(if solved { GoalState::Met } else { GoalState::Open })} note={(strings.minutes)(minutes)}>
-                { (context.words.lesson.text)(&kind.title().to_model()) }
-                if solved { <span class="unseen">{ context.words.lesson.done }</span> }
+                { (context.words.labels.text)(&kind.title().to_model()) }
+                if solved { <span class="unseen">{ context.words.lesson().done }</span> }
             </ListRow>
         }
     };
@@ -60,7 +61,7 @@ pub(super) fn render_related_challenge_link(context: &Context, lesson: &str) -> 
     Some(html! {
         <p class="besides">
             <Button test_id="without-help" onclick={opens_random(context, kind)}>
-                { icon(Glyph::Clock) }{ context.words.task.heading }
+                { icon(Glyph::Clock) }{ context.words.task().heading }
             </Button>
         </p>
     })
@@ -103,14 +104,14 @@ pub(super) fn ChallengeScreen(context: &Context) -> Html {
         return Html::default();
     };
     let frame = Frame {
-        title: view.words.catalog.challenges,
+        title: view.words.catalog().challenges,
         has_cluster: true,
         ..Frame::default()
     };
     frame.render(context, html! {
         <>
             <div class="lesson-body guide__body task" data-testid="task">
-                <h2 class="text-title" tabindex="-1">{ (view.words.lesson.text)(&task.kind.title().to_model()) }</h2>
+                <h2 class="text-title" tabindex="-1">{ (view.words.labels.text)(&task.kind.title().to_model()) }</h2>
                 { render_instructions(view, task) }
                 { render_help(view, task) }
                 if let Some(result) = &view.attempt.result {
@@ -136,7 +137,7 @@ pub(super) fn ChallengeInSheet(SheetProps { context, sheet }: &SheetProps) -> Ht
     let task = host.read(Session::task);
     let (told, foot) = task.map_or_else(Default::default, |task| {
         let again = html! {
-            <p class="besides">{ render_action_button(view, view.words.task.try_again, ChallengeAction::Retry) }</p>
+            <p class="besides">{ render_action_button(view, view.words.task().try_again, ChallengeAction::Retry) }</p>
         };
         let result = view.attempt.result.as_ref().map(|result| render_result(view, task, result, again));
         (html! { <>{ render_instructions(view, task) }{ for result }</> }, render_footer(view, task))
@@ -162,8 +163,8 @@ pub(super) fn ChallengeInSheet(SheetProps { context, sheet }: &SheetProps) -> Ht
 fn render_instructions(view: &Challenge<'_>, task: Task) -> Html {
     html! {
         <>
-            <p class="wanted">{ render_prose((view.words.lesson.text)(&task.statement().to_model())) }</p>
-            <p class="aside text-caption">{ view.words.task.rules }</p>
+            <p class="wanted">{ render_prose((view.words.labels.text)(&task.statement().to_model())) }</p>
+            <p class="aside text-caption">{ view.words.task().rules }</p>
         </>
     }
 }
@@ -172,14 +173,14 @@ fn render_instructions(view: &Challenge<'_>, task: Task) -> Html {
 fn render_help(view: &Challenge<'_>, task: Task) -> Option<Html> {
     let lesson = library::summary(task.kind.lesson_name())?;
     let (words, shows_hint) = (view.words, view.attempt.shows_hint);
-    let hint = (words.task.hint)(task.kind);
-    let title = (words.task.related_lesson)((words.lesson.text)(&lesson.title));
+    let hint = (words.task().hint)(task.kind);
+    let title = (words.task().related_lesson)((words.labels.text)(&lesson.title));
     let screen = Screen::lesson(&lesson.name, None);
     Some(html! {
         <div class="stack challenge-help">
             <p class="inline">
                 <Button size={Size::Small} icon={Glyph::Hint} is_expanded={shows_hint}
-                    onclick={view.controller.on_click(ChallengeAction::ToggleHint)}>{ words.lesson.hint }</Button>
+                    onclick={view.controller.on_click(ChallengeAction::ToggleHint)}>{ words.lesson().hint }</Button>
                 { navigation::render_link(&view.context.host.0, screen, "accent", title.into()) }
             </p>
             if shows_hint { <Notice>{ render_prose(hint) }<Announcement first={true} text={strip_markup(hint)} /></Notice> }
@@ -189,7 +190,7 @@ fn render_help(view: &Challenge<'_>, task: Task) -> Option<Html> {
 
 /// Renders the challenge's footer: the leave button, the timer and the submit button.
 fn render_footer(view: &Challenge<'_>, task: Task) -> Html {
-    let strings = &view.words.task;
+    let strings = view.words.task();
     let StableHost(host) = &view.context.host;
     // Once the challenge is solved, only the time in the result counts.
     let is_open = view
@@ -218,7 +219,7 @@ fn render_footer(view: &Challenge<'_>, task: Task) -> Html {
 /// Renders the result of a submitted challenge: whether it is solved, the time taken, unmet goals
 /// and damage done, followed by `actions`.
 fn render_result(view: &Challenge<'_>, task: Task, verdict: &TaskResult, actions: Html) -> Html {
-    let strings = &view.words.task;
+    let strings = view.words.task();
     let solved = (strings.solved)(verdict.solved);
     let took = (strings.took)(
         &format_minutes_seconds(verdict.taken),
@@ -228,7 +229,7 @@ fn render_result(view: &Challenge<'_>, task: Task, verdict: &TaskResult, actions
     let unmet_goals: Vec<String> = verdict
         .open
         .iter()
-        .map(|text| (view.words.lesson.text)(&text.to_model()).to_owned())
+        .map(|text| (view.words.labels.text)(&text.to_model()).to_owned())
         .collect();
     let harm = verdict.harm.iter();
     let harm: Vec<String> = harm
@@ -271,7 +272,7 @@ fn render_action_button(
 
 /// Renders the buttons below a challenge result, such as retry, share and show the solution.
 fn render_result_actions(view: &Challenge<'_>, task: Task) -> Html {
-    let strings = &view.words.task;
+    let strings = view.words.task();
     let button =
         |label: &'static str, action: ChallengeAction| render_action_button(view, label, action);
     html! {
@@ -298,8 +299,8 @@ fn render_result_actions(view: &Challenge<'_>, task: Task) -> Html {
 /// Renders whether copying a link succeeded. Empty until the user has tried.
 fn render_copy_status(view: &Challenge<'_>) -> Html {
     let text = view.attempt.is_link_copied.map(|copied| match copied {
-        true => (view.words.share.copied)(false),
-        false => view.words.task.not_copied,
+        true => (view.words.share().copied)(false),
+        false => view.words.task().not_copied,
     });
     ui_base::platform::announce::render_text_and_read_aloud(text.unwrap_or_default())
 }

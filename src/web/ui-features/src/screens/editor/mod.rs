@@ -20,6 +20,7 @@ use super::{
     navigation::{self, words},
     player,
 };
+use crate::i18n::FeatureStrings as _;
 pub(super) use draft::editable_text;
 use lesson::{Lesson, LessonErrorKind, parse};
 use session::play;
@@ -116,7 +117,7 @@ pub(super) fn prepare(host: &Host, from_session: bool) -> Screen {
         draft::show(
             editable_text(host)
                 .as_deref()
-                .unwrap_or(words().lesson.template),
+                .unwrap_or(words().lesson().template),
         );
     }
     Screen::Editor {
@@ -142,7 +143,7 @@ pub(super) fn open_with(host: &Host, text: &str, opens_lesson: bool) {
 }
 
 pub(super) fn open_template(host: &Host) {
-    draft::show(words().lesson.template);
+    draft::show(words().lesson().template);
     navigation::open(
         host,
         Screen::Editor {
@@ -179,7 +180,7 @@ pub(super) fn EditorScreen(context: &Context) -> Html {
             arrival == Arrival::CheckAndOpen,
         );
         if arrival == Arrival::NothingToDraft {
-            opened.state.borrow_mut().error = Some(words().editor.nothing_to_draft.to_owned());
+            opened.state.borrow_mut().error = Some(words().editor().nothing_to_draft.to_owned());
         }
         move || _ = opened.cancel_check()
     });
@@ -196,10 +197,10 @@ pub(super) fn EditorScreen(context: &Context) -> Html {
         &context.host.0,
         Screen::MyWork,
         "manual-link",
-        context.words.editor.saved.into(),
+        context.words.editor().saved.into(),
     );
     let frame = Frame {
-        title: context.words.lesson.edit_own,
+        title: context.words.lesson().edit_own,
         ..Frame::default()
     };
     frame.render(

@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::i18n::FeatureStrings as _;
 use ui_base::{drawing::prose::render_prose, i18n::Strings};
 
 /// Splits the reference's text into sections of `(example, meaning)` rows, each with its heading.
@@ -16,11 +17,11 @@ fn sections(text: &str) -> impl Iterator<Item = (&str, impl Iterator<Item = (&st
 }
 
 pub(super) fn render_reference(strings: &Strings) -> Html {
-    let sections = sections(strings.editor.keywords).map(|(heading, rows)| {
+    let sections = sections(strings.editor().keywords).map(|(heading, rows)| {
         let rows = rows.map(|(example, meaning)| html! { <><dt><code>{ example }</code></dt><dd>{ render_prose(meaning) }</dd></> });
         html! { <><h3>{ render_prose(heading) }</h3><dl>{ for rows }</dl></> }
     });
-    html! { <div class="own-reference" data-testid="lesson-reference">{ for sections }<p class="aside">{ strings.editor.more_keywords }{ ui_base::manual::link("writing-lessons.md", strings.menu.manual, strings) }</p></div> }
+    html! { <div class="own-reference" data-testid="lesson-reference">{ for sections }<p class="aside">{ strings.editor().more_keywords }{ ui_base::manual::link("writing-lessons.md", strings.menu.manual, strings) }</p></div> }
 }
 
 #[cfg(test)]
@@ -33,7 +34,7 @@ mod tests {
     #[test]
     fn every_example_is_valid_lesson_syntax_in_both_languages() {
         let row_counts = [Language::En, Language::Zh].map(|language| {
-            let rows = sections(language.strings().editor.keywords).flat_map(|(_, rows)| rows);
+            let rows = sections(language.strings().editor().keywords).flat_map(|(_, rows)| rows);
             let examples: Vec<&str> = rows.map(|(example, _)| example).collect();
             assert_eq!(parse_head("lesson", &examples.join("\n")).err(), None);
             examples.len()

@@ -8,6 +8,7 @@ use super::{
 };
 use crate::{
     homework::{AssignButton, Assignment},
+    i18n::FeatureStrings as _,
     screens::puzzle::custom_assignment,
 };
 use lesson::parse;
@@ -35,18 +36,18 @@ pub(super) struct Props {
 
 #[component]
 pub(super) fn Editor(props: &Props) -> Html {
-    let (strings, view) = (&props.words.editor, &props.view);
+    let (strings, view) = (props.words.editor(), &props.view);
     let shows_reference = use_state_eq(|| false);
     let (error_line, error) = match &view.validation {
         Validation::Failed(line, message) => {
-            (*line, (props.words.lesson.line_error)(*line, message))
+            (*line, (props.words.lesson().line_error)(*line, message))
         }
         _ => (0, String::new()),
     };
     let warnings = &view.warnings[usize::from(props.words.language == Language::Zh)];
     use_scroll_to_error(view);
     let status = match view.validation {
-        Validation::InProgress => props.words.lesson.validating,
+        Validation::InProgress => props.words.lesson().validating,
         Validation::Passed => strings.passed,
         Validation::Outdated | Validation::Failed(..) => "",
     };
@@ -56,7 +57,7 @@ pub(super) fn Editor(props: &Props) -> Html {
     };
     html! {
         <div class="own">
-            <header class="inline inline--wrap"><h2 class="text-title">{ props.words.lesson.own_lesson }</h2>{ ui_base::manual::link("writing-lessons.md", props.words.menu.help, props.words) }{ props.work_link.clone() }</header>
+            <header class="inline inline--wrap"><h2 class="text-title">{ props.words.lesson().own_lesson }</h2>{ ui_base::manual::link("writing-lessons.md", props.words.menu.help, props.words) }{ props.work_link.clone() }</header>
             { render_actions(props) }
             { render_text_field(props, error_line) }
             <div class="own-status">
@@ -104,7 +105,7 @@ fn use_scroll_to_error(view: &EditorView) {
 }
 
 fn render_actions(props: &Props) -> Html {
-    let (strings, view) = (&props.words.lesson, &props.view);
+    let (strings, view) = (props.words.lesson(), &props.view);
     let on_click =
         |action: EditorAction| props.dispatch.0.reform(move |_: MouseEvent| action.clone());
     let can_open_anyway =
@@ -112,11 +113,11 @@ fn render_actions(props: &Props) -> Html {
     let text = view.text.clone();
     html! {
         <div class="own-actions inline inline--wrap">
-            { for props.words.editor.examples.map(|(label, text)| html! {
+            { for props.words.editor().examples.map(|(label, text)| html! {
                 <Button variant={Variant::Quiet} onclick={on_click(EditorAction::StartDraft(text))}>{ label }</Button>
             }) }
             if let Some(format) = view.needed_format {
-                <Button onclick={on_click(EditorAction::SetFormat(format))}>{ (props.words.editor.set_format)(format) }</Button>
+                <Button onclick={on_click(EditorAction::SetFormat(format))}>{ (props.words.editor().set_format)(format) }</Button>
             }
             if can_open_anyway {
                 <Button onclick={on_click(EditorAction::OpenUnchecked)}>{ strings.open_unvalidated }</Button>
@@ -127,7 +128,7 @@ fn render_actions(props: &Props) -> Html {
                     None => Assignment::Lesson(LessonSource::Own(view.text.to_string()), lesson.clone()),
                 }} />
             } else {
-                <Button variant={Variant::Quiet} size={Size::Small} icon={Glyph::Script} disabled=true title={props.words.editor.check_first}>{ props.words.teaching.assign }</Button>
+                <Button variant={Variant::Quiet} size={Size::Small} icon={Glyph::Script} disabled=true title={props.words.editor().check_first}>{ props.words.teaching().assign }</Button>
             }
             <Button target={Target::generated_file("lesson.story")} onclick={move |event| browser::download_text_on_click(&event, &text)}>
                 { strings.save_own }
@@ -162,7 +163,7 @@ fn render_text_field(props: &Props, error_line: usize) -> Html {
         <div class="code">
             <div class="code-sheet" lang="en">
                 <pre aria-hidden="true">{ for (1..).zip(props.view.text.split('\n')).map(line) }</pre>
-                <textarea aria-label={props.words.lesson.own_text} autocomplete="off" autocapitalize="off" autocorrect="off"
+                <textarea aria-label={props.words.lesson().own_text} autocomplete="off" autocapitalize="off" autocorrect="off"
                     spellcheck="false" value={props.view.text.clone()} {oninput} />
             </div>
         </div>

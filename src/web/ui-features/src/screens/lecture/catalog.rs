@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::texts::Texts;
-use crate::{presentation, screens::my_work::archive::Item};
+use crate::{i18n::FeatureStrings as _, presentation, screens::my_work::archive::Item};
 use lesson::lecture::{LECTURES, Lecture};
 use ui_base::{
     components::{ListRow, Target},
@@ -61,11 +61,11 @@ pub(in crate::screens) fn render_lecture_list(host: &Host, words: &Strings) -> H
         Some(html! {
             <>
                 <ListRow target={Target::Route(route.to_string())} test_id={format!("lecture-{id}")} onclick={open_handler(host, route.clone())}
-                    lead={icon(Glyph::Screen)} note={(words.task.minutes)(lecture.minutes().into())}>
+                    lead={icon(Glyph::Screen)} note={(words.task().minutes)(lecture.minutes().into())}>
                     { &title }
                 </ListRow>
                 <ListRow target={Target::Route(plan.to_string())} test_id={format!("plan-{id}")} onclick={open_handler(host, plan.clone())}>
-                    <span class="text-caption accent">{ words.lecture.edit }</span><span class="unseen">{ &title }</span>
+                    <span class="text-caption accent">{ words.lecture().edit }</span><span class="unseen">{ &title }</span>
                 </ListRow>
             </>
         })
@@ -75,13 +75,13 @@ pub(in crate::screens) fn render_lecture_list(host: &Host, words: &Strings) -> H
         .into_iter()
         .filter_map(Item::load)
         .filter_map(|item| {
-            let title = format!("{} · {}", words.my_work.title, item.describe(words).0);
+            let title = format!("{} · {}", words.my_work().title, item.describe(words).0);
             row(&item.contents, &item.work.name, Some(title))
         });
     let built_in = LECTURES
         .into_iter()
         .filter_map(|(name, _)| row(name, name, None));
-    html! { <ul class="list catalog__lectures" aria-label={words.lecture.lectures}>{ for own.chain(built_in) }</ul> }
+    html! { <ul class="list catalog__lectures" aria-label={words.lecture().lectures}>{ for own.chain(built_in) }</ul> }
 }
 
 pub(in crate::screens) fn first_lecture_callback(host: &Host) -> Callback<()> {

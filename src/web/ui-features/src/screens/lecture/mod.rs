@@ -18,6 +18,7 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use crate::{
+    i18n::FeatureStrings as _,
     presentation::{self, Direction},
     tab::Tab,
 };
@@ -229,7 +230,7 @@ fn Navigation(
     let (texts, parts) = (texts::use_texts(&place.lecture), &place.lecture.parts);
     let (host, current) = (host.0.clone(), place.clone());
     if *is_away {
-        return html! { <button type="button" class="lecture-parts" onclick={move |_| current.open(&host, None)}>{ words.lecture.resume }{ " (Page Down)" }</button> };
+        return html! { <button type="button" class="lecture-parts" onclick={move |_| current.open(&host, None)}>{ words.lecture().resume }{ " (Page Down)" }</button> };
     }
     let onchange = move |event: Event| {
         let select: HtmlSelectElement = event.target_unchecked_into();
@@ -248,5 +249,5 @@ fn Navigation(
             </option>
         }
     };
-    html! { <select key={place.index} class="lecture-parts" aria-label={words.lecture.parts} {onchange}>{ for (0..parts.len()).map(option) }</select> }
+    html! { <select key={place.index} class="lecture-parts" aria-label={words.lecture().parts} {onchange}>{ for (0..parts.len()).map(option) }</select> }
 }

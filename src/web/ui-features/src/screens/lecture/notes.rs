@@ -6,26 +6,28 @@ use super::{
     slide::split_slide,
     texts::{Texts, time_span},
 };
+use crate::i18n::FeatureStrings as _;
 use lesson::{
     Step, Text,
     lecture::{Content, Lecture, OwnPart},
 };
 use session::{Action, script::Recording};
 use ui_base::{drawing::prose::render_prose, i18n::Strings};
+use ui_cluster::i18n::ClusterStrings as _;
 
 fn render_answer(text: &str, words: &Strings) -> Html {
-    html! { <p class="notes-answer"><b>{ words.lecture.answer }</b>{ render_prose(text) }</p> }
+    html! { <p class="notes-answer"><b>{ words.lecture().answer }</b>{ render_prose(text) }</p> }
 }
 
 fn render_step(step: &Step, words: &Strings) -> Html {
-    let text = words.lesson.text;
+    let text = words.labels.text;
     let paragraph = |says: &Text| html! { <p>{ render_prose(text(says)) }</p> };
     let puzzle = step.task.as_ref().and_then(|task| task.puzzle.as_ref());
     let commands: Vec<String> = match puzzle {
         Some(puzzle) => puzzle
             .moves_of(&step.lines)
             .iter()
-            .map(|played| words.puzzle.describe_move(played))
+            .map(|played| words.moves().describe_move(played))
             .collect(),
         None => step
             .lines
@@ -44,7 +46,7 @@ fn render_step(step: &Step, words: &Strings) -> Html {
             <div>
                 if puzzle.is_none() { <h4>{ render_prose(text(&step.title)) }</h4> }
                 { for step.says.iter().map(paragraph) }
-                if step.task.is_some() { <b>{ words.lecture.solution }</b> }
+                if step.task.is_some() { <b>{ words.lecture().solution }</b> }
                 <pre>{ commands.join("\n") }</pre>
             </div>
             <div>
@@ -58,7 +60,7 @@ fn render_step(step: &Step, words: &Strings) -> Html {
                         }
                     }) }
                 }
-                { for step.hints.iter().map(|hint| html! { <p class="muted">{ words.lesson.hint }{ " · " }{ render_prose(text(hint)) }</p> }) }
+                { for step.hints.iter().map(|hint| html! { <p class="muted">{ words.lesson().hint }{ " · " }{ render_prose(text(hint)) }</p> }) }
                 { for step.then.iter().map(paragraph) }
             </div>
         </div>
@@ -99,7 +101,7 @@ fn render_part(content: &Content, texts: &Texts, words: &Strings) -> Html {
             html! { <pre>{ commands }</pre> }
         }
         Content::Puzzle(_) => {
-            html! { <><p class="muted">{ words.lecture.puzzle_notes }</p>{ for all_steps.iter().map(|step| render_step(step, words)) }</> }
+            html! { <><p class="muted">{ words.lecture().puzzle_notes }</p>{ for all_steps.iter().map(|step| render_step(step, words)) }</> }
         }
         _ => {
             let source = texts.slide_source(content, words);
@@ -117,8 +119,8 @@ fn render_part(content: &Content, texts: &Texts, words: &Strings) -> Html {
 pub(super) fn render_notes(lecture: &Lecture, texts: &Texts, words: &Strings) -> Html {
     html! {
         <div class="notes" data-testid="lecture-notes">
-            <h2>{ words.lecture.notes }</h2>
-            <p>{ words.teaching.clicker_help }{ " " }{ words.lecture.improvise }</p>
+            <h2>{ words.lecture().notes }</h2>
+            <p>{ words.teaching().clicker_help }{ " " }{ words.lecture().improvise }</p>
             { for lecture.parts.iter().enumerate().map(|(index, part)| html! {
                 <><h3><small>{ time_span(lecture, index) }</small>{ texts.title(&part.content, words) }</h3>{ render_part(&part.content, texts, words) }</>
             }) }

@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use super::{Place, plan::Plan, slide::Slide};
 use crate::{
+    i18n::FeatureStrings as _,
     presentation::{self, Direction},
     screens::{
         catalog,
@@ -40,7 +41,7 @@ pub(in crate::screens) fn render_slide(context: &Context) -> Html {
     };
     html! {
         <main data-page="true">
-            <PageTitle key="title" text={context.words.page_title(context.words.lecture.lectures)} />
+            <PageTitle key="title" text={context.words.page_title(context.words.lecture().lectures)} />
             <Slide key={place.index} host={context.host.clone()} words={context.words} place={place.clone()} />
         </main>
     }
@@ -69,9 +70,9 @@ pub(in crate::screens) fn PlanScreen(PlanProps { context, text }: &PlanProps) ->
     };
     Frame {
         title: if text.is_empty() {
-            words.lecture.for_teachers
+            words.lecture().for_teachers
         } else {
-            words.lecture.plan
+            words.lecture().plan
         },
         is_catalog: true,
         ..Frame::default()

@@ -12,7 +12,10 @@ use super::{
     own_parts,
     texts::{Texts, in_language, time_span, use_texts},
 };
-use crate::screens::{my_work::archive::Item, puzzle::CopyButton};
+use crate::{
+    i18n::FeatureStrings as _,
+    screens::{my_work::archive::Item, puzzle::CopyButton},
+};
 use lesson::{
     LessonSummary,
     lecture::{
@@ -75,7 +78,7 @@ pub(super) fn Plan(props: &Props) -> Html {
         earlier: use_mut_ref(Vec::new),
         is_too_long: use_state(|| false),
     };
-    let (strings, earlier) = (&words.lecture, view.earlier.clone());
+    let (strings, earlier) = (words.lecture(), view.earlier.clone());
     let route = Route::default()
         .with(Param::Lang, &words.language.tag()[..2])
         .with(Param::Lecture, text);
@@ -109,7 +112,7 @@ pub(super) fn Plan(props: &Props) -> Html {
             <p class="text-caption">{ strings.demo_help }</p>
             { view.render_own_version() }
             if *view.is_too_long { { problem(strings.too_long) } }
-            if view.texts.has_failed { { problem(words.lesson.load_failed) } }
+            if view.texts.has_failed { { problem(words.lesson().load_failed) } }
         </>
     };
     let foot = html! {
@@ -118,16 +121,16 @@ pub(super) fn Plan(props: &Props) -> Html {
             if let Some(link) = (*link).clone() { <CopyButton words={*words} label={strings.copy_link} text={link} /> } else { { problem(strings.no_link) } }
             <div class="page__tools">
                 <Button variant={Variant::Quiet} onclick={|_| drop(browser::window().map(|window| window.print()))}>{ strings.print }</Button>
-                <Button variant={Variant::Quiet} onclick={&props.on_grade_book}>{ words.teaching.collect }</Button>
+                <Button variant={Variant::Quiet} onclick={&props.on_grade_book}>{ words.teaching().collect }</Button>
             </div>
         </>
     };
     html! {
         <Page test_id="lecture-plan" top={props.top.clone()} heading={strings.plan} text={strings.about} {guide} {foot}>
             <div class="plan__tools inline">
-                <h2 class="card__title">{ (words.my_work.lecture)(lecture.parts.len(), lecture.minutes()) }</h2>
+                <h2 class="card__title">{ (words.my_work().lecture)(lecture.parts.len(), lecture.minutes()) }</h2>
                 <span class="push" />
-                <Button icon={Glyph::Undo} disabled={view.earlier.borrow().is_empty()} onclick={undo}>{ words.course.undo }</Button>
+                <Button icon={Glyph::Undo} disabled={view.earlier.borrow().is_empty()} onclick={undo}>{ words.course().undo }</Button>
                 <Field>{ view.render_additions() }</Field>
             </div>
             <ol class="plan__parts" aria-label={strings.parts}>{ for (0..lecture.parts.len()).map(|index| view.render_row(index)) }</ol>
@@ -142,7 +145,7 @@ fn save_demonstration(host: &Host, words: &Strings) -> Option<Part> {
     let (item, cluster) = (list_cluster(&playground)?, playground.cluster());
     let details = item.details();
     if let Some(leader) = cluster.leader.filter(|_| details.title.is_empty()) {
-        let title = (words.lecture.demo_title)(
+        let title = (words.lecture().demo_title)(
             cluster.voters,
             cluster.member_name(leader),
             cluster.revision,
@@ -187,7 +190,7 @@ impl PlanView<'_> {
             text,
             ..
         } = self.props;
-        let (strings, Part { minutes, content }) = (&words.lecture, &lecture.parts[index]);
+        let (strings, Part { minutes, content }) = (words.lecture(), &lecture.parts[index]);
         let title = self.texts.title(content, words);
         let button = |action: &'static str,
                       label: &'static str,
@@ -251,7 +254,7 @@ impl PlanView<'_> {
                 <label class="inline text-caption"><Field><input type="number" min="0" max={MAX_MINUTES.to_string()} value={minutes.to_string()} onchange={set_minutes} /></Field>{ strings.minutes }</label>
                 { move_button("up", strings.move_up, "↑", index.wrapping_sub(1)) }
                 { move_button("down", strings.move_down, "↓", index + 1) }
-                { button("remove", words.teaching.remove, icon(Glyph::Cross), lecture.parts.len() > 1, self.edit(move |parts, _| drop(parts.remove(index)))) }
+                { button("remove", words.teaching().remove, icon(Glyph::Cross), lecture.parts.len() > 1, self.edit(move |parts, _| drop(parts.remove(index)))) }
                 { button("present", strings.present_from, icon(Glyph::Play), true, open_handler(&self.props.host.0, from_here)) }
             </li>
         }
@@ -267,7 +270,7 @@ impl PlanView<'_> {
         } = self.props;
         LECTURES.iter().find(|(name, _)| name == text)?;
         let item = WorkKind::Lecture.list().into_iter().find_map(Item::load)?;
-        let label = (words.lecture.continue_own)(&item.describe(words).0);
+        let label = (words.lecture().continue_own)(&item.describe(words).0);
         Some(
             html! { <Button onclick={on_change.reform(move |_| item.contents.clone())}>{ label }</Button> },
         )
@@ -286,7 +289,7 @@ impl PlanView<'_> {
         };
         html! {
             <label class="inline plan__steps text-label">
-                { words.lecture.demo }<Field><input type="text" maxlength="100" {placeholder} value={title} {oninput} /></Field>
+                { words.lecture().demo }<Field><input type="text" maxlength="100" {placeholder} value={title} {oninput} /></Field>
             </label>
         }
     }
@@ -314,12 +317,12 @@ impl PlanView<'_> {
             });
             // A new option is the only kind whose `selected` attribute overrides the user's earlier choice.
             let options = lesson.steps.iter().enumerate().map(|(number, step)| html! {
-                <option key={format!("{name} {current} {number}")} value={number.to_string()} selected={number == current}>{ format!("{}. {}", number + 1, strip_markup((words.lesson.text)(&step.title))) }</option>
+                <option key={format!("{name} {current} {number}")} value={number.to_string()} selected={number == current}>{ format!("{}. {}", number + 1, strip_markup((words.labels.text)(&step.title))) }</option>
             });
             html! { <Field><select aria-label={label} title={label} {onchange}>{ for options }</select></Field> }
         };
         Some(
-            html! { <span class="inline plan__steps">{ select(words.lecture.first_step, *steps.start(), true) }{ "–" }{ select(words.lecture.last_step, *steps.end(), false) }</span> },
+            html! { <span class="inline plan__steps">{ select(words.lecture().first_step, *steps.start(), true) }{ "–" }{ select(words.lecture().last_step, *steps.end(), false) }</span> },
         )
     }
 
@@ -330,7 +333,7 @@ impl PlanView<'_> {
             lessons,
             ..
         } = self.props;
-        let (strings, text) = (&words.lecture, words.lesson.text);
+        let (strings, text) = (words.lecture(), words.labels.text);
         let (host, words) = (self.props.host.0.clone(), *words);
         let onchange = self.edit(move |parts, event: Event| {
             let select: HtmlSelectElement = event.target_unchecked_into();
@@ -376,13 +379,13 @@ impl PlanView<'_> {
                 { option("text.2".to_owned(), strings.own_slide) }
                 { option("playground.5".to_owned(), strings.empty_playground) }
                 { option(CURRENT_PLAYGROUND.to_owned(), strings.current_playground) }
-                { own(words.my_work.kinds[WorkKind::Cluster as usize], WorkKind::Cluster, OwnPart::Demo, 5) }
-                { own(words.my_work.kinds[WorkKind::Draft as usize], WorkKind::Draft, OwnPart::Exercise, 5) }
+                { own(words.my_work().kinds[WorkKind::Cluster as usize], WorkKind::Cluster, OwnPart::Demo, 5) }
+                { own(words.my_work().kinds[WorkKind::Draft as usize], WorkKind::Draft, OwnPart::Exercise, 5) }
                 { own(strings.own_homework, WorkKind::Draft, OwnPart::Assignment, 2) }
-                <optgroup label={words.learn.lessons}>{ for listed().map(|lesson| option(format!("lesson.{}.{}", 2 * lesson.steps, lesson.name), text(&lesson.title))) }</optgroup>
-                <optgroup label={words.learn.puzzles}>{ for self.texts.puzzles.iter().map(|level| option(format!("puzzle.7.{}", level.name), text(&level.title))) }</optgroup>
+                <optgroup label={words.learn().lessons}>{ for listed().map(|lesson| option(format!("lesson.{}.{}", 2 * lesson.steps, lesson.name), text(&lesson.title))) }</optgroup>
+                <optgroup label={words.learn().puzzles}>{ for self.texts.puzzles.iter().map(|level| option(format!("puzzle.7.{}", level.name), text(&level.title))) }</optgroup>
                 <optgroup label={strings.slides}>{ for SLIDES.iter().map(|slide| option(format!("slide.3.{}", slide.name), in_language(slide.title, words))) }</optgroup>
-                <optgroup label={words.teaching.homework}>{ for listed().map(|lesson| option(format!("homework.2.{}", lesson.name), text(&lesson.title))) }</optgroup>
+                <optgroup label={words.teaching().homework}>{ for listed().map(|lesson| option(format!("homework.2.{}", lesson.name), text(&lesson.title))) }</optgroup>
             </select>
         }
     }

@@ -5,6 +5,7 @@ use yew::prelude::*;
 use super::{Place, press_clicker, take_arrival, texts::use_texts};
 use crate::{
     guide::{MainButton, Purpose},
+    i18n::FeatureStrings as _,
     presentation::Direction,
     share::QrCodeButton,
 };
@@ -93,9 +94,9 @@ pub(super) fn Slide(Props { host, words, place }: &Props) -> Html {
     };
     let forward = MainButton {
         label: if hides_answer {
-            words.lecture.show_answer
+            words.lecture().show_answer
         } else {
-            words.learn.next
+            words.learn().next
         },
         glyph: Glyph::Right,
         purpose: Purpose::Advance,
@@ -116,12 +117,12 @@ pub(super) fn Slide(Props { host, words, place }: &Props) -> Html {
             <Announcement text={strip_markup(&if shows_answer { answer.clone() } else { format!("{title} {}", body.join(" ")) })} />
             <div class="slide-buttons">
                 if place.index == 0 {
-                    <small>{ words.teaching.clicker_help }</small>
+                    <small>{ words.teaching().clicker_help }</small>
                 } else {
-                    <IconButton icon={Glyph::Left} label={words.teaching.step_back} onclick={press(Direction::Backward).reform(drop)} />
+                    <IconButton icon={Glyph::Left} label={words.teaching().step_back} onclick={press(Direction::Backward).reform(drop)} />
                 }
                 if place.is_last() && !hides_answer {
-                    <small>{ words.lecture.end }</small>
+                    <small>{ words.lecture().end }</small>
                 } else {
                     { forward.render() }
                 }

@@ -8,6 +8,7 @@ use yew::prelude::*;
 use super::own_parts::item_of;
 use crate::{
     homework::{Assignment, assignment_link},
+    i18n::FeatureStrings as _,
     screens::{
         library::fetch_lesson,
         my_work::archive::Item,
@@ -100,12 +101,12 @@ impl Texts {
             ),
             Content::Text(text) => text.clone(),
             Content::Own(..) if own_item(content).is_none() => {
-                format!("\n{}", words.lecture.missing_help)
+                format!("\n{}", words.lecture().missing_help)
             }
             Content::Own(OwnPart::Assignment, _) => {
                 format!(
                     "\n{}\n{}",
-                    words.lecture.scan_homework,
+                    words.lecture().scan_homework,
                     self.exercise(content).map_or("", |(.., link)| link)
                 )
             }
@@ -116,21 +117,21 @@ impl Texts {
     pub(super) fn title(&self, content: &Content, words: &Strings) -> String {
         let fetched = self
             .lesson(content)
-            .map_or("…", |lesson| (words.lesson.text)(&lesson.title));
+            .map_or("…", |lesson| (words.labels.text)(&lesson.title));
         strip_markup(&match content {
             Content::Lesson { .. } => fetched.to_owned(),
-            Content::Puzzle(_) => format!("{} · {fetched}", words.lecture.puzzle),
-            Content::Homework(_) => format!("{} · {fetched}", words.teaching.homework),
+            Content::Puzzle(_) => format!("{} · {fetched}", words.lecture().puzzle),
+            Content::Homework(_) => format!("{} · {fetched}", words.teaching().homework),
             Content::Slide(slide) => in_language(slide.title, words).to_owned(),
             Content::Text(text) => text.lines().next().unwrap_or_default().to_owned(),
-            Content::Playground => words.learn.playground.to_owned(),
+            Content::Playground => words.learn().playground.to_owned(),
             Content::Own(part, _) => {
                 match (part, own_item(content).map(|item| item.describe(words).0)) {
-                    (_, None) => words.lecture.missing_part.to_owned(),
-                    (OwnPart::Demo, Some(title)) => format!("{} · {title}", words.lecture.demo),
+                    (_, None) => words.lecture().missing_part.to_owned(),
+                    (OwnPart::Demo, Some(title)) => format!("{} · {title}", words.lecture().demo),
                     (OwnPart::Exercise, Some(title)) => title,
                     (OwnPart::Assignment, Some(title)) => {
-                        format!("{} · {title}", words.teaching.homework)
+                        format!("{} · {title}", words.teaching().homework)
                     }
                 }
             }

@@ -5,6 +5,7 @@ use yew::prelude::*;
 
 use crate::{
     class::merge_stored_submissions,
+    i18n::FeatureStrings as _,
     screens::{puzzle, saved_progress::SavedProgress},
 };
 use session::script::{Recording, Style};
@@ -168,6 +169,6 @@ pub fn render_export_button(host: &Host, words: &Strings, variant: Variant, size
     let host = host.clone();
     html! {
         <Button {variant} {size} target={Target::generated_file("etcdscope-work.json")}
-            onclick={move |event| browser::download_text_on_click(&event, &export(&host))}>{ words.my_work.export }</Button>
+            onclick={move |event| browser::download_text_on_click(&event, &export(&host))}>{ words.my_work().export }</Button>
     }
 }

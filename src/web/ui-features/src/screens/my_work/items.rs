@@ -2,6 +2,7 @@
 
 use super::archive::Item;
 use crate::{
+    i18n::FeatureStrings as _,
     screens::{editor, files, lecture, navigation},
     tab::Tab,
 };
@@ -25,7 +26,7 @@ fn last_command(recording: &Recording) -> Option<String> {
 /// A draft with an error still has a title line.
 fn draft_title(text: &str, words: &Strings) -> Option<String> {
     match lesson::parse("lesson", text) {
-        Ok(lesson) => Some(strip_markup((words.lesson.text)(&lesson.title))),
+        Ok(lesson) => Some(strip_markup((words.labels.text)(&lesson.title))),
         Err(_) => text
             .lines()
             .find_map(|line| Some(line.strip_prefix("title ")?.to_owned())),
@@ -35,7 +36,7 @@ fn draft_title(text: &str, words: &Strings) -> Option<String> {
 impl Item {
     /// Returns the title and a summary.
     pub(in crate::screens) fn describe(&self, words: &Strings) -> (String, String) {
-        let (strings, text) = (&words.my_work, &self.contents);
+        let (strings, text) = (words.my_work(), &self.contents);
         let lines = || (strings.lines)(text.lines().count());
         let (title, summary) = match self.work.kind {
             WorkKind::Draft => (draft_title(text, words), lines()),
@@ -83,7 +84,7 @@ impl Item {
                 wasm_bindgen_futures::spawn_local(async move {
                     let Some(session) = links::replay_in_background(&host, &text).await else {
                         return host.set_screen_error(Some(
-                            navigation::words().my_work.cannot_open.to_owned(),
+                            navigation::words().my_work().cannot_open.to_owned(),
                         ));
                     };
                     Tab::Playground.select(&host);

@@ -17,6 +17,7 @@ use super::{
     puzzle,
     saved_progress::SavedProgress,
 };
+use crate::i18n::FeatureStrings as _;
 use archive::Item;
 use ui_base::{
     components::{Button, Field, FileButton, IconButton, Notice, Page, Size, Tone, Variant},
@@ -55,7 +56,7 @@ thread_local! {
 /// Imports an exported file, and shows the result on this page.
 pub(super) fn import(host: &Host, text: &str) {
     let Some(count) = archive::import(text) else {
-        return host.set_screen_error(Some(navigation::words().my_work.damaged_file.to_owned()));
+        return host.set_screen_error(Some(navigation::words().my_work().damaged_file.to_owned()));
     };
     record(Change::Imported(count));
     navigation::open(host, Screen::MyWork);
@@ -118,10 +119,10 @@ pub(super) fn MyWorkScreen(context: &Context) -> Html {
             input.set_value("");
         }
     };
-    let strings = &words.my_work;
+    let strings = words.my_work();
     let guide = html! {
         <>
-            if has_lost_work() { <Notice tone={Tone::Danger}><p>{ words.saved_session.storage_full }</p></Notice> }
+            if has_lost_work() { <Notice tone={Tone::Danger}><p>{ words.saved_session().storage_full }</p></Notice> }
             { view.render_last_change() }
         </>
     };
@@ -162,15 +163,15 @@ impl View<'_> {
         let (text, tone) = CHANGES.with_borrow(|changes| {
             Some(match changes.last()? {
                 Change::Deleted(item) => (
-                    (words.my_work.deleted)(&item.describe(words).0),
+                    (words.my_work().deleted)(&item.describe(words).0),
                     Tone::Caution,
                 ),
                 Change::ResetProgress(_) => {
-                    (words.my_work.progress_was_reset.to_owned(), Tone::Caution)
+                    (words.my_work().progress_was_reset.to_owned(), Tone::Caution)
                 }
-                Change::Imported(count) => ((words.my_work.imported)(*count), Tone::Success),
+                Change::Imported(count) => ((words.my_work().imported)(*count), Tone::Success),
                 Change::Refused(item) => (
-                    (words.my_work.needed)(&item.describe(words).0),
+                    (words.my_work().needed)(&item.describe(words).0),
                     Tone::Danger,
                 ),
             })
@@ -179,7 +180,7 @@ impl View<'_> {
             <div class="work__change">
                 <Notice {tone}>
                     <p role="status" aria-live="off">{ announce::render_text_and_read_aloud(text) }</p>
-                    if tone == Tone::Caution { <Button size={Size::Small} act="undo-change" onclick={self.action(undo)}>{ words.course.undo }</Button> }
+                    if tone == Tone::Caution { <Button size={Size::Small} act="undo-change" onclick={self.action(undo)}>{ words.course().undo }</Button> }
                 </Notice>
             </div>
         })
@@ -191,19 +192,19 @@ impl View<'_> {
         units::Arrange::arrange_by_key(&mut items[..], |item| std::cmp::Reverse(item.details.time));
         let new = match kind {
             WorkKind::Draft => html! {
-                <Button size={Size::Small} icon={Glyph::Plus} onclick={move |_| editor::open_template(&host)}>{ words.my_work.new_exercise }</Button>
+                <Button size={Size::Small} icon={Glyph::Plus} onclick={move |_| editor::open_template(&host)}>{ words.my_work().new_exercise }</Button>
             },
             WorkKind::Lecture => {
                 let (target, onclick) = link_to(&host, Screen::Plan(NEW_LECTURE.to_owned()));
-                html! { <Button size={Size::Small} icon={Glyph::Plus} {target} {onclick}>{ words.my_work.new_lecture }</Button> }
+                html! { <Button size={Size::Small} icon={Glyph::Plus} {target} {onclick}>{ words.my_work().new_lecture }</Button> }
             }
             WorkKind::Program | WorkKind::Cluster => Html::default(),
         };
         html! {
             <section class="card" data-testid={format!("work-{}", kind.name())}>
-                <div class="inline"><h2 class="card__title">{ words.my_work.kinds[kind as usize] }</h2><span class="push">{ new }</span></div>
+                <div class="inline"><h2 class="card__title">{ words.my_work().kinds[kind as usize] }</h2><span class="push">{ new }</span></div>
                 if items.is_empty() {
-                    <p class="text-caption">{ words.my_work.empty[kind as usize] }</p>
+                    <p class="text-caption">{ words.my_work().empty[kind as usize] }</p>
                 } else {
                     <ul class="list">{ for items.into_iter().map(|item| self.render_item(item)) }</ul>
                 }
@@ -236,10 +237,10 @@ impl View<'_> {
                 <button type="button" class="list__row" onclick={move |_| opened.open(&host)}>
                     <span class="text-label truncate">{ &title }</span>
                     <small class="text-caption truncate">{ summary }</small>
-                    <small class="text-caption push">if is_needed { <b>{ words.my_work.in_lecture }</b>{ " · " } }{ time }</small>
+                    <small class="text-caption push">if is_needed { <b>{ words.my_work().in_lecture }</b>{ " · " } }{ time }</small>
                 </button>
-                <IconButton icon={Glyph::Pen} label={format!("{}: {title}", words.my_work.rename)} onclick={move |_| renamed.set(Some(work.clone()))} />
-                <IconButton icon={Glyph::Cross} label={format!("{}: {title}", words.my_work.delete)} onclick={delete} />
+                <IconButton icon={Glyph::Pen} label={format!("{}: {title}", words.my_work().rename)} onclick={move |_| renamed.set(Some(work.clone()))} />
+                <IconButton icon={Glyph::Cross} label={format!("{}: {title}", words.my_work().delete)} onclick={delete} />
             </li>
         }
     }
@@ -265,7 +266,7 @@ impl View<'_> {
             }
         };
         html! {
-            <Field><input id={RENAME_FIELD_ID} type="text" maxlength="100" aria-label={self.context.words.my_work.rename} value={title} {oninput} {onkeydown} {onblur} /></Field>
+            <Field><input id={RENAME_FIELD_ID} type="text" maxlength="100" aria-label={self.context.words.my_work().rename} value={title} {oninput} {onkeydown} {onblur} /></Field>
         }
     }
 }

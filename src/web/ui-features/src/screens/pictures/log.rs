@@ -1,5 +1,6 @@
 //! The Raft log diagram: a row for each member and a column for each index.
 
+use crate::i18n::FeatureStrings as _;
 use raft::Role;
 use yew::prelude::*;
 
@@ -21,6 +22,7 @@ use ui_base::{
     labels,
 };
 use ui_host::PanelProps;
+use ui_store::i18n::StoreStrings as _;
 
 /// With more members than this, a cell has room only for the entry's term.
 const MAX_MEMBERS_WITH_LABELS: usize = 5;
@@ -37,7 +39,7 @@ const FIRST_LEADER_TERM: u64 = 2;
 
 /// Returns a short label for a log entry, and the CSS class that gives it the color of its key.
 pub(super) fn entry_label_and_tint(entry: &LogEntry, pane: &PanelProps) -> (String, &'static str) {
-    let (verb, object) = labels::describe_entry(&entry.action, &pane.words.store);
+    let (verb, object) = labels::describe_entry(&entry.action, &pane.words.labels);
     let plain = match &entry.action {
         EntryAction::Put { key, value } => {
             let (key_text, value) = (
@@ -81,7 +83,7 @@ fn render_legend(mut tints: Vec<&'static str>, is_compact: bool, pane: &PanelPro
         html! { <span>{ for tints.iter().map(swatch) }{ label }</span> }
     };
     let items = [
-        is_compact.then(|| item(&[], true, strings.pictures.numbers_are_terms)),
+        is_compact.then(|| item(&[], true, strings.pictures().numbers_are_terms)),
         Some(item(
             if is_compact {
                 &["term-odd", "term-even"]
@@ -89,14 +91,14 @@ fn render_legend(mut tints: Vec<&'static str>, is_compact: bool, pane: &PanelPro
                 &tints
             },
             true,
-            strings.pictures.entry_states[1],
+            strings.pictures().entry_states[1],
         )),
         Some(item(
             &["tint-none"],
             false,
-            strings.pictures.entry_states[0],
+            strings.pictures().entry_states[0],
         )),
-        has_rejected.then(|| item(&[labels::REJECTED_TINT], true, strings.store.rejected)),
+        has_rejected.then(|| item(&[labels::REJECTED_TINT], true, strings.store().rejected)),
     ];
     html! { <p class="picture-legend" aria-hidden="true">{ for items.into_iter().flatten() }</p> }
 }
@@ -172,7 +174,7 @@ pub(super) fn LogPicture(pane: &PanelProps) -> Html {
     let end = page_end(start).max(end);
     let columns = start..=end;
     let page_button = |page: usize, glyph: Glyph, end: u64| {
-        let (chosen, label) = (chosen.setter(), strings.pictures.log_pages[page]);
+        let (chosen, label) = (chosen.setter(), strings.pictures().log_pages[page]);
         let onclick = move |_| chosen.set(Some((subject, end)));
         html! { <button type="button" class="button button--quiet button--small store-page" data-page={page.to_string()} aria-label={label} title={label} {onclick}>{ icon(glyph) }</button> }
     };
@@ -190,17 +192,17 @@ pub(super) fn LogPicture(pane: &PanelProps) -> Html {
     let cell = |log: &LogTail, index: u64| {
         let Some(entry) = log.entries.iter().find(|entry| entry.index.0 == index) else {
             let is_in_snapshot = (1..=cluster.members[log.member].commit.0).contains(&index);
-            return html! { <td>if is_in_snapshot { <div class="log-snapshot">{ strings.pictures.in_snapshot }</div> }</td> };
+            return html! { <td>if is_in_snapshot { <div class="log-snapshot">{ strings.pictures().in_snapshot }</div> }</td> };
         };
         let (label, tint) = entry_label_and_tint(entry, pane);
         let is_down = cluster.members[log.member].power == Power::Down;
         let is_committed = entry.is_drawn_committed(is_down, &logs);
-        let state = strings.pictures.entry_states[usize::from(is_committed)];
+        let state = strings.pictures().entry_states[usize::from(is_committed)];
         html! {
             <td class={tint} data-spot={spotlight.data_spot_value(|target| play::matches_entry(target, entry))}>
                 <div class="log-cell" data-committed={is_committed.to_string()} title={state}>
                     <small data-even={(entry.term.0 % 2 == 0).to_string()}>
-                        { if is_compact { entry.term.0.to_string() } else { (strings.store.term)(entry.term.0) } }
+                        { if is_compact { entry.term.0.to_string() } else { (strings.store().term)(entry.term.0) } }
                     </small>
                     if !is_compact { <span>{ label }</span> }
                     <i class="unseen">{ state }</i>
@@ -212,11 +214,11 @@ pub(super) fn LogPicture(pane: &PanelProps) -> Html {
         let member = &cluster.members[log.member];
         let is_down = member.power == Power::Down;
         let role = match member.role {
-            _ if is_down => strings.learn.down,
-            Role::Leader => strings.learn.leader,
+            _ if is_down => strings.labels.down,
+            Role::Leader => strings.labels.leader,
             _ => "",
         };
-        let term = shows_terms.then(|| (strings.store.term)(member.term.0));
+        let term = shows_terms.then(|| (strings.store().term)(member.term.0));
         let vote = pane.host.read(|session| {
             let world = Some(session.world())
                 .filter(|world| shows_terms && !world.rules().vote_is_durable)?;
@@ -225,7 +227,7 @@ pub(super) fn LogPicture(pane: &PanelProps) -> Html {
         let term = term.map(|term| match vote {
             Some(vote) => format!(
                 "{term} · {} {}",
-                strings.puzzle.voted_for,
+                strings.puzzle().voted_for,
                 cluster.member_name(vote)
             ),
             None => term,
@@ -241,10 +243,10 @@ pub(super) fn LogPicture(pane: &PanelProps) -> Html {
     html! {
         <>
             <div class="log-picture" ref={scroller} data-compact={is_compact.to_string()} tabindex="0"
-                data-low={is_low.to_string()} role="group" aria-label={strings.store.raft_log}>
+                data-low={is_low.to_string()} role="group" aria-label={strings.store().raft_log}>
                 <table>
                     <thead><tr>
-                        <th scope="col">{ strings.pictures.index }</th>
+                        <th scope="col">{ strings.pictures().index }</th>
                         { for columns.clone().map(|index| html! { <th scope="col">{ index }</th> }) }
                     </tr></thead>
                     <tbody>{ for logs.iter().map(row) }</tbody>

@@ -1,5 +1,6 @@
 //! Shows why any two majorities overlap. The user picks who stored a write and who voted.
 
+use crate::i18n::FeatureStrings as _;
 use yew::prelude::*;
 
 use ui_base::{
@@ -7,6 +8,7 @@ use ui_base::{
     drawing::icon::{Glyph, icon},
     platform::announce,
 };
+use ui_cluster::i18n::ClusterStrings as _;
 use ui_host::PanelProps;
 
 const CLUSTER_SIZES: [usize; 3] = [3, 4, 5];
@@ -36,7 +38,7 @@ impl Selection {
 
 #[component]
 pub(super) fn Majorities(pane: &PanelProps) -> Html {
-    let (strings, state) = (&pane.words.course, use_state_eq(|| Selection::new(3)));
+    let (strings, state) = (pane.words.course(), use_state_eq(|| Selection::new(3)));
     let selection = *state;
     let select = |next| {
         let state = state.setter();
@@ -69,7 +71,7 @@ pub(super) fn Majorities(pane: &PanelProps) -> Html {
     );
     html! {
         <div class="majorities" data-testid="majorities">
-            <Segmented label={pane.words.learn.cluster} options={Vec::from(CLUSTER_SIZES.map(strings.members))}
+            <Segmented label={pane.words.picture().cluster} options={Vec::from(CLUSTER_SIZES.map(strings.members))}
                 selected={selection.members - CLUSTER_SIZES[0]} onselect={on_size} />
             <div class="majorities-grid">
                 <div><span />{ for strings.groups.map(|name| html! { <b>{ name }</b> }) }</div>

@@ -14,7 +14,7 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use crate::homework::version::LessonVersion;
+use crate::{homework::version::LessonVersion, i18n::FeatureStrings as _};
 use lesson::{Highlight, Lesson, Picture, Step, Target};
 use session::{PaneData, play::Progress};
 use ui_base::{components::Segmented, drawing::spotlight::Spotlight, platform::browser};
@@ -101,7 +101,7 @@ impl Props {
     }
 
     fn store_presentation(&self, shows_heap: bool) -> Option<LessonPresentation> {
-        let (step, translate) = (self.current_step()?, self.pane.words.lesson.text);
+        let (step, translate) = (self.current_step()?, self.pane.words.labels.text);
         Some(LessonPresentation {
             has_handle: true,
             step: self.seen.current_step,
@@ -195,7 +195,7 @@ pub(super) fn Pictures(props: &Props) -> Html {
         ) {
             (Picture::Store | Picture::Heap, _) => None,
             (Picture::Program, name) => name,
-            _ => Some((strings.pictures.title)(*picture)),
+            _ => Some((strings.pictures().title)(*picture)),
         };
         html! {
             <div key={picture.as_str()} class="panel picture" data-picture={picture.as_str()}
@@ -207,7 +207,7 @@ pub(super) fn Pictures(props: &Props) -> Html {
     };
     let titles: Vec<String> = choices
         .iter()
-        .map(|picture| (strings.pictures.title)(*picture).to_owned())
+        .map(|picture| (strings.pictures().title)(*picture).to_owned())
         .collect();
     let selected = choices
         .iter()
@@ -224,7 +224,7 @@ pub(super) fn Pictures(props: &Props) -> Html {
             <div class="pictures" data-count={pictures.len().to_string()}
                 data-commands={commands.to_string()} data-large-terminal={terminal_size} data-output={is_about_output.to_string()}>
                 <div key={props.visit} class="picture-cards">{ for pictures.iter().map(card) }</div>
-                <div key="tabs" class="picture-tabs"><Segmented label={strings.pictures.tabs} options={titles} {selected} {onselect} /></div>
+                <div key="tabs" class="picture-tabs"><Segmented label={strings.pictures().tabs} options={titles} {selected} {onselect} /></div>
             </div>
             <ContextProvider<TerminalLabels> context={labels}>
                 <Terminal key={props.visit} ..props.pane.clone() />

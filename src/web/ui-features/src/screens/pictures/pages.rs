@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use super::storage;
+use crate::i18n::FeatureStrings as _;
 use etcd::PageKind;
 use ui_host::PanelProps;
 
@@ -18,7 +19,7 @@ const fn legend_index(kind: PageKind) -> usize {
 }
 
 pub(super) fn render_pages_picture(pane: &PanelProps) -> Html {
-    let (strings, (member, storage)) = (&pane.words.pictures, storage::read_member_storage(pane));
+    let (strings, (member, storage)) = (pane.words.pictures(), storage::read_member_storage(pane));
     let file = &storage.file;
     let square = |index: usize| html! { <i data-use={index.to_string()} /> };
     let legend = |(index, name): (usize, &'static str)| {

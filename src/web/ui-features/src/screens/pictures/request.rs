@@ -3,6 +3,7 @@
 
 use yew::prelude::*;
 
+use crate::i18n::FeatureStrings as _;
 use lesson::{Picture, Target};
 use ui_base::drawing::spotlight::use_spotlight;
 use ui_host::{PanelProps, host::Session};
@@ -15,11 +16,11 @@ pub(super) fn RequestPicture(pane: &PanelProps) -> Html {
         use_spotlight().data_spot_value(|target| *target == Target::Call),
     );
     let Some(call) = pane.host.read(Session::last_request) else {
-        return html! { <p class="picture-empty">{ strings.pictures.no_request }</p> };
+        return html! { <p class="picture-empty">{ strings.pictures().no_request }</p> };
     };
     let forms = &call.forms;
     html! {
-        <div class="request-picture" tabindex="0" role="group" aria-label={(strings.pictures.title)(Picture::Request)}>
+        <div class="request-picture" tabindex="0" role="group" aria-label={(strings.pictures().title)(Picture::Request)}>
             if highlight.is_some() {
                 <dl data-spot={highlight}>
                     <dt>{ "clientv3" }</dt>

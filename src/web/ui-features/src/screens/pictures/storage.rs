@@ -4,6 +4,7 @@
 use yew::prelude::*;
 
 use super::log::entry_label_and_tint;
+use crate::i18n::FeatureStrings as _;
 use lesson::{Structure, Target};
 use session::view::{BucketRow, EntryAction, FieldValue, LogEntry, Storage, StorageQuery, TreeKey};
 use ui_base::{
@@ -83,7 +84,7 @@ fn last_rows<T>(rows: &[T]) -> &[T] {
 #[component]
 pub(super) fn StoragePicture(pane: &PanelProps) -> Html {
     let (strings, spotlight, (member, storage)) = (
-        &pane.words.pictures,
+        pane.words.pictures(),
         use_spotlight(),
         read_member_storage(pane),
     );

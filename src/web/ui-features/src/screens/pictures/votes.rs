@@ -3,6 +3,7 @@
 use raft::{Decision, VoteRefusal};
 use yew::prelude::*;
 
+use crate::i18n::FeatureStrings as _;
 use lesson::Picture;
 use ui_cluster::decisions::member_name_lookup;
 use ui_host::PanelProps;
@@ -17,7 +18,7 @@ const STARTUP_DURATION: Micros = Micros::from_secs(1);
 const MAX_ROWS: usize = 9;
 
 pub(super) fn render_votes_picture(pane: &PanelProps) -> Html {
-    let (cluster, strings) = (pane.host.cluster(), &pane.words.pictures);
+    let (cluster, strings) = (pane.host.cluster(), pane.words.pictures());
     let name = member_name_lookup(&cluster);
     let decisions = pane
         .host

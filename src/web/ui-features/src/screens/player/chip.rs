@@ -3,22 +3,24 @@
 use yew::prelude::*;
 
 use super::{actions::LessonAction, view::Props};
+use crate::i18n::FeatureStrings as _;
 use lesson::{LEASE, LessonLine};
 use ui_base::drawing::{
     icon::{Glyph, icon},
     prose,
 };
+use ui_terminal::i18n::TerminalStrings as _;
 
 /// Renders the button that runs a command. `index` is the command's index in the current step.
 pub(super) fn render_run_command_button(props: &Props, line: &LessonLine, index: usize) -> Html {
-    let strings = &props.words.lesson;
+    let strings = props.words.lesson();
     let needs_lease = line.text.contains(LEASE) && props.seen.lease.is_none();
     let typed = props.seen.command_runs.get(index).and_then(Option::as_ref);
     let text = command_text(props, line, index);
     let name = if props.past {
         format!("{} {text}", strings.fork)
     } else {
-        (props.words.terminal.run_line)(&text)
+        (props.words.terminal().run_line)(&text)
     };
     let (state, glyph) = match typed {
         Some(ran) if ran.runs => ("runs", Glyph::Clock),

@@ -10,6 +10,7 @@ use super::{
 };
 use crate::{
     guide::{self, Foot, MainButton, Purpose, render_tool},
+    i18n::FeatureStrings as _,
     screens::lecture::Place,
 };
 use lesson::{Lesson, LessonLine, Step};
@@ -23,12 +24,13 @@ use ui_base::{
     },
     platform::{announce, browser, route::Screen},
 };
+use ui_terminal::i18n::TerminalStrings as _;
 
 /// The CSS selector for the command that is running or comes next.
 const CURRENT_COMMAND_SELECTOR: &str = ".command-card [data-current]";
 
 pub(super) fn command_foot(props: &Props, lesson: &Lesson, step: &Step) -> Foot {
-    let (strings, progress) = (&props.words.player, &props.seen);
+    let (strings, progress) = (props.words.player(), &props.seen);
     let is_finished = progress.is_finished();
     let is_hidden = props.hints <= step.hints.len()
         && !step.hints.is_empty()
@@ -48,16 +50,18 @@ pub(super) fn command_foot(props: &Props, lesson: &Lesson, step: &Step) -> Foot 
             Glyph::FastForward,
             LessonAction::SkipAhead,
         ),
-        _ if is_hidden && props.hints < step.hints.len() => {
-            (props.words.lesson.hint, Glyph::Eye, LessonAction::ShowHint)
-        }
+        _ if is_hidden && props.hints < step.hints.len() => (
+            props.words.lesson().hint,
+            Glyph::Eye,
+            LessonAction::ShowHint,
+        ),
         _ if is_hidden => (
-            props.words.lesson.show_lines,
+            props.words.lesson().show_lines,
             Glyph::Eye,
             LessonAction::ShowHint,
         ),
         Some(line) if !progress.is_busy => (
-            props.words.learn.run,
+            props.words.learn().run,
             Glyph::Play,
             LessonAction::RunNextCommand(line),
         ),
@@ -73,7 +77,7 @@ pub(super) fn command_foot(props: &Props, lesson: &Lesson, step: &Step) -> Foot 
     let shows_go = props.shows_go && !step.go.is_empty();
     let status = match progress.awaited.filter(|_| is_waiting) {
         Some(awaited) => (strings.waiting)(awaited),
-        None if needs_answer => props.words.teaching.answer_first,
+        None if needs_answer => props.words.teaching().answer_first,
         None => "",
     };
     let is_unanswered =
@@ -99,7 +103,7 @@ pub(super) fn command_foot(props: &Props, lesson: &Lesson, step: &Step) -> Foot 
             if !is_finished && !is_hidden && !step.lines.is_empty() {
                 if shows_go {
                     <figure class="go-comparison" tabindex="0">
-                        <figcaption>{ props.words.program.comparison }</figcaption>
+                        <figcaption>{ props.words.program().comparison }</figcaption>
                         { for step.go.iter().map(|call| html! { <code lang="en">{ prose::render_go_call(call) }</code> }) }
                     </figure>
                 }
@@ -112,14 +116,14 @@ pub(super) fn command_foot(props: &Props, lesson: &Lesson, step: &Step) -> Foot 
     let tools = html! {
         <>
             if props.is_presenting {
-                <IconButton icon={Glyph::Left} label={props.words.teaching.step_back} onclick={props.on_click(LessonAction::StepBack)} />
+                <IconButton icon={Glyph::Left} label={props.words.teaching().step_back} onclick={props.on_click(LessonAction::StepBack)} />
             }
             if !is_finished && !is_waiting && !needs_answer {
                 if !step.go.is_empty() && !is_hidden { { render_comparison_toggle(props) } }
                 if remaining > 1 && !is_hidden && !props.shows {
                     { render_tool(&(strings.run_all)(remaining), Some(checked_callback(props, LessonAction::RunAllCommands).reform(drop))) }
                 } else if remaining == 0 && !step.lines.is_empty() {
-                    { render_tool(props.words.lesson.repeat_step, Some(props.on_click(LessonAction::RestartStep))) }
+                    { render_tool(props.words.lesson().repeat_step, Some(props.on_click(LessonAction::RestartStep))) }
                 }
             }
             if is_finished || (remaining == 0 && !progress.is_busy) { { render_run_again_button(props, step) } }
@@ -156,40 +160,40 @@ fn finished_step_button(props: &Props, lesson: &Lesson) -> (&'static str, Glyph,
     let next = props.seen.current_step + 1;
     match props.next_lesson() {
         _ if next <= *props.step_range(lesson).end() => (
-            props.words.learn.next,
+            props.words.learn().next,
             Glyph::Right,
             LessonAction::GoToStep(next),
         ),
         _ if props.place.as_ref().is_some_and(Place::is_last) => (
-            props.words.lecture.end,
+            props.words.lecture().end,
             Glyph::Check,
             LessonAction::NextPart,
         ),
         _ if props.place.is_some() => (
-            props.words.lecture.next_part,
+            props.words.lecture().next_part,
             Glyph::Right,
             LessonAction::NextPart,
         ),
         _ if props.homework.is_some() => (
-            props.words.teaching.hand_in,
+            props.words.teaching().hand_in,
             Glyph::Share,
             LessonAction::HandIn,
         ),
         _ if props.is_presenting => (
-            props.words.teaching.all_demos,
+            props.words.teaching().all_demos,
             Glyph::Book,
             LessonAction::Open(Screen::Catalog),
         ),
         Some(head) => (
-            props.words.player.next_lesson,
+            props.words.player().next_lesson,
             Glyph::Right,
             LessonAction::Open(Screen::lesson(&head.name, None)),
         ),
         None => (
             if props.is_course_complete {
-                props.words.course.finish
+                props.words.course().finish
             } else {
-                props.words.lesson.all
+                props.words.lesson().all
             },
             Glyph::Book,
             LessonAction::Open(Screen::Catalog),
@@ -199,18 +203,18 @@ fn finished_step_button(props: &Props, lesson: &Lesson) -> (&'static str, Glyph,
 
 fn render_up_next(props: &Props, lesson: &Lesson) -> Html {
     let (label, title) = match lesson.steps.get(props.seen.current_step + 1) {
-        Some(step) => (props.words.learn.up_next, Some(&step.title)),
+        Some(step) => (props.words.learn().up_next, Some(&step.title)),
         None => (
-            props.words.player.lesson_done,
+            props.words.player().lesson_done,
             props
                 .next_lesson()
                 .filter(|_| props.homework.is_none() && !props.is_presenting)
                 .map(|head| &head.title),
         ),
     };
-    let title = title.map(|title| strip_markup((props.words.lesson.text)(title)));
+    let title = title.map(|title| strip_markup((props.words.labels.text)(title)));
     let is_last = props.seen.current_step + 1 == lesson.steps.len();
-    let prefix = (is_last && title.is_some()).then_some(props.words.player.next);
+    let prefix = (is_last && title.is_some()).then_some(props.words.player().next);
     guide::render_up_next(
         label,
         &[prefix.unwrap_or_default(), &title.unwrap_or_default()].concat(),
@@ -220,14 +224,14 @@ fn render_up_next(props: &Props, lesson: &Lesson) -> Html {
 pub(super) fn render_command_list(props: &Props, step: &Step) -> Html {
     browser::scroll_within_panel_before_paint(CURRENT_COMMAND_SELECTOR);
     html! {
-        <ol key={props.seen.current_step} class="command-card" lang="en" tabindex="0" aria-label={props.words.player.commands}>
+        <ol key={props.seen.current_step} class="command-card" lang="en" tabindex="0" aria-label={props.words.player().commands}>
             { for (0..step.lines.len()).map(|index| render_command_row(props, &step.lines, index)) }
         </ol>
     }
 }
 
 fn render_command_row(props: &Props, lines: &[LessonLine], index: usize) -> Html {
-    let (line, strings) = (&lines[index], &props.words.player);
+    let (line, strings) = (&lines[index], props.words.player());
     let shell_before = index
         .checked_sub(1)
         .and_then(|before| lines[before].shell.as_ref());
@@ -258,7 +262,7 @@ fn render_command_row(props: &Props, lines: &[LessonLine], index: usize) -> Html
 fn render_comparison_toggle(props: &Props) -> Html {
     html! {
         <Button variant={Variant::Quiet} is_pressed={props.shows_go} onclick={props.on_click(LessonAction::ShowGo(!props.shows_go))}>
-            { props.words.program.compare }
+            { props.words.program().compare }
         </Button>
     }
 }
@@ -271,5 +275,5 @@ fn render_run_again_button(props: &Props, step: &Step) -> Option<Html> {
         .iter()
         .rposition(|line| line.runs_program(name))?;
     let onclick = checked_callback(props, LessonAction::RunCommand(index)).reform(drop);
-    Some(render_tool(props.words.program.run_again, Some(onclick)))
+    Some(render_tool(props.words.program().run_again, Some(onclick)))
 }

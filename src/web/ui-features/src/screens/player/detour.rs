@@ -9,6 +9,7 @@ use super::{
 };
 use crate::{
     guide::{self, Foot, MainButton, Purpose, render_tool},
+    i18n::FeatureStrings as _,
     reconnect::render_reconnect_button,
 };
 use session::{Session, play::Standing};
@@ -22,6 +23,7 @@ use ui_base::{
     i18n::Strings,
     platform::announce::Announcement,
 };
+use ui_store::i18n::StoreStrings as _;
 use units::Micros;
 
 /// Long enough for two presses of *Skip 5 s*.
@@ -33,7 +35,7 @@ pub fn detour_note(
     standing: &Standing,
     has_rewound: bool,
 ) -> Option<(&'static str, String)> {
-    let strings = &words.player;
+    let strings = words.player();
     Some(match standing {
         Standing::OffScript(step, difference) => {
             ("off", (strings.off_script)(difference, step + 1))
@@ -51,13 +53,13 @@ fn describe_restarted_leases(props: &Props) -> Option<String> {
     let (host, leases) = (&props.host.0, props.host.0.read(Session::leases));
     let is_recent = host.now().since(leases.promoted_at?) < RECENT_ELECTION;
     let cluster = (is_recent && !leases.leases.is_empty()).then(|| host.cluster())?;
-    Some((props.words.store.leases_restarted)(
+    Some((props.words.store().leases_restarted)(
         &cluster.members.get(cluster.leader?)?.name,
     ))
 }
 
 pub(super) fn render_note(props: &Props) -> Html {
-    let (strings, progress) = (&props.words.player, &props.seen);
+    let (strings, progress) = (props.words.player(), &props.seen);
     if props.is_presenting && progress.improvisation.is_some() {
         let (words, host) = (props.words, &props.host.0);
         let reconnection =
@@ -68,19 +70,19 @@ pub(super) fn render_note(props: &Props) -> Html {
             "detour",
             html! {
                 <>
-                    <b>{ words.lecture.what_if }</b>{ " " }
+                    <b>{ words.lecture().what_if }</b>{ " " }
                     if let Some(text) = &restart { { text }{ " " } }
                     if let Some((member, button)) = reconnection {
-                        { (words.learn.endpoint_down)(&member) }{ " " }{ button }
+                        { (words.learn().endpoint_down)(&member) }{ " " }{ button }
                     } else if restart.is_none() {
-                        { words.lecture.what_if_help }
+                        { words.lecture().what_if_help }
                     }
                 </>
             },
         );
     }
     if progress.can_restore_improvisation {
-        return html! { <Button key="restore" size={Size::Small} onclick={props.on_click(LessonAction::RestoreImprovisation)}>{ props.words.lecture.restore }</Button> };
+        return html! { <Button key="restore" size={Size::Small} onclick={props.on_click(LessonAction::RestoreImprovisation)}>{ props.words.lecture().restore }</Button> };
     }
     if progress.is_exploring {
         return guide::render_note(
@@ -111,7 +113,7 @@ pub(super) fn render_note(props: &Props) -> Html {
 /// Returns the foot that replaces a step's commands while they cannot work, or the presenter improvises.
 pub(super) fn way_back(props: &Props) -> Option<Foot> {
     let (strings, is_improvising) = (
-        &props.words.player,
+        props.words.player(),
         props.is_presenting && props.seen.improvisation.is_some(),
     );
     let go_back = props.callback(if is_improvising {
@@ -148,7 +150,7 @@ pub(super) fn way_back(props: &Props) -> Option<Foot> {
         foot.tools = html! { <Button variant={Variant::Quiet} act="skip" onclick={props.on_click(LessonAction::SkipAhead)}>{ strings.skip_ahead }</Button> };
     } else {
         let skip = props.on_click(LessonAction::RunOwnCommand(SKIP_COMMAND.to_owned()));
-        foot.tools = render_tool(props.words.course.skip, Some(skip));
+        foot.tools = render_tool(props.words.course().skip, Some(skip));
     }
     Some(foot)
 }

@@ -3,16 +3,18 @@
 use yew::prelude::*;
 
 use super::{actions::LessonAction, view::Props};
+use crate::i18n::FeatureStrings as _;
 use lesson::{Figure, Lesson, base_lesson_name, is_in_course};
 use ui_base::{
     components::{Button, Size},
     drawing::{formatting::format_seconds, prose::render_prose},
 };
+use ui_cluster::i18n::ClusterStrings as _;
 
 /// Renders the Raft rule that a lesson is about, a button to toggle the rule, and where etcd
 /// implements it.
 pub(super) fn render_raft_rule_box(props: &Props, lesson: &Lesson, figure: &Figure) -> Html {
-    let strings = &props.words.lesson;
+    let strings = props.words.lesson();
     let other = match lesson
         .disabled_rule_variant_name()
         .filter(|name| is_in_course(name))
@@ -27,11 +29,11 @@ pub(super) fn render_raft_rule_box(props: &Props, lesson: &Lesson, figure: &Figu
     html! {
         <div class="rule" data-out={lesson.is_rule_disabled().to_string()}>
             <p>
-                <small>{ (strings.text)(&figure.place) }</small>
+                <small>{ (strings.labels.text)(&figure.place) }</small>
                 if lesson.is_rule_disabled() { <strong>{ strings.disabled_rule }</strong> }
                 // The rule answers the lesson's questions.
                 if lesson.is_rule_disabled() || props.seen.steps_done.last() == Some(&true) {
-                    <span>{ render_prose((strings.text)(&figure.rule)) }</span>
+                    <span>{ render_prose((strings.labels.text)(&figure.rule)) }</span>
                 }
             </p>
             if let Some((name, label)) = other {
@@ -43,7 +45,7 @@ pub(super) fn render_raft_rule_box(props: &Props, lesson: &Lesson, figure: &Figu
                     <li><code>{ source }</code></li>
                 }) }</ul>
                 { for figure.differs.iter().map(|text| html! {
-                    <p><strong>{ strings.etcd_differs }</strong>{ render_prose((strings.text)(text)) }</p>
+                    <p><strong>{ strings.etcd_differs }</strong>{ render_prose((strings.labels.text)(text)) }</p>
                 }) }
             </details>
         </div>
@@ -53,7 +55,7 @@ pub(super) fn render_raft_rule_box(props: &Props, lesson: &Lesson, figure: &Figu
 /// Renders the time at which a read revealed the data loss, with a button that jumps there. Renders
 /// nothing if no data was lost.
 pub(super) fn render_data_loss_note(props: &Props) -> Html {
-    let strings = &props.words.lesson;
+    let strings = props.words.lesson();
     let Some(at) = props.seen.data_loss_at else {
         return Html::default();
     };
@@ -61,7 +63,7 @@ pub(super) fn render_data_loss_note(props: &Props) -> Html {
         <p>
             <strong>{ (strings.failure_time)(&format_seconds(at)) }</strong>
             <Button size={Size::Small} onclick={props.on_click(LessonAction::SeekTo(at))}>
-                { props.words.rules.go_to_violation }
+                { props.words.rules().go_to_violation }
             </Button>
         </p>
     }

@@ -9,6 +9,7 @@ use super::{
 };
 use crate::{
     guide::{Foot, Top},
+    i18n::FeatureStrings as _,
     screens::{challenge, figure_index},
     time_label::TimeLabel,
 };
@@ -27,11 +28,11 @@ use ui_base::{
 const BRIEF_TEXT_BYTES: usize = 240;
 
 pub(super) fn render_step_player(props: &Props, lesson: &Lesson) -> Html {
-    let (strings, index) = (&props.words.lesson, props.seen.current_step);
+    let (strings, index) = (props.words.lesson(), props.seen.current_step);
     let Some(step) = lesson.steps.get(index) else {
         return Html::default();
     };
-    let paragraph = |text: &Text| html! { <p>{ render_prose((strings.text)(text)) }</p> };
+    let paragraph = |text: &Text| html! { <p>{ render_prose((strings.labels.text)(text)) }</p> };
     let (is_finished, is_last) = (props.seen.is_finished(), index + 1 == lesson.steps.len());
     let announcement: Vec<&Text> = match is_finished {
         true => step.then.iter().collect(),
@@ -42,7 +43,7 @@ pub(super) fn render_step_player(props: &Props, lesson: &Lesson) -> Html {
             .chain(step.task.iter().flat_map(|task| &task.goals))
             .collect(),
     };
-    let announcement = announcement.into_iter().map(strings.text);
+    let announcement = announcement.into_iter().map(strings.labels.text);
     let hints = step
         .hints
         .iter()
@@ -73,8 +74,8 @@ pub(super) fn render_step_player(props: &Props, lesson: &Lesson) -> Html {
             <div key={format!("{} {index}", lesson.name)} class="guide__body" tabindex="0" role="group"
                 aria-labelledby="player-title" data-brief={is_brief.to_string()} data-finished={is_finished.to_string()}>
                 <h1 id="player-title" class="text-title" tabindex="-1">
-                    if step.task.is_some() { <span class="task-badge">{ props.words.course.your_turn }</span>{ " " } }
-                    { render_prose((strings.text)(&step.title)) }
+                    if step.task.is_some() { <span class="task-badge">{ props.words.course().your_turn }</span>{ " " } }
+                    { render_prose((strings.labels.text)(&step.title)) }
                 </h1>
                 { for step.says.iter().chain(hints).map(paragraph) }
                 { task::render_goals_and_hints(props, lesson, step) }
@@ -97,10 +98,13 @@ pub(super) fn render_step_player(props: &Props, lesson: &Lesson) -> Html {
 /// Renders the bar above a step: a button back to the catalog, the lesson's title, and a button for
 /// each step.
 fn render_progress_bar(props: &Props, lesson: &Lesson) -> Html {
-    let (strings, current_step) = (&props.words.lesson, props.seen.current_step);
+    let (strings, current_step) = (props.words.lesson(), props.seen.current_step);
     let steps = props.step_range(lesson);
     let segment = |(index, step): (usize, &lesson::Step)| {
-        let name = (props.words.player.step)(index + 1, &strip_markup((strings.text)(&step.title)));
+        let name = (props.words.player().step)(
+            index + 1,
+            &strip_markup((strings.labels.text)(&step.title)),
+        );
         html! {
             <li data-testid={format!("step-{}", index + 1)} data-state={props.seen.step_state_name(index)}
                 aria-current={(index == current_step).then_some("step")}>
@@ -113,7 +117,7 @@ fn render_progress_bar(props: &Props, lesson: &Lesson) -> Html {
     let label = html! {
         <>
             <IconButton icon={Glyph::Left} act="catalog" label={strings.all} onclick={props.on_click(LessonAction::Open(Screen::Catalog))} />
-            <p>{ strip_markup((strings.text)(&lesson.title)) }</p>
+            <p>{ strip_markup((strings.labels.text)(&lesson.title)) }</p>
         </>
     };
     let position = html! {
@@ -133,7 +137,7 @@ fn render_progress_bar(props: &Props, lesson: &Lesson) -> Html {
         .enumerate()
         .filter(|(index, _)| steps.contains(index));
     let progress = html! {
-        <nav aria-label={props.words.player.steps}><ol class="progress guide__steps">{ for shown.map(segment) }</ol></nav>
+        <nav aria-label={props.words.player().steps}><ol class="progress guide__steps">{ for shown.map(segment) }</ol></nav>
     };
     Top {
         label,

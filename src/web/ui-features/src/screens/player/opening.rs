@@ -3,6 +3,7 @@
 use super::{HINTS_REQUESTED, homework::load_answers};
 use crate::{
     homework::{self, Answers, version::LessonVersion},
+    i18n::FeatureStrings as _,
     presentation,
     screens::{
         lecture,
@@ -124,7 +125,7 @@ async fn open_lesson(host: &Host, name: String, step: Option<usize>) -> Prepared
 
 /// Opens the lesson that the URL assigns, or resumes it if the student has begun.
 pub(in crate::screens) async fn prepare_homework(host: &Host) -> Prepared {
-    let broken_link = || words().teaching.broken_assignment.to_owned();
+    let broken_link = || words().teaching().broken_assignment.to_owned();
     let source = homework::assignment_in_url()
         .await
         .ok_or_else(broken_link)?;

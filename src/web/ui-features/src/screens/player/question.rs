@@ -4,6 +4,7 @@
 use yew::prelude::*;
 
 use super::{actions::LessonAction, view::Props};
+use crate::i18n::FeatureStrings as _;
 use lesson::{Choice, Question};
 use ui_base::{
     drawing::{
@@ -17,7 +18,7 @@ use ui_base::{
 /// happens in the cluster, that answer is only marked when `reveals` is set.
 pub(super) fn render_question(props: &Props, question: &Question, reveals: bool) -> Html {
     let answer = props.seen.correct_answer.filter(|_| reveals);
-    let strings = &props.words.lesson;
+    let strings = props.words.lesson();
     let choices = question.shuffled_choices();
     // If nothing in the cluster can answer the question, the lesson file does: its first choice is
     // correct. Reveal that as soon as the user has chosen.
@@ -29,7 +30,7 @@ pub(super) fn render_question(props: &Props, question: &Question, reveals: bool)
     };
     html! {
         <fieldset class="question">
-            <legend>{ prose::render_prose((strings.text)(&question.text)) }</legend>
+            <legend>{ prose::render_prose((strings.labels.text)(&question.text)) }</legend>
             { for choices.zip('A'..).map(|((index, answer), letter)| render_choice(props, answer, index, letter, right)) }
             <p class="told" role="status" aria-live="off">
                 { announce::render_text_and_read_aloud(feedback) }
@@ -41,8 +42,9 @@ pub(super) fn render_question(props: &Props, question: &Question, reveals: bool)
 
 /// Renders what the lesson says about the choice that the user picked.
 pub(super) fn render_choice_feedback(props: &Props, question: &Question) -> Option<Html> {
-    let (choice, localize) = (question.choices.get(props.guess?)?, props.words.lesson.text);
-    let text = &((props.words.course.picked)(localize(&choice.text)) + localize(&choice.feedback));
+    let (choice, localize) = (question.choices.get(props.guess?)?, props.words.labels.text);
+    let text =
+        &((props.words.course().picked)(localize(&choice.text)) + localize(&choice.feedback));
     (!choice.feedback.en.is_empty()).then(|| html! {
         <p class="choice-feedback" data-testid="choice-feedback">{ prose::render_prose(text) }<announce::Announcement text={prose::strip_markup(text)} /></p>
     })
@@ -51,7 +53,7 @@ pub(super) fn render_choice_feedback(props: &Props, question: &Question) -> Opti
 /// Returns the message that says whether the user's answer was right, or `None` while the correct
 /// answer is unknown.
 pub(super) fn answer_feedback(props: &Props) -> Option<&'static str> {
-    let strings = &props.words.lesson;
+    let strings = props.words.lesson();
     props.seen.correct_answer.map(|right| match props.guess {
         Some(guess) if guess == right => strings.correct_prefix,
         Some(_) => strings.incorrect_prefix,
@@ -68,7 +70,7 @@ fn render_choice(
     letter: char,
     right: Option<usize>,
 ) -> Html {
-    let strings = &props.words.lesson;
+    let strings = props.words.lesson();
     let guessed = props.guess == Some(index);
     let right = right.map(|right| right == index);
     let is_locked = props
@@ -80,7 +82,7 @@ fn render_choice(
         <label key={index} class="choice" data-letter={letter.to_string()} data-right={right.map(|yes| yes.to_string())}>
             <input type="radio" {name} checked={guessed} disabled={right.is_some() || is_locked}
                 onclick={props.on_click(LessonAction::ChooseAnswer(index))} />
-            <span>{ prose::render_prose((strings.text)(&choice.text)) }</span>
+            <span>{ prose::render_prose((strings.labels.text)(&choice.text)) }</span>
             if right == Some(true) {
                 <i class="choice__mark" role="img" aria-label={strings.right}>{ icon(Glyph::Check) }</i>
             }

@@ -11,7 +11,7 @@ use super::{
     task,
     view::Props,
 };
-use crate::screens::figure_index;
+use crate::{i18n::FeatureStrings as _, screens::figure_index};
 use lesson::{Lesson, Step, Text};
 use session::play::Standing;
 use ui_base::{
@@ -27,7 +27,7 @@ pub(super) const EXPLANATION_ID: &str = "step-then";
 
 /// Renders the list item for the step at this index. Only the current step is expanded.
 pub(super) fn render_step(props: &Props, lesson: &Lesson, index: usize) -> Html {
-    let strings = &props.words.lesson;
+    let strings = props.words.lesson();
     let step = &lesson.steps[index];
     let is_current = index == props.seen.current_step;
     let is_done = props.seen.steps_done.get(index) == Some(&true);
@@ -45,7 +45,7 @@ pub(super) fn render_step(props: &Props, lesson: &Lesson, index: usize) -> Html 
                     } else {
                         <i class="mark">{ index + 1 }</i>
                     }
-                    <span>{ prose::render_prose((strings.text)(&step.title)) }</span>
+                    <span>{ prose::render_prose((strings.labels.text)(&step.title)) }</span>
                 </button>
             </h3>
             if is_current {
@@ -59,12 +59,12 @@ pub(super) fn render_step(props: &Props, lesson: &Lesson, index: usize) -> Html 
 /// Renders a notice if this step builds on earlier steps that are unfinished, or cannot work
 /// after the user's commands, with a button that remedies it.
 fn render_obstacle(props: &Props, lesson: &Lesson, index: usize) -> Html {
-    let strings = &props.words.lesson;
+    let strings = props.words.lesson();
     let done = |before: &usize| props.seen.steps_done.get(*before) == Some(&true);
     let way_back = |text| {
         (
             text,
-            props.words.player.back_to_script,
+            props.words.player().back_to_script,
             LessonAction::ReturnToScript,
         )
     };
@@ -76,9 +76,9 @@ fn render_obstacle(props: &Props, lesson: &Lesson, index: usize) -> Html {
             LessonAction::RestartStep,
         ),
         Standing::OffScript(step, difference) => {
-            way_back((props.words.player.off_script)(difference, step + 1))
+            way_back((props.words.player().off_script)(difference, step + 1))
         }
-        Standing::Drifted => way_back(props.words.player.moved_on.to_owned()),
+        Standing::Drifted => way_back(props.words.player().moved_on.to_owned()),
         _ => return Html::default(),
     };
     html! {
@@ -91,8 +91,9 @@ fn render_obstacle(props: &Props, lesson: &Lesson, index: usize) -> Html {
 
 /// Renders the expanded part of a step: its text, question, Go calls, commands and explanation.
 fn render_step_body(props: &Props, lesson: &Lesson, step: &Step, done: bool) -> Html {
-    let strings = &props.words.lesson;
-    let paragraph = |text: &Text| html! { <p>{ prose::render_prose((strings.text)(text)) }</p> };
+    let strings = props.words.lesson();
+    let paragraph =
+        |text: &Text| html! { <p>{ prose::render_prose((strings.labels.text)(text)) }</p> };
     html! {
         <>
             { for step.says.iter().map(paragraph) }
@@ -129,7 +130,7 @@ fn render_step_body(props: &Props, lesson: &Lesson, step: &Step, done: bool) -> 
 /// Renders the explanation shown when a step is done, with the feedback on its question.
 pub(super) fn render_step_explanation(props: &Props, step: &Step) -> Html {
     let paragraph =
-        |text: &Text| html! { <p>{ prose::render_prose((props.words.lesson.text)(text)) }</p> };
+        |text: &Text| html! { <p>{ prose::render_prose((props.words.labels.text)(text)) }</p> };
     if step.then.is_empty() && props.seen.correct_answer.is_none() && step.task.is_none() {
         return Html::default();
     }
@@ -152,8 +153,8 @@ pub(super) fn render_recap(props: &Props, lesson: &Lesson) -> Option<Html> {
     let points = Some(lesson.closing_points()).filter(|points| !points.is_empty())?;
     Some(html! {
         <div class="recap" data-testid="recap">
-            <h2>{ props.words.player.recap }</h2>
-            <ul>{ for points.iter().map(|point| html! { <li>{ prose::render_prose((props.words.lesson.text)(point)) }</li> }) }</ul>
+            <h2>{ props.words.player().recap }</h2>
+            <ul>{ for points.iter().map(|point| html! { <li>{ prose::render_prose((props.words.labels.text)(point)) }</li> }) }</ul>
             { crate::screens::puzzle::render_link_from_lesson(&props.host.0, props.words, &lesson.name) }
         </div>
     })
@@ -163,15 +164,15 @@ pub(super) fn render_recap(props: &Props, lesson: &Lesson) -> Option<Html> {
 fn render_correct_answer(props: &Props, step: &Step) -> Option<Html> {
     let question = step.question.as_ref()?;
     let right = question.choices.get(props.seen.correct_answer?)?;
-    Some(prose::render_prose((props.words.lesson.text)(&right.text)))
+    Some(prose::render_prose((props.words.labels.text)(&right.text)))
 }
 
 /// Renders the hints requested so far and the step's commands. If the step has hints, the commands
 /// stay hidden until the user asks for them or has tried one.
 fn render_hints_and_commands(props: &Props, step: &Step, done: bool) -> Html {
-    let strings = &props.words.lesson;
+    let strings = props.words.lesson();
     if props.needs_answer() {
-        return html! { <p class="aside">{ props.words.teaching.answer_first }</p> };
+        return html! { <p class="aside">{ props.words.teaching().answer_first }</p> };
     }
     let shown_hints = &step.hints[..props.hints.min(step.hints.len())];
     let tried = done || props.seen.command_runs.iter().any(Option::is_some);
@@ -190,7 +191,7 @@ fn render_hints_and_commands(props: &Props, step: &Step, done: bool) -> Html {
     html! {
         <>
             { for shown_hints.iter().map(|text| html! {
-                <p class="text-captioned">{ prose::render_prose((strings.text)(text)) }</p>
+                <p class="text-captioned">{ prose::render_prose((strings.labels.text)(text)) }</p>
             }) }
             if shows_commands {
                 <ul class="chips">

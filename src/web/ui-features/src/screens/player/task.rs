@@ -7,7 +7,10 @@ use super::{
     commands,
     view::{ClockState, Props},
 };
-use crate::guide::{self, Foot, MainButton, Purpose, render_goal, render_hints, render_tool};
+use crate::{
+    guide::{self, Foot, MainButton, Purpose, render_goal, render_hints, render_tool},
+    i18n::FeatureStrings as _,
+};
 use lesson::{Lesson, LessonLine, Step, Text};
 use session::{
     play::{Awaited, Progress, TaskStatus},
@@ -47,7 +50,7 @@ pub(super) fn needs_time(host: &Host, progress: &Progress) -> bool {
 
 /// Renders the checklist of goals and, until the task is solved, the help that the user can get.
 pub(super) fn render_goals_and_hints(props: &Props, lesson: &Lesson, step: &Step) -> Option<Html> {
-    let (task, text) = (step.task.as_ref()?, props.words.lesson.text);
+    let (task, text) = (step.task.as_ref()?, props.words.labels.text);
     let goal = |(index, goal): (usize, &Text)| {
         let is_met = props
             .seen
@@ -59,7 +62,7 @@ pub(super) fn render_goals_and_hints(props: &Props, lesson: &Lesson, step: &Step
     let hints = step.hints.iter().take(props.hints);
     Some(html! {
         <>
-            <ul class="task-goals stack" data-testid="task-goals" aria-label={props.words.course.goals}>
+            <ul class="task-goals stack" data-testid="task-goals" aria-label={props.words.course().goals}>
                 { for task.goals.iter().enumerate().filter(|(_, goal)| !goal.en.is_empty()).map(goal) }
             </ul>
             if !props.seen.is_finished() {
@@ -89,15 +92,15 @@ fn render_examples(props: &Props, lesson: &Lesson) -> Option<Html> {
         html! { <button type="button" lang="en" onclick={fill.on_click()}>{ *text }</button> }
     };
     (!examples.is_empty()).then(|| html! {
-        <details class="task-examples"><summary>{ props.words.course.examples }</summary>{ for examples.iter().map(example) }
-            if examples.iter().any(|text| text.contains("<<")) { <small>{ render_prose(props.words.course.editing_lines) }</small> }
+        <details class="task-examples"><summary>{ props.words.course().examples }</summary>{ for examples.iter().map(example) }
+            if examples.iter().any(|text| text.contains("<<")) { <small>{ render_prose(props.words.course().editing_lines) }</small> }
         </details>
     })
 }
 
 /// Renders the first line of a solved task's explanation.
 pub(super) fn render_success(props: &Props, step: &Step) -> Option<Html> {
-    let (strings, task) = (&props.words.course, step.task.as_ref()?);
+    let (strings, task) = (props.words.course(), step.task.as_ref()?);
     Some(html! {
         <p class="task-solved" data-testid="task-solved">
             if props.hints > step.hints.len() && props.seen.has_run_any_command() {
@@ -114,7 +117,7 @@ pub(super) fn render_success(props: &Props, step: &Step) -> Option<Html> {
 pub(super) fn task_foot(props: &Props, step: &Step) -> Option<Foot> {
     step.task.as_ref().filter(|_| !props.seen.is_finished())?;
     let (strings, status) = (
-        &props.words.course,
+        props.words.course(),
         props.seen.task.clone().unwrap_or_default(),
     );
     let shows_solution = props.hints > step.hints.len();
@@ -123,7 +126,7 @@ pub(super) fn task_foot(props: &Props, step: &Step) -> Option<Foot> {
         .feedback
         .as_ref()
         .filter(|_| !is_running_solution)
-        .map(props.words.lesson.text);
+        .map(props.words.labels.text);
     let button = |label: &str, is_enabled: bool, action| {
         render_tool(label, is_enabled.then(|| props.on_click(action)))
     };
@@ -173,7 +176,7 @@ pub(super) fn task_foot(props: &Props, step: &Step) -> Option<Foot> {
 
 /// Returns the label of the button that shows the next hint or the solution, if there is either.
 fn help_label(props: &Props, step: &Step) -> Option<String> {
-    let strings = &props.words.course;
+    let strings = props.words.course();
     if props.hints < step.hints.len() {
         return Some((strings.hint)(props.hints + 1, step.hints.len()));
     }
@@ -199,28 +202,28 @@ fn render_main_button(
     let help = help_label(props, step);
     let (label, glyph, action) = match progress.next_command() {
         _ if progress.task.is_none() => (
-            words.course.start_task,
+            words.course().start_task,
             Glyph::Play,
             LessonAction::GoToStep(progress.current_step),
         ),
         _ if is_waiting => (
-            words.player.skip_ahead,
+            words.player().skip_ahead,
             Glyph::FastForward,
             LessonAction::SkipAhead,
         ),
-        _ if progress.is_busy => (words.player.resume, Glyph::Play, LessonAction::Continue),
+        _ if progress.is_busy => (words.player().resume, Glyph::Play, LessonAction::Continue),
         Some(line) if shows_solution => (
-            words.learn.run,
+            words.learn().run,
             Glyph::Play,
             LessonAction::RunNextCommand(line),
         ),
         // A presenter may have spoiled the finished solution, and waiting would not repair that.
         _ if status.is_broken || (shows_solution && props.is_presenting) => {
-            (words.course.undo, Glyph::Replay, LessonAction::UndoMove)
+            (words.course().undo, Glyph::Replay, LessonAction::UndoMove)
         }
-        _ if shows_solution => (words.player.resume, Glyph::Play, LessonAction::Continue),
+        _ if shows_solution => (words.player().resume, Glyph::Play, LessonAction::Continue),
         _ if skips_first => (
-            words.course.skip,
+            words.course().skip,
             Glyph::FastForward,
             LessonAction::RunOwnCommand(SKIP_COMMAND.to_owned()),
         ),

@@ -18,6 +18,7 @@ use super::{
 use crate::{
     guide,
     homework::{Answers, AssignButton, Assignment, HomeworkBar},
+    i18n::FeatureStrings as _,
     screens::{
         challenge, figure_index,
         frame::{Context, Frame, PageTitle, render_announcement},
@@ -171,7 +172,7 @@ impl Props {
     /// Offers the current edition to a user who is practicing with an earlier one.
     pub(super) fn render_edition_notice(&self) -> Option<Html> {
         let lesson = self.homework.is_none().then_some(&self.lesson)?;
-        let strings = &self.words.teaching;
+        let strings = self.words.teaching();
         if let Some(notice) = render_members_notice(self, lesson) {
             return Some(notice);
         }
@@ -205,7 +206,7 @@ pub(super) fn LessonView(props: &Props) -> Html {
     let (lesson, step, words) = (&props.lesson, props.seen.current_step + 1, props.words);
     let title = &format!(
         "{} ({step}/{})",
-        strip_markup((words.lesson.text)(&lesson.title)),
+        strip_markup((words.labels.text)(&lesson.title)),
         lesson.steps.len()
     );
     let announcement = progress_announcement(props);
@@ -213,7 +214,7 @@ pub(super) fn LessonView(props: &Props) -> Html {
         let frame = Frame {
             title,
             parent: lesson.figure.as_ref().map(|_| Screen::Figures),
-            step_label: Some((words.lesson.step)(step, lesson.steps.len())),
+            step_label: Some((words.lesson().step)(step, lesson.steps.len())),
             announcement,
             ..Frame::default()
         };
@@ -222,7 +223,7 @@ pub(super) fn LessonView(props: &Props) -> Html {
     html! {
         <main data-page="false">
             <PageTitle text={words.page_title(title)} />
-            <section class="guide player" aria-label={words.catalog.lesson} data-testid="story">
+            <section class="guide player" aria-label={words.catalog().lesson} data-testid="story">
                 { props.render_error() }{ render_step_player(props, lesson) }{ render_announcement(announcement) }
             </section>
             <Pictures pane={props.pane.clone()} visit={props.session_id} lesson={Some(lesson.clone())}
@@ -236,7 +237,7 @@ fn render_members_notice(props: &Props, lesson: &Lesson) -> Option<Html> {
     let asked = Route::current().get(Param::Members)?.parse().ok()?;
     let own = play::config(lesson).ok()?.members.len();
     (asked != own && !props.seen.has_run_any_command()).then(|| {
-        let text = (props.words.lecture.own_members)(asked, own);
+        let text = (props.words.lecture().own_members)(asked, own);
         guide::render_note("members", "members-notice", text.into())
     })
 }
@@ -244,7 +245,7 @@ fn render_members_notice(props: &Props, lesson: &Lesson) -> Option<Html> {
 /// Returns the screen reader announcement for the step that was just completed: its title, the
 /// answer to its question, and whether the whole lesson is done.
 fn progress_announcement(props: &Props) -> String {
-    let strings = &props.words.lesson;
+    let strings = props.words.lesson();
     // A user who has moved on to a later step doesn't need the announcement.
     let Some(step_index) = props
         .last_completed_step
@@ -256,6 +257,7 @@ fn progress_announcement(props: &Props) -> String {
         return String::new();
     };
     let mut parts = vec![(strings.step_done_announcement)(&strip_markup((strings
+        .labels
         .text)(
         &step.title,
     )))];
@@ -264,7 +266,7 @@ fn progress_announcement(props: &Props) -> String {
     {
         let right = step.question.as_ref().zip(props.seen.correct_answer);
         let right = right.and_then(|(question, right)| question.choices.get(right));
-        let right = right.map(|right| strip_markup((strings.text)(&right.text)));
+        let right = right.map(|right| strip_markup((strings.labels.text)(&right.text)));
         parts.push(format!("{verdict}{}", right.unwrap_or_default()));
     }
     if props.seen.steps_done.iter().all(|done| *done) {
@@ -277,13 +279,13 @@ fn progress_announcement(props: &Props) -> String {
 /// Renders a lesson in the Workbench: its list of steps, and a footer with previous and next
 /// buttons.
 fn render_lesson(props: &Props, lesson: &Lesson) -> Html {
-    let strings = &props.words.lesson;
+    let strings = props.words.lesson();
     let is_complete = props.seen.steps_done.iter().all(|done| *done);
     html! {
         <>
             <div class="lesson-body">
                 { props.render_homework_bar().or_else(|| props.render_edition_notice()) }
-                <h2>{ (strings.text)(&lesson.title) }</h2>
+                <h2>{ (strings.labels.text)(&lesson.title) }</h2>
                 if let Some(shown) = &lesson.figure { { figure::render_raft_rule_box(props, lesson, shown) } }
                 <ol>{ for (0..lesson.steps.len()).map(|step_index| render_step(props, lesson, step_index)) }</ol>
                 if is_complete {
@@ -333,7 +335,7 @@ fn render_clock_notice(props: &Props) -> Html {
 /// Renders the links at the end of a completed lesson: to the related challenge, if any, and to the
 /// next lesson. A lesson on the Raft paper links to the index of figures.
 fn render_lesson_end(props: &Props) -> Html {
-    let strings = &props.words.lesson;
+    let strings = props.words.lesson();
     if props.lesson.figure.is_some() {
         return figure_index::render_figure_index_link(props);
     }
@@ -347,7 +349,7 @@ fn render_lesson_end(props: &Props) -> Html {
             <section class="course">
                 <p>{ strings.next }</p>
                 <Button variant={Variant::Primary} onclick={props.on_click(LessonAction::Open(Screen::lesson(&next.name, None)))}>
-                    { strip_markup((strings.text)(&next.title)) }
+                    { strip_markup((strings.labels.text)(&next.title)) }
                 </Button>
             </section>
         </>
@@ -357,12 +359,12 @@ fn render_lesson_end(props: &Props) -> Html {
 /// Renders the previous or next button that leads to the given step, or nothing if that step
 /// doesn't exist.
 fn render_adjacent_step_button(props: &Props, lesson: &Lesson, step_index: Option<usize>) -> Html {
-    let strings = &props.words.lesson;
+    let strings = props.words.lesson();
     let step = step_index.and_then(|step_index| Some((step_index, lesson.steps.get(step_index)?)));
     let Some((step_index, step)) = step else {
         return Html::default();
     };
-    let title = (strings.text)(&step.title);
+    let title = (strings.labels.text)(&step.title);
     let is_next = step_index > props.seen.current_step;
     let name = if is_next {
         strings.next_step

@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use super::{fixes::changed_lines, level::LevelScreen};
+use crate::i18n::FeatureStrings as _;
 use lesson::puzzle::client_name;
 use session::play::puzzle::ClientView;
 use ui_base::drawing::{formatting::escape_bytes, prose::render_prose};
@@ -39,7 +40,7 @@ impl LevelScreen<'_> {
         html! {
             <>
                 <div class="panel puzzle-program">
-                    <div class="puzzle-source" role="group" aria-label={self.words.puzzle.code} tabindex="0">
+                    <div class="puzzle-source" role="group" aria-label={self.words.puzzle().code} tabindex="0">
                         <div class="puzzle-code">{ for render_lines(&self.game.shown_code()).into_iter().enumerate().map(line) }</div>
                         { self.render_helpers() }
                     </div>
@@ -71,7 +72,7 @@ impl LevelScreen<'_> {
 
     pub(super) fn render_helpers(&self) -> Html {
         let (strings, lines) = (
-            &self.words.puzzle,
+            self.words.puzzle(),
             render_lines(self.game.puzzle().hidden_code.text.trim_end()),
         );
         html! {
@@ -92,7 +93,7 @@ impl LevelScreen<'_> {
             <div>
                 <p>
                     { render_badge(index) }<b>{ &process.function }</b>
-                    <small>{ format!("infra{} · {}", process.member + 1, self.words.puzzle.client_states[client.state as usize]) }</small>
+                    <small>{ format!("infra{} · {}", process.member + 1, self.words.puzzle().client_states[client.state as usize]) }</small>
                 </p>
                 <div class="puzzle-actions">
                     { for moves.iter().filter(|offered| offered.client() == Some(index)).map(|offered| self.render_move_button(offered)) }

@@ -3,8 +3,10 @@
 use yew::prelude::*;
 
 use super::{level::LevelScreen, state::PuzzleAction};
+use crate::i18n::FeatureStrings as _;
 use lesson::puzzle::Move;
 use ui_base::drawing::icon::{Glyph, icon};
+use ui_cluster::i18n::ClusterStrings as _;
 
 impl LevelScreen<'_> {
     /// An impossible move's button stays focusable, so that the keyboard keeps its place.
@@ -16,14 +18,14 @@ impl LevelScreen<'_> {
         html! {
             <button type="button" class={classes!("button", is_wait.then_some("button--large"))} data-move={offered.to_string()}
                 aria-disabled={(!is_enabled).to_string()} onclick={is_enabled.then(|| self.on_click(PuzzleAction::Play(offered.to_string())))}>
-                if is_wait { { icon(Glyph::FastForward) } }{ self.words.puzzle.describe_move(offered) }
+                if is_wait { { icon(Glyph::FastForward) } }{ self.words.moves().describe_move(offered) }
             </button>
         }
     }
 
     /// Renders the sentences that say what a wait does and, before the first move, how to make the others.
     pub(super) fn render_move_rules(&self) -> Option<Html> {
-        let (strings, moves) = (&self.words.puzzle, self.game.offered_moves());
+        let (strings, moves) = (self.words.puzzle(), self.game.offered_moves());
         let is_first_move = self.game.turns().is_empty();
         let has_targets =
             |count| is_first_move && moves.iter().any(|offered| offered.members().len() == count);

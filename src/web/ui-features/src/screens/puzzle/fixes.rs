@@ -4,6 +4,7 @@ use similar::{Algorithm, DiffTag, capture_diff_slices};
 use yew::prelude::*;
 
 use super::{level::LevelScreen, state::PuzzleAction, trial::Fix};
+use crate::i18n::FeatureStrings as _;
 use lesson::puzzle::Patch;
 use ui_base::components::Button;
 use ui_terminal::program::snippet::{self, render_lines};
@@ -52,10 +53,10 @@ impl LevelScreen<'_> {
                 }
             };
             html! {
-                <div class="panel puzzle-patch" role="group" aria-label={(self.words.lesson.text)(&patch.title).to_owned()}>
+                <div class="panel puzzle-patch" role="group" aria-label={(self.words.labels.text)(&patch.title).to_owned()}>
                     <div>
                         <h2>{ self.prose(&patch.title) }</h2>
-                        <Button onclick={self.on_click(PuzzleAction::Apply(Fix::Patch(index)))}>{ self.words.puzzle.apply }</Button>
+                        <Button onclick={self.on_click(PuzzleAction::Apply(Fix::Patch(index)))}>{ self.words.puzzle().apply }</Button>
                     </div>
                     <div class="puzzle-code">{ for diff[first..end].iter().map(line) }</div>
                 </div>

@@ -15,6 +15,7 @@ use super::{
 use crate::{
     guide::{Foot, Top, render_goal, render_hints, render_tool},
     homework::AssignButton,
+    i18n::FeatureStrings as _,
     narration::render_event,
 };
 use lesson::puzzle::{LEVELS, Move};
@@ -30,7 +31,7 @@ use units::Say as _;
 
 impl LevelScreen<'_> {
     pub(super) fn render_guide(&self) -> Html {
-        let (strings, lesson, step) = (&self.words.puzzle, self.game.lesson(), self.game.step());
+        let (strings, lesson, step) = (self.words.puzzle(), self.game.lesson(), self.game.step());
         let hints = match self.state.view {
             View::Board if self.can_move => {
                 &step.hints[..self.state.record.hints.min(step.hints.len())]
@@ -44,7 +45,7 @@ impl LevelScreen<'_> {
         let is_fixing = matches!(self.state.view, View::Patches { .. } | View::Editor(_));
         let paragraphs = if is_fixing { &step.then } else { &step.says };
         let fix_title = self.state.trial().map(|trial| match trial.fix {
-            Fix::Patch(index) => (self.words.lesson.text)(&self.game.puzzle().patches[index].title),
+            Fix::Patch(index) => (self.words.labels.text)(&self.game.puzzle().patches[index].title),
             Fix::Own => strings.your_fix,
             Fix::Shared => strings.shared_fix,
             Fix::Rule => strings.rule_is_on,
@@ -92,23 +93,23 @@ impl LevelScreen<'_> {
                 } else {
                     { for paragraphs.iter().enumerate().map(paragraph) }
                 }
-                if !is_fixing { <ul class="task-goals stack" aria-label={self.words.course.goals}>{ for self.render_goals() }</ul> }
-                { render_hints(hints.iter().map(self.words.lesson.text)) }
-                <Announcement text={hints.last().map(self.words.lesson.text).map(strip_markup).unwrap_or_default()} />
+                if !is_fixing { <ul class="task-goals stack" aria-label={self.words.course().goals}>{ for self.render_goals() }</ul> }
+                { render_hints(hints.iter().map(self.words.labels.text)) }
+                <Announcement text={hints.last().map(self.words.labels.text).map(strip_markup).unwrap_or_default()} />
             </div>
         };
         html! { <div class="guide">{ self.render_classroom_controls() }{ top.render() }{ body }</div> }
     }
 
     fn render_goals(&self) -> Vec<Html> {
-        let (strings, status) = (&self.words.puzzle, self.game.status());
+        let (strings, status) = (self.words.puzzle(), self.game.status());
         let texts = self.game.step().task.iter().flat_map(|task| &task.goals);
         let mut goals: Vec<_> = texts
             .zip(&status.goals)
             .filter(|(text, _)| !text.en.is_empty())
             .map(|(text, is_met)| {
                 (
-                    (self.words.lesson.text)(text).to_owned(),
+                    (self.words.labels.text)(text).to_owned(),
                     *is_met && !status.is_broken,
                 )
             })
@@ -140,7 +141,7 @@ impl LevelScreen<'_> {
     }
 
     pub(super) fn render_footer(&self) -> Html {
-        let (state, strings, course) = (self.state, &self.words.puzzle, &self.words.course);
+        let (state, strings, course) = (self.state, self.words.puzzle(), self.words.course());
         let button = |label: &str, is_enabled: bool, action| {
             render_tool(label, is_enabled.then(|| self.on_click(action)))
         };
@@ -157,7 +158,7 @@ impl LevelScreen<'_> {
                 PuzzleAction::ShowSolution,
             )),
             View::Patches { shows_hint } => Some(button(
-                self.words.lesson.hint,
+                self.words.lesson().hint,
                 !shows_hint && !self.game.puzzle().patch_hint.en.is_empty(),
                 PuzzleAction::Hint,
             )),

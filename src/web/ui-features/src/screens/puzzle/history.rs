@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use super::{level::LevelScreen, state::PuzzleAction};
+use crate::i18n::FeatureStrings as _;
 use ui_base::command::UiCommand;
 use ui_cluster::cluster::LessonOptions;
 use ui_host::{PanelProps, visible_shells::TerminalLabels};
@@ -22,7 +23,7 @@ const COMMANDS: [(&str, &str); 7] = [
 
 impl LevelScreen<'_> {
     pub(super) fn render_history_board(&self) -> Html {
-        let strings = &self.words.puzzle;
+        let strings = self.words.puzzle();
         let difference = self
             .game
             .comparison()
@@ -80,7 +81,7 @@ impl LevelScreen<'_> {
             html! { <button type="button" class="chip" {onclick}><b>{ command }</b>{ " " }{ arguments }if command == "put" && is_known("lease") { { " [--lease=$A]" } }</button> }
         };
         html! {
-            <div class="puzzle-commands" role="group" aria-label={self.words.puzzle.commands}>
+            <div class="puzzle-commands" role="group" aria-label={self.words.puzzle().commands}>
                 { for COMMANDS.into_iter().filter(|(command, _)| is_known(command)).map(chip) }
             </div>
         }

@@ -12,7 +12,7 @@ use super::{
     record::Record,
     state::{LevelState, Notice, PuzzleAction, View},
 };
-use crate::screens::pictures::LivePicture;
+use crate::{i18n::FeatureStrings as _, screens::pictures::LivePicture};
 use lesson::{Picture, Text, puzzle::Chapter};
 use session::play::puzzle::{Game, MoveError};
 use ui_base::{
@@ -280,7 +280,7 @@ fn PreparedLevel(props: &Props) -> Html {
 
 impl LevelScreen<'_> {
     pub(super) fn prose(&self, text: &Text) -> Html {
-        render_prose((self.words.lesson.text)(text))
+        render_prose((self.words.labels.text)(text))
     }
 
     pub(super) fn on_click(&self, action: PuzzleAction) -> Callback<MouseEvent> {
@@ -294,7 +294,7 @@ impl LevelScreen<'_> {
             moves: Some(moves),
             ..LessonOptions::with_clients(&[], self.words)
         };
-        html! { <div class="panel picture puzzle-cluster"><h2>{ (self.words.pictures.title)(Picture::Cluster) }</h2><ClusterPicture pane={self.pane.clone()} {staging} /></div> }
+        html! { <div class="panel picture puzzle-cluster"><h2>{ (self.words.pictures().title)(Picture::Cluster) }</h2><ClusterPicture pane={self.pane.clone()} {staging} /></div> }
     }
 
     fn render_cluster_board(&self) -> Html {
@@ -302,7 +302,7 @@ impl LevelScreen<'_> {
             <>
                 { self.render_cluster() }
                 <div class="panel picture puzzle-raft">
-                    <h2>{ (self.words.pictures.title)(Picture::Log) }</h2>
+                    <h2>{ (self.words.pictures().title)(Picture::Log) }</h2>
                     <LivePicture pane={self.pane.clone()} picture={Picture::Log} />
                 </div>
                 { self.render_move_list() }

@@ -6,6 +6,7 @@ use yew::prelude::*;
 pub(super) use crate::screens::navigation::render_link;
 use crate::{
     homework::{Assignment, Secrecy},
+    i18n::FeatureStrings as _,
     screens::open,
     share_url::public_url,
 };
@@ -32,7 +33,7 @@ pub(crate) fn render_link_from_lesson(app: &Host, strings: &Strings, lesson: &st
         app,
         Screen::Puzzle(level.name.to_owned()),
         "puzzle-link",
-        html! { { format!("{} →", strings.puzzle.try_puzzle) } },
+        html! { { format!("{} →", strings.puzzle().try_puzzle) } },
     ))
 }
 
@@ -142,7 +143,7 @@ pub(crate) struct CopyProps {
 /// A button that copies a text. It shows the text if the browser denies that.
 #[component]
 pub(crate) fn CopyButton(props: &CopyProps) -> Html {
-    let (result, strings) = (use_state(|| None), &props.words.puzzle);
+    let (result, strings) = (use_state(|| None), props.words.puzzle());
     let (setter, text) = (result.setter(), props.text.clone());
     let onclick = clipboard::copy_handler(text.clone(), move |is_copied| {
         setter.set(Some((text.clone(), is_copied)));

@@ -7,7 +7,10 @@ use super::{
     links::{CopyButton, share_url},
     record::Record,
 };
-use crate::screens::{challenge::random_challenges, navigation::link_to, thumbnail::Thumbnail};
+use crate::{
+    i18n::FeatureStrings as _,
+    screens::{challenge::random_challenges, navigation::link_to, thumbnail::Thumbnail},
+};
 use lesson::Lesson;
 use session::{lesson::Released as _, task::Task};
 use ui_base::{
@@ -42,12 +45,12 @@ type Entry<'a> = (&'a Lesson, Record);
 
 pub(super) fn render_stars(earned: usize, strings: &Strings) -> Html {
     let star = |index| html! { <i data-earned={(index < earned).to_string()} /> };
-    html! { <span class="puzzle-stars" role="img" aria-label={(strings.puzzle.stars)(earned, 3)}>{ for (0..3).map(star) }</span> }
+    html! { <span class="puzzle-stars" role="img" aria-label={(strings.puzzle().stars)(earned, 3)}>{ for (0..3).map(star) }</span> }
 }
 
 #[component]
 pub(super) fn LevelMap(props: &Props) -> Html {
-    let (strings, text) = (&props.words.puzzle, props.words.lesson.text);
+    let (strings, text) = (props.words.puzzle(), props.words.labels.text);
     let entries: Vec<Entry<'_>> = props
         .levels
         .iter()
@@ -90,7 +93,7 @@ pub(super) fn LevelMap(props: &Props) -> Html {
             </section>
         }
     };
-    let top = html! { <p class="inline">{ props.words.course.your_progress }<span class="push">{ total }</span></p> };
+    let top = html! { <p class="inline">{ props.words.course().your_progress }<span class="push">{ total }</span></p> };
     let guide = html! { if props.is_link_unknown { <Notice tone={Tone::Danger}>{ strings.unknown }</Notice> } };
     let foot = html! {
         <>
@@ -120,16 +123,16 @@ fn render_play_button(props: &Props, level: &Lesson) -> Html {
     let (target, onclick) = link_to(&props.app.0, Screen::Puzzle(level.name.clone()));
     html! {
         <>
-            <div class="text-label">{ crate::guide::render_up_next(props.words.learn.up_next, (props.words.lesson.text)(&level.title)) }</div>
+            <div class="text-label">{ crate::guide::render_up_next(props.words.learn().up_next, (props.words.labels.text)(&level.title)) }</div>
             <Button variant={Variant::Primary} size={Size::Large} icon={Glyph::Play} {target} {onclick}>
-                { format!("{} {}", props.words.puzzle.play, level_label(&props.levels, level)) }
+                { format!("{} {}", props.words.puzzle().play, level_label(&props.levels, level)) }
             </Button>
         </>
     }
 }
 
 fn render_levels(props: &Props, chapter: &[Entry<'_>]) -> Html {
-    let strings = &props.words.puzzle;
+    let strings = props.words.puzzle();
     let row = |(index, (level, record)): (usize, &Entry<'_>)| {
         let note = match record.stars() {
             0 if !record.board.is_empty() => strings.begun,
@@ -142,7 +145,7 @@ fn render_levels(props: &Props, chapter: &[Entry<'_>]) -> Html {
             html! { <small class="text-caption">{ level_label(&props.levels, level) }</small> };
         html! {
             <ListRow {target} {onclick} {lead} note={render_stars(record.stars(), props.words)}>
-                { (props.words.lesson.text)(&level.title) }{ " " }<span class="text-caption catalog__count">{ note }</span>
+                { (props.words.labels.text)(&level.title) }{ " " }<span class="text-caption catalog__count">{ note }</span>
             </ListRow>
         }
     };
@@ -153,9 +156,9 @@ fn render_challenge(props: &Props, (task, is_solved): (Task, bool)) -> Html {
     let (target, onclick) = link_to(&props.app.0, Screen::Challenge(task.to_string()));
     html! {
         <ListRow {target} {onclick} lead={goal_mark(if is_solved { GoalState::Met } else { GoalState::Open })}
-            note={(props.words.task.minutes)(task.time_limit_minutes())}>
-            { (props.words.lesson.text)(&task.kind.title().to_model()) }
-            if is_solved { <span class="unseen">{ props.words.lesson.done }</span> }
+            note={(props.words.task().minutes)(task.time_limit_minutes())}>
+            { (props.words.labels.text)(&task.kind.title().to_model()) }
+            if is_solved { <span class="unseen">{ props.words.lesson().done }</span> }
         </ListRow>
     }
 }

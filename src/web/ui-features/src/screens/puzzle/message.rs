@@ -11,6 +11,7 @@ use super::{
 };
 use crate::{
     homework::HAND_IN_DIALOG_ID,
+    i18n::FeatureStrings as _,
     presentation::Direction,
     screens::{lecture::Place, navigation::link_to},
 };
@@ -21,7 +22,7 @@ use ui_base::{
     drawing::prose::{render_prose, strip_markup},
     platform::{announce::Announcement, route::Screen},
 };
-use ui_terminal::program::snippet::parse_compile_errors;
+use ui_terminal::{i18n::TerminalStrings as _, program::snippet::parse_compile_errors};
 use units::Say as _;
 
 struct Action {
@@ -107,7 +108,7 @@ impl LevelScreen<'_> {
     }
 
     fn message(&self) -> Message {
-        let (state, strings) = (self.state, &self.words.puzzle);
+        let (state, strings) = (self.state, self.words.puzzle());
         let cancel = Vec::from_iter(
             state
                 .edit
@@ -171,7 +172,8 @@ impl LevelScreen<'_> {
         let has_patches =
             !self.state.record.attack.is_empty() && !self.game.puzzle().patches.is_empty();
         let buttons = Vec::from_iter(
-            has_patches.then(|| self.button(self.words.puzzle.choose_fix, PuzzleAction::ChooseFix)),
+            has_patches
+                .then(|| self.button(self.words.puzzle().choose_fix, PuzzleAction::ChooseFix)),
         );
         match (
             self.game.status().feedback,
@@ -180,13 +182,13 @@ impl LevelScreen<'_> {
                 .and_then(|comparison| comparison.first),
         ) {
             (Some(feedback), _) => {
-                Message::new("", (self.words.lesson.text)(&feedback), buttons).bad_if(true)
+                Message::new("", (self.words.labels.text)(&feedback), buttons).bad_if(true)
             }
             (_, Some((_, difference))) => Message::new(
                 "",
                 &(difference.say(self.words.language.speech())
                     + if difference.is_mistake() {
-                        self.words.puzzle.fix_mistake
+                        self.words.puzzle().fix_mistake
                     } else {
                         ""
                     }),
@@ -198,7 +200,7 @@ impl LevelScreen<'_> {
     }
 
     fn win_message(&self) -> Message {
-        let (strings, game) = (&self.words.puzzle, &self.game);
+        let (strings, game) = (self.words.puzzle(), &self.game);
         let title = match game.move_count().cmp(&game.par()) {
             std::cmp::Ordering::Less => strings.beat_par,
             std::cmp::Ordering::Equal => strings.solved_at_par,
@@ -221,7 +223,7 @@ impl LevelScreen<'_> {
             .step()
             .then
             .iter()
-            .map(self.words.lesson.text)
+            .map(self.words.labels.text)
             .collect();
         Message::new(
             title,
@@ -245,13 +247,13 @@ impl LevelScreen<'_> {
     }
 
     fn share_button(&self) -> Action {
-        self.button(self.words.puzzle.share, PuzzleAction::Share)
+        self.button(self.words.puzzle().share, PuzzleAction::Share)
     }
 
     fn next_link(&self) -> Action {
         if self.purpose == Purpose::Homework {
             return Action {
-                label: self.words.teaching.hand_in.to_owned(),
+                label: self.words.teaching().hand_in.to_owned(),
                 target: Target::Dialog(HAND_IN_DIALOG_ID),
                 onclick: None,
             };
@@ -260,9 +262,9 @@ impl LevelScreen<'_> {
             let (app, label) = (
                 self.app.clone(),
                 if place.is_last() {
-                    self.words.lecture.end
+                    self.words.lecture().end
                 } else {
-                    self.words.lecture.next_part
+                    self.words.lecture().next_part
                 },
             );
             let onclick = Callback::from(move |_| place.clone().leave(&app, Direction::Forward));
@@ -277,8 +279,8 @@ impl LevelScreen<'_> {
             .iter()
             .skip_while(|level| level.name != self.game.lesson().name)
             .nth(1);
-        let (name, label) = next.map_or(("", self.words.puzzle.all_puzzles), |level| {
-            (&level.name, self.words.puzzle.next)
+        let (name, label) = next.map_or(("", self.words.puzzle().all_puzzles), |level| {
+            (&level.name, self.words.puzzle().next)
         });
         let (target, onclick) = link_to(self.app, Screen::Puzzle(name.to_owned()));
         Action {
@@ -289,7 +291,7 @@ impl LevelScreen<'_> {
     }
 
     fn editor_message(&self, output: &str) -> Message {
-        let strings = &self.words.puzzle;
+        let strings = self.words.puzzle();
         let buttons = vec![
             self.button(strings.run_attacks, PuzzleAction::Apply(Fix::Own)),
             self.button(
@@ -303,7 +305,7 @@ impl LevelScreen<'_> {
         }
         let first = parse_compile_errors(output)
             .first()
-            .map(|(line, text)| (self.words.program.at_line)(*line, text));
+            .map(|(line, text)| (self.words.program().at_line)(*line, text));
         Message::new(
             strings.does_not_compile,
             first.as_deref().unwrap_or(output),
@@ -312,16 +314,16 @@ impl LevelScreen<'_> {
         .bad_if(true)
     }
 
-    const fn attack_name(&self, run: usize) -> &'static str {
+    fn attack_name(&self, run: usize) -> &'static str {
         if run == 0 {
-            self.words.puzzle.your_attack
+            self.words.puzzle().your_attack
         } else {
-            self.words.puzzle.our_attack
+            self.words.puzzle().our_attack
         }
     }
 
     fn trial_message(&self, trial: &Trial) -> Message {
-        let (strings, text) = (&self.words.puzzle, self.words.lesson.text);
+        let (strings, text) = (self.words.puzzle(), self.words.labels.text);
         let by_hand = self.button(strings.by_hand, PuzzleAction::AttackByHand);
         let run_ours = self.button(strings.run_ours, PuzzleAction::RunStoredAttacks);
         let (why, other) = match trial.fix {

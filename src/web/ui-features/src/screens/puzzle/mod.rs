@@ -25,6 +25,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::PageTitle;
+use crate::i18n::FeatureStrings as _;
 use lesson::{
     Lesson,
     puzzle::{Chapter, LEVELS, level_text},
@@ -150,8 +151,8 @@ pub fn Puzzles(Props { pane, name }: &Props) -> Html {
         .filter(|(loaded, _)| loaded == name)
         .map(|(_, content)| content.clone());
     let title = words.page_title(match &content {
-        Some(Content::Level(_, game)) => (words.lesson.text)(&game.lesson().title),
-        _ => words.learn.puzzles,
+        Some(Content::Level(_, game)) => (words.labels.text)(&game.lesson().title),
+        _ => words.learn().puzzles,
     });
     let app = StableHost(pane.host.clone());
     let screen = match content {
@@ -169,13 +170,13 @@ pub fn Puzzles(Props { pane, name }: &Props) -> Html {
         }
         Some(Content::Failed(error)) => html! {
             <main class="puzzle-status">
-                <h1>{ error.as_deref().unwrap_or(words.puzzle.load_failed) }</h1>
-                <Button onclick={move |_| attempt.set(*attempt + 1)}>{ words.puzzle.retry }</Button>
+                <h1>{ error.as_deref().unwrap_or(words.puzzle().load_failed) }</h1>
+                <Button onclick={move |_| attempt.set(*attempt + 1)}>{ words.puzzle().retry }</Button>
             </main>
         },
         // A clicker must not skip a puzzle that is still loading.
         None => {
-            html! { <main class="puzzle-status"><h1>{ words.puzzle.loading }</h1>{ UiCommand::NextSlide.bind(&Callback::noop()) }</main> }
+            html! { <main class="puzzle-status"><h1>{ words.puzzle().loading }</h1>{ UiCommand::NextSlide.bind(&Callback::noop()) }</main> }
         }
     };
     html! { <><PageTitle text={title} />{ screen }</> }

@@ -7,19 +7,20 @@ use super::{
     state::{Edit, PuzzleAction},
     trial::Trial,
 };
-use crate::narration::render_event;
+use crate::{i18n::FeatureStrings as _, narration::render_event};
 use ui_base::drawing::icon::{Glyph, icon};
+use ui_cluster::i18n::ClusterStrings as _;
 
 impl LevelScreen<'_> {
     pub(super) fn render_move_list(&self) -> Html {
-        let (strings, state) = (&self.words.puzzle, self.state);
+        let (strings, state) = (self.words.puzzle(), self.state);
         let count = state.playback.unwrap_or(state.game().turns().len());
         let is_listed =
             |index: &usize| state.is_editable() || !state.game().turns()[*index].is_skipped();
         let title = if self.game.goal().is_some() {
             strings.your_moves
         } else {
-            self.words.learn.narration
+            self.words.learn().narration
         };
         html! {
             <div class="panel narration puzzle-moves" data-testid="puzzle-moves">
@@ -32,9 +33,9 @@ impl LevelScreen<'_> {
     }
 
     fn render_turn(&self, index: usize) -> Html {
-        let (strings, state) = (&self.words.puzzle, self.state);
+        let (strings, state) = (self.words.puzzle(), self.state);
         let turn = &state.game().turns()[index];
-        let label = strings.describe_move(&turn.played);
+        let label = self.words.moves().describe_move(&turn.played);
         let label = inspect::transaction::Transaction::parse(&label)
             .map_or(label, |transaction| transaction.on_one_line());
         let mark = match state.edit {

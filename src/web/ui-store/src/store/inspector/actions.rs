@@ -3,6 +3,7 @@
 
 use yew::prelude::*;
 
+use crate::i18n::StoreStrings as _;
 use inspect::{Action, ActionKind, Step, Subject};
 use ui_base::{
     command::{LayoutCommand, PanelId, UiCommand},
@@ -54,7 +55,7 @@ fn call_in(program: &str) -> &str {
 
 #[component]
 pub(super) fn Actions(props: &Props) -> Html {
-    let (host, strings) = (&props.pane.host, &props.pane.words.inspector);
+    let (host, strings) = (&props.pane.host, props.pane.words.inspector());
     let is_go = use_state_eq(|| false);
     // The action that was pressed last. It is forgotten with the next input or selection.
     let pressed = use_state_eq(|| None);

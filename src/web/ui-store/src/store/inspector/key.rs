@@ -4,6 +4,7 @@ use bytes::Bytes;
 use yew::prelude::*;
 
 use super::{Context, Details, explanations, render_list, render_sentence};
+use crate::i18n::StoreStrings as _;
 use inspect::{Subject, facts};
 use session::view::{DiffKind, HistoryRow, KeyDetail, diff};
 use ui_base::{
@@ -29,8 +30,8 @@ pub fn details(context: &Context<'_>, key: &Bytes, revision: Option<u64>) -> Det
     let name = escape_key(key);
     let Some(detail) = facts::key_at(context.session, context.member, key, revision) else {
         let text = revision.map_or_else(
-            || context.words.inspector.unknown_key.to_owned(),
-            |at| (context.words.store.read_not_yet)(at, &name),
+            || context.words.inspector().unknown_key.to_owned(),
+            |at| (context.words.store().read_not_yet)(at, &name),
         );
         return Details {
             name,
@@ -44,14 +45,14 @@ pub fn details(context: &Context<'_>, key: &Bytes, revision: Option<u64>) -> Det
         .history
         .last()
         .is_some_and(|row| row.revision == detail.at);
-    let strings = &context.words.inspector;
+    let strings = context.words.inspector();
     let state = if detail.tombstone {
         Some((strings.deleted_in)(
             detail.modified,
             shown.is_some_and(|row| row.ran_out),
         ))
     } else if is_compacted {
-        Some(context.words.revisions.is_compacted.to_owned())
+        Some(context.words.revisions().is_compacted.to_owned())
     } else {
         (!is_latest).then(|| (strings.old_value)(detail.modified))
     };
@@ -65,7 +66,7 @@ pub fn details(context: &Context<'_>, key: &Bytes, revision: Option<u64>) -> Det
         </>
     };
     Details {
-        label: Some((context.words.revisions.card)(
+        label: Some((context.words.revisions().card)(
             &name,
             &detail.at.to_string(),
         )),
@@ -101,9 +102,9 @@ fn render_value(context: &Context<'_>, detail: &KeyDetail) -> Html {
             .collect()
     };
     let value = if omitted > 0 {
-        html! { <>{ text }<span class="muted">{ " " }{ (context.words.revisions.more_bytes)(omitted) }</span></> }
+        html! { <>{ text }<span class="muted">{ " " }{ (context.words.revisions().more_bytes)(omitted) }</span></> }
     } else if detail.value.is_empty() {
-        html! { <span class="muted">{ context.words.store.empty_value }</span> }
+        html! { <span class="muted">{ context.words.store().empty_value }</span> }
     } else {
         let segments = diff(
             previous.map_or(&detail.value, |row| &row.value),
@@ -120,7 +121,7 @@ fn render_value(context: &Context<'_>, detail: &KeyDetail) -> Html {
     };
     let change = previous.and_then(|row| {
         if row.value == detail.value {
-            return Some(render_sentence(None, (context.words.revisions.same_value)(&row.revision.to_string())));
+            return Some(render_sentence(None, (context.words.revisions().same_value)(&row.revision.to_string())));
         }
         let fields = changed_fields(&row.value, &detail.value);
         // If fields were only added, their marks above say it all.
@@ -128,7 +129,7 @@ fn render_value(context: &Context<'_>, detail: &KeyDetail) -> Html {
             return None;
         }
         let old = if fields.is_empty() { shorten(&row.value) } else { elide_middle(&fields.join(", "), 160) };
-        Some(html! { <p data-field="previous">{ (context.words.inspector.had)(row.revision.main) }{ " " }<del>{ old }</del></p> })
+        Some(html! { <p data-field="previous">{ (context.words.inspector().had)(row.revision.main) }{ " " }<del>{ old }</del></p> })
     });
     html! { <><pre data-field="value" tabindex="0">{ value }</pre>{ change }</> }
 }
@@ -139,7 +140,7 @@ pub(super) fn shorten(value: &[u8]) -> String {
 }
 
 fn render_fields(context: &Context<'_>, detail: &KeyDetail) -> Html {
-    let [created, written, number] = context.words.inspector.fields;
+    let [created, written, number] = context.words.inspector().fields;
     let link = |subject, text: String| html! { <button type="button" class="subject__link" onclick={context.select(subject)}>{ text }</button> };
     let revision = |revision: u64| match context.links_revisions {
         true => link(Subject::Revision(revision), revision.to_string()),
@@ -149,7 +150,7 @@ fn render_fields(context: &Context<'_>, detail: &KeyDetail) -> Html {
         html! { <div data-field={name}><dt>{ label }<code>{ field_name_with_glossary(name) }</code></dt><dd>{ value }</dd></div> }
     };
     let lease = (detail.lease != LeaseId::NONE).then(|| {
-        let name = (context.words.store.lease)(&context.session.lease_letter(detail.lease));
+        let name = (context.words.labels.lease)(&context.session.lease_letter(detail.lease));
         html! { <p data-field="lease">{ link(Subject::Lease(detail.lease), name) }{ " " }<code>{ detail.lease.to_string() }</code></p> }
     });
     html! {
@@ -166,7 +167,7 @@ fn render_fields(context: &Context<'_>, detail: &KeyDetail) -> Html {
 
 /// Describes the log entry that created a key's change, and the command or expiry behind it.
 pub(super) fn describe_origin(context: &Context<'_>, detail: &KeyDetail) -> String {
-    let strings = &context.words.revisions;
+    let strings = context.words.revisions();
     let entry = detail
         .index
         .zip(detail.term)
@@ -193,7 +194,7 @@ fn render_explanations(context: &Context<'_>, detail: &KeyDetail) -> Html {
         .chain([describe_origin(context, detail)]);
     html! {
         <details>
-            <summary>{ context.words.inspector.explain_fields }</summary>
+            <summary>{ context.words.inspector().explain_fields }</summary>
             { for sentences.map(|text| render_sentence(None, text)) }
         </details>
     }
@@ -207,7 +208,7 @@ fn label_changes(context: &Context<'_>, rows: &[HistoryRow]) -> Vec<String> {
         .filter(has_value)
         .map(|row| (row.revision.main, &row.value[..]))
         .collect();
-    let labels = ValueLabel::for_values(&values, &context.words.store);
+    let labels = ValueLabel::for_values(&values, &context.words.labels);
     let room = vec![(mono_width("0", HISTORY_COLUMNS), 1.0); labels.len()];
     let mut texts = fit_value_labels(&labels, &room).into_iter();
     rows.iter()
@@ -233,14 +234,14 @@ fn render_history(context: &Context<'_>, detail: &KeyDetail) -> Html {
     let item = |(index, (row, value)): (usize, (&HistoryRow, String))| {
         let is_latest = index + 1 == rows.len();
         let note = match row {
-            HistoryRow { ran_out: true, .. } => words.keys.lease_expired,
+            HistoryRow { ran_out: true, .. } => words.keys().lease_expired,
             HistoryRow {
                 tombstone: true, ..
-            } => words.revisions.deleted,
+            } => words.revisions().deleted,
             HistoryRow {
                 compacted: true, ..
-            } => words.revisions.compacted,
-            _ if is_latest && !is_behind => words.inspector.now,
+            } => words.revisions().compacted,
+            _ if is_latest && !is_behind => words.inspector().now,
             _ => "",
         };
         let subject = Subject::Key {
@@ -262,13 +263,13 @@ fn render_history(context: &Context<'_>, detail: &KeyDetail) -> Html {
         .collect();
     let is_cut = !detail.complete || rows.len() < detail.history.len();
     let later = detail.later.iter().zip(label_changes(context, &detail.later)).map(|(row, value)| {
-        let note = if row.tombstone { words.revisions.deleted } else { "" };
+        let note = if row.tombstone { words.revisions().deleted } else { "" };
         html! { <li class="subject__row"><span>{ format!("rev {}", row.revision.main) }</span><code>{ value }</code><small>{ note }</small></li> }
     });
     html! {
         <>
-            { render_list(words.inspector.history, items, is_cut.then(|| words.inspector.older_changes.to_owned())) }
-            if !detail.later.is_empty() { { render_list(&(words.keys.later_changes)(context.session.branch_name()), later.collect(), None) } }
+            { render_list(words.inspector().history, items, is_cut.then(|| words.inspector().older_changes.to_owned())) }
+            if !detail.later.is_empty() { { render_list(&(words.keys().later_changes)(context.session.branch_name()), later.collect(), None) } }
         </>
     }
 }

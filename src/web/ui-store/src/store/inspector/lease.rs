@@ -4,9 +4,12 @@
 use yew::prelude::*;
 
 use super::{Context, Details, listing::render_keys, render_list, render_sentence};
-use crate::store::{
-    heap::{self, HeapEntry},
-    motion::{AnimatedParts, use_lease_motion},
+use crate::{
+    i18n::StoreStrings as _,
+    store::{
+        heap::{self, HeapEntry},
+        motion::{AnimatedParts, use_lease_motion},
+    },
 };
 use inspect::{Subject, facts};
 use session::{
@@ -28,8 +31,8 @@ pub(super) fn details(
 ) -> Details {
     let (session, strings, units) = (
         context.session,
-        &context.words.inspector,
-        context.words.store.units,
+        context.words.inspector(),
+        context.words.store().units,
     );
     let name = session.lease_letter(id);
     let Some(lease) = session.lease_models_of(&[id]).pop() else {
@@ -55,12 +58,12 @@ pub(super) fn details(
         <>
             <p><b>{ time }</b>{ " " }<code>{ id.to_string() }</code></p>
             { render_renewal(context, &lease, jobs) }
-            { render_keys(context, &(context.words.store.keys)(keys.count), &keys, 0, None) }
+            { render_keys(context, &(context.words.labels.keys)(keys.count), &keys, 0, None) }
             if leases.primary {
                 { render_expiry_order(context, &leases, id) }
                 <HeapTree host={StableHost(pane.host.clone())} words={context.words} {entries} selected={id} />
                 { render_sentence(None, (strings.heap)(session.cluster().member_name(leases.member))) }
-                if hidden > 0 { { render_sentence(None, (context.words.store.deeper)(hidden)) } }
+                if hidden > 0 { { render_sentence(None, (context.words.store().deeper)(hidden)) } }
             }
         </>
     };
@@ -73,7 +76,7 @@ pub(super) fn details(
 
 /// Says where a job runs, or why it gets no answers.
 pub(super) fn render_job(context: &Context<'_>, (job, name): &(Job, String)) -> Html {
-    let (strings, cluster) = (&context.words.inspector, context.session.cluster());
+    let (strings, cluster) = (context.words.inspector(), context.session.cluster());
     let member = job.member.map_or("?", |member| cluster.member_name(member));
     match (job.is_stalled, job.has_one_endpoint) {
         (false, _) => render_sentence(
@@ -86,7 +89,7 @@ pub(super) fn render_job(context: &Context<'_>, (job, name): &(Job, String)) -> 
 }
 
 fn render_renewal(context: &Context<'_>, lease: &LeaseModel, jobs: &[(Job, String)]) -> Html {
-    let (strings, renewing) = (&context.words.inspector, || {
+    let (strings, renewing) = (context.words.inspector(), || {
         jobs.iter()
             .filter(|(job, _)| job.leases.contains(&lease.id))
     });
@@ -98,7 +101,7 @@ fn render_renewal(context: &Context<'_>, lease: &LeaseModel, jobs: &[(Job, Strin
 }
 
 fn render_expiry_order(context: &Context<'_>, leases: &Leases, selected: LeaseId) -> Html {
-    let (session, strings) = (context.session, &context.words.store);
+    let (session, strings) = (context.session, context.words.store());
     let mut order: Vec<_> = leases
         .leases
         .iter()
@@ -114,14 +117,14 @@ fn render_expiry_order(context: &Context<'_>, leases: &Leases, selected: LeaseId
             let name = format!(
                 "{}. {}",
                 index + 1,
-                (strings.lease)(&session.lease_letter(id))
+                (strings.labels.lease)(&session.lease_letter(id))
             );
             context.render_row(
                 Subject::Lease(id),
                 [
                     name,
                     format_duration(expires.since(session.now()), strings.units),
-                    (strings.keys)(keys),
+                    (strings.labels.keys)(keys),
                 ],
                 id == selected,
             )
@@ -129,9 +132,9 @@ fn render_expiry_order(context: &Context<'_>, leases: &Leases, selected: LeaseId
         .collect();
     let more = Some(leases.count.saturating_sub(rows.len())).filter(|more| *more > 0);
     render_list(
-        context.words.inspector.next_to_expire,
+        context.words.inspector().next_to_expire,
         rows,
-        more.map(context.words.inspector.not_listed),
+        more.map(context.words.inspector().not_listed),
     )
 }
 
@@ -146,7 +149,7 @@ struct HeapProps {
 /// Draws the heap as a tree whose nodes move when it is reordered. The list above says the same in words.
 #[component]
 fn HeapTree(props: &HeapProps) -> Html {
-    let (root, strings) = (use_node_ref(), &props.words.store);
+    let (root, strings) = (use_node_ref(), props.words.store());
     use_lease_motion(
         &props.host.0,
         &root,

@@ -4,6 +4,7 @@ use bytes::Bytes;
 use yew::prelude::*;
 
 use super::{Context, Details, key, render_list, render_sentence};
+use crate::i18n::StoreStrings as _;
 use inspect::{
     Subject,
     facts::{self, Listing},
@@ -41,7 +42,7 @@ pub(super) fn render_keys(
     );
     let row = |((key, value), name): (&(Bytes, Option<Bytes>), String)| {
         let note = if value.is_none() {
-            context.words.revisions.deleted
+            context.words.revisions().deleted
         } else {
             ""
         };
@@ -59,19 +60,19 @@ pub(super) fn render_keys(
     render_list(
         title,
         listing.first.iter().zip(names).map(row).collect(),
-        more.map(context.words.inspector.not_listed),
+        more.map(context.words.inspector().not_listed),
     )
 }
 
 pub(super) fn revision_details(context: &Context<'_>, revision: u64) -> Details {
-    let (session, strings) = (context.session, &context.words.inspector);
+    let (session, strings) = (context.session, context.words.inspector());
     let (oldest, newest) = facts::readable_revisions(session, context.member);
     let body = if revision > newest {
         render_sentence(Some("caution"), strings.future_revision.to_owned())
     } else if revision < oldest {
         render_sentence(
             Some("caution"),
-            context.words.revisions.is_compacted.to_owned(),
+            context.words.revisions().is_compacted.to_owned(),
         )
     } else if revision == 1 {
         render_sentence(None, strings.first_revision.to_owned())
@@ -98,7 +99,7 @@ pub(super) fn revision_details(context: &Context<'_>, revision: u64) -> Details 
 
 pub(super) fn prefix_details(context: &Context<'_>, prefix: &Bytes) -> Details {
     let (keys, leases) = facts::keys_with_prefix(context.session, context.member, prefix);
-    let strings = &context.words.store;
+    let strings = context.words.store();
     let listed = context
         .session
         .lease_models_of(&leases[..leases.len().min(LEASES_LISTED_MAX)]);
@@ -106,9 +107,9 @@ pub(super) fn prefix_details(context: &Context<'_>, prefix: &Bytes) -> Details {
         context.render_row(
             Subject::Lease(lease.id),
             [
-                (strings.lease)(&lease.letter),
+                (strings.labels.lease)(&lease.letter),
                 lease.id.to_string(),
-                (strings.keys)(lease.key_count),
+                (strings.labels.keys)(lease.key_count),
             ],
             false,
         )
@@ -116,8 +117,8 @@ pub(super) fn prefix_details(context: &Context<'_>, prefix: &Bytes) -> Details {
     let more = Some(leases.len().saturating_sub(LEASES_LISTED_MAX)).filter(|more| *more > 0);
     let body = html! {
         <>
-            if !leases.is_empty() { { render_list(&(strings.lease_count)(leases.len()), rows.collect(), more.map(context.words.inspector.not_listed)) } }
-            { render_keys(context, &(strings.keys)(keys.count), &keys, prefix.len(), None) }
+            if !leases.is_empty() { { render_list(&(strings.lease_count)(leases.len()), rows.collect(), more.map(context.words.inspector().not_listed)) } }
+            { render_keys(context, &(strings.labels.keys)(keys.count), &keys, prefix.len(), None) }
         </>
     };
     Details {

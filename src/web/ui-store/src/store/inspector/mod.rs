@@ -12,6 +12,7 @@ mod watch;
 
 use yew::prelude::*;
 
+use crate::i18n::StoreStrings as _;
 use actions::Actions;
 use inspect::Subject;
 use session::{PaneData, Session};
@@ -92,7 +93,7 @@ fn render_sentence(tone: Option<&'static str>, text: String) -> Html {
 pub fn Inspector(props: &InspectorProps) -> Html {
     // Clients and members change without any change to the store.
     let pane = &use_panel_updates(&props.pane, PaneData::Whole);
-    let (subject, strings) = (&props.subject, &pane.words.inspector);
+    let (subject, strings) = (&props.subject, pane.words.inspector());
     let member = props.member.unwrap_or(pane.follow.member);
     // An action would answer a lesson's task or a challenge.
     let has_actions = props.has_actions

@@ -3,7 +3,10 @@
 use yew::prelude::*;
 
 use super::{Context, Details, lease::render_job, render_list, render_sentence};
-use crate::store::watches::{describe_event, describe_status};
+use crate::{
+    i18n::StoreStrings as _,
+    store::watches::{describe_event, describe_status},
+};
 use inspect::{Subject, facts};
 use session::{
     model::Job,
@@ -14,12 +17,12 @@ use ui_base::{drawing::formatting::escape_key, labels::watch_key_label};
 const EVENTS_MAX: usize = 20;
 
 pub(super) fn details(context: &Context<'_>, watch: &Subject, jobs: &[(Job, String)]) -> Details {
-    let (session, strings) = (context.session, &context.words.store);
+    let (session, strings) = (context.session, context.words.store());
     let Some(lane) = facts::watch_lane(session, context.member, watch) else {
         return Details {
             name: String::new(),
             label: None,
-            body: render_sentence(None, context.words.inspector.watch_gone.to_owned()),
+            body: render_sentence(None, context.words.inspector().watch_gone.to_owned()),
         };
     };
     let job = jobs.iter().find(|(job, _)| facts::is_job_of(job, &lane));
@@ -29,7 +32,7 @@ pub(super) fn details(context: &Context<'_>, watch: &Subject, jobs: &[(Job, Stri
         }
         (WatchStatus::Ended, _) => render_sentence(
             Some("caution"),
-            context.words.inspector.watch_gone.to_owned(),
+            context.words.inspector().watch_gone.to_owned(),
         ),
         (_, Some(job)) => render_job(context, job),
         (_, None) => render_sentence(None, describe_status(&lane, strings).1.to_owned()),
@@ -60,7 +63,7 @@ pub(super) fn details(context: &Context<'_>, watch: &Subject, jobs: &[(Job, Stri
         .take(EVENTS_MAX)
         .filter_map(row)
         .collect();
-    let body = html! { <>{ state }if !rows.is_empty() { { render_list(context.words.inspector.recent_events, rows, None) } }</> };
+    let body = html! { <>{ state }if !rows.is_empty() { { render_list(context.words.inspector().recent_events, rows, None) } }</> };
     Details {
         name: watch_key_label(&lane.watch),
         label: None,

@@ -12,6 +12,7 @@ use super::{
     events::split_commands,
     wrap::{Keep, render_text_keeping_words_whole},
 };
+use crate::i18n::TerminalStrings as _;
 use paste::{Change, Command, Piece, PieceKind};
 use ui_base::{
     components::{Button, Field, Size},
@@ -63,7 +64,7 @@ pub(super) fn render_paste_preview(paste: &PastePreview<'_>) -> Html {
         ..
     } = paste;
     let count = pasted.lines().len();
-    let title = (strings.terminal.run_lines)(count);
+    let title = (strings.terminal().run_lines)(count);
     let changed = pasted.differs_from_copied_text();
     let keys = {
         let actions = actions.clone();
@@ -94,12 +95,12 @@ pub(super) fn render_paste_preview(paste: &PastePreview<'_>) -> Html {
                 </button>
                 if changed {
                     <Button onclick={on(&actions.run_verbatim)}>
-                        { strings.paste.run_unmodified }<kbd>{ "P" }</kbd>
+                        { strings.paste().run_unmodified }<kbd>{ "P" }</kbd>
                     </Button>
                 }
-                <Button onclick={on(&actions.edit)}>{ strings.terminal.edit }</Button>
+                <Button onclick={on(&actions.edit)}>{ strings.terminal().edit }</Button>
                 <Button onclick={on(&actions.cancel)}>
-                    { strings.terminal.cancel }<kbd>{ "Esc" }</kbd>
+                    { strings.terminal().cancel }<kbd>{ "Esc" }</kbd>
                 </Button>
             </div>
         </div>
@@ -158,7 +159,7 @@ fn render_preview_lines(paste: &PastePreview<'_>, count: usize) -> Html {
                 shown.push(render_skipped_lines(
                     paste.strings,
                     piece,
-                    paste.strings.paste.output,
+                    paste.strings.paste().output,
                 ));
                 1
             }
@@ -167,7 +168,7 @@ fn render_preview_lines(paste: &PastePreview<'_>, count: usize) -> Html {
                 shown.push(render_skipped_lines(
                     paste.strings,
                     piece,
-                    paste.strings.paste.other_text,
+                    paste.strings.paste().other_text,
                 ));
                 1
             }
@@ -180,7 +181,7 @@ fn render_preview_lines(paste: &PastePreview<'_>, count: usize) -> Html {
         <>
             <ol lang="en">{ for shown }</ol>
             if remaining > 0 {
-                <p>{ (paste.strings.terminal.more_lines)(remaining) }</p>
+                <p>{ (paste.strings.terminal().more_lines)(remaining) }</p>
             }
         </>
     }
@@ -284,19 +285,19 @@ fn render_paste_remarks(paste: &PastePreview<'_>) -> Html {
             if blocked_lines > 0 {
                 <label class="remark">
                     <input type="checkbox" checked={pasted.split_shells} onchange={apart} />
-                    <span>{ (strings.paste.run_rest_in_other_shell)(blocked_lines, next_shell) }</span>
+                    <span>{ (strings.paste().run_rest_in_other_shell)(blocked_lines, next_shell) }</span>
                 </label>
             }
             if let Some((printed, newest)) = pasted.revision_mismatch {
                 <p class="remark">
-                    <span>{ (strings.paste.revision)(printed, newest) }</span>
+                    <span>{ (strings.paste().revision)(printed, newest) }</span>
                     <Button size={Size::Small} onclick={fresh}>
-                        { strings.paste.fresh }
+                        { strings.paste().fresh }
                     </Button>
                 </p>
             }
             if pasted.is_deferred {
-                <p class="remark">{ strings.paste.command_is_reading }</p>
+                <p class="remark">{ strings.paste().command_is_reading }</p>
             }
         </>
     }
@@ -309,7 +310,7 @@ fn render_skipped_commands(paste: &PastePreview<'_>) -> Html {
     html! {
         if !skipped.is_empty() {
             <div class="skipped" data-testid="paste-skipped">
-                <p class="remark">{ (paste.strings.paste.skipped)(skipped.len()) }</p>
+                <p class="remark">{ (paste.strings.paste().skipped)(skipped.len()) }</p>
                 <ol lang="en">{ for skipped.iter().take(MAX_PREVIEW_LINES).map(row) }</ol>
             </div>
         }
@@ -323,7 +324,7 @@ fn render_substitution_picker(
     index: usize,
     tie: &substitutions::Substitution,
 ) -> Html {
-    let strings = &paste.strings.paste;
+    let strings = paste.strings.paste();
     let description = if tie.is_placeholder {
         (strings.placeholder)(tie.kind)
     } else {

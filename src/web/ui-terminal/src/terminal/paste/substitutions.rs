@@ -2,6 +2,7 @@
 //! lease IDs in a blog post. The default is the proposal of [`article::Adapter`].
 
 use super::super::completion::CompletionContext;
+use crate::i18n::TerminalStrings as _;
 use article::{Article, Preview, Proposal};
 use ctl::CompletionKind;
 use paste::{ClusterValue, ClusterValueKind};
@@ -54,8 +55,8 @@ impl Substitution {
                 let listed = choices.iter().position(|choice| choice.text == *text);
                 Some(listed.map_or_else(|| item(text, ""), |index| choices.remove(index)))
             }
-            Proposal::FromEarlierCommand => Some(item("", context.strings.paste.from_above)),
-            Proposal::NewLease => Some(item("", context.strings.paste.grants)),
+            Proposal::FromEarlierCommand => Some(item("", context.strings.paste().from_above)),
+            Proposal::NewLease => Some(item("", context.strings.paste().grants)),
             _ => None,
         };
         let has_proposal = proposed.is_some();

@@ -13,6 +13,7 @@ use ui_base::{
     prefs::{Prefs, Theme},
 };
 use ui_features::{
+    i18n::FeatureStrings as _,
     presentation, save_picture, screens,
     share::{REPORT, ReportDialog, ShareButton, SharedView},
     tab::Tab,
@@ -85,21 +86,21 @@ pub(super) fn Header(props: &Props) -> Html {
             if is_workbench { <h1 class="unseen">{ "etcdscope" }</h1> }
             if props.on_switch.is_some() {
                 <nav class="tabs">
-                    { tab_link(words.learn.tour, Tab::Tour) }
-                    { tab_link(words.learn.playground, Tab::Playground) }
-                    { tab_link(words.learn.lessons, Tab::Lessons) }
-                    { tab_link(words.learn.puzzles, Tab::Puzzles) }
+                    { tab_link(words.learn().tour, Tab::Tour) }
+                    { tab_link(words.learn().playground, Tab::Playground) }
+                    { tab_link(words.learn().lessons, Tab::Lessons) }
+                    { tab_link(words.learn().puzzles, Tab::Puzzles) }
                 </nav>
             }
             { props.children.clone() }
             if props.is_presenting {
                 <span class="desktop-only">
-                    <Button act="present" onclick={presentation::toggle_handler(host)}>{ words.teaching.stop_presenting }</Button>
+                    <Button act="present" onclick={presentation::toggle_handler(host)}>{ words.teaching().stop_presenting }</Button>
                 </span>
             }
             if let Some(view) = props.shared_view.clone() { <ShareButton host={host.clone()} {words} {view} {current_screen} {on_make_lesson} /> }
             <Button variant={Variant::Quiet} act="language" lang={language.tag()}
-                onclick={props.on_prefs.reform(move |_| Prefs { language, ..prefs })}>{ words.learn.other_language }</Button>
+                onclick={props.on_prefs.reform(move |_| Prefs { language, ..prefs })}>{ words.learn().other_language }</Button>
             <span class="desktop-only">
                 <Button variant={Variant::Quiet} icon={Glyph::Menu} target={Target::Menu(MENU_ID)}>{ words.menu.menu }</Button>
             </span>
@@ -120,7 +121,7 @@ fn render_menu(props: &Props) -> Html {
     let (strings, viewer_host, teaching_host) = (&words.menu, host.clone(), host.clone());
     let (is_workbench, work_host) = (props.mode == Mode::Workbench, host.clone());
     let other_view = if is_workbench {
-        words.learn.simple_view
+        words.learn().simple_view
     } else {
         strings.open_in_workbench
     };
@@ -128,13 +129,13 @@ fn render_menu(props: &Props) -> Html {
         <Menu id={MENU_ID} label={strings.menu} is_compact={is_workbench}>
             if is_workbench { <ToolItems {prefs} on_prefs={&props.on_prefs} /><hr /> }
             <MenuItem act="lecture" note={(!props.is_presenting).then_some(strings.for_projector)} onclick={presentation::toggle_handler(host)}>
-                { if props.is_presenting { words.teaching.stop_presenting } else { words.teaching.present } }
+                { if props.is_presenting { words.teaching().stop_presenting } else { words.teaching().present } }
             </MenuItem>
             if let Some(onclick) = props.on_switch.clone().filter(|_| !props.is_presenting) {
                 <MenuItem act="other-view" {onclick}>{ other_view }</MenuItem>
             }
             if props.on_switch.is_some() {
-                <MenuItem act="my-work" onclick={move |_| screens::open(&work_host, Screen::MyWork)}>{ words.my_work.title }</MenuItem>
+                <MenuItem act="my-work" onclick={move |_| screens::open(&work_host, Screen::MyWork)}>{ words.my_work().title }</MenuItem>
             }
             <MenuItem act="database" onclick={move |_| snapshot_viewer::open_snapshot_viewer(&viewer_host, &JsValue::UNDEFINED)}>{ strings.database }</MenuItem>
             // Homework has no Share button, which offers this elsewhere.
@@ -152,7 +153,7 @@ fn render_menu(props: &Props) -> Html {
             <MenuItem target={Target::NewTab(manual::url("README.md", words))}>{ strings.manual }</MenuItem>
             <MenuItem target={Target::NewTab("./faithful.html".to_owned())}>{ strings.compatibility }</MenuItem>
             if props.on_switch.is_some() {
-                <MenuItem onclick={move |_| screens::open(&teaching_host, Screen::Plan(String::new()))}>{ words.lecture.for_teachers }</MenuItem>
+                <MenuItem onclick={move |_| screens::open(&teaching_host, Screen::Plan(String::new()))}>{ words.lecture().for_teachers }</MenuItem>
             }
             <MenuItem target={Target::Dialog(REPORT)}>{ strings.report_item }</MenuItem>
             <p class="header__about text-caption" role="none">{ words.app.footer }</p>

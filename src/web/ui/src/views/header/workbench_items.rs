@@ -12,9 +12,10 @@ use ui_base::{
     platform::{announce, browser, route::history},
     prefs::Prefs,
 };
-use ui_cluster::checks;
+use ui_cluster::{checks, i18n::ClusterStrings as _};
 use ui_features::{
-    article::open_dialog, link_notice::switch_session_label, persistence, share::OFFLINE,
+    article::open_dialog, i18n::FeatureStrings as _, link_notice::switch_session_label,
+    persistence, share::OFFLINE,
 };
 use ui_host::host::{Host, Session, use_host_updates};
 
@@ -127,8 +128,8 @@ pub(super) fn ToolItems(ToolProps { prefs, on_prefs }: &ToolProps) -> Html {
             { UiCommand::ShowShortcuts.bind(&Callback::from(|()| browser::toggle_popover(shortcuts_dialog::DIALOG_ID))) }
             { render_shortcuts_toggle(*prefs, on_prefs, words) }{ render_verbosity_item(*prefs, on_prefs, words) }
             <MenuItem act="panels" onclick={LayoutCommand::Reset.on_click()}>{ words.app.reset_panels }</MenuItem>
-            { render_dialog_item("article", open_dialog::DIALOG_ID, words.article.open) }
-            { render_dialog_item("offline", OFFLINE, words.share.offline) }
+            { render_dialog_item("article", open_dialog::DIALOG_ID, words.article().open) }
+            { render_dialog_item("offline", OFFLINE, words.share().offline) }
         </>
     }
 }
@@ -155,7 +156,7 @@ pub(super) fn SessionItems(props: &SessionProps) -> Html {
     html! {
         <>
             { render_swap_session_item(host, words) }
-            { render_dialog_item("settings", checks::SETTINGS_DIALOG_ID, words.checks.settings) }
+            { render_dialog_item("settings", checks::SETTINGS_DIALOG_ID, words.checks().settings) }
             { for [Some(1), Some(3), Some(5), Some(7), None]
                 .map(|members| render_new_session_item(host, &pending_confirmation, words, members)) }
         </>

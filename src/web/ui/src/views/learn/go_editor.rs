@@ -10,7 +10,7 @@ use ui_base::{
     drawing::icon::Glyph,
     platform::browser,
 };
-use ui_features::tab::Tab;
+use ui_features::{i18n::FeatureStrings as _, tab::Tab};
 use ui_host::{
     PanelProps,
     host::{Host, PROGRAM_DRAFT_PREFIX},
@@ -79,7 +79,7 @@ fn on_paste(event: &Event) -> Option<()> {
 }
 
 pub(super) fn render(pane: PanelProps) -> Html {
-    let (strings, host) = (&pane.words.learn, pane.host.clone());
+    let (strings, host) = (pane.words.learn(), pane.host.clone());
     html! {
         <section class="panel learn-editor" aria-label={strings.go_editor} tabindex="-1">
             <Program ..pane />

@@ -25,6 +25,7 @@ use ui_base::{
 use ui_cluster::cluster::{ClusterPicture, LessonOptions};
 use ui_features::{
     glossary_popover::GlossaryPopover,
+    i18n::FeatureStrings as _,
     screens::{self, Outlet, PageTitle, puzzle::Puzzles},
     tab::{self, Tab, custom_tour_style_lesson},
 };
@@ -122,7 +123,7 @@ pub(crate) fn Learn(props: &Props) -> Html {
             } else if let Screen::Puzzle(name) = screens::current(host) {
                 <Puzzles pane={pane.clone()} {name} />
             } else {
-                <PageTitle text={pane.words.page_title(&tour.map_or_else(|| pane.words.learn.playground.to_owned(), Tour::page_title))} />
+                <PageTitle text={pane.words.page_title(&tour.map_or_else(|| pane.words.learn().playground.to_owned(), Tour::page_title))} />
                 <main>
                     { tour.map_or_else(|| html! { <playground::PlaygroundPanel ..pane.clone() /> }, Tour::render_panel) }
                     <ClusterPicture pane={stable()} {staging} opens_inspector={tour.is_none() && !is_presenting} />

@@ -14,8 +14,8 @@ use ui_base::{
     platform::announce::Announcement,
 };
 use ui_features::{
-    narration::render_recent_events, persistence::is_restored_unchanged, presentation,
-    reconnect::render_reconnect_button,
+    i18n::FeatureStrings as _, narration::render_recent_events, persistence::is_restored_unchanged,
+    presentation, reconnect::render_reconnect_button,
 };
 use ui_host::{
     PanelProps,
@@ -43,7 +43,7 @@ fn describe_stranded_jobs(pane: &PanelProps) -> Option<String> {
             JobKind::Watching { .. } | JobKind::Renewing { .. }
         );
         (has_action && job.has_one_endpoint && member.power == Power::Down)
-            .then(|| (pane.words.learn.stranded_job)(&member.name))
+            .then(|| (pane.words.learn().stranded_job)(&member.name))
     })
 }
 
@@ -55,7 +55,7 @@ fn describe_faults(pane: &PanelProps) -> Vec<(Micros, String)> {
 
 #[component]
 pub(super) fn PlaygroundPanel(pane: &PanelProps) -> Html {
-    let (strings, host) = (&pane.words.learn, pane.host.clone());
+    let (strings, host) = (pane.words.learn(), pane.host.clone());
     // A button's response. It is shown until the next input or change of leader.
     let notice = use_state(|| None);
     let moment = |host: &Host| {
@@ -87,16 +87,16 @@ pub(super) fn PlaygroundPanel(pane: &PanelProps) -> Html {
         (_, Some(watcher)) => Some((strings.future_watch)(watcher.first, watchers.head)),
         _ => None,
     };
-    let scene = host.scene().map(pane.words.scenes.scene);
+    let scene = host.scene().map(pane.words.scenes().scene);
     let event = host
         .screen_error()
         .or_else(|| describe_undo(&host, pane.words))
         .or_else(|| match is_restored_unchanged(&host) {
             _ if scene.is_some() || presentation::is_on() => None,
-            true => Some(pane.words.saved_session.restored.to_owned()),
+            true => Some(pane.words.saved_session().restored.to_owned()),
             false => host
                 .has_just_started_over()
-                .then(|| pane.words.scenes.started_over.to_owned()),
+                .then(|| pane.words.scenes().started_over.to_owned()),
         });
     let sentences: Vec<String> = event.into_iter().chain(warning).collect();
     let (kind, text) = match (*notice, scene) {

@@ -7,9 +7,9 @@ use ui_base::{
         geometry::Point,
         svg::{self, centered_rect},
     },
-    i18n::learn::Learn as Words,
     labels::tint_class,
 };
+use ui_features::i18n::learn::Learn as Words;
 
 fn render_value_bar(
     tint: &'static str,

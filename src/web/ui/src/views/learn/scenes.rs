@@ -10,6 +10,7 @@ use ui_base::{
 };
 use ui_features::{
     guide::Top,
+    i18n::FeatureStrings as _,
     screens::{self, thumbnail::Thumbnail},
     tab::Tab,
 };
@@ -50,7 +51,7 @@ fn open_scene_handler(host: &Host, scene: Scene) -> Callback<MouseEvent> {
 /// The first three scenes, which take the place of an empty store.
 #[component]
 pub(super) fn SceneCards(pane: &PanelProps) -> Html {
-    let strings = &pane.words.scenes;
+    let strings = pane.words.scenes();
     let scenes = [
         (Scene::Config, Thumbnail::History),
         (Scene::Discovery, Thumbnail::Lease),
@@ -74,7 +75,7 @@ pub(super) fn SceneCards(pane: &PanelProps) -> Html {
 
 /// Renders the top of the playground's guide.
 pub(super) fn render_scenes_menu(pane: &PanelProps, narration: Html) -> Html {
-    let (strings, host) = (&pane.words.scenes, &pane.host);
+    let (strings, host) = (pane.words.scenes(), &pane.host);
     let reset = |members| {
         switch_handler(host, move |host| {
             host.reset_cluster(new_config(host, members));
@@ -106,7 +107,7 @@ pub(super) fn render_scenes_menu(pane: &PanelProps, narration: Html) -> Html {
             </Menu>
         </>
     };
-    let position = html! { <>{ narration }<Button variant={Variant::Quiet} size={Size::Small} onclick={reset(None)}>{ pane.words.learn.start_over }</Button></> };
+    let position = html! { <>{ narration }<Button variant={Variant::Quiet} size={Size::Small} onclick={reset(None)}>{ pane.words.learn().start_over }</Button></> };
     Top {
         label,
         position,

@@ -6,11 +6,12 @@ use super::go_editor;
 use session::view::{Cluster, Power};
 use sim::MembershipState;
 use ui_base::components::{Button, Size};
+use ui_features::i18n::FeatureStrings as _;
 use ui_host::PanelProps;
 
 /// Renders the buttons. One that has nothing to run passes the reason to `on_notice`.
 pub(super) fn render_suggestions(pane: &PanelProps, on_notice: &Callback<&'static str>) -> Html {
-    let (strings, cluster) = (&pane.words.learn, pane.host.cluster());
+    let (strings, cluster) = (pane.words.learn(), pane.host.cluster());
     let kill = cluster
         .leader
         .map(|leader| vec![format!("sim kill {}", cluster.member_name(leader))]);

@@ -25,10 +25,11 @@ use ui_base::{
     },
     platform::{announce::Announcement, browser},
 };
-use ui_cluster::cluster::LessonOptions;
+use ui_cluster::{cluster::LessonOptions, i18n::ClusterStrings as _};
 use ui_features::{
     guide::{self, Foot, MainButton, Purpose, Top, render_tool, render_up_next},
     homework::{Answers, HomeworkBar, version::LessonVersion},
+    i18n::FeatureStrings as _,
     screens::detour_note,
     tab,
     time_label::TimeLabel,
@@ -57,7 +58,7 @@ impl Tour<'_> {
     fn localize(&self, text: &Text) -> String {
         self.player
             .variables()
-            .substitute((self.pane.words.lesson.text)(text))
+            .substitute((self.pane.words.labels.text)(text))
     }
 
     /// Returns the title of the browser's tab, without the app's name.
@@ -146,7 +147,7 @@ impl Tour<'_> {
 
     fn render_top(&self) -> Html {
         let (strings, steps, step) = (
-            &self.pane.words.learn,
+            self.pane.words.learn(),
             self.lesson.steps.len(),
             self.player.step() + 1,
         );
@@ -159,7 +160,7 @@ impl Tour<'_> {
     }
 
     fn render_tools(&self) -> Html {
-        let (strings, back) = (&self.pane.words.learn, self.player_callback(Player::back));
+        let (strings, back) = (self.pane.words.learn(), self.player_callback(Player::back));
         html! {
             if !self.is_first_screen() {
                 { UiCommand::PreviousSlide.bind(&back) }
@@ -173,11 +174,11 @@ impl Tour<'_> {
     /// them. If the screen has no commands and no button label of its own, shows the next screen's
     /// title.
     fn render_upcoming_commands_or_title(&self) -> Html {
-        let (strings, mut previous_shell) = (&self.pane.words.learn, None);
+        let (strings, mut previous_shell) = (self.pane.words.learn(), None);
         let fill = |text: &str| self.player.variables().substitute(text);
         let client = |shell: &Option<String>| match shell {
             Some(shell) => self.cluster_options().client_name(shell),
-            None => strings.you.to_owned(),
+            None => self.pane.words.picture().you.to_owned(),
         };
         let line = |action: &StageAction| {
             let (label, line) = match action {
@@ -216,7 +217,7 @@ impl Tour<'_> {
     }
 
     fn render_foot(&self, note: Option<(&'static str, String)>) -> Html {
-        let (strings, stage) = (&self.pane.words.learn, self.stage());
+        let (strings, stage) = (self.pane.words.learn(), self.stage());
         let has_commands = stage.runs_commands() && *self.player.standing() != Standing::OwnWay;
         let is_off_script =
             matches!(self.player.standing(), Standing::OffScript(..)) && !self.player.is_at_end();
@@ -232,7 +233,7 @@ impl Tour<'_> {
                 self.player_callback(Player::skip),
             ),
             _ if is_off_script => (
-                self.pane.words.player.back_to_script.to_owned(),
+                self.pane.words.player().back_to_script.to_owned(),
                 Glyph::Replay,
                 self.player_callback(Player::press),
             ),
@@ -270,10 +271,10 @@ impl Tour<'_> {
             <>
                 if let Some((kind, text)) = note { { guide::render_note(kind, "tour-note", render_prose(&text)) } }
                 if is_off_script {
-                    <p class="text-caption">{ self.pane.words.player.kept_as_branch }</p>
+                    <p class="text-caption">{ self.pane.words.player().kept_as_branch }</p>
                 } else if self.player.is_at_end() {
                     <div class="tour-more">
-                        <Button onclick={self.on_lessons.reform(drop)}>{ self.pane.words.course.start }</Button>
+                        <Button onclick={self.on_lessons.reform(drop)}>{ self.pane.words.course().start }</Button>
                         <Button onclick={self.player_callback(Player::restart).reform(drop)}>{ strings.start_over }</Button>
                     </div>
                 } else {
@@ -301,7 +302,7 @@ impl Tour<'_> {
     }
 
     pub(super) fn render_panel(&self) -> Html {
-        let (strings, stage) = (&self.pane.words.learn, self.stage());
+        let (strings, stage) = (self.pane.words.learn(), self.stage());
         let title = self.localize(&stage.title);
         let mut paragraphs: Vec<String> =
             stage.says.iter().map(|text| self.localize(text)).collect();

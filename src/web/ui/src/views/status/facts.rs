@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::i18n::LayoutStrings as _;
 use session::view::{Cluster, Health};
 use ui_base::{
     drawing::{
@@ -17,7 +18,7 @@ type Fact = (FieldTerm, &'static str, bool, Html);
 
 /// Returns the leader, term, revision and quorum.
 fn list_facts(cluster: &Cluster, health: &Health, strings: &'static Strings) -> [Fact; 4] {
-    let strings = &strings.status;
+    let strings = strings.status();
     let leader = health.leader.and_then(|leader| cluster.members.get(leader));
     // A stale leader is not the leader of the term that is displayed next to it.
     let leader = leader.filter(|member| member.term == cluster.term);
@@ -64,12 +65,12 @@ pub(super) fn render_cluster_facts(
         // Round down, as the lease's bar and `etcdctl lease timetolive` do.
         let seconds_left = at.since(now.min(at)).as_secs();
         let value = html! { <>{ icon(Glyph::Clock) }{ format!("{seconds_left} s") }</> };
-        (FieldTerm::Lease, strings.status.lease, false, value)
+        (FieldTerm::Lease, strings.status().lease, false, value)
     });
     let explained =
         |fact @ (term, label, ..): Fact| render_fact(render_glossary_term(term, label), fact);
     html! {
-        <dl class="health" aria-label={strings.status.health}>
+        <dl class="health" aria-label={strings.status().health}>
             { lease.map(explained) }{ for list_facts(cluster, health, strings).map(explained) }
         </dl>
     }
@@ -82,7 +83,7 @@ pub(crate) fn render_unseen_facts(
     strings: &'static Strings,
 ) -> Html {
     html! {
-        <dl class="unseen" aria-label={strings.status.health}>
+        <dl class="unseen" aria-label={strings.status().health}>
             { for list_facts(cluster, health, strings).map(|fact @ (_, label, ..)| render_fact(html! { label }, fact)) }
         </dl>
     }

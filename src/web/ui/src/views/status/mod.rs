@@ -10,7 +10,10 @@ mod facts;
 
 use yew::prelude::*;
 
-use crate::views::{banner::render_fork_and_return_buttons, time_bar::describe_undo};
+use crate::{
+    i18n::LayoutStrings as _,
+    views::{banner::render_fork_and_return_buttons, time_bar::describe_undo},
+};
 use facts::render_cluster_facts;
 pub(super) use facts::render_unseen_facts;
 use ui_base::{
@@ -42,7 +45,7 @@ pub fn render_status_bar(host: &Host, app_strings: &'static Strings, has_facts: 
         host.read(Session::is_in_past),
         host.playhead_and_branch_end(),
     );
-    let strings = &app_strings.status;
+    let strings = app_strings.status();
     let state = if health.leader.is_some() && health.quorum && health.alarm.is_none() {
         if health.troubles.is_empty() {
             "well"

@@ -19,8 +19,11 @@ use ui_base::{
     drawing::icon::Glyph,
     i18n::Strings,
 };
-use ui_features::time_label::TimeLabel;
-use ui_host::host::{Goal, Host, Seek, Session};
+use ui_features::{i18n::FeatureStrings as _, time_label::TimeLabel};
+use ui_host::{
+    host::{Goal, Host, Seek, Session},
+    i18n::HostStrings as _,
+};
 use units::Micros;
 
 const SKIP_DURATION: Micros = Micros::from_secs(5);
@@ -35,7 +38,7 @@ fn render_clock(host: &Host, words: &'static Strings, is_precise: bool) -> Html 
     let fixed_reason = host
         .clock()
         .has_external_clients
-        .then_some(words.external_clients.fixed_speed);
+        .then_some(words.external_clients().fixed_speed);
     let skip = |host: &Host| match host.read(Session::is_in_past) {
         true => host.seek(Seek::To(host.now() + SKIP_DURATION)),
         false => host.fast_forward_to(Goal::Time, SKIP_DURATION),
@@ -45,7 +48,7 @@ fn render_clock(host: &Host, words: &'static Strings, is_precise: bool) -> Html 
             <span class="time-bar__clock" data-testid="clock"><TimeLabel host={host.clone()} {words} {is_precise} /></span>
             <span class="time-bar__skip">
                 <Button variant={Variant::Quiet} icon={Glyph::FastForward} act="skip-time" disabled={fixed_reason.is_some()}
-                    title={fixed_reason} onclick={on_click(host, skip)}><span>{ words.course.skip }</span></Button>
+                    title={fixed_reason} onclick={on_click(host, skip)}><span>{ words.course().skip }</span></Button>
             </span>
             { speed::render_speed_menu(host, fixed_reason, words) }
         </>

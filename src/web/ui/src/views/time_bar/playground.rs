@@ -8,9 +8,12 @@ use super::{
     slider::{Slider, describe_moment},
     undo::render_undo_buttons,
 };
-use crate::views::{
-    marks::{Kind, Mark, find_command_marks},
-    status::render_unseen_facts,
+use crate::{
+    i18n::LayoutStrings as _,
+    views::{
+        marks::{Kind, Mark, find_command_marks},
+        status::render_unseen_facts,
+    },
 };
 use lesson::Picture;
 use ui_base::{
@@ -18,6 +21,7 @@ use ui_base::{
     drawing::icon::Glyph,
     platform::route::Mode,
 };
+use ui_features::i18n::FeatureStrings as _;
 use ui_host::{
     PanelProps,
     host::{Host, PlaybackClock, Seek, Session, Speed},
@@ -51,24 +55,24 @@ pub(crate) fn PlaygroundTimeBar(Props { pane, on_workbench }: &Props) -> Html {
             host.session_id(),
             host.read(Session::progress_digest),
             host.navigation_count(),
-            words.player.now,
+            words.player().now,
         ),
         |_| find_command_marks(host, words),
     );
     let (picture, on_picture) = use_phone_picture(host, &marks);
     let (cluster, health) = (host.cluster(), host.read(Session::health));
     let is_past = host.read(Session::is_in_past);
-    let summary = (words.status.cluster)(&health, &|index| cluster.member_name(index).to_owned());
+    let summary = (words.status().cluster)(&health, &|index| cluster.member_name(index).to_owned());
     html! {
         <div class="time-bar time-bar--playground" role="region" aria-label={words.bar.time} data-testid="status"
             data-past={is_past.to_string()} data-shows={PICTURES[picture].as_str()}>
             <span class="phone-only">
-                <Segmented label={words.pictures.tabs} selected={picture} onselect={on_picture}
-                    options={Vec::from(PICTURES.map(|picture| (words.pictures.title)(picture).to_owned()))} />
+                <Segmented label={words.pictures().tabs} selected={picture} onselect={on_picture}
+                    options={Vec::from(PICTURES.map(|picture| (words.pictures().title)(picture).to_owned()))} />
             </span>
             { render_undo_buttons(host, words) }
             if let Some(onclick) = on_workbench.clone() {
-                <span class="time-bar__view"><Button act="workbench" title={words.learn.workbench_help} {onclick}>{ words.learn.workbench }</Button></span>
+                <span class="time-bar__view"><Button act="workbench" title={words.learn().workbench_help} {onclick}>{ words.learn().workbench }</Button></span>
             }
             <span class="time-bar__play">{ render_play_button(pane) }</span>
             <Slider pane={pane.clone()} marks={marks.clone()} />
@@ -100,7 +104,7 @@ fn use_phone_picture(host: &Host, marks: &[Mark]) -> (usize, Callback<usize>) {
 }
 
 fn render_play_button(pane: &PanelProps) -> Html {
-    let (host, strings) = (&pane.host, &pane.words.learn);
+    let (host, strings) = (&pane.host, pane.words.learn());
     let (label, icon, onclick) = match host.clock().playing {
         true => (
             strings.pause,
@@ -117,7 +121,7 @@ fn render_play_button(pane: &PanelProps) -> Html {
 }
 
 fn render_past(pane: &PanelProps, marks: &[Mark]) -> Html {
-    let (host, strings) = (&pane.host, &pane.words.player);
+    let (host, strings) = (&pane.host, pane.words.player());
     let fork = on_click(host, |host| {
         host.fork();
         host.set_clock(PlaybackClock::play);
@@ -135,7 +139,7 @@ fn render_past(pane: &PanelProps, marks: &[Mark]) -> Html {
 
 /// Renders the button that leads to the history that a command in the past has replaced.
 fn render_timeline_switch(pane: &PanelProps) -> Option<Html> {
-    let (host, strings) = (pane.host.clone(), &pane.words.player);
+    let (host, strings) = (pane.host.clone(), pane.words.player());
     let (label, previous) = host.read(|session| {
         let count = session.branch_names().len();
         let index = session

@@ -11,6 +11,7 @@ use yew::prelude::*;
 
 use crate::views::marks::Mark;
 use ui_base::drawing::formatting::format_countdown;
+use ui_features::i18n::FeatureStrings as _;
 use ui_host::{
     PanelProps,
     host::{Seek, Session},
@@ -61,7 +62,7 @@ impl Scale {
 
 /// Says how long ago the playhead is, and which mark it has passed last.
 pub(super) fn describe_moment(pane: &PanelProps, marks: &[Mark]) -> String {
-    let (strings, (at, end)) = (&pane.words.player, pane.host.playhead_and_branch_end());
+    let (strings, (at, end)) = (pane.words.player(), pane.host.playhead_and_branch_end());
     if !pane.host.read(Session::is_in_past) {
         return strings.now.to_owned();
     }
@@ -134,7 +135,7 @@ pub(super) fn Slider(Props { pane, marks }: &Props) -> Html {
         <div class="time-bar__track">
             <div class="time-bar__marks">{ for marks.iter().map(|mark| html! { <i data-mark={mark.kind.as_str()} /> }) }</div>
             <input type="range" min="0" max={SLIDER_MAX.to_string()} value={value.to_string()} {title}
-                aria-valuetext={describe_moment(pane, marks)} aria-label={pane.words.learn.rewind} aria-description=""
+                aria-valuetext={describe_moment(pane, marks)} aria-label={pane.words.learn().rewind} aria-description=""
                 data-testid="scrubber" {oninput} {onkeydown} {onpointermove} />
         </div>
     }

@@ -9,6 +9,7 @@ use ui_base::{
     i18n::Strings,
     platform::browser,
 };
+use ui_features::i18n::FeatureStrings as _;
 use ui_host::host::Host;
 
 const UNDO_SELECTOR: &str = "[data-act=undo]";
@@ -17,7 +18,7 @@ const REDO_SELECTOR: &str = "[data-act=redo]";
 const MAX_QUOTED_CHARS: usize = 48;
 
 pub(super) fn render_undo_buttons(host: &Host, words: &'static Strings) -> Html {
-    let strings = &words.player;
+    let strings = words.player();
     let undo = click_handler(
         host,
         Host::undo,
@@ -32,12 +33,12 @@ pub(super) fn render_undo_buttons(host: &Host, words: &'static Strings) -> Html 
     );
     let title = match host.serves_external_clients() {
         true => strings.no_undo_with_clients,
-        false => words.course.undo,
+        false => words.course().undo,
     };
     html! {
         <span class="time-bar__undo">
             <Button variant={Variant::Quiet} icon={Glyph::Undo} act="undo" {title} disabled={!host.can_undo()} onclick={undo}>
-                <span>{ words.course.undo }</span>
+                <span>{ words.course().undo }</span>
             </Button>
             if host.can_redo() { <Button variant={Variant::Quiet} act="redo" onclick={redo}>{ strings.redo }</Button> }
         </span>
@@ -62,9 +63,9 @@ fn click_handler(
 
 /// Says what was undone, for as long as it can be redone.
 pub(crate) fn describe_undo(host: &Host, words: &Strings) -> Option<String> {
-    let strings = &words.player;
+    let strings = words.player();
     if host.undone_start().is_some() {
-        return Some(words.scenes.undid_start.to_owned());
+        return Some(words.scenes().undid_start.to_owned());
     }
     host.can_redo()
         .then(|| match host.read(play::undone_command) {

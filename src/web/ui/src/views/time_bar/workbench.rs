@@ -8,6 +8,7 @@ use super::{
 };
 use session::PaneData;
 use ui_base::{components::Button, i18n::Strings};
+use ui_features::i18n::FeatureStrings as _;
 use ui_host::host::{Host, Session, use_host_updates};
 
 #[derive(Clone, PartialEq, Properties)]
@@ -24,7 +25,7 @@ pub(crate) fn WorkbenchTimeBar(props: &Props) -> Html {
     html! {
         <div class="time-bar time-bar--workbench" role="toolbar" aria-label={words.bar.time}>
             if let Some(onclick) = props.on_learn.clone() {
-                <span class="time-bar__view"><Button act="learn" {onclick}>{ words.learn.simple_view }</Button></span>
+                <span class="time-bar__view"><Button act="learn" {onclick}>{ words.learn().simple_view }</Button></span>
             }
             if !host.read(Session::is_guided) { { render_undo_buttons(host, words) } }
             { render_playback_buttons(host, host.clock().is_running(), words) }

@@ -1,0 +1,84 @@
+//! The text of lectures, and of the page on which teachers edit and print them.
+
+ui_base::texts! {
+    pub struct Lecture;
+
+    lectures: &'static str = "Lectures", "讲座";
+    for_teachers: &'static str = "Teaching a class", "课堂教学";
+    teaching_about: &'static str =
+        "Present a lecture with a clicker, assign any lesson or puzzle as a link, and grade what comes back. Nobody needs an account.",
+        "用翻页笔演示讲座，把任意课程或谜题用链接布置为作业，再批改交回的结果。所有人都不需要账号。";
+    /// Describes My work, the lesson editor and the grade book.
+    tools_about: [&'static str; 3] =
+        ["Your exercises, lectures and demonstrations", "Write a lesson, task or puzzle, and assign it", "Score the homework that students hand in"],
+        ["你的题目、讲座和演示", "编写课程、任务或谜题，并布置下去", "给学生交回的作业计分"];
+    own_exercise: &'static str = "Create an exercise", "自己出题";
+    plan: &'static str = "Lecture plan", "讲座计划";
+    about: &'static str =
+        "A clicker plays these parts from start to end. Your changes are saved in My work. To present on another computer, copy the link.",
+        "只用翻页笔就能从头讲到尾。修改会保存到“我的作品”。要在别的电脑上演示，请复制链接。";
+    edit: &'static str = "Plan and notes", "计划与讲义";
+    present: &'static str = "Present", "开始演示";
+    present_from: &'static str = "Present from here", "从这里开始演示";
+    copy_link: &'static str = "Copy lecture link", "复制讲座链接";
+    print: &'static str = "Print notes", "打印讲义";
+    notes: &'static str = "Speaker notes", "讲义";
+    parts: &'static str = "Parts of the lecture", "讲座的各个部分";
+    minutes: &'static str = "Minutes", "分钟";
+    first_step: &'static str = "First step", "起始步骤";
+    last_step: &'static str = "Last step", "结束步骤";
+    move_up: &'static str = "Move up", "上移";
+    move_down: &'static str = "Move down", "下移";
+    add: &'static str = "Add a part…", "添加一个部分…";
+    slides: &'static str = "Slides", "幻灯片";
+    own_slide: &'static str = "Your own text", "自己的文字";
+    empty_playground: &'static str = "Playground, empty", "自由练习（空集群）";
+    current_playground: &'static str = "Playground, as it is now", "自由练习（当前的样子）";
+    demo: &'static str = "Demonstration", "演示";
+    /// Takes the number of members, the leader and the revision.
+    demo_title: fn(usize, &str, u64) -> String =
+        |members, leader, revision| format!("{members} servers, leader {leader}, revision {revision}"),
+        |members, leader, revision| format!("{members} 台服务器，Leader 是 {leader}，revision {revision}");
+    continue_own: fn(&str) -> String = |title| format!("Continue your “{title}”"), |title| format!("继续编辑你的“{title}”");
+    scan_homework: &'static str = "Scan the code to open your homework.", "扫码打开作业。";
+    demo_help: &'static str =
+        "To prepare a demonstration, set up the cluster in the playground. Then add “Playground, as it is now”.",
+        "要准备演示，先在“自由练习”里布置好集群，再添加“自由练习（当前的样子）”。";
+    own_homework: &'static str = "Homework from my exercises", "把我的题目布置为作业";
+    missing_part: &'static str = "Missing part", "缺失的部分";
+    missing_help: &'static str =
+        "This part was deleted, has an error, or is in another browser's My work. There, use “Copy lecture link”, which includes it.",
+        "这个部分已被删除、有错误，或者保存在另一个浏览器的“我的作品”里。请在那里点“复制讲座链接”，链接会带上它。";
+    no_link: &'static str =
+        "This lecture is too large for a link. To move it to another computer, export My work.",
+        "这个讲座太大，无法生成链接。要带到别的电脑上，请导出“我的作品”。";
+    puzzle: &'static str = "Puzzle", "谜题";
+    answer: &'static str = "Answer: ", "答案：";
+    solution: &'static str = "Solution: ", "解法：";
+    show_answer: &'static str = "Show the answer", "显示答案";
+    next_part: &'static str = "Next part", "下一部分";
+    end: &'static str = "End of the lecture", "讲座结束";
+    resume: &'static str = "Back to the lecture", "回到讲座";
+    what_if: &'static str = "What if?", "如果……会怎样？";
+    restore: &'static str = "Restore the what-if", "恢复刚才的尝试";
+    edit_slide: &'static str = "Edit the text", "编辑文字";
+    slide_syntax: &'static str =
+        "The first line is the title. A line that starts with > appears on the next press. A link, such as your own homework, gets a QR code.",
+        "第一行是标题。以 > 开头的行在下一次按键时才显示。链接（例如你自己出的作业）会显示为二维码。";
+    too_long: &'static str =
+        "This change would make the link longer than web servers accept. Shorten or remove a slide.",
+        "这次修改会使链接超过服务器能接受的长度。请缩短或移除一张幻灯片。";
+    what_if_help: &'static str =
+        "Page Down returns to the script. Page Up undoes one command.",
+        "按 Page Down 回到脚本，按 Page Up 撤销一条命令。";
+    improvise: &'static str =
+        "To answer a “what if?”, type any command, or click a member or a link. Time passes only during a command, so press “Skip 5 s” to see an election. Page Down returns to the script, also from the playground, where you can have five members. To split those, type: sim partition 1 2 / 3 4 5. A member's menu sends your commands to that member.",
+        "要回答“如果……会怎样”，可以输入任何命令，或点击成员和连线。时间只在命令运行时流逝，想看选举请点“快进 5 秒”。按 Page Down 回到脚本；从“自由练习”（可切换为五个成员）也能这样返回。要把五个成员分成两组，输入：sim partition 1 2 / 3 4 5。在成员的菜单里，可以把命令改发给该成员。";
+    puzzle_notes: &'static str =
+        "Ask the class for moves, and click them. Page Up undoes a move. Page Down shows the hints, and then the solution.",
+        "让学生说出操作，由你点击。Page Up 撤销一步；Page Down 先显示提示，再逐步给出解法。";
+    /// Takes the number of members that the URL asks for, and the number that the lesson has.
+    own_members: fn(usize, usize) -> String =
+        |asked, own| format!("This lesson always has {own} members. members={asked} applies to the playground."),
+        |asked, own| format!("这一课固定使用 {own} 个成员，members={asked} 只对“自由练习”生效。");
+}

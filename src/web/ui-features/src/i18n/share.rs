@@ -1,0 +1,287 @@
+//! The text of the Share dialog, the notices about shared links, and exported files.
+
+use session::view::{FaultEvent, Line};
+use ui_base::i18n::Language;
+use units::Say;
+
+ui_base::texts! {
+    pub struct Share;
+
+    /// The label of the Share button in the header.
+    share: &'static str = "Share", "分享";
+
+    /// The dialog's title.
+    title: &'static str = "Share this session", "分享此会话";
+
+    /// The dialog's title and text on a page that does not show the user's session.
+    page_title: &'static str = "Share this page", "分享此页面";
+    page_summary: &'static str =
+        "The link opens this page, without your cluster or your progress.",
+        "链接会打开此页面，但不包含你的集群和进度。";
+    local_page: &'static str = "This URL only works on this machine.", "此 URL 只能在本机打开。";
+
+    /// The checkbox that shares all branches. Takes the number of the others.
+    other_branches: fn(usize) -> String =
+        |count| match count {
+            1 => "Include the other branch, with the commands that you rewound".to_owned(),
+            _ => format!("Include the {count} other branches, with the commands that you rewound"),
+        },
+        |count| format!("包含另外 {count} 个分支，其中有你回退掉的命令");
+
+    /// The dialog's tabs, and the name of their list.
+    tabs: [&'static str; 4] = ["Link", "Picture", "Files", "Lesson"], ["链接", "图片", "文件", "课程"];
+    tab_list: &'static str = "Ways to share", "分享方式";
+
+    link_note: &'static str =
+        "Anyone with the link gets their own copy of this cluster, paused at this moment.",
+        "打开链接的人会得到此集群的一份副本，暂停在当前时刻。";
+    picture_note: &'static str =
+        "Save the store or the cluster as SVG or PNG, for a slide or a post.",
+        "把存储或集群保存为 SVG 或 PNG 图片，用于幻灯片或文章。";
+    script_note: &'static str =
+        "A script holds the same session as the link, at any length. To open it, drop it onto \
+         etcdscope.",
+        "脚本与链接包含同一个会话，且没有长度限制。把它拖到 etcdscope 页面上即可打开。";
+    lesson_links_note: &'static str =
+        "Share the lesson itself, without your commands.",
+        "只分享课程本身，不包含你输入的命令。";
+    make_lesson_note: &'static str =
+        "Draft a lesson from your commands, and add your own text in the editor.",
+        "用你的命令生成课程草稿，再到编辑器中补充讲解。";
+
+    /// The label of the link field.
+    link: &'static str = "Link", "链接";
+
+    copy: &'static str = "Copy link", "复制链接";
+
+    /// Confirms the copy. Takes whether the link is also in the address bar.
+    copied: fn(bool) -> &'static str =
+        |shows| match shows {
+            true => "Link copied. It is also in the address bar.",
+            false => "Link copied.",
+        },
+        |shows| match shows {
+            true => "链接已复制，并已显示在地址栏中。",
+            false => "链接已复制。",
+        };
+
+    clipboard_blocked: &'static str =
+        "The browser blocked clipboard access. Copy the selected link manually, or save the \
+         session as a script.",
+        "浏览器禁止了剪贴板访问。请手动复制选中的链接，或把会话保存为脚本。";
+
+    /// The label of the input for a question that is shown to the link's recipients.
+    question: &'static str = "Your question", "你的问题";
+
+    /// The placeholder of the input for a question to the link's recipients.
+    question_placeholder: &'static str =
+        "Shown to recipients, e.g. “Which entry was lost?”",
+        "打开链接时显示，例如：哪个条目丢失了？";
+
+    qr_code: &'static str = "QR code", "二维码";
+
+    qr_too_long: &'static str =
+        "The link is too long for a QR code. Copy the link instead.",
+        "链接太长，无法生成二维码。请直接复制链接。";
+
+    qr_failed: &'static str =
+        "Couldn't generate the QR code. Copy the link instead.",
+        "无法生成二维码。请直接复制链接。";
+
+    /// Shown if other people cannot reach the app's URL.
+    local: &'static str =
+        "This URL only works on this machine. To share the session, save it as a script. Others \
+         can open it by dropping the file onto any etcdscope page.",
+        "此 URL 只能在本机打开。如需分享，请把会话保存为脚本，对方将文件拖到任意 etcdscope \
+         页面即可打开。";
+
+    script: &'static str = "Copy as script", "复制为脚本";
+
+    script_copied: &'static str =
+        "Script copied. It lists each command with its timestamp.",
+        "脚本已复制，其中包含每条命令及其执行时间。";
+
+    save: &'static str = "Save script", "保存脚本";
+
+    /// Summarizes the session. Takes the numbers of commands and branches, and the time.
+    summary: fn(usize, usize, &str) -> String =
+        |commands, branches, at| {
+            let s = |count: usize| if count == 1 { "" } else { "s" };
+            let es = if branches == 1 { "" } else { "es" };
+            format!(
+                "{commands} command{}, {branches} branch{es}. Current time: {at} s.",
+                s(commands)
+            )
+        },
+        |commands, branches, at| format!("{commands} 条命令，{branches} 个分支，当前 {at} 秒。");
+
+    /// States the link's length in characters.
+    length: fn(usize) -> String =
+        |length| format!("{length} characters."),
+        |length| format!("共 {length} 个字符。");
+
+    /// Formats the link's length with a warning that chat apps may truncate the link.
+    long: fn(usize) -> String =
+        |length| format!("{length} characters. Some chat apps truncate links this long."),
+        |length| format!("共 {length} 个字符。有些聊天工具会截断超过 2,000 个字符的链接。");
+
+    /// Formats the message shown when the link is too long to use. Takes its length in characters.
+    too_long: fn(usize) -> String =
+        |length| {
+            format!(
+                "The link would be too long to paste ({length} characters). Share the session \
+                 as a script instead."
+            )
+        },
+        |length| format!("链接长达 {length} 个字符，无法粘贴。请改为分享脚本。");
+
+    history_discarded: &'static str =
+        "This session can no longer be shared, because its earliest history has been discarded.",
+        "此会话最早的历史记录已被丢弃，因此无法再分享。";
+
+    /// The progress message while a shared session loads. Takes the percentage.
+    opening: fn(u64) -> String =
+        |percent| format!("Loading the shared session… {percent}%"),
+        |percent| format!("正在加载分享的会话… {percent}%");
+
+    /// The screen reader announcement while a shared session loads. Unlike `opening`, it has no
+    /// percentage, so it is read only once.
+    opening_announcement: &'static str = "Loading the shared session.", "正在加载分享的会话。";
+
+    stop: &'static str = "Stop", "停止";
+
+    /// Shown while a shared session is open.
+    opened: &'static str =
+        "Shared session. Your own session is saved.",
+        "这是分享的会话，你的会话已保留。";
+
+    differs: &'static str =
+        "This shared session produced different results than the original. The link may have been \
+         modified.",
+        "此会话的重放结果与分享时不同，链接可能被修改过。";
+
+    /// Shown after switching back from a shared session.
+    own_shown: &'static str = "This is your own session.", "这是你自己的会话。";
+
+    back_to_own: &'static str = "Back to my session", "回到我的会话";
+
+    back_to_shared: &'static str = "Back to the shared session", "回到分享的会话";
+
+    /// The button that closes the notice.
+    dismiss: &'static str = "Hide", "隐藏";
+
+    /// The error for a link in an unsupported format. Takes the link's format version.
+    version: fn(&str) -> String =
+        |version| {
+            format!(
+                "This link uses format v{version}, which this version of etcdscope does not \
+                 support. Try reloading the page."
+            )
+        },
+        |version| {
+            format!("此链接使用 v{version} 格式，当前版本的 etcdscope 不支持。请尝试重新加载页面。")
+        };
+
+    damaged: &'static str =
+        "This link is incomplete or corrupted. Ask the sender to share it again.",
+        "此链接不完整或已损坏。请让对方重新发送。";
+
+    too_large: &'static str =
+        "The session in this link is too large to open. Ask the sender for a shorter session.",
+        "此链接中的会话太大，无法打开。请让对方分享更短的会话。";
+
+    /// The error for a script that can't be replayed. Takes the number of the first invalid line.
+    bad_line: fn(usize) -> String =
+        |line| format!("Couldn't replay line {line} of the shared session's script."),
+        |line| format!("无法重放分享的会话脚本的第 {line} 行。");
+
+    /// The button that replays the script up to its first invalid line.
+    open_up_to: fn(usize) -> String =
+        |line| format!("Replay up to line {line}"),
+        |line| format!("打开第 {line} 行之前的部分");
+
+    /// Formats the notice for a shared session that was only partly replayed. Takes the line at
+    /// which the replay stopped.
+    lacks_release: &'static str =
+        "This script names no release, so it runs etcd 3.5 with some early bugs of the simulator. Add release=3.7 or release=3.5 to its first line.",
+        "这个脚本没有指定版本，所以运行的是带有模拟器早期缺陷的 etcd 3.5。请在第一行加上 release=3.7 或 release=3.5。";
+    unusable_settings: fn(&[String]) -> String =
+        |problems| format!("In the URL, {}. The other settings apply.", problems.join("; ")),
+        |problems| format!("URL 中的 {}。其他设置照常生效。", problems.join("；"));
+    partly_replayed: fn(usize) -> String =
+        |line| format!("Shared session, replayed up to line {line}. Your own session is saved."),
+        |line| format!("分享的会话已重放到第 {line} 行之前，你的会话已保留。");
+
+    /// The menu item and dialog title for downloading the app as a single file.
+    offline: &'static str = "Save for offline use", "保存以离线使用";
+
+    offline_about: &'static str =
+        "This single HTML file contains the whole app, including the lessons and Go programs. It \
+         works without a network, from a local disk, USB drive or network share. If you teach a \
+         class, give students the file in advance.",
+        "这个 HTML 文件包含完整的应用，课程和 Go 程序都在其中。无需联网，从硬盘、U \
+         盘或共享目录即可打开。用于教学时，可在课前分发。";
+
+    /// Confirms that the offline download has started. Takes the file name, which contains today's
+    /// date.
+    offline_saved: fn(&str) -> String =
+        |name| format!("Downloading {name}."),
+        |name| format!("正在下载 {name}。");
+
+    offline_again: &'static str = "Download again", "重新下载";
+
+    /// Shown if the app is already running from the offline HTML file.
+    offline_own: &'static str =
+        "You are already using the offline version. You can share this HTML file as it is.",
+        "你正在使用离线版，直接分发这个 HTML 文件即可。";
+
+    offline_missing: &'static str =
+        "Couldn't download etcdscope.html. Either you are offline, or this site does not host the \
+         file.",
+        "无法下载 etcdscope.html：网络不可用，或此站点未提供该文件。";
+
+    export_heading: &'static str = "Export", "导出";
+
+    export_note: &'static str =
+        "To recreate this session's keys and revisions on a real etcd, run the shell script or Go \
+         program against an empty cluster. Or load the snapshot with etcdutl snapshot restore.",
+        "Shell 脚本和 Go 程序可在真实的空 etcd 上重建此会话的 key 和 revision。快照可用 etcdutl \
+         snapshot restore 恢复。";
+
+    shell_script: &'static str = "Shell script", "Shell 脚本";
+
+    go_program: &'static str = "Go program", "Go 程序";
+
+    page: &'static str = "Printable page", "可打印页面";
+
+    snapshot: &'static str = "Snapshot", "快照";
+
+    /// The comments in the exported shell script and Go program.
+    export: export::Strings = export::Strings::ENGLISH, ZH_EXPORT;
+
+    /// The text of the printable page.
+    printed: export::PageStrings = export::PageStrings::ENGLISH, ZH_PAGE;
+}
+
+const ZH_EXPORT: export::Strings = export::Strings {
+    script: "在真实的 etcd 上重放 etcdscope 会话。需要 etcdctl，以及 127.0.0.1:2379 上的空 etcd。\n\
+             运行后，其中的 key、值、version 和 revision 与会话一致。",
+    program: "在真实的 etcd 上重放 etcdscope 会话。需要 127.0.0.1:2379 上的空 etcd。\n\
+              运行后，其中的 key、值、version 和 revision 与会话一致。",
+    expired: "等待租约到期。",
+    ran_out: "租约已到期",
+    left_out: "已省略（没有写入数据，或仅适用于模拟集群）：",
+    requests: "改写为实际执行的请求：",
+    happening: FaultEvent::chinese,
+};
+
+const ZH_PAGE: export::PageStrings = export::PageStrings {
+    language: "zh-CN",
+    title: "etcdscope 会话",
+    keys: |revision| format!("revision {revision} 时的 key"),
+    heads: ["key", "值", "创建于", "修改于", "version", "租约"],
+    line: |line: &Line| {
+        let told = Language::Zh.localize_line(line, "");
+        told.unwrap_or_else(|| line.text.clone())
+    },
+};

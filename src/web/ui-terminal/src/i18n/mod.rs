@@ -1,0 +1,22 @@
+//! The strings of the terminal and the Go editor, in English and Chinese. See [`ui_base::i18n`].
+
+pub mod composer;
+pub mod paste;
+pub mod program;
+pub mod requests;
+pub mod terminal;
+pub mod waterfall;
+
+ui_base::sections! {
+    pub trait TerminalStrings;
+
+    composer: Composer,
+    /// Strings for the preview of pasted commands.
+    paste: Paste,
+    /// Strings for the Go editor and debugger.
+    program: Program,
+    /// Strings for the Request tab.
+    requests: Requests,
+    terminal: Terminal,
+    waterfall: Waterfall,
+}

@@ -1,0 +1,235 @@
+//! Strings for the Program tab: the Go editor and debugger.
+
+ui_base::texts! {
+    /// Program tab strings.
+    pub struct Program;
+
+    /// Tab title.
+    title: &'static str = "Program", "程序";
+
+    loading: &'static str =
+        "Loading the Go compiler (about 300 kB)…",
+        "正在加载 Go 编译器（约 300 kB）…";
+
+    programs: &'static str = "Program", "程序";
+
+    /// Accessible name of the editor.
+    text: &'static str = "Source code", "源代码";
+
+    /// The button that creates a new program.
+    new: &'static str = "New", "新建";
+
+    edit: &'static str = "Edit", "编辑";
+
+    output: &'static str = "Output", "输出";
+
+    run_again: &'static str = "Run again", "再次运行";
+
+    /// The button that shows the Go equivalent of a lesson's commands, and the label of that code.
+    compare: &'static str = "Compare with Go", "对照 Go 写法";
+    comparison: &'static str = "The same in Go, for comparison only", "对应的 Go 写法，仅供对照，不会运行";
+
+    name_refused: fn(&str) -> String =
+        |name| format!("Can't rename it to “{name}”. Use letters, digits, _ and -, and a name that no other program or sample has."),
+        |name| format!("无法重命名为“{name}”。请使用字母、数字、_ 和 -，并且不要与其他程序或示例重名。");
+
+    file_name: &'static str = "File name", "文件名";
+
+    /// Label of the field for command-line arguments.
+    arguments: &'static str = "arguments", "参数";
+
+    /// Accessible name of the list of a program's running instances.
+    instances: &'static str = "Running", "正在运行";
+
+    /// Shown after a Go program is pasted into the terminal. Takes the file name.
+    pasted: fn(&str) -> String =
+        |name| format!("Opened the Go program in the editor as {name}. Click Run to start it."),
+        |name| format!("粘贴的 Go 程序已在编辑器中打开，文件名为 {name}。点击“运行”即可执行。");
+
+    /// Topic of an example program. Takes its file name.
+    topic: fn(&str) -> &'static str =
+        |name| example_topic(name).0,
+        |name| example_topic(name).1;
+
+    reset: &'static str = "Reset example", "还原示例";
+
+    reset_help: &'static str =
+        "Restore the original example. Your version is kept as a separate file.",
+        "恢复原始示例，你修改的版本会另存为一个文件";
+
+    /// The button that downloads the program as a Go module.
+    export: &'static str = "Export", "导出";
+
+    export_help: &'static str =
+        "Download main.go, go.mod and go.sum as a zip file. Use 'go run .' to run the program \
+         against etcd on 127.0.0.1:2379.",
+        "将 main.go、go.mod 和 go.sum 下载为 zip 文件。执行 go run . 即可连接 127.0.0.1:2379 上的 etcd";
+
+    run: &'static str = "Run", "运行";
+
+    run_help: &'static str =
+        "Run the program in the terminal with go run (Ctrl+Enter)",
+        "在终端里执行 go run（Ctrl+Enter）";
+
+    resume: &'static str = "Continue", "继续";
+
+    resume_help: &'static str = "Resume the simulation and the program", "继续运行模拟和程序";
+
+    /// Prefixes a compiler error or a call's outcome with its line number.
+    at_line: fn(u32, &str) -> String =
+        |line, why| format!("line {line}: {why}"),
+        |line, why| format!("第 {line} 行：{why}");
+
+    stop: &'static str = "Stop", "停止";
+
+    /// The button that enlarges the editor.
+    larger: &'static str = "Larger", "放大";
+
+    larger_help: &'static str =
+        "Enlarge the editor. The cluster view moves above the terminal.",
+        "放大编辑器，集群视图移到终端上方";
+
+    variables: &'static str = "Variables", "变量";
+
+    /// Accessible name of the fault injection buttons.
+    faults: &'static str = "Faults", "故障";
+
+    freeze: &'static str = "Freeze", "冻结";
+
+    freeze_help: &'static str =
+        "Suspend the program, like a long GC pause. The cluster keeps running.",
+        "挂起程序，模拟一次长时间的 GC 停顿；集群照常运行";
+
+    thaw: &'static str = "Unfreeze", "解冻";
+
+    thaw_help: &'static str =
+        "Resume the program. Timers that expired during the freeze fire immediately.",
+        "恢复程序运行，冻结期间到期的定时器会立即触发";
+
+    cut: &'static str = "Disconnect", "断网";
+
+    cut_help: &'static str =
+        "Block all traffic between the program and the cluster",
+        "阻断程序与集群之间的所有流量";
+
+    heal: &'static str = "Reconnect", "恢复网络";
+
+    heal_help: &'static str =
+        "Restore the program's connection to the cluster",
+        "恢复程序与集群之间的连接";
+
+    steps: &'static str = "Steps", "单步";
+
+    step_over: &'static str = "Line", "逐行";
+
+    step_over_help: &'static str =
+        "Step over: run to the next line without entering function calls",
+        "单步跳过：运行到下一行，不进入函数";
+
+    step_into: &'static str = "Into", "进入";
+
+    step_into_help: &'static str =
+        "Step into: run to the next line, entering function calls",
+        "单步进入：运行到下一行，遇到函数调用则进入";
+
+    event: &'static str = "Event", "事件";
+
+    event_help: &'static str = "Run to the next cluster event", "运行到集群的下一个事件";
+
+    /// Shown when the running code differs from the editor's. Takes the running file's name.
+    running_differs: fn(&str) -> String =
+        |name| format!("The running program, {name}, differs from the code shown here."),
+        |name| format!("正在运行的 {name} 与此处显示的代码不同。");
+
+    show: &'static str = "Show running code", "查看运行中的代码";
+
+    goroutines: &'static str = "Goroutines", "Goroutine";
+
+    goroutine: fn(u32, u32) -> String =
+        |number, line| format!("goroutine {number}, line {line}"),
+        |number, line| format!("goroutine {number}，第 {line} 行");
+
+    calls: &'static str = "Calls to the cluster", "对集群的调用";
+
+    no_calls: &'static str = "The program hasn't sent any requests yet.", "程序还没有发出请求。";
+
+    no_response_yet: &'static str = "no response yet", "尚无响应";
+
+    failed: &'static str = "failed", "失败";
+
+    /// Badge on a stale read. Takes the revision that was read.
+    stale: fn(u64) -> String =
+        |from| format!("stale, from r{from}"),
+        |from| format!("过时数据，来自 r{from}");
+
+    stale_label: &'static str = "Stale", "过时数据";
+
+    /// Explains a stale read. Takes the revision that was read and the latest committed revision.
+    why_stale: fn(u64, u64) -> String =
+        |from, newest| {
+            format!(
+                "Revision {newest} was committed before this request was sent. The responding \
+                 member had only applied up to revision {from}, so it returned older data."
+            )
+        },
+        |from, newest| {
+            format!("请求发出前 revision {newest} 已提交，但响应的成员只应用到 revision {from}，因此返回了过时数据。")
+        };
+
+    interface: &'static str = "Interface", "接口";
+
+    op: &'static str = "Op", "Op";
+
+    endpoint: &'static str = "Endpoint", "端点";
+
+    /// Shown when the client retried a request. Takes the number of attempts.
+    attempts: fn(u32) -> String =
+        |tries| format!("{tries} attempts"),
+        |tries| format!("尝试了 {tries} 次");
+
+    message: &'static str = "gRPC", "gRPC";
+
+    entry: &'static str = "Log entry", "日志条目";
+
+    revision: &'static str = "Revision", "Revision";
+
+    response: &'static str = "Response (%+v)", "响应（%+v）";
+
+    call_waits: &'static str = "waiting for etcd", "等待 etcd";
+    call_unanswered: &'static str = "never answered", "没有得到响应";
+    call_failed_but_wrote: fn(&str, u64) -> String =
+        |error, revision| format!("{error}, but created revision {revision}"),
+        |error, revision| format!("{error}，但产生了 revision {revision}");
+    /// The annotation on a call that granted a lease. Takes the letter that identifies the lease in
+    /// the UI, and whether the lease still exists.
+    call_granted: fn(&str, bool) -> String =
+        |letter, exists| format!("Lease {letter}{}", if exists { "" } else { ": gone" }),
+        |letter, exists| format!("租约 {letter}{}", if exists { "" } else { "：已结束" });
+    call_wrote: fn(u64) -> String =
+        |revision| format!("created revision {revision}"),
+        |revision| format!("产生了 revision {revision}");
+    call_read: fn(u64) -> String =
+        |revision| format!("answered at revision {revision}"),
+        |revision| format!("在 revision {revision} 得到响应");
+    call_answered: &'static str = "answered", "已响应";
+    frozen_here: &'static str = "← frozen here", "← 冻结在这里";
+}
+
+/// Returns the topic of an example program in English and Chinese.
+fn example_topic(name: &str) -> (&'static str, &'static str) {
+    match name {
+        "tutorial.go" => (
+            "put, lease, get, delete, watch",
+            "put、租约、get、delete、watch",
+        ),
+        "stale.go" => ("stale reads", "读到过时数据"),
+        "discovery.go" => ("service discovery", "服务发现"),
+        "config.go" => ("publish and subscribe", "发布与订阅"),
+        "lock.go" => ("a distributed lock", "分布式锁"),
+        "fencing.go" => ("an expired lock", "锁到期之后"),
+        "election.go" => ("leader election", "Leader 选举"),
+        "queue.go" => ("a distributed queue", "分布式队列"),
+        "balance.go" => ("load balancing", "负载均衡"),
+        _ => ("", ""),
+    }
+}

@@ -1,0 +1,9 @@
+//! The strings of the layouts, in English and Chinese. See [`ui_base::i18n`].
+
+pub mod status;
+
+ui_base::sections! {
+    pub trait LayoutStrings;
+
+    status: Status,
+}
