@@ -2,6 +2,7 @@
 //! deterministic per student name, submissions parse however they were saved, and parse errors give
 //! the line and a fix.
 
+use crate::tier::by_tier;
 use etcdscope::{
     session::sheet::{Experiment, Outcome, RUNS_PER_EXPERIMENT, Sheet, Submission, median},
     units::decode_text_file,
@@ -11,11 +12,11 @@ fn run_experiment(sheet: Sheet, name: &str) -> Outcome {
     Experiment::new(sheet, name).run_all()
 }
 
-/// Runs the lab sheet's experiment for 20 students. The result is indexed by measure, then student,
-/// then run.
-fn run_experiment_for_20_students(sheet: Sheet) -> Vec<Vec<Vec<u64>>> {
-    let outcomes =
-        (1..=20).map(|number| run_experiment(sheet, &format!("student {number}")).measured);
+/// Runs the lab sheet's experiment for a class. The result is indexed by measure, then student, then
+/// run.
+fn run_experiment_for_a_class(sheet: Sheet) -> Vec<Vec<Vec<u64>>> {
+    let outcomes = (1..=by_tier(6, 20))
+        .map(|number| run_experiment(sheet, &format!("student {number}")).measured);
     let outcomes: Vec<_> = outcomes.collect();
     let measures = 0..sheet.measures().len();
     let values_of = |measure_index: usize| {
@@ -37,7 +38,7 @@ fn min_and_max(class: &[Vec<u64>]) -> (u64, u64) {
 /// exactly at the election timeout.
 #[test]
 fn median_leaderless_time_is_at_least_an_election_timeout() {
-    let all = run_experiment_for_20_students(Sheet::Leader);
+    let all = run_experiment_for_a_class(Sheet::Leader);
     let (lowest, highest) = min_and_max(&all[0]);
     assert!(lowest > 800 && highest < 4_000, "{lowest} to {highest}");
     for runs in &all[0] {
@@ -51,7 +52,7 @@ fn median_leaderless_time_is_at_least_an_election_timeout() {
 /// In every run, at least one read is stale and at least one is current.
 #[test]
 fn some_reads_from_a_delayed_member_are_stale() {
-    let (lowest, highest) = min_and_max(&run_experiment_for_20_students(Sheet::Stale)[0]);
+    let (lowest, highest) = min_and_max(&run_experiment_for_a_class(Sheet::Stale)[0]);
     assert!(
         lowest > 0 && highest < 20 && highest - lowest > 4,
         "{lowest} to {highest}"
@@ -62,7 +63,7 @@ fn some_reads_from_a_delayed_member_are_stale() {
 /// before it elects a leader. No acknowledged write is lost.
 #[test]
 fn partition_loses_every_write_on_the_minority_side() {
-    let all = run_experiment_for_20_students(Sheet::Partition);
+    let all = run_experiment_for_a_class(Sheet::Partition);
     assert_eq!(min_and_max(&all[0]), (10, 10));
     let (lowest, highest) = min_and_max(&all[1]);
     assert!(lowest > 0 && highest < 5, "{lowest} to {highest}");
@@ -71,7 +72,7 @@ fn partition_loses_every_write_on_the_minority_side() {
 
 #[test]
 fn force_new_cluster_can_lose_acknowledged_writes() {
-    let (lowest, highest) = min_and_max(&run_experiment_for_20_students(Sheet::Alone)[0]);
+    let (lowest, highest) = min_and_max(&run_experiment_for_a_class(Sheet::Alone)[0]);
     assert!(
         lowest < highest && highest > 1 && highest < 12,
         "{lowest} to {highest}"

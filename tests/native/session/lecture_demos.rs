@@ -1,6 +1,7 @@
 //! Tests for classroom use: stepping through an election vote by vote, the lecture demos, and
 //! opening a lesson at a later step.
 
+use crate::tier::sample;
 use etcdscope::{
     cli::lesson::whole,
     raft::Role,
@@ -112,7 +113,7 @@ fn each_classroom_demo_starts_before_its_events_and_plays_to_the_end() {
 /// text refers to their results.
 #[test]
 fn each_lesson_opens_at_its_last_step_with_earlier_steps_completed() {
-    for (file, text) in FILES {
+    for (file, text) in sample(FILES) {
         let lesson = load_lesson(file);
         let last = lesson.steps.len() - 1;
         let mut sessions = vec![lesson.open_at_step(last)];

@@ -2,6 +2,7 @@
 
 use std::sync::{Arc, LazyLock};
 
+use crate::tier::sample;
 use etcdscope::cli::lesson::load;
 use lesson::{CaptionCondition, FILES, Lesson, LessonErrorKind, TOUR, parse};
 use proof::validator;
@@ -68,7 +69,7 @@ fn read_caption(host: &Host, conditions: &[CaptionCondition], is_result: bool) -
 #[test]
 fn lesson_captions_hold_when_they_appear_and_a_minute_later() {
     let (mut faults, mut conditions) = (Vec::new(), 0);
-    for lesson in all_lessons() {
+    for lesson in sample(all_lessons()) {
         let mut starts = vec![play::open(&lesson).expect("the lesson opens")];
         for (name, text) in &lesson.programs {
             let file = Action::File {

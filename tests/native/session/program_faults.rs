@@ -2,6 +2,7 @@
 //! keeps running.
 
 use super::{time_travel::seek, *};
+use crate::tier::by_tier;
 use etcdscope::session::{Seek, view::CallStatus};
 
 /// The body of a Go program that puts a key every 50 ms, while a second goroutine prints a line
@@ -176,14 +177,15 @@ fn killed_program_exits_with_137_and_the_next_command_runs() {
 fn time_advances_during_an_endless_loop_of_sim_commands() {
     let mut session = ready_session();
     write_go_program(&mut session, "main.go", WRITER_PROGRAM);
+    let duration = Micros::from_ms(by_tier(1, 5));
     for line in [
         "while true; do sim status >/dev/null; done",
         "while true; do go run main.go & sim kill main.go; wait; done",
     ] {
         submit(&mut session, SHELL, line);
         let began = session.now();
-        advance(&mut session, Micros::from_ms(5));
-        assert_eq!(session.now(), began + Micros::from_ms(5), "{line}");
+        advance(&mut session, duration);
+        assert_eq!(session.now(), began + duration, "{line}");
         let shell = SHELL.to_owned();
         let stopped = session.apply(Action::Interrupt { shell });
         stopped.expect("the loop is running");

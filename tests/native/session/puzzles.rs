@@ -9,7 +9,7 @@ use lesson::{
 };
 use session::play::puzzle::{ClientState, Game, MoveError, Variant};
 
-use crate::tier::by_tier;
+use crate::tier::{by_matrices, by_tier, sample};
 
 const DIRECTORY: &str = concat!(
     env!("CARGO_MANIFEST_DIR"),
@@ -42,12 +42,12 @@ fn sentences(game: &Game, turn: usize) -> Vec<String> {
 }
 
 #[test]
-fn every_level_is_valid_on_several_seeds() {
+fn every_level_is_valid() {
     let errors = LEVELS.iter().filter_map(|level| {
         Some(format!(
             "{}:{}",
             level.name,
-            validator::check_puzzle(&load(level.name), by_tier(2, 20)).err()?
+            validator::check_puzzle(&load(level.name), by_matrices(by_tier(1, 4), 20)).err()?
         ))
     });
     assert_eq!(errors.collect::<Vec<_>>(), [""; 0]);
@@ -83,7 +83,7 @@ fn levels_are_listed_translated_and_linked_with_the_course() {
 
 #[test]
 fn shallow_search_finds_no_shortcut_except_in_a_padded_solution() {
-    for lesson in LEVELS.iter().map(|level| load(level.name)) {
+    for lesson in sample(LEVELS).map(|level| load(level.name)) {
         if lesson
             .puzzle()
             .is_some_and(|puzzle| puzzle.chapter() != Chapter::History)

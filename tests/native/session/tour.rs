@@ -205,7 +205,7 @@ fn tour_finishes_whatever_the_user_types() {
         "sim heal",
         "export ETCDCTL_ENDPOINTS=127.0.0.1:1",
     ];
-    for seed in 0..by_tier(6, 24) {
+    for seed in 0..by_tier(2, 24) {
         let mut rng = Rng::new(seed);
         let (mut guide, mut session) = start_tour(Micros::ZERO);
         play_current_tour_scene(&mut guide, &mut session);

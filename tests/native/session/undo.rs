@@ -3,6 +3,7 @@
 use etcdscope::session::{Seek, play};
 
 use super::*;
+use crate::tier::by_tier;
 
 fn enter(session: &mut Session, line: &str) {
     submit(session, SHELL, line);
@@ -88,11 +89,11 @@ fn undo_keeps_the_files_that_the_user_saved() {
 }
 
 #[test]
-fn a_thousand_undone_writes_leave_nothing_in_the_script() {
+fn many_undone_writes_leave_nothing_in_the_script() {
     let mut session = ready_session();
     enter(&mut session, "put a 1");
     let script = session.script();
-    for round in 0..1_000 {
+    for round in 0..by_tier(100, 1_000) {
         submit(&mut session, SHELL, &format!("put password secret-{round}"));
         advance(&mut session, Micros::from_ms(20));
         assert!(play::undo(&mut session));

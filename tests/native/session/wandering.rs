@@ -18,7 +18,7 @@ use session::{
 };
 use units::{Micros, Rng};
 
-use crate::tier::by_tier;
+use crate::tier::{by_matrices, by_tier, sample};
 
 /// `KEY` stands for a key in the store, and `REVISION` for the store's revision.
 const UNRELATED: [&str; 8] = [
@@ -322,7 +322,7 @@ fn wander_through(lessons: &[Lesson], next: &AtomicUsize) -> (Vec<String>, Vec<D
         let script = follow_script(lesson);
         // Even and odd seeds make different detours, so the lessons take turns.
         let turn = index as u64 % 2;
-        for seed in by_tier(turn..turn + 1, 0..10) {
+        for seed in by_matrices(turn..turn + 1, 0..10) {
             let mut log = Vec::new();
             if let Err(error) = wander(lesson, &script, seed, &mut log) {
                 failures.push(format!(
@@ -338,7 +338,7 @@ fn wander_through(lessons: &[Lesson], next: &AtomicUsize) -> (Vec<String>, Vec<D
 /// This is one test with its own threads, because the last assertion is about all lessons together.
 #[test]
 fn wandering_reader_sees_true_captions_and_finishes_every_lesson() {
-    let mut lessons = all_lessons();
+    let mut lessons = Vec::from_iter(sample(all_lessons()));
     lessons.push(parse("tour", TOUR).expect("the tour parses"));
     let (mut failures, mut detours, next) = (Vec::new(), Vec::new(), AtomicUsize::new(0));
     thread::scope(|scope| {
@@ -367,14 +367,14 @@ fn wandering_reader_sees_true_captions_and_finishes_every_lesson() {
 #[test]
 fn own_write_returns_after_a_step_that_had_to_rewind() {
     let mut rewinds = 0;
-    for name in [
+    for name in sample([
         "one-put",
         "catchup",
         "repair",
         "outage-frozen",
         "paper-matching",
         "partition",
-    ] {
+    ]) {
         let mut obedient = Reader::open(&load_lesson(&format!("{name}.story")), 0);
         for presses in 0..4 {
             let mut reader = obedient.clone();
@@ -395,7 +395,7 @@ fn own_write_returns_after_a_step_that_had_to_rewind() {
             reader.finish();
         }
     }
-    assert!(rewinds > 5, "{rewinds}");
+    assert!(rewinds > by_tier(1, 5), "{rewinds}");
 }
 
 #[test]
@@ -482,10 +482,12 @@ fn read_typed_ahead_of_its_write_runs_again() {
     assert!(reader.is_step_finished());
 }
 
+/// Only the full tier makes enough detours to reach the limit.
 #[test]
 fn detours_beyond_the_branch_limit_replace_the_oldest() {
     let mut reader = Reader::open(&load_lesson("basics.story"), 4);
-    for detour in 0..300 {
+    let (detours, branches) = by_tier((20, 21), (300, 256));
+    for detour in 0..detours {
         if detour % 20 == 0 {
             reader.enter("put mine 1");
         }
@@ -493,7 +495,7 @@ fn detours_beyond_the_branch_limit_replace_the_oldest() {
         reader.press();
     }
     reader.finish();
-    assert_eq!(reader.session.branch_names().len(), 256);
+    assert_eq!(reader.session.branch_names().len(), branches);
     let mut reopened = Session::from_script(&reader.session.script()).expect("the script replays");
     assert_eq!(
         (reopened.hash(), reopened.format_branches()),

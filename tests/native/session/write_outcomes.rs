@@ -2,6 +2,7 @@
 //! random faults checked against the final store.
 
 use super::*;
+use crate::tier::by_tier;
 use etcdscope::session::view::{FailureDetails, RecordKind, WriteOutcome, WriteStatus};
 
 /// Finds the last command in `shell` that contains `text`, and returns its failure details,
@@ -335,7 +336,7 @@ fn in_flight_write_is_never_reported_as_lost() {
     submit(&mut session, SHELL, "sim isolate infra1\nput k lost");
     advance_secs(&mut session, 8);
     submit(&mut session, SHELL, "sim heal");
-    for nth in 0..60 {
+    for nth in 0..by_tier(15, 60) {
         submit(&mut session, SHELL, &format!("put k {nth}"));
         while session.is_any_shell_busy() {
             let writes =

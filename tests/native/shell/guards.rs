@@ -254,7 +254,7 @@ fn scripts_with_missing_programs_match_bash() {
     let ready = Session::with_ready_cluster(Config::default_node());
     let mut failures = Vec::new();
     let limit = if mode.is_empty() {
-        by_tier(300, usize::MAX)
+        by_tier(100, usize::MAX)
     } else {
         usize::MAX
     };
