@@ -1,46 +1,59 @@
-// Assembles the app from its compiled bundles and its sources. scripts/build runs this for every kind of
-// build, with or without Trunk, and then runs publish.mjs on the result.
-//
-//   node scripts/assembler/assemble.mjs OUTPUT_DIR KIND
+// The last stage of every build. It writes the site to dist/, and beside it the archives that the kind of build has.
 
+import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { copyFileSync, cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 
-import { writeContent } from "./content.mjs";
+import { copyApp } from "./app.mjs";
 import { KINDS } from "./kinds.mjs";
 import { ROOT } from "./paths.mjs";
-import { writeScriptsAndStyles } from "./scripts-and-styles.mjs";
-import { writeBundles } from "./wasm.mjs";
 
-/** The files in index.html that get a hash in their name. The files of one group share it. */
-const HASHED_GROUPS = [["etcdscope.js", "etcdscope_bg.wasm"], ["boot.js"], ["style.css"]];
+const MODULE_FILES = ["etcdscope.js", "etcdscope_bg.wasm"];
 /** faithful.html links to this name. */
 const KEPT_UNHASHED = "style.css";
 
-const output = resolve(process.argv[2]);
-const kind = KINDS[process.argv[3]];
+/** Changes a name in index.html. @param {string} dist @param {string} file @param {string} renamed */
+function renameInPage(dist, file, renamed) {
+  const page = join(dist, "index.html");
+  writeFileSync(page, readFileSync(page, "utf8").replace(`"./${file}"`, `"./${renamed}"`));
+  if (file !== KEPT_UNHASHED) rmSync(join(dist, file));
+}
 
-/** Renames the files after their content, and returns the page with the new names. @param {string} page @param {string[]} files */
-function addHash(page, files) {
-  const contents = Buffer.concat(files.map((file) => readFileSync(join(output, file))));
+/** Puts the hash of the files into their names. @param {string} dist @param {string[]} files */
+function addHash(dist, files) {
+  const contents = Buffer.concat(files.map((file) => readFileSync(join(dist, file))));
   const hash = createHash("sha256").update(contents).digest("hex").slice(0, 16);
   for (const file of files) {
     const hashed = file.replace(/(?=[._])/, `-${hash}`);
-    copyFileSync(join(output, file), join(output, hashed));
-    if (file !== KEPT_UNHASHED) rmSync(join(output, file));
-    page = page.replace(`"./${file}"`, `"./${hashed}"`);
+    copyFileSync(join(dist, file), join(dist, hashed));
+    renameInPage(dist, file, hashed);
   }
-  return page;
 }
 
-rmSync(output, { recursive: true, force: true });
-mkdirSync(output, { recursive: true });
-await Promise.all([
-  writeBundles(output, kind),
-  writeContent(output),
-  writeScriptsAndStyles(output, Boolean(kind.isHostable)),
-]);
+/** Replaces the app's module with the files of scripts/startup/split.mjs. @param {string} dist @param {string} split */
+function useSplitModule(dist, split) {
+  cpSync(split, dist, { recursive: true });
+  const { name } = JSON.parse(readFileSync(join(dist, "modules.json"), "utf8"));
+  for (const file of MODULE_FILES) renameInPage(dist, file, file.replace("etcdscope", name));
+}
 
-const page = readFileSync(join(ROOT, "index.html"), "utf8").replace(/^ *(<!--.*-->|<link data-trunk.*>)\n/gm, "");
-writeFileSync(join(output, "index.html"), kind.isHostable ? HASHED_GROUPS.reduce(addHash, page) : page);
+/** @param {import("./cache.mjs").Job} job */
+export default function assemble({ output, inputs, options: { kind, baseUrl = "", date } }) {
+  const dist = join(output, "dist");
+  copyApp(inputs, dist);
+  for (const file of ["LICENSE", "NOTICE"]) copyFileSync(join(ROOT, file), join(dist, file));
+  if (inputs.illustrate) cpSync(inputs.illustrate, dist, { recursive: true });
+  if (inputs.split) useSplitModule(dist, inputs.split);
+  else if (KINDS[kind].isHostable) addHash(dist, MODULE_FILES);
+  if (KINDS[kind].isHostable) for (const file of ["boot.js", "style.css"]) addHash(dist, [file]);
+
+  /** @param {string} script @param {string[]} args */
+  const run = (script, ...args) =>
+    execFileSync(process.execPath, [join(ROOT, "scripts/assembler", script), dist, ...args], {
+      env: { ...process.env, SOURCE_DATE_EPOCH: date },
+      stdio: "inherit",
+    });
+  run("publish.mjs", kind, inputs.prerender ? join(inputs.prerender, "screens.json") : "", baseUrl);
+  if (KINDS[kind].hasKit) run("kit.mjs", output);
+}

@@ -1,11 +1,11 @@
-// Writes the files that are neither code nor styles: the lessons, the articles, the manual and the static files.
+// Writes the files that are neither code nor styles: the lessons, the articles and the manual.
 
 import { execFile } from "node:child_process";
 import { copyFileSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { promisify } from "node:util";
 
-import { ROOT, TOOLS } from "./paths.mjs";
+import { ROOT } from "./paths.mjs";
 
 const LESSONS = "src/app/lesson/src";
 
@@ -17,17 +17,6 @@ function listFiles(directory, extension) {
 
 /** The files that are published unchanged, by the directory that they go to. */
 const COPIES = {
-  ".": [
-    "LICENSE",
-    "NOTICE",
-    "src/web/ui/src/around/app.webmanifest",
-    "src/web/ui/src/around/icon.png",
-    "src/web/ui/src/embed/confine.js",
-    "src/web/ui/src/faithful/faithful.html",
-    "src/web/ui/src/fetch.js",
-    "src/web/ui/src/worker.js",
-    "src/web/viewer/src/view.js",
-  ],
   lessons: [
     `${LESSONS}/course/shop.db.gz`,
     ...listFiles(`${LESSONS}/editions`, ".story"),
@@ -37,9 +26,9 @@ const COPIES = {
   manual: listFiles("docs", ".webp"),
 };
 
-/** @param {string} output */
-export async function writeContent(output) {
-  await promisify(execFile)(join(TOOLS, "site-generator"), [output], { cwd: ROOT });
+/** @param {import("./cache.mjs").Job} job */
+export default async function writeContent({ output, inputs }) {
+  await promisify(execFile)(join(inputs.tools, "site-generator"), [output], { cwd: ROOT });
   for (const [directory, files] of Object.entries(COPIES)) {
     for (const file of files) copyFileSync(join(ROOT, file), join(output, directory, basename(file)));
   }

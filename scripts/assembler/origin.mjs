@@ -5,13 +5,13 @@ import { spawnSync } from "node:child_process";
 import { ROOT } from "./paths.mjs";
 
 /** Returns the abbreviated hash of the checkout's commit, or nothing outside a Git repository. */
-function currentCommit() {
+export function currentCommit() {
   const { status, stdout } = spawnSync("git", ["rev-parse", "--short=8", "HEAD"], { cwd: ROOT, encoding: "utf8" });
   return status === 0 ? stdout.trim() : undefined;
 }
 
 /** Returns the URL without a trailing slash or `.git`. @param {string} text */
-function parseRepositoryUrl(text) {
+export function parseRepositoryUrl(text) {
   if (!/^https?:\/\/[\w.:-]+(\/[\w.~-]+)+\/?$/.test(text)) {
     throw new Error(`REPOSITORY_URL is '${text}'. Use the form https://github.com/USER/REPOSITORY.`);
   }

@@ -1,11 +1,11 @@
 // Puts into dist/ what lets the page work in more places: a single file that needs no server
 // (etcdscope.html), the worker that keeps the page for when there is no network (sw.js), what makes
-// the folder a package of npm's, and all of it as target/etcdscope.zip. Before that it puts the
+// the folder a package of npm's, and all of it as etcdscope.zip beside dist/. Before that it puts the
 // first picture into index.html, and says there what is loaded first.
 //
-//   node scripts/assembler/publish.mjs dist KIND [BASE_URL]
+//   node scripts/assembler/publish.mjs dist KIND PRERENDERED_FILE BASE_URL
 //
-// KIND is a key of kinds.mjs.
+// KIND is a key of kinds.mjs. The other two may be empty.
 
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
@@ -25,11 +25,11 @@ import { zip } from "./zip.mjs";
 
 const HERE = fileURLToPath(new URL("../..", import.meta.url));
 const AROUND = join(HERE, "src/web/ui/src/around");
-const ZIP = resolve(HERE, process.env.CARGO_TARGET_DIR ?? "target", "etcdscope.zip");
 /** Cloudflare Pages rejects a site with a larger file. */
 const MAX_FILE_BYTES = 25 * 1024 * 1024;
-const dist = process.argv[2];
-const kind = KINDS[process.argv[3]];
+const [dist, kindName, prerenderedFile, baseUrl] = process.argv.slice(2);
+const kind = KINDS[kindName];
+const ZIP = resolve(dist, "../etcdscope.zip");
 
 const read = (file) => readFileSync(join(dist, file), "utf8");
 const digest = (data) => `sha256-${createHash("sha256").update(data).digest("base64")}`;
@@ -76,10 +76,8 @@ const style = named(/<link[^>]*rel="?stylesheet[^>]*>/);
 const boot = named(/<script[^>]*boot[^>]*>/);
 // The loader's tests patch the glue of a build that is not split, so they need its names.
 if (kind.isSplit) writeFileSync(join(dist, glue), transformSync(read(glue), { minify: true }).code);
-/** With the first pictures, which take the packages that the published page is built with. */
-async function withPictures() {
-  const { pictures } = await import("./first.mjs");
-  const { drawings, ...screens } = await pictures(dist, glue);
+function withPictures() {
+  const { drawings, ...screens } = JSON.parse(readFileSync(prerenderedFile, "utf8"));
   // Only the Workbench needs these, so they are a separate download.
   const drawingsFile = glue.replace(/\.js$/, "_drawings.txt");
   writeFileSync(join(dist, drawingsFile), JSON.stringify(drawings));
@@ -87,7 +85,7 @@ async function withPictures() {
   return before.replace(/(?=<\/body>)/, () => `<script type="application/json" id="pictures">${drawn}</script>`);
 }
 
-const page = kind.isHostable || process.env.PICTURES ? await withPictures() : before;
+const page = prerenderedFile ? withPictures() : before;
 const screens = files().flatMap((it) => /^lessons\/(.*)\.en\.screen\.json$/.exec(it)?.[1] ?? []);
 const hosted = page.replace("<html", `<html data-screens="${screens.join(" ")}"`);
 writeFileSync(join(dist, "index.html"), kind.isSplit ? addManifest(dist, hosted, [style, "choice.js", boot, glue], BUDGETS) : hosted);
@@ -164,5 +162,5 @@ function packed() {
 alone();
 packaged();
 if (kind.isHostable) offline();
-if (process.argv[4]) execFileSync(process.execPath, [join(dist, "set-base-url.mjs"), process.argv[4]], { stdio: "inherit" });
+if (baseUrl) execFileSync(process.execPath, [join(dist, "set-base-url.mjs"), baseUrl], { stdio: "inherit" });
 if (kind.isSplit) packed();

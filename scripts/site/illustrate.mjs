@@ -1,16 +1,15 @@
 // Illustrates the static site. It plays each lesson in the built app, puts each step's pictures and
 // terminal output into the pages, and renders a preview image next to each page.
 //
-//   node scripts/site/illustrate.mjs DIST [LESSON...]
-//
-// With lesson names (`tour` is one), only those lessons are played, and only the pages that use them
-// get pictures. CHROMIUM is the path of the browser.
+// If the option `lessons` is a list of names (`tour` is one), only those lessons are played, and only the
+// pages that use them get pictures. CHROMIUM is the path of the browser.
 
-import { appendFileSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { appendFileSync, cpSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
 import { parseHTML } from "linkedom";
 
+import { withApp } from "../assembler/app.mjs";
 import { readWithInlineFonts } from "../assembler/fonts.mjs";
 import { TIMEOUT_MS, launchBrowser, openApp } from "../deterministic/page.mjs";
 import { serve } from "../server.mjs";
@@ -40,10 +39,9 @@ const KEY_STEPS = {
   redis: 2,
 };
 const DEVICE = /** @type {const} */ ({ viewport: { width: 1366, height: 900 }, reducedMotion: "reduce" });
-const [dist, ...selection] = process.argv.slice(2);
 
-/** @param {string} language @returns {Page[]} */
-function readPages(language) {
+/** @param {string} dist @param {string} language @returns {Page[]} */
+function readPages(dist, language) {
   return SECTIONS.flatMap((section) => {
     const files = readdirSync(join(dist, section))
       .filter((file) => file.endsWith(`${language}.html`))
@@ -67,7 +65,7 @@ async function capture(browser, appUrl, pages) {
   /** @type {Captures} */
   const captures = { lessons: new Map() };
   const catalog = await openApp(browser, `${appUrl}&mode=lessons`, DEVICE);
-  for (const { name, document } of pages.filter(({ name }) => !selection.length || selection.includes(name))) {
+  for (const { name, document } of pages) {
     const [steps, stages] = ["[data-step]", "[data-stage]"].map(
       (selector) => document.querySelectorAll(selector).length,
     );
@@ -116,8 +114,8 @@ function pictureStyles(captures) {
     .join("");
 }
 
-/** @param {Browser} browser @param {string} language @param {Page[]} pages @param {Captures} captures */
-async function writePages(browser, language, pages, captures) {
+/** @param {Browser} browser @param {string} dist @param {string} language @param {Page[]} pages @param {Captures} captures */
+async function writePages(browser, dist, language, pages, captures) {
   const renderCard = await cardRenderer(await newPage(browser), language, readWithInlineFonts(dist, "site.css"));
   for (const page of pages) {
     const picture = fillPage(page, captures);
@@ -138,21 +136,35 @@ async function writePages(browser, language, pages, captures) {
   }
 }
 
-const server = await serve(dist);
-const browser = await launchBrowser();
-try {
-  const pages = LANGUAGES.map(readPages);
-  const captures = await Promise.all(
-    LANGUAGES.map((language, index) => capture(browser, `${server.url}?lang=${language}`, pages[index])),
-  );
-  await Promise.all(
-    LANGUAGES.map((language) =>
-      writeFirstScreens(browser, server.url, dist, language, [...captures[0].lessons.keys()]),
-    ),
-  );
-  appendFileSync(join(dist, "site.css"), pictureStyles(captures));
-  await Promise.all(LANGUAGES.map((language, index) => writePages(browser, language, pages[index], captures[index])));
-} finally {
-  await browser.close();
-  server.close();
+/** Changes the pages in place. @param {string} dist @param {"all" | string[]} lessons */
+async function illustrate(dist, lessons) {
+  const server = await serve(dist);
+  const browser = await launchBrowser();
+  try {
+    const pages = LANGUAGES.map((language) => readPages(dist, language));
+    const played = pages.map((all) => all.filter(({ name }) => lessons === "all" || lessons.includes(name)));
+    const captures = await Promise.all(
+      LANGUAGES.map((language, index) => capture(browser, `${server.url}?lang=${language}`, played[index])),
+    );
+    await Promise.all(
+      LANGUAGES.map((language) =>
+        writeFirstScreens(browser, server.url, dist, language, [...captures[0].lessons.keys()]),
+      ),
+    );
+    appendFileSync(join(dist, "site.css"), pictureStyles(captures));
+    await Promise.all(
+      LANGUAGES.map((language, index) => writePages(browser, dist, language, pages[index], captures[index])),
+    );
+  } finally {
+    await browser.close();
+    server.close();
+  }
+}
+
+/** Writes the files that replace those of the site. @param {import("../assembler/cache.mjs").Job} job */
+export default function writeIllustratedSite({ output, inputs, options }) {
+  return withApp(inputs, async (dist) => {
+    await illustrate(dist, options.lessons);
+    for (const path of [...SECTIONS, "site.css"]) cpSync(join(dist, path), join(output, path), { recursive: true });
+  });
 }

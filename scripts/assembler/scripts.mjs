@@ -1,14 +1,12 @@
-// Bundles the app's JavaScript with esbuild and its CSS with Lightning CSS, and lowers both for the oldest supported
-// browsers. A bundle needs one request, and also runs from a disk or a blob URL, where imports fail.
+// Bundles the app's JavaScript with esbuild, and lowers it for the oldest supported browsers.
+// A bundle needs one request, and also runs from a disk or a blob URL, where imports fail.
 
-import { statSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { copyFileSync, statSync } from "node:fs";
+import { basename, join } from "node:path";
 
 import { build } from "esbuild";
-import { browserslistToTargets, bundle as bundleCss } from "lightningcss";
 
 import { OLDEST_BROWSERS } from "./browsers.mjs";
-import { writeFonts } from "./fonts.mjs";
 import { ROOT } from "./paths.mjs";
 import { tokenPlugin } from "./token-values.mjs";
 
@@ -24,21 +22,19 @@ const CLASSIC_SCRIPTS = {
   site: "around/site.js",
 };
 const MODULES = { frame: "embed/frame.js", pictures: "picture/index.js" };
-/** Entry points in style, by the name of their output. */
-const STYLE_SHEETS = { "style.css": "index.css", "site.css": "site-index.css" };
+/** The files in src/web that are published unchanged. */
+const COPIES = [
+  "ui/src/around/app.webmanifest",
+  "ui/src/around/icon.png",
+  "ui/src/embed/confine.js",
+  "ui/src/faithful/faithful.html",
+  "ui/src/fetch.js",
+  "ui/src/worker.js",
+  "viewer/src/view.js",
+];
 
-/** @param {string} output @param {boolean} minify */
-function writeStyleSheets(output, minify) {
-  const targets = browserslistToTargets(OLDEST_BROWSERS.map((browser) => browser.join(" ")));
-  for (const [name, source] of Object.entries(STYLE_SHEETS)) {
-    const { code, warnings } = bundleCss({ filename: join(ROOT, "style", source), minify, targets });
-    for (const { message, loc } of warnings) console.warn(`${loc.filename}:${loc.line}: ${message}`);
-    writeFileSync(join(output, name), code);
-  }
-}
-
-/** @param {string} output @param {boolean} minify */
-export async function writeScriptsAndStyles(output, minify) {
+/** @param {import("./cache.mjs").Job} job */
+export default async function writeScripts({ output, options: { minify } }) {
   /** @param {import("esbuild").BuildOptions} options */
   const bundle = (options) =>
     build({
@@ -56,8 +52,7 @@ export async function writeScriptsAndStyles(output, minify) {
     // An exported figure contains the source of `playFigure`, which should stay readable.
     bundle({ entryPoints: MODULES, format: "esm", minify: false }),
   ]);
-  writeStyleSheets(output, minify);
-  writeFonts(output);
+  for (const file of COPIES) copyFileSync(join(ROOT, "src/web", file), join(output, basename(file)));
   const { size } = statSync(join(output, "etcd-scope.js"));
   if (minify && size > MAX_ELEMENT_BYTES) {
     throw new Error(`etcd-scope.js has ${size} bytes, and the limit is ${MAX_ELEMENT_BYTES}`);
