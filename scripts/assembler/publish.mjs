@@ -106,7 +106,7 @@ function alone() {
     `connect-src data: blob:; worker-src blob:; base-uri 'none'; form-action 'none'`;
   const meta = `<meta http-equiv="Content-Security-Policy" content="${policy}">`;
   const one = page
-    .replace(/<link[^>]*preload[^>]*>/g, "")
+    .replace(/<link[^>]*(preload|rel="?manifest)[^>]*>/g, "")
     .replace(/<script[^>]*boot[^>]*><\/script>/g, "")
     .replace(/<meta[^>]*http-equiv[^>]*>/, () => meta)
     .replace(/<link[^>]*rel="?stylesheet[^>]*>/, () => `<style>${css}</style>`)
