@@ -1,4 +1,5 @@
-// Configures the browser tests (docs/testing.md). TEST_TIER=full adds the tests tagged @full.
+// Configures the browser tests (docs/testing.md). TEST_TIER=full adds the tests tagged @full, and TEST_TIER=matrices
+// also those tagged @matrix.
 
 import { join } from "node:path";
 
@@ -6,8 +7,27 @@ import { defineConfig } from "@playwright/test";
 
 import { ROOT, TARGET } from "./scripts/assembler/paths.mjs";
 
-const isFullTier = process.env.TEST_TIER === "full";
-const otherTier = isFullTier ? [] : [/@full/];
+const tier = process.env.TEST_TIER ?? "default";
+const isDefaultTier = tier === "default";
+const otherTiers = { default: [/@full/, /@matrix/], full: [/@matrix/], matrices: [] }[tier];
+if (!otherTiers) throw new Error(`TEST_TIER must be default, full or matrices, not '${tier}'`);
+
+/**
+ * Returns the project for the tests that have these tags, and not the other one or two.
+ * @param {string} name @param {("@published" | "@replay")[]} tags
+ */
+function project(name, tags) {
+  const otherTags = /** @type {const} */ (["@published", "@replay"]).filter((tag) => !tags.includes(tag));
+  return {
+    name,
+    grep: new RegExp(tags.map((tag) => `(?=.*${tag})`).join("")),
+    grepInvert: [...otherTags.map((tag) => new RegExp(tag)), ...(otherTiers ?? [])],
+    dependencies: [tags.includes("@published") ? "published build" : "plain build"],
+    // A replay test checks determinism, so an intermittent failure is exactly the bug that it looks for. The full tier
+    // decides what is published, so it retries nothing.
+    retries: isDefaultTier && !tags.includes("@replay") ? 1 : 0,
+  };
+}
 
 export default defineConfig({
   testDir: join(ROOT, "tests/browser"),
@@ -21,15 +41,20 @@ export default defineConfig({
   fullyParallel: true,
   // Pages spend much of their time waiting for their own clocks, so it takes three to fill two cores.
   // The full tier's walks through whole lessons wait even more.
-  workers: isFullTier ? 4 : 3,
+  workers: isDefaultTier ? 3 : 4,
   // The longest tests of the full tier take several minutes on a slow machine.
-  timeout: isFullTier ? 900_000 : 360_000,
+  timeout: isDefaultTier ? 360_000 : 900_000,
   expect: { timeout: 60_000 },
   use: { actionTimeout: 60_000, navigationTimeout: 60_000, trace: "on-first-retry" },
   projects: [
-    // The full tier decides what is published, so it retries nothing.
-    { name: "app", grepInvert: [/@replay/, ...otherTier], retries: isFullTier ? 0 : 1 },
-    // These tests check determinism, so an intermittent failure is exactly the bug that they look for.
-    { name: "replay", grep: /@replay/, grepInvert: otherTier, retries: 0 },
+    ...["plain build", "published build"].map((name) => ({
+      name,
+      testMatch: "*.setup.mjs",
+      grep: new RegExp(`mjs ${name}`),
+    })),
+    project("app", []),
+    project("replay", ["@replay"]),
+    project("published", ["@published"]),
+    project("published replay", ["@published", "@replay"]),
   ],
 });

@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 
-import { ROOT } from "../assembler/paths.mjs";
+import { distPath } from "../../tests/browser/build.mjs";
 import { launchBrowser } from "../deterministic/page.mjs";
 import { serve } from "../server.mjs";
 import { capture } from "./capture.mjs";
@@ -33,7 +33,7 @@ function parseOptions() {
 }
 
 const { directory, against, only } = parseOptions();
-const builds = [join(ROOT, "dist"), ...(against === undefined ? [] : [against])];
+const builds = [distPath(), ...(against === undefined ? [] : [against])];
 for (const build of builds) if (!existsSync(join(build, "index.html"))) fail(`${build} has no index.html`);
 
 const pages = Object.entries(SCREENS).flatMap(([screenName, screen]) =>

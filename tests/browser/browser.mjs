@@ -6,22 +6,16 @@ import { fileURLToPath } from "node:url";
 
 import { chromium } from "playwright-core";
 
-import { currentBuildKind } from "../../scripts/assembler/stamp.mjs";
 import { serve } from "../../scripts/server.mjs";
+import { distPath } from "./build.mjs";
 import { findChromium } from "./chromium.mjs";
+import { watchErrors } from "./page-errors.mjs";
 
 export const ROOT = join(dirname(fileURLToPath(import.meta.url)), "..", "..");
 
-export function assertFreshBuild() {
-  // Playwright's global setup has checked it. Editing a source during the run must not fail the tests.
-  if (process.env.TEST_WORKER_INDEX !== undefined) return;
-  if (!currentBuildKind()) throw new Error("dist/ was not built from these sources. Run `scripts/test build` or `scripts/build`.");
-}
-
-/** Serves dist/ below a path nobody expects, so that every absolute address would be missed. */
+/** Serves the build under test below a path nobody expects, so that every absolute address would be missed. */
 export function serveDist() {
-  assertFreshBuild();
-  return serve(join(ROOT, "dist"), { base: "/some/sub/path/" });
+  return serve(distPath(), { base: "/some/sub/path/" });
 }
 
 export const LAUNCH_OPTIONS = {
@@ -46,8 +40,10 @@ export function launchWithFont(size) {
   return chromium.launch({ ...LAUNCH_OPTIONS, args: [...LAUNCH_OPTIONS.args, `--blink-settings=defaultFontSize=${size}`] });
 }
 
-/** A page whose console and network are watched; `troubles` lists what must not have happened. */
-export async function watchedPage(browser, base, { mode = "workbench", ...options } = {}) {
+/** A page whose console and network are watched; `troubles` lists what must not have happened.
+ *  `mode` is the view that the user chose earlier: "workbench", "learn", or null for a new user. */
+export async function watchedPage(browser, base, { mode, ...options } = {}) {
+  if (mode === undefined) throw new Error('name the view: mode is "workbench", "learn", or null for a new user');
   const context = await browser.newContext({
     viewport: { width: 1440, height: 900 },
     // Each visit would keep the whole page for a next one that never comes.
@@ -55,7 +51,6 @@ export async function watchedPage(browser, base, { mode = "workbench", ...option
     ...options,
   });
   const page = await context.newPage();
-  // Most tests are about the Workbench, so they start as a user who has chosen it.
   await page.addInitScript((chosen) => {
     try {
       if (chosen && !localStorage.getItem("etcdscope.mode")) localStorage.setItem("etcdscope.mode", chosen);
@@ -63,32 +58,9 @@ export async function watchedPage(browser, base, { mode = "workbench", ...option
       // Some frames may store nothing.
     }
   }, mode);
-  const troubles = [];
+  const troubles = watchErrors(page, base);
   const requests = [];
-  page.on("console", (message) => {
-    if (message.text().startsWith("Service Worker registration blocked")) return;
-    if (["error", "warning"].includes(message.type())) {
-      troubles.push(`console ${message.type()}: ${message.text()}`);
-    }
-  });
-  page.on("pageerror", (error) => troubles.push(`page error: ${error.message}`));
-  page.on("crash", () => troubles.push("the tab crashed"));
-  page.on("requestfailed", (request) => {
-    const why = request.failure()?.errorText;
-    // What comes after the first answer is still on its way when a visitor reloads at once.
-    if (why === "net::ERR_ABORTED" && /\/etcdscope[^/]*\.wasm|\.screen\.json$|\.story$|\.woff2$|\/puzzles\.txt$|_drawings\.txt$|\/errors\.txt$/.test(request.url())) return;
-    troubles.push(`request failed: ${request.url()} ${why}`);
-  });
-  page.on("request", (request) => {
-    const url = request.url();
-    requests.push(url);
-    if (!url.startsWith(base) && !url.startsWith("data:") && !url.startsWith("blob:")) {
-      troubles.push(`outside request: ${url}`);
-    }
-  });
-  page.on("response", (response) => {
-    if (response.status() >= 400) troubles.push(`${response.status()}: ${response.url()}`);
-  });
+  page.on("request", (request) => requests.push(request.url()));
   return { page, context, troubles, requests };
 }
 

@@ -109,7 +109,7 @@ export class Ear {
   static async visit(browser, base, options = {}) {
     const ear = new Ear();
     const prepare = (page) => ear.listen(page);
-    ear.visitor = await Visitor.open(browser, base, { prepare, ...options });
+    ear.visitor = await Visitor.open(browser, base, { mode: "workbench", prepare, ...options });
     return ear;
   }
 

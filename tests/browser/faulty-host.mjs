@@ -1,18 +1,18 @@
-// Serves dist/ over a connection that tests can stall, cut off or break.
+// Serves the build under test over a connection that tests can stall, cut off or break.
 //
 // The test build has no partial modules. For it, the host serves the complete module in their place,
 // and `trapNow` makes it trap as if code were missing.
 
 import { existsSync, readFileSync } from "node:fs";
 import { createServer } from "node:http";
-import { extname, join } from "node:path";
+import { extname } from "node:path";
 
 import { exposeInternals } from "../../scripts/startup/glue.mjs";
-import { ROOT } from "./browser.mjs";
+import { distPath } from "./build.mjs";
 
 const TYPES = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css", ".wasm": "application/wasm" };
 const LATENCY_MS = 150;
-const read = (name) => readFileSync(join(ROOT, "dist", name));
+const read = (name) => readFileSync(distPath(name));
 const leb128 = (number) => (number < 128 ? [number] : [(number & 127) | 128, ...leb128(number >> 7)]);
 
 function readWithPartialModules(file) {
@@ -38,12 +38,13 @@ function readWithPartialModules(file) {
       return file.includes("patch") ? [0, module.length, 1, 0, 0, module.length].flatMap(leb128) : module;
     }
   }
-  return existsSync(join(ROOT, "dist", file)) ? read(file) : undefined;
+  return existsSync(distPath(file)) ? read(file) : undefined;
 }
 
 /**
  * `faults.first` applies to the module that the app starts on, and `faults.rest` to the other wasm files.
  * A fault is "stall", "cut", an HTTP status, or a list of those for the next requests.
+ * `faults.padding` adds that many bytes to the uncompressed module, as a custom section.
  */
 export async function serveFaulty(faults = {}, pages = {}) {
   const [stalled, requests] = [[], []];
@@ -51,7 +52,9 @@ export async function serveFaulty(faults = {}, pages = {}) {
     const requested = new URL(request.url, "http://localhost").pathname.slice(1) || "index.html";
     const isOld = host.isRedeployed && /^etcdscope-[0-9a-f]{8}/.test(requested);
     const file = requested.replace("etcdscope-new-", "etcdscope-");
-    const contents = pages[file] ?? readWithPartialModules(file);
+    let contents = pages[file] ?? readWithPartialModules(file);
+    if (faults.padding && /^etcdscope-.*_bg\.wasm$/.test(file))
+      contents = Buffer.concat([contents, Buffer.from([0, ...leb128(faults.padding)]), Buffer.alloc(faults.padding)]);
     const part = /^etcdscope-.*\.wasm/.test(file) && (file.endsWith("_bg.wasm.xz") ? "first" : "rest");
     const fault = isOld || !contents ? 404 : Array.isArray(faults[part]) ? faults[part].shift() : faults[part];
     if (part) requests.push(file.replace(/^etcdscope-[0-9a-f]+/, ""));

@@ -16,7 +16,7 @@ const runs = Number(process.argv[3] ?? 3);
 const shells = Number(process.argv[4] ?? 0);
 
 async function trace(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.exec("etcdctl lease grant 60");
   for (let key = 0; key < 10; key += 1) await visitor.exec(`etcdctl put key${key} value`);
   await visitor.page.evaluate(async ([shells, lines]) => {

@@ -5,7 +5,9 @@ import { cpSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } f
 import { dirname, join } from "node:path";
 
 import { ROOT } from "./browser.mjs";
+import { distPath } from "./build.mjs";
 import { folder } from "./post.mjs";
+import { useTool } from "./tools.mjs";
 
 const read = (path) => readFileSync(join(ROOT, path), "utf8");
 
@@ -35,7 +37,8 @@ export const GENERATORS = {
         <style>${read("tests/data/hugo-site/static/style.css")}</style>${snippet}{{ replace .Content "pictures.md" "../pictures/" | safeHTML }}
         <script>${COPY_SCRIPT}</script>`,
     }),
-    command: ["hugo", "--quiet", "--destination", "site"],
+    tool: "hugo",
+    command: () => ["hugo", "--quiet", "--destination", "site"],
     codeBox: ".highlight",
     copyButton: "button.copy",
     path: "leases/",
@@ -44,7 +47,7 @@ export const GENERATORS = {
   MkDocs: {
     posts: "docs",
     files: (snippet, url) => ({ "mkdocs.yml": `${MATERIAL}site_url: ${url}\n${snippet}` }),
-    command: [process.env.MKDOCS ?? "mkdocs", "build", "--quiet", "--site-dir", "site"],
+    command: () => [process.env.MKDOCS, "build", "--quiet", "--site-dir", "site"],
     codeBox: ".highlight",
     copyButton: "[data-clipboard-target]",
     path: "leases/",
@@ -53,8 +56,8 @@ export const GENERATORS = {
   VitePress: {
     posts: ".",
     files: (snippet) => ({ ".vitepress/config.mjs": snippet }),
-    modules: process.env.VITEPRESS_MODULES,
-    command: [process.execPath, "node_modules/vitepress/bin/vitepress.js", "build", "--outDir", "site"],
+    modules: () => process.env.VITEPRESS_MODULES,
+    command: () => [process.execPath, "node_modules/vitepress/bin/vitepress.js", "build", "--outDir", "site"],
     codeBox: "div[class*=language-]",
     copyButton: "button.copy",
     path: "leases.html",
@@ -67,7 +70,7 @@ export const GENERATORS = {
       "src/SUMMARY.md": "- [Leases](leases.md)\n- [Pictures](pictures.md)\n",
       "theme/head.hbs": snippet,
     }),
-    command: ["mdbook", "build", "--dest-dir", "site"],
+    command: () => ["mdbook", "build", "--dest-dir", "site"],
     path: "leases.html",
     switchTheme: (page, theme) =>
       page.locator(`button.theme[id$=${theme === "dark" ? "navy" : "light"}]`).dispatchEvent("click"),
@@ -76,12 +79,12 @@ export const GENERATORS = {
 
 let kit;
 
-/** Packs the kit from dist/, and returns the directory that its zip file unpacks to. */
+/** Packs the kit from the build, and returns the directory that its zip file unpacks to. */
 export function unpackKit() {
   if (!kit) {
     const directory = folder({});
     process.on("exit", () => rmSync(directory, { recursive: true }));
-    execFileSync(process.execPath, [join(ROOT, "scripts/assembler/kit.mjs"), join(ROOT, "dist"), directory]);
+    execFileSync(process.execPath, [join(ROOT, "scripts/assembler/kit.mjs"), distPath(), directory]);
     execFileSync("python3", ["-m", "zipfile", "-e", join(directory, "etcdscope-kit.zip"), directory]);
     kit = join(directory, "etcdscope");
   }
@@ -89,19 +92,16 @@ export function unpackKit() {
 }
 
 /** Returns the project's directory. The site is in its `site`. */
-export function buildSite(name, url, app = join(ROOT, "dist/")) {
-  const {
-    posts,
-    files,
-    modules,
-    command: [program, ...args],
-  } = GENERATORS[name];
+export function buildSite(name, url, app = distPath()) {
+  const { posts, files, modules, command, tool = "generators" } = GENERATORS[name];
+  useTool(tool);
+  const [program, ...args] = command();
   const [, assets, snippet] = /Unzip into `(\w+)`[^]*?```\w+\n([^]*?)```/.exec(
     read("docs/embedding.md").split(`### ${name}\n`)[1],
   );
   const project = folder({});
   cpSync(join(ROOT, "tests/data/posts"), join(project, posts), { recursive: true });
-  if (modules) symlinkSync(modules, join(project, "node_modules"));
+  if (modules) symlinkSync(modules(), join(project, "node_modules"));
   cpSync(app, join(project, assets, "etcdscope"), { recursive: true });
   for (const [path, text] of Object.entries(files(snippet, url))) {
     mkdirSync(dirname(join(project, path)), { recursive: true });

@@ -36,7 +36,7 @@ const press = (button, shows) => button.evaluate((button, shows) => new Promise(
 
 /** Opens the file in a fresh page; what that took. */
 async function open(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   await page.evaluate(() => void window.etcdscopeView());
   const input = viewer(page).locator("input[type=file]").first();

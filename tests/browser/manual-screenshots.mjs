@@ -5,7 +5,8 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-import { ROOT, launch, serveDist } from "./browser.mjs";
+import { launch, serveDist } from "./browser.mjs";
+import { distPath } from "./build.mjs";
 import { parts, viewer } from "./databases.mjs";
 import { Learner } from "./learn.mjs";
 import { folder, host } from "./post.mjs";
@@ -21,7 +22,7 @@ async function save(page, name) {
   execFileSync("cwebp", ["-quiet", "-lossless", "-z", "9", png, "-o", join(process.argv[2], `${name}.webp`)]);
 }
 
-const workbench = await Visitor.open(browser, server.url, options);
+const workbench = await Visitor.open(browser, server.url, { mode: "workbench", ...options });
 await workbench.types("etcdctl put hello world", "OK");
 await workbench.type("sim kill infra1");
 await workbench.pause();
@@ -31,7 +32,7 @@ await workbench.advance(1_000);
 await workbench.page.getByText("again", { exact: true }).first().waitFor({ state: "attached" });
 await save(workbench.page, "workbench");
 
-const { page } = await Visitor.open(browser, server.url, options);
+const { page } = await Visitor.open(browser, server.url, { mode: "workbench", ...options });
 await page.evaluate(() => void window.etcdscopeView());
 await viewer(page).getByRole("button", { name: "Open an example" }).click();
 await parts(page);
@@ -57,7 +58,7 @@ for (const [name, [query, selector]] of Object.entries(SCREENS)) {
 const html = `<!doctype html><meta charset="utf-8"><script src="app/etcd-scope.js?auto&clock=manual&view=store"></script>
   <style>body { margin: 16px 24px; font: 16px sans-serif } pre { padding: 12px; border-radius: 6px; background: #f4f5f7 }</style>
   <pre><code>etcdctl lease grant 15\netcdctl put web/addr host1 --lease=694d77aa9e38260f</code></pre>`;
-const blog = await host({ "/": folder({ "index.html": html }), "/app/": join(ROOT, "dist") });
+const blog = await host({ "/": folder({ "index.html": html }), "/app/": distPath() });
 const post = await browser.newPage({ viewport: { width: 720, height: 600 }, reducedMotion: "reduce" });
 await post.goto(blog.url);
 await post.getByRole("button", { name: "Run" }).click();

@@ -36,7 +36,7 @@ const scroll = (page) => (step) =>
 const server = await serveDist();
 const browser = await launch();
 console.log(`machine: ${cpus().length} × ${cpus()[0].model}, load ${loadavg()[0].toFixed(1)}`);
-const visitor = await Visitor.open(browser, server.url);
+const visitor = await Visitor.open(browser, server.url, { mode: "workbench" });
 const { page } = visitor;
 const filled = await visitor.exec(`sim fill ${keys} keys ${revisions} revisions seed 7`);
 console.log(filled.stdout.trim() || filled.stderr);

@@ -28,7 +28,7 @@ const browser = await launch();
 console.log(`machine: ${cpus().length} × ${cpus()[0].model}, load ${loadavg()[0].toFixed(1)}`);
 console.log(`browser: Chromium ${browser.version()}, headless; Node.js ${process.version}`);
 
-const visitor = await Visitor.open(browser, server.url);
+const visitor = await Visitor.open(browser, server.url, { mode: "workbench" });
 await visitor.pause();
 const rates = [];
 for (let run = 0; run < runs; run += 1) rates.push(await idle(visitor));

@@ -3,7 +3,7 @@
 import { scripts, style, unknown, unknownInScripts, unknownSyntax } from "../cross-browser/oldest.mjs";
 import { expect, test } from "./playwright/fixtures.mjs";
 
-test("old browsers: the built CSS and JavaScript use only supported features", () => {
+test("old browsers: the built CSS and JavaScript use only supported features", { tag: "@published" }, () => {
   const css = style();
   expect([...unknown(css), ...unknownSyntax(css), ...unknownInScripts(scripts())]).toEqual([]);
 });
@@ -17,7 +17,7 @@ test("old browsers: the check finds features that Chromium 114 lacks", () => {
 
 test(
   "old browsers: a 4 kB limit on synchronous compilation selects the complete module",
-  { tag: "@full" },
+  { tag: ["@full", "@published"] },
   async ({ page }) => {
     await page.addInitScript(() => {
       WebAssembly.Module = new Proxy(WebAssembly.Module, {

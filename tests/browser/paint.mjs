@@ -6,14 +6,15 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
-import { ROOT, launch } from "./browser.mjs";
+import { launch } from "./browser.mjs";
+import { distPath } from "./build.mjs";
 import { build, host } from "./post.mjs";
 
 const rounds = Number(process.argv[2] ?? 15);
 const blog = build();
 const post = readFileSync(join(blog, "posts/etcd-by-hand/index.html"), "utf8");
 const bare = post.replace(/<script[^]*?<\/script>/g, "").replace(/<\/?etcd-scope[^>]*>/g, "");
-const site = await host({ "/": blog, "/etcdscope/": join(ROOT, "dist") });
+const site = await host({ "/": blog, "/etcdscope/": distPath() });
 const browser = await launch();
 
 async function paint(body) {

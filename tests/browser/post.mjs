@@ -1,13 +1,14 @@
 // The blog of tests/data/hugo-site, as Hugo builds it or as plain HTML, and hosts that write down what they
 // were asked.
 
-import { execFileSync, spawnSync } from "node:child_process";
+import { execFileSync } from "node:child_process";
 import { cpSync, mkdtempSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { extname, join } from "node:path";
 
 import { ROOT } from "./browser.mjs";
+import { useTool } from "./tools.mjs";
 
 const TYPES = {
   ".html": "text/html; charset=utf-8",
@@ -31,10 +32,9 @@ export const PRINTED = [
   "OK\n$ etcdctl endpoint status",
 ];
 
-export const hasHugo = () => spawnSync("hugo", ["version"]).status === 0;
-
 /** Builds the blog with Hugo; its blocks take the page from the address `etcdscope`. */
 export function build(etcdscope = "/etcdscope/") {
+  useTool("hugo");
   const made = folder({});
   // Hugo leaves traces in its sources.
   cpSync(join(ROOT, "tests/data/hugo-site"), join(made, "from"), { recursive: true });

@@ -8,7 +8,7 @@ import { Visitor } from "./visitor.mjs";
 
 const server = await serve(process.argv[2], { base: "/" });
 const browser = await launch();
-const user = await Visitor.open(browser, server.url, { prepare: async () => {} });
+const user = await Visitor.open(browser, server.url, { mode: "workbench", prepare: async () => {} });
 const { page } = user;
 const describe = () =>
   page.evaluate(async () => ({

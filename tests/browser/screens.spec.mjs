@@ -70,7 +70,7 @@ test("screens: after a reload, the rest of a paste is offered with this cluster'
   browser,
   appUrl,
 }) => {
-  const user = await Visitor.open(browser, appUrl);
+  const user = await Visitor.open(browser, appUrl, { mode: "workbench" });
   const lease = "32695410dcc0ca06";
   await user.paste(
     `$ etcdctl lease grant 9000\nlease ${lease} granted with TTL(9000s)\n$ read answer\n$ etcdctl put k v --lease=${lease}`,

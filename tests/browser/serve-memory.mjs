@@ -16,7 +16,7 @@ const rssMiB = (pid) => Math.round(readFileSync(`/proc/${pid}/status`, "utf8").m
 
 const browser = await launch();
 const { child, members, page } = await served();
-await Visitor.open(browser, new URL("/", page).href, { link: `${page}&lang=en` });
+await Visitor.open(browser, new URL("/", page).href, { mode: "workbench", link: `${page}&lang=en` });
 const devtools = await browser.newBrowserCDPSession();
 const value = Buffer.alloc(valueBytes, "v").toString("base64");
 const start = Date.now();

@@ -6,13 +6,14 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 
 import { ROOT } from "./browser.mjs";
+import { distPath } from "./build.mjs";
 import { expect, test } from "./playwright/fixtures.mjs";
 
 const shots = (...args) => spawnSync(join(ROOT, "scripts/shots"), args, { encoding: "utf8" });
 
 test("shots: only the screen whose style changed is reported", async ({ page }, info) => {
   const [other, output] = [info.outputPath("other"), info.outputPath("shots")];
-  cpSync(join(ROOT, "dist"), other, { recursive: true, filter: (path) => !/(\.png|etcdscope\.html)$/.test(path) });
+  cpSync(distPath(), other, { recursive: true, filter: (path) => !/(\.png|etcdscope\.html)$/.test(path) });
   for (const file of readdirSync(other).filter((name) => /^style.*\.css$/.test(name)))
     appendFileSync(join(other, file), "#menu { border: 4px solid red !important }");
   const { status, stdout, stderr } = shots(

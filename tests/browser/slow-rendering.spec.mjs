@@ -15,7 +15,7 @@ const prepare = (page) =>
   });
 
 test("slow rendering: Open another shell moves the focus there, and never back", async ({ browser, appUrl }) => {
-  const user = await Visitor.open(browser, appUrl, { prepare });
+  const user = await Visitor.open(browser, appUrl, { mode: "workbench", prepare });
   await user.type("etcdctl watch a");
   const watchPrompt = await user.page.locator("#command").elementHandle();
   await watchPrompt.evaluate((field) => {
@@ -30,7 +30,7 @@ test("slow rendering: Open another shell moves the focus there, and never back",
 });
 
 test("slow rendering: a paste that directly follows another gets the focus", async ({ browser, appUrl }) => {
-  const user = await Visitor.open(browser, appUrl, { prepare });
+  const user = await Visitor.open(browser, appUrl, { mode: "workbench", prepare });
   await user.paste("etcdctl put a 1\netcdctl put b 2");
   await expect(user.page.locator("#run-lines")).toBeFocused();
   await user.page.evaluate(() => {
@@ -62,7 +62,7 @@ test("slow rendering: switching views updates the URL and resumes the tour", asy
 });
 
 test("slow rendering: Enter on a glossary term focuses its lesson link", async ({ browser, appUrl }) => {
-  const user = await Visitor.open(browser, appUrl, { prepare });
+  const user = await Visitor.open(browser, appUrl, { mode: "workbench", prepare });
   await expect(user.page.locator("html")).toHaveAttribute("data-terms", "explained");
   await user.exec("etcdctl put a 1");
   await user.health("revision", /2$/);
@@ -84,7 +84,7 @@ test("slow rendering: Enter on a glossary term focuses its lesson link", async (
 });
 
 test("slow rendering: Home in the log focuses only the first entry", async ({ browser, appUrl }) => {
-  const user = await Visitor.open(browser, appUrl, { prepare });
+  const user = await Visitor.open(browser, appUrl, { mode: "workbench", prepare });
   await user.exec("etcdctl put a 1");
   await user.byTestId("entry-infra3-9").focus();
   const focused = await user.page.evaluateHandle(() => {

@@ -5,10 +5,11 @@ import { execFileSync } from "node:child_process";
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 
-import { ROOT, TARGET } from "../../scripts/assembler/paths.mjs";
+import { ROOT } from "../../scripts/assembler/paths.mjs";
 import { GENERATORS, buildSite, unpackKit } from "./generators.mjs";
 import { expect, test } from "./playwright/fixtures.mjs";
 import { folder, host, runBlock } from "./post.mjs";
+import { nativeBinary } from "./tools.mjs";
 
 const POST = join(ROOT, "tests/data/posts/whole.md");
 const [LEASE, OTHER_LEASE] = ["694d77aa9e38260f", "694d77aa9e382611"];
@@ -83,7 +84,7 @@ for (const name of ["Hugo", "MkDocs", "VitePress"]) {
 }
 
 test("whole post: the checker finds the same sample output", { tag: "@full" }, () => {
-  const report = execFileSync(join(TARGET, "debug/etcdscope"), ["check", POST], { cwd: ROOT, encoding: "utf8" });
+  const report = execFileSync(nativeBinary("etcdscope"), ["check", POST], { cwd: ROOT, encoding: "utf8" });
   expect(report).toMatch(/^[^\n]*: 8 match, 0 differ, 0 cannot run, 0 fail, 4 have no output to compare, 0 skipped\n$/);
   // The pages print every line of that sample output.
   const samples = readFileSync(POST, "utf8").match(/^(lease \w+ \w+ .*|OK|PUT \d|DELETE \d)$/gm);

@@ -6,7 +6,7 @@ import { Visitor } from "./visitor.mjs";
 const LAPTOP = { viewport: { width: 1366, height: 650 } };
 
 test("workbench: the store is above the terminal, beside the log and the cluster", async ({ browser, appUrl }) => {
-  const user = await Visitor.open(browser, appUrl, LAPTOP);
+  const user = await Visitor.open(browser, appUrl, { mode: "workbench", ...LAPTOP });
   const [store, terminal, log, cluster] = await Promise.all(
     [".inspector", ".terminal", ".log", ".stage"].map((selector) => user.page.locator(selector).boundingBox()),
   );
@@ -17,7 +17,7 @@ test("workbench: the store is above the terminal, beside the log and the cluster
 });
 
 test("workbench: the guide shows the selection, unless the lessons take its place", async ({ browser, appUrl }) => {
-  const user = await Visitor.open(browser, appUrl, LAPTOP);
+  const user = await Visitor.open(browser, appUrl, { mode: "workbench", ...LAPTOP });
   const [inGuide, inTab] = ["story", "inspector"].map((id) => user.byTestId(id).getByTestId("selection"));
   await user.exec("etcdctl put first 1; etcdctl put second 2");
   await expect(inGuide).toContainText("second");
@@ -35,7 +35,7 @@ test("workbench: the guide shows the selection, unless the lessons take its plac
 });
 
 test("workbench: two keep-alives have different labels", async ({ browser, appUrl }) => {
-  const user = await Visitor.open(browser, appUrl, LAPTOP);
+  const user = await Visitor.open(browser, appUrl, { mode: "workbench", ...LAPTOP });
   const keepAlive = "etcdctl lease keep-alive $(etcdctl lease grant 60 | cut -d' ' -f2)";
   await user.type(keepAlive);
   await user.button("Open another shell").click();

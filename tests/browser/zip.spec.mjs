@@ -5,16 +5,16 @@ import { mkdtempSync, readFileSync, readdirSync, rmSync, statSync } from "node:f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-import { ROOT, TARGET } from "../../scripts/assembler/paths.mjs";
+import { distPath } from "./build.mjs";
 import { expect, test } from "./playwright/fixtures.mjs";
 
 const listFiles = (root) => readdirSync(root, { recursive: true }).filter((it) => statSync(join(root, it)).isFile());
 
-test("zip: holds the same site as dist/, with the tags of --base-url", { tag: "@full" }, () => {
+test("zip: holds the same site as the build, with the tags of --base-url", { tag: ["@full", "@published"] }, () => {
   const directory = mkdtempSync(join(tmpdir(), "etcdscope-zip-"));
   try {
-    execFileSync("python3", ["-m", "zipfile", "-e", join(TARGET, "etcdscope.zip"), directory]);
-    const [site, dist] = [join(directory, "etcdscope"), join(ROOT, "dist")];
+    execFileSync("python3", ["-m", "zipfile", "-e", distPath("../etcdscope.zip"), directory]);
+    const [site, dist] = [join(directory, "etcdscope"), distPath()];
     const files = listFiles(dist);
     expect(listFiles(site).sort()).toEqual([...files, "README.txt"].sort());
     expect(files.filter((it) => !readFileSync(join(site, it)).equals(readFileSync(join(dist, it))))).toEqual([]);

@@ -7,12 +7,11 @@ import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 
-import { ROOT, assertFreshBuild } from "../browser/browser.mjs";
-import { PRINTED, STRICT, build, hasHugo, host } from "../browser/post.mjs";
+import { distPath } from "../browser/build.mjs";
+import { PRINTED, STRICT, build, host } from "../browser/post.mjs";
 import { ENGINES, found, launch } from "./engines.mjs";
 
-const DIST = join(ROOT, "dist");
-assertFreshBuild();
+const DIST = distPath();
 const policy = (text) => ({ "content-security-policy": text });
 
 /** Puts a script before all others of the page, as if the browser were made so. */
@@ -95,8 +94,8 @@ async function judge(browser, engine, name) {
 for (const engine of ENGINES) {
   const places = Object.keys(PLACES).filter((it) => chosen(`${engine}: ${it}`));
   if (!places.length) continue;
-  if (!hasHugo() || !found().includes(engine)) {
-    console.log(`skipped: ${engine}: post, because ${hasHugo() ? engine : "Hugo"} is not installed`);
+  if (!found().includes(engine)) {
+    console.log(`skipped: ${engine}: post, because ${engine} is not installed`);
     counts.skipped += places.length;
     continue;
   }

@@ -5,6 +5,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { createRequire } from "node:module";
 
 import { OLDEST_BROWSERS as browsers } from "../../scripts/assembler/browsers.mjs";
+import { distPath } from "../browser/build.mjs";
 
 const ROOT = new URL("../../", import.meta.url);
 const packages = createRequire(new URL("package.json", ROOT));
@@ -55,7 +56,7 @@ function isKnown({ support }, [browser, oldest]) {
 
 /** The built style sheets, and the CSS in the snapshot viewer and in scripts, which the build does not lower. */
 export function style() {
-  const files = ["dist/style.css", "dist/site.css", "src/web/viewer/src/style.css"];
+  const files = [distPath("style.css"), distPath("site.css"), "src/web/viewer/src/style.css"];
   const inScripts = [...scripts().matchAll(/(?:replaceSync\(`|<style>)([^]*?)(?:`\)|<\/style>)/g)];
   return [
     ...files.map((it) => readFileSync(new URL(it, ROOT), "utf8")),
@@ -131,7 +132,7 @@ export function unknown(css) {
 
 /** The scripts as they are written, and what the compiler makes for the page's program. */
 export function scripts() {
-  const all = ["src/web/ui", "dist"].flatMap((it) => {
+  const all = ["src/web/ui", distPath()].flatMap((it) => {
     const folder = new URL(`${it}/`, ROOT);
     const files = readdirSync(folder, { recursive: true }).filter((file) => /(?<!search\.\w\w)\.js$/.test(file));
     return files.map((file) => readFileSync(new URL(file, folder), "utf8"));

@@ -12,11 +12,13 @@ import { pathToFileURL } from "node:url";
 import { inflateRawSync } from "node:zlib";
 
 import { ROOT, serveDist } from "../browser/browser.mjs";
+import { distPath } from "../browser/build.mjs";
 import { standsStill } from "../browser/still.mjs";
+import { nativeBinary } from "../browser/tools.mjs";
 import { ENGINES, found, launch } from "./engines.mjs";
 import { enter, visits } from "./visits.mjs";
 
-const TOOL = join(process.env.CARGO_TARGET_DIR ?? join(ROOT, "target"), "debug/etcdscope");
+const TOOL = nativeBinary("etcdscope");
 /** How it looked when a visit failed. */
 const PICTURES = join(ROOT, "target/engines");
 const words = process.argv.slice(2);
@@ -30,7 +32,7 @@ for (const part of parts) assert.ok(chosen.some(([name]) => name.includes(part))
 for (const it of missing) console.log(`skipped: ${it} is not installed`);
 mkdirSync(PICTURES, { recursive: true });
 const server = await serveDist();
-const file = pathToFileURL(join(ROOT, "dist/etcdscope.html")).href;
+const file = pathToFileURL(distPath("etcdscope.html")).href;
 const counts = { passed: 0, failed: 0 };
 
 async function judged(name, work) {

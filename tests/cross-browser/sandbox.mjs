@@ -2,13 +2,11 @@
 //
 //   node tests/cross-browser/sandbox.mjs ENGINE [DIST]
 
-import { join } from "node:path";
-
-import { ROOT } from "../browser/browser.mjs";
+import { distPath } from "../browser/build.mjs";
 import { folder, host } from "../browser/post.mjs";
 import { launch } from "./engines.mjs";
 
-const [engine, dist = join(ROOT, "dist")] = process.argv.slice(2);
+const [engine, dist = distPath()] = process.argv.slice(2);
 const html = `<!doctype html><script>onmessage = ({ data }) => (window.isReady ||= data.type === "ready")</script>
   <iframe sandbox="allow-scripts" src="/etcdscope/?view=store"></iframe>`;
 const site = await host({ "/": folder({ "index.html": html }), "/etcdscope/": dist });

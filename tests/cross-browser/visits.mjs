@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { existsSync, readFileSync, readdirSync } from "node:fs";
 
 import { serveDist } from "../browser/browser.mjs";
+import { distPath } from "../browser/build.mjs";
 import { serveFaulty } from "../browser/faulty-host.mjs";
 
 const ROOT = new URL("../../", import.meta.url);
@@ -275,4 +276,4 @@ export const visits = [
   ["links and visits of earlier releases", released],
   ["a single file from a disk", disk],
 ];
-if (existsSync(new URL("dist/sw.js", ROOT))) visits.push(["the course without a network", offline]);
+if (existsSync(distPath("sw.js"))) visits.push(["the course without a network", offline]);

@@ -18,28 +18,37 @@ test("intermittent replay", { tag: "@replay" }, failsOnce);
 test("tagged hash", { tag: "@replay" }, assertReplayTest);
 test("untagged hash", assertReplayTest);
 test("slow", { tag: "@full" }, () => {});
+test("every combination", { tag: "@matrix" }, () => {});
 test("unavailable", () => skip("no tool"));
 `;
 
-function summaryOf(context, tier) {
+const SETUP = `
+import { test } from "@playwright/test";
+for (const kind of ["plain", "published"]) test(kind + " build", () => console.log("built: " + kind));
+`;
+
+function summaryOf(context, tier, { spec = SPEC, args = [] } = {}) {
   const root = sandbox(context, {
-    "a.spec.mjs": SPEC,
+    "a.spec.mjs": spec,
+    "build.setup.mjs": SETUP,
     "playwright.config.mjs": `import config from "${ROOT}playwright.config.mjs";
       export default { ...config, testDir: ".", outputDir: "out", globalSetup: undefined, workers: 1, use: {} };`,
   });
   symlinkSync(join(ROOT, "node_modules"), join(root, "node_modules"));
-  const { status, stdout } = spawnSync(join(ROOT, "node_modules/.bin/playwright"), ["test"], {
+  const { status, stdout } = spawnSync(join(ROOT, "node_modules/.bin/playwright"), ["test", ...args], {
     cwd: root,
     encoding: "utf8",
     env: { PATH: process.env.PATH, TEST_TIER: tier },
   });
-  return { status, lines: stdout.match(/^((skipped|flaky|failed): .*|\d+ passed, .*)$/gm) };
+  return { status, lines: stdout.match(/^((skipped|flaky|failed|built): .*|\d+ passed, .*)$/gm) };
 }
 
 test("the default tier retries a test once, unless it compares hashes", (context) => {
   assert.deepEqual(summaryOf(context, "default"), {
     status: 1,
     lines: [
+      "built: plain",
+      "built: published",
       "skipped: unavailable",
       "flaky: intermittent",
       "failed: untagged hash",
@@ -51,4 +60,16 @@ test("the default tier retries a test once, unless it compares hashes", (context
 
 test("the full tier retries nothing, and adds the slow tests", (context) => {
   assert.equal(summaryOf(context, "full").lines.at(-1), "2 passed, 3 failed, 0 flaky, 1 skipped");
+});
+
+test("a test gets only the build that it needs", (context) => {
+  const spec = `import { test } from "@playwright/test";
+    test("ordinary", () => {});
+    test("offline", { tag: ["@published", "@matrix"] }, () => {});`;
+  const passed = "1 passed, 0 failed, 0 flaky, 0 skipped";
+  assert.deepEqual(summaryOf(context, "default", { spec, args: ["-g", "ordinary"] }).lines, ["built: plain", passed]);
+  assert.deepEqual(summaryOf(context, "matrices", { spec, args: ["-g", "@matrix"] }).lines, [
+    "built: published",
+    passed,
+  ]);
 });

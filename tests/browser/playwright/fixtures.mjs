@@ -1,8 +1,9 @@
-// The `test` that every spec imports. Its `appUrl` and `baseURL` are the app in dist/.
+// The `test` that every spec imports. Its `appUrl` and `baseURL` are the build under test.
 
 import { test as base } from "@playwright/test";
 
 import { LAUNCH_OPTIONS, serveDist } from "../browser.mjs";
+import { checkErrors, watchErrors } from "../page-errors.mjs";
 
 export { expect } from "@playwright/test";
 
@@ -18,11 +19,16 @@ export const test = base.extend({
     { scope: "worker" },
   ],
   baseURL: ({ appUrl }, use) => use(appUrl),
+  page: ({ page }, use) => {
+    watchErrors(page);
+    return use(page);
+  },
   // A page left open would keep simulating, and slow down the tests that follow.
-  closeContexts: [
+  checkAndClosePages: [
     async ({ browser }, use) => {
       await use();
       await Promise.all(browser.contexts().map((context) => context.close()));
+      checkErrors();
     },
     { auto: true },
   ],

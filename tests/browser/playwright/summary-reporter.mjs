@@ -7,7 +7,9 @@ export default class SummaryReporter {
   }
 
   onEnd() {
-    const tests = this.suite?.allTests() ?? [];
+    // A build is reported only if it fails.
+    const isTest = (test) => !test.location.file.endsWith(".setup.mjs") || test.outcome() === "unexpected";
+    const tests = this.suite?.allTests().filter(isTest) ?? [];
     const [passed, failed, flaky, skipped] = ["expected", "unexpected", "flaky", "skipped"].map((outcome) =>
       tests.filter((test) => test.outcome() === outcome),
     );

@@ -67,7 +67,7 @@ async function judgedTabs(visitor, state) {
 }
 
 async function judge(browser, base, theme, lang) {
-  const visitor = await Visitor.open(browser, base, { lang, query: `&theme=${theme}` });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", lang, query: `&theme=${theme}` });
   for (const [state, reach] of STATES) {
     await reach(visitor);
     assert.deepEqual(await breaches(visitor), [], `${state}, ${theme}, ${lang}`);
@@ -79,7 +79,7 @@ async function judge(browser, base, theme, lang) {
 /** From the top of the page: a heading for each part, three keys to a first command, and a long answer
     that ends. */
 async function fromTheTop(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   for (const part of ["Workbench", "Cluster", "Replicated log", "Terminal", "Inspector", "Timeline"]) {
     await page.getByRole("heading", { name: part, exact: true }).waitFor({ state: "attached" });
@@ -102,6 +102,6 @@ export const visits = ["en", "zh"].flatMap((lang) =>
   ["dark", "light"].map((theme) => [
     `axe finds nothing: ${theme}, ${lang}`,
     (browser, base) => judge(browser, base, theme, lang),
-    { full: lang !== "en" || theme !== "dark" },
+    { full: lang !== "en" || theme !== "dark", matrix: (lang === "en") !== (theme === "dark") },
   ]),
 ).concat([["from the top of the page by keys", fromTheTop]]);

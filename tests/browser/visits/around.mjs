@@ -7,8 +7,8 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 
 import { ROOT, serveDist, watchedPage } from "../browser.mjs";
-import { PRINTED, STRICT, build, folder, hasHugo, host } from "../post.mjs";
-import { skip } from "../playwright/test-info.mjs";
+import { distPath } from "../build.mjs";
+import { PRINTED, STRICT, build, folder, host } from "../post.mjs";
 
 const stands = (page) => page.waitForFunction(() => window.etcdscope?.run);
 const put = (page) => page.evaluate(() => window.etcdscope.exec("etcdctl put hello world"));
@@ -19,7 +19,7 @@ async function disk(browser) {
   const page = await context.newPage();
   const asked = [];
   page.on("request", (it) => asked.push(it.url()));
-  await page.goto(pathToFileURL(join(ROOT, "dist/index.html")).href);
+  await page.goto(pathToFileURL(distPath("index.html")).href);
   await page.waitForURL(/etcdscope\.html$/);
   await stands(page);
   assert.equal((await put(page)).stdout, "OK\n");
@@ -63,8 +63,6 @@ async function frames(browser, base) {
 
 /** After the first visit the page opens without a network, whole. */
 async function offline(browser) {
-  // The plain page has no names that belong to one build, and isn't kept.
-  if (!existsSync(join(ROOT, "dist/sw.js"))) skip("this build has no service worker");
   const server = await serveDist();
   const context = await browser.newContext({ serviceWorkers: "allow" });
   const page = await context.newPage();
@@ -87,14 +85,14 @@ async function offline(browser) {
 /** Six blocks of a post on a strict site, the page on another one: text at first, one cluster for
  *  all of them from the first click on, and nobody is asked for anything but files of the two. */
 async function blocks(browser) {
-  const dist = join(ROOT, "dist");
+  const dist = distPath();
   const page = await host({ "/etcdscope/": dist });
   const home = `${page.other}etcdscope/`;
   const policy = { "content-security-policy": STRICT.replaceAll("HOME", page.other) };
   const from = (name) => readFileSync(join(ROOT, "tests/data/hugo-site/static", name), "utf8");
   const text = from("plain.html").replace('src="etcdscope/', `src="${home}`);
   const blog = await host({ "/": folder({ "index.html": text, "style.css": from("style.css") }) }, () => policy);
-  const watched = await watchedPage(browser, "http://", { colorScheme: "dark" });
+  const watched = await watchedPage(browser, "http://", { mode: "workbench", colorScheme: "dark" });
   const post = watched.page;
   await post.goto(blog.url);
   const run = post.getByRole("button", { name: "运行" });
@@ -134,7 +132,6 @@ async function blocks(browser) {
 
 /** Hugo makes the same six blocks of the post's sources, and its feed has their text. */
 async function hugo() {
-  if (!hasHugo()) skip("hugo is not installed");
   const blog = build();
   const read = (file) => readFileSync(join(blog, file), "utf8").replaceAll("&#34;", '"').replaceAll("&#39;", "'");
   const codes = (text) => [...text.matchAll(/<etcd-scope[^>]*><pre><code>([^<]*)/g)].map((it) => it[1]);
@@ -147,7 +144,7 @@ async function hugo() {
 
 /** Lines of the address have run when the page shows; with `readonly` it can only be looked at. */
 async function address(browser, base) {
-  const { page, context, troubles } = await watchedPage(browser, base);
+  const { page, context, troubles } = await watchedPage(browser, base, { mode: "workbench" });
   const lines = encodeURIComponent("$ etcdctl put color red\nOK\n$ etcdctl watch color\n$ etcdctl put color blue");
   const frame = page.frameLocator("iframe");
   await page.route("**/around*", (route) => {
@@ -177,7 +174,7 @@ async function address(browser, base) {
 export const visits = [
   ["around: from a disk, as a single file", disk],
   ["around: in each kind of frame", frames],
-  ["around: without a network", offline],
+  ["around: without a network", offline, { published: true }],
   ["around: blocks of a post", blocks],
   ["around: a post by Hugo", hugo],
   ["around: what an address asks for", address, { full: true }],

@@ -49,7 +49,7 @@ async function checked(visitor) {
 
 const paste = (lang) => async (browser, base) => {
   const words = WORDS[lang];
-  const visitor = await Visitor.open(browser, base, { lang });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", lang });
   const { page } = visitor;
   await visitor.types("etcdctl put mine 1", "OK");
   await visitor.button(words.menu).click();
@@ -82,7 +82,7 @@ const paste = (lang) => async (browser, base) => {
   await visitor.types("etcdctl get mine", "mine", "1");
   await visitor.leave();
 
-  const other = await Visitor.open(browser, base, { link });
+  const other = await Visitor.open(browser, base, { mode: "workbench", link });
   await checked(other);
   assert.equal((await other.exec("etcdctl get tea")).stdout, "tea\ngreen\n");
   await other.leave();
@@ -90,7 +90,7 @@ const paste = (lang) => async (browser, base) => {
 
 /** A text of 5,000 lines: the page goes on answering while it is checked. */
 async function long(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const part = (at) => `Step ${at}.\n\n\`\`\`\n$ etcdctl put key${at} v${at}\nOK\n\`\`\`\n`;
   const text = Array.from({ length: 720 }, (_, at) => part(at)).join("\n");
   const file = visitor.page.getByLabel("Choose a file…");
@@ -106,6 +106,5 @@ async function long(browser, base) {
 
 export const visits = [
   ["an article pasted, in English", paste("en")],
-  ["an article pasted, in Chinese", paste("zh"), { full: true }],
   ["an article of 5,000 lines", long, { full: true }],
 ];

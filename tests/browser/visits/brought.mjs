@@ -9,6 +9,7 @@ import { join } from "node:path";
 
 import { ROOT } from "../browser.mjs";
 import { drop, packed, parts, snapshot, viewer } from "../databases.mjs";
+import { expectError } from "../page-errors.mjs";
 import { Visitor } from "../visitor.mjs";
 
 /** A damaged copy ends within this, in ms. */
@@ -16,7 +17,7 @@ const PATIENCE = 5_000;
 
 /** A member's whole folder, dropped as a file manager does it: the log's last writes are there. */
 async function folder(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   const place = mkdtempSync(join(tmpdir(), "etcdscope-"));
   execFileSync("tar", ["-xzf", join(ROOT, "tests/data/snapshots/killed-member-3.6.tar.gz"), "-C", place]);
@@ -35,7 +36,7 @@ async function folder(browser, base) {
 
 /** The example, and a second file beside it by the button. */
 async function example(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   await page.evaluate(() => void window.etcdscopeView());
   await viewer(page).getByRole("button", { name: "Open an example" }).click();
@@ -50,7 +51,7 @@ async function example(browser, base) {
 
 /** The program that reads doesn't come: the page says so, and the next try succeeds. */
 async function offline(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   const file = ["plain.db", snapshot("plain-3.7.db")];
   for (const part of ["view.js", "viewer_bg.wasm"]) {
@@ -59,7 +60,7 @@ async function offline(browser, base) {
     const notice = page.getByText("Couldn't load the snapshot viewer");
     await notice.waitFor();
     await page.unroute(`**/${part}*`);
-    visitor.troubles.length = 0;
+    expectError(new RegExp(part));
     await visitor.button("Hide").click();
     await notice.waitFor({ state: "hidden" });
   }
@@ -70,7 +71,7 @@ async function offline(browser, base) {
 
 /** Archives: a torn one shows what came and says so; unpacking a large one is stopped. */
 async function archives(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   const whole = packed("kubernetes-full-3.7.db.gz");
   await drop(page, ["torn.db.gz", whole.subarray(0, whole.length * 0.8)]);
@@ -94,7 +95,7 @@ async function archives(browser, base) {
 
 /** Of a file that is too large to play on, a part is. The viewer speaks the page's language. */
 async function part(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   const bytes = snapshot("kubernetes-full-3.7.db").subarray(0, -32).toString("base64");
   await page.evaluate((text) => {
@@ -130,7 +131,7 @@ async function part(browser, base) {
 
 /** Cut or with flipped bytes, by a seed: each copy ends in a sentence or an answer. */
 async function damaged(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   let seed = 39;
   const below = (limit) => {

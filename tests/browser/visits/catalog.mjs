@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 
 import { violations } from "../axe.mjs";
 import { PHONE, Student } from "../lessons.mjs";
+import { expectError } from "../page-errors.mjs";
 
 const found = (student) => student.page.locator("[data-found]").evaluateAll((all) => all.map((it) => it.dataset.found));
 
@@ -38,8 +39,8 @@ async function searchUnavailable(browser, base) {
   await student.page.unroute("**/search.txt");
   await student.byTestId("seek").fill("lock safe");
   await student.page.locator("[data-found=lock]").waitFor();
-  // The browser logs the failed request, which `leave` would report.
-  await student.context.close();
+  expectError(/search\.txt/);
+  await student.leave();
 }
 
 async function continues(browser, base) {

@@ -7,7 +7,7 @@ import { readFileSync } from "node:fs";
 import { Visitor } from "../visitor.mjs";
 
 async function paused(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.pause();
   const { time } = await visitor.state();
   const hash = await visitor.hash();
@@ -21,7 +21,7 @@ async function paused(browser, base) {
 }
 
 async function running(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { time } = await visitor.state();
   await visitor.until(async () => (await visitor.state()).time > time + 500_000, "time stands");
   await visitor.leave();
@@ -48,7 +48,7 @@ const past = (visitor, wanted) => visitor.until(
 
 /** What is broken in the past is broken at that very moment, on a branch of its own. */
 async function forkStands(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.pause();
   await visitor.advance(3_000);
   await enter(visitor, "sim seek 2.1s");
@@ -74,7 +74,7 @@ async function forkStands(browser, base) {
 
 /** Back at the end, time is as it was before one went into the past. */
 async function backToNow(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { names, page } = visitor;
   for (const back of [() => page.keyboard.press("Escape"),
     () => visitor.button("Return to now").click()]) {
@@ -96,7 +96,7 @@ async function backToNow(browser, base) {
 
 /** A lesson has a clock of its own; one's own visit is found as it was left. */
 const ownClock = (lang, words) => async (browser, base) => {
-  const visitor = await Visitor.open(browser, base, { lang });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", lang });
   const { names } = visitor;
   const lesson = visitor.byTestId("story");
   for (const left of [names.play, names.pause]) {
@@ -125,7 +125,7 @@ const FIGURE_8 = readFileSync(new URL("../figure-8.story", import.meta.url), "ut
 
 /** A button does what it says, though time has stopped by itself since it was drawn. */
 async function says(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { names } = visitor;
   for (const [says, then] of [[names.pause, names.play], [names.play, names.pause]]) {
     await visitor.button(says).evaluate((it) => [1, 2].forEach(() => it.click()));
@@ -138,7 +138,7 @@ async function says(browser, base) {
     same end as one who hurries. */
 async function thinks(browser, base) {
   const ends = [];
-  for (const span of [0, 1_500]) ends.push(await figure8(await Visitor.open(browser, base), span));
+  for (const span of [0, 1_500]) ends.push(await figure8(await Visitor.open(browser, base, { mode: "workbench" }), span));
   assert.equal(ends[0], ends[1]);
 }
 
@@ -166,7 +166,7 @@ async function figure8(visitor, span) {
 
 /** What tells why a lesson stands takes its place with it: nothing below moves. */
 async function noticeKeepsItsPlace(browser, base) {
-  const visitor = await Visitor.open(browser, base, { query: "&lesson=reads" });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", query: "&lesson=reads" });
   const chip = visitor.page.locator(".lesson [aria-current] .chip--line").first();
   const before = await chip.boundingBox();
   await visitor.button("Resume").click();
@@ -181,7 +181,7 @@ const SLOW = "title Slow\nstep\ntitle One\nsay It.\n$ sleep 30; etcdctl put a 1\
 
 /** In a room a press too many neither stops a line that is under way nor loses its answer. */
 async function clicker(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.openLessons();
   await visitor.byTestId("story").getByRole("textbox", { name: "paste a lesson's text here" })
     .fill(SLOW);
@@ -201,7 +201,7 @@ async function clicker(browser, base) {
 
 /** https at members that speak http: a typed line is told why, and the line that works. */
 async function noTls(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const mended = visitor.page.getByRole("button", { name: /--endpoints=http:/ });
   await visitor.pause();
   const began = (await visitor.state()).time;
@@ -230,7 +230,7 @@ async function noTls(browser, base) {
 
 /** Enter at a line that waits goes on for a minute at most, and says how far that was. */
 async function minute(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.pause();
   await enter(visitor, "etcdctl --endpoints=https://127.0.0.1:2379 watch a");
   await visitor.page.locator(".row.waiting").getByText("Simulation paused.").waitFor();
@@ -246,7 +246,7 @@ async function minute(browser, base) {
 
 /** A copied line is mended behind a command that waits as well. */
 async function pastedBehind(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.pause();
   await enter(visitor, "etcdctl put a 1");
   await visitor.page.locator(".row.waiting").getByText("Simulation paused.").waitFor();

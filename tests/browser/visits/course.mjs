@@ -5,6 +5,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 
+import { expectError } from "../page-errors.mjs";
 import { Visitor } from "../visitor.mjs";
 
 /** The step that shows. */
@@ -33,7 +34,7 @@ async function run(visitor) {
 }
 
 const asked = (lang, words) => async (browser, base) => {
-  const visitor = await Visitor.open(browser, base, { lang, query: "&lesson=reads" });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", lang, query: "&lesson=reads" });
   const question = visitor.page.getByRole("group", { name: words.question });
   await question.getByRole("radio", { name: words.wrong }).check();
   assert.equal(await question.getByRole("status").innerText(), words.now);
@@ -60,7 +61,7 @@ const LESSON = [
 ].join("\r\n");
 
 async function own(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.types("etcdctl put before 1", "OK");
   await visitor.openLessons();
   const file = visitor.page.getByLabel("Open a file…");
@@ -80,7 +81,7 @@ async function own(browser, base) {
   await visitor.types("etcdctl get before", "before", "1");
   await visitor.leave();
 
-  const other = await Visitor.open(browser, base, { link });
+  const other = await Visitor.open(browser, base, { mode: "workbench", link });
   await other.page.getByRole("heading", { name: "My own lesson" }).waitFor();
   assert.equal(await shown(other).getAttribute("data-state"), "done");
   await other.leave();
@@ -96,7 +97,7 @@ const drop = (visitor, name, bytes) => visitor.byTestId("story").evaluate((lesso
 
 /** Files as Windows saves them are dropped; one in an old code page says what it is. */
 async function dropped(browser, base) {
-  const visitor = await Visitor.open(browser, base, { lang: "zh" });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", lang: "zh" });
   // What reads files comes behind the first answers.
   await visitor.page.waitForSelector("html[data-rest=here]");
   const windows = (text) => Buffer.from(`\ufeff${text}`, "utf16le");
@@ -118,7 +119,7 @@ async function dropped(browser, base) {
 }
 
 async function kept(browser, base) {
-  const visitor = await Visitor.open(browser, base, { query: "&lesson=txn" });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", query: "&lesson=txn" });
   await run(visitor);
   await visitor.byTestId("story").getByRole("button", { name: "Lessons", exact: true }).click();
   const row = visitor.byTestId("lesson-txn");
@@ -129,7 +130,7 @@ async function kept(browser, base) {
   assert.match(saved.toString(), /^etcdscope-lessons\ntxn=1\n$/);
   await visitor.leave();
 
-  const other = await Visitor.open(browser, base);
+  const other = await Visitor.open(browser, base, { mode: "workbench" });
   await other.openLessons();
   assert.equal(await other.byTestId("lesson-txn").locator(".goal__mark").getAttribute("class"), "goal__mark");
   await other.page.getByLabel("Open a file…")
@@ -147,7 +148,7 @@ async function kept(browser, base) {
 
 async function telephone(browser, base) {
   const viewport = { width: 390, height: 844 };
-  const visitor = await Visitor.open(browser, base, { lang: "zh", viewport });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", lang: "zh", viewport });
   await visitor.page.locator(".places").getByRole("button", { name: "课程" }).click();
   await visitor.byTestId("lesson-quorum").click();
   await visitor.byTestId("step-1").waitFor();
@@ -161,7 +162,7 @@ async function telephone(browser, base) {
 
 /** A lesson's text is pasted into its field; "Show me" runs a step's lines by themselves. */
 async function shownToOne(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const text = `${LESSON.trim()}\n$ etcdctl put mine 2\nexpect put mine = 2\n`;
   await visitor.openLessons();
   const field = visitor.page.getByRole("textbox", { name: "paste a lesson's text here" });
@@ -177,7 +178,7 @@ async function shownToOne(browser, base) {
 
 /** The acknowledged write is gone on one side, and the page says so. */
 async function redis(browser, base) {
-  const visitor = await Visitor.open(browser, base, { query: "&lesson=redis" });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", query: "&lesson=redis" });
   const sides = visitor.byTestId("sides");
   for (let step = 1; step <= 5; step += 1) {
     await visitor.byTestId(`step-${step}`).getByRole("button").first().click();
@@ -191,7 +192,7 @@ async function redis(browser, base) {
 
 /** A text that does not come is told of, asked for once, and comes when it is asked for again. */
 async function absent(browser, base) {
-  const visitor = await Visitor.open(browser, base, { query: "&lesson=txn" });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", query: "&lesson=txn" });
   await run(visitor);
   let asked = 0;
   await visitor.page.route("**/lessons/*.story", (route) => {
@@ -209,13 +210,13 @@ async function absent(browser, base) {
   await visitor.byTestId("lesson-txn").click();
   await visitor.byTestId("step-1").waitFor();
   assert.equal(await alert.count(), 0);
-  // The browser itself complains of what it could not fetch.
-  await visitor.context.close();
+  expectError(/\.story/);
+  await visitor.leave();
 }
 
 /** The database that a lesson begins with comes when it is opened, and is in no link. */
 async function database(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   let asked = 0;
   visitor.page.on("request", (request) => (asked += request.url().endsWith("/shop.db.gz") ? 1 : 0));
   await visitor.openLessons();
@@ -238,7 +239,7 @@ async function database(browser, base) {
   await isDone(visitor);
   await visitor.leave();
 
-  const other = await Visitor.open(browser, base, { link });
+  const other = await Visitor.open(browser, base, { mode: "workbench", link });
   await isDone(other);
   await other.leave();
 }

@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { Visitor } from "../visitor.mjs";
 
 async function arrowKeys(browser, base) {
-  const visitor = await Visitor.open(browser, base, { viewport: { width: 1920, height: 1080 } });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", viewport: { width: 1920, height: 1080 } });
   for (const [name, key, axis, sign] of [
     ["story", "ArrowRight", "x", 1],
     ["side", "ArrowLeft", "x", -1],

@@ -3,14 +3,15 @@
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
 import { ROOT } from "../browser.mjs";
+import { nativeBinary } from "../tools.mjs";
 import { Visitor } from "../visitor.mjs";
 
 async function promises(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.pause();
   assert.deepEqual(await visitor.exec("etcdctl put k v"), {
     stdout: "OK\n", stderr: "", exitCode: 0, status: "done",
@@ -34,7 +35,7 @@ async function promises(browser, base) {
 }
 
 async function pausedWithoutLeader(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.pause();
   await visitor.exec("for n in 1 2 3; do sim kill infra$n; done; sim restart infra1");
   const watch = await visitor.exec("etcdctl watch k", { shell: "w" });
@@ -45,7 +46,7 @@ async function pausedWithoutLeader(browser, base) {
 }
 
 async function state(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.pause();
   await visitor.exec("etcdctl put k v");
   const state = await visitor.state();
@@ -60,7 +61,7 @@ async function state(browser, base) {
 
 /** A cluster that is asked for today is today's, as one of the address is; a script's own stays. */
 async function newest(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const version = async (...world) => {
     await visitor.page.evaluate((world) => etcdscope.reset(...world), world);
     const { stdout } = await visitor.exec("curl -s localhost:2379/version");
@@ -74,11 +75,10 @@ async function newest(browser, base) {
 
 /** One script, told to the page and to the native program: the same hash, to the last bit. */
 async function sameAsNative(browser, base) {
-  const native = join(process.env.CARGO_TARGET_DIR ?? join(ROOT, "target"), "debug/etcdscope");
-  assert.ok(existsSync(native), "cargo build --bin etcdscope comes first");
+  const native = nativeBinary("etcdscope");
   const script = join(ROOT, "tests/scripts/hash.txt");
   const expected = execFileSync(native, ["hash", script], { encoding: "utf8" }).trim();
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.pause();
   for (const line of readFileSync(script, "utf8").split("\n")) {
     if (!line || line.startsWith("#")) continue;

@@ -8,7 +8,7 @@ import { Visitor } from "../visitor.mjs";
 
 /** However many percentages one sees, two sentences tell it. */
 async function opens(browser, base) {
-  const author = await Visitor.open(browser, base);
+  const author = await Visitor.open(browser, base, { mode: "workbench" });
   for (let count = 0; count < 40; count += 1) await author.exec(`etcdctl put k ${count}`);
   await author.advance(120_000);
   const link = await author.page.evaluate(() => window.etcdscope.link());
@@ -35,7 +35,7 @@ const misread = (page) => page.evaluate(() => {
 
 /** Whatever shows on the Chinese page, its own words are marked as Chinese. */
 async function parts(browser, base) {
-  const visitor = await Visitor.open(browser, base, { lang: "zh" });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", lang: "zh" });
   const lines = ["get nothing", "put", "help", "sim kill infra3", "get k --lease=1", "put --lease=99 a b",
     "etcdctl put hello world", "lease grant 60", "no-such-program"];
   for (const line of lines) {
@@ -69,7 +69,7 @@ const changes = (ms) => new Promise((done) => {
 
 /** Time that runs is no flood of changes: a screen reader that gets one drops answers. */
 async function calm(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.types("etcdctl put hello world", "OK");
   await visitor.keepDrawing(1_000);
   const count = await visitor.page.evaluate(changes, 3_000);
@@ -81,7 +81,10 @@ async function calm(browser, base) {
 
 export const visits = [
   ...scripts().flatMap((name) =>
-    ["en", "zh"].map((lang) => [`by ear: ${name}, ${lang}`, hears(name, lang), { full: lang !== "en" || !/^[13]-/.test(name) }]),
+    ["en", "zh"].map((lang) => [`by ear: ${name}, ${lang}`, hears(name, lang), {
+      full: lang !== "en" || !/^[13]-/.test(name),
+      matrix: lang !== "en" && !/^1-/.test(name),
+    }]),
   ),
   ["by ear: a link is played in two sentences", opens, { full: true }],
   ["by ear: a running clock floods no screen reader", calm, { full: true }],

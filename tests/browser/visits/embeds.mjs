@@ -1,19 +1,19 @@
 // <etcd-scope> with the store picture, "Start over", and a whole lesson.
 
 import assert from "node:assert/strict";
-import { join } from "node:path";
 
-import { ROOT, watchedPage } from "../browser.mjs";
+import { watchedPage } from "../browser.mjs";
+import { distPath } from "../build.mjs";
 import { STRICT, folder, host, readFor, runBlock } from "../post.mjs";
 
 /** Opens a post that has a strict Content-Security-Policy, and takes the app from another origin. */
 async function openPost(browser, body, { query = "", ...options } = {}) {
-  const app = await host({ "/": join(ROOT, "dist") });
+  const app = await host({ "/": distPath() });
   const html = `<!doctype html><html lang="en"><meta name="viewport" content="width=device-width"><script async src="${app.other}etcd-scope.js${query}"></script>${body}`;
   const blog = await host({ "/": folder({ "index.html": html }) }, () => ({
     "content-security-policy": STRICT.replaceAll("HOME", app.other),
   }));
-  const { page, context, troubles } = await watchedPage(browser, "http://", options);
+  const { page, context, troubles } = await watchedPage(browser, "http://", { mode: null, ...options });
   page.setDefaultTimeout(60_000);
   await page.goto(blog.url);
   const close = async () => {
@@ -172,7 +172,7 @@ async function figureUnderSubPath(browser) {
   const files = { "index.html": html, "figure.html": "<title>etcdscope</title><p>Found" };
   // Hosts answer with a page of their own where there is no file.
   const root = folder({ "figure.html": "<title>Not found</title>" });
-  const blog = await host({ "/": root, "/blog/": folder(files), "/blog/etcdscope/": join(ROOT, "dist") });
+  const blog = await host({ "/": root, "/blog/": folder(files), "/blog/etcdscope/": distPath() });
   const page = await browser.newPage();
   await page.goto(`${blog.url}blog/`);
   await page.frameLocator("iframe").getByText("Found", { exact: true }).waitFor();

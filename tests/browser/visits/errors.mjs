@@ -9,7 +9,7 @@ mvcc: database space exceeded"}
 {"level":"info","ts":"2026-02-03T02:14:08.2Z","msg":"compacted Raft logs","compact-index":15002}`;
 
 const errors = (lang, words) => async (browser, base) => {
-  const visitor = await Visitor.open(browser, base, { lang });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", lang });
   await visitor.openLessons();
   const seek = visitor.byTestId("seek");
   const found = visitor.byTestId("found");
@@ -40,7 +40,7 @@ const errors = (lang, words) => async (browser, base) => {
 
 /** A command that fails offers the cause; so does an error that is typed as a command. */
 async function failed(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.type("etcdctl get a --rev=100");
   const cause = visitor.button("Explain this error");
   await cause.click();
@@ -58,7 +58,7 @@ async function failed(browser, base) {
 
 /** By its name in the address, and as a page that leads back here. */
 async function printed(browser, base) {
-  const visitor = await Visitor.open(browser, base, { lang: "zh", query: "&error=no-leader" });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", lang: "zh", query: "&error=no-leader" });
   await visitor.byTestId("error-no-leader").waitFor();
   await visitor.page.goto(`${base}errors/zh.html`);
   await visitor.page.getByRole("link", { name: "etcdserver: no leader" }).click();

@@ -31,7 +31,7 @@ const SOLVES = [
 
 const handed = (lang, viewport) => async (browser, base) => {
   const words = WORDS[lang];
-  const visitor = await Visitor.open(browser, base, { lang, viewport, query: "&sheet=full-3" });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", lang, viewport, query: "&sheet=full-3" });
   const sheet = visitor.byTestId("sheet");
   await sheet.getByLabel(words.student).fill("Ada");
   await visitor.button(words.begin).click();
@@ -60,7 +60,7 @@ const handed = (lang, viewport) => async (browser, base) => {
   await visitor.settled();
   await visitor.until(async () => words.solved.test(await result.innerText()), "it is forgotten");
 
-  const teacher = await Visitor.open(browser, base, { lang, viewport });
+  const teacher = await Visitor.open(browser, base, { mode: "workbench", lang, viewport });
   if (viewport) await teacher.button(words.course).last().click();
   await teacher.openLessons();
   await teacher.button(words.class).last().click();

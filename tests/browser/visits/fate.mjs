@@ -35,12 +35,12 @@ const fate = (visitor) => visitor.page.locator('[data-kind="fate"]').last();
 
 async function lostOnAPhone(browser, base, lang) {
   const words = WORDS[lang];
-  const teacher = await Visitor.open(browser, base, { lang });
+  const teacher = await Visitor.open(browser, base, { mode: "workbench", lang });
   await lose(teacher);
   const link = await teacher.page.evaluate(() => window.etcdscope.link());
   await teacher.leave();
 
-  const student = await Visitor.open(browser, base, { lang, link, ...PHONE });
+  const student = await Visitor.open(browser, base, { mode: "workbench", lang, link, ...PHONE });
   const row = fate(student);
   await row.waitFor();
   const text = (await row.innerText()).replaceAll("\n", " ");
@@ -65,7 +65,7 @@ async function lostOnAPhone(browser, base, lang) {
 
 /** The others' entry of the same index is another one. */
 async function onlyTheOneFollowed(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.pause();
   await visitor.exec("sim isolate infra1");
   await visitor.type("etcdctl put size big");
@@ -80,7 +80,7 @@ async function onlyTheOneFollowed(browser, base) {
 }
 
 async function requestTells(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await lose(visitor);
   await visitor.page.getByRole("tab", { name: "Request", exact: true }).click();
   const text = visitor.byTestId("request-fate");
@@ -91,7 +91,7 @@ async function requestTells(browser, base) {
 
 /** The panel shows the data of a member that has the newest, or says that this one has not. */
 async function revisionsFollowALivingMember(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.pause();
   await visitor.type("etcdctl put k old");
   // The store is written to the disk every 100 ms.
@@ -115,7 +115,7 @@ async function revisionsFollowALivingMember(browser, base) {
 }
 
 async function addressOfEachShell(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const shown = () => visitor.byTestId("endpoint").inputValue();
   await visitor.chooseEndpoint("127.0.0.1:22379");
   await visitor.newShell();
@@ -127,7 +127,7 @@ async function addressOfEachShell(browser, base) {
 }
 
 async function aDeadMember(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.type("etcdctl put k v");
   await visitor.exec("sim kill infra1");
   // With time running the command waits: what for stands below it.
@@ -150,7 +150,7 @@ async function aDeadMember(browser, base) {
 
 /** An error after the deadline never stands alone. */
 async function noAnswerExplained(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.pause();
   await visitor.exec("sim kill infra1");
   const { err } = await visitor.type("etcdctl get k");
@@ -165,7 +165,6 @@ async function noAnswerExplained(browser, base) {
 }
 
 export const visits = [
-  ["fate: a lost write, on a phone that opens a link", (b, u) => lostOnAPhone(b, u, "en"), { full: true }],
   ["fate: 丢失的写入，在手机上打开链接", (b, u) => lostOnAPhone(b, u, "zh"), { full: true }],
   ["fate: only the entry that is followed is lit", onlyTheOneFollowed, { full: true }],
   ["fate: the request tab tells it", requestTells],

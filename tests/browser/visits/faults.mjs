@@ -21,7 +21,7 @@ async function anotherLeader(visitor, dead) {
 }
 
 async function byMenu(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const leader = await visitor.health("leader", /^infra\d$/);
   await visitor.byTestId(`node-${leader}`).click();
   const menu = visitor.page.getByRole("menu", { name: visitor.names.actions(leader) });
@@ -38,7 +38,7 @@ async function byMenu(browser, base) {
 }
 
 async function byWords(browser, base) {
-  const visitor = await Visitor.open(browser, base, { lang: "zh" });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", lang: "zh" });
   const leader = await visitor.health("leader", /^infra\d$/);
   await visitor.type(`sim kill ${leader}`);
   await anotherLeader(visitor, leader);
@@ -51,7 +51,7 @@ async function byWords(browser, base) {
 
 /** With one member of three no put can succeed: etcdctl gives up after its five seconds. */
 async function withoutQuorum(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.pause();
   for (const member of ["infra2", "infra3"]) {
     const { exitCode } = await visitor.exec(`sim kill ${member}`);

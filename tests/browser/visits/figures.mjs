@@ -2,11 +2,11 @@
 
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
-import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 
 import { violations } from "../axe.mjs";
-import { ROOT, watchedPage } from "../browser.mjs";
+import { watchedPage } from "../browser.mjs";
+import { distPath } from "../build.mjs";
 import { Learner } from "../learn.mjs";
 import { folder, host } from "../post.mjs";
 
@@ -83,7 +83,7 @@ async function exported(browser, base) {
   assert.ok(gzipSync(html).length < 100_000);
   const post =
     '<!doctype html><script src="app/etcd-scope.js"></script><body text="white"><pre><code># etcdscope: figure=figure.html</code></pre>';
-  const blog = await host({ "/": folder({ "figure.html": html, "index.html": post }), "/app/": join(ROOT, "dist") });
+  const blog = await host({ "/": folder({ "figure.html": html, "index.html": post }), "/app/": distPath() });
   const { page, context, troubles } = await watchedPage(browser, "http://", {
     mode: null,
     viewport: { width: 770, height: 700 },
@@ -138,7 +138,7 @@ async function exported(browser, base) {
 }
 
 async function inAnArticle(browser, base) {
-  const { page, context, troubles, requests } = await watchedPage(browser, base);
+  const { page, context, troubles, requests } = await watchedPage(browser, base, { mode: null });
   await page.goto(`${base}lessons/core-leases.en.html`);
   const figure = page.locator("#step-3 .animated");
   await figure.scrollIntoViewIfNeeded();
@@ -153,11 +153,11 @@ async function inAnArticle(browser, base) {
 }
 
 async function everyCoreLesson() {
-  const files = readdirSync(join(ROOT, "dist/lessons")).filter((file) => /^core-.*\.html$/.test(file));
+  const files = readdirSync(distPath("lessons")).filter((file) => /^core-.*\.html$/.test(file));
   assert.equal(files.length, 20);
   for (const file of files) {
     const { frames } = JSON.parse(
-      /application\/json">(.*?)<\/script>/.exec(readFileSync(join(ROOT, "dist/lessons", file), "utf8"))[1],
+      /application\/json">(.*?)<\/script>/.exec(readFileSync(distPath("lessons", file), "utf8"))[1],
     );
     assert.notDeepEqual(frames[0].wide, frames.at(-1).wide, file);
   }
@@ -165,6 +165,6 @@ async function everyCoreLesson() {
 
 export const visits = [
   ["figures: an export ends as the live app does, and keeps markup as text", exported, { replay: true }],
-  ["figures: an article's figure plays, pauses, scrubs and replays", inAnArticle],
-  ["figures: each core lesson's article has one", everyCoreLesson, { full: true }],
+  ["figures: an article's figure plays, pauses, scrubs and replays", inAnArticle, { published: true }],
+  ["figures: each core lesson's article has one", everyCoreLesson, { full: true, published: true }],
 ];

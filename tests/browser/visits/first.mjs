@@ -2,17 +2,14 @@
 // it is not lost, and nobody sees another's cluster.
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 
-import { ROOT, watchedPage } from "../browser.mjs";
+import { watchedPage } from "../browser.mjs";
 import { heldDist, standsStill } from "../still.mjs";
 import { Visitor } from "../visitor.mjs";
-import { skip } from "../playwright/test-info.mjs";
 
 /** A page as the engines' tests have it. */
 const opens = (browser, base) => async ({ width, height }) => {
-  const { page, context } = await watchedPage(browser, base, { viewport: { width, height } });
+  const { page, context } = await watchedPage(browser, base, { mode: "workbench", viewport: { width, height } });
   return {
     go: (url) => page.goto(url),
     run: (work) => page.evaluate(work),
@@ -24,7 +21,7 @@ const opens = (browser, base) => async ({ width, height }) => {
 /** A visitor whose program is on its way until `go`. */
 async function early(browser, address = "", options = {}) {
   const host = await heldDist();
-  const watched = await watchedPage(browser, host.url, { locale: "en-US", ...options });
+  const watched = await watchedPage(browser, host.url, { mode: "workbench", locale: "en-US", ...options });
   const visitor = new Visitor(watched, "en", host.url);
   await watched.page.goto(host.url + address);
   const leave = async () => {
@@ -108,7 +105,7 @@ async function own(browser) {
 
 /** Without scripts there is what the page is, an example and the lessons, in both languages. */
 async function read(browser, base) {
-  const { page, context } = await watchedPage(browser, base, { javaScriptEnabled: false });
+  const { page, context } = await watchedPage(browser, base, { mode: "workbench", javaScriptEnabled: false });
   await page.goto(base);
   const text = await page.locator("body").innerText();
   for (const said of [/whole etcd cluster in a web page/, /完整 etcd 集群/, /\$ etcdctl put hello world\s+OK/]) {
@@ -119,7 +116,8 @@ async function read(browser, base) {
   await context.close();
 }
 
-const all = [
+export const sharedOptions = { published: true };
+export const visits = [
   ["first picture: nothing jumps when the program takes over", (browser, base) => standsStill(opens(browser, base)), { full: true }],
   ["first picture: a press is answered later", pressed],
   ["first picture: a press in the Learn view starts the tour", pressedInLearn],
@@ -128,6 +126,3 @@ const all = [
   ["first picture: never another's cluster", own, { full: true }],
   ["first picture: readable without scripts", read],
 ];
-/** The plain page has none. */
-const isDrawn = readFileSync(join(ROOT, "dist/index.html"), "utf8").includes("pictures");
-export const visits = isDrawn ? all : all.map(([name, , options]) => [name, () => skip("this build has no first picture"), options]);

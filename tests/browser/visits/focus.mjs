@@ -41,7 +41,7 @@ async function clicked(visitor, target, after) {
 }
 
 async function run(browser, base, lang) {
-  const visitor = await Visitor.open(browser, base, { lang });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", lang });
   const { names, page } = visitor;
   await visitor.button(names.run("etcdctl put hello world")).click();
   await visitor.until(async () => (await visitor.lastAnswer()).out.join() === "OK", "no answer");
@@ -55,7 +55,7 @@ async function run(browser, base, lang) {
 }
 
 async function lesson(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   await visitor.openLessons();
   await clicked(visitor, visitor.byTestId("continue"), "a lesson began");
@@ -71,7 +71,7 @@ async function lesson(browser, base) {
 }
 
 async function shells(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   await visitor.button("New shell").click();
   await page.keyboard.type("watch foo");
@@ -91,7 +91,7 @@ async function shells(browser, base) {
 
 /** Everything else that one clicks before one types. */
 async function clicks(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   await visitor.types("etcdctl put hello world", "OK");
   const { end } = await page.evaluate(() => window.etcdscope.position());
@@ -120,7 +120,7 @@ async function clicks(browser, base) {
 }
 
 async function menus(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   const member = visitor.byTestId("node-infra2");
   const menu = page.getByRole("menu", { name: "infra2 actions" });
@@ -178,7 +178,7 @@ async function menus(browser, base) {
 
 /** By keys alone: the banner's buttons vanish under the focus. */
 async function vanishing(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   await visitor.types("etcdctl put hello world", "OK");
   for (const name of [/^Return to now/, /^Fork here$/]) {
@@ -194,7 +194,7 @@ async function vanishing(browser, base) {
 
 /** Single letters mean something where keys have led, and nowhere else. */
 async function letters(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   await visitor.byTestId("playhead").focus();
   await page.keyboard.press("x");
@@ -215,7 +215,7 @@ async function letters(browser, base) {
 
 /** What a pointer reaches, by F6 and arrows alone. What only Tab finds at the top is no part of it. */
 async function reach(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   await visitor.types("etcdctl put hello world", "OK");
   await visitor.type("etcdctl lease grant 60");
@@ -283,7 +283,7 @@ async function reach(browser, base) {
 
 /** Each member's menu, by arrows from the first. */
 async function members(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   await visitor.byTestId("node-infra1").focus();
   for (const name of ["infra2", "infra3"]) {
@@ -302,7 +302,7 @@ async function members(browser, base) {
 /** A finger raises no keyboard on the screen: no text field gets the focus but the one touched. */
 async function touch(browser, base) {
   const options = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
-  const visitor = await Visitor.open(browser, base, options);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", ...options });
   const writes = () => page.evaluate(() => document.activeElement.matches("textarea, input"));
   const { page } = visitor;
   const tap = async (target, name) => {
@@ -330,7 +330,7 @@ async function touch(browser, base) {
 
 /** Whoever writes while the terminal is out of sight sees it again, and every letter. */
 async function unseen(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   const hides = async (name, how) => {
     await how(visitor.panelButton(name));
@@ -350,7 +350,7 @@ async function unseen(browser, base) {
 
 /** In a frame the page leaves the focus where it is, until somebody clicks into it. */
 async function frame(browser, base) {
-  const watched = await watchedPage(browser, base);
+  const watched = await watchedPage(browser, base, { mode: "workbench" });
   const { page } = watched;
   await page.route("**/post", (route) => route.fulfill({
     contentType: "text/html",
@@ -383,7 +383,7 @@ async function frame(browser, base) {
 
 /** An empty instrument offers a line as a button: it runs. */
 async function offered(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   await page.getByRole("tab", { name: "Leases" }).click();
   await page.locator(".instrument").getByText("etcdctl lease grant 60").click();
@@ -396,7 +396,6 @@ async function offered(browser, base) {
 
 export const visits = [
   ["typing after Run comes to the prompt, in English", (...it) => run(...it, "en")],
-  ["typing after Run comes to the prompt, in Chinese", (...it) => run(...it, "zh"), { full: true }],
   ["typing after a lesson's command comes to the prompt", lesson, { full: true }],
   ["typing after a new shell comes to that shell", shells, { full: true }],
   ["typing after any click comes to the prompt", clicks, { full: true }],

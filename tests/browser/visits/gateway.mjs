@@ -8,7 +8,7 @@ import { Visitor } from "../visitor.mjs";
 const PUT = '{"key":"YQ==","value":"MQ=="}';
 
 async function curl(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.pause();
   const put = await visitor.exec(`curl -s localhost:2379/v3/kv/put -d '${PUT}'`);
   assert.equal(put.exitCode, 0);
@@ -34,7 +34,7 @@ async function curl(browser, base) {
 }
 
 async function fetches(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.pause();
   const asked = await visitor.page.evaluate(async (put) => {
     const { fetch } = window.etcdscope;
@@ -67,7 +67,7 @@ async function fetches(browser, base) {
 
 /** A watch's body comes as it happens, and ends when its reader goes. */
 async function streams(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.pause();
   await visitor.page.evaluate(async () => {
     const { fetch } = window.etcdscope;

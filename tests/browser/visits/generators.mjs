@@ -107,5 +107,6 @@ export const visits = Object.keys(GENERATORS)
   .map(([name, width, theme], index) => [
     `generators: ${name} at ${width} px, ${theme}`,
     readSite(name, width, theme),
-    { full: index > 0 },
+    // The full tier reads each generator's site once, at a different width or in a different theme.
+    { full: index > 0, matrix: index % 5 !== 0 },
   ]);

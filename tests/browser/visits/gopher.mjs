@@ -31,7 +31,7 @@ async function widenTerminal(visitor) {
 
 /** An example speaks the page's language until it was edited or run. */
 async function speaks(browser, base) {
-  const visitor = await Visitor.open(browser, base, LAPTOP);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", ...LAPTOP });
   // Nobody has opened the editor yet.
   await visitor.types("go run lock.go", "worker 1 数到 1", "worker 2 数到 2", "worker 3 数到 3", "总数 3");
   await program(visitor, "discovery.go");
@@ -50,7 +50,7 @@ async function speaks(browser, base) {
 
 /** What this page's Go lacks is said in the page's language, in the terminal and in the editor. */
 async function missing(browser, base) {
-  const visitor = await Visitor.open(browser, base, LAPTOP);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", ...LAPTOP });
   const text = 'package main\n\nimport "net/http"\n\nfunc main() { http.Get("") }\n';
   await visitor.exec(`cat > web.go <<'EOF'\n${text}EOF`);
   const says = "etcdscope 暂不支持 net/http 包：程序只能通过客户端访问 etcd";
@@ -64,7 +64,7 @@ async function missing(browser, base) {
 
 /** Of two runs of a file, the one that is looked at is stepped and stopped. */
 async function stepsOne(browser, base) {
-  const visitor = await Visitor.open(browser, base, LAPTOP);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", ...LAPTOP });
   const { page } = visitor;
   await program(visitor, "discovery.go");
   const words = page.getByRole("textbox", { name: "参数", exact: true });
@@ -92,7 +92,7 @@ async function stepsOne(browser, base) {
 
 /** Small panes: buttons and tabs stay, and what is printed is seen or announced. */
 async function smallPanes(browser, base) {
-  const visitor = await Visitor.open(browser, base, LAPTOP);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", ...LAPTOP });
   const { page } = visitor;
   for (let more = 0; more < 3; more += 1) await visitor.newShell();
   await visitor.chooseShell("shell 1");
@@ -138,7 +138,7 @@ async function smallPanes(browser, base) {
 
 /** Beside a narrow cluster nothing is cut off, or drawn across a member. */
 async function narrowCluster(browser, base) {
-  const visitor = await Visitor.open(browser, base, LAPTOP);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", ...LAPTOP });
   const { page } = visitor;
   for (let more = 0; more < 3; more += 1) await visitor.newShell();
   await visitor.types("etcdctl put a 1", "OK");
@@ -172,7 +172,7 @@ async function narrowCluster(browser, base) {
 
 /** The heap has as many places as its heading says, whatever ended how. */
 async function heap(browser, base) {
-  const visitor = await Visitor.open(browser, base, LAPTOP);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", ...LAPTOP });
   const { page } = visitor;
   await page.getByRole("tab", { name: /^租约/ }).click();
   // With the clock running, the 2 s lease could expire at any point of the test.
@@ -202,7 +202,7 @@ async function heap(browser, base) {
 
 /** A step is done when its effect is there, also by a program of one's own. */
 async function lessonInGo(browser, base) {
-  const visitor = await Visitor.open(browser, base, { ...LAPTOP, query: "&lesson=lock&step=5" });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", ...LAPTOP, query: "&lesson=lock&step=5" });
   const { page } = visitor;
   const step = page.locator(".step-title, .lesson li").filter({ hasText: "fencing token（防护令牌）" }).first();
   await step.waitFor();

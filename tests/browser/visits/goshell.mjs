@@ -22,7 +22,7 @@ const NAMES = {
 /** A put in Go is answered as Go prints it, and stands in the tab in every tongue. */
 async function goAndTongues(browser, base, lang, options = {}) {
   const names = NAMES[lang];
-  const visitor = await Visitor.open(browser, base, { lang, ...options });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", lang, ...options });
   await visitor.shellMenu(names.newGo);
   const put = await visitor.type('cli.Put(ctx, "hello", "world")');
   assert.match(put.out[0], /^&\{Header:cluster_id:17237436991929493444 .* PrevKv:<nil>\}$/);
@@ -52,7 +52,7 @@ async function goAndTongues(browser, base, lang, options = {}) {
 
 /** A watch holds its tab until it is interrupted. */
 async function goWatch(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.shellMenu(NAMES.en.newGo);
   const watch = await visitor.type('WatchKey("hello")');
   assert.equal(watch.state, "holding");
@@ -64,7 +64,6 @@ async function goWatch(browser, base) {
 
 export const visits = [
   ["the Go shell and the five tongues, in English", (b, u) => goAndTongues(b, u, "en")],
-  ["the Go shell and the five tongues, in Chinese", (b, u) => goAndTongues(b, u, "zh"), { full: true }],
   ["the Go shell and the five tongues, on a phone", (b, u) =>
     goAndTongues(b, u, "en", { viewport: { width: 390, height: 844 } }), { full: true }],
   ["a watch in the Go shell", goWatch, { full: true }],

@@ -7,9 +7,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 
 import { violations } from "../axe.mjs";
-import { ROOT } from "../browser.mjs";
 import { PHONE, Student } from "../lessons.mjs";
 import { addFiles, classOf, download, openTab, rowsOf, summaryIs } from "../submissions.mjs";
+import { nativeBinary } from "../tools.mjs";
 
 async function gradesOf(teacher, files, size) {
   await addFiles(teacher, files);
@@ -21,7 +21,7 @@ async function gradesOf(teacher, files, size) {
 function gradesFromCli(files) {
   const directory = mkdtempSync(join(tmpdir(), "grades-"));
   for (const [name, text] of Object.entries(files)) writeFileSync(join(directory, name), text);
-  const binary = join(process.env.CARGO_TARGET_DIR ?? join(ROOT, "target"), "debug/etcdscope");
+  const binary = nativeBinary("etcdscope");
   const { stdout } = spawnSync(binary, ["sheet", "--grades", directory], { encoding: "utf8" });
   rmSync(directory, { recursive: true });
   return stdout;

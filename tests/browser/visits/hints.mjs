@@ -12,7 +12,7 @@ const WORDS = {
 
 async function takenOver(browser, base, lang) {
   const { why, take } = WORDS[lang];
-  const visitor = await Visitor.open(browser, base, { lang });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", lang });
   await visitor.type("etcdctl put /app/name etcd");
   await visitor.type("etcdctl ls /app");
   const right = "etcdctl get /app/ --prefix --keys-only";
@@ -48,5 +48,4 @@ async function takenOver(browser, base, lang) {
 
 export const visits = [
   ["hints: a line of an old recipe is taken over by keyboard", (b, u) => takenOver(b, u, "en")],
-  ["hints: 旧教程里的命令可以用键盘换成现在的写法", (b, u) => takenOver(b, u, "zh"), { full: true }],
 ];

@@ -2,39 +2,34 @@
 // is; each with the network and, once the page is kept, without.
 
 import assert from "node:assert/strict";
-import { appendFileSync, cpSync, existsSync, rmSync } from "node:fs";
+import { appendFileSync, cpSync, rmSync } from "node:fs";
 import { join } from "node:path";
 
-import { ROOT, watchedPage } from "../browser.mjs";
+import { watchedPage } from "../browser.mjs";
+import { distPath } from "../build.mjs";
 import { serveFaulty } from "../faulty-host.mjs";
+import { expectError } from "../page-errors.mjs";
 import { folder, host } from "../post.mjs";
-
-const DIST = join(ROOT, "dist");
-/** The plain page has no names that belong to one build, and isn't kept. */
-const isKept = () => existsSync(join(DIST, "sw.js"));
 
 const stands = (page) => page.waitForFunction(() => window.etcdscope?.run);
 const put = (page) => page.evaluate(() => window.etcdscope.exec("etcdctl put hello world"));
 
 /** Walks some pages twice: from the host, and once it is gone. */
 async function walk(browser, server, visit) {
-  const { page, context, troubles } = await watchedPage(browser, server.url, { serviceWorkers: "allow" });
+  const { page, context, troubles } = await watchedPage(browser, server.url, { mode: "workbench", serviceWorkers: "allow" });
   await page.goto(server.url);
   await stands(page);
-  if (isKept()) await page.evaluate(() => navigator.serviceWorker.ready);
+  await page.evaluate(() => navigator.serviceWorker.ready);
   await visit(page);
   assert.deepEqual(troubles, []);
-  if (isKept()) {
-    server.close();
-    await context.setOffline(true);
-    await visit(page);
-  }
-  await context.close();
   server.close();
+  await context.setOffline(true);
+  await visit(page);
+  await context.close();
 }
 
 async function leads(browser) {
-  const server = await host({ "/": DIST }, undefined, { leads: true });
+  const server = await host({ "/": distPath() }, undefined, { leads: true });
   await walk(browser, server, async (page) => {
     const title = /Compatibility with etcd/;
     for (const [path, heading] of [["faithful.html", title], ["lessons/en.html", /./], ["faithful", title]]) {
@@ -52,7 +47,7 @@ const octets = (path) =>
 
 /** Every program comes: both parts of the page's own, the one that runs Go, the one beside the page. */
 async function wasm(browser) {
-  const server = await host({ "/": DIST }, octets);
+  const server = await host({ "/": distPath() }, octets);
   await walk(browser, server, async (page) => {
     await page.goto(`${server.url}?lesson=quorum&lang=en`);
     await stands(page);
@@ -71,11 +66,11 @@ async function wasm(browser) {
 
 /** A post with one block, whose page comes from such a host. */
 async function post(browser, before = () => {}) {
-  const home = await host({ "/": DIST }, octets);
+  const home = await host({ "/": distPath() }, octets);
   const text = `<!doctype html><script src="${home.other}etcd-scope.js"></script>
     <etcd-scope><pre><code>etcdctl put a 1</code></pre></etcd-scope>`;
   const blog = await host({ "/": folder({ "index.html": text }) });
-  const watched = await watchedPage(browser, "http://", { locale: "en-US" });
+  const watched = await watchedPage(browser, "http://", { mode: "workbench", locale: "en-US" });
   await watched.page.addInitScript(before);
   await watched.page.goto(blog.url);
   const close = async () => {
@@ -132,6 +127,7 @@ async function plain(browser) {
 }
 
 async function compressedCopy(browser) {
+  expectError(/404.*\.xz/);
   const { url: base, close } = await serveFaulty();
   for (const [refused, usesPlainFile] of [["**/nothing", false], ["**/*.xz", true], ["**/*-patch.xz", true]]) {
     const { page, context, requests } = await watchedPage(browser, base, { mode: null });
@@ -146,7 +142,7 @@ async function compressedCopy(browser) {
 
 async function changedPages(browser) {
   const site = folder({ "extra.js": "" });
-  cpSync(DIST, site, { recursive: true });
+  cpSync(distPath(), site, { recursive: true });
   for (const page of ["index.html", "faithful.html", "lessons/en.html"]) appendFileSync(join(site, page), '<script src="/extra.js"></script>');
   const server = await host({ "/": site });
   await walk(browser, server, async (page) => {
@@ -157,10 +153,10 @@ async function changedPages(browser) {
 }
 
 export const visits = [
-  ["hosts: the app is downloaded as xz, or plain if the host refuses that", compressedCopy, { full: true }],
-  ["hosts: one that adds a script to every page", changedPages, { full: true }],
-  ["hosts: one that leads from x.html to x", leads, { full: true }],
-  ["hosts: one that doesn't know what wasm is", wasm],
+  ["hosts: the app is downloaded as xz, or plain if the host refuses that", compressedCopy, { full: true, published: true }],
+  ["hosts: one that adds a script to every page", changedPages, { full: true, published: true }],
+  ["hosts: one that leads from x.html to x", leads, { full: true, published: true }],
+  ["hosts: one that doesn't know what wasm is", wasm, { published: true }],
   ["hosts: a block of a post, from such a host", block, { full: true }],
   ["hosts: a block in a browser without plain editing", plain, { full: true }],
 ];

@@ -31,7 +31,7 @@ async function drew(visitor, least, told) {
 }
 
 async function tenThousandLines(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await watchFrames(visitor);
   const start = Date.now();
   const lines = Array.from({ length: LINES }, (_, at) => `etcdctl put /pasted/${at} ${at}\n`);
@@ -57,7 +57,7 @@ async function tenThousandLines(browser, base) {
 }
 
 async function oddCharacters(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.types("etcdctl put 键 🦀", "OK");
   await visitor.types("etcdctl get 键", "键", "🦀");
   // Typographic quotes come from copied posts and mean plain ones. The prompt repairs them, and the API refuses them.
@@ -78,7 +78,7 @@ async function oddCharacters(browser, base) {
 }
 
 async function megabytes(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await watchFrames(visitor);
   const big = await visitor.exec(`etcdctl put big ${"x".repeat(2_000_000)}`);
   assert.equal(big.exitCode, 1);
@@ -97,7 +97,7 @@ async function megabytes(browser, base) {
 }
 
 async function inputMethod(browser, base) {
-  const visitor = await Visitor.open(browser, base, { lang: "zh" });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", lang: "zh" });
   const client = await visitor.context.newCDPSession(visitor.page);
   const compose = (text) =>
     client.send("Input.imeSetComposition", { text, selectionStart: text.length, selectionEnd: text.length });
@@ -124,7 +124,7 @@ async function inputMethod(browser, base) {
 }
 
 async function historyAndInterrupt(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.types("etcdctl put k v", "OK");
   await visitor.prompt().focus();
   await visitor.page.keyboard.press("ArrowUp");

@@ -38,7 +38,7 @@ async function press(visitor, keys, selector) {
 }
 
 async function keys(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.type("etcdctl lease grant 600");
   await visitor.exec("etcdctl watch hello --rev=1", { shell: "near" });
   await visitor.types("etcdctl put hello world --lease=$LEASE", "OK");
@@ -57,7 +57,7 @@ async function keys(browser, base) {
 }
 
 async function field(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.type("etcdctl lease grant 600");
   await visitor.types("etcdctl put hello world --lease=$LEASE", "OK");
   await visitor.page.locator("#tab-request").click();

@@ -35,7 +35,7 @@ async function kept(visitor, wanted) {
 }
 
 async function wholeVisit(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.types("etcdctl put hello world", "OK");
   await visitor.newShell();
   await visitor.type("etcdctl watch hello");
@@ -63,7 +63,7 @@ async function wholeVisit(browser, base) {
 }
 
 async function startAfresh(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.types("etcdctl put hello world", "OK");
   await reload(visitor);
   await said(visitor).getByRole("button", { name: "New session" }).click();
@@ -79,7 +79,7 @@ async function startAfresh(browser, base) {
 
 /** What was left by mistake is there again, by one press. */
 async function broughtBack(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.types("etcdctl put hello world", "OK");
   await reload(visitor);
   await said(visitor).getByRole("button", { name: "New session" }).click();
@@ -91,7 +91,7 @@ async function broughtBack(browser, base) {
 
 /** What was left for a new visit can be had back when that one has become a visit, too. */
 async function leftStays(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const bring = () => said(visitor).getByRole("button", { name: "Restore session" });
   await visitor.types("etcdctl put hello world", "OK");
   await reload(visitor);
@@ -122,7 +122,7 @@ async function leftStays(browser, base) {
 }
 
 async function tabs(browser, base) {
-  const one = await Visitor.open(browser, base);
+  const one = await Visitor.open(browser, base, { mode: "workbench" });
   await one.types("etcdctl put mine one", "OK");
   await kept(one, "mine one");
   const two = await tab(one);
@@ -141,10 +141,10 @@ async function tabs(browser, base) {
 
 /** A link's visit stands beside one's own, and neither is lost. */
 async function linked(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.types("etcdctl put whose link", "OK");
   const link = await visitor.page.evaluate(() => etcdscope.link());
-  const other = await Visitor.open(browser, base);
+  const other = await Visitor.open(browser, base, { mode: "workbench" });
   await other.types("etcdctl put whose mine", "OK");
   await kept(other, "whose mine");
   await other.page.goto("about:blank");
@@ -162,7 +162,7 @@ async function linked(browser, base) {
 
 /** An address that asks for a world gets it. */
 async function worlds(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.types("etcdctl put hello world", "OK");
   await visitor.page.goto(`${base}?lang=en&members=5`);
   await visitor.settled();
@@ -176,7 +176,7 @@ async function worlds(browser, base) {
 
 /** The course goes on where it was, and so does the visit that waits for its end. */
 async function lesson(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.types("etcdctl put mine 1", "OK");
   await visitor.openLessons();
   await visitor.byTestId("lesson-article").click();
@@ -194,7 +194,7 @@ async function lesson(browser, base) {
 
 /** A damaged entry, a full storage and none at all: the page starts, and answers. */
 async function badStorage(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.types("etcdctl put hello world", "OK");
   await kept(visitor, "hello world");
   const spoil = (edit) => visitor.context.addInitScript(edit);
@@ -208,7 +208,7 @@ async function badStorage(browser, base) {
   await visitor.types("etcdctl put hello again", "OK");
   await visitor.leave();
 
-  const watched = await watchedPage(browser, base);
+  const watched = await watchedPage(browser, base, { mode: "workbench" });
   await watched.context.addInitScript(() => {
     Storage.prototype.setItem = () => {
       throw new DOMException("full", "QuotaExceededError");
@@ -226,7 +226,7 @@ async function badStorage(browser, base) {
 
 /** A Go shell comes back with all the rest, and opens elsewhere from a link. */
 async function goShell(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.types("etcdctl put hello world", "OK");
   await visitor.shellMenu("New Go shell: run clientv3 calls one line at a time");
   await visitor.type('cli.Put(ctx, "hello", "Go")');
@@ -236,7 +236,7 @@ async function goShell(browser, base) {
   await said(visitor).getByText("Your last session was restored.").waitFor();
   assert.equal(await visitor.hash(), before);
   const link = await visitor.page.evaluate(() => etcdscope.link());
-  const other = await Visitor.open(browser, base, { query: new URL(link).hash });
+  const other = await Visitor.open(browser, base, { mode: "workbench", query: new URL(link).hash });
   await other.button("Back to my session").waitFor();
   assert.equal(await other.hash(), before);
   await other.leave();
@@ -252,7 +252,7 @@ const DAMAGED = {
 /** What cannot be read whole is not lost: it is opened as far as it can be, and saved. */
 async function damaged(browser, base, lang) {
   const words = DAMAGED[lang];
-  const visitor = await Visitor.open(browser, base, { lang });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", lang });
   await visitor.types("etcdctl put first 1", "OK");
   await visitor.types("etcdctl put second 2", "OK");
   await kept(visitor, "put second 2");
@@ -283,7 +283,7 @@ async function damaged(browser, base, lang) {
 
 /** A visit that stopped its page is not played unasked. */
 async function trouble(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.types("etcdctl put hello world", "OK");
   await kept(visitor, "hello world");
   await visitor.until(() => visitor.page.evaluate(() => /^v1,/.test(globalThis.etcdscopeKept ?? "")),
@@ -296,13 +296,12 @@ async function trouble(browser, base) {
   await visitor.settled();
   await said(visitor).getByText("stopped responding").waitFor();
   assert.equal((await visitor.exec("etcdctl get hello")).stdout, "");
-  visitor.troubles.length = 0;
   await visitor.leave();
 }
 
 /** A visit too long to replay at once: the page can be used meanwhile, and the rest be stopped. */
 async function long(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.pause();
   await visitor.types("etcdctl put hello world", "OK");
   await visitor.advance(3_600_000 * 12);
@@ -328,7 +327,6 @@ export const visits = [
   ["kept: damaged, full or no storage", badStorage, { full: true }],
   ["kept: a Go shell comes back, and opens from a link", goShell, { full: true, replay: true }],
   ["kept: what cannot be read whole is opened in part and saved", (...it) => damaged(...it, "en"), { full: true }],
-  ["kept: the same in Chinese", (...it) => damaged(...it, "zh"), { full: true }],
   ["kept: a visit that stopped its page is offered, not played", trouble, { full: true }],
   ["kept: a long visit comes back while the page is used", long, { full: true, replay: true }],
 ];

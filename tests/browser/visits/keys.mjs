@@ -10,7 +10,7 @@ const slider = (visitor) => visitor.page.getByRole("slider", { name: "Read at re
 const prepared = (visitor) => visitor.prompt().inputValue();
 
 async function deletedKey(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.types("etcdctl put /cfg/flag 'on it'", "OK");
   await visitor.types("etcdctl put /cfg/flag off", "OK");
   await visitor.types("etcdctl put other x", "OK");
@@ -45,7 +45,7 @@ async function deletedKey(browser, base) {
 }
 
 async function readCursor(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   for (const value of ["one", "two", "three"]) await visitor.types(`etcdctl put k ${value}`, "OK");
   await visitor.pause();
   const cursor = slider(visitor);
@@ -62,7 +62,7 @@ async function readCursor(browser, base) {
 }
 
 async function thread(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const first = await visitor.chosenShell();
   const second = await visitor.newShell();
   await visitor.type("etcdctl watch hello");

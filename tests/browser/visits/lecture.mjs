@@ -171,7 +171,7 @@ export const visits = [
       return [
         `lecture: ${name} plays both ways at ${viewport.width}×${viewport.height} (${lang})`,
         playsBothWays(name, viewport, lang),
-        { full: true },
+        { full: true, matrix: column !== row % PROJECTORS.length },
       ];
     }),
   ),

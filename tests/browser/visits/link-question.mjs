@@ -12,7 +12,7 @@ async function show(visitor) {
 }
 
 async function question(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.types("etcdctl put price 11", "OK");
   await visitor.button("Share").click();
   const asks = visitor.page.getByLabel("Your question");
@@ -29,14 +29,14 @@ async function question(browser, base) {
   assert.ok(box.width > 300 && Math.abs(box.width - box.height) < 1, JSON.stringify(box));
   await visitor.leave();
 
-  const other = await Visitor.open(browser, base, { link });
+  const other = await Visitor.open(browser, base, { mode: "workbench", link });
   await other.page.getByText("Which entry was lost?").waitFor();
   await other.leave();
 }
 
 /** The author's own link asks its question too, and a class reads of no visit but this one. */
 async function own(browser, base) {
-  const visitor = await Visitor.open(browser, base, { permissions: ["clipboard-read", "clipboard-write"] });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", permissions: ["clipboard-read", "clipboard-write"] });
   await visitor.types("etcdctl put price 11", "OK");
   await visitor.button("Share").click();
   const asks = visitor.page.getByLabel("Your question");

@@ -8,7 +8,7 @@ import { Visitor } from "../visitor.mjs";
 const cuts = (visitor) => visitor.page.locator('.lane[data-cut="true"]').count();
 
 async function dropByKeyboard(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   const leader = await visitor.health("leader", /^infra\d$/);
   await visitor.pause();
@@ -62,7 +62,7 @@ async function middle(visitor, member) {
 }
 
 async function drawPartition(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   const [x3, y3] = await middle(visitor, "infra3");
   const from = [x3 - 110, y3 + 40];
@@ -93,7 +93,7 @@ async function drawPartition(browser, base) {
 }
 
 async function choosePartition(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   const button = visitor.button("Cut links");
   await button.focus();
@@ -114,7 +114,7 @@ async function choosePartition(browser, base) {
 }
 
 async function slowLink(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   await visitor.byTestId("node-infra1").focus();
   await page.keyboard.press("Enter");

@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { watchedPage } from "../browser.mjs";
 import { installTraps, serveFaulty, trapNow } from "../faulty-host.mjs";
 import { Learner } from "../learn.mjs";
+import { allowError, expectError } from "../page-errors.mjs";
 import { dice } from "../random.mjs";
 
 const PLAYGROUND = "?mode=playground";
@@ -13,12 +14,14 @@ const post = (body) => ({
   query: "post.html",
   pages: { "post.html": `<!doctype html><html lang="en"><script async src="etcd-scope.js"></script>${body}` },
 });
+const FAILED_DOWNLOAD = /^(request failed|\d{3}|console error: Failed to load resource):.*\.wasm/;
 const BLOCK = "<etcd-scope><pre><code>etcdctl put a 1</code></pre></etcd-scope>";
 
 /** Runs `test` on a first visit, and checks that nothing blocked or threw. */
 async function visit(browser, faults, { query = "", pages, trapAt, blockingRequests = 0, ...options }, test) {
+  if (Object.keys(faults).length) allowError(FAILED_DOWNLOAD);
   const host = await serveFaulty(faults, pages);
-  const { page, context, troubles } = await watchedPage(browser, host.url, {
+  const { page, context } = await watchedPage(browser, host.url, {
     mode: null,
     permissions: ["clipboard-read", "clipboard-write"],
     ...options,
@@ -34,10 +37,6 @@ async function visit(browser, faults, { query = "", pages, trapAt, blockingReque
         .at(-1)
         .evaluate(() => window.blockingRequests),
       blockingRequests,
-    );
-    assert.deepEqual(
-      troubles.filter((trouble) => trouble.startsWith("page error")),
-      [],
     );
   } finally {
     await context.close();
@@ -249,6 +248,29 @@ const synchronousApi = (browser) =>
     assert.equal(await page.evaluate(() => window.etcdscope.state().revision), 2);
   });
 
+/** Chrome refuses to compile such a module synchronously, so a synchronous method must never have to. */
+const largeModule = (browser) =>
+  visit(browser, { rest: "stall", padding: 8 * 1024 * 1024 }, { query: PLAYGROUND }, async (page, host) => {
+    // The patches lead to the module as it was built, so only the plain file can be padded.
+    await page.route("**/*-patch.xz", (route) => route.fulfill({ status: 404 }));
+    const legacyProgram = async () => {
+      await page.waitForFunction(() => window.etcdscope?.fetch);
+      return page.evaluate(async () => {
+        window.importsUntilTrap = 1;
+        const { branch } = window.etcdscope.fork("other");
+        await window.etcdscope.exec("etcdctl put city paris");
+        const response = await window.etcdscope.fetch("/v3/kv/range", { method: "POST", body: '{"key":"Y2l0eQ=="}' });
+        return [branch, window.etcdscope.state().revision, atob((await response.json()).kvs[0].value)];
+      });
+    };
+    const download = await page.waitForResponse(/_bg\.wasm$/);
+    assert.ok(Number(download.headers()["content-length"]) > 8 * 1024 * 1024);
+    // The promise does not wait for the complete module, but the legacy signal does.
+    assert.equal(await page.evaluate(() => window.etcdscopeReady.then(() => "fetch" in window.etcdscope)), false);
+    host.repair("rest");
+    assert.deepEqual(await legacyProgram(), ["other", 2, "paris"]);
+  });
+
 /** Types, pastes and clicks at random while the app traps at random. Every put must arrive once, in order. */
 const randomInput = (firstSeed, count) => async (browser) => {
   for (let seed = firstSeed; seed < firstSeed + count; seed += 1) {
@@ -333,6 +355,7 @@ const sharedDownload = (browser) =>
 const blockOffline = (browser) =>
   visit(browser, {}, post(BLOCK), async (page) => {
     const run = page.getByRole("button", { name: "Run" });
+    expectError(/ERR_INTERNET_DISCONNECTED|Failed to fetch/);
     for (const unreachable of [/blocks\.js/, /\?at=/, /\.wasm/]) {
       await page.route(unreachable, (route) => route.abort("internetdisconnected"));
       await run.click();
@@ -350,6 +373,7 @@ const blockOffline = (browser) =>
   });
 
 const full = { full: true };
+export const sharedOptions = { published: true };
 export const visits = [
   ["loading: a lesson that arrives after the user has left it stays closed", leaveLoadingLesson],
   ["loading: each entry gives its first answer on its starter", startersSuffice, full],
@@ -363,6 +387,7 @@ export const visits = [
   ["loading: a share link survives failed requests, and keeps what is typed", typingWhileLinkLoads],
   ["loading: after a redeploy, a reload keeps the session and the waiting command", redeploy],
   ["loading: a synchronous API method blocks, and returns its result", synchronousApi, full],
+  ["loading: a module over 8 MiB loads, and works with the legacy API", largeModule],
   ["loading: random input is neither lost nor repeated", randomInput(1, 2), { replay: true }],
   ["loading: more random input is neither lost nor repeated", randomInput(3, 12), { ...full, replay: true }],
   ["loading: a lesson shows its first screen before the app", lessonScreen],

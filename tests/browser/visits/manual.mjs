@@ -1,15 +1,14 @@
 // The published manual. site.mjs checks its links.
 
 import assert from "node:assert/strict";
-import { existsSync, readdirSync } from "node:fs";
-import { join } from "node:path";
+import { readdirSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 
 import { violations } from "../axe.mjs";
-import { ROOT, serveDist, watchedPage } from "../browser.mjs";
+import { serveDist, watchedPage } from "../browser.mjs";
+import { distPath } from "../build.mjs";
 import { Learner } from "../learn.mjs";
 import { PHONE } from "../lessons.mjs";
-import { skip } from "../playwright/test-info.mjs";
 
 async function openFirstResult(page, question) {
   await page.getByRole("searchbox").fill(question);
@@ -18,7 +17,6 @@ async function openFirstResult(page, question) {
 }
 
 async function searchOffline(browser) {
-  if (!existsSync(join(ROOT, "dist/sw.js"))) skip("this build has no service worker");
   const server = await serveDist();
   const context = await browser.newContext({ serviceWorkers: "allow" });
   const page = await context.newPage();
@@ -34,10 +32,10 @@ async function searchOffline(browser) {
 async function searchFromDisk(browser) {
   const context = await browser.newContext();
   const page = await context.newPage();
-  await page.goto(pathToFileURL(join(ROOT, "dist/manual/en.html")).href);
+  await page.goto(pathToFileURL(distPath("manual/en.html")).href);
   await page.getByRole("searchbox").fill("(xyzzy[");
   await page.getByText("No results.").waitFor();
-  await page.goto(pathToFileURL(join(ROOT, "dist/manual/zh.html")).href);
+  await page.goto(pathToFileURL(distPath("manual/zh.html")).href);
   assert.equal(await openFirstResult(page, "怎么导出动图？"), "导出动图");
   await context.close();
 }
@@ -54,8 +52,8 @@ async function linkFromTheApp(browser, base) {
 }
 
 async function everyPageFits(browser, base) {
-  const { page, context, troubles } = await watchedPage(browser, base, { viewport: PHONE });
-  for (const file of readdirSync(join(ROOT, "dist/manual")).filter((file) => file.endsWith(".html"))) {
+  const { page, context, troubles } = await watchedPage(browser, base, { mode: null, viewport: PHONE });
+  for (const file of readdirSync(distPath("manual")).filter((file) => file.endsWith(".html"))) {
     await page.goto(`${base}manual/${file}`);
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), PHONE.width, file);
     assert.deepEqual(
@@ -69,7 +67,7 @@ async function everyPageFits(browser, base) {
 }
 
 export const visits = [
-  ["manual: the search works offline", searchOffline, { full: true }],
+  ["manual: the search works offline", searchOffline, { full: true, published: true }],
   ["manual: the search works from a disk", searchFromDisk],
   ["manual: the app links to the right section in its language", linkFromTheApp],
   ["manual: every page fits a phone", everyPageFits, { full: true }],

@@ -7,7 +7,7 @@ import { Visitor } from "../visitor.mjs";
 
 /** On paper, A4 here, nothing lies over anything else. */
 async function paper(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   await visitor.types("etcdctl put hello world", "OK");
   await page.emulateMedia({ media: "print" });
@@ -49,7 +49,7 @@ function coloured(page, png) {
 
 /** Where the system chooses the colours, the chosen tab has an edge in that of what is chosen. */
 async function colours(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   await page.emulateMedia({ forcedColors: "active" });
   const tab = page.locator("#tab-leases");
@@ -82,7 +82,7 @@ async function alike([png, signs]) {
 /** Whoever sees fewer colours tells all signs of the legend from one another. */
 async function fewerColours(browser, base) {
   for (const theme of ["light", "dark"]) {
-    const visitor = await Visitor.open(browser, base, { query: `&theme=${theme}`, deviceScaleFactor: 2 });
+    const visitor = await Visitor.open(browser, base, { mode: "workbench", query: `&theme=${theme}`, deviceScaleFactor: 2 });
     const { page, context } = visitor;
     await visitor.pause();
     await visitor.button("Legend").click();
@@ -106,7 +106,7 @@ async function fewerColours(browser, base) {
 
 /** In a frame the link stands in no address bar that the visitor could see. */
 async function sharedInAFrame(browser, base) {
-  const watched = await watchedPage(browser, base);
+  const watched = await watchedPage(browser, base, { mode: "workbench" });
   const { page } = watched;
   await page.route("**/post", (route) => route.fulfill({
     contentType: "text/html",

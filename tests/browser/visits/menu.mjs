@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 
+import { allowError } from "../page-errors.mjs";
 import { Visitor } from "../visitor.mjs";
 
 const menu = (visitor) => visitor.page.locator("#menu");
@@ -21,7 +22,7 @@ async function greets(visitor, wanted) {
 
 /** Five members are asked for once more where one pressed, and are five. */
 async function members(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.types("etcdctl put k v", "OK");
   await open(visitor);
   const five = menu(visitor).locator("[data-act=members-5]");
@@ -47,7 +48,7 @@ async function members(browser, base) {
 /** Whatever one chooses, the menu is gone; also when what it opened is closed. How much is said is chosen
     by several presses. */
 async function closes(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const items = menu(visitor).locator("[role=menuitem]:not([data-act^=members], [data-act=reset], [data-act=telling], [data-act=other-view])");
   await open(visitor);
   const names = await items.evaluateAll((all) => all.map((it) => it.checkVisibility() && it.innerText));
@@ -61,8 +62,7 @@ async function closes(browser, base) {
     // To the page, a file that is saved is a request that came to nothing.
     if (/offline/.test(name)) {
       await visitor.page.locator("#offline a[download]").waitFor();
-      await visitor.page.waitForTimeout(200);
-      visitor.troubles.length = 0;
+      allowError(/etcdscope\.html net::ERR_ABORTED/);
     }
     if (/^Present/.test(name)) await visitor.button("Exit presentation").click();
     if (/^(Teaching|My work)/.test(name)) await visitor.page.goBack();

@@ -36,7 +36,7 @@ async function take(visitor, written = /./) {
 }
 
 async function byOneKey(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   assert.equal(await offer(visitor).count(), 0, "the first screen has one command");
   await visitor.page.getByRole("button", { name: "Run etcdctl put hello world" }).click();
   await offers(visitor, /^etcdctl get hello$/);
@@ -72,7 +72,7 @@ async function byOneKey(browser, base) {
 
 /** What is done in another way is passed over; typing hides the offer, the cross ends it. */
 async function neverInTheWay(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.types("put own 1", "OK");
   await offers(visitor, /^etcdctl get own$/);
   await visitor.prompt().focus();
@@ -97,7 +97,7 @@ async function neverInTheWay(browser, base) {
 }
 
 async function fromRedis(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { err } = await visitor.type("set foo bar");
   assert.deepEqual(err, ["set is a Redis command, not an etcd command. Try: etcdctl put foo bar"]);
   assert.match(await offer(visitor).innerText(), /Redis command set foo bar/);
@@ -130,7 +130,7 @@ async function fromRedis(browser, base) {
 
 /** etcdctl's bytes stay as they are: the note is the page's own. */
 async function missing(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { all } = await visitor.type("etcdctl get nobody");
   assert.deepEqual(all.map(([kind]) => kind), ["note"]);
   assert.match(all[0][1], /No keys found/);
@@ -145,7 +145,7 @@ async function missing(browser, base) {
  *  runs one. */
 async function once(browser, base) {
   // In this window, both suggestions have the same height.
-  const visitor = await Visitor.open(browser, base, { viewport: { width: 2560, height: 900 } });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", viewport: { width: 2560, height: 900 } });
   await visitor.types("etcdctl put hello world", "OK");
   await visitor.type("seq 100");
   await visitor.page.getByRole("button", { name: /^More output/ }).click();

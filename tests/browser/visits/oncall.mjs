@@ -19,6 +19,7 @@ async function runStep(visitor, at) {
 /** The third step of "Kubernetes on etcd" is about what a watch hears: it stays in sight. */
 async function watches(browser, base) {
   const visitor = await Visitor.open(browser, base, {
+    mode: "workbench",
     query: "&lesson=kubernetes",
     viewport: { width: 1440, height: 900 },
   });
@@ -34,7 +35,7 @@ async function watches(browser, base) {
 
 /** After `member add` the new process is offered; etcd's own line starts it too. */
 async function replaces(browser, base) {
-  const visitor = await Visitor.open(browser, base, { viewport: { width: 1440, height: 900 } });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", viewport: { width: 1440, height: 900 } });
   await visitor.type("sim kill infra3");
   const { out } = await visitor.type("etcdctl member list | grep infra3 | cut -d, -f1");
   await visitor.type(`etcdctl member remove ${out[0]}`);
@@ -54,7 +55,7 @@ async function replaces(browser, base) {
 
 /** A line with certificates gets its card also while another command waits. */
 async function pastes(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.button("Pause").click();
   await visitor.prompt().focus();
   await visitor.page.keyboard.type("etcdctl put a 1\n");

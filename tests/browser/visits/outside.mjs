@@ -2,18 +2,17 @@
 
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
-import { join } from "node:path";
 import { createInterface } from "node:readline";
 
-import { ROOT } from "../browser.mjs";
+import { distPath } from "../build.mjs";
+import { allowError } from "../page-errors.mjs";
+import { nativeBinary } from "../tools.mjs";
 import { Visitor } from "../visitor.mjs";
-
-const TOOL = join(process.env.CARGO_TARGET_DIR ?? join(ROOT, "target"), "debug/etcdscope-serve");
 
 /** The program with free ports: where its members, its control and its page are. */
 export async function served() {
   const free = ["--ports=0,0,0", "--control=0", "--page=0"];
-  const child = spawn(TOOL, [...free, `--files=${join(ROOT, "dist")}`]);
+  const child = spawn(nativeBinary("etcdscope-serve"), [...free, `--files=${distPath()}`]);
   process.once("exit", () => child.kill());
   const addresses = [];
   for await (const line of createInterface(child.stdout)) {
@@ -33,7 +32,7 @@ export const post = async (member, path, body) => {
 async function outside(browser) {
   const { child, members, control, page } = await served();
   const base = new URL("/", page).href;
-  const visitor = await Visitor.open(browser, base, { link: `${page}&lang=en` });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", link: `${page}&lang=en` });
   assert.ok(!visitor.page.url().includes("key="), "the secret stays in the address");
   const put = await post(members[1], "kv/put", { key: "YQ==", value: "MQ==" });
   assert.equal(put.header.revision, "2");
@@ -87,8 +86,7 @@ async function outside(browser) {
   child.kill();
   await visitor.until(async () => /has stopped/.test(await notice.innerText().catch(() => "")), "nobody ended");
   // It looks for its program, which is gone.
-  const known = (it) => /ws:|WebSocket|ERR_CONNECTION_REFUSED/.test(it);
-  visitor.troubles.splice(0, Infinity, ...visitor.troubles.filter((it) => !known(it)));
+  allowError(/ws:|WebSocket|ERR_CONNECTION_REFUSED/);
   await visitor.leave();
 }
 

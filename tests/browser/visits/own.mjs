@@ -6,6 +6,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
 import { ROOT } from "../browser.mjs";
+import { allowError, expectError } from "../page-errors.mjs";
 import { Visitor } from "../visitor.mjs";
 
 const WORDS = {
@@ -20,7 +21,7 @@ const mistaken = (name) => readFileSync(join(ROOT, `tests/lessons/${name}.story`
 /** What is read as it stands, and what only a walk shows: each marked where the tool names it. */
 const refused = (lang, names) => async (browser, base) => {
   const words = WORDS[lang];
-  const visitor = await Visitor.open(browser, base, { lang });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", lang });
   await visitor.openLessons();
   const lesson = visitor.byTestId("story");
   const field = lesson.getByRole("textbox", { name: words.text });
@@ -63,7 +64,7 @@ expect put tea
 
 const understood = (lang) => async (browser, base) => {
   const words = WORDS[lang];
-  const visitor = await Visitor.open(browser, base, { lang });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", lang });
   await visitor.openLessons();
   const lesson = visitor.byTestId("story");
   await lesson.getByRole("textbox", { name: words.paste }).fill(THOUGHT);
@@ -81,7 +82,7 @@ const understood = (lang) => async (browser, base) => {
 
 /** One press saves the whole page as a file, named by the day; opened from a disk it says what it is. */
 async function offline(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const item = () => visitor.page.locator("#menu [data-act=offline]");
   const dialog = visitor.page.getByRole("dialog", { name: "Save for offline use" });
   await visitor.button("Menu").click();
@@ -93,18 +94,18 @@ async function offline(browser, base) {
   const path = await file.path();
   assert.match(readFileSync(path, "utf8").slice(0, 200), /<!doctype html>/i);
   // To the page, a file that is saved is a request that came to nothing.
-  visitor.troubles.length = 0;
+  allowError(/etcdscope\.html net::ERR_ABORTED/);
   await visitor.leave();
 }
 
 /** Where nobody put the file beside the page, it says so. */
 async function missing(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.page.route("**/etcdscope.html", (route) => route.fulfill({ status: 404 }));
   await visitor.button("Menu").click();
   await visitor.page.locator("#menu [data-act=offline]").click();
   await visitor.page.getByText("Couldn't download etcdscope.html").waitFor();
-  visitor.troubles.length = 0;
+  expectError(/etcdscope\.html/);
   await visitor.leave();
 }
 

@@ -7,7 +7,7 @@ import { watchedPage } from "../browser.mjs";
 import { NAMES, Visitor } from "../visitor.mjs";
 
 async function first(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.health("leader", /^infra[123]$/);
   await visitor.health("term", /2$/);
   await visitor.health("revision", /1$/);
@@ -22,7 +22,7 @@ async function first(browser, base) {
 }
 
 async function languages(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const root = visitor.page.locator("html");
   assert.match(await root.getAttribute("lang"), /^en/);
   await visitor.types("etcdctl put k v", "OK");
@@ -53,7 +53,7 @@ async function languages(browser, base) {
 }
 
 async function browsersLanguage(browser, base) {
-  const watched = await watchedPage(browser, base, { locale: "zh-CN" });
+  const watched = await watchedPage(browser, base, { mode: "workbench", locale: "zh-CN" });
   const visitor = new Visitor(watched, "zh", base);
   await watched.page.goto(base);
   await visitor.settled();
@@ -63,7 +63,7 @@ async function browsersLanguage(browser, base) {
 
 /** A sandboxed frame is where a browser truly runs no scripts and shows what stands in their place. */
 async function withoutScripts(browser, base) {
-  const watched = await watchedPage(browser, base);
+  const watched = await watchedPage(browser, base, { mode: "workbench" });
   await watched.page.route("**/empty", (route) =>
     route.fulfill({ contentType: "text/html", body: `<iframe sandbox="allow-same-origin" src="${base}"></iframe>` }),
   );
@@ -79,7 +79,7 @@ async function withoutScripts(browser, base) {
 /** Nothing sticks out of the window, at any size, in both languages. */
 async function sizes(browser, base) {
   for (const lang of ["en", "zh"]) {
-    const visitor = await Visitor.open(browser, base, { lang });
+    const visitor = await Visitor.open(browser, base, { mode: "workbench", lang });
     for (const [width, height] of [[1440, 900], [1366, 768], [1024, 768], [820, 1180], [390, 844], [320, 640]]) {
       await visitor.page.setViewportSize({ width, height });
       await visitor.keepDrawing(100);

@@ -33,7 +33,7 @@ async function showMe(visitor, words, number) {
 const moments = (lang) => async (browser, base) => {
   const words = WORDS[lang];
   const query = "&lesson=paper-read&step=2";
-  const visitor = await Visitor.open(browser, base, { lang, query });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", lang, query });
   const story = visitor.byTestId("story");
   await stepIs(visitor, 1, "done");
   await stepIs(visitor, 2, "current");
@@ -50,7 +50,7 @@ const moments = (lang) => async (browser, base) => {
 
 const index = (lang) => async (browser, base) => {
   const words = WORDS[lang];
-  const visitor = await Visitor.open(browser, base, { lang, query: "&lesson=paper" });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", lang, query: "&lesson=paper" });
   const story = visitor.byTestId("story");
   await story.getByRole("heading", { name: words.index }).waitFor();
   await story.getByRole("button", { name: words.moment }).click();
@@ -62,7 +62,7 @@ const index = (lang) => async (browser, base) => {
 /** A link to the end of a story without its rule: what is lost stands there, with its moment. */
 async function lost(browser, base) {
   const query = "&lesson=paper-read-without&step=9";
-  const visitor = await Visitor.open(browser, base, { query });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", query });
   const story = visitor.byTestId("story");
   await story.getByText("The read returned 1, although").waitFor();
   assert.match(await story.innerText(), WORDS.en.lost);
@@ -72,7 +72,7 @@ async function lost(browser, base) {
 /** Who opens a later step finds those before it played, and begins anew with the rule's switch. */
 async function leap(browser, base) {
   const words = WORDS.en;
-  const visitor = await Visitor.open(browser, base, { query: "&lesson=paper-commit-without" });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", query: "&lesson=paper-commit-without" });
   const story = visitor.byTestId("story");
   await stepIs(visitor, 1, "current");
   await story.getByRole("button", { name: words.moment }).first().click();
@@ -93,14 +93,14 @@ async function leap(browser, base) {
 /** A figure from nothing in three presses; a later step of a lesson begins where it should. */
 async function presses(browser, base) {
   const words = WORDS.en;
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const story = visitor.byTestId("story");
   await visitor.openLessons();
   await visitor.byTestId("lesson-paper-split").click();
   await showMe(visitor, words, 1);
   await visitor.leave();
 
-  const other = await Visitor.open(browser, base, { query: "&lesson=partition" });
+  const other = await Visitor.open(browser, base, { mode: "workbench", query: "&lesson=partition" });
   await other.byTestId("step-4").getByRole("button").first().click();
   await showMe(other, words, 4);
   const { stdout } = await other.exec("etcdctl get price --print-value-only");
@@ -112,7 +112,7 @@ async function presses(browser, base) {
 /** In the Workbench, each classroom demo plays its first step, which can then be stepped through change by change. */
 async function demos(browser, base) {
   for (const demo of ["paper-election", "paper-split", "partition", "paper-commit", "paper-read-without"]) {
-    const visitor = await Visitor.open(browser, base, { viewport: { width: 1440, height: 900 } });
+    const visitor = await Visitor.open(browser, base, { mode: "workbench", viewport: { width: 1440, height: 900 } });
     await visitor.openLessons();
     await visitor.byTestId(`moment-${demo}`).click();
     await visitor.byTestId("story").getByRole("button", { name: "Show me" }).click();
@@ -135,7 +135,7 @@ async function demos(browser, base) {
 
 /** A later step of a lesson: what it speaks of has happened, or the page offers to do it. */
 async function later(browser, base) {
-  const visitor = await Visitor.open(browser, base, { query: "&lesson=partition" });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", query: "&lesson=partition" });
   await visitor.byTestId("step-4").getByRole("button").first().click();
   await stepIs(visitor, 3, "done");
   // infra1 is still cut off.
@@ -143,7 +143,7 @@ async function later(browser, base) {
   assert.equal(stdout, "20\n", "the steps before it were not played");
   await visitor.leave();
 
-  const other = await Visitor.open(browser, base, { query: "&lesson=partition" });
+  const other = await Visitor.open(browser, base, { mode: "workbench", query: "&lesson=partition" });
   await other.type("etcdctl put mine 1");
   await other.byTestId("step-4").getByRole("button").first().click();
   await stepIs(other, 3, "later");
@@ -157,9 +157,7 @@ export const visits = [
   ["lesson: a later step goes on from those before it", later, { full: true }],
   ["paper: three presses lead to a figure, and a later step has what it speaks of", presses, { full: true }],
   ["paper: a moment opens by its link, and a step is done once more", moments("en")],
-  ["paper: a moment opens by its link, in Chinese", moments("zh"), { full: true }],
   ["paper: the index leads to each moment", index("en"), { full: true }],
-  ["paper: the index in Chinese", index("zh"), { full: true }],
   ["paper: a later step plays those before it, and the rule's switch begins anew", leap, { full: true }],
   ["paper: without its rule one reads what is lost", lost, { full: true }],
 ];

@@ -70,7 +70,7 @@ async function printed(visitor) {
 }
 
 async function english(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.paste(ENGLISH);
   const panel = look(visitor, /^Run \d+ lines$/);
   await panel.waitFor();
@@ -90,7 +90,7 @@ async function english(browser, base) {
 }
 
 async function chinese(browser, base) {
-  const visitor = await Visitor.open(browser, base, { lang: "zh" });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", lang: "zh" });
   await visitor.paste(CHINESE);
   const panel = look(visitor, "运行 5 行");
   await panel.waitFor();
@@ -109,7 +109,7 @@ async function chinese(browser, base) {
 }
 
 async function sheet(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.type("etcdctl put own 1");
   await visitor.paste(SHEET);
   const panel = look(visitor, "Run 4 lines");
@@ -126,7 +126,7 @@ async function sheet(browser, base) {
 }
 
 async function oneLineAndItsWays(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.paste("$ etcdctl put a “b c”");
   await look(visitor, "Run 1 line").waitFor();
   await visitor.page.keyboard.press("p");
@@ -148,7 +148,7 @@ async function oneLineAndItsWays(browser, base) {
 
 /** From the paste to the frame that shows what would run; how fast is a matter of the machine. */
 async function twoThousandLines(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.exec("etcdctl put warm 1");
   const kinds = {
     "clean lines": (at) => `etcdctl put /k/${at} ${at}\n`,
@@ -193,7 +193,7 @@ $ etcdctl lease revoke 5b1c00aa00bb0001`,
 ];
 
 const blockByBlock = (isPasted) => async (browser, base) => {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const skipped = [];
   for (const block of LEASE_BLOCKS) {
     if (isPasted) {

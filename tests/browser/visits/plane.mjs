@@ -16,6 +16,7 @@ const NAMES = {
 
 const exam = (lang, options) => async (browser, base) => {
   const visitor = await Visitor.open(browser, base, {
+    mode: "workbench",
     lang, query: "&world=kubeadm=true", leader: /controlplane/, ...options,
   });
   // The small Kubernetes in it is fetched.
@@ -77,6 +78,7 @@ const TASKS = readFileSync(new URL("../../native/session/control_plane/tasks.txt
 /** Types the lines one by one, or pastes all and runs them; then the shop's Pods are back. */
 const variant = (text, pasted, lang, options) => async (browser, base) => {
   const visitor = await Visitor.open(browser, base, {
+    mode: "workbench",
     lang, query: "&world=kubeadm=true", leader: /controlplane/, ...options,
   });
   await visitor.health("revision", /r1\d{3}/);
@@ -105,8 +107,8 @@ const variant = (text, pasted, lang, options) => async (browser, base) => {
 const variants = TASKS.flatMap(([name, text], at) => {
   const [one, other] = at % 2 ? ["zh", "en"] : ["en", "zh"];
   return [
-    [`plane: typed: ${name}`, variant(text, false, one, at % 4 < 2 ? {} : PHONE), { full: true }],
-    [`plane: pasted: ${name}`, variant(text, true, other, at % 4 < 2 ? PHONE : {}), { full: true }],
+    [`plane: typed: ${name}`, variant(text, false, one, at % 4 < 2 ? {} : PHONE), { full: true, matrix: at % 2 === 1 }],
+    [`plane: pasted: ${name}`, variant(text, true, other, at % 4 < 2 ? PHONE : {}), { full: true, matrix: at % 2 === 0 }],
   ];
 });
 

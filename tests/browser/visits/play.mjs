@@ -27,7 +27,7 @@ const asked = (visitor) => visitor.page.getByText("This session needs the file p
 const give = (visitor, file) => visitor.byTestId("borrowed").locator("input").setInputFiles(file);
 
 async function changed(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.types("etcdctl put mine 1", "OK");
   await play(visitor, FILE);
   await visitor.settled();
@@ -63,7 +63,7 @@ async function elsewhere(browser, base) {
   await visitor.pause();
   const link = await visitor.page.evaluate(() => window.etcdscope.link());
   assert.ok(link.length < 1_000, `${link.length} characters: nothing of the file`);
-  const other = await Visitor.open(browser, base, { link });
+  const other = await Visitor.open(browser, base, { mode: "workbench", link });
   await asked(other).waitFor();
   await give(other, FILE);
   await other.button("Back to my session").waitFor();

@@ -165,18 +165,17 @@ const groups = Array.from({ length: Math.ceil(LESSONS.length / GROUP_SIZE) }, (_
 
 export const visits = [
   ["player: commands and highlights are in view on a laptop", walks(SAMPLE, LAPTOP, "en")],
-  ["player: commands and highlights are in view on a phone", walks(SAMPLE, PHONE, "zh"), { full: true }],
   ...groups.flatMap((lessons) =>
     ["en", "zh"].flatMap((lang) => [
       [
         `player: every step from ${lessons[0]} to ${lessons.at(-1)} on a laptop, ${lang}`,
         walks(lessons, LAPTOP, lang),
-        { full: true },
+        { full: true, matrix: lang !== "en" },
       ],
       [
         `player: every step from ${lessons[0]} to ${lessons.at(-1)} on a phone, ${lang}`,
         walks(lessons, PHONE, lang),
-        { full: true },
+        { full: true, matrix: lang !== "zh" },
       ],
     ]),
   ),

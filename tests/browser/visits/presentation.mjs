@@ -59,7 +59,7 @@ async function storyAndReload(browser, base) {
 }
 
 async function fromWorkbench(browser, base) {
-  const visitor = await Visitor.open(browser, base, { viewport: LARGE });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", viewport: LARGE });
   await visitor.types("etcdctl put price 11", "OK");
   await visitor.button("Menu").click();
   await visitor.page.getByRole("menuitem", { name: /^Present/ }).click();

@@ -11,7 +11,7 @@ import { Visitor } from "../visitor.mjs";
 const program = (name) => readFileSync(join(ROOT, "tests/data/goprograms", name), "utf8");
 
 async function runs(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const fetched = () => visitor.requests.filter((it) => it.includes("gorun")).length;
   assert.equal(fetched(), 0, "nobody has a program yet");
   await visitor.exec(`cat > txn.go <<'EOF'\n${program("txn.go")}EOF`);
@@ -26,7 +26,7 @@ async function runs(browser, base) {
   // The link brings the program, and what it did.
   await visitor.pause();
   const [hash, link] = [await visitor.hash(), await visitor.page.evaluate(() => window.etcdscope.link())];
-  const other = await Visitor.open(browser, base, { link });
+  const other = await Visitor.open(browser, base, { mode: "workbench", link });
   await other.until(async () => (await other.hash()) === hash, "another hash behind the link");
   await other.leave();
   await visitor.leave();
@@ -34,7 +34,7 @@ async function runs(browser, base) {
 
 /** The tab with the program: its text, and where the marked line stands. */
 async function opened(browser, base, options) {
-  const visitor = await Visitor.open(browser, base, options);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", ...options });
   const { page } = visitor;
   await page.getByRole("tab", { name: "Program", exact: true }).click();
   const field = page.getByRole("textbox", { name: "Source code", exact: true });
@@ -195,7 +195,7 @@ const pasted = (lang) => async (browser, base) => {
     zh: { text: "源代码", again: "还原示例",
       says: /Go 程序已在编辑器中打开，文件名为 main\.go/ },
   }[lang];
-  const visitor = await Visitor.open(browser, base, { lang });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", lang });
   const { page } = visitor;
   const text = 'package main\n\nimport "fmt"\n\nfunc main() {\n\tfmt.Println("one")\n}\n';
   await visitor.paste(text);
@@ -268,7 +268,6 @@ async function instances(browser, base) {
 
 export const visits = [
   ["a pasted Go program opens in the editor, which shows what runs", pasted("en"), { full: true }],
-  ["a pasted Go program opens in the editor, in Chinese", pasted("zh"), { full: true }],
   ["one program runs three times, and each is stopped by itself", instances, { full: true }],
   ["a Go program prints what compiled Go printed, here and behind a link", runs, { replay: true }],
   ["a Go program is stepped line by line", steps],

@@ -173,7 +173,7 @@ async function linksToOtherTabs(browser, base) {
 
 export const visits = [
   ["puzzles: each chapter's last level is won by keyboard", winsLevels(SAMPLE)],
-  ["puzzles: every level is won by keyboard", winsLevels(LEVELS), { full: true }],
+  ["puzzles: every level is won by keyboard", winsLevels(LEVELS), { matrix: true }],
   ["puzzles: every level is won by touch, in Chinese", winsLevels(LEVELS, TOUCH), { full: true }],
   ["puzzles: an earlier move is changed after a reload", changesEarlierMove],
   ["puzzles: patches and the learner's own fix face the attacks", triesFixes],

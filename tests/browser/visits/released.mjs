@@ -23,7 +23,7 @@ async function found(visitor, ...ids) {
 }
 
 async function named(browser, base) {
-  const visitor = await Visitor.open(browser, base, { lang: "zh", query: "&theme=light" });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", lang: "zh", query: "&theme=light" });
   await visitor.page.waitForFunction(() => window.etcdscope.fetch);
   const kinds = (names) => names.filter((it) => typeof window.etcdscope[it] !== "function");
   assert.deepEqual(await visitor.page.evaluate(kinds, METHODS), []);

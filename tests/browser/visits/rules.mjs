@@ -26,7 +26,7 @@ async function openSettings(visitor) {
 }
 
 async function forgotten(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.pause();
   const before = await visitor.hash();
   assert.equal((await strip(visitor).innerText()).trim(), "");
@@ -50,7 +50,7 @@ async function forgotten(browser, base) {
     "the dialog does not say that it shares no etcd");
   const link = await visitor.page.evaluate(() => window.etcdscope.link());
   await visitor.page.keyboard.press("Escape");
-  const other = await Visitor.open(browser, base, { lang: "zh" });
+  const other = await Visitor.open(browser, base, { mode: "workbench", lang: "zh" });
   await other.page.evaluate((it) => window.etcdscope.open(it), link);
   assert.match(await strip(other).innerText(), /集群的行为已与 etcd 不同。已禁用的规则：check-log-match。/);
   await other.leave();
@@ -58,7 +58,7 @@ async function forgotten(browser, base) {
 }
 
 async function judged(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.pause();
   await visitor.types("etcdctl put a 1", "OK");
   await openRules(visitor);
@@ -82,7 +82,7 @@ async function judged(browser, base) {
 }
 
 async function settings(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.pause();
   const own = await visitor.hash();
   await openSettings(visitor);
@@ -109,7 +109,7 @@ function drawn(visitor, frames) {
 }
 
 async function hunted(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const own = await visitor.exec("etcdctl put mine 1");
   assert.equal(own.stdout, "OK\n");
   await openRules(visitor);
@@ -149,7 +149,7 @@ async function hunted(browser, base) {
 
 /** Beside a rule one sees what somebody loses without it, in words. */
 async function counterexample(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.pause();
   await openRules(visitor);
   await checks(visitor).locator('[data-story="commit-own-term-only"]').click();
@@ -160,7 +160,7 @@ async function counterexample(browser, base) {
 }
 
 async function decisions(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.pause();
   const leader = await visitor.health("leader", /^infra\d$/);
   await visitor.byTestId(`node-${leader}`).click();
@@ -181,7 +181,7 @@ async function decisions(browser, base) {
 
 /** What clients were told is explained by one order, by hand and by keyboard. */
 async function told(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.pause();
   await visitor.types("etcdctl put a 1", "OK");
   await visitor.types("etcdctl get a", "a", "1");

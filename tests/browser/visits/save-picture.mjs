@@ -62,7 +62,7 @@ async function htmlPicture(browser, base) {
 }
 
 async function workbench(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.openPictureDialog();
   const { text } = await parse(visitor.page, (await download(visitor.page, "Save “Cluster” as SVG")).bytes);
   assert.match(text, /infra1[^]*infra2[^]*infra3/);

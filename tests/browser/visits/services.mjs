@@ -55,7 +55,7 @@ const box = (locator) => locator.evaluate((it) => {
 });
 
 async function pasted(browser, base, options) {
-  const visitor = await Visitor.open(browser, base, options);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", ...options });
   await visitor.paste(SERVICE);
   await visitor.byTestId("program-code").waitFor();
   return visitor;

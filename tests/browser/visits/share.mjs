@@ -7,6 +7,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
 import { ROOT } from "../browser.mjs";
+import { nativeBinary } from "../tools.mjs";
 import { Visitor } from "../visitor.mjs";
 import { compare } from "../visits-in-page.mjs";
 
@@ -22,7 +23,7 @@ async function shared(visitor) {
 }
 
 async function linkAndBack(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await shared(visitor);
   const hash = await visitor.hash();
   await visitor.button("Share").click();
@@ -35,7 +36,7 @@ async function linkAndBack(browser, base) {
   assert.equal(await visitor.page.evaluate(() => window.etcdscope.link()), link);
   await visitor.page.keyboard.press("Escape");
 
-  const other = await Visitor.open(browser, base);
+  const other = await Visitor.open(browser, base, { mode: "workbench" });
   await other.pause();
   await other.exec("etcdctl put mine 1");
   const own = await other.hash();
@@ -56,7 +57,7 @@ async function linkAndBack(browser, base) {
 
 /** What the dialog shares is of the moment at which it opened, though time flows on. */
 async function frozen(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.types("etcdctl put k v", "OK");
   await visitor.button("Share").click();
   const dialog = visitor.page.getByRole("dialog", { name: "Share this session" });
@@ -77,7 +78,7 @@ async function frozen(browser, base) {
   assert.notEqual(await field.inputValue(), link, "the question travels");
   assert.equal(await moment(), first, "the moment moved on");
   const shared = await field.inputValue();
-  const other = await Visitor.open(browser, base);
+  const other = await Visitor.open(browser, base, { mode: "workbench" });
   await other.page.evaluate((it) => etcdscope.open(it), shared);
   assert.match(await notice(other), /which one\?/);
   assert.ok((await other.state()).time <= time, "the link shows a later moment");
@@ -87,7 +88,7 @@ async function frozen(browser, base) {
 
 // Each way to take a visit away is a file, made in the page as natively.
 async function takenAway(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await shared(visitor);
   await visitor.share("Files");
   const dialog = visitor.page.getByRole("dialog", { name: "Share this session" });
@@ -109,7 +110,7 @@ async function takenAway(browser, base) {
 }
 
 async function damaged(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await shared(visitor);
   const [hash, link] = [await visitor.hash(), await visitor.page.evaluate(() => etcdscope.link())];
   const fails = (address) => visitor.page.evaluate(
@@ -136,7 +137,7 @@ async function fresh(browser, base) {
   const text = (path) => readFileSync(join(ROOT, path), "utf8");
   const endings = text("tests/scripts/editions.txt").trim().split("\n").map((it) => it.split(" "));
   for (const [file, , hash] of endings.filter((it) => it[0].includes("/links/"))) {
-    const visitor = await Visitor.open(browser, base, { query: text(file).split("\n")[0] });
+    const visitor = await Visitor.open(browser, base, { mode: "workbench", query: text(file).split("\n")[0] });
     await visitor.button("Back to my session").waitFor();
     assert.equal(await visitor.hash(), hash, `a link of an earlier day: ${file}`);
     assert.match(await notice(visitor), /^Shared session\. Your own/, "without an alarm");
@@ -145,11 +146,11 @@ async function fresh(browser, base) {
 }
 
 async function random(browser, base) {
-  const native = join(process.env.CARGO_TARGET_DIR ?? join(ROOT, "target"), "debug/etcdscope");
+  const native = nativeBinary("etcdscope");
   const words = ["visits", "--seeds", String(SEEDS), "--json"];
   const stdio = ["ignore", "pipe", "ignore"];
   const told = execFileSync(native, words, { encoding: "utf8", stdio, maxBuffer: 1 << 28 });
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.pause();
   for (const line of told.trim().split("\n")) {
     const visit = JSON.parse(line);

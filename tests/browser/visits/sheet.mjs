@@ -44,7 +44,7 @@ const WORDS = {
 
 const handed = (lang, viewport) => async (browser, base) => {
   const words = WORDS[lang];
-  const visitor = await Visitor.open(browser, base, { lang, viewport, query: "&sheet=partition" });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", lang, viewport, query: "&sheet=partition" });
   const sheet = await measures(visitor, words, " 王 小明 ", ["0", "10"]);
   const picture = sheet.getByRole("img").first();
   assert.match(await picture.getAttribute("aria-label"), words.predicted);
@@ -103,7 +103,7 @@ const handed = (lang, viewport) => async (browser, base) => {
 async function linked(browser, base) {
   const words = WORDS.en;
   const permissions = ["clipboard-read", "clipboard-write"];
-  const visitor = await Visitor.open(browser, base, { permissions });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", permissions });
   await visitor.openLessons();
   await visitor.byTestId("sheet-leader").click();
   await measures(visitor, words, "Ada Lovelace", ["100"]);

@@ -10,18 +10,17 @@ import { gzipSync } from "node:zlib";
 
 import { violations } from "../axe.mjs";
 import { ROOT, watchedPage } from "../browser.mjs";
+import { distPath } from "../build.mjs";
 import { LAPTOP, PHONE } from "../lessons.mjs";
 
-const DIST = join(ROOT, "dist");
-const PAGES = ["lessons", "errors", "paper"].flatMap((section) =>
-  readdirSync(join(DIST, section))
-    .filter((file) => file.endsWith(".html"))
-    .map((file) => `${section}/${file}`),
-);
-const MANUAL = readdirSync(join(DIST, "manual"))
-  .filter((file) => file.endsWith(".html"))
-  .map((file) => `manual/${file}`);
-const read = (path) => readFileSync(join(DIST, path));
+const listPages = (...sections) =>
+  sections.flatMap((section) =>
+    readdirSync(distPath(section))
+      .filter((file) => file.endsWith(".html"))
+      .map((file) => `${section}/${file}`),
+  );
+const ARTICLES = ["lessons", "errors", "paper"];
+const read = (path) => readFileSync(distPath(path));
 
 /** Runs in the page: follows every link below `base`. Returns the problems, and the pages that it reached. */
 async function crawl(base) {
@@ -59,12 +58,12 @@ async function crawl(base) {
 }
 
 async function links(browser, base) {
-  const { page, context } = await watchedPage(browser, base, { bypassCSP: true });
+  const { page, context } = await watchedPage(browser, base, { mode: null, bypassCSP: true });
   await page.goto(`${base}lessons/en.html`);
   const { problems, reached } = await page.evaluate(crawl, base);
   assert.deepEqual(problems, []);
   assert.deepEqual(
-    [...PAGES, ...MANUAL].filter((path) => !reached.includes(base + path)),
+    listPages(...ARTICLES, "manual").filter((path) => !reached.includes(base + path)),
     [],
   );
   await context.close();
@@ -72,6 +71,7 @@ async function links(browser, base) {
 
 async function withoutJavaScript(browser, base) {
   const { page, context, troubles, requests } = await watchedPage(browser, base, {
+    mode: null,
     javaScriptEnabled: false,
     viewport: LAPTOP,
   });
@@ -107,6 +107,7 @@ async function withoutJavaScript(browser, base) {
 
 async function runLive(browser, base) {
   const { page, context, troubles, requests } = await watchedPage(browser, base, {
+    mode: null,
     viewport: LAPTOP,
     colorScheme: "dark",
   });
@@ -136,7 +137,7 @@ async function runLive(browser, base) {
 }
 
 async function tourResumes(browser, base) {
-  const { page, context } = await watchedPage(browser, base, { viewport: LAPTOP });
+  const { page, context } = await watchedPage(browser, base, { mode: null, viewport: LAPTOP });
   await page.goto(`${base}lessons/tour.en.html`);
   assert.doesNotMatch(await page.locator("main").innerText(), /\$(LEA|CANDIDATE|DOWN|ISOLATED|LETTER)/);
   const stage = page.locator("[data-stage]:has(figure)").nth(9);
@@ -149,9 +150,9 @@ async function tourResumes(browser, base) {
 }
 
 async function everyPage(browser, base) {
-  const { page, context, troubles } = await watchedPage(browser, base, { viewport: PHONE });
+  const { page, context, troubles } = await watchedPage(browser, base, { mode: null, viewport: PHONE });
   const problems = [];
-  for (const path of PAGES) {
+  for (const path of listPages(...ARTICLES)) {
     await page.goto(base + path);
     if (!(await page.locator("figure :is(svg.narrow, pre kbd)").count())) problems.push(`${path} has no figure`);
     if (await page.evaluate(() => document.documentElement.scrollWidth > innerWidth))
@@ -166,7 +167,7 @@ async function everyPage(browser, base) {
 
 async function baseUrl() {
   const site = mkdtempSync(join(tmpdir(), "etcdscope-site-"));
-  cpSync(`${DIST}/`, site, { recursive: true, filter: (path) => !/\.(wasm|zip)$/.test(path) });
+  cpSync(distPath(), site, { recursive: true, filter: (path) => !/\.(wasm|zip)$/.test(path) });
   const script = join(site, "set-base-url.mjs");
   const text = (path) => readFileSync(join(site, path), "utf8");
   for (const url of ["https://old.example/", "https://example.com/a&b"]) execFileSync("node", [script, url]);
@@ -176,7 +177,7 @@ async function baseUrl() {
   assert.ok(article.includes(`hreflang="en" href="${prefix}.en.html">`));
   assert.ok(article.includes(`"og:image" content="${prefix}.zh.png">`));
   assert.ok(!article.includes("old.example"));
-  assert.equal(text("sitemap.xml").match(/<loc>/g).length, PAGES.length + MANUAL.length + 2);
+  assert.equal(text("sitemap.xml").match(/<loc>/g).length, listPages(...ARTICLES, "manual").length + 2);
   assert.ok(text("index.html").includes('<link rel="canonical" href="https://example.com/a&#38;b/">'));
   assert.ok(
     text("sw.js").includes(createHash("sha256").update(text("index.html")).digest("base64")),
@@ -193,7 +194,7 @@ async function baseUrl() {
 }
 
 async function noBuildPaths() {
-  const files = readdirSync(DIST).filter((file) => /\.(wasm|js|mjs|html|css)$/.test(file));
+  const files = readdirSync(distPath()).filter((file) => /\.(wasm|js|mjs|html|css)$/.test(file));
   const paths = [`${ROOT}/`, `${homedir()}/.cargo`, `${homedir()}/.cache`, `${homedir()}/.rustup`];
   assert.deepEqual(
     files.filter((file) => paths.some((path) => read(file).includes(path))),
@@ -201,6 +202,7 @@ async function noBuildPaths() {
   );
 }
 
+export const sharedOptions = { published: true };
 export const visits = [
   ["site: every page is reachable under a subpath, and no link is broken", links],
   ["site: an article shows figures, output and the quiz without JavaScript", withoutJavaScript],

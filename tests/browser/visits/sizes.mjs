@@ -95,7 +95,7 @@ async function judge(visitor, state) {
 }
 
 async function everySize(browser, base, sizes, query = "") {
-  const visitor = await Visitor.open(browser, base, { query });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", query });
   const at = async (state) => {
     for (const [width, height] of sizes) {
       await visitor.page.setViewportSize({ width, height });
@@ -125,7 +125,7 @@ async function largeType(_, base) {
   for (const size of [20, 24]) {
     const browser = await launchWithFont(size);
     try {
-      const visitor = await Visitor.open(browser, base);
+      const visitor = await Visitor.open(browser, base, { mode: "workbench" });
       assert.ok(await visitor.page.evaluate((size) => matchMedia(`(width: ${innerWidth / size}em)`).matches, size));
       await visitor.pause();
       for (const [width, height] of [[390, 844], [1280, 720], [1440, 900], [1920, 1080]]) {
@@ -143,7 +143,7 @@ async function largeType(_, base) {
 
 /** Twelve rows on a desktop, and the first command above its button on a telephone. */
 async function terminal(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   for (const [width, height] of [[1366, 768], [1440, 900], [1920, 1080]]) {
     await visitor.page.setViewportSize({ width, height });
     const rows = () => visitor.page.locator(".shell").evaluate((it) =>
@@ -151,7 +151,7 @@ async function terminal(browser, base) {
     await visitor.until(async () => (await rows()) >= 12, `${width}×${height}: too few rows`, 2_000);
   }
   for (const [width, height] of [[390, 844], [360, 640], [700, 400]]) {
-    const phone = await Visitor.open(browser, base, { viewport: { width, height } });
+    const phone = await Visitor.open(browser, base, { mode: "workbench", viewport: { width, height } });
     const room = await phone.page.locator(".shell").boundingBox();
     const line = await phone.page.locator(".first-line code").boundingBox();
     assert.ok(line.y >= room.y && line.y + line.height <= room.y + room.height,
@@ -163,7 +163,7 @@ async function terminal(browser, base) {
 
 /** Seams by pointer and keyboard; the layout is kept; one panel over all others, and back. */
 async function seams(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   const side = page.getByRole("separator", { name: "Terminal and inspector width" });
   const wide = async () => (await visitor.byTestId("stage").boundingBox())?.width;
@@ -212,7 +212,7 @@ async function seams(browser, base) {
 
 /** A member's menu stays in sight when the window gets another size: a telephone is turned. */
 async function menu(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   await visitor.byTestId("node-infra3").click();
   const menu = page.getByRole("menu", { name: "infra3 actions" });
@@ -228,7 +228,7 @@ async function menu(browser, base) {
 
 /** In an article the wheel scrolls the article, until the axis is taken in hand. */
 async function wheel(browser, base) {
-  const watched = await watchedPage(browser, base);
+  const watched = await watchedPage(browser, base, { mode: "workbench" });
   await watched.page.route("**/article", (route) => route.fulfill({
     contentType: "text/html",
     body: `<body style="margin:0;height:4000px"><iframe src="${base}" width="1000" height="700"></iframe>`,
@@ -248,7 +248,7 @@ async function wheel(browser, base) {
 
 /** Lines end before words, and words stay apart. */
 async function words(browser, base) {
-  const visitor = await Visitor.open(browser, base, { viewport: { width: 1280, height: 720 } });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", viewport: { width: 1280, height: 720 } });
   const { page } = visitor;
   await visitor.pause();
   await visitor.exec("etcdctl lease grant 10");
@@ -298,7 +298,7 @@ function printed(scene) {
 
 /** A message's label keeps off members, their labels and lost messages on its whole way. */
 async function labels(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   await visitor.pause();
   const position = async () => (await page.evaluate(() => window.etcdscope.position())).end;
@@ -361,7 +361,7 @@ async function apart(browser, base) {
   for (const [members, parts] of [
     [5, "infra1 infra2 / infra3 infra4 infra5"], [7, "infra1 infra2 infra3 / infra4 infra5 infra6 infra7"],
   ]) {
-    const visitor = await Visitor.open(browser, base, { query: `&members=${members}` });
+    const visitor = await Visitor.open(browser, base, { mode: "workbench", query: `&members=${members}` });
     await visitor.pause();
     await visitor.exec(`sim partition ${parts}`);
     for (let nth = 0; nth < 4; nth += 1) {
@@ -379,7 +379,7 @@ async function apart(browser, base) {
 
 /** What a member is stands whole beside it, however long the word. */
 async function roles(browser, base) {
-  const visitor = await Visitor.open(browser, base, { viewport: { width: 360, height: 640 } });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", viewport: { width: 360, height: 640 } });
   await visitor.exec("sim isolate infra3");
   const role = visitor.page.locator(".scene .pre-candidate .learn-role");
   await role.waitFor();
@@ -390,14 +390,14 @@ async function roles(browser, base) {
 
 /** "now" stands where now is, also in a link that opens in the past. */
 async function now(browser, base) {
-  const sender = await Visitor.open(browser, base);
+  const sender = await Visitor.open(browser, base, { mode: "workbench" });
   await sender.pause();
   await sender.exec("etcdctl put hello world");
   await sender.advance(20_000);
   await sender.page.evaluate(() => window.etcdscope.seek(2_000_000));
   const link = await sender.page.evaluate(() => window.etcdscope.link());
   await sender.leave();
-  const watched = await watchedPage(browser, base);
+  const watched = await watchedPage(browser, base, { mode: "workbench" });
   const visitor = new Visitor(watched, "en", base);
   await watched.page.goto(link);
   await visitor.settled();
@@ -413,7 +413,7 @@ async function now(browser, base) {
 
 /** The moment of "now" stands on no label of the axis, wherever now is. */
 async function nowAlone(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   await visitor.pause();
   await visitor.advance(520_000);
@@ -443,8 +443,9 @@ async function nowAlone(browser, base) {
 }
 
 export const visits = [
-  ["sizes: phones and frames", (b, u) => everySize(b, u, SIZES.filter(([width]) => width < 820)), { full: true }],
-  ["sizes: tablets, laptops, walls", (b, u) => everySize(b, u, SIZES.filter(([width]) => width >= 820)), { full: true }],
+  ["sizes: a frame, a phone, a tablet and a laptop", (b, u) => everySize(b, u, [[560, 315], [360, 640], [820, 1180], [1280, 720]]), { full: true }],
+  ["sizes: phones and frames", (b, u) => everySize(b, u, SIZES.filter(([width]) => width < 820)), { matrix: true }],
+  ["sizes: tablets, laptops, walls", (b, u) => everySize(b, u, SIZES.filter(([width]) => width >= 820)), { matrix: true }],
   ["sizes: five members", (b, u) => everySize(b, u, [[390, 844], [1366, 768]], "&members=5"), { full: true }],
   ["sizes: a larger type", largeType, { full: true }],
   ["sizes: the terminal's rows and its first command", terminal, { full: true }],

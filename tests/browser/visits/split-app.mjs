@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 
+import { currentCommit } from "../../../scripts/assembler/origin.mjs";
 import { openApp } from "../../../scripts/deterministic/page.mjs";
 import { BUDGETS } from "../../../scripts/startup/scenarios.mjs";
 import { installTraps, serveFaulty } from "../faulty-host.mjs";
@@ -13,6 +14,9 @@ import { dice } from "../random.mjs";
 
 const DEVICE = { viewport: { width: 1280, height: 720 }, pace: { frameMs: [50], readingMs: 0.01 } };
 const GROUPS = 8;
+const isCore = (name) => name.startsWith("core-");
+/** The full tier plays one group besides the core lessons. Each commit chooses its own. */
+const rotatingGroup = parseInt(currentCommit() ?? "0", 16) % GROUPS;
 
 /** Runs in the page. Forces a starter, and withholds each patch until the app pauses or `releasePatches` is called. */
 function controlLoading(starter) {
@@ -56,14 +60,14 @@ async function compare(browser, cases) {
   }
 }
 
-const lessons = (group) => (browser) =>
+const lessons = (isChosen) => (browser) =>
   compare(
     browser,
     LESSONS.map((name, index) => ({
       random: dice(index),
       query: `?lesson=${name}&lang=${index % 3 ? "en" : "zh"}`,
       play: "playLesson",
-    })).filter((_, index) => index % GROUPS === group),
+    })).filter((_, index) => isChosen(LESSONS[index], index)),
   );
 
 const sessions = (firstSeed, length) => (browser) =>
@@ -76,12 +80,14 @@ const sessions = (firstSeed, length) => (browser) =>
     }),
   );
 
+export const sharedOptions = { published: true };
 export const visits = [
   ["split app: random sessions match the complete module", sessions(1, 2), { replay: true }],
   ["split app: more random sessions match the complete module", sessions(3, 20), { full: true, replay: true }],
+  ["split app: the core lessons match the complete module", lessons(isCore), { full: true, replay: true }],
   ...Array.from({ length: GROUPS }, (_, group) => [
     `split app: lessons match the complete module, group ${group + 1}`,
-    lessons(group),
-    { full: true, replay: true },
+    lessons((name, index) => !isCore(name) && index % GROUPS === group),
+    { full: true, matrix: group !== rotatingGroup, replay: true },
   ]),
 ];

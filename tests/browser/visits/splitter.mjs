@@ -5,13 +5,12 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 
 import { applyPatch } from "../../../src/web/ui/src/loading/patch.js";
-import { ROOT } from "../browser.mjs";
 import { dice } from "../random.mjs";
+import { buildTool } from "../tools.mjs";
 
-const SPLIT = resolve(ROOT, process.env.CARGO_TARGET_DIR ?? "target", "tools/debug/splitter");
 const [DATA_START, OBJECT_BYTES, OBJECTS, FUNCTIONS] = [4096, 256, 16, 6];
 const LOADS = [
   "i32.load",
@@ -111,7 +110,7 @@ function precompile(bytes) {
 async function randomPrograms(browser) {
   const { default: binaryen } = await import("binaryen");
   const directory = mkdtempSync(join(tmpdir(), "etcdscope-split-"));
-  const split = (...args) => execFileSync(SPLIT, args, { cwd: directory });
+  const split = (...args) => execFileSync(buildTool("splitter"), args, { cwd: directory });
   const write = (name, contents) => writeFileSync(join(directory, name), contents);
   const read = (name) => readFileSync(join(directory, name));
   const page = await browser.newPage();

@@ -3,11 +3,12 @@
 import assert from "node:assert/strict";
 
 import { watchedPage } from "../browser.mjs";
+import { expectError } from "../page-errors.mjs";
 import { Visitor } from "../visitor.mjs";
 
 /** Opens the page with a hand in its requests; the sentence it then shows, whole. */
 async function told(browser, base, hinder, { scripts = true } = {}) {
-  const { page, context } = await watchedPage(browser, base);
+  const { page, context } = await watchedPage(browser, base, { mode: "workbench" });
   await hinder(page);
   await page.goto(base, { waitUntil: scripts ? "commit" : "load" });
   const box = page.locator(scripts ? ".boot[role=alert]" : ".boot-stuck");
@@ -22,6 +23,7 @@ const answers = (pattern, answer) => (page) => page.route(pattern, (route) => ro
 const breaks = (pattern) => (page) => page.route(pattern, (route) => route.abort("connectionreset"));
 
 async function causes(browser, base) {
+  expectError(/_bg\.wasm|\.xz|\/(etcdscope|boot)[\w-]*\.js|style[\w-]*\.css/);
   const none = { status: 404, contentType: "text/html", body: "<h1>Not here</h1>" };
   for (const [what, hinder, says] of [
     ["no program", answers("**/*_bg.wasm", none), /missing on the server[^]*_bg\.wasm: 404/],
@@ -43,11 +45,12 @@ async function causes(browser, base) {
 
 /** A network that drops just after the start ends a command that needs it, and never the page. */
 async function dropped(browser, base) {
-  const watched = await watchedPage(browser, base);
+  const watched = await watchedPage(browser, base, { mode: "workbench" });
   const { page } = watched;
   const visitor = new Visitor(watched, "en", base);
   await page.goto(`${base}?lang=en`);
   await page.locator("[data-rest=here]").waitFor();
+  expectError(/gorun\.js/);
   await page.route("**/*", (route) => route.abort("connectionreset"));
   await visitor.settled();
   const { out } = await visitor.type("etcdctl lease grant 30");
@@ -61,9 +64,10 @@ async function dropped(browser, base) {
 
 /** A panic's own words stand there, and the page doesn't just stand still. */
 async function stopped(browser, base) {
-  const { page, context } = await watchedPage(browser, base);
+  const { page, context } = await watchedPage(browser, base, { mode: "workbench" });
   await page.goto(`${base}?lang=en`);
   await page.waitForFunction(() => window.etcdscope);
+  expectError(/^page error: unreachable/);
   await page.evaluate(() => {
     globalThis.etcdscopeStopped = "panicked at src/x.rs: what went wrong";
     const wasm = Uint8Array.of(0, 97, 115, 109, 1, 0, 0, 0, 1, 4, 1, 96, 0, 0, 3, 2, 1, 0, 7, 5, 1, 1, 116, 0, 0, 10, 5, 1, 3, 0, 0, 11);
@@ -76,7 +80,7 @@ async function stopped(browser, base) {
 }
 
 export const visits = [
-  ["start: each cause has its sentence", causes],
+  ["start: each cause has its sentence", causes, { published: true }],
   ["start: a network that drops later ends no page", dropped, { full: true }],
   ["start: a program that stopped says why", stopped, { full: true }],
 ];

@@ -27,7 +27,7 @@ const roles = async (visitor) => (await visitor.state()).members.map((it) => it.
 
 /** Paused, the leader is cut off: the quorum is gone, and an election is there to jump to. */
 async function isolated(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const leader = await visitor.health("leader", /^infra\d$/);
   await visitor.health("quorum", /3\/3$/);
   await visitor.pause();
@@ -56,7 +56,7 @@ async function isolated(browser, base) {
 
 /** A line typed while time stands still is taken, and nothing moves before the visitor says so. */
 async function pauseMeansPause(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.pause();
   const { time } = await visitor.state();
   await visitor.prompt().focus();
@@ -81,7 +81,7 @@ async function pauseMeansPause(browser, base) {
 
 /** With the leader cut off a put waits for an election, which doesn't go by unasked. */
 async function noElectionUnasked(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.pause();
   const leader = await visitor.health("leader", /^infra\d$/);
   await visitor.exec(`sim isolate ${leader}`);
@@ -99,7 +99,7 @@ async function noElectionUnasked(browser, base) {
 }
 
 async function lessonStands(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const lesson = visitor.byTestId("story");
   await visitor.openLessons();
   await visitor.byTestId("lesson-article").click();
@@ -124,7 +124,7 @@ async function pastLink(visitor) {
 }
 
 async function hide(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const link = await pastLink(visitor);
   await visitor.page.evaluate((it) => etcdscope.open(it), link);
   const notice = visitor.notice();
@@ -149,7 +149,7 @@ async function hide(browser, base) {
 async function thin(browser, base) {
   for (const lang of ["en", "zh"]) {
     const visitor = await Visitor.open(browser, base,
-      { lang, viewport: { width: 390, height: 844 }, hasTouch: true });
+      { mode: "workbench", lang, viewport: { width: 390, height: 844 }, hasTouch: true });
     const link = await pastLink(visitor);
     await visitor.page.evaluate((it) => etcdscope.open(it), link);
     const height = async (it) => (await it.boundingBox()).height;
@@ -165,7 +165,7 @@ async function thin(browser, base) {
 
 /** Nothing jumps: while entries pile up for a member that is cut off, each part keeps its place. */
 async function standsStill(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await says(visitor, /^infra\d is leader, all connected · nothing pending$/);
   await visitor.exec("sim isolate infra3");
   await says(visitor, /^infra3 cut off/);
@@ -189,7 +189,7 @@ async function standsStill(browser, base) {
 /** No part of the sentence is cut at any size; on a telephone neither. */
 async function fits(browser, base) {
   for (const lang of ["en", "zh"]) {
-    const visitor = await Visitor.open(browser, base, { lang });
+    const visitor = await Visitor.open(browser, base, { mode: "workbench", lang });
     await visitor.exec("sim isolate infra3");
     await visitor.exec("etcdctl put k v");
     await says(visitor, /infra3 .*1/);
@@ -212,7 +212,7 @@ async function fits(browser, base) {
 
 /** Why a vote was given, with both logs; a press on the decision leads to its moment. */
 async function vote(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.exec("sim kill infra1");
   await visitor.advance(5_000);
   await visitor.pause();
@@ -230,7 +230,7 @@ async function vote(browser, base) {
 
 /** A full store is red, and its way out stands there; on a telephone too. */
 async function alarm(browser, base) {
-  const visitor = await Visitor.open(browser, base, { query: "&world=quota-bytes=1200000" });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", query: "&world=quota-bytes=1200000" });
   await visitor.type("dd if=/dev/zero of=big bs=1000 count=300");
   // Its size is known once it is on disk.
   await visitor.type("for i in 1 2 3 4 5; do etcdctl put page < big; done; sleep 1; etcdctl put page < big");
@@ -259,7 +259,7 @@ async function alarm(browser, base) {
 
 /** All members down: their disks still have a term and keys, and who asks waits. */
 async function down(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.types("etcdctl put k v", "OK");
   // A member writes its database every 100 ms; until then only its log has the key.
   await visitor.advance(200);

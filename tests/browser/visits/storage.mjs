@@ -30,7 +30,7 @@ const WORDS = {
 
 /** Opens the page with a tab of the inspector chosen by the keyboard. */
 async function opened(browser, base, lang, tab, options) {
-  const visitor = await Visitor.open(browser, base, { lang, ...options });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", lang, ...options });
   const { page } = visitor;
   if (options.viewport) await page.locator('.places [data-place="inspector"]').click();
   const wanted = page.getByRole("tab", { name: tab, exact: true });

@@ -26,7 +26,7 @@ async function run(visitor, ...lines) {
 
 /** Opens a paused session in which `lines` have run. */
 async function open(browser, base, options, ...lines) {
-  const visitor = await Visitor.open(browser, base, options);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", ...options });
   await visitor.pause();
   await run(visitor, ...lines);
   return visitor;
@@ -101,7 +101,7 @@ async function readLine(browser, base) {
 }
 
 async function selection(browser, base) {
-  const visitor = await Visitor.open(browser, base, { query: "&mode=playground" });
+  const visitor = await Visitor.open(browser, base, { mode: null, query: "&mode=playground" });
   const long = "x".repeat(300);
   await run(visitor, `put a ${long}`, "put b 1", "put a 2", "del b");
   const detail = visitor.byTestId("selection");
@@ -222,7 +222,7 @@ async function watchLane(visitor, status, tags) {
 }
 
 async function interruptedWatch(browser, base) {
-  const visitor = await Visitor.open(browser, base, PLAYGROUND);
+  const visitor = await Visitor.open(browser, base, { mode: null, ...PLAYGROUND });
   const { page } = visitor;
   const interrupt = () => page.locator("#command").press("Control+c");
   await type(visitor, "etcdctl watch k");
@@ -258,7 +258,7 @@ async function interruptedWatch(browser, base) {
 }
 
 async function watchOfDeadMember(browser, base) {
-  const visitor = await Visitor.open(browser, base, PLAYGROUND);
+  const visitor = await Visitor.open(browser, base, { mode: null, ...PLAYGROUND });
   await type(visitor, "etcdctl watch k --endpoints=127.0.0.1:32379");
   await watchLane(visitor, "watching", []);
   await run(visitor, "put k one");
@@ -273,7 +273,7 @@ async function watchOfDeadMember(browser, base) {
 }
 
 async function outcomes(browser, base) {
-  const visitor = await Visitor.open(browser, base, PLAYGROUND);
+  const visitor = await Visitor.open(browser, base, { mode: null, ...PLAYGROUND });
   const { page } = visitor;
   await run(
     visitor,

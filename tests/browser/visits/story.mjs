@@ -65,7 +65,7 @@ async function runLines(visitor, words, step) {
 
 const walk = (lang) => async (browser, base) => {
   const words = WORDS[lang];
-  const visitor = await Visitor.open(browser, base, { lang });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", lang });
   await visitor.types("etcdctl put mine 1", "OK");
   const lesson = visitor.byTestId("story");
   await visitor.openLessons();
@@ -107,7 +107,7 @@ const walk = (lang) => async (browser, base) => {
 
 /** The moment looked at decides: before its line a step is not done, and running it forks. */
 const past = async (browser, base) => {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.openLessons();
   await visitor.byTestId("lesson-article").click();
   const step = visitor.byTestId("step-1");
@@ -131,7 +131,7 @@ const past = async (browser, base) => {
 
 /** Of two lines that are alike one run marks one; Show me runs both. */
 const twice = async (browser, base) => {
-  const visitor = await Visitor.open(browser, base, { query: "&lesson=space" });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", query: "&lesson=space" });
   const chips = visitor.byTestId("step-1").locator(".chip--line");
   await chips.first().waitFor();
   const ran = () => chips.evaluateAll((all) => all.map((it) => it.dataset.ran));
@@ -146,7 +146,6 @@ const twice = async (browser, base) => {
 
 export const visits = [
   ["the lesson by keyboard, in English", walk("en"), { full: true }],
-  ["the lesson by keyboard, in Chinese", walk("zh"), { full: true }],
   ["the lesson in the past", past],
   ["the lesson: lines that are alike are run one by one", twice, { full: true }],
 ];

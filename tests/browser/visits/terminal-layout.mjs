@@ -21,7 +21,7 @@ const LONG_COMMAND =
 function inBothViews(check, viewport = LAPTOP) {
   return async (/** @type {Browser} */ browser, /** @type {string} */ base) => {
     for (const mode of ["workbench", "playground"]) {
-      const visitor = await Visitor.open(browser, base, { query: `&mode=${mode}`, viewport });
+      const visitor = await Visitor.open(browser, base, { mode: null, query: `&mode=${mode}`, viewport });
       await check(visitor, mode);
       await visitor.leave();
     }

@@ -32,7 +32,7 @@ async function reads(visitor, text) {
 }
 
 async function historyOverReload(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.types("etcdctl put first 1", "OK");
   await visitor.types("etcdctl put second 2", "OK");
   await visitor.page.reload();
@@ -66,7 +66,7 @@ async function historyWithoutStorage(browser, base) {
 }
 
 async function reverseSearch(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   for (const line of ["etcdctl put a 1", "etcdctl get a", "etcdctl put b 2"]) {
     await visitor.type(line);
   }
@@ -92,7 +92,7 @@ async function reverseSearch(browser, base) {
 }
 
 async function completionByKeyboard(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.pause();
   await visitor.types("etcdctl put /service/web 10.0.0.1", "OK");
   const grant = await visitor.type("etcdctl lease grant 600");
@@ -128,7 +128,7 @@ async function completionByKeyboard(browser, base) {
 
 /** While an input method composes, the list stays away and the text is left alone. */
 async function compositionIsLeftAlone(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const client = await visitor.context.newCDPSession(visitor.page);
   const compose = (text) => client.send("Input.imeSetComposition",
     { text, selectionStart: text.length, selectionEnd: text.length });
@@ -148,7 +148,7 @@ async function compositionIsLeftAlone(browser, base) {
 }
 
 async function pasteIsShownFirst(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.paste("etcdctl put a 1\netcdctl put b 2\n\netcdctl put c 3");
   const panel = visitor.page.getByRole("group", { name: "Run 3 lines" });
   await panel.waitFor();
@@ -179,7 +179,7 @@ async function pasteIsShownFirst(browser, base) {
 }
 
 async function leaseIsAVariable(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const grant = await visitor.type("etcdctl lease grant 600");
   const [, lease] = /^lease ([0-9a-f]+) /.exec(grant.out.join());
   await visitor.types("etcdctl put k v --lease=$LEASE", "OK");
@@ -199,7 +199,7 @@ function output(visitor, shell) {
 }
 
 async function twoShells(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.types("etcdctl put k v", "OK");
   await visitor.shellMenu("Split");
   await output(visitor, "shell 2").waitFor({ state: "attached" });
@@ -224,7 +224,7 @@ async function twoShells(browser, base) {
 
 async function searchAndCopy(browser, base) {
   const permissions = ["clipboard-read", "clipboard-write"];
-  const visitor = await Visitor.open(browser, base, { permissions });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", permissions });
   const clipboard = () => visitor.page.evaluate(() => navigator.clipboard.readText());
   await visitor.types("etcdctl put apple 1", "OK");
   await visitor.type("sim kill infra3");
@@ -264,7 +264,7 @@ async function searchAndCopy(browser, base) {
 }
 
 async function promptInThePast(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.pause();
   await visitor.types("etcdctl put k 1", "OK");
   await visitor.advance(20);
@@ -292,7 +292,7 @@ async function promptInThePast(browser, base) {
 
 /** Where the other release answers otherwise a mark says so, and shows how if it is asked. */
 async function otherRelease(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.types("etcdctl put k v", "OK");
   await visitor.type("etcdctl version");
   const mark = visitor.page.getByRole("button", { name: "≠ 3.5", exact: true });
@@ -311,7 +311,7 @@ async function otherRelease(browser, base) {
 
 /** One line of a block can't be read: nothing of it runs, and it stands there to be edited. */
 async function refusedBlock(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.types("etcdctl put kept 1", "OK");
   const block = ["if true; then", "x=(a b))", 'etcdctl del "" --prefix', "fi"];
   for (const line of block) {
@@ -331,7 +331,7 @@ async function refusedBlock(browser, base) {
 
 /** Not every browser makes a field as high as its text by itself. */
 async function longLine(browser, base) {
-  const watched = await watchedPage(browser, base);
+  const watched = await watchedPage(browser, base, { mode: "workbench" });
   await watched.page.addInitScript(() => {
     const { supports } = CSS;
     CSS.supports = (...asked) => !/field-sizing/.test(asked[0]) && supports.apply(CSS, asked);

@@ -38,7 +38,7 @@ const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile:
 const term = (visitor, name) => visitor.page.locator(`[data-explains="${name}"]:visible`).first();
 /** A page whose terms explain themselves: that comes with the program's second part. */
 async function opened(browser, base, options) {
-  const visitor = await Visitor.open(browser, base, options);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", ...options });
   await visitor.page.locator("html[data-terms]").waitFor({ state: "attached" });
   return visitor;
 }
@@ -199,12 +199,9 @@ const early = (press, options) => async (browser) => {
 
 export const visits = [
   ["terms: in Request and the legend, in English", request("en"), { full: true }],
-  ["terms: in Request and the legend, in Chinese", request("zh"), { full: true }],
-  ["terms: pressed before they can answer", early("click", {}), { full: true }],
-  ["terms: touched before they can answer", early("tap", phone), { full: true }],
+  ["terms: pressed before they can answer", early("click", {}), { full: true, published: true }],
+  ["terms: touched before they can answer", early("tap", phone), { full: true, published: true }],
   ["terms: explained to a mouse, in English", mouse("en"), { full: true }],
-  ["terms: explained to a mouse, in Chinese", mouse("zh"), { full: true }],
   ["terms: explained to keys", keys],
-  ["terms: explained to a finger, in English", touch("en"), { full: true }],
   ["terms: explained to a finger, in Chinese", touch("zh"), { full: true }],
 ];

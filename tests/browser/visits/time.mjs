@@ -24,7 +24,7 @@ const WORDS = {
 
 class Traveller {
   static async set(browser, base, lang) {
-    const visitor = await Visitor.open(browser, base, { lang });
+    const visitor = await Visitor.open(browser, base, { mode: "workbench", lang });
     await visitor.pause();
     for (const value of ["one", "two", "three"]) {
       await visitor.types(`etcdctl put hello ${value}`, "OK");
@@ -213,9 +213,7 @@ async function letters(browser, base) {
 
 export const visits = [
   ["the playhead by keys, and its words", (browser, base) => keys(browser, base, "en")],
-  ["the playhead by keys, in Chinese", (browser, base) => keys(browser, base, "zh"), { full: true }],
   ["the axis by mouse, and by buttons", hands, { full: true }],
   ["acting in the past forks; both futures stay", (browser, base) => forks(browser, base, "en"), { replay: true }],
-  ["a fork, in Chinese", (browser, base) => forks(browser, base, "zh"), { full: true, replay: true }],
   ["single keys act outside text fields, and can be turned off", letters, { full: true }],
 ];

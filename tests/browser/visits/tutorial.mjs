@@ -52,7 +52,7 @@ async function through(visitor, endpoint, at) {
 }
 
 const tutorial = (lang) => async (browser, base) => {
-  const visitor = await Visitor.open(browser, base, { lang });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", lang });
   const endpoints = (await visitor.endpoints()).slice(0, -1);
   assert.deepEqual(endpoints, ["127.0.0.1:2379", "127.0.0.1:22379", "127.0.0.1:32379"]);
   const tried = process.env.TEST_TIER === "full" ? endpoints : endpoints.slice(-1);
@@ -62,5 +62,4 @@ const tutorial = (lang) => async (browser, base) => {
 
 export const visits = [
   ["the tutorial, in English", tutorial("en")],
-  ["the tutorial, in Chinese", tutorial("zh"), { full: true }],
 ];

@@ -23,11 +23,11 @@ const opens = (file) => async (browser, base) => {
     assert.equal((await user.exec("cat note")).stdout, "mine\n");
   };
 
-  const recipient = await Visitor.open(browser, base, { query: fragment });
+  const recipient = await Visitor.open(browser, base, { mode: "workbench", query: fragment });
   await assertLesson(recipient);
   await recipient.leave();
 
-  const owner = await Visitor.open(browser, base, { prepare: store });
+  const owner = await Visitor.open(browser, base, { mode: "workbench", prepare: store });
   await assertLesson(owner);
   await owner.page.locator(".lesson-foot .leave").click();
   assert.match(await owner.byTestId("lesson-quorum").textContent(), /1 of 4/);

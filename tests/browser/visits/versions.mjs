@@ -3,21 +3,19 @@
 
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
-import { cpSync, existsSync, mkdtempSync, readFileSync, readdirSync, renameSync, writeFileSync } from "node:fs";
+import { cpSync, mkdtempSync, readFileSync, readdirSync, renameSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-import { ROOT } from "../browser.mjs";
+import { distPath } from "../build.mjs";
 import { host } from "../post.mjs";
-import { skip } from "../playwright/test-info.mjs";
 
-const DIST = join(ROOT, "dist");
 const digest = (data) => `sha256-${createHash("sha256").update(data).digest("base64")}`;
 
 /** The page as another build would have it: the same files under names of its own. */
 function version(mark, change = (text) => text) {
   const folder = mkdtempSync(join(tmpdir(), "etcdscope-version-"));
-  cpSync(DIST, folder, { recursive: true });
+  cpSync(distPath(), folder, { recursive: true });
   const glue = readdirSync(folder).find((it) => /^etcdscope-[0-9a-f]{8,16}\.js$/.test(it));
   const old = glue.slice("etcdscope-".length, -".js".length);
   for (const file of readdirSync(folder).filter((it) => it.includes(old))) {
@@ -42,8 +40,6 @@ const marks = (page) => page.evaluate(() => {
 });
 
 async function versions(browser) {
-  // The plain page isn't kept by a browser.
-  if (!existsSync(join(DIST, "sw.js"))) skip("this build has no service worker");
   const [a, b, c] = ["a", "b", "c"].map((it) => it.repeat(16));
   const good = version(a);
   const folders = { "/x/": good };
@@ -85,4 +81,4 @@ async function versions(browser) {
   site.close();
 }
 
-export const visits = [["versions: a new build, a bad one, and back", versions]];
+export const visits = [["versions: a new build, a bad one, and back", versions, { published: true }]];

@@ -1,10 +1,10 @@
 // Somebody's database, dropped onto the page: what fills it, one object, and that nothing of it leaves.
 
 import assert from "node:assert/strict";
-import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 
-import { ROOT, watchedPage } from "../browser.mjs";
+import { watchedPage } from "../browser.mjs";
+import { distPath } from "../build.mjs";
 import { drop, packed, parts, snapshot, viewer } from "../databases.mjs";
 import { Visitor } from "../visitor.mjs";
 
@@ -19,7 +19,7 @@ async function read(page, filter, name) {
 
 /** A full cluster: the bar adds up to the file, and nothing but the page's own files is asked for. */
 async function full(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   const bytes = snapshot("kubernetes-full-3.7.db");
   // The program's second part is still on its way.
@@ -50,7 +50,7 @@ async function full(browser, base) {
 
 /** A Secret stays covered, also in what changed, until it is asked for. */
 async function secret(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   await drop(page, ["backup.db.gz", packed("kubernetes-before-3.5.db.gz")]);
   await parts(page);
@@ -93,7 +93,7 @@ async function copiedBy(page, button) {
 }
 
 async function deletedAndWriters(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   await drop(page, ["backup.db", snapshot("kubernetes-full-3.7.db")]);
   await parts(page);
@@ -113,7 +113,7 @@ async function deletedAndWriters(browser, base) {
 }
 
 async function nothingCopied(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   await drop(page, ["backup.db", snapshot("kubernetes-after-3.6.db")]);
   await parts(page);
@@ -129,7 +129,7 @@ async function nothingCopied(browser, base) {
 }
 
 async function leaseLeak(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   const bytes = snapshot("leases-3.7.db");
   await drop(page, ["backup.db", bytes]);
@@ -144,7 +144,7 @@ async function leaseLeak(browser, base) {
 
 /** Two files: what appeared and grew, the older one first in whatever order they come. */
 async function two(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   await drop(page, ["after.db", snapshot("kubernetes-full-3.7.db")]);
   await parts(page);
@@ -157,7 +157,7 @@ async function two(browser, base) {
 
 /** One press, and the page's members have what the file holds. */
 async function play(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   await drop(page, ["plain.db", snapshot("plain-3.7.db")]);
   await parts(page);
@@ -170,7 +170,7 @@ async function play(browser, base) {
 
 /** What is no database is named for what it is; a text still opens where it did. */
 async function others(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   for (const [name, says] of [["foreign-sqlite.db", /SQLite/], ["raft.snap", /Raft snapshot/]]) {
     await drop(page, [name, snapshot(name)]);
@@ -184,7 +184,7 @@ async function others(browser, base) {
 
 /** From the menu, without a file: how to get one. */
 async function empty(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   await visitor.button("Menu").click();
   await page.getByRole("menuitem", { name: "Open an etcd snapshot…" }).click();
@@ -197,7 +197,7 @@ async function empty(browser, base) {
 /** In Chinese on a phone: nothing is wider than the screen. */
 async function phone(browser, base) {
   const viewport = { width: 390, height: 844 };
-  const visitor = await Visitor.open(browser, base, { lang: "zh", viewport, hasTouch: true });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", lang: "zh", viewport, hasTouch: true });
   const { page } = visitor;
   const opener = page.getByRole("button", { name: "打开 etcd 快照……" });
   const [button, room] = [await opener.boundingBox(), await page.locator(".shell").boundingBox()];
@@ -222,7 +222,7 @@ async function phone(browser, base) {
 
 /** While files are dragged over the page it says what it takes; a report over it does so as well. */
 async function dragged(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { page } = visitor;
   const drags = (kind, type) =>
     page.evaluate(([kind, type]) => {
@@ -250,8 +250,8 @@ async function dragged(browser, base) {
 
 /** The single file from a disk reads databases as well. */
 async function single(browser) {
-  const base = pathToFileURL(join(ROOT, "dist/")).href;
-  const { page, context, troubles } = await watchedPage(browser, base);
+  const base = `${pathToFileURL(distPath())}/`;
+  const { page, context, troubles } = await watchedPage(browser, base, { mode: "workbench" });
   await page.goto(`${base}etcdscope.html`);
   await page.waitForFunction(() => document.documentElement.dataset.rest === "here");
   await drop(page, ["plain.db", snapshot("plain-3.7.db")]);

@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { Visitor } from "../visitor.mjs";
 
 async function beside(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.type("etcdctl watch a");
   const second = await visitor.newShell();
   await visitor.type("etcdctl watch b");
@@ -20,7 +20,7 @@ async function beside(browser, base) {
 }
 
 async function still(browser, base) {
-  const visitor = await Visitor.open(browser, base);
+  const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const { out } = await visitor.type("etcdctl lease grant 300");
   await visitor.type(`etcdctl put a 1 --lease=${/[0-9a-f]{16}/.exec(out[0])[0]}`);
   await visitor.type("etcdctl watch b");

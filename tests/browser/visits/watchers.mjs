@@ -12,7 +12,7 @@ const WORDS = {
 
 const shown = (lang, options = {}) => async (browser, base) => {
   const words = WORDS[lang];
-  const visitor = await Visitor.open(browser, base, { lang, ...options });
+  const visitor = await Visitor.open(browser, base, { mode: "workbench", lang, ...options });
   const { page } = visitor;
   if (options.viewport) await page.locator('.places [data-place="inspector"]').click();
   await page.locator("#tab-revisions").focus();
