@@ -10,7 +10,7 @@ env:
   # Keep this equal to rust-version in Cargo.toml. tests/tooling checks that.
   RUSTUP_TOOLCHAIN: 1.95.0
 jobs:
-  # Runs the full tier, and uploads the zip of the site that it tested.
+  # Runs the full tier and the matrices, and uploads the zip of the site that it tested.
   site:
     uses: ./.github/workflows/test.yml
     # A caller must grant what any called job declares, although a tag does not publish to Pages.

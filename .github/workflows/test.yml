@@ -1,7 +1,7 @@
 # Runs the lints, the native tests and the browser tests as parallel jobs. Pull requests and branches
 # get the default tier. On main it runs the full tier, and then publishes the build that was tested to
-# GitHub Pages. release.yml calls it for a tag, and ships the build that passed the full tier. A manual
-# run only builds and publishes, which gives a fork its site.
+# GitHub Pages. release.yml calls it for a tag, which adds the matrices, and ships the build that
+# passed the full tier. A manual run only builds and publishes, which gives a fork its site.
 name: test
 on:
   push:
@@ -25,8 +25,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # The site job is the only one that builds dist/, so what is published is what it tested.
-        job: ${{ fromJSON(github.event_name == 'workflow_dispatch' && '["site"]' || '["lint", "native", "site"]') }}
+        # The site job uploads the build that it has tested.
+        job: ${{ fromJSON(github.event_name == 'workflow_dispatch' && '["site"]' || github.ref_type == 'tag' && '["lint", "native", "site", "matrices"]' || '["lint", "native", "site"]') }}
     runs-on: ubuntu-24.04
     # Debian packages Firefox ESR and WebKit's WebDriver. Without them, the full tier skips tests and fails.
     container:
@@ -83,10 +83,12 @@ jobs:
           # The build step passes this to `scripts/build --base-url`.
           BASE_URL: ${{ steps.pages.outputs.base_url }}
           REPOSITORY_URL: ${{ github.server_url }}/${{ github.repository }}
-      - if: matrix.job == 'site' && failure()
+      - if: matrix.job == 'matrices'
+        run: scripts/test matrices
+      - if: contains(fromJSON('["site", "matrices"]'), matrix.job) && failure()
         uses: actions/upload-artifact@v6
         with:
-          name: playwright
+          name: playwright-${{ matrix.job }}
           path: target/playwright
           if-no-files-found: ignore
       - if: matrix.job == 'site' && github.ref == 'refs/heads/main'

@@ -9,8 +9,8 @@ import { test } from "node:test";
 import { readProjectFile, sandbox } from "./sandbox.mjs";
 
 const STEPS = `
-LINT_STEPS="fmt clippy" TEST_STEPS="unit build browser" FULL_STEPS=api EXTRA_STEPS=long
-setup_wasm() { cd "$HERE"; }
+LINT_STEPS="fmt clippy" TEST_STEPS=unit CI_STEPS="build browser" FULL_STEPS=api EXTRA_STEPS=long
+setup_wasm() { fail "wasm is not available"; }
 rustc() { echo "rustc $RUST (stand-in)"; }
 step_api() { echo "7 passed, 0 failed"; }
 step_fmt() { true; }
@@ -21,7 +21,8 @@ step_browser() { echo "2 passed, 0 failed, 0 flaky, 0 skipped"; }
 `;
 
 /** Runs a script. `steps` overrides stand-in steps, and `edit` changes the code that runs them. */
-function run(context, { script = "test", steps = "", args = [], env = {}, edit = (text) => text } = {}) {
+function run(context, { script = "test", steps = "", env = {}, edit = (text) => text, ...options } = {}) {
+  const { args = script === "test" ? ["unit", "build", "browser"] : [] } = options;
   const root = sandbox(context, {
     "Cargo.toml": 'rust-version = "1.95"\n',
     "scripts/setup": readProjectFile("scripts/setup"),
@@ -38,12 +39,18 @@ function run(context, { script = "test", steps = "", args = [], env = {}, edit =
       env: { PATH: process.env.PATH, HOME: root, RUST: "1.95.0", ...env },
     },
   );
-  return { status, output: stderr + stdout, lastLine: stdout.trimEnd().split("\n").at(-1) };
+  return { status, stderr, output: stderr + stdout, lastLine: stdout.trimEnd().split("\n").at(-1) };
 }
 
 test("a green run adds up the tests of all steps", (context) => {
   const { status, lastLine } = run(context);
   assert.deepEqual([status, lastLine], [0, "5 passed, 0 failed"]);
+});
+
+test("without arguments, the run needs no wasm, and ends by naming the browser step", (context) => {
+  const { status, output, stderr } = run(context, { args: [] });
+  assert.deepEqual([status, output.match(/(?<=: --- )\w+/g)], [0, ["unit"]]);
+  assert.match(stderr, /scripts\/test browser\n$/);
 });
 
 test("in CI, a lint finding fails and stops the run on any Rust release", (context) => {
@@ -69,7 +76,7 @@ test("outside CI, a lint finding is only a warning on a Rust release that CI doe
 
 test("each script runs only its own steps, unless another is named", (context) => {
   const stepsOf = (options) => run(context, options).output.match(/(?<=: --- )\w+/g);
-  assert.deepEqual(stepsOf({}), ["unit", "build", "browser"]);
+  assert.deepEqual(stepsOf({ args: ["full"] }), ["unit", "build", "browser", "api"]);
   assert.deepEqual(stepsOf({ script: "lint" }), ["fmt", "clippy"]);
   assert.deepEqual(stepsOf({ args: ["clippy", "rooms"] }), ["clippy", "unit"]);
 });
@@ -117,11 +124,11 @@ test("flaky tests are named and counted in the summary", (context) => {
 });
 
 test("a syntax error in the script fails the run", (context) => {
-  const edit = (script) => script.replace("\n    setup_wasm\n", "\nesac\n");
+  const edit = (script) => script.replace("\n    setup_rust\n", "\nesac\n");
   assert.notEqual(run(context, { edit }).status, 0);
 });
 
-test("the background build sees the tier, and the run stops if it fails", (context) => {
+test("the build sees the tier, and the run stops if it fails", (context) => {
   const green = run(context, { args: ["full"] });
   assert.equal(green.status, 0);
   assert.match(green.output, /built for the full tier/);
@@ -139,10 +146,17 @@ test("the GitHub workflow runs the lints and every step of both tiers", () => {
   const commands = readProjectFile(".github/workflows/test.yml")
     .match(/run: scripts\/.*/g)
     .join("\n");
-  const lists = readProjectFile("scripts/test-steps").matchAll(/(?:TEST|FULL)_STEPS="(.*?)"/g);
+  const lists = readProjectFile("scripts/test-steps").matchAll(/(?:TEST|CI|FULL)_STEPS="(.*?)"/g);
   const steps = [...lists].flatMap(([, list]) => list.split(" "));
   assert.ok(steps.includes("browser"));
-  for (const step of ["lint", ...steps]) assert.match(commands, new RegExp(`\\b${step}\\b`));
+  for (const step of ["lint", "matrices", ...steps]) assert.match(commands, new RegExp(`\\b${step}\\b`));
+});
+
+test("CI runs the lints, the README's command, and then the other steps of the default tier", () => {
+  const commands = readProjectFile(".ci/run").match(/(?<=^bash scripts\/).*/gm);
+  const [, added] = /CI_STEPS="(.*?)"/.exec(readProjectFile("scripts/test-steps"));
+  assert.deepEqual(commands.slice(0, 2), ["lint", "test"]);
+  assert.equal(commands.slice(2).join(" ").replaceAll("test ", ""), added);
 });
 
 test("the GitHub workflows pin the Rust release that Cargo.toml names", () => {
