@@ -154,13 +154,22 @@ fn check_output(example: &Example, output: &Output) -> Result<(), String> {
     is_right.then_some(()).ok_or_else(|| format!("{output:?}"))
 }
 
+/// Whether a line of the command ends with a comment.
+fn has_comment(command: &str) -> bool {
+    command.lines().any(|line| line.contains(" # "))
+}
+
 /// Returns a description of each example on the page that fails.
 fn failures(page: &Page) -> Vec<String> {
     let (mut sessions, mut workspace) = (BTreeMap::new(), None);
     let mut failures = Vec::new();
     for example in examples(page) {
         let command = &example.command;
+        let is_for_a_real_shell = example.place == "no-run" || page.path.starts_with("README");
         let result = match example.place.as_str() {
+            _ if is_for_a_real_shell && has_comment(command) => {
+                Err("a default zsh passes a pasted comment as arguments".into())
+            }
             "no-run" => check_without_running(command),
             "cli" => check_output(
                 &example,
@@ -245,6 +254,7 @@ fn wrong_examples_fail() {
         ("sh cli\netcdscope db missing.db", true),
         ("sh no-run\netcdscope fuzz --sedes 1", true),
         ("sh no-run\nnode scripts/missing.mjs", true),
+        ("sh no-run\nscripts/serve # build the app", true),
     ] {
         let page = Page {
             path: "page.md".into(),
