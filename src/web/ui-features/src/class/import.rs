@@ -225,7 +225,7 @@ async fn read_part(file_name: &str, text: &str) -> Vec<Input> {
     for (label, piece) in split_into_pieces(text) {
         match piece {
             Piece::Text => {
-                inputs.push(input(&label, problem(|strings| strings.teaching().no_link)))
+                inputs.push(input(&label, problem(|strings| strings.teaching().no_link)));
             }
             Piece::SessionLink => inputs.push(input(
                 &label,
