@@ -29,7 +29,7 @@ macro_rules! texts {
     };
 }
 
-/// Defines a trait that gives [`Strings`] one method for each of a crate's sections. Each row names
+/// Defines a trait that gives `Strings` one method for each of a crate's sections. Each row names
 /// a section's module and its struct.
 #[macro_export]
 macro_rules! sections {
@@ -73,7 +73,7 @@ pub enum Language {
     Zh,
 }
 
-/// The shared strings in one language. Each crate's [`sections!`] adds its own.
+/// The shared strings in one language. Each crate's `sections!` adds its own.
 #[derive(Clone, Debug)]
 pub struct Strings {
     pub language: Language,
