@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 
 import { watchedPage } from "../browser.mjs";
+import { allowError } from "../page-errors.mjs";
 import { heldDist, standsStill } from "../still.mjs";
 import { Visitor } from "../visitor.mjs";
 
@@ -105,6 +106,8 @@ async function own(browser) {
 
 /** Without scripts there is what the page is, an example and the lessons, in both languages. */
 async function read(browser, base) {
+  // With scripts turned off, the browser refuses to preload them.
+  allowError(/\.js csp$/);
   const { page, context } = await watchedPage(browser, base, { mode: "workbench", javaScriptEnabled: false });
   await page.goto(base);
   const text = await page.locator("body").innerText();
