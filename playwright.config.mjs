@@ -13,7 +13,7 @@ const otherTiers = { default: [/@full/, /@matrix/], full: [/@matrix/], matrices:
 if (!otherTiers) throw new Error(`TEST_TIER must be default, full or matrices, not '${tier}'`);
 
 /**
- * Returns the project for the tests that have these tags, and not the other one or two.
+ * Returns the project for the tests that have exactly these tags, out of `@published` and `@replay`.
  * @param {string} name @param {("@published" | "@replay")[]} tags
  */
 function project(name, tags) {

@@ -18,7 +18,7 @@ use etcdscope::{
 };
 
 use super::{SHELL, advance, run, stdout_of, submit};
-use crate::tier::{by_matrices, by_tier, sample};
+use crate::tier::{by_tier, sample};
 
 fn article_lesson() -> Lesson {
     let found = FILES.iter().find(|(file, _)| *file == "article.story");
@@ -283,7 +283,7 @@ fn every_lesson_passes_with_its_alternative_solution() {
 #[test]
 fn no_lesson_step_completes_without_input() {
     // Each check simulates an hour.
-    for lesson in all_lessons().iter().step_by(by_matrices(by_tier(32, 6), 1)) {
+    for lesson in all_lessons().iter().step_by(by_tier(32, 1)) {
         assert_eq!(
             lessons::check_idling_completes_nothing(lesson),
             Ok(()),
