@@ -6,7 +6,7 @@
 //! lesson partition            or `lesson custom`
 //! edition 1                   the edition of the lesson; version 1 has no such line
 //! answer 3 2                  in step 3, the second choice of the lesson file
-//! | etcdscope 7 seed=1 …      the session, as a script
+//! | etcdscope 8 seed=1 …      the session, as a script
 //! | # hints 2                 optional
 //! | # handed-in 1798814700    optional
 //! | # attempt 5d1c…           the ID of the attempt; version 1 has no such line

@@ -5,7 +5,7 @@
 //! text is stored or transferred. Parsing a written script yields exactly the same [`Recording`].
 //!
 //! ```text
-//! etcdscope 7 seed=10 members=3           the version, and settings that differ from the default
+//! etcdscope 8 seed=10 members=3           the version, and settings that differ from the default
 //! # a comment
 //! 5.000s $ etcdctl put hello world        a command typed into shell 1
 //! 5.350s "shell 2" $ watch hello          switches to another shell, for later lines too
@@ -79,7 +79,7 @@ use units::Micros;
 
 /// The current version of the script format. Scripts are written with an earlier version only if
 /// all of the session's inputs were read from such a script.
-pub const VERSION: u64 = 7;
+pub const VERSION: u64 = 8;
 
 /// The size of the largest script that the app opens and that the server returns, in bytes.
 pub const MAX_FILE_BYTES: usize = 128 << 20;

@@ -9,8 +9,9 @@ pub enum InputFormat {
     V4 = 4,
     V5 = 5,
     V6 = 6,
-    #[default]
     V7 = 7,
+    #[default]
+    V8 = 8,
 }
 
 impl InputFormat {
@@ -21,6 +22,7 @@ impl InputFormat {
             5 => Some(Self::V5),
             6 => Some(Self::V6),
             7 => Some(Self::V7),
+            8 => Some(Self::V8),
             _ => None,
         }
     }
