@@ -202,3 +202,10 @@ test("store: selecting a key keeps the filter", async ({ browser, appUrl }) => {
   await expect(filter).toHaveValue("sku/7");
   await user.leave();
 });
+
+test("store: without a quorum, the forecast says that countdowns will start again", async ({ browser, appUrl }) => {
+  const user = await open(browser, appUrl, "&scene=discovery");
+  for (const member of ["infra1", "infra2"]) await user.exec(`sim kill ${member}`);
+  await user.byTestId("read-line").press("PageUp");
+  await expect(user.byTestId("store-sentence")).toContainText("When a quorum returns, their countdowns start again.");
+});

@@ -120,7 +120,7 @@ ui_base::texts! {
         |count| format!(" Running commands will have written {}.", format_key_count(count)),
         |count| format!("正在运行的命令还会写入 {count} 个 key。");
 
-    will_lack_quorum: &'static str = " Expiry needs a quorum too, so leased keys stay until one returns.", "到期删除也需要多数派，所以在多数派恢复之前，这些 key 会一直保留。";
+    will_lack_quorum: &'static str = " Expiry needs a quorum too, so leased keys stay. When a quorum returns, their countdowns start again.", "到期删除也需要多数派，所以这些 key 会一直保留。多数派恢复后，倒计时会重新开始。";
 
     horizon: &'static str = " You can look at most one hour ahead.", "最多只能预览未来一小时。";
 
