@@ -51,8 +51,8 @@ export function folder(files) {
 }
 
 /** Serves folders below their paths, `{ "/": blog, "/etcdscope/": dist }`; `headers` of a path. One
- *  that `leads` sends who asks for `x.html` to `x`, as some hosts do. */
-export async function host(folders, headers = () => ({}), { leads = false } = {}) {
+ *  that `leads` sends who asks for `x.html` to `x`, as some hosts do. `npx serve` also `dropsQuery`. */
+export async function host(folders, headers = () => ({}), { leads = false, dropsQuery = false } = {}) {
   const asked = [];
   const server = createServer(({ url }, response) => {
     asked.push(url);
@@ -60,7 +60,7 @@ export async function host(folders, headers = () => ({}), { leads = false } = {}
     // Browsers ask for it by themselves.
     if (path === "/favicon.ico") return response.writeHead(204).end();
     if (leads && path.endsWith(".html")) {
-      return response.writeHead(308, { location: url.replace(/(index)?\.html/, "") }).end();
+      return response.writeHead(308, { location: (dropsQuery ? path : url).replace(/(index)?\.html/, "") }).end();
     }
     const bases = Object.keys(folders).filter((it) => path.startsWith(it));
     const base = bases.sort((a, b) => b.length - a.length)[0];

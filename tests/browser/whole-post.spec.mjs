@@ -6,7 +6,9 @@ import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 
 import { ROOT } from "../../scripts/assembler/paths.mjs";
+import { distPath } from "./build.mjs";
 import { GENERATORS, buildSite, unpackKit } from "./generators.mjs";
+import { allowError } from "./page-errors.mjs";
 import { expect, test } from "./playwright/fixtures.mjs";
 import { folder, host, runBlock } from "./post.mjs";
 import { nativeBinary } from "./tools.mjs";
@@ -140,5 +142,44 @@ lease ${LEASE} keepalived with TTL(30)</code></pre>`;
   await expect(output).toContainText("requested lease not found");
   await page.getByRole("button", { name: "Retry without the wait" }).click();
   await expect(output).toContainText("keepalived with TTL(30)");
+  server.close();
+});
+
+const FIVE_MEMBERS = `<!doctype html><html lang="en"><script src="etcdscope/etcd-scope.js?auto&members=5"></script>
+<pre><code>etcdctl member list | wc -l</code></pre>`;
+const CLEAN_URLS = { leads: true, dropsQuery: true };
+
+test("kit: options survive a redirect that drops the query", { tag: "@full" }, async ({ page }) => {
+  const folders = { "/": folder({ "index.html": FIVE_MEMBERS }), "/etcdscope/": unpackKit() };
+  const server = await host(folders, undefined, CLEAN_URLS);
+  await page.goto(server.url);
+  expect(await runBlock(page, 0)).toMatch(/^5$/m);
+  expect(server.asked).toContain("/etcdscope/block");
+  server.close();
+});
+
+test(
+  "embed: a sandboxed iframe keeps its options and its name through a redirect",
+  { tag: ["@full", "@published"] },
+  async ({ page }) => {
+    const html = '<!doctype html><iframe name="own" sandbox="allow-scripts" src="etcdscope/?members=5"></iframe>';
+    const server = await host(
+      { "/": folder({ "index.html": html }), "/etcdscope/": distPath() },
+      undefined,
+      CLEAN_URLS,
+    );
+    allowError(/CORS|ERR_FAILED|Unsafe attempt/);
+    await page.goto(server.url);
+    await expect(page.frameLocator("iframe").getByTestId("node-infra5")).toBeAttached();
+    expect(await page.frames()[1].evaluate(() => window.name)).toBe("own");
+    server.close();
+  },
+);
+
+test("embed: phones neither capitalize nor correct the editable code", async ({ page }) => {
+  const server = await host({ "/": folder({ "index.html": FIVE_MEMBERS }), "/etcdscope/": distPath() });
+  await page.goto(server.url);
+  for (const name of ["autocapitalize", "autocorrect"])
+    await expect(page.locator("[contenteditable]")).toHaveAttribute(name, "off");
   server.close();
 });

@@ -1,7 +1,7 @@
 // The cluster that a page's blocks share: the app in one iframe. The iframe is positioned over the
 // block that shows it, because moving it in the DOM would reload it.
 
-import { appUrl, create, optionsOf, postTo } from "./page.js";
+import { create, loadApp, optionsOf, postTo } from "./page.js";
 
 /**
  * @typedef {object} Report How a command ran (bridge/post.rs).
@@ -74,7 +74,7 @@ export class Cluster {
       );
     });
     // A new URL starts a new session, instead of resuming the one from before a reload.
-    iframe.src = appUrl(block, { at: String(Date.now()) });
+    loadApp(iframe, block, { at: String(Date.now()) });
     // Some sites scroll an element instead of the page, or slide the text aside for a menu.
     for (const type of ["scroll", "resize", "transitionend"])
       addEventListener(type, () => this.position(), { capture: true, signal });

@@ -30,6 +30,7 @@ function makeEditable(code) {
     if (!/^(Tab|Shift|Control|Meta|Alt)$/.test(event.key)) hideRows(code);
   });
   code.spellcheck = false;
+  for (const name of ["autocapitalize", "autocorrect"]) code.setAttribute(name, "off");
   code.dataset.etcdscopeEditable = "";
   try {
     code.contentEditable = "plaintext-only";

@@ -89,11 +89,13 @@ export function findKitProblem(block) {
   return use && strings.needsFullPackage(use);
 }
 
-/** @param {Block} block @param {Record<string, string>} parameters */
-export function appUrl(block, parameters) {
+/** Call this before the iframe is inserted. @param {HTMLIFrameElement} iframe @param {Block} block @param {Record<string, string>} parameters */
+export function loadApp(iframe, block, parameters) {
   const url = new URL(IS_KIT ? "block.html" : needsSingleFile(block) ? "etcdscope.html" : ".", block.scriptUrl);
   url.search = new URLSearchParams({ ...parameters, ...optionsOf(block) }).toString();
-  return url.href;
+  // Some servers drop the query when they redirect to remove `.html`. choice.js restores it from the name.
+  iframe.name = `etcdscope${url.search}`;
+  iframe.src = url.href;
 }
 
 /** Calls `listener` whenever the site's theme may have changed. @param {() => void} listener */
@@ -135,7 +137,8 @@ export function embed(block) {
         ({ source, data }) => source === iframe.contentWindow && (iframe.style.height = `${data.height + 2}px`),
       );
   }
-  iframe.src = figure || appUrl(block, { mode: "learn", lazy: "" });
+  if (figure) iframe.src = figure;
+  else loadApp(iframe, block, { mode: "learn", lazy: "" });
   iframe.onload = () => {
     applyTheme(block);
     if (!figure || (iframe.contentDocument?.title.endsWith("etcdscope") ?? true)) return;
