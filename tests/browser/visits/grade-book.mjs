@@ -74,7 +74,11 @@ async function textFromWeChat(browser, base) {
     query: "&mode=learn&homework=core-keys.1.4",
     viewport: PHONE,
     userAgent: "Mozilla/5.0 (iPhone) Mobile MicroMessenger/8.0",
-    prepare: (page) => page.addInitScript(() => (navigator.clipboard.writeText = () => Promise.reject())),
+    prepare: (page) =>
+      page.addInitScript(() => {
+        navigator.clipboard.write = () => Promise.reject();
+        document.execCommand = () => false;
+      }),
   });
   await student.page.getByRole("button", { name: /^Hint 1/ }).click();
   await student.enter("etcdctl del user/1/ --prefix", "2");

@@ -122,7 +122,10 @@ async function nothingCopied(browser, base) {
   await object(page).getByText("encrypted at rest").waitFor();
   assert.ok(await object(page).getByRole("button", { name: "Copy", exact: true }).isDisabled());
 
-  await page.evaluate(() => (document.execCommand = () => false));
+  await page.evaluate(() => {
+    navigator.clipboard.write = () => Promise.reject();
+    document.execCommand = () => false;
+  });
   await viewer(page).getByRole("button", { name: "Copy this report" }).click();
   await viewer(page).getByRole("button", { name: "Couldn't copy" }).waitFor();
   await visitor.leave();

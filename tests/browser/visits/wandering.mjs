@@ -151,7 +151,7 @@ function describeScreen() {
 /** Runs in the page. Copying twice shows the same confirmation, so only the clipboard changes. */
 function countClipboardWrites() {
   window.clipboardWrites = 0;
-  if (navigator.clipboard) navigator.clipboard.writeText = async () => void (window.clipboardWrites += 1);
+  if (navigator.clipboard) navigator.clipboard.write = async () => void (window.clipboardWrites += 1);
 }
 
 /** Clicks a random control, and returns its markup if that had no effect. */

@@ -8,7 +8,7 @@ use crate::{i18n::FeatureStrings as _, share, share_url};
 use ui_base::{
     components::{Button, Field, Target, Variant},
     i18n::Strings,
-    platform::{announce, browser, clipboard, route::Route},
+    platform::{announce, browser, clipboard::PendingCopy, route::Route},
 };
 
 #[derive(Clone, PartialEq, Properties)]
@@ -58,6 +58,7 @@ pub(crate) fn SendButtons(props: &Props) -> Html {
         let (props, result) = (props.clone(), result.setter());
         move |_| {
             let (props, result) = (props.clone(), result.clone());
+            let pending = PendingCopy::start();
             spawn_local(async move {
                 let link = if wants_link { link(&props).await } else { None };
                 // An old browser cannot compress a link, but the text does as well.
@@ -65,7 +66,7 @@ pub(crate) fn SendButtons(props: &Props) -> Html {
                     .map_or((props.text, words.teaching().text_copied), |link| {
                         (link, words.sheet().copied)
                     });
-                result.set(Some(match clipboard::copy_to_clipboard(&text).await {
+                result.set(Some(match pending.finish(&text).await {
                     true => Copy::Done(done),
                     false => Copy::Denied(text),
                 }));

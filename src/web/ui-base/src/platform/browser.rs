@@ -297,31 +297,11 @@ pub fn delete_before_caret() {
 }
 
 /// Edits at the caret through `execCommand`, so that the edit enters the browser's undo history.
-fn exec_edit_command(command: &str, text: &str) {
+pub(super) fn exec_edit_command(command: &str, text: &str) {
     if let Some(document) = document() {
         let document: web_sys::HtmlDocument = document.unchecked_into();
         drop(document.exec_command_with_show_ui_and_value(command, false, text));
     }
-}
-
-/// Copies text to the clipboard. If the browser doesn't allow that, the text is put at the prompt
-/// instead.
-pub fn copy_to_clipboard(text: &str) {
-    let Some(navigator) = window().map(|window| window.navigator()) else {
-        return;
-    };
-    // The clipboard API exists only in secure contexts.
-    let has_clipboard = js_sys::Reflect::has(&navigator, &"clipboard".into()).unwrap_or(false);
-    let text = text.to_owned();
-    wasm_bindgen_futures::spawn_local(async move {
-        let copied = match has_clipboard.then(|| navigator.clipboard().write_text(&text)) {
-            Some(copying) => wasm_bindgen_futures::JsFuture::from(copying).await.is_ok(),
-            None => false,
-        };
-        if !copied {
-            replace_field_text("command", &text);
-        }
-    });
 }
 
 /// Moves the focus from the event's target to the next or previous element that matches `selector`.
@@ -355,6 +335,12 @@ pub fn call_method(object: &JsValue, method: &str, argument: &JsValue) -> Option
     method.call1(object, argument).ok()
 }
 
+/// Calls the global JavaScript constructor named `class`. Returns `None` if it is missing or throws.
+pub(super) fn construct(class: &str, arguments: &js_sys::Array) -> Option<JsValue> {
+    let class = js_sys::Reflect::get(&js_sys::global(), &class.into()).ok()?;
+    js_sys::Reflect::construct(class.dyn_ref::<js_sys::Function>()?, arguments).ok()
+}
+
 /// Creates a JavaScript object in which each of the space-separated property names is `true`.
 pub(crate) fn js_object_with_true_flags(names: &str) -> JsValue {
     let object = js_sys::Object::new();
@@ -373,10 +359,8 @@ pub fn observe_mutations(
     callback: impl Fn() + 'static,
 ) -> Option<()> {
     let callback: Closure<dyn Fn()> = Closure::new(callback);
-    let constructor = js_sys::Reflect::get(&js_sys::global(), &"MutationObserver".into()).ok()?;
-    let constructor: js_sys::Function = constructor.dyn_into().ok()?;
     let callback = js_sys::Array::of1(&callback.into_js_value());
-    let observer = js_sys::Reflect::construct(&constructor, &callback).ok()?;
+    let observer = construct("MutationObserver", &callback)?;
     let observe = js_sys::Reflect::get(&observer, &"observe".into()).ok()?;
     let observe: js_sys::Function = observe.dyn_into().ok()?;
     observe
@@ -388,20 +372,14 @@ pub fn observe_mutations(
 /// Makes the clicked link download `text`. Call it from the click handler, so that the text is only
 /// generated on demand.
 pub fn download_text_on_click(event: &MouseEvent, text: &str) {
-    let text = js_sys::encode_uri_component(text);
-    set_link_target(event, &format!("data:text/plain;charset=utf-8,{text}"));
+    download_bytes_on_click(event, text.as_bytes());
 }
 
 /// Makes the clicked link download `bytes`. Call it from the click handler.
 pub fn download_bytes_on_click(event: &MouseEvent, bytes: &[u8]) {
     let text = STANDARD.encode(bytes);
-    set_link_target(
-        event,
-        &format!("data:application/octet-stream;base64,{text}"),
-    );
-}
-
-fn set_link_target(event: &MouseEvent, url: &str) {
+    // With `text/plain`, phones append `.txt` to a name such as `a.homework`.
+    let url = format!("data:application/octet-stream;base64,{text}");
     let link = event.target().map_or(JsValue::NULL, JsValue::from);
     // If the URL can't be set, nothing is downloaded.
     drop(js_sys::Reflect::set(&link, &"href".into(), &url.into()));

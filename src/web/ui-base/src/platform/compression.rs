@@ -1,11 +1,11 @@
 //! Compresses and decompresses bytes with the browser's Compression Streams API. This module must
 //! not depend on what the bytes mean.
 
-use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
+use js_sys::{Array, Promise, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 
-use crate::platform::browser::call_method;
+use crate::platform::browser::{call_method, construct};
 
 /// Compresses bytes as raw DEFLATE. Returns `None` if the browser does not support it.
 pub async fn deflate(bytes: &[u8]) -> Option<Vec<u8>> {
@@ -37,17 +37,17 @@ pub(crate) async fn gunzip_if_needed(bytes: Vec<u8>) -> Option<Vec<u8>> {
 async fn pipe_through_stream(stream_class: &str, algorithm: &str, bytes: &[u8]) -> Option<Vec<u8>> {
     let parts = Array::of1(&Uint8Array::from(bytes));
     let stream = call_method(
-        &construct_js_object("Blob", &parts)?,
+        &construct("Blob", &Array::of1(&parts))?,
         "stream",
         &JsValue::UNDEFINED,
     )?;
     let piped = call_method(
         &stream,
         "pipeThrough",
-        &construct_js_object(stream_class, &algorithm.into())?,
+        &construct(stream_class, &Array::of1(&algorithm.into()))?,
     )?;
     let buffer = call_method(
-        &construct_js_object("Response", &piped)?,
+        &construct("Response", &Array::of1(&piped))?,
         "arrayBuffer",
         &JsValue::UNDEFINED,
     )?;
@@ -55,11 +55,4 @@ async fn pipe_through_stream(stream_class: &str, algorithm: &str, bytes: &[u8]) 
         .await
         .ok()?;
     Some(Uint8Array::new(&buffer).to_vec())
-}
-
-/// Calls the global JavaScript constructor named `class` with one argument.
-fn construct_js_object(class: &str, argument: &JsValue) -> Option<JsValue> {
-    let class = Reflect::get(&js_sys::global(), &class.into()).ok()?;
-    let class = class.dyn_into::<Function>().ok()?;
-    Reflect::construct(&class, &Array::of1(argument)).ok()
 }

@@ -12,7 +12,7 @@ use super::{
     lesson_links::render_lesson_links,
     view::SharedView,
 };
-use crate::{i18n::FeatureStrings as _, save_picture};
+use crate::{i18n::FeatureStrings as _, save_picture, share_url};
 use session::{link::fragment, script::Style};
 use ui_base::{
     components::{Button, Dialog, Field, IconButton, Tabs, Target, Variant},
@@ -21,7 +21,7 @@ use ui_base::{
     platform::{
         announce::Announcement,
         browser,
-        clipboard::copy_to_clipboard,
+        clipboard::{self, PendingCopy},
         compression,
         route::{Route, Screen, history},
     },
@@ -158,14 +158,10 @@ fn summarize_session(session: &Session, strings: &'static Strings) -> String {
     )
 }
 
-/// Copies text to the clipboard and returns `success_message`. If that fails, selects the link
-/// field and returns instructions for copying manually.
-async fn copy_and_get_status_message(
-    text: &str,
-    success_message: &str,
-    strings: &'static Strings,
-) -> String {
-    if copy_to_clipboard(text).await {
+/// Returns `success_message` if the text was copied. Otherwise, selects the link field and returns
+/// instructions for copying manually.
+fn report_copy(is_copied: bool, success_message: &str, strings: &'static Strings) -> String {
+    if is_copied {
         return success_message.to_owned();
     }
     browser::focus_and_select(LINK_FIELD_ID);
@@ -177,11 +173,16 @@ async fn copy_and_get_status_message(
 async fn create_and_copy_link(
     host: Host,
     shared: SharedSession,
+    pending: PendingCopy,
     strings: &'static Strings,
 ) -> DialogState {
+    let (page_summary, local_page) = (strings.share().page_summary, strings.share().local_page);
     let summary = match shared.view {
-        SharedView::Page(_) if shared.view.url().is_none() => strings.share().local_page.to_owned(),
-        SharedView::Page(_) => strings.share().page_summary.to_owned(),
+        SharedView::Page(_) => match shared.view.url() {
+            None => local_page.to_owned(),
+            Some(url) if share_url::is_local(&url) => format!("{page_summary} {local_page}"),
+            Some(_) => page_summary.to_owned(),
+        },
         _ => summarize_session(&shared.included(), strings),
     };
     let link = shared.link(&link_question(&host)).await.unwrap_or_default();
@@ -193,12 +194,11 @@ async fn create_and_copy_link(
         if is_in_address_bar {
             history::update(|_| Route::parse(&link));
         }
-        copy_and_get_status_message(
-            &link,
+        report_copy(
+            pending.finish(&link).await,
             (strings.share().copied)(is_in_address_bar && !browser::is_in_iframe()),
             strings,
         )
-        .await
     } else if shared.view.url().is_none() && !shared.view.is_page() {
         strings.share().local.to_owned()
     } else {
@@ -221,10 +221,10 @@ pub fn ShareButton(props: &Props) -> Html {
     let regenerate = {
         let (host, state) = (host.clone(), state.setter());
         Callback::from(move |shared: SharedSession| {
-            let (host, state) = (host.clone(), state.clone());
-            spawn_local(
-                async move { state.set(create_and_copy_link(host, shared, strings).await) },
-            );
+            let (host, state, pending) = (host.clone(), state.clone(), PendingCopy::start());
+            spawn_local(async move {
+                state.set(create_and_copy_link(host, shared, pending, strings).await);
+            });
         })
     };
     let onclick = {
@@ -296,9 +296,13 @@ fn render_link_tab(
         return html! { <><p>{ &state.summary }</p>{ field }if !link.is_empty() { <QrCodeButton words={strings} {link} /> }</> };
     }
     let is_usable = (1..=MAX_LINK_LENGTH).contains(&link.len());
+    let note = match share_url::is_local(&link) {
+        true => strings.share().local,
+        false => strings.share().link_note,
+    };
     html! {
         <>
-            if is_usable { <p>{ strings.share().link_note }</p> }
+            if is_usable { <p>{ note }</p> }
             { field }
             <p class={is_usable.then_some("text-caption")}>{ &state.summary }{ " " }{ link_length_message(link.len(), strings) }</p>
             { render_contents_checkboxes(shared, regenerate, strings) }
@@ -439,8 +443,9 @@ fn render_link_field(
     let (host, dialog) = (host.clone(), state.clone());
     let onclick = Callback::from(move |_: MouseEvent| {
         let (host, shared, dialog) = (host.clone(), shared.clone(), dialog.clone());
+        let pending = PendingCopy::start();
         spawn_local(async move {
-            let state = create_and_copy_link(host, shared, strings).await;
+            let state = create_and_copy_link(host, shared, pending, strings).await;
             dialog.set(DialogState {
                 status_count: dialog.status_count + 1,
                 ..state
@@ -468,11 +473,9 @@ fn render_script_buttons(
 ) -> Html {
     let (to_copy, dialog) = (shared.clone(), state.clone());
     let onclick = Callback::from(move |_: MouseEvent| {
-        let text = to_copy.readable_script();
         let state = dialog.clone();
-        spawn_local(async move {
-            let status =
-                copy_and_get_status_message(&text, strings.share().script_copied, strings).await;
+        clipboard::copy(to_copy.readable_script(), move |is_copied| {
+            let status = report_copy(is_copied, strings.share().script_copied, strings);
             state.set(state.with_status(status));
         });
     });

@@ -2,7 +2,6 @@
 //! field highlights it in each notation, for example `--lease`, `WithLease` and `PutRequest.lease`.
 
 use wasm_bindgen::JsCast;
-use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::response::render_field_name;
@@ -15,7 +14,7 @@ use ui_base::{
     i18n::Strings,
     platform::{
         announce::{self, Announcement},
-        clipboard::copy_to_clipboard,
+        clipboard,
     },
 };
 
@@ -288,14 +287,9 @@ fn render_copy_button(
         return Html::default();
     };
     let name = (strings.requests().copy)(title);
-    let (text, copy_status) = (text.clone(), copy_status.clone());
-    let onclick = Callback::from(move |_: MouseEvent| {
-        let (text, copy_status) = (text.clone(), copy_status.clone());
-        spawn_local(async move {
-            let done = copy_to_clipboard(&text).await;
-            let texts = strings.terminal();
-            copy_status.set(if done { texts.copied } else { texts.not_copied });
-        });
+    let (copy_status, texts) = (copy_status.setter(), strings.terminal());
+    let onclick = clipboard::copy_handler(text.clone(), move |done| {
+        copy_status.set(if done { texts.copied } else { texts.not_copied });
     });
     html! {
         <IconButton icon={Glyph::Copy} label={name} {onclick} />

@@ -1,7 +1,6 @@
 //! The terminal's menu, which finds, splits, copies and opens a Go shell.
 
 use wasm_bindgen::JsCast;
-use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use crate::i18n::TerminalStrings as _;
@@ -10,7 +9,7 @@ use ui_base::{
     components::{IconButton, Menu, MenuItem, Target},
     drawing::icon::Glyph,
     i18n::Strings,
-    platform::{announce, browser, clipboard::copy_to_clipboard, focus},
+    platform::{announce, browser, clipboard, focus},
 };
 use ui_host::host::{Host, Session};
 
@@ -81,9 +80,8 @@ fn place_menu(event: &MouseEvent) -> Option<()> {
 fn copy_handler(tools: &ShellMenu<'_>, text: Callback<MouseEvent, String>) -> Callback<MouseEvent> {
     let (strings, status) = (tools.strings.terminal(), tools.copy_status.clone());
     Callback::from(move |event: MouseEvent| {
-        let (text, status) = (text.emit(event), status.clone());
-        spawn_local(async move {
-            let done = copy_to_clipboard(&text).await;
+        let status = status.clone();
+        clipboard::copy(text.emit(event), move |done| {
             status.set(if done {
                 strings.copied
             } else {

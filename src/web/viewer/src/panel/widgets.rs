@@ -2,13 +2,12 @@
 //! button.
 
 use database::figures;
-use js_sys::Reflect;
 use ui_base::{
     components::{Button, Field, Size},
     i18n::Language,
-    platform::browser,
+    platform::{browser, clipboard},
 };
-use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -30,8 +29,7 @@ pub(crate) struct CopyProps {
 /// The time for which a copy button shows the result of copying.
 const COPY_FEEDBACK_MS: i32 = 2_000;
 
-/// A button that copies text and reports whether that worked. It is disabled if the text is empty,
-/// because browsers report success for an empty selection but leave the clipboard unchanged.
+/// A button that copies text and reports whether that worked. It is disabled if the text is empty.
 #[component]
 pub(crate) fn CopyButton(props: &CopyProps) -> Html {
     // The text of the last attempt, and whether it was copied.
@@ -44,8 +42,11 @@ pub(crate) fn CopyButton(props: &CopyProps) -> Html {
     };
     let onclick = {
         let (text, copied) = (props.text.clone(), copied.setter());
-        Callback::from(move |event: MouseEvent| {
-            copied.set(Some((text.clone(), copy_to_clipboard(&event, &text))));
+        Callback::from(move |_: MouseEvent| {
+            let (text, result) = (text.clone(), copied.clone());
+            clipboard::copy(text.to_string(), move |is_copied| {
+                result.set(Some((text, is_copied)));
+            });
             *click_count.borrow_mut() += 1;
             let (this_click, click_count, copied) =
                 (*click_count.borrow(), click_count.clone(), copied.clone());
@@ -63,25 +64,6 @@ pub(crate) fn CopyButton(props: &CopyProps) -> Html {
             <span aria-live="polite">{ label }</span>
         </Button>
     }
-}
-
-/// Copies text through a temporary textarea, which works even where the Clipboard API is not
-/// allowed. Returns whether it succeeded.
-fn copy_to_clipboard(event: &MouseEvent, text: &str) -> bool {
-    let try_copy = || {
-        let document = browser::document()?;
-        let button: web_sys::Element = event.target()?.dyn_into().ok()?;
-        let field = document.create_element("textarea").ok()?;
-        Reflect::set(&field, &"value".into(), &text.into()).ok()?;
-        field.set_class_name("unseen");
-        button.parent_element()?.append_child(&field).ok()?;
-        browser::call_method(&field, "select", &JsValue::UNDEFINED);
-        let copied = browser::call_method(&document, "execCommand", &"copy".into());
-        field.remove();
-        browser::call_method(&button, "focus", &JsValue::UNDEFINED);
-        copied.map(|copied| copied.is_truthy())
-    };
-    try_copy().unwrap_or(false)
 }
 
 /// Renders a command line so that it never wraps inside a flag, or between a flag and its value.

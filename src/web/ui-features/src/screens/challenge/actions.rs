@@ -23,7 +23,8 @@ use session::{
 use ui_base::{
     assets,
     platform::{
-        browser, clipboard,
+        browser,
+        clipboard::PendingCopy,
         route::{Param, Route},
     },
 };
@@ -174,10 +175,10 @@ impl Controller {
 
     /// Copies a link to the clipboard once it is ready, and shows whether that succeeded.
     fn copy_link(&self, link: impl Future<Output = Option<String>> + 'static) {
-        let controller = self.clone();
+        let (controller, pending) = (self.clone(), PendingCopy::start());
         spawn_local(async move {
             let is_copied = match link.await {
-                Some(link) => clipboard::copy_to_clipboard(&link).await,
+                Some(link) => pending.finish(&link).await,
                 None => false,
             };
             controller.update(|attempt| attempt.is_link_copied = Some(is_copied));
