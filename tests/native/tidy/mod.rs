@@ -1,5 +1,6 @@
 //! Repository-wide checks: source conventions and the layering of crates.
 
+mod browser_apis;
 mod layers;
 mod rules;
 mod test_targets;
@@ -13,9 +14,9 @@ fn repository_root() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR"))
 }
 
-/// Appends `(repository-relative path, contents)` to `found` for every Rust file under `directory`,
-/// sorted by path.
-fn collect_rust_files(directory: &Path, found: &mut Vec<(String, String)>) {
+/// Appends `(repository-relative path, contents)` to `found` for every file under `directory` that has
+/// one of the extensions, sorted by path.
+fn collect_files(directory: &Path, extensions: &[&str], found: &mut Vec<(String, String)>) {
     let mut entries: Vec<_> = fs::read_dir(directory)
         .expect("the source tree can be read")
         .map(|result| result.expect("the source tree can be read").path())
@@ -23,8 +24,11 @@ fn collect_rust_files(directory: &Path, found: &mut Vec<(String, String)>) {
     entries.sort();
     for path in entries {
         if path.is_dir() {
-            collect_rust_files(&path, found);
-        } else if path.extension().is_some_and(|extension| extension == "rs") {
+            collect_files(&path, extensions, found);
+        } else if extensions
+            .iter()
+            .any(|wanted| path.extension() == Some(wanted.as_ref()))
+        {
             let name = path
                 .strip_prefix(repository_root())
                 .expect("the path is inside the repository");
@@ -49,7 +53,7 @@ fn assert_no_violations(violations: &[String]) {
 fn source_files_follow_the_conventions() {
     let mut sources = Vec::new();
     for directory in ["src", "tests", "benches"] {
-        collect_rust_files(&repository_root().join(directory), &mut sources);
+        collect_files(&repository_root().join(directory), &["rs"], &mut sources);
     }
     assert!(sources.len() > 50, "the source tree was not found");
     let violations = sources

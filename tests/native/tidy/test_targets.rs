@@ -3,7 +3,7 @@
 
 use std::fs;
 
-use super::{assert_no_violations, collect_rust_files, repository_root};
+use super::{assert_no_violations, collect_files, repository_root};
 
 /// Whether a source file has a doc comment with a block of Rust code.
 fn has_doctest(source: &str) -> bool {
@@ -26,7 +26,7 @@ fn is_turned_off(manifest: &str, target: &str, key: &str) -> bool {
 #[test]
 fn no_test_is_in_a_disabled_target() {
     let (mut sources, mut violations) = (Vec::new(), Vec::new());
-    collect_rust_files(&repository_root().join("src"), &mut sources);
+    collect_files(&repository_root().join("src"), &["rs"], &mut sources);
     for (path, text) in sources {
         let file = repository_root().join(&path);
         let manifest = file

@@ -26,6 +26,7 @@ use ui_base::{
     platform::{
         browser,
         focus::{self, closest, navigation, target_element},
+        keys::key_name,
     },
 };
 
@@ -181,8 +182,8 @@ impl PopoverController {
     fn on_keydown(self: &Rc<Self>, event: &Event) -> Option<()> {
         let key: &KeyboardEvent = event.unchecked_ref();
         let target = target_element(event.target())?;
-        match key.key().as_str() {
-            "Escape" if self.shown.borrow().is_some() && !key.is_composing() => self.show(None),
+        match key_name(key).as_str() {
+            "Escape" if self.shown.borrow().is_some() => self.show(None),
             "Enter" | " "
                 if target.has_attribute(TERM_ATTRIBUTE) && target.tag_name() != "BUTTON" =>
             {

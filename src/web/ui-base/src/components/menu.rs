@@ -5,7 +5,10 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use super::control::{Control, Target};
-use crate::platform::focus::{self, navigation::is_visible};
+use crate::platform::{
+    focus::{self, navigation::is_visible},
+    keys::key_name,
+};
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct MenuProps {
@@ -104,7 +107,7 @@ pub fn handle_menu_key(event: &KeyboardEvent) -> Option<()> {
     let count = items.len();
     let active = menu.owner_document()?.active_element();
     let current = items.iter().position(|item| active.as_ref() == Some(item));
-    let next = match event.key().as_str() {
+    let next = match key_name(event).as_str() {
         "ArrowDown" | "ArrowRight" => current.map_or(0, |index| (index + 1) % count),
         "ArrowUp" | "ArrowLeft" => current.map_or(count - 1, |index| (index + count - 1) % count),
         "Home" => 0,

@@ -4,7 +4,7 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use crate::platform::focus;
+use crate::platform::{focus, keys::key_name};
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct OptionsProps {
@@ -39,7 +39,7 @@ fn select_by_key(event: &KeyboardEvent) -> Option<()> {
         focus::target_element(event.target()).filter(|_| !event.alt_key() && !event.meta_key())?;
     let list = tab.parent_element()?;
     let (first, last) = (list.first_element_child()?, list.last_element_child()?);
-    let next: HtmlElement = match event.key().as_str() {
+    let next: HtmlElement = match key_name(event).as_str() {
         "ArrowRight" => tab.next_element_sibling().unwrap_or(first),
         "ArrowLeft" => tab.previous_element_sibling().unwrap_or(last),
         "Home" => first,

@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 use crate::{
     drawing::geometry::{Rect, Size, menu, svg_number},
-    platform::{browser, focus},
+    platform::{browser, focus, keys::key_name},
 };
 
 /// The properties of the `Popover` component.
@@ -180,10 +180,10 @@ pub fn Popover(props: &Props) -> Html {
     let onkeydown = {
         let (on_close, on_key) = (props.on_close.clone(), props.onkeydown.clone());
         Callback::from(move |event: KeyboardEvent| {
-            if event.key() == "Escape" {
+            if key_name(&event) == "Escape" {
                 event.stop_propagation();
                 on_close.emit(());
-            } else if event.key().starts_with("Page") {
+            } else if key_name(&event).starts_with("Page") {
                 // A presenter's clicker has no Escape key.
                 on_close.emit(());
             } else {

@@ -6,6 +6,7 @@ pub mod clipboard;
 pub mod compression;
 pub mod file_upload;
 pub mod focus;
+pub mod keys;
 pub mod route;
 pub mod storage;
 pub mod work;

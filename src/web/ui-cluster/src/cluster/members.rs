@@ -27,7 +27,7 @@ use ui_base::{
         },
         svg::{self, centered_rect},
     },
-    platform::browser,
+    platform::{browser, keys::key_name},
 };
 use ui_host::{PanelProps, follow::Subject};
 use units::Index;
@@ -100,7 +100,7 @@ impl ClusterRenderer<'_> {
         };
         let onclick = on_press.reform(|_| ());
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
-            if matches!(event.key().as_str(), "Enter" | " ") {
+            if matches!(key_name(&event).as_str(), "Enter" | " ") {
                 event.prevent_default();
                 event.stop_propagation();
                 on_press.emit(());

@@ -26,6 +26,7 @@ use ui_base::{
         glossary::{FieldTerm, render_glossary_term},
         measure::use_size,
     },
+    platform::keys::key_name,
 };
 use ui_host::{PanelProps, follow::TraceTarget, use_panel_updates};
 use units::{Index, Term};
@@ -170,10 +171,10 @@ fn keydown_handler(
         let Some((at, term)) = focused_entry(&event) else {
             return;
         };
-        if matches!(event.key().as_str(), "Enter" | " ") {
+        if matches!(key_name(&event).as_str(), "Enter" | " ") {
             event.prevent_default();
             follow.emit(TraceTarget::Entry(at.1, term));
-        } else if let Some(to) = target_cell_for_navigation_key(&event.key(), at, &view) {
+        } else if let Some(to) = target_cell_for_navigation_key(&key_name(&event), at, &view) {
             event.prevent_default();
             if focus_entry(&drawing, to).is_none() {
                 pending_focus.set(Some(to));

@@ -22,6 +22,7 @@ use ui_base::{
         Point, Size, cut::crossed_links, links::svg_line_path, members::Layout, svg_number, text,
     },
     i18n::Strings,
+    platform::keys::key_name,
 };
 
 /// A pointer that moves less than this distance counts as a click rather than a drag.
@@ -227,7 +228,7 @@ pub fn pointer_handlers(
     };
     let (view, scene, on_action) = (view.clone(), drawing.clone(), on_action.clone());
     let key = Callback::from(move |event: KeyboardEvent| {
-        if event.key() == "Escape" && current_line.is_some() {
+        if key_name(&event) == "Escape" && current_line.is_some() {
             event.prevent_default();
             event.stop_propagation();
             stop();

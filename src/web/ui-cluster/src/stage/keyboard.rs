@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::diagram::{node_menu::MemberAction, overlay::StageAction};
 use session::view::Cluster;
-use ui_base::platform::focus::navigation::dispatch_click;
+use ui_base::platform::{focus::navigation::dispatch_click, keys::key_name};
 
 /// The CSS selector of the members, which come first in the focus order. Links, cuts, messages and
 /// glossary terms follow in document order.
@@ -50,7 +50,7 @@ pub fn handle_cluster_diagram_key(
     if event.ctrl_key() || event.meta_key() || event.alt_key() {
         return None;
     }
-    let key = event.key();
+    let key = key_name(event);
     if matches!(key.as_str(), "Enter" | " ") {
         return dispatch_click(event.target());
     }

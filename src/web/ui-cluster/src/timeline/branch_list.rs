@@ -12,7 +12,7 @@ use ui_base::{
     components::{Field, IconButton},
     drawing::icon::Glyph,
     i18n::Strings,
-    platform::browser,
+    platform::{browser, keys::key_name},
 };
 
 /// The DOM ID of the branch list popover.
@@ -45,14 +45,15 @@ fn render_branch_name_input(
     let (events, from) = (events.clone(), branch.name.clone());
     let stop_renaming = events.rename.clone();
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
-        if event.key() == "Enter" {
+        let key = key_name(&event);
+        if key == "Enter" {
             let field: HtmlInputElement = event.target_unchecked_into();
             events.host.apply(Action::RenameBranch {
                 from: from.clone(),
                 to: field.value(),
             });
         }
-        if matches!(event.key().as_str(), "Enter" | "Escape") {
+        if matches!(key.as_str(), "Enter" | "Escape") {
             event.prevent_default();
             events.rename.emit(None);
         }
@@ -81,7 +82,7 @@ fn render_branch_item(
     let on_f2 = {
         let rename = events.rename.clone();
         Callback::from(move |event: KeyboardEvent| {
-            if event.key() == "F2" {
+            if key_name(&event) == "F2" {
                 rename.emit(Some(index));
             }
         })

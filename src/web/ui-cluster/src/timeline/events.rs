@@ -9,7 +9,10 @@ use yew::prelude::*;
 
 use super::state::SharedTimelineState;
 use session::{Seek, view::Landmark};
-use ui_base::{drawing::geometry::time::TimeWindow, platform::browser};
+use ui_base::{
+    drawing::geometry::time::TimeWindow,
+    platform::{browser, keys::key_name},
+};
 use ui_host::{
     follow::{SharedSelection, TraceTarget},
     host::{Host, Session},
@@ -211,7 +214,7 @@ impl TimelineEvents {
             (false, true) => Some(LARGE_SEEK_STEP),
             (_, _) => None,
         };
-        let seek = match (event.key().as_str(), span) {
+        let seek = match (key_name(event).as_str(), span) {
             ("ArrowLeft" | "ArrowDown", None) => Seek::Back,
             ("ArrowRight" | "ArrowUp", None) => Seek::Forward,
             ("ArrowLeft" | "ArrowDown", Some(span)) => Seek::To(at.since(span)),
@@ -228,7 +231,7 @@ impl TimelineEvents {
     }
 
     pub fn on_mark_keydown(&self, event: &KeyboardEvent) {
-        let key = event.key();
+        let key = key_name(event);
         let done = match key.as_str() {
             "Enter" | " " => self.activate_mark(event.target()),
             "F2" => self.start_renaming_focused_branch(event),

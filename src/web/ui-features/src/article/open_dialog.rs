@@ -63,7 +63,7 @@ pub(crate) fn OpenArticleDialog(props: &Props) -> Html {
             <label for={TEXTAREA_ID}>{ strings.about }</label>
             <Field>
                 <textarea id={TEXTAREA_ID} ref={field} rows="12" placeholder={strings.text}
-                    spellcheck="false" />
+                    spellcheck="false" autocapitalize="off" autocorrect="off" />
             </Field>
             <div class="inline inline--wrap">
                 <Button variant={Variant::Primary} {onclick}

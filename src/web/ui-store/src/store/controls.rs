@@ -18,7 +18,7 @@ use session::model::StoreModel;
 use ui_base::{
     components::{Button, Field, Size, Variant},
     drawing::icon::{Glyph, icon},
-    platform::{browser, focus},
+    platform::{browser, focus, keys::key_name},
 };
 use ui_host::host::{Goal, Host};
 use units::{LeaseId, Micros};
@@ -106,7 +106,7 @@ impl StoreControls {
     ) -> Callback<KeyboardEvent> {
         self.updater(move |state, view, event: KeyboardEvent| {
             let has_modifier = event.alt_key() || event.ctrl_key() || event.meta_key();
-            if !has_modifier && handle(state, &event.key(), view) {
+            if !has_modifier && handle(state, &key_name(&event), view) {
                 event.prevent_default();
             }
         })

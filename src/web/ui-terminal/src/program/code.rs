@@ -18,7 +18,7 @@ use ui_base::{
     command::Layout,
     drawing::{geometry::Size, measure::use_size, spotlight::use_spotlight},
     i18n::Strings,
-    platform::browser,
+    platform::{browser, keys::key_name},
 };
 
 /// The source size above which syntax highlighting is turned off, because each colored token is a
@@ -105,9 +105,7 @@ pub(super) fn Code(props: &Props) -> Html {
     let onkeydown = {
         let run = props.run.clone();
         Callback::from(move |event: KeyboardEvent| {
-            if !event.is_composing()
-                && handle_editor_key(&event, &run, &mut escape_pressed.borrow_mut())
-            {
+            if handle_editor_key(&event, &run, &mut escape_pressed.borrow_mut()) {
                 event.prevent_default();
             }
         })
@@ -191,9 +189,9 @@ fn is_chinese(character: char) -> bool {
 /// Cmd-Enter runs the program, and Enter and closing brackets adjust the indentation. Tab inserts a
 /// tab, unless it follows Escape: then it leaves the field, as at the shell prompt.
 fn handle_editor_key(event: &KeyboardEvent, run: &Callback<()>, escape_pressed: &mut bool) -> bool {
-    let follows_escape = std::mem::replace(escape_pressed, event.key() == "Escape");
+    let follows_escape = std::mem::replace(escape_pressed, key_name(event) == "Escape");
     let control = event.ctrl_key() || event.meta_key();
-    match event.key().as_str() {
+    match key_name(event).as_str() {
         "Enter" if control => run.emit(()),
         "Tab" if !follows_escape && !event.shift_key() && !control => {
             browser::insert_at_caret("\t");

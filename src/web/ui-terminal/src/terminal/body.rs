@@ -26,7 +26,11 @@ use session::{
     play::{Reason, SuggestedCommand},
     view::{self, ShellKind, ShellState},
 };
-use ui_base::{command::UiCommand, i18n::Strings, platform::browser};
+use ui_base::{
+    command::UiCommand,
+    i18n::Strings,
+    platform::{browser, keys::key_name},
+};
 use ui_host::{
     follow::SharedSelection,
     host::{Host, Session},
@@ -155,7 +159,7 @@ fn key_down_callback(scroll: &Scroll, on_find: &Callback<bool>) -> Callback<Keyb
     let (scroll, find) = (scroll.clone(), find_shortcut_handler(on_find));
     Callback::from(move |event: KeyboardEvent| {
         // These keys change the prompt, or need it to be visible, without firing an input event.
-        let edits = match event.key().as_str() {
+        let edits = match key_name(&event).as_str() {
             "ArrowUp" | "ArrowDown" | "ArrowRight" | "Enter" | "Backspace" => true,
             "r" => event.ctrl_key(),
             _ => false,

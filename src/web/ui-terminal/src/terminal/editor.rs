@@ -15,7 +15,7 @@ use crate::i18n::TerminalStrings as _;
 use ui_base::{
     components::{Button, Variant},
     i18n::Strings,
-    platform::announce::Announcement,
+    platform::{announce::Announcement, keys::key_name},
 };
 use ui_host::host::{EditedFile, Host};
 
@@ -80,7 +80,7 @@ fn keydown_handler(
         let is_inserting = modal
             .as_ref()
             .is_none_or(|modal| modal.vi.borrow().is_inserting());
-        let exit = match event.key().as_str() {
+        let exit = match key_name(&event).as_str() {
             "s" | "o" if control => Some((ExitAction::Save, field.value())),
             "Enter" if is_inserting => extract_exit_command(&field.value(), caret as usize),
             _ => None,

@@ -19,15 +19,14 @@ use super::{
 use crate::{i18n::TerminalStrings as _, keyboard::is_touch_screen};
 use session::view::{ShellKind, ShellState};
 use shell::grammar;
-use ui_base::{command::UiCommand, platform::browser};
+use ui_base::{
+    command::UiCommand,
+    platform::{
+        browser,
+        keys::{IME_KEY, key_name},
+    },
+};
 use ui_host::host::Action;
-
-/// The key code that browsers report for every key press handled by an input method (IME).
-const IME_KEY_CODE: u32 = 229;
-
-pub(super) fn is_for_input_method(event: &KeyboardEvent) -> bool {
-    event.is_composing() || event.key_code() == IME_KEY_CODE
-}
 
 /// The prompt state that its event handlers share.
 #[derive(Clone)]
@@ -74,12 +73,12 @@ impl PromptEvents {
     }
 
     pub(super) fn on_keydown(&self, event: KeyboardEvent) {
-        if is_for_input_method(&event) {
+        let key = key_name(&event);
+        if key == IME_KEY {
             return;
         }
         let bare = !event.ctrl_key() && !event.alt_key() && !event.meta_key();
         let control = event.ctrl_key() && !event.alt_key() && !event.meta_key();
-        let key = event.key();
         let plain = bare && !event.shift_key();
         if key != "Tab" && key != "Shift" {
             self.hide_no_completions_notice();

@@ -9,7 +9,7 @@ use session::view::ShellKind;
 use ui_base::{
     components::IconButton,
     drawing::icon::{Glyph, icon},
-    platform::{announce, browser},
+    platform::{announce, browser, keys::key_name},
 };
 
 /// The DOM ID of the search input.
@@ -92,7 +92,7 @@ fn render_find_bar(
     let keys = {
         let (on_step, close) = (on_step.clone(), close.clone());
         Callback::from(move |event: KeyboardEvent| {
-            match event.key().as_str() {
+            match key_name(&event).as_str() {
                 "Enter" => on_step.emit(!event.shift_key()),
                 "Escape" => close.emit(()),
                 _ => return,
@@ -113,7 +113,7 @@ fn render_find_bar(
         <div class="find" role="search" aria-label={strings.find}>
             { icon(Glyph::Find) }
             <input id={FIND_INPUT_ID} type="text" aria-label={strings.find} {oninput} onkeydown={keys}
-                autocomplete="off" spellcheck="false" />
+                autocomplete="off" autocapitalize="off" autocorrect="off" spellcheck="false" />
             <span role="status" aria-live="off">{ announce::render_text_and_read_aloud(count.to_owned()) }</span>
             { button(strings.find_older, "↑", true) }
             { button(strings.find_newer, "↓", false) }
@@ -126,7 +126,7 @@ fn render_find_bar(
 pub(super) fn find_shortcut_handler(on_find: &Callback<bool>) -> Callback<KeyboardEvent> {
     let on_find = on_find.clone();
     Callback::from(move |event: KeyboardEvent| {
-        let find = matches!(event.key().as_str(), "f" | "F");
+        let find = matches!(key_name(&event).as_str(), "f" | "F");
         if find && (event.ctrl_key() || event.meta_key()) && !event.alt_key() {
             event.prevent_default();
             on_find.emit(true);

@@ -12,7 +12,7 @@ use ui_base::{
     components::IconButton,
     drawing::icon::{Glyph, icon},
     i18n::Strings,
-    platform::browser,
+    platform::{browser, keys::key_name},
 };
 
 pub(super) struct Tab {
@@ -151,7 +151,7 @@ fn tab_navigation_handler(bar: &TabBar<'_>) -> Callback<KeyboardEvent> {
         let Some(index) = names.iter().position(|name| *name == active) else {
             return;
         };
-        let next = match event.key().as_str() {
+        let next = match key_name(&event).as_str() {
             "ArrowRight" => (index + 1) % names.len(),
             "ArrowLeft" => (index + names.len() - 1) % names.len(),
             "Home" => 0,

@@ -6,13 +6,11 @@
 use yew::prelude::*;
 
 use super::{
-    composer::render_chip,
-    events::{PromptEvents, is_for_input_method},
-    field::PromptField,
-    memory::PromptMemory,
+    composer::render_chip, events::PromptEvents, field::PromptField, memory::PromptMemory,
 };
 use crate::i18n::TerminalStrings as _;
 use inspect::transaction::{Transaction, clean_section};
+use ui_base::platform::keys::key_name;
 use units::{Arrange as _, golang::quote};
 
 const KEYWORDS: [&str; 3] = ["if", "then", "else"];
@@ -125,8 +123,7 @@ impl PromptEvents {
                 .is_proposed_transaction(&self.props.shell, &self.field.text());
         let (before, after) = fields[section].text_around_selection();
         let ends_section = after.is_empty() && (before.is_empty() || before.ends_with('\n'));
-        match event.key().as_str() {
-            _ if is_for_input_method(event) => return,
+        match key_name(event).as_str() {
             "Enter" if event.ctrl_key() || event.meta_key() => _ = self.submit(),
             "Enter" if event.shift_key() || (is_writing && !ends_section) => return,
             "Enter" if is_writing && section == 0 => {

@@ -25,6 +25,7 @@ use ui_base::{
     platform::{
         announce::{self, Announcement},
         browser,
+        keys::key_name,
     },
 };
 use ui_host::{
@@ -134,7 +135,7 @@ pub(super) fn render_transcript(transcript: &Transcript<'_>) -> Html {
 /// On ↑ or ↓, moves the focus to the previous or next tag in the transcript's margin. These tags
 /// show a command's revision or log index.
 fn move_focus_between_revision_tags(event: &KeyboardEvent) {
-    let back = match event.key().as_str() {
+    let back = match key_name(event).as_str() {
         "ArrowUp" => true,
         "ArrowDown" => false,
         _ => return,

@@ -11,7 +11,10 @@ use yew::prelude::*;
 
 use super::vi::{Buffer, Effect, Status, Vi};
 use crate::i18n::TerminalStrings as _;
-use ui_base::{i18n::Strings, platform::announce::Announcement};
+use ui_base::{
+    i18n::Strings,
+    platform::{announce::Announcement, keys::key_name},
+};
 
 /// The vi state, together with the DOM elements and callbacks that it operates on.
 #[derive(Clone)]
@@ -104,7 +107,7 @@ impl ViBinding {
     /// Handles a key press in the textarea. Keys that vi does not use keep their default browser
     /// behavior.
     pub(super) fn on_keydown(&self, event: &KeyboardEvent) {
-        let key = event.key();
+        let key = key_name(event);
         let control = (event.ctrl_key() || event.meta_key()) && !event.alt_key();
         let is_inserting = self.vi.borrow().is_inserting();
         let command = match key.as_str() {
@@ -175,7 +178,7 @@ impl ViBinding {
             return;
         };
         let text = line.value();
-        let submitted = match event.key().as_str() {
+        let submitted = match key_name(event).as_str() {
             "Enter" => Some(text),
             "Escape" => None,
             "Backspace" if text.chars().count() <= 1 => None,

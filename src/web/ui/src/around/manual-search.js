@@ -1,5 +1,7 @@
 // Searches the manual's sections in the browser. scripts/site/generator/src/site/manual.rs writes the index.
 
+import { keyName } from "../keys.js";
+
 /** @typedef {[url: string, page: string, heading: string, text: string]} Section */
 
 const MAX_RESULTS = 8;
@@ -94,6 +96,6 @@ export function enableSearch(box) {
   input.oninput = input.onfocus = search;
   // A result may be on this page, below the list.
   addEventListener("click", ({ target }) => target !== input && setTimeout(() => list.replaceChildren()));
-  input.onkeydown = ({ key, isComposing }) =>
-    void (key === "Enter" && !isComposing && search().then(() => list.querySelector("a")?.focus()));
+  input.onkeydown = (event) =>
+    void (keyName(event) === "Enter" && search().then(() => list.querySelector("a")?.focus()));
 }

@@ -1,6 +1,7 @@
 // Holds the user's input while the app has not started or is paused, and then performs it in order.
 // Text fields stay editable meanwhile. Commands that have not run yet survive a reload.
 
+import { keyName } from "../keys.js";
 import { notice } from "./notice.js";
 
 /**
@@ -138,8 +139,7 @@ function promptAction(event, element) {
   const target = isRunButton ? element.closest(".prompt")?.querySelector("textarea") : element;
   if (!(target instanceof HTMLTextAreaElement && target.matches(PROMPT)) || Reflect.get(event, "isComposing")) return;
   const text = target.value;
-  const key =
-    event instanceof KeyboardEvent && event.keyCode !== 229 && (event.ctrlKey || event.metaKey ? "^" : "") + event.key;
+  const key = event instanceof KeyboardEvent && (event.ctrlKey || event.metaKey ? "^" : "") + keyName(event);
   if (isRunButton || key === "Enter") return { target, text, event: enterKey(), inserts: "\n" };
   const pasted =
     event instanceof ClipboardEvent
@@ -165,7 +165,7 @@ function pasteAction(target, pasted) {
 
 /** @param {KeyboardEvent} event @param {Element} target */
 function holdKey(event, target) {
-  const { key, ctrlKey, metaKey } = event;
+  const [key, { ctrlKey, metaKey }] = [keyName(event), event];
   const typing = held.findLast((action) => action.text !== undefined);
   const field = typing?.target ?? lastFocused;
   // The prerendered prompt is gone, and the app has not rendered its own yet.

@@ -12,6 +12,7 @@ use ui_base::{
     i18n::Strings,
     platform::{
         browser,
+        keys::key_name,
         route::{Param, Route},
     },
 };
@@ -148,7 +149,7 @@ pub fn Inspector(pane: &PanelProps) -> Html {
                 .iter()
                 .find(|tab| id.as_deref() == Some(tab.id()))
                 .unwrap_or(&selected_tab);
-            let next = match event.key().as_str() {
+            let next = match key_name(&event).as_str() {
                 "ArrowLeft" => neighbor(*from, true, all),
                 "ArrowRight" => neighbor(*from, false, all),
                 "Home" => all[0],

@@ -15,6 +15,7 @@ use ui_base::{
     platform::{
         browser,
         focus::{self, FocusTracker, navigation, use_focus_tracker},
+        keys::{IME_KEY, key_name},
     },
 };
 use ui_features::{presentation, screens::lecture};
@@ -110,11 +111,11 @@ fn handle_global_keydown(
     shortcuts_enabled: bool,
     event: &KeyboardEvent,
 ) -> Option<()> {
-    if event.default_prevented() || event.is_composing() {
+    let key = key_name(event);
+    if event.default_prevented() || key == IME_KEY {
         return None;
     }
     let document = browser::document()?;
-    let key = event.key();
     if key == "F6" {
         return navigation::focus_adjacent_region(&document, event.shift_key());
     }

@@ -11,7 +11,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use ui_base::platform::storage::Key;
+use ui_base::platform::{keys::key_name, storage::Key};
 use ui_base::{
     command::{Splitter, WindowShape},
     i18n::Strings,
@@ -193,7 +193,7 @@ impl Splitters {
         let element: Element = event.target()?.dyn_into().ok()?;
         let is_vertical = splitter.is_vertical(self.shape);
         let (size, _) = measure_panel(splitter, &element, is_vertical)?;
-        let delta = match (event.key().as_str(), is_vertical) {
+        let delta = match (key_name(event).as_str(), is_vertical) {
             ("ArrowRight", true) | ("ArrowDown", false) => ARROW_KEY_STEP,
             ("ArrowLeft", true) | ("ArrowUp", false) => -ARROW_KEY_STEP,
             ("Home", _) => -MAX_PANEL_SIZE,

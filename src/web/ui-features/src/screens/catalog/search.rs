@@ -21,7 +21,7 @@ use ui_base::{
     assets,
     components::{Button, Card, Field, IconButton},
     drawing::{icon::Glyph, prose::render_prose},
-    platform::{announce, route::Screen},
+    platform::{announce, keys::key_name, route::Screen},
 };
 use ui_host::errors;
 
@@ -145,7 +145,7 @@ pub(super) fn render_search_box(catalog: &Catalog<'_>) -> Html {
         results.iter().flatten().find_map(SearchResult::screen),
     );
     let onkeydown = move |event: KeyboardEvent| {
-        if event.key() == "Enter" && !event.is_composing() {
+        if key_name(&event) == "Enter" {
             event.prevent_default();
             if let Some(screen) = first.clone() {
                 open(&host, screen);
@@ -156,7 +156,7 @@ pub(super) fn render_search_box(catalog: &Catalog<'_>) -> Html {
         <div class="catalog__search" role="search">
             <Field icon={Glyph::Find} is_large=true>
                 <textarea rows="1" data-testid="seek" aria-label={strings.search} placeholder={strings.search}
-                    value={(**query).clone()} spellcheck="false" {oninput} {onkeydown} />
+                    value={(**query).clone()} spellcheck="false" autocapitalize="off" autocorrect="off" {oninput} {onkeydown} />
                 if !query.is_empty() {
                     <IconButton icon={Glyph::Cross} label={strings.clear} onclick={move |_| cleared.set(AttrValue::default())} />
                 }

@@ -24,6 +24,7 @@ use ui_base::{
     drawing::icon::Glyph,
     platform::{
         announce, browser, file_upload,
+        keys::key_name,
         route::Screen,
         storage::{
             has_lost_work,
@@ -259,7 +260,7 @@ impl View<'_> {
         };
         let onblur = close.reform(drop);
         let onkeydown = move |event: KeyboardEvent| {
-            if matches!(event.key().as_str(), "Enter" | "Escape") && !event.is_composing() {
+            if matches!(key_name(&event).as_str(), "Enter" | "Escape") {
                 // Enter would go on to press the button that gets the focus.
                 event.prevent_default();
                 close.emit(());

@@ -17,6 +17,7 @@ use paste::{Change, Command, Piece, PieceKind};
 use ui_base::{
     components::{Button, Field, Size},
     i18n::Strings,
+    platform::keys::key_name,
 };
 
 /// The maximum number of lines in the preview.
@@ -74,7 +75,7 @@ pub(super) fn render_paste_preview(paste: &PastePreview<'_>) -> Html {
                 .target_dyn_into::<web_sys::HtmlSelectElement>()
                 .is_some();
             let plain = !event.ctrl_key() && !event.meta_key() && !event.alt_key();
-            let action = match event.key().as_str() {
+            let action = match key_name(&event).as_str() {
                 "Escape" => &actions.cancel,
                 "p" | "P" if changed && plain && !is_in_select => &actions.run_verbatim,
                 _ => return,

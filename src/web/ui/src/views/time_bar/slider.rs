@@ -10,7 +10,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::views::marks::Mark;
-use ui_base::drawing::formatting::format_countdown;
+use ui_base::{drawing::formatting::format_countdown, platform::keys::key_name};
 use ui_features::i18n::FeatureStrings as _;
 use ui_host::{
     PanelProps,
@@ -115,7 +115,7 @@ pub(super) fn Slider(Props { pane, marks }: &Props) -> Html {
         let (host, marks) = (host.clone(), marks.clone());
         move |event: KeyboardEvent| {
             let mut times = marks.iter().map(|mark| mark.time);
-            host.seek(match event.key().as_str() {
+            host.seek(match key_name(&event).as_str() {
                 "ArrowLeft" | "ArrowDown" => {
                     Seek::To(times.rfind(|time| *time < host.now()).unwrap_or_default())
                 }
