@@ -111,6 +111,10 @@ impl Server {
             (Proposer::Lessor(lease), _) => {
                 self.revoking.remove(&lease);
             }
+            (Proposer::Compactor, result) => {
+                let succeeded = matches!(result, Some(Ok(_) | Err(Error::Compacted)));
+                self.finish_auto_compaction(succeeded);
+            }
             (Proposer::NoSpace(call), _) => out.push(Output::Answer(call, Err(Error::NoSpace))),
             (Proposer::ConfChange(asker), Some(result)) => {
                 self.reply_to_requester(asker, Some(result), out);

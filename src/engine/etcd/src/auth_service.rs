@@ -49,6 +49,7 @@ impl Server {
             Proposer::Lessor(_)
             | Proposer::Publish
             | Proposer::ClusterVersion
+            | Proposer::Compactor
             | Proposer::NoSpaceAlarm => Ok(AuthInfo::default()),
         }
     }

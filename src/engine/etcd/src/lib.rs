@@ -53,6 +53,7 @@ pub mod auth;
 mod auth_service;
 pub mod backend;
 mod check;
+mod compactor;
 mod compat;
 mod decision;
 mod downgrade;
@@ -79,6 +80,7 @@ pub mod watch;
 mod watch_service;
 
 pub use ::api;
+pub use compactor::AutoCompaction;
 /// The request and response types of etcd's client API. The `ctl` crate uses these and must not use
 /// the server.
 #[doc(hidden)]

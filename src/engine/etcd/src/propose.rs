@@ -217,7 +217,7 @@ impl Server {
     ///
     /// # Errors
     /// Returns [`Error::ProposalDropped`], and removes the waiter, if Raft drops a request from a
-    /// client or another member.
+    /// client, another member or the compactor.
     pub(super) fn propose_or_block(&mut self, id: u64, proposal: Proposal) -> Result<(), Error> {
         let has_leader = self.raft.leader() != NodeId::NONE;
         let accepted = has_leader
@@ -229,7 +229,8 @@ impl Server {
             return Ok(());
         }
         let asker = self.waiters.get(&id).map(|waiter| waiter.proposer);
-        if has_leader && asker.is_some_and(Proposer::is_external) {
+        let gives_up = |asker: Proposer| asker.is_external() || asker == Proposer::Compactor;
+        if has_leader && asker.is_some_and(gives_up) {
             self.waiters.remove(&id);
             self.counters.failed_proposals += 1;
             return Err(Error::ProposalDropped);
@@ -302,13 +303,14 @@ impl Server {
         }
     }
 
-    /// Sends an error to the client or member that made a request. Does nothing for this member's
-    /// own requests.
+    /// Sends an error to the client, member or compactor that made a request. Does nothing for this
+    /// member's other requests.
     fn fail_request(&mut self, asker: Proposer, error: Error, out: &mut Vec<Output>) {
         match asker {
             Proposer::Call(call) => self.respond_to_call(call, Err(error), out),
             Proposer::NoSpace(call) => out.push(Output::Answer(call, Err(Error::NoSpace))),
             Proposer::ConfChange(asker) => self.reply_to_requester(asker, Some(Err(error)), out),
+            Proposer::Compactor => self.finish_auto_compaction(false),
             Proposer::Publish
             | Proposer::Lessor(_)
             | Proposer::ClusterVersion
@@ -345,7 +347,10 @@ impl Server {
             }
             self.blocked.retain(|(blocked, _)| *blocked != id);
             match waiter.proposer {
-                Proposer::Call(_) | Proposer::NoSpace(_) | Proposer::ConfChange(_) => {
+                Proposer::Call(_)
+                | Proposer::NoSpace(_)
+                | Proposer::ConfChange(_)
+                | Proposer::Compactor => {
                     // A request that was never proposed fails with Go's plain context error.
                     let error = if blocked {
                         Error::DeadlineExceeded

@@ -7,6 +7,7 @@ use super::{
     Flags, PeerMessage, Quirks, RequestIds, State, TraceEvent,
     alarm::Applier,
     auth::Tokens,
+    compactor::Compactor,
     lease_service::ForwardedRequest,
     read::ReadLoop,
     ready_loop::WriteJob,
@@ -209,6 +210,8 @@ pub struct Server {
     pub(super) counters: api::Counters,
     /// The KV hashes recorded by recent compactions, oldest first.
     pub(super) hashes: VecDeque<api::HashKvResponse>,
+    /// `None` if automatic compaction is off.
+    pub(super) compactor: Option<Box<Compactor>>,
 }
 
 impl Server {
@@ -285,6 +288,7 @@ impl Server {
             log_syncs: api::Durations::default(),
             counters: api::Counters::default(),
             hashes: VecDeque::new(),
+            compactor: None,
         };
         if !server.can_skip_publish() {
             server.publish_attributes();
@@ -494,6 +498,9 @@ impl Server {
         if let Some(alarm) = self.applier.alarm {
             hash.u64(alarm as u64)
                 .flag(self.applier.skips_auth_and_quota);
+        }
+        if let Some(compactor) = &self.compactor {
+            compactor.hash_into(hash);
         }
         for (call, to) in &self.transfers {
             hash.u64(call.0).u64(to.0);

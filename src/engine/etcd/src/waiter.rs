@@ -43,6 +43,8 @@ pub(super) enum Proposer {
     ClusterVersion,
     /// This member, raising the NOSPACE alarm when no client is waiting.
     NoSpaceAlarm,
+    /// This member's compactor.
+    Compactor,
 }
 
 impl Proposer {

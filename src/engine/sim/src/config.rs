@@ -1,6 +1,11 @@
 //! The settings of a simulation: members, server flags, delays, seed and start time.
 
-use etcd::tls::{NODE, NODE_ADDRESS};
+use std::ops::{Deref, DerefMut};
+
+use etcd::{
+    AutoCompaction,
+    tls::{NODE, NODE_ADDRESS},
+};
 use units::{Micros, NodeId, Term};
 
 /// The maximum number of initial members, limited by what the diagrams can show.
@@ -78,6 +83,38 @@ pub struct Config {
     pub kubeadm: bool,
 }
 
+/// All cluster settings: a [`Config`], and those that were added after it was frozen.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Settings {
+    pub config: Config,
+    /// Applies to the members that are not started with flags of their own.
+    pub auto_compaction: AutoCompaction,
+}
+
+impl From<Config> for Settings {
+    fn from(config: Config) -> Self {
+        Self {
+            config,
+            auto_compaction: AutoCompaction::Off,
+        }
+    }
+}
+
+impl Deref for Settings {
+    type Target = Config;
+
+    fn deref(&self) -> &Config {
+        &self.config
+    }
+}
+
+impl DerefMut for Settings {
+    fn deref_mut(&mut self) -> &mut Config {
+        &mut self.config
+    }
+}
+
 /// The default wall clock at the start of a simulation: 2026-01-01T00:00:00Z.
 const DEFAULT_START_TIME: Micros = Micros::from_secs(1_767_225_600);
 
@@ -89,6 +126,15 @@ const ARTICLE_START_TIME: Micros = Micros::from_ms(1_618_041_256_037);
 const DEFAULT_SEED: u64 = 10;
 
 impl Config {
+    /// Returns these settings with automatic compaction.
+    #[must_use]
+    pub const fn with_auto_compaction(self, auto_compaction: AutoCompaction) -> Settings {
+        Settings {
+            config: self,
+            auto_compaction,
+        }
+    }
+
     /// Returns the tutorial's three-member cluster. It uses the same ports and token, so the member
     /// IDs match too.
     #[must_use]

@@ -45,6 +45,8 @@ pub(super) enum Event {
     BackendSaved(Process),
     /// The lessor checks for expired leases.
     LeaseLoop(Process),
+    /// The compactor wakes up. Holds the time for which it was scheduled.
+    Compactor(Process, Micros),
     /// The server sends past events to its unsynced watchers.
     WatchLoop(Process),
     /// A starting member fast-forwards its election timer once it has connected to its peers

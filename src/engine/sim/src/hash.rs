@@ -62,6 +62,9 @@ impl World {
                 hash.len(index);
             }
         }
+        if self.auto_compaction != etcd::AutoCompaction::Off {
+            self.auto_compaction.hash_into(&mut hash);
+        }
         self.hash_shutdowns_into(&mut hash);
         self.hash_elections_into(&mut hash);
         if let Some(redis) = &self.redis {
@@ -81,6 +84,9 @@ impl Node {
         };
         if self.joined || self.membership != MembershipState::Member {
             hash.u64(self.identity.id.0).u64(self.membership as u64);
+        }
+        if let Some(setting) = self.auto_compaction {
+            setting.hash_into(hash);
         }
         if self.has_stale_data() {
             hash.flag(true);

@@ -35,6 +35,7 @@ mod client_activity;
 mod client_conn;
 mod client_messages;
 mod clock;
+mod compactor;
 mod compat;
 mod config;
 mod cut_off;
@@ -77,7 +78,9 @@ pub use client_messages::{ClientPacket, ClientPayload};
 pub use clock::{Clock, DRIFT_RANGE, SKEW_MAX};
 #[doc(hidden)]
 pub use compat::root::*;
-pub use config::{Config, Delay, Delays, MEMBERS_MAX, MemberConfig, normalized_host_port};
+pub use config::{
+    Config, Delay, Delays, MEMBERS_MAX, MemberConfig, Settings, normalized_host_port,
+};
 pub use disk::Disk;
 pub use dropped_entries::{DroppedLogEntry, Overwrite};
 pub use event_queue::Happened;

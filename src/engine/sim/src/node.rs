@@ -72,6 +72,9 @@ pub struct Node {
     pub(super) stale_data: Option<Exit>,
     /// Size limits that override the cluster-wide flags for this member.
     pub(super) limits: Option<Limits>,
+    /// The automatic compaction that overrides the cluster's setting for this member.
+    pub(super) auto_compaction: Option<etcd::AutoCompaction>,
+    pub(super) compactor_wakes_at: Micros,
     /// The member's TLS configuration, or `None` if it listens without TLS.
     pub(super) tls: Option<Arc<tls::Listener>>,
     pub(super) power: Power,
@@ -174,6 +177,8 @@ impl Node {
             identity,
             stale_data: None,
             limits: None,
+            auto_compaction: None,
+            compactor_wakes_at: Micros::ZERO,
             tls: None,
             power: Power::Down,
             frozen_at: Micros::ZERO,

@@ -48,6 +48,76 @@ impl World {
                 return Err(BootRefusal::Twice);
             }
         }
+        self.remove_all_members();
+        let mut members = Vec::new();
+        for (index, boot) in boots.iter().enumerate() {
+            members.push(self.restored_member_config(boot, index, &members));
+        }
+        let count = boots.len();
+        for (index, (boot, member)) in boots.into_iter().zip(members).enumerate() {
+            self.install_restored_member(index, boot, member);
+        }
+        self.refresh_addresses();
+        (0..count).for_each(|index| self.boot_member(index));
+        Ok(())
+    }
+
+    /// Starts one member of a restored cluster, and returns its index. Unless the cluster
+    /// [awaits](Self::awaits_restored_member) that member, all others are killed and removed first.
+    /// Without `client_url`, the member gets a free one.
+    ///
+    /// # Errors
+    /// Fails if no machine is free. The simulation is unchanged in that case.
+    pub fn start_restored_member(
+        &mut self,
+        boot: Boot,
+        client_url: Option<&str>,
+    ) -> Result<usize, BootRefusal> {
+        if !self.awaits_restored_member(&boot) {
+            self.remove_all_members();
+        }
+        let find = |fits: &dyn Fn(&Node) -> bool| {
+            let is_free = |node: &Node| {
+                node.membership == MembershipState::Removed && node.power == Power::Down
+            };
+            self.nodes().position(|node| is_free(node) && fits(node))
+        };
+        // Packets are routed by member ID, so no two machines may have the same one.
+        let index = find(&|node| node.identity.id == boot.id)
+            .or_else(|| find(&|node| node.member.name == boot.member.name))
+            .or_else(|| find(&|_| true))
+            .or((self.nodes.len() < MACHINES_MAX).then_some(self.nodes.len()))
+            .ok_or(BootRefusal::TooMany)?;
+        let others = self.nodes().filter(|node| node.is_member());
+        let others: Vec<_> = others.map(|node| node.member().clone()).collect();
+        let mut member = self.restored_member_config(&boot, index, &others);
+        if let Some(url) = client_url {
+            url.clone_into(&mut member.client_url);
+        }
+        self.install_restored_member(index, boot, member);
+        self.refresh_addresses();
+        self.boot_member(index);
+        Ok(index)
+    }
+
+    /// Whether the cluster was restored, and `boot` is one of its members that has not started yet.
+    pub fn awaits_restored_member(&self, boot: &Boot) -> bool {
+        let members = || self.nodes().filter(|node| node.is_member());
+        let knows = |node: &Node| {
+            node.identity.cluster == boot.cluster && node.state().members.contains_key(&boot.id)
+        };
+        self.restore_count > 0
+            && members().any(knows)
+            && members().all(|node| node.identity.id != boot.id)
+    }
+
+    /// Returns the number of times that a restored cluster has replaced the members.
+    pub const fn restore_count(&self) -> u64 {
+        self.restore_count
+    }
+
+    fn remove_all_members(&mut self) {
+        self.restore_count += 1;
         for index in 0..self.nodes.len() {
             if self.nodes[index].power != Power::Down {
                 self.end_process(index, Exit::Killed);
@@ -63,14 +133,6 @@ impl World {
         for id in in_flight {
             let _lost = self.apply_packet_action(id, PacketAction::Drop);
         }
-        let members = self.restored_member_configs(&boots);
-        let count = boots.len();
-        for (index, (boot, member)) in boots.into_iter().zip(members).enumerate() {
-            self.install_restored_member(index, boot, member);
-        }
-        self.refresh_addresses();
-        (0..count).for_each(|index| self.boot_member(index));
-        Ok(())
     }
 
     /// Sets the TLS configuration that a member listens with. `None` disables TLS.
@@ -83,35 +145,34 @@ impl World {
         self.node_mut(index).limits = Some(limits);
     }
 
-    /// Returns the name and URLs of each restored member. The client URL is taken from the machine
-    /// with the same name, or else from the machine at the same index. If that URL is missing or
-    /// taken, the first free client URL of the default members `infra1`, `infra2` and so on is
-    /// used.
-    fn restored_member_configs(&self, boots: &[Boot]) -> Vec<MemberConfig> {
-        let mut members: Vec<MemberConfig> = Vec::new();
-        for (index, boot) in boots.iter().enumerate() {
-            let named = self.nodes.iter();
-            let mut named = named.filter(|node| node.member.name == boot.member.name);
-            let machine = named.next().or_else(|| self.nodes.get(index));
-            let tutorial_members = (1..=99).map(Config::tutorial_member);
-            let urls = machine
-                .into_iter()
-                .map(|node| node.member.client_url.clone());
-            let mut urls = urls.chain(tutorial_members.map(|member| member.client_url));
-            let free = |url: &String| {
-                let taken = |config: &MemberConfig| {
-                    normalized_host_port(&config.client_url) == normalized_host_port(url)
-                };
-                !url.is_empty() && !members.iter().any(taken)
+    /// Returns the name and URLs of a restored member. The client URL is taken from the machine with
+    /// the same name, or else from the machine at `index`. If that URL is missing or one of `others`
+    /// has it, the first free client URL of the default members `infra1`, `infra2` and so on is used.
+    fn restored_member_config(
+        &self,
+        boot: &Boot,
+        index: usize,
+        others: &[MemberConfig],
+    ) -> MemberConfig {
+        let named = self.nodes.iter();
+        let mut named = named.filter(|node| node.member.name == boot.member.name);
+        let machine = named.next().or_else(|| self.nodes.get(index));
+        let tutorial_members = (1..=99).map(Config::tutorial_member);
+        let urls = machine
+            .into_iter()
+            .map(|node| node.member.client_url.clone());
+        let mut urls = urls.chain(tutorial_members.map(|member| member.client_url));
+        let free = |url: &String| {
+            let taken = |config: &MemberConfig| {
+                normalized_host_port(&config.client_url) == normalized_host_port(url)
             };
-            let client_url = urls.find(free).unwrap_or_default();
-            members.push(MemberConfig {
-                name: boot.member.name.clone(),
-                peer_url: boot.member.peer_urls.first().cloned().unwrap_or_default(),
-                client_url,
-            });
+            !url.is_empty() && !others.iter().any(taken)
+        };
+        MemberConfig {
+            name: boot.member.name.clone(),
+            peer_url: boot.member.peer_urls.first().cloned().unwrap_or_default(),
+            client_url: urls.find(free).unwrap_or_default(),
         }
-        members
     }
 
     /// Puts a restored member and its data on the machine at `index`, adding the machine if
@@ -133,6 +194,7 @@ impl World {
             node.epoch = self.nodes[index].epoch;
             node.clock = self.nodes[index].clock;
             node.limits = self.nodes[index].limits;
+            node.auto_compaction = self.nodes[index].auto_compaction;
             node.tls.clone_from(&self.nodes[index].tls);
             *self.node_mut(index) = node;
             self.network.reset_links_of(index);

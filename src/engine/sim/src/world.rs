@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use super::{
-    Config, DirectedLink, Exit, Notice, Owner, Packet, Payload,
+    Config, DirectedLink, Exit, Notice, Owner, Packet, Payload, Settings,
     client::Call,
     client_conn::{ClientKey, PersistentClient},
     election::AwaitedElection,
@@ -21,7 +21,7 @@ use super::{
     stream::Stream,
     trail::Trails,
 };
-use etcd::{CallKey, StreamKey};
+use etcd::{AutoCompaction, CallKey, StreamKey};
 use raft::{Role, Rules};
 use units::{Arrange, Map, Micros, NodeId, Rng};
 
@@ -30,6 +30,9 @@ use units::{Arrange, Map, Micros, NodeId, Rng};
 #[derive(Clone, Debug)]
 pub struct World {
     pub(super) config: Arc<Config>,
+    pub(super) auto_compaction: AutoCompaction,
+    /// The number of times that a restored cluster has replaced the members.
+    pub(super) restore_count: u64,
     /// The Raft safety rules that are currently enabled. They start as those in the configuration,
     /// and the user can switch them off.
     pub(super) rules: Rules,
@@ -77,6 +80,16 @@ impl World {
     /// Creates a cluster with freshly formatted disks and starts every process at time 0.
     #[must_use]
     pub fn new(config: Config) -> Self {
+        Self::with_settings(config.into())
+    }
+
+    /// Like [`Self::new`], but with all settings.
+    #[must_use]
+    pub fn with_settings(settings: Settings) -> Self {
+        let Settings {
+            config,
+            auto_compaction,
+        } = settings;
         let boot = ClusterBootstrap::from_config(&config);
         let members = config.members.len();
         let nodes = (0..members)
@@ -112,6 +125,8 @@ impl World {
             outbox: Vec::new(),
             rules: config.flags.rules,
             config: Arc::new(config),
+            auto_compaction,
+            restore_count: 0,
         };
         (0..members).for_each(|member| world.boot_member(member));
         (0..members).for_each(|machine| world.start_redis(machine));
@@ -143,6 +158,7 @@ impl World {
         self.record_dropped_entries(member, &tail, None);
         self.event_queue.schedule(now + phase, Event::Tick(process));
         self.schedule_exit_if_already_removed(process);
+        self.start_compactor(process);
         if config.flags.tick_advance {
             let at = if self.nodes.len() == 1 {
                 now
@@ -213,6 +229,7 @@ impl World {
             Event::BackendCommit(process) => self.on_batch_interval_elapsed(process),
             Event::BackendSaved(process) => self.on_slow_commit_done(process),
             Event::LeaseLoop(process) => return self.run_lease_loop(process),
+            Event::Compactor(process, at) => return self.run_compactor(process, at),
             Event::WatchLoop(process) => return self.step_server(process, etcd::Input::WatchLoop),
             Event::SkipTicks(process) => return self.fast_forward_election_ticks(process),
             Event::Gone(process) => self.exit_as_removed(process),
@@ -297,6 +314,7 @@ impl World {
             | Event::BackendCommit(process)
             | Event::BackendSaved(process)
             | Event::LeaseLoop(process)
+            | Event::Compactor(process, _)
             | Event::WatchLoop(process)
             | Event::SkipTicks(process)
             | Event::Gone(process)
@@ -413,12 +431,27 @@ impl World {
 
     /// Passes `input` to a member's etcd server and executes the resulting outputs.
     pub(super) fn step_server(&mut self, process: Process, input: etcd::Input) -> Happened {
+        self.drive_server(process, |server, now, out| server.step(now, input, out))
+    }
+
+    /// Calls `step` with a member's etcd server and the time on its clock, and executes the resulting
+    /// outputs.
+    pub(super) fn drive_server(
+        &mut self,
+        process: Process,
+        step: impl FnOnce(&mut etcd::Server, Micros, &mut Vec<etcd::Output>),
+    ) -> Happened {
         let member = process.member;
         let now = self.nodes[member].clock.monotonic_reading(self.now);
         let mut outputs = std::mem::take(&mut self.outputs);
         if let Some(server) = &mut self.node_mut(member).server {
-            server.step(now, input, &mut outputs);
+            step(server, now, &mut outputs);
         }
+        self.execute_outputs(process, outputs)
+    }
+
+    fn execute_outputs(&mut self, process: Process, mut outputs: Vec<etcd::Output>) -> Happened {
+        let member = process.member;
         let mut happened = Happened::Nothing;
         for output in outputs.drain(..) {
             if self.nodes[member].exiting.is_some() {
@@ -470,6 +503,11 @@ impl World {
     /// Returns the cluster's configuration.
     pub fn config(&self) -> &Config {
         &self.config
+    }
+
+    /// Returns the settings that create another cluster like this one.
+    pub fn settings(&self) -> Settings {
+        Config::clone(&self.config).with_auto_compaction(self.auto_compaction)
     }
 
     /// Returns the Raft safety rules that are currently enabled on the members.
