@@ -166,6 +166,19 @@ fn frozen_member_accepts_connections_but_responds_only_after_thaw() {
 }
 
 #[test]
+fn automatic_compaction_survives_a_reset() {
+    let server = TestServer::start_with_flags(&["--headless", "--auto-compaction-retention=1m"]);
+    server.run_command("sim reset");
+    for _ in 0..2 {
+        server.post_to_gateway(0, "kv/put", r#"{"key":"YQ==","value":"Yg=="}"#);
+    }
+    let read = || server.post_to_gateway(0, "kv/range", r#"{"key":"YQ==","revision":2}"#);
+    assert!(read().contains("Yg=="));
+    server.run_command("sim run 130s");
+    assert!(read().contains("required revision has been compacted"));
+}
+
+#[test]
 fn fast_forwarding_time_expires_leases() {
     let server = TestServer::start_headless();
     server.post_to_gateway(0, "lease/grant", r#"{"TTL":60,"ID":7}"#);
@@ -359,6 +372,11 @@ fn server_prints_version_help_completions_and_usage_errors() {
         (
             "--headless --watch-progress-notify-interval 5",
             "missing unit",
+            2,
+        ),
+        (
+            "--headless --auto-compaction-mode daily",
+            "unknown auto-compaction-mode",
             2,
         ),
         ("--app-dir nosuch", "not found in nosuch", 2),

@@ -82,6 +82,14 @@ pub(crate) struct EtcdFlags {
     /// The time after which an unused auth token expires. The default is 300
     #[arg(long, value_name = "SECONDS")]
     pub(crate) auth_token_ttl: Option<u32>,
+    /// Whether the retention is a time (`periodic`) or a number of revisions (`revision`). The default is
+    /// `periodic`
+    #[arg(long, value_name = "MODE")]
+    pub(crate) auto_compaction_mode: Option<String>,
+    /// The history that automatic compaction keeps: a duration of at least 1s, or a number of hours or
+    /// revisions. The default is 0, which turns it off
+    #[arg(long, value_name = "RETENTION")]
+    pub(crate) auto_compaction_retention: Option<String>,
     /// The election timeout. The default is 1000
     #[arg(long, value_name = "MS")]
     pub(crate) election_timeout: Option<u32>,

@@ -3,7 +3,8 @@
 use std::time::Duration;
 
 use anyhow::{Result, anyhow, ensure};
-use sim::Config;
+use etcd::AutoCompaction;
+use sim::Settings;
 use units::{Micros, golang::Nanos};
 
 use crate::args::EtcdFlags;
@@ -15,13 +16,19 @@ const MIN_WATCH_PROGRESS: Micros = Micros::from_ms(100);
 const MAX_ELECTION_TIMEOUT: Micros = Micros::from_secs(50);
 
 impl EtcdFlags {
-    pub(crate) fn apply_to(&self, config: &mut Config) -> Result<()> {
+    pub(crate) fn apply_to(&self, config: &mut Settings) -> Result<()> {
         fn set<T>(setting: &mut T, value: Option<T>) {
             if let Some(value) = value {
                 *setting = value;
             }
         }
         set(&mut config.token, self.initial_cluster_token.clone());
+        let compaction = [&self.auto_compaction_mode, &self.auto_compaction_retention];
+        let compaction = AutoCompaction::from_flags(compaction.map(Option::as_deref));
+        set(
+            &mut config.auto_compaction,
+            compaction.map_err(|error| anyhow!(error))?,
+        );
         let (flags, defaults) = (&mut config.flags, etcd::Flags::default());
         let milliseconds = |count: u32| Micros::from_ms(count.into());
         set(

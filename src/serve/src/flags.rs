@@ -6,7 +6,7 @@ use anyhow::{Context as _, Result, anyhow, bail};
 use clap::{CommandFactory as _, Parser};
 use clap_complete::Shell;
 use session::script;
-use sim::{Config, Delay, Delays, MemberConfig, normalized_host_port};
+use sim::{Delay, Delays, MemberConfig, Settings, normalized_host_port};
 
 use crate::args::Args;
 
@@ -59,7 +59,7 @@ impl Limits {
 
 #[derive(Debug)]
 pub(crate) struct ServerConfig {
-    pub(crate) cluster: Config,
+    pub(crate) cluster: Settings,
     pub(crate) limits: Limits,
     /// One client port per member.
     pub(crate) ports: Vec<u16>,
@@ -90,7 +90,7 @@ impl ServerConfig {
         }
         // Progress notifications are as frequent as in etcd's own integration tests.
         let cluster =
-            script::parse_config(&format!("release=3.7 watch-progress=200000 {settings}"));
+            script::parse_settings(&format!("release=3.7 watch-progress=200000 {settings}"));
         let mut cluster = cluster.map_err(|error| anyhow!("--settings: {error}"))?;
         if cluster.kubeadm {
             bail!("--settings: kubeadm=true needs TLS, which is not supported");

@@ -139,7 +139,7 @@ type Backend = (
 );
 
 /// Runs the session on a thread of this process, without the web app.
-fn start_headless(config: sim::Config) -> Backend {
+fn start_headless(config: sim::Settings) -> Backend {
     let engine = Engine::new(config);
     let members = engine.subscribe_to_port_statuses();
     let (request_sender, request_receiver) = mpsc::channel();
@@ -151,7 +151,7 @@ fn start_headless(config: sim::Config) -> Backend {
 /// Starts serving the web app. The session runs in the browser tab that opens it.
 fn start_with_web_app(
     options: AppConfig,
-    config: &sim::Config,
+    config: &sim::Settings,
     is_custom: bool,
 ) -> Result<Backend> {
     let (listener, port) = bind_port(options.port, "--app-port")?;
@@ -160,7 +160,7 @@ fn start_with_web_app(
     let mut url = format!("http://127.0.0.1:{port}/?key={secret}");
     if is_custom {
         url.push_str("&world=");
-        url.push_str(&percent_encode(&script::format_config(config, false)));
+        url.push_str(&percent_encode(&script::format_settings(config, false)));
     }
     let (sockets, socket_receiver) = tokio::sync::mpsc::channel(1);
     let (request_sender, request_receiver) = tokio::sync::mpsc::unbounded_channel();

@@ -208,15 +208,24 @@ fn etcd_command_starts_a_member_from_flags_or_environment_variables() {
         assert!(list.contains(&format!(", started, {name}, ")), "{list}");
     }
     // An invocation that cannot be simulated is rejected, so that no flag is silently ignored.
-    for refused in [
-        "etcd",
-        "etcd --name infra2 --heartbeat-interval 500",
-        "etcd --name infra9",
+    for (refused, error) in [
+        ("etcd", "sim start infra4"),
+        ("etcd --name infra9", "sim start infra4"),
+        (
+            "etcd --enable-pprof --name infra2 --heartbeat-interval 500",
+            "does not support \"--enable-pprof --heartbeat-interval\"",
+        ),
+        (
+            "etcd --name infra2 --colour=red",
+            "flag provided but not defined: -colour",
+        ),
+        (
+            "etcd --name infra2 --auto-compaction-retention 1d",
+            "unknown unit \"d\"",
+        ),
     ] {
-        assert!(
-            stderr_of(&mut session, refused).contains("sim start infra4"),
-            "{refused}"
-        );
+        let message = stderr_of(&mut session, refused);
+        assert!(message.contains(error), "{refused}: {message}");
     }
 }
 

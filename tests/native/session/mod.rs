@@ -1,6 +1,7 @@
 //! Tests for `Session` through its public API: they apply actions, and check the resulting views
 //! and command reports.
 
+mod auto_compaction;
 mod bash_scripts;
 mod challenges;
 mod cluster_from_snapshot;
@@ -10,6 +11,7 @@ mod conditions;
 mod control_plane;
 mod delete_guard;
 mod drawn_outcomes;
+mod elections;
 mod error_catalog;
 mod exercises;
 mod external_clients;

@@ -45,6 +45,79 @@ fn a_cluster_starts_from_restored_data() {
     assert_eq!(stdout_of(&mut session, "etcdctl get a"), "a\nnew\n");
 }
 
+/// Restores a snapshot with `a=kept` for each member, as etcd's recovery guide does, and starts them
+/// in the given order.
+fn restore_with_etcd_commands(session: &mut Session, token: &str, members: [(&str, u32); 3]) {
+    let peer = |number| format!("http://127.0.0.1:{number}2380");
+    let cluster = members
+        .map(|(name, number)| format!("{name}={}", peer(number)))
+        .join(",");
+    stdout_of(
+        session,
+        "etcdctl put a kept; etcdctl snapshot save s.db; etcdctl put a lost",
+    );
+    stdout_of(session, "sim kill 1; sim kill 2; sim kill 3");
+    for (name, number) in members {
+        stdout_of(
+            session,
+            &format!(
+                "etcdutl snapshot restore s.db --name {name} --initial-cluster {cluster} \
+                 --initial-cluster-token {token} --initial-advertise-peer-urls {}",
+                peer(number)
+            ),
+        );
+    }
+    for (name, number) in members {
+        let url = Config::tutorial_member(number).client_url;
+        stdout_of(
+            session,
+            &format!("etcd --name {name} --advertise-client-urls {url} &"),
+        );
+        advance(session, Micros::from_secs(3));
+    }
+}
+
+#[test]
+fn etcd_starts_each_member_from_its_restored_data_dir() {
+    // With the old token and URLs, the restored members also have the old IDs.
+    for (token, members) in [
+        (
+            "etcd-cluster-1",
+            [("infra3", 3), ("infra1", 1), ("infra2", 2)],
+        ),
+        ("restored", [("m2", 2), ("m1", 1), ("m3", 3)]),
+    ] {
+        let mut session = ready_session();
+        restore_with_etcd_commands(&mut session, token, members);
+        assert_eq!(stdout_of(&mut session, "etcdctl get a"), "a\nkept\n");
+        let health = stdout_of(&mut session, "etcdctl endpoint health --cluster 2>&1");
+        assert_eq!(health.matches("is healthy").count(), 3, "{health}");
+        assert!(!terminal_text(&session).contains("no effect"));
+    }
+}
+
+#[test]
+fn etcd_keeps_later_writes_when_it_restarts_from_a_restored_data_dir() {
+    let mut session = restored_session();
+    stdout_of(&mut session, "etcdctl put a new; sim kill m1; sim kill m2");
+    let start = "etcd --name m1 --data-dir d1; etcd --name m2 --data-dir d2; sleep 5";
+    stdout_of(&mut session, start);
+    assert_eq!(stdout_of(&mut session, "etcdctl get a"), "a\nnew\n");
+
+    // Restoring the same snapshot again does go back.
+    let second = RESTORE_COMMAND.replace("--name m1 --data-dir d1", "--name m2 --data-dir d2");
+    let second = second.replace("urls http://127.0.0.1:12380", "urls http://127.0.0.1:22380");
+    for line in [
+        "sim kill m1; sim kill m2; rm -r d1 d2",
+        RESTORE_COMMAND,
+        &second,
+        start,
+    ] {
+        stdout_of(&mut session, line);
+    }
+    assert_eq!(stdout_of(&mut session, "etcdctl get a"), "a\nkept\n");
+}
+
 #[test]
 fn views_show_the_restored_cluster() {
     let session = restored_session();
@@ -117,7 +190,11 @@ fn failed_sim_boot_explains_the_error_and_changes_nothing() {
             "sim boot: two of these data directories belong to the same member",
         ),
         ("sim boot", "usage: sim boot DIR"),
-        ("etcd --data-dir d1", "usage: sim boot DIR"),
+        ("etcd --data-dir missing", "usage: sim boot DIR"),
+        (
+            "etcd --data-dir d1",
+            "etcd was not started, because the simulator runs one cluster",
+        ),
     ] {
         let message = stderr_of(&mut session, line);
         assert!(message.starts_with(text), "{line}: {message}");

@@ -138,10 +138,10 @@ pub fn is_reset_command(line: &str) -> bool {
 
 /// Creates a session whose cluster is ready for clients.
 #[must_use]
-pub fn ready_session(config: sim::Config) -> Session {
+pub fn ready_session(settings: impl Into<sim::Settings>) -> Session {
     // etcd accepts membership changes only after the members have been connected for this long.
     const WARM_UP_TIME: Micros = Micros::from_secs(5);
-    let mut session = Session::with_ready_cluster(config);
+    let mut session = Session::ready_with_settings(settings.into());
     // Advancing time can't be rejected.
     let _result = session.apply(Action::Advance(WARM_UP_TIME));
     session

@@ -31,3 +31,12 @@ use units::Release;
 fn release_for_seed(seed: u64) -> Release {
     Release::ALL[usize::from(seed.is_multiple_of(2))]
 }
+
+/// Returns the automatic compaction of a randomized run. One seed in five has it, with a period that
+/// fits into the run many times.
+fn auto_compaction_for_seed(seed: u64) -> etcd::AutoCompaction {
+    match seed % 5 {
+        4 => etcd::AutoCompaction::Periodic(units::Micros::from_secs(1 + seed % 3)),
+        _ => etcd::AutoCompaction::Off,
+    }
+}

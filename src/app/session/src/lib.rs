@@ -95,7 +95,13 @@ impl Session {
     /// Creates a session with a new cluster at time 0 and one shell connected to the first member.
     #[must_use]
     pub fn new(config: sim::Config) -> Self {
-        let scene = Scene::new(config);
+        Self::with_settings(config.into())
+    }
+
+    /// Like [`Self::new`], but with all settings.
+    #[must_use]
+    pub fn with_settings(settings: sim::Settings) -> Self {
+        let scene = Scene::new(settings);
         let branches = vec![Branch::new(time::MAIN_BRANCH, &scene)];
         Self {
             scene,
@@ -111,7 +117,13 @@ impl Session {
     /// and the membership.
     #[must_use]
     pub fn with_ready_cluster(config: sim::Config) -> Self {
-        let mut session = Self::new(config);
+        Self::ready_with_settings(config.into())
+    }
+
+    /// Like [`Self::with_ready_cluster`], but with all settings.
+    #[must_use]
+    pub fn ready_with_settings(settings: sim::Settings) -> Self {
+        let mut session = Self::with_settings(settings);
         session.wait_for_cluster();
         session
     }
@@ -138,7 +150,13 @@ impl Session {
     /// session. A journal does not mark the inputs of script version 5, so they get today's behavior.
     #[must_use]
     pub fn replay(config: sim::Config, journal: &Journal) -> Self {
-        let mut session = Self::new(config);
+        Self::replay_with_settings(config.into(), journal)
+    }
+
+    /// Like [`Self::replay`], but with all settings.
+    #[must_use]
+    pub fn replay_with_settings(settings: sim::Settings, journal: &Journal) -> Self {
+        let mut session = Self::with_settings(settings);
         for entry in &journal.entries {
             session.run_to_stamp(entry.stamp);
             // The journal holds only accepted actions, and the same state accepts them again.

@@ -26,7 +26,7 @@ use crate::{
 use ctl::job::{Effect, Event, Output, YIELD_INTERVAL};
 use etcd::tls::NODE;
 use gateway::grpc::ResponsePart;
-use sim::{Caller, Config, Happened, Notice, Owner, World, normalized_host_port};
+use sim::{Caller, Happened, Notice, Owner, Settings, World, normalized_host_port};
 use units::{Files, InputFormat, LeaseId, List, Map, Micros, NodeId, StateHash};
 
 /// The session state: the simulated cluster, the shells and the files. Cloning is cheap, because a
@@ -124,8 +124,8 @@ pub(super) const CLOSED_TRANSCRIPTS_MAX: usize = 16;
 pub(super) const COMMAND_RECORD_CHARS_MAX: usize = 200;
 
 impl Scene {
-    pub(super) fn new(config: Config) -> Self {
-        let world = World::new(config);
+    pub(super) fn new(settings: Settings) -> Self {
+        let world = World::with_settings(settings);
         let mut scene = Self {
             world,
             shells: Vec::new(),

@@ -86,9 +86,39 @@ fn size_limits_in_the_manifest_take_effect() {
 }
 
 #[test]
+fn manifest_turns_on_automatic_compaction() {
+    let mut session = control_plane_session(Release::V3_7);
+    let store = |session: &Session| {
+        session
+            .world()
+            .nodes()
+            .next()
+            .unwrap()
+            .state()
+            .store
+            .clone()
+    };
+    add_flag_to_etcd_manifest(&mut session, "--auto-compaction-retention=1m");
+    stdout_of(&mut session, &format!("etcdctl {TLS_FLAGS} put a 1"));
+    let revision = store(&session).revision().cast_signed();
+    assert!(store(&session).compacted() < revision);
+    advance(&mut session, Micros::from_secs(130));
+    assert_eq!(store(&session).compacted(), revision);
+    assert!(!terminal_text(&session).contains("not simulated"));
+
+    add_flag_to_etcd_manifest(&mut session, "--auto-compaction-mode=daily");
+    let logs = "crictl logs $(crictl ps -aq --name 'etcd|nothing' | head -1)";
+    let logs = combined_output(&mut session, logs);
+    assert!(
+        logs.contains(r#"unknown auto-compaction-mode \"daily\""#),
+        "{logs}"
+    );
+}
+
+#[test]
 fn manifest_flags_that_are_not_simulated_are_reported() {
     let mut session = control_plane_session(Release::V3_7);
-    add_flag_to_etcd_manifest(&mut session, "--auto-compaction-retention=1h");
+    add_flag_to_etcd_manifest(&mut session, "--max-learners=2");
     edit_manifests(
         &mut session,
         &format!("sed -i '/listen-metrics/d' {MANIFEST}"),
@@ -96,11 +126,7 @@ fn manifest_flags_that_are_not_simulated_are_reported() {
     let api_server = "/etc/kubernetes/manifests/kube-apiserver.yaml";
     edit_manifests(&mut session, &format!("sed -i s/2379/2479/ {api_server}"));
     let screen = terminal_text(&session);
-    for flag in [
-        "--auto-compaction-retention",
-        "--listen-metrics-urls",
-        "--etcd-servers",
-    ] {
+    for flag in ["--max-learners", "--listen-metrics-urls", "--etcd-servers"] {
         let reports = |line: &str| line.contains(flag) && line.contains("not simulated");
         assert!(screen.lines().any(reports), "{flag}: {screen}");
     }
@@ -137,6 +163,26 @@ fn hint_points_out_brackets_around_an_ipv4_endpoint() {
         .expect("the command hangs, as real etcdctl does")
         .to_string();
     assert!(!waiting.contains("certificate"), "{waiting}");
+}
+
+#[test]
+fn certificate_hint_adds_no_flag_whose_variable_is_exported() {
+    for variable in [
+        "ETCDCTL_ENDPOINTS=https://127.0.0.1:2379",
+        "ETCDCTL_ENDPOINTS=http://127.0.0.1:2379",
+        "ETCDCTL_CACERT=/etc/kubernetes/pki/etcd/ca.crt",
+    ] {
+        let mut session = control_plane_session(Release::V3_7);
+        submit(&mut session, SHELL, &format!("export {variable}"));
+        submit(&mut session, SHELL, "etcdctl put a 1");
+        advance(&mut session, Micros::from_secs(8));
+        let lines = session.shell_lines_from(SHELL, 0);
+        let typed = lines.iter().rfind(|row| row.kind == LineKind::Command);
+        let hint = session.hint(SHELL, typed.expect("the transcript has the command").id);
+        let suggested = hint.and_then(|hint| hint.line).expect(variable);
+        let output = combined_output(&mut session, &format!("export {variable}; {suggested}"));
+        assert_eq!(output, "OK\n", "{suggested}");
+    }
 }
 
 #[test]

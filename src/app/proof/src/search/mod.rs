@@ -153,7 +153,13 @@ impl Search {
     fn start_current_seed(&mut self) {
         let has_seeds_left = self.seed.wrapping_sub(self.options.first) < self.options.seeds;
         self.stage = if has_seeds_left {
-            SearchStage::Running(Box::new(Run::new(plan(self.seed, &self.options))))
+            // The counterexample of a deliberate bug is for teaching, so it leaves out other features.
+            let compaction = match self.options.mutant {
+                None => crate::auto_compaction_for_seed(self.seed),
+                Some(_) => etcd::AutoCompaction::Off,
+            };
+            let plan = plan(self.seed, &self.options);
+            SearchStage::Running(Box::new(Run::with_auto_compaction(plan, compaction)))
         } else {
             SearchStage::Finished
         };
@@ -227,7 +233,7 @@ impl Progress {
 
 fn build_counterexample(seed: u64, shrink: &Shrink, events: u64) -> Counterexample {
     let (plan, violation, _) = shrink.best();
-    let mut run = Run::new(plan.clone());
+    let mut run = shrink.start_run(plan.clone());
     // The result is already known. This run only collects the actions performed.
     let _ending = run.run_to_end();
     let invariant = violation.property;
@@ -239,7 +245,12 @@ fn build_counterexample(seed: u64, shrink: &Shrink, events: u64) -> Counterexamp
         seed,
         violation: violation.clone(),
         events,
-        script: script::write(&plan.config, run.performed_actions(), plan.end, &notes),
+        script: script::write_with_settings(
+            &run.world().settings(),
+            run.performed_actions(),
+            plan.end,
+            &notes,
+        ),
         lines: run.performed_actions().len(),
     }
 }
@@ -250,5 +261,6 @@ fn build_counterexample(seed: u64, shrink: &Shrink, events: u64) -> Counterexamp
 /// # Errors
 /// Fails if the script cannot be parsed or uses something that the checker does not support.
 pub fn play(text: &str) -> Result<Ending, String> {
-    Ok(Run::new(script::read(text)?).run_to_end())
+    let (plan, compaction) = script::read_with_auto_compaction(text)?;
+    Ok(Run::with_auto_compaction(plan, compaction).run_to_end())
 }

@@ -62,8 +62,14 @@ impl Run {
     /// Creates a run of `plan` that has not processed any events yet.
     #[must_use]
     pub fn new(plan: Plan) -> Self {
+        Self::with_auto_compaction(plan, etcd::AutoCompaction::Off)
+    }
+
+    /// Like [`Self::new`], but the cluster has this setting, for which a [`Plan`] has no room.
+    #[must_use]
+    pub fn with_auto_compaction(plan: Plan, setting: etcd::AutoCompaction) -> Self {
         Self {
-            world: World::new(plan.config),
+            world: World::with_settings(plan.config.with_auto_compaction(setting)),
             checker: Checker::default().require_no_disruption(),
             clients: Clients::default(),
             acts: plan.acts.into(),

@@ -5,11 +5,12 @@ use super::{
     action::{FuzzAction, PerformedAction},
     plan::Plan,
 };
+use etcd::AutoCompaction;
 use session::{
     Action,
-    script::{Branch, Dialect, Input, Recording, ScriptTime, Style},
+    script::{Branch, Dialect, Input, Recording, SavedSession, ScriptTime, Style},
 };
-use sim::Config;
+use sim::{Config, Settings};
 use units::Micros;
 
 /// Returns the web app's name for the shell with this zero-based index, such as `shell 1`.
@@ -20,6 +21,16 @@ fn shell_name(shell: usize) -> String {
 /// Formats the performed actions in `done` as a session script that ends at time `end`. Each of
 /// `notes` becomes a comment line at the top.
 pub fn write(config: &Config, done: &[PerformedAction], end: Micros, notes: &[String]) -> String {
+    write_with_settings(&config.clone().into(), done, end, notes)
+}
+
+/// Like [`write()`], but with all settings.
+pub fn write_with_settings(
+    settings: &Settings,
+    done: &[PerformedAction],
+    end: Micros,
+    notes: &[String],
+) -> String {
     let mut open = vec![0];
     let mut inputs = Vec::new();
     for PerformedAction { at, act } in done {
@@ -53,7 +64,7 @@ pub fn write(config: &Config, done: &[PerformedAction], end: Micros, notes: &[St
     }
     let recording = Recording {
         dialect: Dialect::default(),
-        config: config.clone(),
+        config: settings.config.clone(),
         branches: vec![Branch {
             name: "main".to_owned(),
             fork: None,
@@ -68,15 +79,29 @@ pub fn write(config: &Config, done: &[PerformedAction], end: Micros, notes: &[St
         hash: None,
     };
     let notes: String = notes.iter().map(|note| format!("# {note}\n")).collect();
-    notes + &recording.to_script(Style::Readable)
+    notes + &SavedSession::new(recording, settings.auto_compaction).to_script(Style::Readable)
 }
 
 /// Parses a session script into a plan.
 ///
 /// # Errors
-/// Returns a message if the script is invalid or uses a feature that the checker does not support.
+/// Fails like [`read_with_auto_compaction`], or if the script turns on automatic compaction.
 pub fn read(text: &str) -> Result<Plan, String> {
-    let recording = Recording::parse(text).map_err(|error| error.to_string())?;
+    match read_with_auto_compaction(text)? {
+        (plan, AutoCompaction::Off) => Ok(plan),
+        _ => {
+            Err("a Plan cannot hold automatic compaction: use read_with_auto_compaction".to_owned())
+        }
+    }
+}
+
+/// Parses a session script into a plan and its cluster's automatic compaction.
+///
+/// # Errors
+/// Returns a message if the script is invalid or uses a feature that the checker does not support.
+pub fn read_with_auto_compaction(text: &str) -> Result<(Plan, AutoCompaction), String> {
+    let saved = SavedSession::parse(text).map_err(|error| error.to_string())?;
+    let recording = saved.recording();
     let [branch] = recording.branches.as_slice() else {
         return Err("cannot check a script that has multiple branches".to_owned());
     };
@@ -112,9 +137,10 @@ pub fn read(text: &str) -> Result<Plan, String> {
         };
         acts.push((input.place.time, act));
     }
-    Ok(Plan {
-        config: recording.config,
+    let plan = Plan {
+        config: recording.config.clone(),
         acts,
         end: branch.end.time,
-    })
+    };
+    Ok((plan, saved.auto_compaction()))
 }

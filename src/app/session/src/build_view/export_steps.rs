@@ -59,7 +59,7 @@ impl Session {
             return writes;
         }
         let (mut replay, mut cursor) = (
-            Self::new(self.world().config().clone()),
+            Self::with_settings(self.world().settings()),
             ExportCursor::default(),
         );
         let (mut all, playhead) = (Vec::new(), self.position());

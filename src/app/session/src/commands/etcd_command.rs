@@ -2,6 +2,7 @@
 //! [`super::join`] checks the cluster flags of a first start.
 
 use super::{CommandError, SimCommand, Usage, parse_member, parse_start};
+use etcd::AutoCompaction;
 use sim::{Fault, ProcessFault, World, normalized_host_port};
 use units::{Release, sentences};
 
@@ -25,11 +26,18 @@ impl IgnoredFlags {
 
 /// Returns a notice for each flag of an `etcd` command that asks for something other than what the
 /// started member has.
-pub(crate) fn ignored_flags_notices(line: &str, world: &World) -> Vec<IgnoredFlags> {
-    let args: Vec<&str> = line.split_whitespace().collect();
-    let flags = args.strip_prefix(&["etcd"]).and_then(parse_flags);
-    let value = |flag| flag_value(flags.as_deref()?, flag);
-    let mut members = world.nodes().map(sim::Node::member);
+pub(crate) fn ignored_flags_notices(
+    line: &str,
+    world: &World,
+    used_data_dir: bool,
+) -> Vec<IgnoredFlags> {
+    let flags = EtcdFlags::from_line(line);
+    let value = |flag| flags.as_ref()?.value(flag);
+    // A restored member may have the name of one that it replaced.
+    let members = world
+        .nodes()
+        .filter(|node| node.is_member() || !used_data_dir);
+    let mut members = members.map(sim::Node::member);
     let Some(member) = members.find(|member| value("name") == Some(&member.name)) else {
         return Vec::new();
     };
@@ -44,7 +52,7 @@ pub(crate) fn ignored_flags_notices(line: &str, world: &World) -> Vec<IgnoredFla
         || listens_elsewhere("listen-peer-urls", &member.peer_url);
     let notices = IgnoredFlags::ALL
         .into_iter()
-        .zip([has_other_directory, has_other_urls]);
+        .zip([has_other_directory && !used_data_dir, has_other_urls]);
     notices
         .filter_map(|(notice, applies)| applies.then_some(notice))
         .collect()
@@ -62,8 +70,8 @@ pub(crate) fn version_output(line: &str, release: Release) -> Option<String> {
     })
 }
 
-/// The `etcd` flags that are accepted. They give the member's name, data directory and URLs, and
-/// the initial cluster configuration.
+/// The `etcd` flags that are accepted besides those for automatic compaction. They give the member's
+/// name, data directory and URLs, and the initial cluster configuration.
 const SUPPORTED_FLAGS: [&str; 9] = [
     "name",
     "data-dir",
@@ -76,48 +84,98 @@ const SUPPORTED_FLAGS: [&str; 9] = [
     "initial-cluster-token",
 ];
 
+/// Parses an `etcd` command of script version 7 or earlier, which accepts only `SUPPORTED_FLAGS`.
 pub(super) fn parse(args: &[&str], names: &[String]) -> Result<SimCommand, CommandError> {
-    let usage = || CommandError::Usage(Usage::Etcd);
-    let flags = parse_flags(args).ok_or_else(usage)?;
-    let value = |name: &str| flag_value(&flags, name);
-    let name = value("name").ok_or_else(usage)?;
-    let fault = match parse_member(name, names) {
-        Ok(member) => Fault::Process(member, ProcessFault::Restart),
-        Err(_) if value("initial-cluster-state") == Some("existing") => {
-            let peer = value("initial-advertise-peer-urls");
-            let client = value("advertise-client-urls");
-            let urls: Vec<&str> = match (peer, client) {
-                (Some(peer), client) => [peer].into_iter().chain(client).collect(),
-                (None, _) => Vec::new(),
-            };
-            parse_start(name, &urls)?
-        }
-        Err(_) => return Err(usage()),
-    };
-    Ok(SimCommand::Faults(vec![fault]))
+    let flags = EtcdFlags::from_args(args).filter(|flags| {
+        flags.are_complete
+            && flags
+                .pairs
+                .iter()
+                .all(|(name, _)| SUPPORTED_FLAGS.contains(name))
+    });
+    let flags = flags.ok_or(CommandError::Usage(Usage::Etcd))?;
+    flags.start_faults(names).map(SimCommand::Faults)
 }
 
-/// Returns the value of the flag `name`. If the flag is repeated, the last value wins.
-pub(super) fn flag_value<'a>(flags: &[(&str, &'a str)], name: &str) -> Option<&'a str> {
-    let found = flags.iter().rfind(|(flag, _)| *flag == name);
-    found.map(|(_, value)| *value)
+/// The flags of an `etcd` command.
+pub(crate) struct EtcdFlags<'a> {
+    pairs: Vec<(&'a str, &'a str)>,
+    /// Whether each flag that needs a value has one.
+    are_complete: bool,
 }
 
-/// Parses `args` into flag names and values. Returns `None` if an argument is not a supported flag,
-/// or if a value is missing.
-pub(super) fn parse_flags<'a>(args: &[&'a str]) -> Option<Vec<(&'a str, &'a str)>> {
-    let mut args = args.iter();
-    let mut flags = Vec::new();
-    while let Some(arg) = args.next() {
-        let flag = arg.strip_prefix('-')?;
-        let flag = flag.strip_prefix('-').unwrap_or(flag);
-        let (name, value) = match flag.split_once('=') {
-            Some(pair) => pair,
-            None => (flag, *args.next()?),
-        };
-        SUPPORTED_FLAGS
-            .contains(&name)
-            .then(|| flags.push((name, value)))?;
+impl<'a> EtcdFlags<'a> {
+    /// Returns `None` unless `line` is an `etcd` command that starts a member, and whose arguments are
+    /// flags and their values.
+    pub(crate) fn from_line(line: &'a str) -> Option<Self> {
+        let args: Vec<&str> = line.split_whitespace().collect();
+        let flags = Self::from_args(args.strip_prefix(&["etcd"])?)?;
+        (flags.are_complete && flags.value("help").or(flags.value("h")).is_none()).then_some(flags)
     }
-    Some(flags)
+
+    fn from_args(args: &[&'a str]) -> Option<Self> {
+        let mut args = args.iter().peekable();
+        let (mut pairs, mut are_complete) = (Vec::new(), true);
+        while let Some(arg) = args.next() {
+            let flag = arg.strip_prefix('-')?;
+            let flag = flag.strip_prefix('-').unwrap_or(flag);
+            pairs.push(flag.split_once('=').unwrap_or_else(|| {
+                // Some unsupported flags are Boolean.
+                let value = args.next_if(|next| is_supported(flag) || !next.starts_with('-'));
+                are_complete &= value.is_some() || !is_supported(flag);
+                (flag, value.copied().unwrap_or_default())
+            }));
+        }
+        Some(Self {
+            pairs,
+            are_complete,
+        })
+    }
+
+    /// Returns the value of the flag `name`. If the flag is repeated, the last value wins.
+    pub(crate) fn value(&self, name: &str) -> Option<&'a str> {
+        let found = self.pairs.iter().rfind(|(flag, _)| *flag == name);
+        found.map(|(_, value)| *value)
+    }
+
+    pub(crate) fn name(&self) -> &'a str {
+        self.value("name").unwrap_or("default")
+    }
+
+    pub(crate) fn data_dir(&self) -> String {
+        self.value("data-dir")
+            .map_or_else(|| format!("{}.etcd", self.name()), str::to_owned)
+    }
+
+    /// Returns the names of the flags that are not simulated.
+    pub(crate) fn unsupported(&self) -> impl Iterator<Item = &'a str> {
+        self.pairs
+            .iter()
+            .map(|(name, _)| *name)
+            .filter(|name| !is_supported(name))
+    }
+
+    /// Returns the faults that start the member from its own disk, given the members' `names`.
+    pub(crate) fn start_faults(&self, names: &[String]) -> Result<Vec<Fault>, CommandError> {
+        let usage = || CommandError::Usage(Usage::Etcd);
+        let name = self.value("name").ok_or_else(usage)?;
+        let fault = match parse_member(name, names) {
+            Ok(member) => Fault::Process(member, ProcessFault::Restart),
+            Err(_) if self.value("initial-cluster-state") == Some("existing") => {
+                let peer = self.value("initial-advertise-peer-urls");
+                let client = self.value("advertise-client-urls");
+                let urls: Vec<&str> = match (peer, client) {
+                    (Some(peer), client) => [peer].into_iter().chain(client).collect(),
+                    (None, _) => Vec::new(),
+                };
+                parse_start(name, &urls)?
+            }
+            Err(_) => return Err(usage()),
+        };
+        Ok(vec![fault])
+    }
+}
+
+fn is_supported(flag: &str) -> bool {
+    SUPPORTED_FLAGS.contains(&flag) || AutoCompaction::FLAGS.contains(&flag)
 }

@@ -1,7 +1,7 @@
 //! Checks the flags with which an added member is started, as etcd does before it joins a cluster
 //! (`ServerConfig.VerifyJoinExisting`, `membership.ValidateClusterAndAssignIDs`).
 
-use super::{SimCommand, etcd_command};
+use super::{EtcdFlags, SimCommand};
 use crate::view::JoinError;
 use sim::{Fault, MembershipState, Node, ProcessFault, World};
 
@@ -23,10 +23,8 @@ pub(crate) fn check_join_flags(
         return Ok(());
     };
     // `sim restart` and goreman reuse the flags that the machine had before.
-    let flags = args
-        .strip_prefix(&["etcd"])
-        .and_then(etcd_command::parse_flags);
-    let value = |flag| etcd_command::flag_value(flags.as_deref()?, flag);
+    let flags = EtcdFlags::from_line(line);
+    let value = |flag| flags.as_ref()?.value(flag);
     if value("initial-cluster-state") != Some("existing") {
         return Err(JoinError::NewCluster(name));
     }

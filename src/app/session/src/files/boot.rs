@@ -9,6 +9,14 @@ use crate::{
     view::{DataDirError, Diagnostic, FaultEvent},
 };
 use etcd::backend::{BadBackend, Boot};
+use units::InputFormat;
+
+/// Returns the path of the file that etcd preallocates for its next WAL segment. A member writes to
+/// its simulated disk and not to its data directory, so this file shows that the directory is no
+/// longer freshly restored. It holds the number of the restore.
+fn started_marker(directory: &str) -> Vec<u8> {
+    format!("{directory}/member/wal/0.tmp").into_bytes()
+}
 
 impl Scene {
     /// Writes a file, creating its parent directories. On error, the file system is unchanged.
@@ -33,12 +41,30 @@ impl Scene {
         self.world
             .restart_cluster_from_data_dirs(boots)
             .map_err(Diagnostic::Boot)?;
+        if self.input_format >= InputFormat::V8 {
+            for directory in directories {
+                self.mark_data_dir_as_started(directory);
+            }
+        }
         // Report the boot in the shells' transcripts and on the timeline.
         self.announce_fault_event(FaultEvent::Booted(names));
         Ok(())
     }
 
-    fn read_data_dir(&self, directory: &str) -> Result<Boot, DataDirError> {
+    pub(crate) fn mark_data_dir_as_started(&mut self, directory: &str) {
+        let number = self.world.restore_count().to_string();
+        // If this fails, `etcd` treats the directory as freshly restored, like `sim boot`.
+        let _result = self.files.write(&started_marker(directory), number);
+    }
+
+    /// Returns the current member that was started from `directory`, which holds `boot`.
+    pub(crate) fn member_started_from(&self, directory: &str, boot: &Boot) -> Option<usize> {
+        let number = self.files.read(&started_marker(directory)).ok()?;
+        let is_current = number == self.world.restore_count().to_string().as_bytes();
+        self.world.member_index(boot.id).filter(|_| is_current)
+    }
+
+    pub(crate) fn read_data_dir(&self, directory: &str) -> Result<Boot, DataDirError> {
         let read = |path: &str| {
             let path = format!("{directory}/{path}");
             let bytes = self.files.read(path.as_bytes());

@@ -11,11 +11,12 @@ use super::{
 };
 use crate::{scene::Scene, view::FaultEvent};
 use etcd::{
+    AutoCompaction,
     backend::{Boot, DataDir, LOG_NAME, Restore, bootstrap_empty_cluster, export_data_dir},
     tls::{Certificate, Listener, parse_ca_certificates, parse_key_pair},
 };
 use sim::{Fault, Limits, Power, ProcessFault};
-use units::{Entry, Files, Release};
+use units::{Entry, Files, InputFormat, Release};
 
 /// The index of the node's etcd member, which is the only one in the cluster.
 const MEMBER_INDEX: usize = 0;
@@ -77,7 +78,7 @@ fn fatal_log_line(message: &str, error: &str) -> String {
 }
 
 /// Returns whether etcd has a flag called `name` in this release.
-fn is_known_etcd_flag(release: Release, name: &str) -> bool {
+pub(crate) fn is_known_etcd_flag(release: Release, name: &str) -> bool {
     let text = include_str!("manifests/etcd-flags.txt");
     let mut lines = furnish::render_template(release, text);
     lines.push('\n');
@@ -135,6 +136,12 @@ impl Scene {
         };
         let limits = apply_size_flags(sizes, Limits::from_flags(&self.world.config().flags))?;
         self.world.set_limits(MEMBER_INDEX, limits);
+        if self.input_format >= InputFormat::V8 {
+            let values = AutoCompaction::FLAGS.map(|name| flag_value(&flags, name));
+            let compaction = AutoCompaction::from_flags(values)
+                .map_err(|error| fatal_log_line("discovery failed", &error.replace('"', "\\\"")))?;
+            self.world.set_auto_compaction(MEMBER_INDEX, compaction);
+        }
         for (path, kind) in spec.host_path_volumes() {
             self.prepare_host_path(path, kind);
         }

@@ -18,6 +18,7 @@ mod programs;
 mod selector;
 mod yaml;
 
+pub(crate) use member::is_known_etcd_flag;
 use std::sync::Arc;
 
 use bytes::Bytes;

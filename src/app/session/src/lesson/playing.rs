@@ -102,7 +102,7 @@ impl Lesson {
     /// Returns the lesson's cluster configuration: the tutorial's, changed by the lesson's `world`
     /// line.
     pub fn config(&self) -> Result<Config, String> {
-        play::config(&self.to_model())
+        play::config(&self.to_model()).map(|settings| settings.config)
     }
 
     /// Creates a session for this lesson and runs the lesson's setup commands (its prelude).

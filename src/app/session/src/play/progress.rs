@@ -53,14 +53,14 @@ pub enum LessonSource {
 ///
 /// # Errors
 /// Returns the invalid cluster setting.
-pub fn config(lesson: &Lesson) -> Result<Config, String> {
+pub fn config(lesson: &Lesson) -> Result<sim::Settings, String> {
     let settings = &lesson.world;
     // Links to this lesson predate the use of the lesson name as the cluster token.
     if settings == "article" {
-        return Ok(Config::tutorial_with_article_start_time());
+        return Ok(Config::tutorial_with_article_start_time().into());
     }
     let release = Release::default().name();
-    let mut config = script::parse_config(&format!("release={release} {settings}"))?;
+    let mut config = script::parse_settings(&format!("release={release} {settings}"))?;
     lesson.name.clone_into(&mut config.token);
     Ok(config)
 }
@@ -71,7 +71,7 @@ pub fn config(lesson: &Lesson) -> Result<Config, String> {
 /// # Errors
 /// Fails if the lesson's snapshot cannot be loaded, or the session rejects a command.
 pub fn open(lesson: &Lesson) -> Result<Session, Refusal> {
-    let config = config(lesson).unwrap_or_else(|_| Config::tutorial());
+    let config = config(lesson).unwrap_or_else(|_| Config::tutorial().into());
     let mut session = create_session(lesson, config)?;
     session.record_lesson_edition(lesson.edition())?;
     run_setup(&mut session, &lesson.prelude)?;
@@ -79,16 +79,16 @@ pub fn open(lesson: &Lesson) -> Result<Session, Refusal> {
 }
 
 /// Creates a session with `config`, starting from the lesson's snapshot if it has one.
-fn create_session(lesson: &Lesson, config: Config) -> Result<Session, Refusal> {
+fn create_session(lesson: &Lesson, config: sim::Settings) -> Result<Session, Refusal> {
     let Some(database) = &lesson.database else {
-        return Ok(Session::with_ready_cluster(config));
+        return Ok(Session::ready_with_settings(config));
     };
     if database.bytes.is_empty() {
         let missing = FileError::NotFound;
         return Err(Refusal::File(database.file.clone(), missing));
     }
     let bytes = database.bytes.clone().into();
-    Session::from_snapshot(config, &database.file, bytes)
+    Session::from_snapshot_with_settings(config, &database.file, bytes)
 }
 
 /// Creates a session for a custom lesson and runs its prelude. The session stores the lesson's
@@ -97,7 +97,7 @@ fn create_session(lesson: &Lesson, config: Config) -> Result<Session, Refusal> {
 /// # Errors
 /// Fails like `crate::play::open`, or if the text is too long.
 pub fn open_custom(lesson: &Lesson, text: &str) -> Result<Session, Refusal> {
-    let mut config = config(lesson).unwrap_or_else(|_| Config::tutorial());
+    let mut config = config(lesson).unwrap_or_else(|_| Config::tutorial().into());
     CUSTOM_LESSON_FILE.clone_into(&mut config.token);
     let mut session = create_session(lesson, config)?;
     session.apply(Action::File {

@@ -2,7 +2,8 @@
 //! table drives both formatting and parsing.
 
 use super::token;
-use sim::{Config, Delay, Delays, MACHINES_MAX, MEMBERS_MAX, MemberConfig, paper};
+use etcd::AutoCompaction;
+use sim::{Config, Delay, Delays, MACHINES_MAX, MEMBERS_MAX, MemberConfig, Settings, paper};
 use units::{Micros, Release, Term, excerpt, sentences};
 
 /// The header token that marks a version 1 script as recorded with shell scripting support.
@@ -238,6 +239,12 @@ pub(super) fn script_member_names(members: &[MemberConfig]) -> Vec<String> {
 /// Formats the settings that differ from the defaults as `name=value` tokens. With `verbose`, the
 /// seed and the member count are included even if they have their default values.
 pub fn format_config(config: &Config, verbose: bool) -> String {
+    format_settings(&config.clone().into(), verbose)
+}
+
+/// Like [`format_config`], but for all settings.
+pub fn format_settings(settings: &Settings, verbose: bool) -> String {
+    let config = &settings.config;
     let (mut actual, mut defaults) = (config.clone(), default_config());
     let members = format_members(config, &defaults, verbose);
     let mut tokens = Vec::new();
@@ -249,6 +256,12 @@ pub fn format_config(config: &Config, verbose: bool) -> String {
         if text != default_value.format_value() || (verbose && *name == "seed") {
             tokens.push(format!("{name}={text}"));
         }
+    }
+    for (name, value) in AutoCompaction::FLAGS
+        .iter()
+        .zip(settings.auto_compaction.to_flags())
+    {
+        tokens.extend(value.map(|value| format!("{name}={value}")));
     }
     if config.token != defaults.token {
         tokens.push(token::quote_if_needed(
@@ -307,23 +320,51 @@ fn default_members(count: u64) -> Vec<MemberConfig> {
         .collect()
 }
 
+/// Like [`parse_settings`], but for the settings that a [`Config`] can hold.
+///
+/// # Errors
+/// Also fails if the text has another setting.
+pub fn parse_config(text: &str) -> Result<Config, String> {
+    let settings = parse_settings(text)?;
+    match settings.auto_compaction == AutoCompaction::Off {
+        true => Ok(settings.config),
+        false => Err("a Config cannot hold automatic compaction: use parse_settings".to_owned()),
+    }
+}
+
+/// The settings whose meaning depends on other tokens.
+#[derive(Default)]
+struct Deferred {
+    members: Vec<MemberConfig>,
+    /// The values of [`AutoCompaction::FLAGS`].
+    compaction: [Option<String>; 2],
+}
+
+impl Deferred {
+    fn auto_compaction(&self) -> Result<AutoCompaction, String> {
+        AutoCompaction::from_flags(self.compaction.each_ref().map(Option::as_deref))
+            .map(Option::unwrap_or_default)
+    }
+}
+
 /// Parses cluster settings from `name=value` tokens.
 ///
 /// # Errors
 /// Returns a message if a token is invalid or if the settings contradict each other.
-pub fn parse_config(text: &str) -> Result<Config, String> {
-    let mut config = default_config();
-    let mut custom_members = Vec::new();
+pub fn parse_settings(text: &str) -> Result<Settings, String> {
+    let (mut config, mut deferred) = (default_config(), Deferred::default());
     let mut rest = text;
     while let Some((setting, after)) = token::next_token(rest) {
         rest = after;
         let setting = String::from_utf8_lossy(&setting);
-        parse_setting(&mut config, &mut custom_members, &setting)
+        parse_setting(&mut config, &mut deferred, &setting)
             .ok_or_else(|| format!("{} is not a valid cluster setting", excerpt(&setting)))?;
     }
     if !rest.trim().is_empty() {
         return Err(format!("invalid quoting in {}", excerpt(rest.trim())));
     }
+    let auto_compaction = deferred.auto_compaction()?;
+    let custom_members = deferred.members;
     let too_many_logs = config.logs.len() > config.members.len().max(custom_members.len());
     if too_many_logs || !(config.logs.is_empty() || config.flags.paper) {
         return Err("logs= requires raft=paper and at most one log per member".to_owned());
@@ -339,7 +380,7 @@ pub fn parse_config(text: &str) -> Result<Config, String> {
     } else if !custom_members.is_empty() {
         config.members = custom_members;
     }
-    Ok(config)
+    Ok(config.with_auto_compaction(auto_compaction))
 }
 
 sentences! {
@@ -359,15 +400,15 @@ sentences! {
 }
 
 /// Returns the settings of `text` that can be used together, and the problem with each of the others.
-/// [`parse_config`] accepts the result. A member count that is out of range stays, and gives the
+/// [`parse_settings`] accepts the result. A member count that is out of range stays, and gives the
 /// nearest one.
 pub fn usable_settings(mut text: &str) -> (String, Vec<SettingProblem>) {
-    let (mut config, mut members) = (default_config(), Vec::new());
+    let (mut config, mut deferred) = (default_config(), Deferred::default());
     let (mut usable, mut problems) = (Vec::new(), Vec::new());
     while let Some((setting, after)) = token::next_token(text) {
         text = after;
         let setting = String::from_utf8_lossy(&setting).into_owned();
-        match parse_setting(&mut config, &mut members, &setting) {
+        match parse_setting(&mut config, &mut deferred, &setting) {
             Some(()) => usable.push(setting),
             None => problems.push(SettingProblem::Invalid(excerpt(&setting))),
         }
@@ -377,9 +418,14 @@ pub fn usable_settings(mut text: &str) -> (String, Vec<SettingProblem>) {
     }
     let winner = match config.kubeadm {
         true => Some("kubeadm=true"),
-        false => (!members.is_empty()).then_some("member="),
+        false => (!deferred.members.is_empty()).then_some("member="),
     };
+    let has_invalid_retention = deferred.auto_compaction().is_err();
     usable.retain(|setting| {
+        if has_invalid_retention && setting.starts_with("auto-compaction-retention=") {
+            problems.push(SettingProblem::Invalid(excerpt(setting)));
+            return false;
+        }
         let count = setting.strip_prefix("members=");
         let is_overridden = count.is_some() || config.kubeadm && setting.starts_with("member=");
         if let Some(winner) = winner.filter(|_| is_overridden) {
@@ -401,7 +447,7 @@ pub fn usable_settings(mut text: &str) -> (String, Vec<SettingProblem>) {
         quoted.collect::<Vec<_>>().join(" ")
     };
     // Only the logs can still contradict the other settings.
-    if parse_config(&join(&usable)).is_err() {
+    if parse_settings(&join(&usable)).is_err() {
         usable.retain(|setting| !setting.starts_with("logs="));
         problems.push(SettingProblem::Logs);
     }
@@ -419,11 +465,7 @@ pub(super) fn has_bash_setting(mut text: &str) -> bool {
     false
 }
 
-fn parse_setting(
-    config: &mut Config,
-    custom_members: &mut Vec<MemberConfig>,
-    setting: &str,
-) -> Option<()> {
+fn parse_setting(config: &mut Config, deferred: &mut Deferred, setting: &str) -> Option<()> {
     let (name, value) = setting.split_once('=')?;
     match name {
         // This token selects the shell dialect and does not affect the cluster settings.
@@ -434,13 +476,18 @@ fn parse_setting(
         }
         "member" => {
             let mut parts = value.splitn(3, ',').map(str::to_owned);
-            custom_members.push(MemberConfig {
+            deferred.members.push(MemberConfig {
                 name: parts.next()?,
                 client_url: parts.next()?,
                 peer_url: parts.next()?,
             });
-            (custom_members.len() <= MEMBERS_MAX as usize).then_some(())?;
+            (deferred.members.len() <= MEMBERS_MAX as usize).then_some(())?;
         }
+        "auto-compaction-mode" => {
+            AutoCompaction::from_flags([Some(value), None]).ok()?;
+            deferred.compaction[0] = Some(value.to_owned());
+        }
+        "auto-compaction-retention" => deferred.compaction[1] = Some(value.to_owned()),
         "token" => value.clone_into(&mut config.token),
         "logs" => config.logs = parse_logs(value)?,
         _ => {

@@ -50,6 +50,9 @@
 //!
 //! In version 7, a Go program's foreign addresses lead to the members, more of etcd's packages can be
 //! imported, and `etcd --version` succeeds.
+//!
+//! In version 8, the header can turn on automatic compaction, and so can the flags of `etcd` and of
+//! its manifest. `etcd` starts from a restored data directory, and Go's mutexes are fair.
 
 mod config;
 mod keyword;
@@ -62,7 +65,9 @@ mod write;
 
 #[doc(hidden)]
 pub use crate::compat::script::*;
-pub use config::{SettingProblem, format_config, parse_config, usable_settings};
+pub use config::{
+    SettingProblem, format_config, format_settings, parse_config, parse_settings, usable_settings,
+};
 pub use keyword::{Directive, ExternalCallKeyword, Keyword, SignalName};
 pub use play::Playback;
 pub use saved::SavedSession;
@@ -345,10 +350,11 @@ impl fmt::Display for ScriptError {
 impl std::error::Error for ScriptError {}
 
 impl Recording {
-    /// Formats the recording as a script. Inputs of version 5 become inputs of the current version;
-    /// [`SavedSession`] keeps them apart.
+    /// Formats the recording as a script. Inputs since version 5 become inputs of the current version,
+    /// and automatic compaction is off. [`SavedSession`] keeps both.
     pub fn to_script(&self, style: Style) -> String {
-        write::write_script(self, &saved::formats_from_legacy_flags(self), style)
+        let formats = saved::formats_from_legacy_flags(self);
+        write::write_script(self, etcd::AutoCompaction::Off, &formats, style)
     }
 
     /// Parses a script into a recording.

@@ -61,12 +61,18 @@ impl Playback {
     fn from_parsed(
         ParsedScript {
             recording,
+            auto_compaction,
             line_numbers: lines,
             formats,
         }: ParsedScript,
     ) -> Self {
         Self {
-            session: Session::new(recording.config.clone()),
+            session: Session::with_settings(
+                recording
+                    .config
+                    .clone()
+                    .with_auto_compaction(auto_compaction),
+            ),
             recording,
             line_numbers: lines,
             formats,
@@ -318,7 +324,13 @@ impl Session {
             hash: None,
         };
         let formats = [branch.formats.iter().copied().collect()];
-        Some(write_script(&recording, &formats, Style::Short))
+        let auto_compaction = self.world().settings().auto_compaction;
+        Some(write_script(
+            &recording,
+            auto_compaction,
+            &formats,
+            Style::Short,
+        ))
     }
 
     fn to_script_branch(&self, branch: &time::Branch) -> Option<Branch> {

@@ -16,6 +16,7 @@ use crate::{
     Action, Borrowed, Command, ExternalAction, ExternalCall, FIRST_SHELL, Refusal, commands,
     time::BRANCHES_MAX,
 };
+use etcd::AutoCompaction;
 use units::{InputFormat, Micros};
 
 /// The default name of the first branch.
@@ -25,12 +26,14 @@ pub(super) const MAIN_BRANCH: &str = "main";
 /// of the branch's declaration followed by the line of each input.
 pub(super) struct ParsedScript {
     pub(super) recording: Recording,
+    pub(super) auto_compaction: AutoCompaction,
     pub(super) line_numbers: Vec<Vec<usize>>,
     pub(super) formats: Formats,
 }
 
 struct ScriptParser {
     recording: Recording,
+    auto_compaction: AutoCompaction,
     line_numbers: Vec<Vec<usize>>,
     member_names: Vec<String>,
     shell: String,
@@ -62,6 +65,7 @@ pub(super) fn parse_script(text: &str) -> (ParsedScript, Option<ScriptError>) {
             selection: String::new(),
             hash: None,
         },
+        auto_compaction: AutoCompaction::Off,
         line_numbers: vec![vec![1]],
         member_names: Vec::new(),
         shell: FIRST_SHELL.to_owned(),
@@ -82,6 +86,7 @@ pub(super) fn parse_script(text: &str) -> (ParsedScript, Option<ScriptError>) {
     }
     let parsed = ParsedScript {
         recording: parser.recording,
+        auto_compaction: parser.auto_compaction,
         line_numbers: parser.line_numbers,
         formats: parser.formats,
     };
@@ -198,7 +203,11 @@ impl ScriptParser {
         {
             return syntax_error(&problem.to_string());
         }
-        self.recording.config = config::parse_config(rest).map_err(ScriptErrorKind::Unread)?;
+        let settings = config::parse_settings(rest).map_err(ScriptErrorKind::Unread)?;
+        if settings.auto_compaction != AutoCompaction::Off && self.format < InputFormat::V8 {
+            return syntax_error("automatic compaction needs script version 8");
+        }
+        (self.recording.config, self.auto_compaction) = (settings.config, settings.auto_compaction);
         self.update_member_names();
         Ok(())
     }

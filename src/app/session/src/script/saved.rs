@@ -1,8 +1,9 @@
-//! A recording together with the format of each input, for which the released [`Recording`] has no
-//! room.
+//! A recording together with the format of each input and the automatic compaction, for which the
+//! released [`Recording`] has no room.
 
-use super::{Branch, Recording, Style, write};
+use super::{Branch, Recording, ScriptError, Style, read, write};
 use crate::Session;
+use etcd::AutoCompaction;
 use units::InputFormat;
 
 /// The format of each input of each branch of a recording.
@@ -12,10 +13,39 @@ pub(super) type Formats = Vec<Vec<InputFormat>>;
 #[derive(Clone, Debug, PartialEq)]
 pub struct SavedSession {
     recording: Recording,
+    auto_compaction: AutoCompaction,
     formats: Formats,
 }
 
 impl SavedSession {
+    /// Combines a recording with the automatic compaction of its cluster.
+    #[must_use]
+    pub fn new(recording: Recording, auto_compaction: AutoCompaction) -> Self {
+        Self {
+            formats: formats_from_legacy_flags(&recording),
+            recording,
+            auto_compaction,
+        }
+    }
+
+    /// Parses a script.
+    ///
+    /// # Errors
+    /// Returns an error for the first line that cannot be parsed.
+    pub fn parse(text: &str) -> Result<Self, ScriptError> {
+        let (parsed, error) = read::parse_script(text);
+        let saved = Self {
+            recording: parsed.recording,
+            auto_compaction: parsed.auto_compaction,
+            formats: parsed.formats,
+        };
+        error.map_or(Ok(saved), Err)
+    }
+
+    pub const fn auto_compaction(&self) -> AutoCompaction {
+        self.auto_compaction
+    }
+
     pub const fn recording(&self) -> &Recording {
         &self.recording
     }
@@ -35,7 +65,7 @@ impl SavedSession {
     }
 
     pub fn to_script(&self, style: Style) -> String {
-        write::write_script(&self.recording, &self.formats, style)
+        write::write_script(&self.recording, self.auto_compaction, &self.formats, style)
     }
 }
 
@@ -50,6 +80,7 @@ impl Session {
         });
         Some(SavedSession {
             recording,
+            auto_compaction: self.world().settings().auto_compaction,
             formats: formats.collect(),
         })
     }

@@ -4,11 +4,12 @@ use super::{
     BASH_VERSION, BORROW_VERSION, Branch, BranchPosition, Dialect, Directive,
     EXTERNAL_CLIENT_VERSION, Fork, Input, Keyword, RecordedHash, Recording, ScriptTime,
     config::{BASH_SETTING, script_member_names},
-    format_config,
+    format_settings,
     keyword::{ExternalCallKeyword, SignalName},
     token::{ABSENT_TOKEN, quote_and_escape, quote_if_needed},
 };
 use crate::{Action, Command, ExternalAction, ExternalCall, commands::format_fault};
+use etcd::AutoCompaction;
 use units::{InputFormat, Micros};
 
 /// The output style of a script.
@@ -36,6 +37,7 @@ struct Writer<'a> {
 
 pub(super) fn write_script(
     recording: &Recording,
+    auto_compaction: AutoCompaction,
     formats: &[Vec<InputFormat>],
     style: Style,
 ) -> String {
@@ -57,11 +59,12 @@ pub(super) fn write_script(
             .iter()
             .flatten()
             .copied()
+            .chain((auto_compaction != AutoCompaction::Off).then_some(InputFormat::V8))
             .max()
             .unwrap_or(InputFormat::V4),
         text: String::new(),
     };
-    writer.write_header();
+    writer.write_header(auto_compaction);
     for (branch, formats) in branches.iter().zip(formats) {
         writer.write_branch(branch, formats);
     }
@@ -91,9 +94,10 @@ impl<'a> Writer<'a> {
         self.text.push('\n');
     }
 
-    fn write_header(&mut self) {
+    fn write_header(&mut self, auto_compaction: AutoCompaction) {
         let verbose = self.style == Style::Readable;
-        let mut settings = format_config(&self.recording.config, verbose);
+        let config = self.recording.config.clone();
+        let mut settings = format_settings(&config.with_auto_compaction(auto_compaction), verbose);
         let scripts = self.recording.has_dialect_dependent_lines();
         if self.recording.dialect == Dialect::Scripts && scripts {
             let gap = if settings.is_empty() { "" } else { " " };

@@ -343,9 +343,22 @@ impl Scene {
         {
             return self.return_sim_result(shell_index, SimCommandResult::Said(version));
         }
+        if let Some(flags) = commands::EtcdFlags::from_line(command_line)
+            && self.input_format >= InputFormat::V8
+        {
+            let result = self.serve_etcd_command(shell_index, command_line, &flags, errors_shown);
+            return self.return_sim_result(shell_index, result);
+        }
         let command = commands::parse(command_line, &self.member_names());
         let command = command.map(|command| command.unwrap_or(SimCommand::Nothing));
         let awaited = command.as_ref().ok().and_then(SimCommand::wait_condition);
+        let running = self.shells[shell_index].running.as_ref();
+        if let Some(WaitCondition::Leadership(member)) = awaited
+            && running.is_some_and(|running| running.program.has_sim_command_waited())
+        {
+            let result = self.finish_elect(shell_index, member, errors_shown);
+            return self.return_sim_result(shell_index, result);
+        }
         let result = command.map_err(Diagnostic::from).and_then(|command| {
             if !self.input_format.is_legacy() {
                 commands::check_join_flags(command_line, &command, &self.world)
@@ -367,11 +380,7 @@ impl Scene {
             result => result.and_then(|command| self.run_sim_command(command)),
         };
         if result.is_ok() && self.input_format >= InputFormat::V6 {
-            for notice in commands::ignored_flags_notices(command_line, &self.world) {
-                let now = self.world.now();
-                let transcript = &mut self.shell_mut(shell_index).transcript;
-                transcript.push(now, LineKind::Note, &notice.to_string());
-            }
+            self.report_ignored_etcd_flags(shell_index, command_line, false);
         }
         let awaited = awaited.filter(|awaited| {
             result.is_ok()
@@ -382,16 +391,17 @@ impl Scene {
         });
         let granted = match result {
             Ok(text) => SimCommandResult::Said(text),
-            Err(diagnostic) if errors_shown => {
-                self.print_diagnostic(shell_index, &diagnostic);
-                SimCommandResult::Refused(None)
-            }
-            Err(diagnostic) => SimCommandResult::Refused(Some(format!("{diagnostic}\n"))),
+            Err(diagnostic) => self.refuse_sim_command(shell_index, &diagnostic, errors_shown),
         };
         let Some(mut running) = self.shell_mut(shell_index).running.take() else {
             return Vec::new();
         };
-        let timer = awaited.and_then(|_| running.program.defer_sim_command());
+        let timer = awaited.and_then(|awaited| match awaited {
+            WaitCondition::Leadership(_) if self.input_format >= InputFormat::V8 => {
+                running.program.suspend_sim_command()
+            }
+            _ => running.program.defer_sim_command(),
+        });
         let effects = match awaited.zip(timer) {
             Some((awaited, timer)) => {
                 let timer = (Owner(running.run), timer);
@@ -407,6 +417,20 @@ impl Scene {
         effects
     }
 
+    /// Fails a simulator command. Its error goes to the terminal if `errors_shown`, and otherwise to
+    /// wherever its stderr is redirected.
+    pub(super) fn refuse_sim_command(
+        &mut self,
+        shell_index: usize,
+        diagnostic: &Diagnostic,
+        errors_shown: bool,
+    ) -> SimCommandResult {
+        if errors_shown {
+            self.print_diagnostic(shell_index, diagnostic);
+        }
+        SimCommandResult::Refused((!errors_shown).then(|| format!("{diagnostic}\n")))
+    }
+
     /// Returns the words of a pending `kubectl` command as they were quoted, because a selector may
     /// contain spaces.
     fn kubectl_words(&self, shell_index: usize) -> Option<Vec<String>> {
@@ -418,7 +442,7 @@ impl Scene {
         matches!(words.first()?.as_str(), "kubectl" | "k").then(|| words.to_vec())
     }
 
-    fn is_member_leader(&self, member: usize) -> bool {
+    pub(super) fn is_member_leader(&self, member: usize) -> bool {
         let server = self.world.node(member).and_then(Node::server);
         server.is_some_and(|server| server.raft().role() == Role::Leader)
     }
@@ -523,7 +547,7 @@ impl Scene {
 
     /// Injects faults. Returns an error if they are rejected, or if a member that they start exits
     /// immediately.
-    fn inject_and_check_faults(
+    pub(super) fn inject_and_check_faults(
         &mut self,
         program: &'static str,
         faults: &[Fault],

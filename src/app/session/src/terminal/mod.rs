@@ -4,6 +4,8 @@ pub(crate) mod background;
 pub(crate) mod command_end;
 pub(crate) mod command_output;
 pub(crate) mod command_runner;
+pub(crate) mod elect;
+pub(crate) mod etcd_start;
 pub(crate) mod exec;
 pub(crate) mod go_endpoints;
 pub(crate) mod hints;

@@ -32,13 +32,14 @@ pub const SETTINGS: &[Setting] = &[
         true,
     ),
     ("kept", &["5000", "100", "10"], true),
+    ("auto-compaction-retention", &["0", "1h", "5m", "30s"], true),
 ];
 
 /// Returns the current cluster's settings as name-value pairs, in which later pairs override
 /// earlier ones. The first pair is release 3.5, which applies if the formatted configuration names
 /// no release.
 fn current_settings(host: &Host) -> Vec<(String, String)> {
-    let text = host.read(|session| script::format_config(session.world().config(), false));
+    let text = host.read(|session| script::format_settings(&session.world().settings(), false));
     let release = [("release", Release::V3_5.name())];
     let pairs = text
         .split_whitespace()
@@ -114,9 +115,9 @@ fn open_new_cluster(host: &Host, chosen: &[(String, String)]) {
         .iter()
         .map(|(name, value)| format!("{name}={value}"))
         .collect();
-    let config = script::parse_config(&assignments.join(" "));
+    let config = script::parse_settings(&assignments.join(" "));
     let config = config.expect("the current and selectable settings are all valid");
-    host.open_foreign_session(Session::with_ready_cluster(config));
+    host.open_foreign_session(Session::ready_with_settings(config));
     host.set_clock(PlaybackClock::play);
     host.set_open_status(OpenStatus::CustomSettings);
 }

@@ -323,6 +323,10 @@ fn setting_label(name: &str) -> Option<(&'static str, &'static str)> {
             "Run a pre-vote before each election (--pre-vote)",
             "选举前先预投票（--pre-vote）",
         ),
+        "auto-compaction-retention" => (
+            "History that automatic compaction keeps; off by default (--auto-compaction-retention)",
+            "自动压缩保留多少历史，默认不压缩（--auto-compaction-retention）",
+        ),
         "read-only" => (
             "How the leader confirms leadership before a read",
             "读取前 Leader 如何确认自己仍在任",

@@ -26,17 +26,19 @@ thread_local! {
 pub fn new_session() -> Session {
     let config = config_from_url();
     let snapshot = KUBERNETES_SNAPSHOT.with_borrow(Bytes::clone);
-    let from_snapshot = (config.kubeadm && !snapshot.is_empty())
-        .then(|| Session::from_snapshot(config.clone(), KUBERNETES_SNAPSHOT_FILE, snapshot).ok());
+    let from_snapshot = (config.kubeadm && !snapshot.is_empty()).then(|| {
+        Session::from_snapshot_with_settings(config.clone(), KUBERNETES_SNAPSHOT_FILE, snapshot)
+            .ok()
+    });
     from_snapshot
         .flatten()
-        .unwrap_or_else(|| Session::with_ready_cluster(config))
+        .unwrap_or_else(|| Session::ready_with_settings(config))
 }
 
 /// Returns the cluster settings for the introductory tour, which are the defaults used when the URL
 /// has no parameters.
-pub fn tour_config() -> sim::Config {
-    parse_new_config("").unwrap_or_else(|_| sim::Config::tutorial())
+pub fn tour_config() -> sim::Settings {
+    parse_new_config("").unwrap_or_else(|_| sim::Config::tutorial().into())
 }
 
 /// If the URL asks for a kubeadm node, fetches the Kubernetes snapshot and restarts the session
@@ -63,8 +65,8 @@ pub fn load_kubernetes_snapshot(host: &Host) {
 /// Returns the cluster settings from the URL, which uses script syntax: `?members=5` or
 /// `?world=members=5+snapshot-count=10`. Settings that cannot be used are left out. The etcd release is
 /// the current one unless the URL names another.
-pub fn config_from_url() -> sim::Config {
-    parse_new_config(&settings_from_url().0).unwrap_or_else(|_| sim::Config::tutorial())
+pub fn config_from_url() -> sim::Settings {
+    parse_new_config(&settings_from_url().0).unwrap_or_else(|_| sim::Config::tutorial().into())
 }
 
 fn settings_from_url() -> (String, Vec<SettingProblem>) {
@@ -87,8 +89,8 @@ pub fn report_unusable_settings(host: &Host) {
 /// Parses the settings of a new cluster from script syntax. If they name no etcd release, the
 /// current one is used. The script parser alone would choose an older release, for compatibility
 /// with old scripts.
-pub fn parse_new_config(settings: &str) -> Result<sim::Config, String> {
-    session::script::parse_config(&format!(
+pub fn parse_new_config(settings: &str) -> Result<sim::Settings, String> {
+    session::script::parse_settings(&format!(
         "release={} {settings}",
         units::Release::default().name()
     ))

@@ -249,7 +249,7 @@ pub(super) fn load_snapshot(host: &Host, file: JsValue, name: &JsValue) -> JsVal
 pub(super) fn reset(host: &Host, world: &JsValue) -> JsValue {
     let session = match world.as_string() {
         Some(settings) => ui_host::host::initial_session::parse_new_config(&settings)
-            .map(Session::with_ready_cluster),
+            .map(Session::ready_with_settings),
         None => Ok(ui_host::host::initial_session::new_session()),
     };
     let host = host.clone();

@@ -7,10 +7,9 @@ use std::collections::BTreeMap;
 use super::{
     case::CaseSetup,
     directive::{GRACEFUL_STOP_TIMEOUT, NodeAction},
-    flags::set_flag,
+    flags::apply_flags,
     player::{BACKGROUND_OUTPUT_WAIT, Line, Outcome, Output, Player, ROOT_USER_FLAG, STEP_TIMEOUT},
 };
-use crate::script::parse_config;
 use ctl::job::Signal;
 use etcd::backend::LOG_NAME;
 use raft::Role;
@@ -66,11 +65,11 @@ impl CaseRun {
     /// leader.
     pub fn new(setup: &CaseSetup) -> Result<Self, String> {
         if let Some(settings) = &setup.world {
-            let mut config = parse_config(settings)?;
+            let mut config = session::script::parse_settings(settings)?;
             if config.flags.release == Release::Unnamed {
                 config.flags.release = setup.release;
             }
-            let session = Session::new(config);
+            let session = Session::with_settings(config);
             return Ok(Self {
                 session,
                 background: BTreeMap::new(),
@@ -89,10 +88,7 @@ impl CaseRun {
             config.kubeadm = true;
             config.members[0].client_url = "https://127.0.0.1:2379".to_owned();
         }
-        for flag in &setup.flags {
-            set_flag(&mut config, flag)?;
-        }
-        let session = Session::with_ready_cluster(config);
+        let session = Session::ready_with_settings(apply_flags(config, &setup.flags)?);
         let mut case_run = Self {
             session,
             background: BTreeMap::new(),

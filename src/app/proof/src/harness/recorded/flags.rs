@@ -1,10 +1,27 @@
 //! Parses the etcd server flags that conformance test cases use.
 
-use sim::Config;
+use etcd::AutoCompaction;
+use sim::{Config, Settings};
 use units::Micros;
 
+/// Applies server flags of the form `--NAME=VALUE`.
+pub(super) fn apply_flags(mut config: Config, flags: &[String]) -> Result<Settings, String> {
+    for flag in flags {
+        set_flag(&mut config, flag)?;
+    }
+    let compaction = AutoCompaction::FLAGS.map(|name| {
+        let prefix = format!("--{name}=");
+        flags
+            .iter()
+            .rev()
+            .find_map(|flag| flag.strip_prefix(&prefix))
+    });
+    let compaction = AutoCompaction::from_flags(compaction)?;
+    Ok(config.with_auto_compaction(compaction.unwrap_or_default()))
+}
+
 /// Applies a server flag of the form `--name=value` to `config`.
-pub(super) fn set_flag(config: &mut Config, flag: &str) -> Result<(), String> {
+fn set_flag(config: &mut Config, flag: &str) -> Result<(), String> {
     let unknown = || format!("unsupported server flag {flag}");
     let (name, value) = flag.split_once('=').ok_or_else(unknown)?;
     let number = || {
@@ -24,6 +41,7 @@ pub(super) fn set_flag(config: &mut Config, flag: &str) -> Result<(), String> {
             flags.request_bytes_max = usize::try_from(number()?).map_err(|_| unknown())?;
         }
         "--pre-vote" => flags.pre_vote = value == "true",
+        "--auto-compaction-mode" | "--auto-compaction-retention" => {}
         _ => return Err(unknown()),
     }
     Ok(())

@@ -81,15 +81,16 @@ pub fn check_determinism_with_script_transform(
         session.hash(),
         stepped.hash(),
     )?;
-    let recording = session
-        .to_recording()
+    let saved = session
+        .save()
         .ok_or("the session's history was unexpectedly discarded")?;
-    if stepped.to_recording().as_ref() != Some(&recording) {
+    if stepped.save().as_ref() != Some(&saved) {
         return Err("running with smaller time steps recorded different inputs".to_owned());
     }
-    let text = transform(recording.to_script(Style::Short));
+    let text = transform(saved.to_script(Style::Short));
     let text = link::validate_script(text.into_bytes()).map_err(|error| error.to_string())?;
-    let files = recording
+    let files = saved
+        .recording()
         .borrowed_files()
         .filter_map(|file| file.content.as_ref());
     let (moments, replayed) = replay_with_hashes(&text, files)?;
@@ -98,7 +99,7 @@ pub fn check_determinism_with_script_transform(
         session.hash(),
         replayed.hash(),
     )?;
-    if replayed.to_recording().as_ref() != Some(&recording) {
+    if replayed.save().as_ref() != Some(&saved) {
         return Err("replaying the script produced a different session".to_owned());
     }
     let hash = session.hash();
@@ -112,7 +113,7 @@ pub fn check_determinism_with_script_transform(
         )?;
     }
     Ok(CheckedSession {
-        text: recording.with_files_inlined().to_script(Style::Short),
+        text: saved.with_files_inlined().to_script(Style::Short),
         moments,
         branches: ends.len(),
         hash,
@@ -221,7 +222,9 @@ fn run_random_session(seed: u64, nodes: Option<u32>, mut step_rng: Option<Rng>) 
     if let Some(nodes) = nodes {
         config.members = (1..=nodes).map(Config::tutorial_member).collect();
     }
-    let mut session = Session::with_ready_cluster(config);
+    let mut session = Session::ready_with_settings(
+        config.with_auto_compaction(crate::auto_compaction_for_seed(seed)),
+    );
     for number in 0..ACTIONS_PER_SESSION {
         if seed.is_multiple_of(LONG_SESSION_INTERVAL) && number % 15 == 10 {
             advance_time(&mut session, Micros::from_secs(150), &mut step_rng);

@@ -104,7 +104,7 @@ impl Session {
     pub fn draft_lesson(&self, in_chinese: bool) -> Option<String> {
         let mut lesson = Lesson {
             name: "lesson".to_owned(),
-            world: world_settings(self.world().config()),
+            world: world_settings(&self.world().settings()),
             ..Lesson::default()
         };
         let open = |lesson: &Lesson| {
@@ -158,9 +158,9 @@ impl Session {
 }
 
 /// Formats the settings in which a cluster differs from a lesson's default cluster.
-fn world_settings(config: &Config) -> String {
+fn world_settings(settings: &sim::Settings) -> String {
     let defaults = script::format_config(&Config::tutorial(), false);
-    let settings = script::format_config(config, false);
+    let settings = script::format_settings(settings, false);
     let is_default = |setting: &str| defaults.split(' ').any(|default| default == setting);
     let settings = settings
         .split(' ')

@@ -122,7 +122,7 @@ fn set_up(lesson: &Lesson, puzzle: &Puzzle, variant: &Variant) -> Result<Session
             },
         );
     }
-    let mut session = Session::with_ready_cluster(config);
+    let mut session = Session::ready_with_settings(config);
     let rejected = |why: Refusal| error_at(puzzle.at, LessonErrorKind::Refused(why.to_string()));
     play::progress::run_setup(&mut session, &prelude).map_err(rejected)?;
     if let Some(task) = &lesson.steps[0].task {

@@ -23,8 +23,8 @@ const MENU_ID: &str = "scenes-menu";
 const CLUSTER_SIZES: [usize; 2] = [3, 5];
 
 /// Returns the settings of a new cluster with the current etcd release and, by default, the current size.
-fn new_config(host: &Host, members: Option<usize>) -> sim::Config {
-    let current = host.read(|session| session.world().config().clone());
+fn new_config(host: &Host, members: Option<usize>) -> sim::Settings {
+    let current = host.read(|session| session.world().settings());
     let settings = format!(
         "release={} members={}",
         current.flags.release.name(),
