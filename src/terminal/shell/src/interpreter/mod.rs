@@ -245,8 +245,11 @@ impl Interpreter {
             self.resume_timer_set = false;
         } else if let Some(process) = self.processes.iter_mut().find(|known| known.id == process) {
             match &mut process.state {
-                ProcessState::AwaitingSimCommand => {
+                ProcessState::AwaitingSimCommand(None) => {
                     (process.status, process.state) = (0, ProcessState::Runnable);
+                }
+                ProcessState::AwaitingSimCommand(Some((words, streams))) => {
+                    process.state = ProcessState::SimCommand(std::mem::take(words), *streams, true);
                 }
                 ProcessState::Timeout(timed) => timed.on_timer(process.id, &mut self.shared),
                 ProcessState::Reading(_) => process.finish_timed_out_read(&mut self.shared, files),
@@ -523,7 +526,7 @@ impl Interpreter {
             }
             ProcessState::Exited(_)
             | ProcessState::SimCommand(..)
-            | ProcessState::AwaitingSimCommand
+            | ProcessState::AwaitingSimCommand(_)
             | ProcessState::RunningJob(_) => false,
         }
     }
@@ -538,7 +541,7 @@ impl Interpreter {
         let has_sim_command =
             |process: &&mut Process| matches!(process.state, ProcessState::SimCommand(..));
         if let Some(process) = self.processes.iter_mut().find(has_sim_command)
-            && let ProcessState::SimCommand(_, streams) = process.state
+            && let ProcessState::SimCommand(_, streams, _) = process.state
         {
             process.state = ProcessState::Runnable;
             let (status, text) = match result {
@@ -559,11 +562,24 @@ impl Interpreter {
     /// Makes the pending simulator command, such as `sim`, wait for a timer before it completes.
     /// Returns the timer's ID, or `None` if no command is pending.
     pub fn defer_sim_command(&mut self) -> Option<u32> {
-        let has_sim_command =
-            |process: &&mut Process| matches!(process.state, ProcessState::SimCommand(..));
-        let process = self.processes.iter_mut().find(has_sim_command)?;
-        process.state = ProcessState::AwaitingSimCommand;
-        Some(self.shared.register_route(process.id, 0))
+        self.wait_in_sim_command(false)
+    }
+
+    /// Like [`Self::defer_sim_command`], but the timer makes the command pending again, so that the
+    /// caller can decide its result then.
+    pub fn suspend_sim_command(&mut self) -> Option<u32> {
+        self.wait_in_sim_command(true)
+    }
+
+    fn wait_in_sim_command(&mut self, needs_result: bool) -> Option<u32> {
+        self.processes.iter_mut().find_map(|process| {
+            let ProcessState::SimCommand(words, streams, _) = &mut process.state else {
+                return None;
+            };
+            let command = needs_result.then(|| (std::mem::take(words), *streams));
+            process.state = ProcessState::AwaitingSimCommand(command);
+            Some(self.shared.register_route(process.id, 0))
+        })
     }
 
     /// Records whether other scripts of this shell are still running and the `(PID, exit status)`

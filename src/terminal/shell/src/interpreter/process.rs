@@ -111,10 +111,12 @@ pub(super) enum ProcessState {
     /// Reading stdin to the end before running a command such as `xargs` or `sh`.
     BufferingStdin(BufferedCommand),
     WaitingForJobs(WaitTarget),
-    /// Waiting for the session to run this simulator command, such as `sim` or `goreman`.
-    SimCommand(Vec<String>, Streams),
-    /// Waiting for the timer that signals that a slow simulator command has completed.
-    AwaitingSimCommand,
+    /// Waiting for the session to run this simulator command, such as `sim` or `goreman`. The flag is
+    /// set if the command has run and waited, and needs only its result.
+    SimCommand(Vec<String>, Streams, bool),
+    /// Waiting for the timer that signals that a slow simulator command has completed. Holds the
+    /// command if the session decides its result then. Otherwise it succeeds.
+    AwaitingSimCommand(Option<(Vec<String>, Streams)>),
     /// Waiting for a child that runs under `timeout`.
     Timeout(TimeoutState),
     Exited(i32),
@@ -293,7 +295,8 @@ impl Process {
         let command_streams = match &self.state {
             ProcessState::RunningJob(work) => Some(work.streams),
             ProcessState::BufferingStdin(gathering) => Some(gathering.streams),
-            ProcessState::SimCommand(_, streams) => Some(*streams),
+            ProcessState::SimCommand(_, streams, _)
+            | ProcessState::AwaitingSimCommand(Some((_, streams))) => Some(*streams),
             ProcessState::Reading(reading) => Some(Streams {
                 input: reading.source,
                 ..self.streams

@@ -295,7 +295,7 @@ impl Process {
                 );
             }
             let words = words.iter().map(|word| to_string_lossy(word)).collect();
-            self.state = ProcessState::SimCommand(words, streams);
+            self.state = ProcessState::SimCommand(words, streams, false);
             return;
         }
         // Only in sessions saved in an old file format can an unknown command get this far.

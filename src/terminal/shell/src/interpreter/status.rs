@@ -59,7 +59,7 @@ impl Interpreter {
         self.processes
             .iter()
             .find_map(|process| match &process.state {
-                ProcessState::SimCommand(command, streams) => {
+                ProcessState::SimCommand(command, streams, _) => {
                     let stderr_is_terminal =
                         streams.outputs[1] == OutputTarget::Terminal(Output::Err);
                     Some((command.join(" "), stderr_is_terminal))
@@ -74,9 +74,20 @@ impl Interpreter {
         self.processes
             .iter()
             .find_map(|process| match &process.state {
-                ProcessState::SimCommand(words, _) => Some(words.as_slice()),
+                ProcessState::SimCommand(words, ..) => Some(words.as_slice()),
                 _ => None,
             })
+    }
+
+    /// Returns whether [`Self::pending_sim_command`] is back from [`Self::suspend_sim_command`].
+    pub fn has_sim_command_waited(&self) -> bool {
+        self.processes
+            .iter()
+            .find_map(|process| match process.state {
+                ProcessState::SimCommand(_, _, has_waited) => Some(has_waited),
+                _ => None,
+            })
+            .unwrap_or(false)
     }
 
     /// Returns the command text of the foreground job that runs until interrupted, such as a watch,
