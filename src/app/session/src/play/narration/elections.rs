@@ -3,6 +3,7 @@
 use super::{Event, member_names};
 use crate::{Session, view::FaultEvent};
 use raft::{Decision, VoteRefusal};
+use sim::DecisionRecord;
 use units::{Arrange as _, Micros, NodeId, Term};
 
 /// The time after which an election without a winner is reported as failed.
@@ -63,7 +64,7 @@ pub(super) fn narrate(session: &Session, since: Micros) -> Vec<(Micros, Event)> 
     events
 }
 
-/// Returns whether the member was elected in this term, and had not stepped down or crashed since.
+/// Returns whether the member was elected in this term, and had not stepped down or restarted since.
 fn was_leading(session: &Session, (at, member, term): (Micros, usize, Term)) -> bool {
     let world = session.world();
     let last_change = world.decisions().rfind(|record| {
@@ -71,14 +72,37 @@ fn was_leading(session: &Session, (at, member, term): (Micros, usize, Term)) -> 
             && record.at < at
             && matches!(
                 record.decision,
-                sim::Decision::Raft(Decision::Elected { .. } | Decision::QuorumLost { .. })
+                sim::Decision::Raft(
+                    Decision::Elected { .. }
+                        | Decision::QuorumLost { .. }
+                        | Decision::SteppedDown { .. }
+                )
             )
     });
-    last_change.is_some_and(|record| {
-        let mut faults = session.branches[session.current_branch].chronicle.faults.iter().filter(|fault| (record.at..=at).contains(&fault.at.stamp.time));
-        matches!(record.decision, sim::Decision::Raft(Decision::Elected { term: won, .. }) if won == term)
-            && !faults.any(|fault| *fault.what == FaultEvent::Restarted(member_names(session, [member])))
-    })
+    let Some(&DecisionRecord {
+        at: elected_at,
+        decision: sim::Decision::Raft(Decision::Elected { term: won, .. }),
+        ..
+    }) = last_change
+    else {
+        return false;
+    };
+    let name = member_names(session, [member]);
+    let faults = &session.branches[session.current_branch].chronicle.faults;
+    won == term
+        && !faults.iter().any(|fault| {
+            (elected_at..=at).contains(&fault.at.stamp.time) && starts_process(&fault.what, &name)
+        })
+}
+
+/// Returns whether the event gives `member` a new process, which always starts as a follower.
+fn starts_process(event: &FaultEvent, member: &str) -> bool {
+    match event {
+        FaultEvent::Started(name) | FaultEvent::Restarted(name) | FaultEvent::Forced(name) => {
+            name == member
+        }
+        _ => matches!(event, FaultEvent::Booted(_)),
+    }
 }
 
 fn name_of(session: &Session, id: NodeId) -> String {
