@@ -144,6 +144,11 @@ fn lesson_step_numbers_from_an_earlier_release_map_to_current_steps() {
         .expect("the lesson exists");
     let old_leader_returns = &election.steps[head.current_index(2)];
     assert!(old_leader_returns.lines[0].text.starts_with("sim restart"));
+    // A reader who finished the four steps of `core-watches` has still finished it.
+    let heads = ::lesson::lesson_summaries();
+    let head = heads.iter().find(|head| head.name == "core-watches");
+    let head = head.expect("the lesson exists");
+    assert_eq!([3, 4].map(|done| head.current_index(done)), [4, head.steps]);
 }
 
 /// Each lesson step may highlight at most one diagram, because a phone shows only one diagram at a

@@ -225,7 +225,7 @@ fn clock_runs_until_the_readers_watch_has_replayed_its_history() {
     let lesson = load_lesson("core-watches.story");
     let host = open_in_learn(
         &lesson,
-        play::open_at_step(&lesson, 3).expect("the lesson opens"),
+        play::open_at_step(&lesson, 4).expect("the lesson opens"),
     );
     host.run_line("etcdctl watch jobs/ --prefix --rev=6");
     draw_frames_while(&host, || host.clock().is_running());

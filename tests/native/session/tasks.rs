@@ -17,7 +17,7 @@ fn core_lessons() -> impl Iterator<Item = Lesson> {
 
 fn open_task(name: &str) -> (Player, Session) {
     let lesson = load_lesson(&format!("{name}.story"));
-    let session = play::open_at_step(&lesson, 3).expect("the lesson opens");
+    let session = play::open_at_step(&lesson, lesson.steps.len() - 1).expect("the lesson opens");
     (Player::new(Arc::new(lesson), &session), session)
 }
 
@@ -94,7 +94,7 @@ fn core_lessons_have_a_task_a_recap_and_explained_choices_in_both_languages() {
 fn every_listed_wrong_attempt_gets_feedback() {
     let mut silent = Vec::new();
     for lesson in core_lessons() {
-        let step = &lesson.steps[3];
+        let step = lesson.steps.last().expect("a lesson has steps");
         for attempt in step
             .task
             .iter()
@@ -164,16 +164,52 @@ fn task_starts_on_a_new_branch_without_the_readers_earlier_writes() {
     );
     assert_eq!(
         play::progress(&session, &lesson),
-        [true, true, false, false]
+        [true, true, false, false, false]
     );
     assert_eq!(
-        Player::new(lesson, &session).go_to_step(&mut session, 3),
+        Player::new(lesson, &session).go_to_step(&mut session, 4),
         Ok(true)
     );
     assert_eq!(
         (session.hash(), session.branch_names().len()),
         (expected.hash(), 2)
     );
+}
+
+/// The cluster of `core-watches` compacts by itself, at times that depend on the reader's pace.
+#[test]
+fn server_compacts_the_watchers_revision_whenever_the_step_begins() {
+    let lesson = load_lesson("core-watches.story");
+    let start = play::open_at_step(&lesson, 2).expect("the lesson opens");
+    for delay in [0, 11, 13, 26, 28] {
+        let mut session = start.clone();
+        run(&mut session, &format!("sleep {delay}"));
+        for step in &lesson.steps[2..4] {
+            play::play_step(&mut session, step).expect("the commands run");
+        }
+        assert_eq!(
+            play::progress(&session, &lesson)[2..4],
+            [true; 2],
+            "{delay}"
+        );
+        // The last step says that the key's `ModRevision` is no place to resume from.
+        let resume = "etcdctl watch conf/ --prefix --rev=7 2>error & sleep 1; cat error";
+        assert!(super::stdout_of(&mut session, resume).contains("has been compacted"));
+    }
+}
+
+#[test]
+fn automatic_compaction_is_explained_in_a_task_and_does_not_undo_its_solution() {
+    let (mut player, mut session) = open_task("core-watches");
+    run(&mut session, "sleep 35");
+    let feedback = status(&mut player, &session).feedback;
+    assert!(feedback.is_some_and(|text| text.en.contains("has been compacted")));
+
+    assert_eq!(player.go_to_step(&mut session, 4), Ok(true));
+    let value = super::stdout_of(&mut session, "etcdctl get jobs/47 --rev=8");
+    assert_eq!(value, "jobs/47\nmail\n");
+    run(&mut session, "etcdctl put jobs/47 mail; sleep 35");
+    assert!(status(&mut player, &session).is_solved());
 }
 
 #[test]

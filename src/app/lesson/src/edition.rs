@@ -39,9 +39,9 @@ earlier_editions! {
     "core-locks" 1;
     "core-partitions" 1;
     "core-redis" 1;
-    "core-revisions" 1;
+    "core-revisions" 1 2;
     "core-transactions" 1;
-    "core-watches" 1;
+    "core-watches" 1 2;
     "damaged" 1;
     "discovery" 1;
     "disk" 1;

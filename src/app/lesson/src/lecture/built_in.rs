@@ -6,7 +6,7 @@ pub const LECTURES: [(&str, &str); 3] = [
     (
         "intro",
         "slide.2.intro_lesson.3.core-keys.1.1_lesson.5.core-revisions.1.2_\
-         lesson.7.core-leases.1.3_lesson.6.core-watches.1.3_\
+         lesson.7.core-leases.1.3_lesson.6.core-watches.1.4_\
          lesson.8.core-elections.1.3_lesson.8.core-partitions.1.3_puzzle.7.dethrone_slide.2.summary_\
          homework.2.core-transactions",
     ),

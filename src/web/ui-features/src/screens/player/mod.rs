@@ -203,6 +203,11 @@ impl LessonController {
             && let Some(summary) = library::summaries()
                 .iter()
                 .find(|summary| summary.name == *name)
+            // An earlier edition may have fewer steps, and finishing it also completes the lesson.
+            && let steps_done = match steps_done == lesson.steps.len() {
+                true => summary.steps,
+                false => steps_done,
+            }
             && !saved.is_recorded(summary, steps_done)
         {
             // Another browser tab may have saved progress meanwhile.
