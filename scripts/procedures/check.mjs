@@ -1,12 +1,13 @@
-// Runs each procedure in src/commands/runbook verbatim against real etcd, in each setup, and checks
-// the promised result.
+// Runs each procedure in src/commands/runbook verbatim against real etcd, in each setup and shell,
+// and checks the promised result.
 //
 //   node scripts/procedures/check.mjs BIN [OPTIONS]
 //
-// BIN holds etcd, etcdctl and etcdutl 3.7. The script needs Linux and openssl. scripts/test does not
-// run it, because it needs real etcd.
+// BIN holds etcd, etcdctl and etcdutl 3.7. The script needs Linux, openssl and zsh. scripts/test does
+// not run it, because it needs real etcd.
 //
 //   --setup=NAME,...  Run only these setups.
+//   --shell=NAME,...  Run the commands in these shells. The default is bash,zsh.
 //   --only=TEXT       Run only the checks whose name contains the text.
 //   --without=FLAG    Remove a flag from every command. With --without=--physical, checks must fail.
 //   --quota-mb=N      Set the quota that the checks of reclaim-space fill. The default is 210.
@@ -14,7 +15,7 @@
 //   --first-port=N    Use six consecutive ports instead of random ones.
 //
 // Every function that a module in checks/ exports is a check. Each check runs on three new members
-// on localhost, once per setup:
+// on localhost, once per shell and setup:
 //
 //   plain         The members use plain HTTP and IP addresses.
 //   tls           Clients and peers need certificates.
@@ -52,26 +53,28 @@ if (!checks.length || !setups.every((name) => Object.hasOwn(SETUPS, name))) {
 
 enterNamespace();
 let passed = 0;
-for (const setup of setups) {
+const variants = options.shells.flatMap((shell) => setups.map((setup) => ({ shell, setup })));
+for (const { shell, setup } of variants) {
   for (const check of checks) {
     const urls = await unusedUrls(2 * MEMBER_COUNT, options.firstPort);
     const cluster = new Deployment(options.bin, urls, SETUPS[setup], options.quotaBytes);
+    cluster.shell = shell;
     try {
       await cluster.deploy();
       await check(cluster);
       await cluster.stopWriter();
-      console.log(`ok ${setup} ${check.name}`);
+      console.log(`ok ${shell} ${setup} ${check.name}`);
       passed += 1;
     } catch (error) {
       const result = error instanceof NeedsRootError ? "NOT RUN" : "FAILED";
-      console.log(`${result} ${setup} ${check.name}: ${error instanceof Error ? error.message : error}`);
+      console.log(`${result} ${shell} ${setup} ${check.name}: ${error instanceof Error ? error.message : error}`);
       process.exitCode = 1;
     } finally {
       await cluster.remove();
     }
   }
 }
-console.log(`${passed} of ${setups.length * checks.length} passed`);
+console.log(`${passed} of ${variants.length * checks.length} passed`);
 if (uncheckedSteps.size && !options.only && !process.exitCode) {
   console.log(`FAILED: not covered by any check: ${[...uncheckedSteps].join(", ")}`);
   process.exitCode = 1;

@@ -57,6 +57,9 @@ export async function waitFor(description, holds) {
 }
 
 export class Cluster {
+  /** The shell that runs scripts and starts members. */
+  shell = "bash";
+
   /**
    * @param {string} bin The directory that holds etcd, etcdctl and etcdutl.
    * @param {string[]} urls A client URL and a peer URL for each member.
@@ -79,13 +82,22 @@ export class Cluster {
   }
 
   /**
-   * Runs a script in bash.
+   * Returns the arguments with which the shell runs a script.
+   * @param {string} script
+   */
+  #shellArguments(script) {
+    // Without -f, zsh reads ~/.zshenv, which may point etcdctl at another cluster.
+    return [...(this.shell.endsWith("zsh") ? ["-f"] : []), "-c", script];
+  }
+
+  /**
+   * Runs a script in the shell.
    * @param {string} script
    * @param {Record<string, string>} [env]
    * @returns {{ok: boolean, stdout: string, output: string}}
    */
   run(script, env = {}) {
-    const { status, stdout, stderr } = spawnSync("bash", ["-c", script], {
+    const { status, stdout, stderr } = spawnSync(this.shell, this.#shellArguments(script), {
       cwd: this.directory,
       env: { ...this.env, ...env },
       // With a socket as its input, bash reads ~/.bashrc, which may point etcdctl at another cluster.
@@ -129,7 +141,7 @@ export class Cluster {
   start(member, command) {
     const original = `etcd ${this.flagsOf(member)}`;
     const log = openSync(join(this.directory, `${member.name}.log`), "w");
-    member.process = spawn("bash", ["-c", `exec ${command ?? original}`], {
+    member.process = spawn(this.shell, this.#shellArguments(`exec ${command ?? original}`), {
       cwd: this.directory,
       env: { PATH: this.env.PATH },
       stdio: ["ignore", log, log],

@@ -130,7 +130,7 @@ export async function reclaimSpaceDiscardsNothingWithoutAwk(cluster) {
   const env = cluster.withoutProgram("awk");
   assert.equal(cluster.run(procedure("reclaim-space/compact"), env).ok, false);
   const { ok, output } = cluster.run(procedure("reclaim-space/defragment"), env);
-  assert.ok(!ok && output.includes("awk: command not found"), output);
+  assert.ok(!ok && /awk: command not found|command not found: awk/.test(output), output);
   cluster.must("etcdctl get a --rev=1");
   for (const member of cluster.members) assert.doesNotMatch(cluster.log(member), /starting defragment/);
 }

@@ -1,6 +1,6 @@
 //! The commands that etcdscope recommends for real clusters. The snapshot report, the error
 //! catalog, hints, lessons and challenges all take them from here, and
-//! `scripts/procedures/check.mjs` runs them against real etcd.
+//! `scripts/procedures/check.mjs` runs them against real etcd, in bash and zsh.
 //!
 //! A line of `procedures.txt` is `procedure/step COMMAND`, or `PLACEHOLDER DEFAULT`. Placeholders
 //! are words in capitals. One that has neither a value nor a default stays for the reader to fill
@@ -27,6 +27,8 @@
 //!   variable in this subcommand.
 //! * **`restore/move-data`** first checks for `--bump-revision`, so that an old etcdutl fails while
 //!   the data is still in place.
+//! * **`$(echo "$voters")` in the defragmentation loop**: zsh splits a command's output into words,
+//!   but not a variable.
 //! * **`compaction 0` in that loop** discards nothing. `--physical` waits only for the member that
 //!   received the request, and the others may be far behind. A second physical compaction waits for
 //!   the member's running one before it fails with "compacted" (`compactBarrier` in `kvstore.go`).
@@ -182,6 +184,22 @@ mod tests {
         ] {
             let commands = expand_procedure_reference(reference);
             assert_eq!(commands.map(|all| all.len()), Some(1), "{reference}");
+        }
+    }
+
+    /// zsh does not split a variable into words, so such a loop would run once.
+    #[test]
+    fn no_loop_iterates_over_a_variable() {
+        for (step, command) in procedure_entries() {
+            for (_, header) in command
+                .split("; do ")
+                .filter_map(|part| part.rsplit_once(" in "))
+            {
+                assert!(
+                    !header.starts_with('$') || header.starts_with("$("),
+                    "{step}: {header}"
+                );
+            }
         }
     }
 
