@@ -393,7 +393,8 @@ pub fn defragmentation_note(report: &Report, speech: Speech<'_>) -> Option<Strin
     Some(warnings.join(if speech.chinese { "；" } else { "; " }))
 }
 
-/// Formats the advised commands as a shell script, with an explanatory comment above each command.
+/// Formats a numbered explanation of each advised command, followed by the commands. They have no
+/// comments between them, because a default zsh would run a pasted comment as a command.
 fn format_advice(report: &Report, speech: Speech<'_>) -> String {
     let notes = [
         defragmentation_note(report, speech),
@@ -402,13 +403,15 @@ fn format_advice(report: &Report, speech: Speech<'_>) -> String {
     let mut text: String = notes
         .iter()
         .flatten()
-        .flat_map(|note| ["  # ", note, "\n"])
+        .flat_map(|note| ["  ", note, "\n"])
         .collect();
-    for advice in &report.advice {
+    let mut commands = String::new();
+    for (number, advice) in (1_usize..).zip(&report.advice) {
         let reason = describe_advice(advice, report.exact, speech);
-        text += &format!("  # {reason}\n  {}\n", advice.line);
+        text += &format!("  {number}. {reason}\n");
+        commands += &format!("  {}\n", advice.line);
     }
-    text
+    format!("{text}\n{commands}")
 }
 
 fn group_row(group: &Group) -> Vec<String> {
