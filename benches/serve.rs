@@ -1,11 +1,12 @@
 //! Benchmarks `etcdscope-serve --headless --fast` with a gRPC client.
 //!
 //! ```text
-//! cargo run --release -p serve --example load -- SERVER ETCD   # speed, alternating with real etcd
-//! cargo run --release -p serve --example load -- SERVER        # memory over ten minutes (Linux)
+//! cargo run --release -p serve --example load -- SERVER ETCD
+//! cargo run --release -p serve --example load -- SERVER
 //! ```
 //!
-//! `SERVER` and `ETCD` are the paths of the two binaries.
+//! `SERVER` and `ETCD` are the paths of the two binaries. The first command measures speed,
+//! alternating with real etcd. The second measures memory over ten minutes, on Linux.
 
 #[allow(dead_code, reason = "shared with the differential tests")]
 #[path = "../tests/serve/differential/grpc.rs"]

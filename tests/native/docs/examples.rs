@@ -6,7 +6,8 @@
 //! | `sh cli` | In bash, in a copy of `tests/data/cli/files` |
 //! | `sh no-run` | Nowhere, because it builds the project, needs real etcd or never exits. Its `etcdscope` arguments are still parsed, and its scripts must exist. |
 //!
-//! The blocks of one page share their state. In a `console` block, the output must match too.
+//! The blocks of one page share their state. In a `console` block, the output must match too. No block may
+//! have a comment, because readers also paste the simulator's commands into a real shell.
 
 use std::{collections::BTreeMap, path::Path};
 
@@ -61,9 +62,7 @@ fn split_block(info: &str, text: &str) -> Vec<Example> {
             ("sh", _, Some(last)) if is_incomplete(&last.command) => {
                 last.command += &format!("\n{line}");
             }
-            ("sh", ..) if !line.is_empty() && !line.starts_with('#') => {
-                examples.push(example(line, None));
-            }
+            ("sh", ..) if !line.is_empty() => examples.push(example(line, None)),
             _ => {}
         }
     }
@@ -108,10 +107,7 @@ fn run_in_simulator(session: &mut Session, command: &str) -> Output {
 
 /// Checks what can be checked of a command that is not run.
 fn check_without_running(command: &str) -> Result<(), String> {
-    let words: Vec<&str> = command
-        .split_whitespace()
-        .take_while(|word| *word != "#")
-        .collect();
+    let words: Vec<&str> = command.split_whitespace().collect();
     let arguments = match words[..] {
         ["etcdscope", ref arguments @ ..] => arguments.to_vec(),
         ["etcdscope-serve", ref arguments @ ..] => [&["serve"], arguments].concat(),
@@ -154,9 +150,11 @@ fn check_output(example: &Example, output: &Output) -> Result<(), String> {
     is_right.then_some(()).ok_or_else(|| format!("{output:?}"))
 }
 
-/// Whether a line of the command ends with a comment.
+/// Whether a line of the command is a comment, or ends with one.
 fn has_comment(command: &str) -> bool {
-    command.lines().any(|line| line.contains(" # "))
+    command
+        .lines()
+        .any(|line| line.starts_with("# ") || line.contains(" # "))
 }
 
 /// Returns a description of each example on the page that fails.
@@ -165,9 +163,8 @@ fn failures(page: &Page) -> Vec<String> {
     let mut failures = Vec::new();
     for example in examples(page) {
         let command = &example.command;
-        let is_for_a_real_shell = example.place == "no-run" || page.path.starts_with("README");
         let result = match example.place.as_str() {
-            _ if is_for_a_real_shell && has_comment(command) => {
+            _ if has_comment(command) => {
                 Err("a default zsh passes a pasted comment as arguments".into())
             }
             "no-run" => check_without_running(command),
@@ -227,9 +224,11 @@ fn run_links_work_and_match_their_page() {
             let Some(commands) = dest_url.strip_prefix("?run=").map(decode_parameter) else {
                 continue;
             };
-            // A Go program imports only the packages that its own lines use.
             for line in commands.lines() {
-                if !line.starts_with("import ") && !page.text.contains(line) {
+                // A table cell escapes its pipes.
+                let is_shown = page.text.replace("\\|", "|").contains(line);
+                // A Go program imports only the packages that its own lines use.
+                if !line.starts_with("import ") && !is_shown {
                     problems.push(format!("{}: only a link has {line}", page.path));
                 }
             }
@@ -255,6 +254,8 @@ fn wrong_examples_fail() {
         ("sh no-run\netcdscope fuzz --sedes 1", true),
         ("sh no-run\nnode scripts/missing.mjs", true),
         ("sh no-run\nscripts/serve # build the app", true),
+        ("sh\netcdctl put a 1 # write", true),
+        ("sh\n# Write\netcdctl put a 1", true),
     ] {
         let page = Page {
             path: "page.md".into(),
