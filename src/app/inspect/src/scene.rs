@@ -72,7 +72,7 @@ impl Scene {
                 "> lock /report
                 > lock /report
                 > lock /report
-                get /report/ --prefix --sort-by=CREATE --limit=1 --keys-only"
+                get /report/ --prefix --sort-by=CREATE --order=ASCEND --limit=1 --keys-only"
             }
             Self::PubSub => {
                 "> watch /news/ --prefix
@@ -83,19 +83,19 @@ impl Scene {
             Self::Election => {
                 "> elect /scheduler node-a
                 > elect /scheduler node-b
-                get /scheduler/ --prefix --sort-by=CREATE --limit=1"
+                get /scheduler/ --prefix --sort-by=CREATE --order=ASCEND --limit=1"
             }
             Self::Queue => {
                 "put /queue/7f3a resize-photo
                 put /queue/19c0 send-email
                 put /queue/b442 build-report
-                get /queue/ --prefix --sort-by=CREATE --limit=1"
+                get /queue/ --prefix --sort-by=CREATE --order=ASCEND --limit=1"
             }
             Self::Balancing => {
                 "put /load/web-1 072
                 put /load/web-2 015
                 put /load/web-3 140
-                get /load/ --prefix --sort-by=VALUE --limit=1"
+                get /load/ --prefix --sort-by=VALUE --order=ASCEND --limit=1"
             }
         }
     }
@@ -104,8 +104,8 @@ impl Scene {
     ///
     /// # Errors
     /// Fails if the session rejects an input.
-    pub fn build(self, config: sim::Config) -> Result<Session, Refusal> {
-        let mut session = Session::with_ready_cluster(config);
+    pub fn build(self, settings: impl Into<sim::Settings>) -> Result<Session, Refusal> {
+        let mut session = Session::ready_with_settings(settings.into());
         for line in self.commands().lines().map(str::trim) {
             let line = line.replace(
                 "$LEASE",

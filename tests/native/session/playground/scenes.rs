@@ -76,9 +76,35 @@ fn the_queue_is_in_creation_order_and_loads_sort_as_text() {
     );
     let mut loads = open(Scene::Balancing);
     assert!(terminal_text(&loads).ends_with("/load/web-2\n015\n"));
-    let printed = stdout_of(
-        &mut loads,
-        "put /load/web-2 9; get /load/ --prefix --sort-by=VALUE --limit=1",
-    );
-    assert_eq!(printed, "OK\n/load/web-1\n072\n");
+    stdout_of(&mut loads, "put /load/web-2 9");
+    assert_eq!(first_key_of_scene_query(&mut loads), "/load/web-1");
+}
+
+/// Repeats the scene's `get`, and returns the key that it prints.
+fn first_key_of_scene_query(session: &mut Session) -> String {
+    let terminal = terminal_text(session);
+    let query = terminal.lines().find(|line| line.contains("etcdctl get "));
+    let printed = stdout_of(session, query.expect("the scene has a query"));
+    printed.lines().next().expect("a key is printed").to_owned()
+}
+
+/// Without `--order`, etcd sorts only the first few keys by name.
+#[test]
+fn scene_queries_find_a_key_that_is_not_first_by_name() {
+    for (scene, prefix) in [
+        (Scene::Lock, "/report/"),
+        (Scene::Election, "/scheduler/"),
+        (Scene::Queue, "/queue/"),
+        (Scene::Balancing, "/load/"),
+    ] {
+        let mut session = open(scene);
+        let expected = first_key_of_scene_query(&mut session);
+        let newer_and_larger = format!("for i in 1 2 3; do etcdctl put {prefix}-$i 999; done");
+        stdout_of(&mut session, &newer_and_larger);
+        assert_eq!(
+            first_key_of_scene_query(&mut session),
+            expected,
+            "{scene:?}"
+        );
+    }
 }
