@@ -176,6 +176,26 @@ fn rejected_commands_are_not_exported() {
 }
 
 #[test]
+fn exported_go_program_gives_up_when_etcd_does_not_respond() {
+    for command in ["put a 1", "lease grant 60"] {
+        let session = session_from_inputs(&format!("+6000 $ {command}\nend +100\n"));
+        let program = export::export_go_program(&session, &Strings::ENGLISH)
+            .expect("the session is short enough to export");
+        let stopped = Session::from_script(&format!(
+            "etcdscope 8\n5s file main.go {program:?}\n$ sim kill infra1; go run main.go\nend 11s\n"
+        ));
+        let report = stopped.expect("the script is valid").output("shell 1");
+        let report = report.expect("the command has started");
+        let printed = String::from_utf8_lossy(&report.stderr);
+        assert!(
+            printed.contains("deadline exceeded"),
+            "{command}: {printed}"
+        );
+        assert_eq!(report.exit, Some(1), "{command}");
+    }
+}
+
+#[test]
 fn html_export_escapes_keys_and_values() {
     let session = session_from_inputs("+6000 $ put '<b>&' '<script>'\nend +100\n");
     let page = export::export_html_page(&session, &PageStrings::ENGLISH);

@@ -13,8 +13,9 @@ use session::{
 
 /// The Go source that opens `main`, before the writes.
 const MAIN_PROLOGUE: &str = r#"
+const requestTimeout = 5 * time.Second
+
 func main() {
-	ctx := context.Background()
 	cli := connect("", "")
 "#;
 
@@ -34,6 +35,12 @@ func connect(user, password string) *clientv3.Client {
 	return cli
 }
 
+func withTimeout() context.Context {
+	ctx, cancel := context.WithTimeout(context.Background(), requestTimeout)
+	context.AfterFunc(ctx, cancel)
+	return ctx
+}
+
 func done(answer interface{}, err error) {
 	if err != nil {
 		log.Fatal(err)
@@ -43,11 +50,11 @@ func done(answer interface{}, err error) {
 
 /// The start of the raw gRPC call that grants a lease with a client-chosen ID.
 const GRANT_WITH_ID_CALL: &str =
-    "pb.NewLeaseClient(cli.ActiveConnection()).LeaseGrant(ctx, &pb.LeaseGrantRequest";
+    "pb.NewLeaseClient(cli.ActiveConnection()).LeaseGrant(withTimeout(), &pb.LeaseGrantRequest";
 
 const GRANT_FUNCTION: &str = r#"
 func grant(cli *clientv3.Client, ttl int64) clientv3.LeaseID {
-	answer, err := cli.Grant(context.Background(), ttl)
+	answer, err := cli.Grant(withTimeout(), ttl)
 	if err != nil {
 		log.Fatal(err)
 	}
@@ -112,8 +119,8 @@ impl GoWriter<'_> {
         if uses_grant {
             text.push_str("\tlease := map[int]clientv3.LeaseID{}\n");
         }
-        if !calls("(ctx") {
-            text.push_str("\t_, _ = ctx, cli\n");
+        if !uses_grant && !calls("(withTimeout()") {
+            text.push_str("\t_ = cli\n");
         }
         text.push_str(&self.body);
         text.push_str(HELPER_FUNCTIONS);
@@ -141,7 +148,10 @@ impl GoWriter<'_> {
                 format!("lease[{lease}] = grant(cli, {ttl})")
             }
             request => match format_clientv3_call(request) {
-                Ok(call) => format!("done({})", self.replace_lease_ids(&call)),
+                Ok(call) => {
+                    let call = call.replacen("(ctx", "(withTimeout()", 1);
+                    format!("done({})", self.replace_lease_ids(&call))
+                }
                 Err(_) => format_comment(
                     "//",
                     &forms::message_text(&ClientRequest::Call(request.clone())),
