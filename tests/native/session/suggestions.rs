@@ -83,15 +83,17 @@ fn suggestions_cover_every_topic_once_in_order() {
 
 #[test]
 fn suggestions_avoid_a_member_that_is_down() {
-    let mut session = ready_session();
-    run_to_completion(&mut session, "etcdctl put hello world");
-    run_to_completion(&mut session, "sim kill infra1");
-    advance(&mut session, Micros::from_secs(4));
-    while let Some(next) = session.suggest_next_command(SHELL) {
-        run_suggestion(&mut session, &next);
+    for setup in ["true", "export ETCDCTL_ENDPOINTS=127.0.0.1:2379"] {
+        let mut session = ready_session();
+        for line in [setup, "etcdctl put hello world", "sim kill infra1"] {
+            run_to_completion(&mut session, line);
+        }
+        advance(&mut session, Micros::from_secs(4));
+        let reasons = follow_all_suggestions(&mut session);
+        assert!(reasons.contains(&Reason::Read), "{setup}: {reasons:?}");
         let lines = session.shell_lines_from(SHELL, 0);
-        let errors = lines.iter().filter(|line| line.kind == LineKind::Err);
-        assert_eq!(errors.count(), 0, "{}", next.line);
+        let error = lines.iter().find(|line| line.kind == LineKind::Err);
+        assert_eq!(error.map(|line| &line.text), None, "{setup}");
     }
 }
 

@@ -407,10 +407,8 @@ impl List<'_> {
         let transfer = leader
             .filter(|leader| can_lead && leader.id != member.id)
             .map(|leader| {
-                format!(
-                    "etcdctl move-leader {} --endpoints={}",
-                    member.id, leader.client
-                )
+                let command = format!("etcdctl move-leader {}", member.id);
+                self.writer.with_endpoints(&command, &leader.client)
             });
         for (kind, applies, text) in [
             (ActionKind::Kill, is_running, sim("kill")),

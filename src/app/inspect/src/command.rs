@@ -65,7 +65,8 @@ impl Writer<'_> {
             }
             ClientRequest::Call(_) => self.etcdctl(request)?,
             ClientRequest::Watch(_) | ClientRequest::KeepAlive(_) => {
-                self.with_all_endpoints(&self.etcdctl(request)?)
+                let endpoints = all_endpoints(self.session).join(",");
+                self.with_endpoints(&self.etcdctl(request)?, &endpoints)
             }
         };
         if text.len() > COMMAND_BYTES_MAX {
@@ -94,18 +95,9 @@ impl Writer<'_> {
         })
     }
 
-    /// etcdctl rejects the flag if the variable is set too, so the command then overrides the variable.
-    fn with_all_endpoints(&self, command: &str) -> String {
-        let endpoints = all_endpoints(self.session).join(",");
-        match self
-            .session
-            .environment(self.shell)
-            .iter()
-            .any(|(name, _)| name == "ETCDCTL_ENDPOINTS")
-        {
-            true => format!("ETCDCTL_ENDPOINTS={endpoints} {command}"),
-            false => format!("{command} --endpoints={endpoints}"),
-        }
+    pub(crate) fn with_endpoints(&self, command: &str, endpoints: &str) -> String {
+        self.session
+            .command_with_endpoints(self.shell, command, endpoints)
     }
 
     fn put_from_stdin(&self, put: &PutRequest) -> Result<String, Unavailable> {
@@ -153,11 +145,20 @@ impl Writer<'_> {
                 _ => "fmt.Println(\"revision\", resp.Header.Revision)",
             }),
         };
+        // Like etcdctl, the program fails instead of hanging when the cluster has no quorum.
+        let context = match request {
+            ClientRequest::Call(_) => {
+                "ctx, cancel := context.WithTimeout(context.Background(), 5*time.Second)\n\tdefer cancel()"
+            }
+            ClientRequest::Watch(_) => "ctx := clientv3.WithRequireLeader(context.Background())",
+            // The client closes the channel once the lease can have expired.
+            ClientRequest::KeepAlive(_) => "ctx := context.Background()",
+        };
         let endpoints = all_endpoints(self.session).join("\", \"");
         Some(
             include_str!("program.go.txt")
                 .replace("ENDPOINTS", &endpoints)
-                .replace("BODY", &body),
+                .replace("BODY", &format!("{context}\n\t{body}")),
         )
     }
 }

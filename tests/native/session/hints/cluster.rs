@@ -332,3 +332,14 @@ fn etcdctl_3_5_snapshot_restore_gets_the_restored_directory_hint() {
         "{hint:?}"
     );
 }
+
+#[test]
+fn move_leader_hint_overrides_exported_endpoints() {
+    let mut session = ready_session();
+    run_and_get_hint(&mut session, "export ETCDCTL_ENDPOINTS=127.0.0.1:22379");
+    let line = format!("etcdctl move-leader {}", session.cluster().members[2].id);
+    let (output, hint) = run_and_get_hint(&mut session, &line);
+    let suggested = hint.and_then(|hint| hint.line).expect(&output);
+    let (output, _) = run_and_get_hint(&mut session, &suggested);
+    assert_eq!(session.cluster().leader, Some(2), "{suggested}: {output}");
+}

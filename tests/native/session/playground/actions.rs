@@ -1,7 +1,10 @@
 //! Tests that each action's command has exactly the effect that it names, for any key and value.
 
 use super::*;
-use etcdscope::{session::view::Power, units::golang::quote};
+use etcdscope::{
+    session::view::Power,
+    units::{Release, golang::quote},
+};
 use inspect::Unavailable;
 
 const AWKWARD: [&[u8]; 14] = [
@@ -409,6 +412,59 @@ fn any_follower_can_be_made_the_leader() {
             &ActionKind::MakeLeader,
         );
         assert_eq!(session.cluster().leader, Some(next));
+    }
+}
+
+#[test]
+fn a_follower_can_be_made_the_leader_while_the_endpoints_are_exported() {
+    for release in Release::ALL {
+        let mut config = Config::tutorial();
+        config.flags.release = release;
+        let mut session = Session::with_ready_cluster(config);
+        submit(
+            &mut session,
+            SHELL,
+            "export ETCDCTL_ENDPOINTS=127.0.0.1:32379",
+        );
+        let action = find_action(&session, &Subject::Member(1), &ActionKind::MakeLeader);
+        let Ok(Step::Type(command)) = action.step else {
+            panic!("{action:?} has no command");
+        };
+        submit(&mut session, SHELL, &command.text);
+        advance(&mut session, Micros::from_secs(1));
+        assert_eq!(session.cluster().leader, Some(1), "{command:?}");
+        let endpoints = session.variable(SHELL, "ETCDCTL_ENDPOINTS");
+        assert_eq!(endpoints.as_deref(), Some("127.0.0.1:32379"));
+    }
+}
+
+#[test]
+fn go_programs_fail_without_a_quorum_as_their_commands_do() {
+    let mut start = ready_session();
+    stdout_of(&mut start, "put k v");
+    let key = Subject::latest("k".into());
+    for (kind, stopped, error) in [
+        (ActionKind::Change, "infra1 infra2", "deadline exceeded"),
+        (
+            ActionKind::Delete,
+            "infra1 infra2 infra3",
+            "deadline exceeded",
+        ),
+        (ActionKind::Watch, "infra1 infra2", "no leader"),
+    ] {
+        let mut session = start.clone();
+        let program = find_action(&session, &key, &kind).go_program(&session);
+        let (path, bytes) = ("main.go".to_owned(), program.expect("a Go form").into());
+        session
+            .apply(Action::File { path, bytes })
+            .expect("the file is written");
+        let line = format!("for name in {stopped}; do sim kill $name; done; go run main.go");
+        submit(&mut session, SHELL, &line);
+        advance(&mut session, Micros::from_secs(6));
+        let report = session.output(SHELL).expect("the command has started");
+        let printed = String::from_utf8_lossy(&report.stderr);
+        assert!(printed.contains(error), "{kind:?}: {printed}");
+        assert_eq!(report.exit, Some(1), "{kind:?}");
     }
 }
 

@@ -61,6 +61,27 @@ impl Session {
         shell.map_or_else(Vec::new, |shell| shell.memory.environment(Vec::new()))
     }
 
+    /// Makes a single etcdctl command connect to `endpoints` when it is typed in `shell`.
+    ///
+    /// etcdctl rejects `--endpoints` while `ETCDCTL_ENDPOINTS` is exported, so the command then
+    /// overrides the variable.
+    #[doc(hidden)]
+    pub fn command_with_endpoints(&self, shell: &str, command: &str, endpoints: &str) -> String {
+        let environment = self.environment(shell);
+        let with_flag = format!("{command} --endpoints={endpoints}");
+        if !environment
+            .iter()
+            .any(|(name, _)| name == "ETCDCTL_ENDPOINTS")
+        {
+            with_flag
+        } else if self.scene.release() != units::Release::V3_7 && command.contains("move-leader ") {
+            // In 3.5.1, this subcommand rejects the variable even without the flag.
+            format!("(unset ETCDCTL_ENDPOINTS; {with_flag})")
+        } else {
+            format!("ETCDCTL_ENDPOINTS={endpoints} {command}")
+        }
+    }
+
     /// Returns the number of commands queued in a shell.
     pub fn queued_command_count(&self, name: &str) -> usize {
         self.scene

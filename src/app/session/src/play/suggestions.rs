@@ -181,8 +181,7 @@ impl Session {
             .map(next)
     }
 
-    /// Returns `line`, with `--endpoints` for another member appended if the shell's own member
-    /// cannot respond.
+    /// Returns `line`, directed at another member if the shell's own member cannot respond.
     fn with_reachable_endpoint(&self, shell: &str, line: String) -> String {
         let endpoint = self.scene.shell(shell).map(|shell| shell.endpoint.as_str());
         // A new shell connects to the first member.
@@ -191,7 +190,7 @@ impl Session {
             None => self.fallback_for_new_shell(),
         };
         match alternative.filter(|_| line.starts_with("etcdctl ")) {
-            Some(alternative) => format!("{line} --endpoints={}", alternative.endpoint),
+            Some(alternative) => self.command_with_endpoints(shell, &line, &alternative.endpoint),
             None => line,
         }
     }

@@ -1,7 +1,7 @@
 //! Hints for membership commands and `snapshot restore`: a name used as an ID, steps in the wrong
 //! order, and how to use a restored data directory.
 
-use super::invocation::{Invocation, display_bytes, insert_flag, make_hint};
+use super::invocation::{Invocation, display_bytes, make_hint};
 use crate::view::{Hint, HintKind};
 use ctl::flags::Value;
 use etcd::{
@@ -92,14 +92,14 @@ fn member_name_hint(invocation: &Invocation<'_>) -> Option<Hint> {
 fn leader_endpoint_hint(invocation: &Invocation<'_>) -> Option<Hint> {
     let world = invocation.scene.world();
     let leader = world.node(world.leader()?)?.member();
-    let argv = without_endpoints(invocation.argv).unwrap_or_else(|| invocation.argv.to_vec());
-    let argv = insert_flag(
-        argv,
-        &format!("--endpoints={}", normalized_host_port(&leader.client_url)),
-    );
+    let mut argv = without_endpoints(invocation.argv).unwrap_or_else(|| invocation.argv.to_vec());
+    // A flag may be appended, and a member ID never starts with a dash.
+    argv.retain(|arg| arg != b"--");
+    let (session, endpoint) = (invocation.session, normalized_host_port(&leader.client_url));
+    let line = invocation.format_line(&argv);
     make_hint(
         HintKind::AskLeader(leader.name.clone()),
-        invocation.format_line(&argv),
+        line.map(|line| session.command_with_endpoints(&invocation.shell.name, &line, &endpoint)),
     )
 }
 

@@ -91,13 +91,24 @@ fn missing_certificates_hint(invocation: &Invocation<'_>) -> Option<Hint> {
         argv.drain(index..(index + 1 + separate_value).min(argv.len()));
     }
     let first = usize::from(argv.first().is_some_and(|arg| arg.ends_with(b"etcdctl")));
-    argv.splice(
-        first..first,
-        CONTROL_PLANE_TLS_FLAGS.map(|arg| arg.as_bytes().to_vec()),
-    );
-    let same =
-        argv.len() == invocation.argv.len() && argv.iter().all(|arg| invocation.argv.contains(arg));
-    (!same).then(|| make_hint(HintKind::Certificates, invocation.format_line(&argv)))?
+    // etcdctl rejects a flag whose variable is exported too, so such a variable is overridden.
+    let environment = invocation.session.environment(&invocation.shell.name);
+    let (mut flags, mut overrides) = (Vec::new(), String::new());
+    for flag in CONTROL_PLANE_TLS_FLAGS {
+        let (name, value) = flag.strip_prefix("--")?.split_once('=')?;
+        let variable = format!("ETCDCTL_{}", name.to_ascii_uppercase());
+        match environment.iter().find(|(name, _)| *name == variable) {
+            None => flags.push(flag.as_bytes().to_vec()),
+            Some((_, exported)) if exported == value => {}
+            Some(_) => overrides.extend([&variable, "=", value, " "]),
+        }
+    }
+    argv.splice(first..first, flags);
+    let same = overrides.is_empty()
+        && argv.len() == invocation.argv.len()
+        && argv.iter().all(|arg| invocation.argv.contains(arg));
+    let line = invocation.format_line(&argv).map(|line| overrides + &line);
+    (!same).then(|| make_hint(HintKind::Certificates, line))?
 }
 
 /// Returns whether the command sets a certificate or key flag.

@@ -43,7 +43,7 @@ fn perform(host: &Host, action: &Action, is_second_press: bool) {
 /// Returns the clientv3 call in a program, without the code around it.
 fn call_in(program: &str) -> &str {
     let body = program
-        .split_once("context.Background()\n\n")
+        .split_once("defer cli.Close()")
         .map_or(program, |(_, body)| body);
     let call = &body[body.find("cli.").unwrap_or(0)..];
     let end = [" {\n", "\n\tif err"]
