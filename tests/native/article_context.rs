@@ -300,6 +300,24 @@ fn mistake_about_an_outage_is_found() {
     }
 }
 
+/// The author's command may have reached the surviving member, whereas the simulated one does not.
+#[test]
+fn only_local_requests_can_succeed_without_a_quorum() {
+    for (command, expected) in [
+        ("member list", "differs"),
+        ("member list --consistency=s", "skipped"),
+        ("get bus --consistency=l", "differs"),
+        ("get bus --consistency s", "skipped"),
+        ("get bus --consistency=\"s\"", "skipped"),
+        ("endpoint status", "skipped"),
+        ("endpoint hashkv", "skipped"),
+        ("defrag", "skipped"),
+    ] {
+        let block = format!("$ docker stop etcd1 etcd2\n$ etcdctl {command}\nsome output");
+        assert_eq!(results(&block), format!("ran {expected}"), "{command}");
+    }
+}
+
 #[test]
 fn containers_are_members_only_in_a_cluster_of_three() {
     let put = "$ etcdctl put bus 12";

@@ -21,8 +21,17 @@ const OUTAGE_PHRASES: [&str; 5] = [
     "no leader",
 ];
 
-/// The commands that a member answers without a quorum.
-const LOCAL_READS: [&str; 3] = ["--consistency", "endpoint status", "member list"];
+/// Whether a member serves the command's request without a quorum.
+fn is_served_locally(line: &str) -> bool {
+    let words = line.split([' ', '=', '"', '\'']);
+    let words: Vec<&str> = words.filter(|word| !word.is_empty()).collect();
+    words.windows(2).any(|pair| {
+        matches!(
+            pair,
+            ["--consistency", "s"] | ["endpoint", "status" | "hashkv"] | [_, "defrag"]
+        )
+    })
+}
 
 fn reports_outage(row: &str) -> bool {
     OUTAGE_PHRASES.iter().any(|phrase| row.contains(phrase))
@@ -147,8 +156,7 @@ impl ArticleChecker {
         let names_address =
             variable.is_some() || !paste::find_addresses(&step.command.line).is_empty();
         let is_guess = !reaches_all && (names_address || step.container_number().is_none());
-        let can_be_served = cluster.voters_up * 2 > cluster.voters
-            || LOCAL_READS.iter().any(|text| line.contains(text));
+        let can_be_served = cluster.voters_up * 2 > cluster.voters || is_served_locally(line);
         shows_outage != has_outage && is_guess && can_be_served
     }
 }
