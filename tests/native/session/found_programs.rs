@@ -147,6 +147,45 @@ fn typed_docker_command_names_its_equivalent() {
     );
 }
 
+/// The hash is that of the last release that wrote version 7.
+#[test]
+fn locks_keep_their_bugs_before_script_version_8() {
+    let program = r#"package main
+import ("context"; "fmt"; "sync"; "time"; v3 "go.etcd.io/etcd/client/v3"
+	"go.etcd.io/etcd/client/v3/concurrency"; recipe "go.etcd.io/etcd/client/v3/experimental/recipes")
+type broken struct{ v3.KV }
+func (broken) Delete(context.Context, string, ...v3.OpOption) (*v3.DeleteResponse, error) { return nil, context.Canceled }
+func main() {
+	cli, _ := v3.NewFromURL("127.0.0.1:2379")
+	for _, lock := range []sync.Locker{new(sync.Mutex), new(sync.RWMutex)} {
+		go func() { for range 5 { lock.Lock(); cli.Put(cli.Ctx(), "worker", ""); lock.Unlock() } }()
+		time.Sleep(time.Microsecond)
+		lock.Lock()
+		resp, _ := cli.Put(cli.Ctx(), "waiter", "")
+		lock.Unlock()
+		fmt.Println("waiter wrote at", resp.Header.Revision)
+		time.Sleep(time.Second)
+	}
+	session, _ := concurrency.NewSession(cli)
+	lock := recipe.NewRWMutex(session, "doc")
+	lock.Lock()
+	cli.KV = broken{cli.KV}
+	fmt.Println(lock.Unlock(), lock.Unlock())
+}"#;
+    let [old, new] = [7, 8].map(|version| replay(version, program, "go run a.go"));
+    assert!(
+        terminal_text(&old).ends_with(
+            "waiter wrote at 7\nwaiter wrote at 13\ncontext canceled context canceled\n"
+        )
+    );
+    assert_eq!(old.hash(), 0xa2bc_6453_470e_1176);
+    let printed = terminal_text(&new);
+    assert!(
+        printed.ends_with("waiter wrote at 4\nwaiter wrote at 10\ncontext canceled <nil>\n"),
+        "{printed}"
+    );
+}
+
 #[test]
 fn etcd_prints_its_version() {
     let mut session = replay(7, "", "true");

@@ -221,9 +221,7 @@ fn start_program(
     for arg in spec.words.iter().chain(&spec.environment) {
         input_hash.bytes(arg.as_bytes());
     }
-    if context.input_format < InputFormat::V7 {
-        spec.environment.push(state::BEFORE_FORMAT_7.to_owned());
-    }
+    spec.set_input_format(context.input_format);
     context.endpoints = vec![launch.default_endpoint.clone()];
     let state = state::start_with_registered_starter(&spec)?;
     let mut program = GoProgram {

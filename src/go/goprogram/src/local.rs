@@ -5,7 +5,7 @@ use std::{
     sync::{Arc, Mutex, PoisonError},
 };
 
-use super::{Program, ProgramInput, ProgramOutput, ProgramSpec, state::BEFORE_FORMAT_7};
+use super::{Program, ProgramInput, ProgramOutput, ProgramSpec, state::parse_format_entry};
 use gocompiler::{compile_in_format, package_loader};
 use gomachine::{Breakpoint, DebugSnapshot, Machine, code::Code};
 use units::{InputFormat, Release};
@@ -63,7 +63,9 @@ pub fn create_machine(spec: &ProgramSpec) -> Result<Machine, String> {
     };
     let mut machine = Machine::new(code, spec.words.clone(), spec.clock, spec.chance);
     machine.environment.clone_from(&spec.environment);
-    machine.environment.retain(|entry| entry != BEFORE_FORMAT_7);
+    machine
+        .environment
+        .retain(|entry| parse_format_entry(entry).is_none());
     Ok(machine)
 }
 

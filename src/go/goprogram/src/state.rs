@@ -38,22 +38,29 @@ pub struct ProgramSpec {
     pub release: Release,
 }
 
-/// Marks a program from a script of version 6 or earlier. `ProgramSpec` is frozen, so this is an entry of
-/// its environment. It cannot be a variable, because it has no `=`.
-pub(super) const BEFORE_FORMAT_7: &str = "before format 7";
+/// Starts the entry that holds the script version of a program from an older script. `ProgramSpec` is
+/// frozen, so the entry is in its environment. It cannot be a variable, because it has no `=`.
+const FORMAT_ENTRY_PREFIX: &str = "script version ";
+
+/// Returns the script format that an entry of a program's environment holds, or `None` for a variable.
+pub(super) fn parse_format_entry(entry: &str) -> Option<InputFormat> {
+    InputFormat::from_number(entry.strip_prefix(FORMAT_ENTRY_PREFIX)?.parse().ok()?)
+}
 
 impl ProgramSpec {
-    /// Returns the script format that decides which imports compile.
-    pub(super) fn input_format(&self) -> InputFormat {
-        if self
-            .environment
-            .iter()
-            .any(|entry| entry == BEFORE_FORMAT_7)
-        {
-            InputFormat::V6
-        } else {
-            InputFormat::default()
+    pub(super) fn set_input_format(&mut self, format: InputFormat) {
+        if format != InputFormat::default() {
+            let entry = format!("{FORMAT_ENTRY_PREFIX}{}", format.number());
+            self.environment.push(entry);
         }
+    }
+
+    /// Returns the script format that selects the version of the bundled packages.
+    pub(super) fn input_format(&self) -> InputFormat {
+        let mut entries = self.environment.iter();
+        entries
+            .find_map(|entry| parse_format_entry(entry))
+            .unwrap_or_default()
     }
 
     /// Returns whether this is a single line typed at the interactive Go prompt, as opposed to a

@@ -98,7 +98,7 @@ const PACKAGES: &[(&str, SourceFiles)] = &[
         "strings",
         texts!("strings": "search" "change" "builder" "reader"),
     ),
-    ("sync", texts!("sync")),
+    ("sync", texts!("sync": "sync" "mutex" "unfair_mutex")),
     ("sync/atomic", texts!("sync_atomic")),
     ("syscall", texts!("syscall")),
     ("text/tabwriter", texts!("text": "tabwriter")),
@@ -254,15 +254,25 @@ pub(super) fn is_available_in(format: InputFormat, path: &str) -> bool {
     format >= InputFormat::V7 || !(path.ends_with("/recipes") || path.ends_with("/endpoints"))
 }
 
-/// Removes the fixes that a script of this format was recorded without, because they can change its writes.
-pub(super) fn adapt_source_to_format(text: String, format: InputFormat) -> String {
-    if format >= InputFormat::V7 {
-        return text;
-    }
+/// Returns a source file as it was in a script format, because a fix can change a script's writes.
+///
+/// The comments `// since script version N` and `// until script version N` mark the code with and
+/// without a fix. At the end of a line, a marker applies to that line. On a file's first line, it
+/// applies to the whole file, and the result is `None` if the format lacks that file.
+pub(super) fn adapt_source_to_format(text: &str, format: InputFormat) -> Option<String> {
+    let is_in_format = |line: &&str| {
+        let Some((before, version)) = line.rsplit_once(" script version ") else {
+            return true;
+        };
+        match (before.rsplit_once("// "), version.trim_end().parse::<u64>()) {
+            (Some((_, "since")), Ok(version)) => format.number() >= version,
+            (Some((_, "until")), Ok(version)) => format.number() < version,
+            _ => true,
+        }
+    };
     let lines = text.split_inclusive('\n');
-    lines
-        .filter(|line| !line.ends_with("// since script version 7\n"))
-        .collect()
+    lines.clone().next().filter(is_in_format)?;
+    Some(lines.filter(is_in_format).collect())
 }
 
 fn package_sources(path: &str, is_3_7: bool) -> Option<Vec<String>> {
