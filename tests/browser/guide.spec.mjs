@@ -24,6 +24,37 @@ test("guide: a lesson's time label shows the time that a task skips", async ({ b
   await student.leave();
 });
 
+test("guide: the tour shows no clock, which would look like a deadline", async ({ browser, appUrl }) => {
+  const user = await Student.open(browser, appUrl, { viewport: LAPTOP });
+  await user.skipStage();
+  await expect(user.byTestId("tour")).toContainText("Your write is safe");
+  await expect(user.byTestId("tour")).not.toContainText(/\d:\d\d/);
+  await user.leave();
+});
+
+test("guide: a reload while a tour stage plays keeps the user's commands", async ({ browser, appUrl }) => {
+  const user = await Student.open(browser, appUrl, { reducedMotion: "no-preference" });
+  // Without frames, as on a very slow machine, the stage cannot finish before the reload.
+  await user.page.evaluate(async () => {
+    const frame = requestAnimationFrame;
+    document.getElementById("tour-button").click();
+    while (!document.querySelector("[role=log]").textContent.includes("put hello")) await new Promise(frame);
+    window.requestAnimationFrame = () => 0;
+  });
+  for (const line of ["etcdctl put mine 1", "etcdctl put mine 2"]) {
+    await user.prompt().fill(line);
+    await user.page.keyboard.press("Enter");
+  }
+  await expect(user.byTestId("tour-button")).toHaveAttribute("data-playing", "true");
+  await user.page.reload();
+  await user.loaded();
+  await expect(user.page.getByRole("log")).toContainText("put hello world");
+  await user.atStage(1);
+  expect((await user.exec("etcdctl get mine --print-value-only")).stdout).toBe("2\n");
+  expect((await user.state()).revision).toBe(4);
+  await user.leave();
+});
+
 test("guide: Undo keeps the keyboard focus when nothing is left to undo", async ({ browser, appUrl }) => {
   const student = await Student.open(browser, appUrl, { query: "&lesson=core-keys&step=4", viewport: LAPTOP });
   await student.atStep(4);

@@ -261,6 +261,73 @@ fn saved_tour_resumes_at_the_start_of_the_scene_that_was_playing() {
     );
 }
 
+/// Returns the guide and the session as a reload restores them.
+fn reload(guide: &Guide, session: &Session) -> (Guide, Session) {
+    let mut restored = Session::replay(Config::tutorial(), &session.journal());
+    let resumed = Guide::decode(parse_tour(), &guide.encode(), &mut restored)
+        .expect("the encoded guide decodes");
+    (resumed, restored)
+}
+
+#[test]
+fn reload_during_any_stage_keeps_the_readers_commands_and_finishes_the_stage() {
+    let (mut guide, mut session) = start_tour(Micros::ZERO);
+    let mut reloads = 0;
+    while !guide.is_at_end() {
+        for &steps in by_tier(&[1][..], &[0, 1, 5, 20]) {
+            let (mut guide, mut session) = (guide.clone(), session.clone());
+            guide.press(&mut session).expect("the stage starts");
+            for _ in 0..steps {
+                guide
+                    .advance(&mut session, Micros::from_ms(20))
+                    .expect("the stage plays");
+            }
+            if !guide.is_playing() {
+                continue;
+            }
+            submit(&mut session, SHELL, "etcdctl put mine 1");
+            let (mut resumed, mut restored) = reload(&guide, &session);
+            let moment = format!("{} after {steps} steps", guide.stage().title.en);
+            assert_eq!(restored.hash(), session.hash(), "{moment}");
+            guide.skip(&mut session).expect("the stage ends");
+            resumed.skip(&mut restored).expect("the stage ends");
+            assert_eq!(
+                (resumed.index(), restored.hash()),
+                (guide.index(), session.hash()),
+                "{moment}"
+            );
+            reloads += 1;
+        }
+        play_current_tour_scene(&mut guide, &mut session);
+    }
+    assert!(reloads >= 10, "only {reloads} reloads were tried");
+}
+
+#[test]
+fn reload_keeps_a_write_that_the_tour_has_postponed() {
+    let (mut guide, mut session) = start_tour(Micros::ZERO);
+    let mut reloads = 0;
+    while !guide.is_at_end() {
+        let (mut trial, mut copy) = (guide.clone(), session.clone());
+        run_user_command(&mut copy, "etcdctl put mine 1");
+        let was_written = stored_value(&copy, "mine").is_some();
+        trial.press(&mut copy).expect("the stage starts");
+        if was_written && stored_value(&copy, "mine").is_none() {
+            let (mut resumed, mut restored) = reload(&trial, &copy);
+            play_tour_until_scene("That is etcd", &mut resumed, &mut restored);
+            assert_eq!(
+                stored_value(&restored, "mine").as_deref(),
+                Some("1"),
+                "{}",
+                guide.stage().title.en
+            );
+            reloads += 1;
+        }
+        play_current_tour_scene(&mut guide, &mut session);
+    }
+    assert!(reloads > 0, "no stage postponed the write");
+}
+
 #[test]
 fn errors_in_tour_scene_definitions_are_reported_with_line_numbers() {
     let check = |steps: &str| {

@@ -118,6 +118,22 @@ impl Playback {
             .map(|_| Outcome::Finished)
     }
 
+    /// Returns the number of actions that have yet to start.
+    pub(super) fn pending_action_count(&self) -> usize {
+        self.actions.len()
+    }
+
+    /// Drops all but the last `pending` actions, because the session has seen them start.
+    pub(super) fn resumed(mut self, pending: usize) -> Self {
+        let started = self.actions.len().saturating_sub(pending);
+        for action in self.actions.drain(..started) {
+            if let StageAction::Run(line) = action {
+                self.shell = Some(line.shell.unwrap_or_else(|| FIRST_SHELL.to_owned()));
+            }
+        }
+        self
+    }
+
     pub(super) fn ending_by(self, deadline: Micros) -> Self {
         Self { deadline, ..self }
     }

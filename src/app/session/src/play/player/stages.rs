@@ -4,9 +4,12 @@
 use std::sync::Arc;
 
 use super::{Playback, Player, Standing};
-use crate::{Action, Position, Refusal, Seek, Session, Stamp};
+use crate::{Action, Position, Refusal, Seek, Session, Stamp, play::detour::Detours};
 use lesson::{Lesson, StageAction};
 use units::Micros;
+
+/// Precedes each postponed command in the encoded progress. A command can contain line breaks.
+const POSTPONED_SEPARATOR: char = '\u{1c}';
 
 impl Player {
     /// Presses the current stage's button, which plays the stage or moves on to the next one.
@@ -78,24 +81,33 @@ impl Player {
         let points = stopped.pressed_at.iter().chain([&stopped.stage_start]);
         let encode =
             |at: &Position| format!("{}.{}.{}", at.stamp.time.0, at.stamp.events, at.inputs);
-        let state = if self.is_playing() {
-            "playing"
-        } else {
-            "waiting"
+        let state = match self.playback.as_ref().map(Playback::pending_action_count) {
+            Some(pending) if self.standing == Standing::OwnWay => format!("own-way:{pending}"),
+            Some(pending) => format!("playing:{pending}"),
+            None => "waiting".to_owned(),
         };
-        format!(
+        let mut text = format!(
             "{state} {}",
             points.map(encode).collect::<Vec<_>>().join(" ")
-        )
+        );
+        for line in &self.postponed {
+            text.push(POSTPONED_SEPARATOR);
+            text.push_str(line);
+        }
+        text
     }
 
-    /// Restores a player from the result of [`Self::encode`]. A stage that was playing starts over.
+    /// Restores a player from the result of [`Self::encode`]. A stage that was playing starts over,
+    /// unless the reader has entered commands. A rewind could undo those, so the stage then continues.
     pub(super) fn decode_stages(
         lesson: Arc<Lesson>,
         text: &str,
         session: &mut Session,
     ) -> Option<Self> {
-        let (state, points) = text.split_once(' ')?;
+        let mut parts = text.split(POSTPONED_SEPARATOR);
+        let (state, points) = parts.next()?.split_once(' ')?;
+        // Releases up to `c4f3c87b` did not save the number of pending actions.
+        let (state, pending) = state.split_once(':').unwrap_or((state, ""));
         let decode = |text: &str| {
             let mut numbers = text.split('.').map(|number| number.parse::<u64>().ok());
             let stamp = Stamp {
@@ -116,10 +128,44 @@ impl Player {
             stage_start: arrival,
             ..Self::new(lesson, session)
         };
-        if state == "playing" {
-            player.rewind_session(session, arrival).ok()?;
+        let has_own_inputs = || {
+            let detours = Detours::find(session, &player.lesson, player.index + 1);
+            !detours.inputs.is_empty()
+        };
+        if let Some(pending) = pending.parse().ok().filter(|_| has_own_inputs()) {
+            player.resume_stage(session, pending, state == "own-way")?;
+        } else {
+            if state != "waiting" {
+                player.rewind_session(session, arrival).ok()?;
+            }
+            player.variables.update(session);
         }
-        player.variables.update(session);
+        player.postponed = parts.map(str::to_owned).collect();
         Some(player)
+    }
+
+    /// Recreates the playback that began at `stage_start`, with its last `pending` actions left to start.
+    fn resume_stage(
+        &mut self,
+        session: &Session,
+        pending: usize,
+        skips_commands: bool,
+    ) -> Option<()> {
+        let mut at_press = session.clone();
+        at_press
+            .apply(Action::Seek(Seek::At(self.stage_start)))
+            .ok()?;
+        at_press.discard_future_and_other_branches();
+        self.reference(&at_press);
+        self.renumber(&at_press);
+        self.variables.update(&at_press);
+        self.standing = match skips_commands {
+            true => Standing::OwnWay,
+            false => Standing::Adapted,
+        };
+        let playback = self.stage_playback(&at_press, skips_commands)?;
+        self.playback = Some(playback.resumed(pending));
+        self.pressed_at.push(self.stage_start);
+        Some(())
     }
 }

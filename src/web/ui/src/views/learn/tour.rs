@@ -23,7 +23,7 @@ use ui_base::{
         icon::Glyph,
         prose::{render_prose, strip_markup},
     },
-    platform::{announce::Announcement, browser},
+    platform::{announce::Announcement, browser, keys::key_name},
 };
 use ui_cluster::{cluster::LessonOptions, i18n::ClusterStrings as _};
 use ui_features::{
@@ -32,7 +32,6 @@ use ui_features::{
     i18n::FeatureStrings as _,
     screens::detour_note,
     tab,
-    time_label::TimeLabel,
 };
 use ui_host::{
     PanelProps,
@@ -282,12 +281,11 @@ impl Tour<'_> {
                 }
             </>
         };
-        let time = html! { if !self.has_run_no_commands() { <TimeLabel host={self.pane.host.clone()} words={self.pane.words} /> } };
         Foot {
             lead,
             main: main.render(),
             tools: self.render_tools(),
-            time,
+            ..Foot::default()
         }
         .render()
     }
@@ -406,8 +404,5 @@ fn is_enter_at_empty_prompt(host: &Host, event: &KeyboardEvent) -> bool {
     let field = event.target_dyn_into::<HtmlTextAreaElement>();
     let is_empty = field.is_some_and(|field| field.id() == "command" && field.value().is_empty());
     let state = host.read(|session| session.shell_state(&visible_shells::active_shell_name(host)));
-    event.key() == "Enter"
-        && !event.is_composing()
-        && is_empty
-        && state != Some(ShellState::Reading)
+    key_name(event) == "Enter" && is_empty && state != Some(ShellState::Reading)
 }
