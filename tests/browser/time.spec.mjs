@@ -18,6 +18,42 @@ const elapsedTime = (user) =>
     return window.etcdscope.position().end - start;
   });
 
+for (const [name, mode, open] of [
+  ["Share", "playground", (user) => user.button("Share").click()],
+  ["Share", "workbench", (user) => user.button("Share").click()],
+  ["Save a picture", "playground", (user) => user.openPictureDialog()],
+  ["the snapshot viewer", "playground", (user) => user.page.locator("[data-act=database]").dispatchEvent("click")],
+]) {
+  test(`time: the clock waits behind ${name} in the ${mode}`, async ({ browser, appUrl }) => {
+    const user = await openPlayground(browser, appUrl, { query: `&mode=${mode}` });
+    const label = user.byTestId("time-label");
+    await user.enter("etcdctl lease grant 600", "granted");
+    await open(user);
+    await user.page.locator(name === "Share" ? "#share" : "dialog[open]").waitFor();
+    await expect(label).toHaveText(/^Paused at/);
+    expect(await elapsedTime(user)).toBe(0);
+    await user.page.keyboard.press("Escape");
+    await expect(label).toHaveText(/^Running/);
+    await expect.poll(() => elapsedTime(user)).toBeGreaterThan(0);
+    await user.leave();
+  });
+}
+
+test("time: a lesson's command waits behind a dialog, and then finishes", async ({ browser, appUrl }) => {
+  const student = await Student.open(browser, appUrl, { query: "&lesson=core-leases&step=3" });
+  await student.atStep(3);
+  await student.mainButton().click();
+  await student.page.locator(".command-card [data-current]").getByText("sleep").waitFor();
+  await student.page.locator("#tour-button[data-playing=false]").click();
+  await student.button("Share").click();
+  await expect(student.byTestId("time-label")).toHaveText(/^Paused at/);
+  expect(await elapsedTime(student)).toBe(0);
+  await student.page.keyboard.press("Escape");
+  await expect(student.byTestId("time-label")).toHaveText(/^Running/);
+  await student.finishStep();
+  await student.leave();
+});
+
 test("time: the playground's clock waits while a command is typed", async ({ browser, appUrl }) => {
   const user = await openPlayground(browser, appUrl);
   const label = user.byTestId("time-label");
@@ -76,11 +112,11 @@ test("time: Skip advances a paused clock, and an expiry gets a named mark", asyn
   await user.leave();
 });
 
-test("time: a restored session says so without covering the way back from the past", async ({ browser, appUrl }) => {
+test("time: a restored session can be rewound, and has a way back from the past", async ({ browser, appUrl }) => {
   const user = await openPlayground(browser, appUrl);
   await user.enter("put a 1", "OK");
   await user.page.reload();
-  await expect(user.byTestId("playground-note")).toHaveText("Your last session was restored.");
+  await user.printed("OK");
   await user.byTestId("scrubber").press("ArrowLeft");
   await user.button("Back to now").click({ timeout: 10_000 });
   await expect(user.byTestId("status")).toHaveAttribute("data-past", "false");

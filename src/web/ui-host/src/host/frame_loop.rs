@@ -94,6 +94,7 @@ impl Host {
             }
             self.request_frame();
         }
+        self.check_for_dialog();
         let is_unseen = self.inner.driver.has_rested.get() && browser::is_off_screen();
         let wall = self.take_elapsed_wall_time(wall_ms);
         let budget_ms = match self.should_fast_forward_loop() {
@@ -108,6 +109,9 @@ impl Host {
             self.inner.driver.has_rested.set(self.schedule_next_frame());
         } else {
             self.forget_last_frame();
+            if self.is_waiting_for_dialog() {
+                self.request_frame_after_rest();
+            }
         }
     }
 
@@ -120,6 +124,9 @@ impl Host {
     /// Advances virtual time in chunks by the equivalent of `wall` at the current speed. Stops
     /// early when the wall clock reaches `deadline`, in milliseconds.
     pub fn advance_for_elapsed_wall_time(&self, wall: Micros, deadline: f64) {
+        if self.is_waiting_for_dialog() {
+            return self.process_input_queues();
+        }
         let clock = self.clock();
         if clock.stage_speed.is_some() {
             if self.is_display_only() {

@@ -31,13 +31,17 @@ impl Host {
     pub(super) fn schedule_next_frame(&self) -> bool {
         let is_resting = self.can_rest() && self.has_settled();
         if is_resting {
-            let host = self.clone();
-            let timer = Timeout::new(REST_INTERVAL_MS, move || host.request_frame());
-            self.inner.rest.wake_timer.replace(Some(timer));
+            self.request_frame_after_rest();
         } else {
             self.request_frame();
         }
         is_resting
+    }
+
+    pub(super) fn request_frame_after_rest(&self) {
+        let host = self.clone();
+        let timer = Timeout::new(REST_INTERVAL_MS, move || host.request_frame());
+        self.inner.rest.wake_timer.replace(Some(timer));
     }
 
     /// Cancels the delay before the next frame, because the user has acted.

@@ -8,6 +8,10 @@ use session::{
     task::START_TIME,
     view::{ElectionOutlook, ShellState, Traffic},
 };
+use ui_base::platform::browser;
+
+/// The selector for a dialog that covers the app, whether it is a popover or a `<dialog>`.
+const OPEN_DIALOG_SELECTOR: &str = ".dialog:is(:popover-open, [open])";
 
 /// What the clock is doing, in the terms that the time label uses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -31,6 +35,8 @@ pub(super) struct Attention {
     /// Whether the focused prompt contains text.
     is_active: Cell<bool>,
     is_looking_ahead: Cell<bool>,
+    /// Whether a dialog was open at the last frame.
+    is_in_dialog: Cell<bool>,
 }
 
 impl Host {
@@ -73,11 +79,31 @@ impl Host {
         self.request_frame();
     }
 
+    /// Looks for an open dialog. Each frame does this, because no event reports that a dialog was removed
+    /// from the DOM, or in older browsers that a `<dialog>` was opened.
+    pub(super) fn check_for_dialog(&self) {
+        let is_open = browser::element_exists(OPEN_DIALOG_SELECTOR);
+        self.inner.attention.is_in_dialog.set(is_open);
+    }
+
+    /// Returns whether a running clock stands still because a dialog hides what would happen.
+    pub(super) fn is_waiting_for_dialog(&self) -> bool {
+        let clock = self.inner.clock.borrow();
+        self.inner.attention.is_in_dialog.get()
+            && clock.is_advancing()
+            && !clock.has_external_clients
+            && !clock.goal_run.as_ref().is_some_and(|run| run.fast)
+    }
+
     /// Returns why a playing clock stands still, if it does. It never waits during a jump, or with
     /// external clients, which run in real time.
     pub(super) fn reason_to_wait(&self) -> Option<TimeState> {
         let (clock, typing) = (self.inner.clock.borrow(), &self.inner.attention);
-        if typing.is_looking_ahead.get() && clock.goal_run.is_none() && !clock.has_external_clients
+        if self.is_waiting_for_dialog() {
+            Some(TimeState::Paused)
+        } else if typing.is_looking_ahead.get()
+            && clock.goal_run.is_none()
+            && !clock.has_external_clients
         {
             Some(TimeState::LookingAhead)
         } else if !clock.is_learn_view
