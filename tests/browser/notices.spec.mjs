@@ -1,5 +1,6 @@
-// Settings and files that the app cannot use as written get a notice.
+// The notices below the header: about settings and files that the app cannot use as written, and about sessions.
 
+import { Learner } from "./learn.mjs";
 import { expect, test } from "./playwright/fixtures.mjs";
 
 const MIB = 1 << 20;
@@ -46,4 +47,64 @@ test("notices: the snapshot viewer refuses more than 20,000 files", async ({ pag
   await state(page);
   await page.evaluate(() => window.etcdscopeView(Array.from({ length: 20_001 }, (_, n) => new File([], `${n}.db`))));
   await expect(page.locator("dialog.viewer")).toContainText("The limit is 20,000 files");
+});
+
+const shownNotices = (user) => user.page.locator(".notice-bar[data-shown=true]");
+
+for (const mode of ["playground", "workbench"]) {
+  test(`notices: a reload restores the ${mode} without a message`, async ({ browser, appUrl }) => {
+    const user = await Learner.open(browser, appUrl, { query: `&mode=${mode}`, reducedMotion: "reduce" });
+    await user.enter("etcdctl put a 1", "OK");
+    await user.page.reload();
+    await user.loaded();
+    await user.printed("OK");
+    await expect(user.page.getByText(/restored/)).toHaveCount(0, { timeout: 1_000 });
+    await expect(shownNotices(user)).toHaveCount(0);
+    await user.leave();
+  });
+}
+
+/** Opens a link to a playground with one key, as a user who has no session yet. */
+async function openSharedPlayground(browser, appUrl) {
+  const author = await Learner.open(browser, appUrl, { query: "&mode=playground" });
+  await author.exec("etcdctl put shared 1");
+  const link = await author.page.evaluate(() => window.etcdscope.link());
+  await author.leave();
+  const user = await Learner.open(browser, appUrl, { query: `&mode=playground${new URL(link).hash}` });
+  await expect(shownNotices(user)).toContainText("Shared session");
+  return [user, link];
+}
+
+test("notices: a shared session's notice stays hidden until a link is opened", async ({ browser, appUrl }) => {
+  const [user, link] = await openSharedPlayground(browser, appUrl);
+  await user.button("Hide").click();
+  // The first reload opens the link again, and the second restores the changed session.
+  for (const revision of [2, 3]) {
+    await user.page.reload();
+    await user.health("revision", new RegExp(`r${revision}$`));
+    await expect(shownNotices(user)).toHaveCount(0, { timeout: 5_000 });
+    await user.exec("etcdctl put mine 1");
+  }
+  await user.chooseFromMenu("Back to my session");
+  await user.health("revision", /r1$/);
+  await user.page.evaluate((link) => window.etcdscope.open(link), link);
+  await expect(shownNotices(user)).toContainText("Shared session");
+  await user.leave();
+});
+
+test("notices: a shared session's notice appears only with that session", async ({ browser, appUrl }) => {
+  const [user] = await openSharedPlayground(browser, appUrl);
+  for (const tab of ["Lessons", "Puzzles"]) {
+    await user.tab(tab).click();
+    await expect(user.tab(tab)).toHaveAttribute("aria-current", "page");
+    await expect(shownNotices(user)).toHaveCount(0, { timeout: 5_000 });
+  }
+  await user.tab("Playground").click();
+  await user.button("Back to my session").click();
+  await user.health("revision", /r1$/);
+  await expect(shownNotices(user)).toHaveCount(0);
+  await user.chooseFromMenu("Back to the shared session");
+  await user.health("revision", /r2$/);
+  await expect(shownNotices(user)).toContainText("Shared session");
+  await user.leave();
 });

@@ -27,6 +27,18 @@ async function reload(visitor) {
   await visitor.settled();
 }
 
+/** Waits until the terminal shows the restored session's first command. */
+function restored(visitor) {
+  return visitor.page.getByRole("log").getByText("put hello world").first().waitFor({ state: "attached" });
+}
+
+async function startNewSession(visitor) {
+  await visitor.button("Menu").click();
+  const item = visitor.page.locator("[data-act=reset]");
+  await item.click();
+  await item.filter({ hasNotText: /^New session$/ }).click();
+}
+
 /** Waits until the page has kept what it shows: its inputs have come to rest. */
 async function kept(visitor, wanted) {
   await visitor.until(() => visitor.page.evaluate(
@@ -52,7 +64,7 @@ async function wholeVisit(browser, base) {
     etcdscope.hash(), JSON.stringify(etcdscope.position()), JSON.stringify(etcdscope.branches()),
   ]);
   await reload(visitor);
-  await said(visitor).getByText("Your last session was restored.").waitFor();
+  await restored(visitor);
   const after = await visitor.page.evaluate(() => [
     etcdscope.hash(), JSON.stringify(etcdscope.position()), JSON.stringify(etcdscope.branches()),
   ]);
@@ -65,8 +77,7 @@ async function wholeVisit(browser, base) {
 async function startAfresh(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.types("etcdctl put hello world", "OK");
-  await reload(visitor);
-  await said(visitor).getByRole("button", { name: "New session" }).click();
+  await startNewSession(visitor);
   await said(visitor).getByRole("button", { name: "Restore session" }).waitFor();
   await visitor.settled();
   assert.equal((await visitor.exec("etcdctl get hello")).stdout, "", "a new cluster");
@@ -81,10 +92,9 @@ async function startAfresh(browser, base) {
 async function broughtBack(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.types("etcdctl put hello world", "OK");
-  await reload(visitor);
-  await said(visitor).getByRole("button", { name: "New session" }).click();
+  await startNewSession(visitor);
   await said(visitor).getByRole("button", { name: "Restore session" }).click();
-  await said(visitor).getByText("Your last session was restored").waitFor();
+  await restored(visitor);
   await visitor.types("etcdctl get hello", "hello", "world");
   await visitor.leave();
 }
@@ -94,8 +104,7 @@ async function leftStays(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   const bring = () => said(visitor).getByRole("button", { name: "Restore session" });
   await visitor.types("etcdctl put hello world", "OK");
-  await reload(visitor);
-  await said(visitor).getByRole("button", { name: "New session" }).click();
+  await startNewSession(visitor);
   await bring().waitFor();
   await said(visitor).getByRole("button", { name: "Hide" }).click();
   await reload(visitor);
@@ -233,7 +242,7 @@ async function goShell(browser, base) {
   await visitor.pause();
   const before = await visitor.hash();
   await reload(visitor);
-  await said(visitor).getByText("Your last session was restored.").waitFor();
+  await restored(visitor);
   assert.equal(await visitor.hash(), before);
   const link = await visitor.page.evaluate(() => etcdscope.link());
   const other = await Visitor.open(browser, base, { mode: "workbench", query: new URL(link).hash });

@@ -49,7 +49,7 @@ async function reload(browser, base) {
   await give(visitor, OTHER);
   await visitor.page.getByText("its SHA-256 differs").waitFor();
   await give(visitor, FILE);
-  await visitor.page.getByText("Your last session was restored.").waitFor();
+  await visitor.button("Back to my session").waitFor();
   await visitor.types("etcdctl get /orders/1 --print-value-only", "changed");
   const keys = (text) => JSON.parse(text).kvs;
   assert.deepEqual(keys((await hash()).stdout), keys(stdout));

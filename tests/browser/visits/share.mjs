@@ -49,13 +49,14 @@ async function linkAndBack(browser, base) {
   const theirs = await other.hash();
   await other.button("Back to my session").click();
   assert.equal(await other.hash(), own, "nothing of it was touched");
-  await other.button("Back to the shared session").click();
+  await other.button("Menu").click();
+  await other.page.getByRole("menuitem", { name: "Back to the shared session" }).click();
   assert.equal(await other.hash(), theirs, "nor of what was done there");
   await other.leave();
   await visitor.leave();
 }
 
-/** What the dialog shares is of the moment at which it opened, though time flows on. */
+/** What the dialog shares is of the moment at which it opened, even if a script advances the time. */
 async function frozen(browser, base) {
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.types("etcdctl put k v", "OK");
@@ -71,7 +72,7 @@ async function frozen(browser, base) {
   await visitor.page.keyboard.type("which one?");
   assert.equal(await dialog.getByRole("textbox", { name: "Your question" }).inputValue(), "which one?");
   assert.equal(await visitor.prompt().inputValue(), "", "it went to the command line behind");
-  await visitor.until(async () => (await visitor.state()).time > time + 500_000, "time stands");
+  await visitor.advance(500);
   // The first press is enough, and the picture is of the link with the question.
   await dialog.getByRole("button", { name: "QR code" }).click();
   await dialog.getByRole("img", { name: "QR code" }).waitFor();

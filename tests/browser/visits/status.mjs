@@ -138,6 +138,9 @@ async function hide(browser, base) {
   await notice.waitFor({ state: "hidden", timeout: 5_000 });
   await visitor.page.evaluate(() => etcdscope.advance(500));
   assert.ok(!(await notice.isVisible()), "it came back");
+  await visitor.page.reload();
+  await visitor.settled();
+  assert.ok(!(await notice.isVisible()), "a reload brought it back");
   // The way to one's own visit stays.
   await visitor.button("Menu").click();
   await visitor.page.getByRole("menuitem", { name: "Back to my session" }).click();

@@ -6,12 +6,16 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use crate::{i18n::FeatureStrings as _, persistence::database_copy};
+use crate::{i18n::FeatureStrings as _, persistence::database_copy, screens};
 use session::{link::LinkError, script::ScriptError};
 use ui_base::{
     components::Button,
     i18n::Strings,
-    platform::{announce::Announcement, browser, route::Route},
+    platform::{
+        announce::Announcement,
+        browser,
+        route::{Mode, Route, Screen},
+    },
 };
 use ui_cluster::i18n::ClusterStrings as _;
 use ui_host::host::{
@@ -28,8 +32,8 @@ fn notice_text(host: &Host, strings: &'static Strings) -> Option<(String, bool)>
         SessionOrigin::CustomSettings => strings.rules().custom_cluster_opened,
         SessionOrigin::Counterexample => strings.rules().counterexample_opened,
         SessionOrigin::DatabaseCopy => strings.database_copy().copied,
-        SessionOrigin::Earlier => strings.saved_session().restored,
-        SessionOrigin::Own | SessionOrigin::Tour => strings.share().own_shown,
+        SessionOrigin::Earlier => strings.saved_session().earlier_shown,
+        SessionOrigin::Own | SessionOrigin::Tour => "",
     };
     let (missing, unread, no_dialog) = (
         strings.rules().load_failed,
@@ -39,18 +43,12 @@ fn notice_text(host: &Host, strings: &'static Strings) -> Option<(String, bool)>
     let (language, strings) = (strings.language, strings.share());
     let text = match host.open_status() {
         OpenStatus::Idle | OpenStatus::Opened(ReplayOutcome::Identical)
-            if browser::is_in_iframe() =>
+            if browser::is_in_iframe()
+                || !host.is_foreign_session()
+                || host.is_session_notice_dismissed() =>
         {
             return None;
         }
-        OpenStatus::Idle if host.is_session_notice_dismissed() => return None,
-        OpenStatus::Idle if host.is_foreign_session() => opened.to_owned(),
-        OpenStatus::Idle
-            if host.set_aside_origin().is_some() && host.origin() == SessionOrigin::Own =>
-        {
-            opened.to_owned()
-        }
-        OpenStatus::Idle => return None,
         OpenStatus::Opening(percent) => (strings.opening)(percent),
         OpenStatus::Opened(ReplayOutcome::StoppedAtLine(line)) => (strings.partly_replayed)(line),
         OpenStatus::Opened(ReplayOutcome::LacksRelease) => strings.lacks_release.to_owned(),
@@ -64,7 +62,8 @@ fn notice_text(host: &Host, strings: &'static Strings) -> Option<(String, bool)>
         OpenStatus::Opened(ReplayOutcome::Diverged) => {
             return Some((strings.differs.to_owned(), true));
         }
-        OpenStatus::Opened(ReplayOutcome::Identical)
+        OpenStatus::Idle
+        | OpenStatus::Opened(ReplayOutcome::Identical)
         | OpenStatus::CustomSettings
         | OpenStatus::Counterexample
         | OpenStatus::DatabaseCopy => opened.to_owned(),
@@ -126,6 +125,25 @@ fn should_show_link_authors_question(host: &Host) -> bool {
     !host.is_session_notice_dismissed()
         && (host.is_foreign_session()
             || (returned && (Route::current().has_session() || browser::is_presenting())))
+        && !has_left_session(host)
+}
+
+/// Returns whether the user has left the session for a page that does not show it, such as the list of
+/// lessons or a puzzle.
+fn has_left_session(host: &Host) -> bool {
+    let shows_session = || {
+        matches!(
+            screens::current(host),
+            Screen::Start
+                | Screen::Tour { .. }
+                | Screen::Playground
+                | Screen::Lesson { .. }
+                | Screen::Custom
+                | Screen::Homework(_)
+                | Screen::Challenge(_)
+        )
+    };
+    host.mode() == Mode::Learn && !host.is_on_page_of_opening() && !shows_session()
 }
 
 /// Renders the notice bar. Screen readers announce its text, even though the bar starts out empty.
@@ -136,6 +154,17 @@ pub fn render_link_notice(host: &Host, strings: &'static Strings) -> Html {
     let message = file_prompt
         .map(|text| (text, false))
         .or_else(|| notice_text(host, strings));
+    let is_loading = matches!(host.open_status(), OpenStatus::Opening(_));
+    let is_about_session = file_picker.is_none()
+        && matches!(
+            host.open_status(),
+            OpenStatus::Idle
+                | OpenStatus::Opened(_)
+                | OpenStatus::CustomSettings
+                | OpenStatus::Counterexample
+                | OpenStatus::DatabaseCopy
+        );
+    let message = message.filter(|_| !(is_about_session && has_left_session(host)));
     let shown = message.is_some();
     let (text, is_error) = message.unwrap_or_default();
     let button = |label: &'static str, action: fn(&Host)| {
@@ -145,8 +174,7 @@ pub fn render_link_notice(host: &Host, strings: &'static Strings) -> Html {
     };
     // The question that the link's author attached for its recipients.
     let question_text = Some(link_question(host))
-        .filter(|text| should_show_link_authors_question(host) && !text.is_empty());
-    let is_loading = matches!(host.open_status(), OpenStatus::Opening(_));
+        .filter(|text| !text.is_empty() && should_show_link_authors_question(host));
     let shown = shown || question_text.is_some();
     // Presentation mode hides a purely informational notice, except for its question.
     let is_informational = !is_error && !is_loading && file_picker.is_none();

@@ -28,7 +28,13 @@ ui_base::texts! {
     /// so it is read only once.
     restoring_announcement: &'static str = "Restoring your last session.", "正在恢复上次的会话。";
 
-    restored: &'static str = "Your last session was restored.", "已恢复上次的会话。";
+    /// Shown while the user views the saved session, after they had started a new one.
+    earlier_shown: &'static str = "This is your earlier session.", "这是你之前的会话。";
+
+    /// Shown after a reload if another session can be restored.
+    earlier_saved: &'static str =
+        "An earlier session is saved in this browser.",
+        "此浏览器中还保存着一个更早的会话。";
 
     /// Shown when replaying the session produced a different state.
     differs: &'static str =

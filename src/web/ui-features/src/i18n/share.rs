@@ -160,9 +160,6 @@ ui_base::texts! {
          modified.",
         "此会话的重放结果与分享时不同，链接可能被修改过。";
 
-    /// Shown after switching back from a shared session.
-    own_shown: &'static str = "This is your own session.", "这是你自己的会话。";
-
     back_to_own: &'static str = "Back to my session", "回到我的会话";
 
     back_to_shared: &'static str = "Back to the shared session", "回到分享的会话";

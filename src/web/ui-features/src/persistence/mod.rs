@@ -10,7 +10,7 @@ mod restore;
 mod serialize;
 mod storage;
 
-pub use notice::{is_restored_unchanged, render_restore_notice, restore_latest_saved_session};
+pub use notice::{render_restore_notice, restore_latest_saved_session};
 
 use std::{cell::Cell, rc::Rc};
 

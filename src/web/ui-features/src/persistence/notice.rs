@@ -19,25 +19,8 @@ use ui_base::{
 };
 use ui_host::host::{Host, ReplayOutcome, RestoreStatus};
 
-fn is_in_learn() -> bool {
-    browser::root_attribute("data-mode").as_deref() == Some("learn")
-}
-
-/// Whether the session has just been restored exactly as it was, which leaves the user nothing to decide.
-pub fn is_restored_unchanged(host: &Host) -> bool {
-    let RestoreStatus::Restored {
-        outcome: ReplayOutcome::Identical,
-        has_other_saved: false,
-        inputs,
-    } = host.restore_status()
-    else {
-        return false;
-    };
-    inputs == host.input_count() && !host.is_newly_opened_session_active()
-}
-
 /// Returns the message that describes the state of the restore, or `None` if there is nothing to
-/// report.
+/// report. A session that comes back as it was needs no message.
 fn status_message(host: &Host, strings: &SavedSessionStrings) -> Option<String> {
     let another_suffix = |another| {
         if another {
@@ -47,18 +30,10 @@ fn status_message(host: &Host, strings: &SavedSessionStrings) -> Option<String> 
         }
     };
     Some(match host.restore_status() {
-        // The message is obsolete once the user has entered new input. A session that was just
-        // opened from a link has its own notice, which mentions the saved session.
-        RestoreStatus::Restored { inputs, .. }
-            if inputs != host.input_count() || host.is_newly_opened_session_active() =>
-        {
-            return None;
-        }
-        // An embed or a lesson that comes back as it was needs no explanation, and the playground
-        // reports the restore in its guide.
-        _ if is_restored_unchanged(host) && (browser::is_in_iframe() || is_in_learn()) => {
-            return None;
-        }
+        // The message is obsolete once the user has entered new input or gone to another session.
+        RestoreStatus::Restored {
+            session_id, inputs, ..
+        } if (session_id, inputs) != (host.session_id(), host.input_count()) => return None,
         RestoreStatus::Idle | RestoreStatus::Abandoned | RestoreStatus::NeedsFile => return None,
         RestoreStatus::Available { crashed: false } => strings.available.to_owned(),
         RestoreStatus::Available { crashed: true } => strings.crashed.to_owned(),
@@ -68,16 +43,13 @@ fn status_message(host: &Host, strings: &SavedSessionStrings) -> Option<String> 
             ..
         } => (strings.partly_restored)(line),
         RestoreStatus::Restored {
-            outcome,
+            outcome: ReplayOutcome::Diverged,
             has_other_saved: another,
             ..
-        } => {
-            let text = match outcome {
-                ReplayOutcome::Diverged => strings.differs,
-                _ => strings.restored,
-            };
-            format!("{text}{}", another_suffix(another))
-        }
+        } => format!("{}{}", strings.differs, another_suffix(another)),
+        RestoreStatus::Restored {
+            has_other_saved, ..
+        } => has_other_saved.then(|| strings.earlier_saved.to_owned())?,
         RestoreStatus::StorageFull => strings.storage_full.to_owned(),
         RestoreStatus::RestoredInBackground => strings.restored_in_background.to_owned(),
         RestoreStatus::Damaged {
@@ -124,10 +96,11 @@ pub fn render_restore_notice(
                     // Don't offer a restore here: it would pick the same partly restored session
                     // again.
                     RestoreStatus::Restored { outcome: ReplayOutcome::StoppedAtLine(_), .. } => button(strings.new_session, start_new_session),
-                    RestoreStatus::Restored { has_other_saved: true, .. } => html! {
-                        <>{ button(strings.restore, restore_latest_saved_session) }{ button(strings.new_session, start_new_session) }</>
-                    },
+                    RestoreStatus::Restored { has_other_saved: true, .. } => button(strings.restore, restore_latest_saved_session),
                     RestoreStatus::Restored { .. } => button(strings.new_session, start_new_session),
+                    RestoreStatus::RestoredInBackground => html! {
+                        if host.set_aside_origin().is_some() { { button(strings.restore, open_background_session) } }
+                    },
                     RestoreStatus::NeedsFile => html! {
                         <>
                             { file_prompt.map(|(_, choose)| choose) }
@@ -190,6 +163,11 @@ fn download_latest_saved_session(event: MouseEvent) {
         &event,
         &serialize::split_sessions(&text).join("# next session\n"),
     );
+}
+
+fn open_background_session(host: &Host) {
+    dismiss_notice(host);
+    host.swap_with_set_aside_session();
 }
 
 fn cancel_restore(host: &Host) {

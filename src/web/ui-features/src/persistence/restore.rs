@@ -188,6 +188,7 @@ fn finish_restore(host: &Host, restorer: Restorer, before_first_render: bool) {
             RestoreStatus::Available { crashed: false }
         } else if becomes_active {
             RestoreStatus::Restored {
+                session_id: host.session_id(),
                 inputs: host.input_count(),
                 outcome,
                 has_other_saved: storage::has_earlier_session(),

@@ -28,6 +28,8 @@ pub enum RestoreStatus {
     },
     /// The saved session was restored and is active.
     Restored {
+        /// The value of [`Host::session_id`] just after the restore.
+        session_id: u32,
         /// The number of inputs that the session had when it was restored.
         inputs: usize,
         outcome: ReplayOutcome,

@@ -10,6 +10,8 @@ use super::{
     input_queue::TerminalState, session_switch::InactiveSession,
 };
 use session::link::LinkError;
+use ui_base::platform::{route::Route, storage::Key};
+use units::StateHash;
 
 /// The status of opening a session other than the user's own, usually from a shared link.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -49,14 +51,24 @@ pub(super) struct Sessions {
     pub(super) parked: RefCell<Vec<InactiveSession>>,
     /// The ID of the session that was most recently opened from a link or another foreign source.
     last_opened_id: Cell<Option<u32>>,
+    /// The value of [`Host::page_id`] when that session was opened.
+    last_opened_page_id: Cell<Option<u32>>,
     /// The number of inputs that the session already had when it was opened from a link.
     pub(super) initial_input_count: Cell<usize>,
     /// Whether the user has undone a command, which an earlier save may contain.
     pub(super) has_undone: Cell<bool>,
     pub(super) restore_status: Cell<RestoreStatus>,
     pub(super) external_files: ExternalFiles,
-    /// Whether the user dismissed the notice about the open session.
-    notice_dismissed: Cell<bool>,
+    /// Whether the user dismissed the notice about the open session. `None` until it is read from storage.
+    notice_dismissed: Cell<Option<bool>>,
+}
+
+/// Returns a short text that identifies the link in the URL, if there is one.
+fn url_link_id() -> Option<String> {
+    let fragment = Route::current().fragment()?;
+    let mut hash = StateHash::new();
+    hash.bytes(fragment.as_bytes());
+    Some(hash.finish().to_string())
 }
 
 impl Host {
@@ -67,7 +79,7 @@ impl Host {
     }
 
     /// Sets the open status. If a session was opened, also records its origin and shows the notice
-    /// again.
+    /// again, unless a reload has only reopened the link whose notice the user dismissed.
     pub fn set_open_status(&self, status: OpenStatus) {
         let origin = match status {
             OpenStatus::Opened(_) => Some(SessionOrigin::Link),
@@ -85,21 +97,35 @@ impl Host {
         self.inner.sessions.open_status.replace(status);
         if let Some(origin) = origin {
             self.set_origin(origin);
-            self.inner.sessions.notice_dismissed.set(false);
+            let is_reopened = origin == SessionOrigin::Link
+                && self.is_current_open_attempt(1)
+                && Key::HiddenNotice
+                    .get()
+                    .is_some_and(|id| Some(id) == url_link_id());
+            self.inner.sessions.notice_dismissed.set(Some(is_reopened));
+            if !is_reopened {
+                Key::HiddenNotice.remove();
+            }
         }
         self.notify_changed();
     }
 
-    /// Hides the notice about the opened session until another one is opened. The session that was
-    /// set aside is kept.
+    /// Hides the notice about the opened session in this browser tab, until another one is opened.
+    /// The session that was set aside is kept.
     pub fn dismiss_session_notice(&self) {
-        self.inner.sessions.notice_dismissed.set(true);
+        self.inner.sessions.notice_dismissed.set(Some(true));
+        Key::HiddenNotice.set(&url_link_id().unwrap_or_default());
         self.set_open_status(OpenStatus::Idle);
     }
 
     /// Returns whether the user dismissed the notice about the opened session.
     pub fn is_session_notice_dismissed(&self) -> bool {
-        self.inner.sessions.notice_dismissed.get()
+        let cached = &self.inner.sessions.notice_dismissed;
+        let is_dismissed = cached
+            .get()
+            .unwrap_or_else(|| Key::HiddenNotice.get().is_some());
+        cached.set(Some(is_dismissed));
+        is_dismissed
     }
 
     /// Starts opening a new link, which supersedes any attempt in progress. Returns the new
@@ -137,6 +163,11 @@ impl Host {
         self.inner.sessions.last_opened_id.get() == Some(self.session_id())
     }
 
+    /// Returns whether the user has stayed on the page on which they last opened a foreign session.
+    pub fn is_on_page_of_opening(&self) -> bool {
+        self.inner.sessions.last_opened_page_id.get() == Some(self.page_id())
+    }
+
     /// Returns the origin of the session that [`Self::swap_with_set_aside_session`] would activate.
     pub fn set_aside_origin(&self) -> Option<SessionOrigin> {
         let parked = self.inner.sessions.parked.borrow();
@@ -157,6 +188,10 @@ impl Host {
             .sessions
             .last_opened_id
             .set(Some(self.session_id()));
+        self.inner
+            .sessions
+            .last_opened_page_id
+            .set(Some(self.page_id()));
         self.inner
             .sessions
             .initial_input_count

@@ -19,6 +19,7 @@ use ui_base::{
 };
 use ui_cluster::{checks::Rules, log::Log, stage::Stage, timeline::Timeline};
 use ui_features::{
+    link_notice::switch_session_label,
     screens::{self, Outlet},
     share::{OfflineDialog, SharedView},
     tab::Tab,
@@ -75,6 +76,7 @@ pub(crate) fn Workbench(props: &Props) -> Html {
             // A skip link, so that keyboard users reach the prompt quickly.
             <button type="button" class="unseen" onclick={UiCommand::FocusPrompt.on_click()}>{ strings.terminal().to_prompt }</button>
             <Header host={StableHost(stable.host.clone())} mode={Mode::Workbench} {tab} is_presenting=false shared_view={SharedView::Workbench}
+                swap_label={switch_session_label(host, strings)}
                 settings={Route::current().settings()} prefs={props.prefs} on_prefs={&props.on_prefs} on_switch={props.on_learn.clone()} />
             { render_status_bar(host, strings, !layout.shows_guide()) }{ props.children.clone() }
             if host.is_startup_complete() {

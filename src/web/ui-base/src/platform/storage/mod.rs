@@ -64,6 +64,8 @@ pub enum Key<'a> {
     EditorText,
     /// The open puzzle's name, and which of its screens is shown.
     PuzzleScreen,
+    /// Present if the user hid the notice about an opened session. Identifies the link in the URL.
+    HiddenNotice,
     /// This tab's current session.
     Session,
     /// The sessions that this tab showed earlier and can restore, newest first.
@@ -129,6 +131,7 @@ impl Key<'_> {
             Self::SavedDetails(line) => ("saved-details-1.", line, Kind::Work),
             Self::EditorText => ("editor-text", "", Kind::Tab),
             Self::PuzzleScreen => ("puzzle-screen", "", Kind::Tab),
+            Self::HiddenNotice => ("hidden-notice", "", Kind::Tab),
             Self::Session => ("visit", "", Kind::Tab),
             Self::EarlierSessions => ("earlier", "", Kind::Tab),
             Self::CrashFlag => ("trouble", "", Kind::Tab),

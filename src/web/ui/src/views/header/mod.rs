@@ -30,6 +30,8 @@ pub(super) struct Props {
     pub(super) tab: Tab,
     pub(super) is_presenting: bool,
     pub(super) shared_view: Option<SharedView>,
+    /// The label of the item that switches to or from an opened session, if there is one.
+    pub(super) swap_label: Option<&'static str>,
     /// The URL's settings, which the links keep.
     pub(super) settings: Route,
     pub(super) prefs: Prefs,
@@ -47,6 +49,7 @@ impl PartialEq for Props {
         (self.tab, self.is_presenting, self.prefs) == (other.tab, other.is_presenting, other.prefs)
             && self.mode == other.mode
             && self.shared_view == other.shared_view
+            && self.swap_label == other.swap_label
             && self.settings == other.settings
             && self.children == other.children
     }
@@ -120,6 +123,7 @@ fn render_menu(props: &Props) -> Html {
     );
     let (strings, viewer_host, teaching_host) = (&words.menu, host.clone(), host.clone());
     let (is_workbench, work_host) = (props.mode == Mode::Workbench, host.clone());
+    let swap_host = host.clone();
     let other_view = if is_workbench {
         words.learn().simple_view
     } else {
@@ -145,10 +149,11 @@ fn render_menu(props: &Props) -> Html {
             <hr />
             <MenuItem act="theme" is_checked={is_dark} note={if is_dark { strings.on } else { strings.off }}
                 onclick={props.on_prefs.reform(move |_| Prefs { theme, ..prefs })}>{ strings.dark_theme }</MenuItem>
-            if is_workbench {
-                <hr />
-                <SessionItems host={host.clone()} {words} />
+            if is_workbench || props.swap_label.is_some() { <hr /> }
+            if let Some(label) = props.swap_label {
+                <MenuItem act="swap" onclick={move |_| swap_host.swap_with_set_aside_session()}>{ label }</MenuItem>
             }
+            if is_workbench { <SessionItems host={host.clone()} {words} /> }
             <hr />
             <MenuItem target={Target::NewTab(manual::url("README.md", words))}>{ strings.manual }</MenuItem>
             <MenuItem target={Target::NewTab("./faithful.html".to_owned())}>{ strings.compatibility }</MenuItem>

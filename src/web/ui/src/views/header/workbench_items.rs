@@ -4,7 +4,6 @@ use gloo::events::EventListener;
 use yew::prelude::*;
 
 use crate::views::shortcuts_dialog;
-use session::PaneData;
 use ui_base::{
     command::{LayoutCommand, UiCommand},
     components::{MenuItem, Target},
@@ -13,11 +12,8 @@ use ui_base::{
     prefs::Prefs,
 };
 use ui_cluster::{checks, i18n::ClusterStrings as _};
-use ui_features::{
-    article::open_dialog, i18n::FeatureStrings as _, link_notice::switch_session_label,
-    persistence, share::OFFLINE,
-};
-use ui_host::host::{Host, Session, use_host_updates};
+use ui_features::{article::open_dialog, i18n::FeatureStrings as _, persistence, share::OFFLINE};
+use ui_host::host::{Host, Session};
 
 /// The "new session" item that is waiting for a confirming click, if any. The inner value is its
 /// member count, or `None` for the reset item.
@@ -60,19 +56,6 @@ fn render_verbosity_item(
     });
     html! {
         <MenuItem act="telling" {onclick}>{ (strings.voice.verbosity)(prefs.verbosity) }</MenuItem>
-    }
-}
-
-/// Renders the menu item that switches back to the user's previous session, which was kept when
-/// another one was opened. Renders nothing if there is no such session.
-fn render_swap_session_item(host: &Host, strings: &'static Strings) -> Html {
-    let Some(name) = switch_session_label(host, strings) else {
-        return Html::default();
-    };
-    let host = host.clone();
-    let onclick = Callback::from(move |_: MouseEvent| host.swap_with_set_aside_session());
-    html! {
-        <MenuItem act="swap" {onclick}>{ name }</MenuItem>
     }
 }
 
@@ -142,7 +125,7 @@ pub(super) struct SessionProps {
 
 #[component]
 pub(super) fn SessionItems(props: &SessionProps) -> Html {
-    let (host, words) = (&use_host_updates(&props.host, PaneData::Store), props.words);
+    let (host, words) = (&props.host, props.words);
     let pending_confirmation = use_state_eq(|| None);
     let cancel = pending_confirmation.setter();
     // Closing the menu cancels a pending confirmation.
@@ -155,7 +138,6 @@ pub(super) fn SessionItems(props: &SessionProps) -> Html {
     });
     html! {
         <>
-            { render_swap_session_item(host, words) }
             { render_dialog_item("settings", checks::SETTINGS_DIALOG_ID, words.checks().settings) }
             { for [Some(1), Some(3), Some(5), Some(7), None]
                 .map(|members| render_new_session_item(host, &pending_confirmation, words, members)) }

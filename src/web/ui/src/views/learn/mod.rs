@@ -26,6 +26,7 @@ use ui_cluster::cluster::{ClusterPicture, LessonOptions};
 use ui_features::{
     glossary_popover::GlossaryPopover,
     i18n::FeatureStrings as _,
+    link_notice::switch_session_label,
     screens::{self, Outlet, PageTitle, puzzle::Puzzles},
     tab::{self, Tab, custom_tour_style_lesson},
 };
@@ -112,7 +113,7 @@ pub(crate) fn Learn(props: &Props) -> Html {
         <div class="learn" ref={root} data-testid="learn" data-tab={tab.as_str()} data-picture={tour.map(Tour::main_picture_name)}
             data-highlight={tour.map(Tour::highlighted_element_name)}>
             <Header host={StableHost(host.clone())} mode={Mode::Learn} tab={screens::highlighted_tab(host)} {is_presenting} settings={Route::current().settings()}
-                shared_view={screens::shared_view(host)}
+                shared_view={screens::shared_view(host)} swap_label={switch_session_label(host, pane.words)}
                 prefs={props.prefs} on_prefs={&props.on_prefs} on_switch={props.on_workbench.clone()}>
                 { screens::lecture::render_navigation(pane).unwrap_or_default() }
             </Header>

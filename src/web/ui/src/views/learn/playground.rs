@@ -14,8 +14,8 @@ use ui_base::{
     platform::announce::Announcement,
 };
 use ui_features::{
-    i18n::FeatureStrings as _, narration::render_recent_events, persistence::is_restored_unchanged,
-    presentation, reconnect::render_reconnect_button,
+    i18n::FeatureStrings as _, narration::render_recent_events, presentation,
+    reconnect::render_reconnect_button,
 };
 use ui_host::{
     PanelProps,
@@ -91,12 +91,9 @@ pub(super) fn PlaygroundPanel(pane: &PanelProps) -> Html {
     let event = host
         .screen_error()
         .or_else(|| describe_undo(&host, pane.words))
-        .or_else(|| match is_restored_unchanged(&host) {
-            _ if scene.is_some() || presentation::is_on() => None,
-            true => Some(pane.words.saved_session().restored.to_owned()),
-            false => host
-                .has_just_started_over()
-                .then(|| pane.words.scenes().started_over.to_owned()),
+        .or_else(|| {
+            (scene.is_none() && !presentation::is_on() && host.has_just_started_over())
+                .then(|| pane.words.scenes().started_over.to_owned())
         });
     let sentences: Vec<String> = event.into_iter().chain(warning).collect();
     let (kind, text) = match (*notice, scene) {
