@@ -256,17 +256,51 @@ async function instances(browser, base) {
   await visitor.until(async () => (await runs.count()) === 2, "it does not stop");
   assert.doesNotMatch((await runs.allInnerTexts()).join(), / b/);
 
-  // Another name goes with it, also among the visit's files.
+  // Another name goes with it, also among the visit's files. A sample has this name too.
   const name = page.getByRole("textbox", { name: "File name", exact: true });
-  await name.fill("worker");
+  await name.fill("service");
   await name.press("Enter");
-  await visitor.until(async () => /worker\.go/.test((await visitor.exec("ls")).stdout), "no such file");
+  await visitor.until(async () => /service\.go/.test((await visitor.exec("ls")).stdout), "no such file");
   assert.doesNotMatch((await visitor.exec("ls")).stdout, /main\.go/);
   assert.equal(await field.inputValue(), WORKS);
   await visitor.leave();
 }
 
+async function fileNames(browser, base) {
+  const { visitor, page, field } = await opened(browser, base);
+  const name = page.getByRole("textbox", { name: "File name", exact: true });
+  const rename = async (text) => {
+    await name.fill(text);
+    await name.press("Enter");
+    return name.evaluate((input) => input.validationMessage);
+  };
+  const isSelected = (file) => visitor.until(
+    async () => (await page.locator("select.program-name").inputValue()) === file, `${file} is not selected`);
+  await visitor.button("New").click();
+  await field.fill("package main // mine\n");
+  assert.equal(await rename("service"), "");
+  await isSelected("service.go");
+  assert.equal(await field.inputValue(), "package main // mine\n");
+
+  await visitor.button("New").click();
+  await isSelected("main.go");
+  assert.equal(await rename("service"), "You already have a program called “service.go”.");
+  assert.match(await rename("a/b"), /use only letters, digits/);
+  assert.equal(await rename("main"), "");
+
+  await page.evaluate(() => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File(["package main\n\nfunc main() {}\n"], "tutorial.go"));
+    document.querySelector("[data-testid=terminal]")
+      .dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+  });
+  await isSelected("tutorial.go");
+  assert.match(await field.inputValue(), /func main\(\) \{\}/);
+  await visitor.leave();
+}
+
 export const visits = [
+  ["a Go file can take a sample's name, but not another program's", fileNames],
   ["a pasted Go program opens in the editor, which shows what runs", pasted("en"), { full: true }],
   ["one program runs three times, and each is stopped by itself", instances, { full: true }],
   ["a Go program prints what compiled Go printed, here and behind a link", runs, { replay: true }],

@@ -29,9 +29,13 @@ ui_base::texts! {
     compare: &'static str = "Compare with Go", "对照 Go 写法";
     comparison: &'static str = "The same in Go, for comparison only", "对应的 Go 写法，仅供对照，不会运行";
 
-    name_refused: fn(&str) -> String =
-        |name| format!("Can't rename it to “{name}”. Use letters, digits, _ and -, and a name that no other program or sample has."),
-        |name| format!("无法重命名为“{name}”。请使用字母、数字、_ 和 -，并且不要与其他程序或示例重名。");
+    name_invalid: fn(&str) -> String =
+        |name| format!("Can't rename it to “{name}”. Start with a letter or digit, and use only letters, digits, _ and -."),
+        |name| format!("无法重命名为“{name}”。请以字母或数字开头，并且只使用字母、数字、_ 和 -。");
+
+    name_taken: fn(&str) -> String =
+        |name| format!("You already have a program called “{name}”."),
+        |name| format!("你已经有一个名为“{name}”的程序。");
 
     file_name: &'static str = "File name", "文件名";
 

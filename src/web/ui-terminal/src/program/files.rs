@@ -14,7 +14,7 @@ use session::Session;
 use ui_base::{
     components::{Button, Field, Variant},
     i18n::Strings,
-    platform::browser,
+    platform::{browser, keys::key_name},
 };
 use ui_host::host::{ARGUMENTS_DRAFT_PREFIX, Action, Host, PROGRAM_DRAFT_PREFIX};
 use units::Arrange;
@@ -49,16 +49,24 @@ pub(super) fn program_arguments(host: &Host, name: &str) -> String {
 /// The file name given to a program that is created or imported without one.
 pub const DEFAULT_FILE_NAME: &str = "main.go";
 
-/// Returns `preferred` if no program has that name, or else the first free numbered variant, such
-/// as `main2.go`.
+/// Returns whether none of the user's programs has this name. An unmodified sample gives its name
+/// up, and the editor's reset button brings the sample back.
+fn is_name_free(host: &Host, name: &str) -> bool {
+    let existing = Draft::load(host, name);
+    existing.text.is_empty() || existing.is_sample()
+}
+
+/// Returns `preferred` if that name is free, or else the first free numbered variant, such as
+/// `main2.go`.
 fn unused_file_name(host: &Host, preferred: &str) -> String {
     let stem = preferred.strip_suffix(".go").unwrap_or(preferred);
     let mut names = (1..).map(|number| match number {
         1 => format!("{stem}.go"),
         _ => format!("{stem}{number}.go"),
     });
-    let is_unused = |name: &String| Draft::load(host, name).text.is_empty();
-    names.find(is_unused).unwrap_or_default()
+    names
+        .find(|name| is_name_free(host, name))
+        .unwrap_or_default()
 }
 
 /// Saves a copy of a draft under an unused name, such as `main2.go`, before the draft is
@@ -78,23 +86,15 @@ pub(super) fn back_up_draft(host: &Host, draft: &Draft) {
 fn file_name_from_comment(text: &str) -> Option<&str> {
     let mut lines = text.lines().take_while(|line| line.starts_with("//"));
     let name = lines.find_map(|line| line.split_once("go run ")?.1.split_whitespace().next())?;
-    let is_allowed = |character: char| character.is_alphanumeric() || "_-.".contains(character);
-    let is_name = name.ends_with(".go") && !name.starts_with(['-', '.']);
-    (is_name && name.chars().all(is_allowed)).then_some(name)
+    (parse_file_name(name)? == name).then_some(name)
 }
 
 /// Adds an imported program, selects it, and returns its file name. If `preferred` is the default
 /// name, a free name from a leading `go run` comment is used instead. Otherwise, if the session
 /// already has a file with the same text, that file's name is reused.
 pub fn import_program(host: &Host, preferred: &str, text: &str) -> String {
-    // The name from the comment may shadow an unmodified sample, but not one of the user's
-    // programs.
-    let is_taken = |name: &str| {
-        let edited = host.edited_programs();
-        host.read_text_file(name).is_some() || edited.iter().any(|(other, _)| other == name)
-    };
     let commented_name = file_name_from_comment(text)
-        .filter(|name| preferred == DEFAULT_FILE_NAME && !is_taken(name));
+        .filter(|name| preferred == DEFAULT_FILE_NAME && is_name_free(host, name));
     if let Some(name) = commented_name {
         return save_and_select_program(host, name, text);
     }
@@ -187,10 +187,19 @@ impl FileControls<'_> {
             Callback::from(move |event: Event| {
                 let field: HtmlInputElement = event.target_unchecked_into();
                 *host.drafts().borrow_mut().entry(RENAME_DRAFT_KEY) = String::new();
-                if !rename_program(&host, &draft, &change, &field.value()) {
-                    field.set_custom_validity(&(strings.name_refused)(field.value().trim()));
-                    field.report_validity();
-                    field.set_value(&draft.name);
+                match parse_file_name(&field.value()) {
+                    Some(name) if name == *draft.name => field.set_value(&name),
+                    Some(name) if is_name_free(&host, &name) => {
+                        rename_program(&host, &draft, &change, &name);
+                    }
+                    name => {
+                        field.set_custom_validity(&match name {
+                            Some(name) => (strings.name_taken)(&name),
+                            None => (strings.name_invalid)(field.value().trim()),
+                        });
+                        field.set_value(&draft.name);
+                        field.report_validity();
+                    }
                 }
             })
         };
@@ -206,7 +215,7 @@ impl FileControls<'_> {
         };
         let run = self.on_run.clone();
         let enter = Callback::from(move |event: KeyboardEvent| {
-            if event.key() == "Enter" {
+            if key_name(&event) == "Enter" {
                 run.emit(());
             }
         });
@@ -257,21 +266,19 @@ pub(super) fn render_export_link(host: &Host, strings: &'static Strings, draft: 
     }
 }
 
-/// Renames a program, including its file in the session if it has one. Returns `false` if the new
-/// name is invalid or already taken.
-fn rename_program(host: &Host, draft: &Draft, change: &Callback<Draft>, new_name: &str) -> bool {
-    let stem = new_name.trim();
+/// Returns the file name that the user typed, with `.go` added if it is missing, or `None` if it is
+/// invalid.
+fn parse_file_name(typed: &str) -> Option<String> {
+    let stem = typed.trim();
     let stem = stem.strip_suffix(".go").unwrap_or(stem);
-    let name = format!("{stem}.go");
     let is_allowed = |character: char| character.is_alphanumeric() || "_-.".contains(character);
-    let is_unused = || Draft::load(host, &name).text.is_empty();
-    if stem.is_empty()
-        || stem.starts_with(['-', '.'])
-        || !stem.chars().all(is_allowed)
-        || !is_unused()
-    {
-        return false;
-    }
+    let is_valid =
+        !stem.is_empty() && !stem.starts_with(['-', '.']) && stem.chars().all(is_allowed);
+    is_valid.then(|| format!("{stem}.go"))
+}
+
+/// Renames a program, including its file in the session if it has one.
+fn rename_program(host: &Host, draft: &Draft, change: &Callback<Draft>, name: &str) {
     let args = program_arguments(host, &draft.name);
     let drafts = host.drafts();
     drafts
@@ -282,16 +289,15 @@ fn rename_program(host: &Host, draft: &Draft, change: &Callback<Draft>, new_name
         .entry(&format!("{ARGUMENTS_DRAFT_PREFIX}{name}")) = args;
     let is_file = host.read_text_file(&draft.name).is_some();
     if is_file {
-        let (path, bytes) = (name.clone(), draft.text.as_bytes().to_vec().into());
+        let (path, bytes) = (name.to_owned(), draft.text.as_bytes().to_vec().into());
         host.apply(Action::File { path, bytes });
     }
-    change.emit(Draft::new(&name, &draft.text));
+    change.emit(Draft::new(name, &draft.text));
     if is_file {
         let old = shell_quote(draft.name.as_bytes()).unwrap_or_default();
         host.run_lines(vec![format!("rm {old}")]);
     }
     browser::focus_by_id(super::draft::EDITOR_ID);
-    true
 }
 
 #[cfg(test)]
