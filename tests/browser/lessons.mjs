@@ -133,7 +133,7 @@ export class Student extends Learner {
       (await illegibleText(this.page)).forEach(problem);
       if (!(await this.inView("#player-title"))) problem("the title is not in view");
       await onScreen(index + 1, "before");
-      const choices = this.page.getByRole("radio");
+      const choices = this.page.locator(".question input");
       if (await choices.count()) await choices.first().check();
       await this.finishStep(async () => {
         const current = ".command-card [data-current]";

@@ -1,4 +1,4 @@
-// A lesson's questions in the part of a phone's screen that its browser leaves.
+// A lesson's questions: when they close, and that they fit on a laptop and on a phone.
 
 import { illegibleText } from "./legibility.mjs";
 import { Student } from "./lessons.mjs";
@@ -21,6 +21,36 @@ for (const [lesson, lang] of [
       expect(y + height).toBeLessThanOrEqual(buttonCard.y);
     }
     await expect(student.mainButton()).toBeInViewport({ ratio: 0.99 });
+    await student.leave();
+  });
+}
+
+for (const mode of ["learn", "workbench"]) {
+  test(`questions: the step's first command closes its question, in ${mode}`, async ({ browser, appUrl }) => {
+    const student = await Student.open(browser, appUrl, { query: `&mode=${mode}&lesson=core-leases&step=2` });
+    const openAnswers = student.page.locator(".question input:enabled");
+    await expect(openAnswers).toHaveCount(3);
+    await student.page.locator(mode === "learn" ? "#tour-button" : ".chip--line >> nth=0").click();
+    await student.printed("sleep 8");
+    await expect(openAnswers).toHaveCount(0, { timeout: 5_000 });
+    await expect(student.page.locator(".question [data-right]")).toHaveCount(0);
+    await student.leave();
+  });
+}
+
+for (const [lesson, step, wrongAnswer] of [
+  ["core-leases", 2, "Both about 20 s"],
+  // This explanation is too long to fit as a whole.
+  ["partition", 1, /^OK/],
+]) {
+  test(`questions: a wrong answer leaves the text of ${lesson} step ${step} in view`, async ({ browser, appUrl }) => {
+    const student = await Student.open(browser, appUrl, { query: `&lesson=${lesson}&step=${step}` });
+    await student.page.getByRole("radio", { name: wrongAnswer }).check();
+    await student.finishStep();
+    await expect(student.page.locator("#step-then")).toContainText("Not quite");
+    await expect(student.page.locator(".quiz-result")).toBeInViewport({ ratio: 0.99 });
+    if (lesson === "core-leases") await expect(student.page.locator("#step-then")).toBeInViewport({ ratio: 0.99 });
+    expect(await student.page.locator(".guide__body").evaluate((body) => body.scrollTop)).toBe(0);
     await student.leave();
   });
 }

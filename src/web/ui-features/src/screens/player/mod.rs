@@ -316,13 +316,22 @@ fn update_focus_after_render(controller: &LessonController) {
     match focus {
         Some(Focus::Heading) => frame::focus_heading(),
         Some(Focus::NewestHint) => browser::scroll_to_and_focus(task::NEWEST_HINT_SELECTOR),
-        None if has_just_finished && is_in_learn => {
-            browser::scroll_into_view(&format!("#{}", step::EXPLANATION_ID));
-        }
+        None if has_just_finished && is_in_learn => scroll_to_explanation(),
         None if has_just_finished => {
             browser::center_if_out_of_view(step::EXPLANATION_ID, ".lesson-body");
         }
         None => {}
+    }
+}
+
+/// Brings a finished step's explanation into view. The result of a question refers to the step's text, so
+/// that text takes priority over the end of a long explanation.
+fn scroll_to_explanation() {
+    browser::scroll_into_view(&format!("#{}", step::EXPLANATION_ID));
+    if browser::element_exists(".quiz-result") {
+        for selector in [".guide__body > p", ".choice-feedback", ".quiz-result"] {
+            browser::scroll_within_panel(selector);
+        }
     }
 }
 

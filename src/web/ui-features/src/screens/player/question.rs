@@ -20,18 +20,25 @@ pub(super) fn render_question(props: &Props, question: &Question, reveals: bool)
     let answer = props.seen.correct_answer.filter(|_| reveals);
     let strings = props.words.lesson();
     let choices = question.shuffled_choices();
+    // From the step's first command on, the picture and the terminal can show the answer.
+    let has_started = props.seen.has_run_any_command() || props.seen.correct_answer.is_some();
+    let is_closed = (has_started && !question.is_conceptual())
+        || props
+            .homework
+            .as_ref()
+            .is_some_and(|answers| answers.is_locked(props.seen.current_step));
     // If nothing in the cluster can answer the question, the lesson file does: its first choice is
     // correct. Reveal that as soon as the user has chosen.
     let (right, feedback) = match (question.is_conceptual(), props.guess) {
         (true, Some(guess)) => (Some(0), strings.quiz_feedback[usize::from(guess == 0)]),
         (true, None) if reveals && props.is_presenting => (Some(0), ""),
-        (false, Some(_)) if answer.is_none() => (None, strings.try_it),
+        (false, Some(_)) if !has_started => (None, strings.try_it),
         _ => (answer, ""),
     };
     html! {
-        <fieldset class="question">
+        <fieldset class="question" data-closed={is_closed.to_string()}>
             <legend>{ prose::render_prose((strings.labels.text)(&question.text)) }</legend>
-            { for choices.zip('A'..).map(|((index, answer), letter)| render_choice(props, answer, index, letter, right)) }
+            { for choices.zip('A'..).map(|((index, answer), letter)| render_choice(props, answer, index, letter, right, is_closed)) }
             <p class="told" role="status" aria-live="off">
                 { announce::render_text_and_read_aloud(feedback) }
             </p>
@@ -69,18 +76,15 @@ fn render_choice(
     index: usize,
     letter: char,
     right: Option<usize>,
+    is_closed: bool,
 ) -> Html {
     let strings = props.words.lesson();
     let guessed = props.guess == Some(index);
     let right = right.map(|right| right == index);
-    let is_locked = props
-        .homework
-        .as_ref()
-        .is_some_and(|answers| answers.is_locked(props.seen.current_step));
     let name = format!("guess-{}", props.seen.current_step);
     html! {
         <label key={index} class="choice" data-letter={letter.to_string()} data-right={right.map(|yes| yes.to_string())}>
-            <input type="radio" {name} checked={guessed} disabled={right.is_some() || is_locked}
+            <input type="radio" {name} checked={guessed} disabled={right.is_some() || is_closed}
                 onclick={props.on_click(LessonAction::ChooseAnswer(index))} />
             <span>{ prose::render_prose((strings.labels.text)(&choice.text)) }</span>
             if right == Some(true) {
