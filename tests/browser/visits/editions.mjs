@@ -29,6 +29,19 @@ async function savedSession(browser, base) {
   await user.leave();
 }
 
+/** The second edition of core-watches has four steps, and later ones have five. */
+async function finishedEarlierEdition(browser, base) {
+  // A link's script must end with its hash, which comments follow in homework.
+  const script = scriptOf(read("data/homework/c4f3c87b/core-watches.homework")).replaceAll(/^#.*\n/gm, "");
+  const link = deflateRawSync(script).toString("base64url");
+  const user = await Student.open(browser, base, { query: `&mode=lessons#v1,${link}` });
+  await hasSteps(user, 4);
+  const saved = () => user.page.evaluate(() => localStorage.getItem("etcdscope.lessons"));
+  await user.until(async () => /core-watches/.test(await saved()), "the progress is not saved");
+  assert.match(await saved(), /^core-watches@2=5$/m);
+  await user.leave();
+}
+
 async function handIn(browser, base, { name, storedAnswers, steps }) {
   const prepare = (page) =>
     storedAnswers &&
@@ -78,6 +91,7 @@ async function ddMatchesNativeBuild(browser, base) {
 
 export const visits = [
   ["editions: a saved session keeps its edition, and offers the new one", savedSession],
+  ["editions: finishing an edition with fewer steps completes the lesson", finishedEarlierEdition],
   ["editions: homework of two editions is graded separately", mixedClass, { full: true }],
   ["editions: a session that runs dd has the same hash as natively", ddMatchesNativeBuild, { replay: true }],
 ];
