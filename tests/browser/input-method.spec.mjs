@@ -68,10 +68,8 @@ test("input method: the key filter, the find bar and vi keep their text", async 
 test("input method: a branch is not renamed yet", async ({ browser, appUrl }) => {
   const user = await Learner.open(browser, appUrl, { query: "&mode=workbench" });
   await user.exec("etcdctl put a 1");
-  await user.page.evaluate(async () => {
-    await window.etcdscope.seek(0);
-    await window.etcdscope.fork();
-  });
+  await user.page.evaluate(() => [window.etcdscope.seek("back"), window.etcdscope.fork()]);
+  await user.button("Time").click();
   await user.button("Branches").click();
   await user.button("Rename main").click();
   await textbox(user, "Branch name").fill("ni");

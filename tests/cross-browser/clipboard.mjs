@@ -37,7 +37,7 @@ async function copyWith(page, selector, name, status) {
 
 async function open(page, url) {
   await page.go(url);
-  await page.until(() => window.etcdscope?.fetch);
+  await page.until(() => Boolean(window.etcdscope?.fetch));
 }
 
 /** Changing the tab clears the dialog's status. */
