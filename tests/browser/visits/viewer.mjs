@@ -77,19 +77,14 @@ async function secret(browser, base) {
   await visitor.leave();
 }
 
-/**
- * Clicks a copy button and returns the text that the browser was asked to copy.
- * @param {import("playwright-core").Page} page
- * @param {import("playwright-core").Locator} button
- */
+/** Clicks a copy button, and returns what it put on the clipboard. */
 async function copiedBy(page, button) {
-  await page.evaluate(() => {
-    globalThis.copied = new Promise((resolve) => {
-      document.addEventListener("copy", (event) => resolve(event.target.value), { once: true, capture: true });
-    });
-  });
-  await button.click();
-  return page.evaluate(() => globalThis.copied);
+  await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+  // The button's name changes.
+  const element = await button.elementHandle();
+  await element.click();
+  await page.waitForFunction((it) => it.textContent === "Copied", element);
+  return page.evaluate(() => navigator.clipboard.readText());
 }
 
 async function deletedAndWriters(browser, base) {
