@@ -16,7 +16,7 @@ import { distPath } from "../browser/build.mjs";
 import { standsStill } from "../browser/still.mjs";
 import { nativeBinary } from "../browser/tools.mjs";
 import { ENGINES, found, launch } from "./engines.mjs";
-import { enter, visits } from "./visits.mjs";
+import { enter, offlineVisits, visits } from "./visits.mjs";
 
 const TOOL = nativeBinary("etcdscope");
 /** How it looked when a visit failed. */
@@ -27,7 +27,7 @@ const wanted = named.length ? named : ENGINES;
 const engines = wanted.filter((it) => found().includes(it));
 const missing = wanted.filter((it) => !engines.includes(it));
 const parts = words.filter((it) => !named.includes(it));
-const chosen = visits.filter(([name]) => !parts.length || parts.some((it) => name.includes(it)));
+const chosen = [...visits, ...offlineVisits()].filter(([name]) => !parts.length || parts.some((it) => name.includes(it)));
 for (const part of parts) assert.ok(chosen.some(([name]) => name.includes(part)), `no test is named "${part}"`);
 for (const it of missing) console.log(`skipped: ${it} is not installed`);
 mkdirSync(PICTURES, { recursive: true });

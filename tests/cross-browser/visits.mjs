@@ -7,6 +7,7 @@ import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { serveDist } from "../browser/browser.mjs";
 import { distPath } from "../browser/build.mjs";
 import { serveFaulty } from "../browser/faulty-host.mjs";
+import { clipboardVisits } from "./clipboard.mjs";
 
 const ROOT = new URL("../../", import.meta.url);
 const text = (path) => readFileSync(new URL(path, ROOT), "utf8");
@@ -273,7 +274,10 @@ export const visits = [
   ["the leader is killed, and time goes back", killAndBack],
   ["a Go program", goProgram],
   ["a copied text is pasted", paste],
+  ...clipboardVisits,
   ["links and visits of earlier releases", released],
   ["a single file from a disk", disk],
 ];
-if (existsSync(distPath("sw.js"))) visits.push(["the course without a network", offline]);
+
+/** Returns the tests that need a service worker, if the build under test has one. */
+export const offlineVisits = () => (existsSync(distPath("sw.js")) ? [["the course without a network", offline]] : []);
