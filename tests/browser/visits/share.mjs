@@ -102,7 +102,7 @@ async function takenAway(browser, base) {
   const script = String(await saved("Shell script", "session.sh"));
   assert.match(script, /^etcdctl put hello '<b>world<\/b>'$[^$]*^# infra1 killed$/m);
   const program = String(await saved("Go program", "main.go"));
-  assert.match(program, /done\(cli\.Put\(ctx, "hello", "<b>world<\/b>"\)\)/);
+  assert.match(program, /done\(cli\.Put\(withTimeout\(\), "hello", "<b>world<\/b>"\)\)/);
   const page = String(await saved("Printable page", "session.html"));
   assert.match(page, /<td>hello<\/td><td>&lt;b&gt;world&lt;\/b&gt;<\/td><td>2<\/td>/);
   const database = await saved("Snapshot", "snapshot.db");
