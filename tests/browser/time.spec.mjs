@@ -46,7 +46,8 @@ test("time: a lesson's command waits behind a dialog, and then finishes", async 
   await student.page.locator(".command-card [data-current]").getByText("sleep").waitFor();
   await student.page.locator("#tour-button[data-playing=false]").click();
   await student.button("Share").click();
-  await expect(student.byTestId("time-label")).toHaveText(/^Paused at/);
+  // The step would end at 0:31.
+  await expect(student.byTestId("time-label")).toHaveText(/^Paused at 0:[0-2]\d/);
   expect(await elapsedTime(student)).toBe(0);
   await student.page.keyboard.press("Escape");
   await expect(student.byTestId("time-label")).toHaveText(/^Running/);

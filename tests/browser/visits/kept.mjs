@@ -27,9 +27,9 @@ async function reload(visitor) {
   await visitor.settled();
 }
 
-/** Waits until the terminal shows the restored session's first command. */
-function restored(visitor) {
-  return visitor.page.getByRole("log").getByText("put hello world").first().waitFor({ state: "attached" });
+/** Waits until the terminal shows a command of the restored session. */
+function restored(visitor, command = "put hello world") {
+  return visitor.page.getByRole("log").getByText(command).first().waitFor({ state: "attached" });
 }
 
 async function startNewSession(visitor) {
@@ -242,7 +242,7 @@ async function goShell(browser, base) {
   await visitor.pause();
   const before = await visitor.hash();
   await reload(visitor);
-  await restored(visitor);
+  await restored(visitor, "cli.Put");
   assert.equal(await visitor.hash(), before);
   const link = await visitor.page.evaluate(() => etcdscope.link());
   const other = await Visitor.open(browser, base, { mode: "workbench", query: new URL(link).hash });

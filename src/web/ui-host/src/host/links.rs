@@ -72,7 +72,12 @@ async fn open_link_with(
         host.open_foreign_session(playback.into_session());
         set_link_question(host, &question);
     }
+    // A reload opens an unchanged shared session from its link again.
+    let stays_dismissed = opened && super::sessions::was_notice_dismissed_for(source);
     host.set_open_status(arrival);
+    if stays_dismissed {
+        host.dismiss_session_notice();
+    }
     Ok(opened)
 }
 

@@ -63,12 +63,18 @@ pub(super) struct Sessions {
     notice_dismissed: Cell<Option<bool>>,
 }
 
-/// Returns a short text that identifies the link in the URL, if there is one.
-fn url_link_id() -> Option<String> {
-    let fragment = Route::current().fragment()?;
+/// Returns a short text that identifies a link by its URL fragment.
+fn link_id(fragment: &str) -> String {
     let mut hash = StateHash::new();
     hash.bytes(fragment.as_bytes());
-    Some(hash.finish().to_string())
+    hash.finish().to_string()
+}
+
+/// Returns whether the user dismissed the notice while the URL had this fragment.
+pub(super) fn was_notice_dismissed_for(fragment: &str) -> bool {
+    Key::HiddenNotice
+        .get()
+        .is_some_and(|id| id == link_id(fragment))
 }
 
 impl Host {
@@ -79,7 +85,7 @@ impl Host {
     }
 
     /// Sets the open status. If a session was opened, also records its origin and shows the notice
-    /// again, unless a reload has only reopened the link whose notice the user dismissed.
+    /// again.
     pub fn set_open_status(&self, status: OpenStatus) {
         let origin = match status {
             OpenStatus::Opened(_) => Some(SessionOrigin::Link),
@@ -97,15 +103,8 @@ impl Host {
         self.inner.sessions.open_status.replace(status);
         if let Some(origin) = origin {
             self.set_origin(origin);
-            let is_reopened = origin == SessionOrigin::Link
-                && self.is_current_open_attempt(1)
-                && Key::HiddenNotice
-                    .get()
-                    .is_some_and(|id| Some(id) == url_link_id());
-            self.inner.sessions.notice_dismissed.set(Some(is_reopened));
-            if !is_reopened {
-                Key::HiddenNotice.remove();
-            }
+            self.inner.sessions.notice_dismissed.set(Some(false));
+            Key::HiddenNotice.remove();
         }
         self.notify_changed();
     }
@@ -114,7 +113,7 @@ impl Host {
     /// The session that was set aside is kept.
     pub fn dismiss_session_notice(&self) {
         self.inner.sessions.notice_dismissed.set(Some(true));
-        Key::HiddenNotice.set(&url_link_id().unwrap_or_default());
+        Key::HiddenNotice.set(&link_id(&Route::current().fragment().unwrap_or_default()));
         self.set_open_status(OpenStatus::Idle);
     }
 
