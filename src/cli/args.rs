@@ -36,7 +36,7 @@ pub(super) enum Command {
 #[derive(Subcommand)]
 pub(super) enum UserCommand {
     Repl(repl::Args),
-    Serve(serve::Args),
+    Serve(Box<serve::Args>),
     Db(db::Args),
     Check(check::Args),
     #[command(subcommand)]

@@ -138,7 +138,8 @@ fn scripts_carry_the_setting_from_version_8_on() {
         let replayed = Session::from_script(&script).expect("the script replays");
         assert_eq!(replayed.hash(), session.hash());
     }
-    let error = Session::from_script(&format!("etcdscope 7 {REVISION_MODE}\n")).unwrap_err();
+    let error = Session::from_script(&format!("etcdscope 7 {REVISION_MODE}\n"))
+        .expect_err("version 7 lacks the setting");
     assert!(
         error.to_string().contains("needs script version 8"),
         "{error}"

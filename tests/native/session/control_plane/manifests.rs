@@ -89,14 +89,8 @@ fn size_limits_in_the_manifest_take_effect() {
 fn manifest_turns_on_automatic_compaction() {
     let mut session = control_plane_session(Release::V3_7);
     let store = |session: &Session| {
-        session
-            .world()
-            .nodes()
-            .next()
-            .unwrap()
-            .state()
-            .store
-            .clone()
+        let member = session.world().node(0).expect("the node has a member");
+        member.state().store.clone()
     };
     add_flag_to_etcd_manifest(&mut session, "--auto-compaction-retention=1m");
     stdout_of(&mut session, &format!("etcdctl {TLS_FLAGS} put a 1"));

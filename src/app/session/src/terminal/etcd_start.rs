@@ -85,7 +85,7 @@ impl Scene {
             )));
         }
         let compaction =
-            AutoCompaction::from_flags(AutoCompaction::FLAGS.map(|it| flags.value(it)));
+            AutoCompaction::from_flags(AutoCompaction::FLAGS.map(|name| flags.value(name)));
         let compaction = compaction.map_err(|error| exited(flags, error))?;
 
         let directory = flags.data_dir();

@@ -95,8 +95,7 @@ pub fn render_restore_notice(
                     RestoreStatus::Restoring { .. } => button(strings.stop, cancel_restore),
                     // Don't offer a restore here: it would pick the same partly restored session
                     // again.
-                    RestoreStatus::Restored { outcome: ReplayOutcome::StoppedAtLine(_), .. } => button(strings.new_session, start_new_session),
-                    RestoreStatus::Restored { has_other_saved: true, .. } => button(strings.restore, restore_latest_saved_session),
+                    RestoreStatus::Restored { has_other_saved: true, outcome, .. } if !matches!(outcome, ReplayOutcome::StoppedAtLine(_)) => button(strings.restore, restore_latest_saved_session),
                     RestoreStatus::Restored { .. } => button(strings.new_session, start_new_session),
                     RestoreStatus::RestoredInBackground => html! {
                         if host.set_aside_origin().is_some() { { button(strings.restore, open_background_session) } }

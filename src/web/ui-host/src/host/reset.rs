@@ -24,13 +24,13 @@ fn key_if_left(parked: &InactiveSession) -> Option<String> {
 
 impl Host {
     /// Switches to a new, empty cluster.
-    pub fn reset_cluster(&self, config: sim::Config) {
-        self.start_over(Session::with_ready_cluster(config));
+    pub fn reset_cluster(&self, config: sim::Settings) {
+        self.start_over(Session::ready_with_settings(config));
     }
 
     /// Switches to a new cluster on which the scene's commands have run. Its clock runs only for
     /// commands, so that no lease expires while the user reads.
-    pub fn open_scene(&self, scene: Scene, config: sim::Config) {
+    pub fn open_scene(&self, scene: Scene, config: sim::Settings) {
         match scene.build(config) {
             Ok(session) => self.start_over(session),
             Err(error) => return self.report_rejected_action(error),
@@ -119,7 +119,7 @@ impl Host {
             self.program_drafts(),
             self.panel_state(PREVIOUS_KEY),
         );
-        let config = self.read(|session| session.world().config().clone());
+        let config = self.read(|session| session.world().settings());
         if let Some(scene) = Scene::from_name(&self.panel_state(REPLACED_KEY)) {
             self.switch_session(
                 |_| false,
@@ -127,14 +127,14 @@ impl Host {
                     Some(
                         scene
                             .build(config.clone())
-                            .unwrap_or_else(|_| Session::with_ready_cluster(config)),
+                            .unwrap_or_else(|_| Session::ready_with_settings(config)),
                     )
                 },
             );
             self.set_panel_state(PREVIOUS_KEY, previous);
             self.mark_as_scene(scene.name());
         } else if !(self.is_parked(&previous) && self.resume_session(&previous)) {
-            self.switch_session(|_| false, || Some(Session::with_ready_cluster(config)));
+            self.switch_session(|_| false, || Some(Session::ready_with_settings(config)));
         }
         self.add_drafts(programs);
         self.set_panel_state(UNDONE_KEY, format!("{key} {}", self.input_count()));
