@@ -252,8 +252,8 @@ fn invalid_script_reports_the_line_and_reason() {
     }
     let error_kind = |text: &str| Recording::parse(text).map_err(|error| error.why);
     assert_eq!(
-        error_kind("etcdscope 8"),
-        Err(ScriptErrorKind::Version("8".to_owned()))
+        error_kind("etcdscope 9"),
+        Err(ScriptErrorKind::Version("9".to_owned()))
     );
     assert_eq!(
         error_kind("99999999999s $ a"),
@@ -352,7 +352,7 @@ fn playback_up_to_error_keeps_the_inputs_before_the_invalid_line() {
         );
     }
     assert_eq!(
-        play_until_error("etcdscope 8\n5s $ put a 1"),
+        play_until_error("etcdscope 9\n5s $ put a 1"),
         (Some(1), 0, String::new())
     );
 }
