@@ -300,7 +300,7 @@ mod tests {
             ([None, Some("10ms")], "at least 1s"),
             ([None, Some("-1h")], "at least 1s"),
         ] {
-            let error = AutoCompaction::from_flags(flags).unwrap_err();
+            let error = AutoCompaction::from_flags(flags).expect_err("a flag is invalid");
             assert!(error.contains(expected), "{error}");
         }
     }
