@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 
 import { watchedPage } from "../browser.mjs";
+import { expectError } from "../page-errors.mjs";
 import { NAMES, Visitor } from "../visitor.mjs";
 
 async function first(browser, base) {
@@ -63,6 +64,7 @@ async function browsersLanguage(browser, base) {
 
 /** A sandboxed frame is where a browser truly runs no scripts and shows what stands in their place. */
 async function withoutScripts(browser, base) {
+  expectError(/Blocked script execution .* is sandboxed/);
   const watched = await watchedPage(browser, base, { mode: "workbench" });
   await watched.page.route("**/empty", (route) =>
     route.fulfill({ contentType: "text/html", body: `<iframe sandbox="allow-same-origin" src="${base}"></iframe>` }),
