@@ -275,3 +275,13 @@ fn script_of_a_random_run_replays_to_the_same_state() {
         }
     }
 }
+
+#[test]
+fn automatic_compaction_in_flight_at_the_end_is_not_a_lagging_member() {
+    let text = "etcdscope 8 release=3.5 seed=167 watch-progress=500000 link=20000+40000 \
+                auto-compaction-retention=2s members=5\n\
+                32.177s $ etcdctl --endpoints=127.0.0.1:42379 move-leader 91bc3c398fb3c146\n\
+                end 59.547717s\n";
+    let ending = play(text).expect("the checker can replay the script");
+    assert_eq!(ending.err(), None);
+}

@@ -106,9 +106,14 @@ pub(super) fn check_recovered(world: &World, clients: &Clients) -> CheckResult {
     let Some(first) = servers.first().map(|server| server.state()) else {
         return Ok(());
     };
+    let compacts = world.settings().auto_compaction != etcd::AutoCompaction::Off;
     for server in &servers {
         let state = server.state();
         let same = state.consistent_index() == first.consistent_index();
+        // An automatic compaction can be on its way to a member at any time.
+        if compacts && !same && state.store.revision() == first.store.revision() {
+            continue;
+        }
         recovered(same, ViolationDetail::Lags)?;
         recovered(state.hash() == first.hash(), ViolationDetail::Differ)?;
     }
