@@ -216,6 +216,15 @@ fn etcd_command_starts_a_member_from_flags_or_environment_variables() {
             "does not support \"--enable-pprof --heartbeat-interval\"",
         ),
         (
+            "etcd --config-file etcd.yaml",
+            "does not support \"--config-file\"",
+        ),
+        (
+            "etcd grpc-proxy start",
+            "\"etcd grpc-proxy\" is not simulated",
+        ),
+        ("etcd gateway start", "\"etcd gateway\" is not simulated"),
+        (
             "etcd --name infra2 --colour=red",
             "flag provided but not defined: -colour",
         ),

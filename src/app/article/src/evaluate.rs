@@ -6,7 +6,7 @@ use crate::{
     comments,
     compare::{CompareOptions, Comparison, compare_output},
     go_blocks::{compile_error, real_go_rejects},
-    requirements::requirement_from_diagnostic,
+    requirements::{requirement_from_diagnostic, requirement_from_notice},
 };
 use session::{Action, Session, Status, view::LineKind};
 use units::Micros;
@@ -121,6 +121,11 @@ impl ArticleChecker {
         self.runs[index].missing_requirement = diagnostics
             .find_map(|diagnostic| requirement_from_diagnostic(&diagnostic.0))
             .or_else(|| requirement_from_diagnostic(&missing?.clone().into()))
+            .or_else(|| {
+                lines
+                    .iter()
+                    .find_map(|line| requirement_from_notice(&line.text))
+            })
             .or_else(|| self.find_missing_requirement(index));
         let go_file = self
             .article

@@ -3,7 +3,10 @@
 
 use super::{adapter::NOT_FOUND, checker::ArticleChecker, plan::PlannedCommand};
 use paste::Change;
-use session::{commands::CommandError, view::Diagnostic};
+use session::{
+    commands::{CommandError, Notice},
+    view::Diagnostic,
+};
 
 /// Returns the missing program or other requirement that a diagnostic reports. Returns `None` for
 /// other diagnostics, including likely etcdctl typos.
@@ -18,6 +21,16 @@ pub(super) fn requirement_from_diagnostic(diagnostic: &Diagnostic) -> Option<Str
         Diagnostic::Mistake(CommandError::Started) => Some(NEEDS_AUTHOR_MEMBERS.to_owned()),
         _ => None,
     }
+}
+
+/// Returns the requirement of a command that printed the line `text`, if that line says that the
+/// simulator did not start the author's etcd.
+pub(super) fn requirement_from_notice(text: &str) -> Option<String> {
+    matches!(
+        Notice::parse(text)?,
+        Notice::FlagsNotSimulated(_) | Notice::OtherClusterRuns(_) | Notice::ProxyNotSimulated(_)
+    )
+    .then(|| NEEDS_AUTHOR_MEMBERS.to_owned())
 }
 
 /// The text reported as the missing requirement when a command starts or uses the author's own etcd

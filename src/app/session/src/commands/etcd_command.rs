@@ -1,7 +1,7 @@
 //! Parses `etcd --name infra4 …`, which starts a new member or restarts an existing one.
 //! [`super::join`] checks the cluster flags of a first start.
 
-use super::{CommandError, SimCommand, Usage, parse_member, parse_start};
+use super::{CommandError, Notice, SimCommand, Usage, parse_member, parse_start};
 use etcd::AutoCompaction;
 use sim::{Fault, ProcessFault, World, normalized_host_port};
 use units::{Release, sentences};
@@ -68,6 +68,16 @@ pub(crate) fn version_output(line: &str, release: Release) -> Option<String> {
             release.version()
         )
     })
+}
+
+/// Returns a notice if `line` runs one of etcd's proxies, which are not simulated.
+pub(crate) fn proxy_notice(line: &str) -> Option<Notice> {
+    match line.split_whitespace().collect::<Vec<_>>()[..] {
+        ["etcd", proxy @ ("grpc-proxy" | "gateway"), ..] => {
+            Some(Notice::ProxyNotSimulated(format!("etcd {proxy}")))
+        }
+        _ => None,
+    }
 }
 
 /// The `etcd` flags that are accepted besides those for automatic compaction. They give the member's

@@ -31,7 +31,7 @@ pub use clock::{ClockCommand, parse_clock_command};
 pub use editor::parse_editor_command;
 pub use error::CommandError;
 pub use etcd_command::IgnoredFlags;
-pub(super) use etcd_command::{EtcdFlags, ignored_flags_notices, version_output};
+pub(super) use etcd_command::{EtcdFlags, ignored_flags_notices, proxy_notice, version_output};
 pub use etcdctl_line::is_get_command;
 pub(super) use etcdctl_line::watch_with_start_revision;
 pub use instead::Instead;

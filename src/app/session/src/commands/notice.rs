@@ -24,6 +24,9 @@ sentences! {
     OtherClusterRuns(command: String)
         "etcd was not started, because the simulator runs one cluster at a time. To replace the running one, first run \"{command}\"",
         "etcd 没有启动：模拟器同一时间只能运行一个集群。要替换正在运行的集群，请先执行 {command}";
+    ProxyNotSimulated(proxy: String)
+        "\"{proxy}\" is not simulated. Connect to the members directly",
+        "没有模拟 {proxy}，请直接连接成员";
 
     LeaderInTouch(member: String, leader: String)
         "\"{member}\" was not elected: voters ignore candidates while they hear from the leader \"{leader}\". To replace a healthy leader, use etcdctl move-leader",
@@ -65,6 +68,7 @@ impl Notice {
             [
                 Self::FlagsNotSimulated,
                 Self::OtherClusterRuns,
+                Self::ProxyNotSimulated,
                 Self::VotesTooSlow,
                 Self::CannotCampaign,
             ]

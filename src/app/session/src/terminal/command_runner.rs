@@ -375,6 +375,12 @@ impl Scene {
             let result = self.serve_etcd_command(shell_index, command_line, &flags, errors_shown);
             return self.return_sim_result(shell_index, result);
         }
+        if let Some(notice) = commands::proxy_notice(command_line)
+            && self.input_format >= InputFormat::V8
+        {
+            let result = self.refuse_with_notice(shell_index, &notice, errors_shown);
+            return self.return_sim_result(shell_index, result);
+        }
         let command = commands::parse(command_line, &self.member_names());
         let command = command.map(|command| command.unwrap_or(SimCommand::Nothing));
         let awaited = command.as_ref().ok().and_then(SimCommand::wait_condition);

@@ -45,12 +45,22 @@ impl Scene {
             Err(Failure::Diagnostic(diagnostic)) => {
                 self.refuse_sim_command(shell_index, &diagnostic, errors_shown)
             }
-            Err(Failure::Notice(notice)) if errors_shown => {
-                self.print_notice(shell_index, &notice);
-                SimCommandResult::Refused(None)
+            Err(Failure::Notice(notice)) => {
+                self.refuse_with_notice(shell_index, &notice, errors_shown)
             }
-            Err(Failure::Notice(notice)) => SimCommandResult::Refused(Some(format!("{notice}\n"))),
         }
+    }
+
+    pub(super) fn refuse_with_notice(
+        &mut self,
+        shell_index: usize,
+        notice: &Notice,
+        errors_shown: bool,
+    ) -> SimCommandResult {
+        if errors_shown {
+            self.print_notice(shell_index, notice);
+        }
+        SimCommandResult::Refused((!errors_shown).then(|| format!("{notice}\n")))
     }
 
     pub(super) fn report_ignored_etcd_flags(
@@ -68,7 +78,8 @@ impl Scene {
 
     /// Returns whether the member was started from its data directory.
     fn run_etcd(&mut self, line: &str, flags: &EtcdFlags<'_>) -> Result<bool, Failure> {
-        let mut unsupported = flags.unsupported();
+        // The list of known flags omits this one, so that a manifest cannot set it without effect.
+        let mut unsupported = flags.unsupported().filter(|name| *name != "config-file");
         if let Some(name) = unsupported.find(|name| !is_known_etcd_flag(self.release(), name)) {
             return Err(exited(
                 flags,
