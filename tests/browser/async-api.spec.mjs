@@ -28,6 +28,19 @@ test("async API: failures reject, and the earlier API keeps its results", async 
   });
 });
 
+test("async API: a missing shell and too many members are rejected", async ({ page }) => {
+  await page.goto("?mode=workbench&lang=en");
+  const results = await page.evaluate(async () => {
+    const api = await window.etcdscopeReady;
+    const settled = await Promise.allSettled([api.type("nope", "etcdctl put a 1"), api.reset("members=9")]);
+    return { errors: settled.map(({ reason }) => reason?.message), members: (await api.state()).members.length };
+  });
+  expect(results).toEqual({
+    errors: ["there is no shell named nope. Open it first", "members=9 is out of range: a cluster has 1 to 7 members"],
+    members: 3,
+  });
+});
+
 test("async API: only a strict iframe message gets an error for a failed seek", async ({ page }) => {
   await page.goto("?mode=workbench");
   const types = await page.evaluate(async () => {

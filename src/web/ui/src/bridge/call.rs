@@ -12,6 +12,7 @@ use session::{
     MAX_SNAPSHOT_BYTES, Refusal, Report, Session, Status, Ticket,
     commands::{self, ClockCommand},
     link::packed,
+    script::{SettingProblem, usable_settings},
 };
 use ui_base::{
     go,
@@ -254,8 +255,7 @@ pub(super) fn load_snapshot(host: &Host, file: JsValue, name: &JsValue) -> JsVal
 /// it, the settings come from the URL.
 pub(super) fn reset(host: &Host, world: &JsValue) -> JsValue {
     let session = match world.as_string() {
-        Some(settings) => ui_host::host::initial_session::parse_new_config(&settings)
-            .map(Session::ready_with_settings),
+        Some(settings) => parse_reset_settings(&settings).map(Session::ready_with_settings),
         None => Ok(ui_host::host::initial_session::new_session()),
     };
     let host = host.clone();
@@ -264,6 +264,16 @@ pub(super) fn reset(host: &Host, world: &JsValue) -> JsValue {
         host.switch_session(|_| false, || Some(session));
         Ok(JsValue::UNDEFINED)
     })
+}
+
+/// Rejects a member count that is out of range, which the parser would clamp.
+fn parse_reset_settings(settings: &str) -> Result<sim::Settings, String> {
+    let (_, problems) = usable_settings(settings);
+    let mut problems = problems.iter();
+    match problems.find(|problem| matches!(problem, SettingProblem::MemberCount(_))) {
+        Some(problem) => Err(problem.to_string()),
+        None => ui_host::host::initial_session::parse_new_config(settings),
+    }
 }
 
 /// Implements `etcdscope.advance`: advances virtual time by `ms` milliseconds and resolves to the

@@ -14,7 +14,7 @@ mod travel;
 use js_sys::{Object, Promise, Reflect};
 use wasm_bindgen::{JsValue, closure::Closure};
 
-use session::Action;
+use session::{Action, Refusal, commands::parse_clock_command};
 use ui_base::platform::browser;
 use ui_host::host::{Host, OpenStatus, RestoreStatus};
 use units::normalize_text;
@@ -42,12 +42,7 @@ pub(crate) fn install_api(host: &Host) {
         send_input(host, shell_name_or_default(&shell), &text)
     });
     define_method(&api, "type", host, |host, shell, text| {
-        let lines = normalize_text(&text.as_string().unwrap_or_default());
-        host.type_lines(
-            &shell_name_or_default(&shell),
-            lines.lines().map(str::to_owned),
-        );
-        JsValue::UNDEFINED
+        type_text(host, shell_name_or_default(&shell), &text)
     });
     define_method(&api, "advance", host, |host, ms, _| {
         call::advance(host, ms.as_f64().unwrap_or(0.0))
@@ -117,6 +112,18 @@ fn shell_name_or_default(shell: &JsValue) -> String {
 fn shell_output(host: &Host, shell: &str) -> JsValue {
     host.read(|session| session.output(shell))
         .map_or(JsValue::NULL, |report| reply::report_to_js(&report))
+}
+
+/// Implements `etcdscope.type`. Returns an `Error` if the text needs a shell that is not open. Clock
+/// commands need none.
+fn type_text(host: &Host, shell: String, text: &JsValue) -> JsValue {
+    let text = normalize_text(&text.as_string().unwrap_or_default());
+    let needs_shell = text.lines().any(|line| parse_clock_command(line).is_none());
+    if needs_shell && host.read(|session| session.shell_state(&shell).is_none()) {
+        return reply::js_error(&Refusal::NoSuchShell(shell).to_string());
+    }
+    host.type_lines(&shell, text.lines().map(str::to_owned));
+    JsValue::UNDEFINED
 }
 
 /// Sends a line to the standard input of a shell's command, or ends that input if `text` is not a
