@@ -33,8 +33,8 @@ const TITLE_MAX: usize = 90;
 /// Runs the article's commands in a simulated cluster, and compares their output with the output
 /// shown in the article. The exit code is 1 if there are any differences, if a command cannot run
 /// or fails unexpectedly, if a line looks like an etcdctl command but could not be parsed, or if no
-/// command could be checked. A result that depends on something that could not be run is listed as
-/// not checked.
+/// command could be checked. A command is listed as not checked if it depends on one that could not
+/// run.
 #[derive(clap::Args)]
 #[command(after_help = "\
 Examples:

@@ -13,9 +13,9 @@ use lesson::{Lesson, LessonError, parse};
 
 /// Validate lesson files
 ///
-/// Checks that each step fails before its commands are run, and passes afterward.
-/// If a lesson has an `another way` section, that solution must pass. If it has a `wrong way`
-/// section, that solution must fail. Errors are reported with their line numbers.
+/// Checks that each step is incomplete before its commands run, and complete afterward. If a lesson
+/// has an `another way` section, that solution must pass. If it has a `wrong way` section, that
+/// solution must fail. Errors are reported with their line numbers.
 #[derive(clap::Args)]
 #[command(after_help = "\
 Examples:

@@ -58,14 +58,14 @@ const WARM_UP: Micros = Micros::from_secs(6);
 
 /// Open a terminal on a simulated cluster
 ///
-/// The members are named node1 to node3, or `default` if there is only one. `sim` also accepts
-/// infra1 to infra3. Simulated time passes
-/// only while a command runs. To skip ahead 10 seconds, type `@sleep 10`. Type `help` to list the
-/// other `@` directives. The `sim` commands for time and branches are not available here.
+/// The members are named node1 to node3, or `default` if there is only one. In `sim` commands, you
+/// can also call them infra1 to infra3. Simulated time passes only while a command runs. To skip
+/// ahead 10 seconds, type `@sleep 10`. Type `help` to list the other `@` directives. The `sim`
+/// commands for time and branches are not available here.
 ///
 /// If you pipe or redirect a shell script to standard input, etcdscope runs the script and returns
-/// its exit code. A top-level line, such as a whole loop, is killed after 90 simulated seconds, and
-/// the script ends with exit code 124.
+/// its exit code. Each line may run for 90 simulated seconds, and a whole loop counts as one line.
+/// If a line takes longer, the script ends with exit code 124.
 #[derive(clap::Args)]
 #[command(after_help = "\
 Examples:

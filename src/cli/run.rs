@@ -25,14 +25,14 @@ const TIMEOUT: Micros = Micros::from_secs(90);
 
 /// Run commands against a simulated member, using files in a local directory
 ///
-/// Copies the files in DIR into the simulator, runs standard input as a shell script, then copies
-/// the files back. If the script deletes a file, the original stays in DIR,
-/// and its name is printed. This subcommand lets you exchange
-/// snapshots with a real etcd. Execution stops at `exit`, at a syntax error, or when a command fails
-/// under `set -e`. The exit code is 1 if any top-level line ends with a nonzero status.
+/// Use this subcommand to exchange snapshots with a real etcd. It copies the files in DIR into the
+/// simulator, runs standard input as a shell script, then copies the files back. If the script
+/// deletes a file, etcdscope keeps it in DIR and prints its name. Execution stops at `exit`, at a
+/// syntax error, or when a command fails under `set -e`. The exit code is 1 if any top-level line
+/// ends with a nonzero status.
 ///
-/// A top-level line, such as a whole loop, may run for 90 simulated seconds. If it takes longer,
-/// execution stops, the files are still copied back, and the exit code is 2.
+/// Each line may run for 90 simulated seconds, and a whole loop counts as one line. If a line takes
+/// longer, execution stops, the files are still copied back, and the exit code is 2.
 #[derive(clap::Args)]
 #[command(after_help = "\
 Examples:

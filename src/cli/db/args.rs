@@ -7,9 +7,9 @@ use crate::database::Sort;
 /// Inspect a real etcd snapshot or data directory
 ///
 /// Without other arguments, this reports what takes up space, which keys are written most, and
-/// which commands would free space. Every view verifies a snapshot's SHA-256. The exit code
-/// is 1 if damage is found, or if two compared files differ in their live keys or in those keys'
-/// values or revisions. The file is never modified.
+/// which commands would free space. Given two files, it compares them. A snapshot's SHA-256 is
+/// always verified. The exit code is 1 if damage is found, or if the two files differ in their live
+/// keys or in those keys' values or revisions. The file is never modified.
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
