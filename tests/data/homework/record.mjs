@@ -2,7 +2,7 @@
 //
 //   node tests/data/homework/record.mjs DIST OUTPUT_DIR
 //
-// docs/contributing.md lists this among the steps of a release.
+// scripts/README.md lists this among the steps of a release.
 
 import { mkdirSync, readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
