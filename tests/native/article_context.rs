@@ -337,7 +337,7 @@ fn authors_server_and_unshown_input_are_not_mistakes() {
         "nohup ./etcd --data-dir=/srv/depot &",
         "etcd --config-file depot.yml",
         "etcd --enable-pprof",
-        "etcd grpc-proxy start --endpoints=127.0.0.1:2379",
+        "$ etcd grpc-proxy start --endpoints=127.0.0.1:2379",
         "etcdctl txn --interactive",
     ] {
         assert_eq!(results(command), "skipped", "{command}");
