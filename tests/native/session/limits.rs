@@ -51,6 +51,7 @@ fn line_that_reaches_a_limit_stops_before_a_wrong_write() {
             "64 KiB",
         ),
         ("etcdctl put k </dev/urandom", "64 KiB"),
+        ("etcdctl put k </dev/zero", "64 KiB"),
         ("etcdctl put k $(printf %.70000f 1)", "60,000"),
         ("printf -v x %.70000f 1; etcdctl put k $x", "60,000"),
         (
@@ -116,6 +117,7 @@ fn reader_that_needs_only_the_start_of_an_endless_input_is_not_stopped() {
         ("xxd -p -l 4 /dev/urandom", 9),
         ("date +%%2000%1000Y", 1_006),
         ("xxd -p -l 4 </dev/urandom", 9),
+        ("head -c 1000 </dev/zero", 1_000),
         ("yes | dd bs=1 count=4 status=none", 4),
         ("read -n 2 x </dev/urandom; echo", 1),
         ("printf '%.3f %g' 0.1234567890123 0.1234567890123", 14),

@@ -9,11 +9,18 @@ use super::{
 use crate::grammar::{MAX_FILE_DESCRIPTORS, NAMED_DESCRIPTOR, Redirect};
 use units::{Files, InputFormat};
 
-/// The number of bytes that a redirection from `/dev/urandom` yields before end of file.
-const URANDOM_BYTES: usize = 64 * 1024;
+/// The number of bytes that a redirection from `/dev/urandom` or `/dev/zero` yields before end of file.
+const DEVICE_BYTES: usize = 64 * 1024;
 
 /// The prefix of the paths that bash passes to a command for process substitutions.
 const DEV_FD_PREFIX: &str = "/dev/fd/";
+
+/// Returns a pipe with the first bytes of an endless device. Reading past them reports the limit.
+fn endless_pipe(bytes: Vec<u8>) -> Pipe {
+    let mut pipe = Pipe::with_contents(bytes, None);
+    pipe.limit = Some(programs::Limit::EndlessInput);
+    pipe
+}
 
 /// The operand of a redirection to or from a process substitution. No file has this name.
 const SUBSTITUTION_OPERAND: &[u8] = b"\0";
@@ -113,11 +120,11 @@ impl Process {
             b"/dev/null" => return Ok(Descriptor::Read(InputSource::Null)),
             b"/dev/stdin" | b"/dev/tty" => return Ok(Descriptor::Read(self.streams.input)),
             b"/dev/urandom" => {
-                let random_words = (0..URANDOM_BYTES / 8).map(|_| shared.rng.next_u64());
-                let mut pipe =
-                    Pipe::with_contents(random_words.flat_map(u64::to_le_bytes).collect(), None);
-                pipe.limit = Some(programs::Limit::EndlessInput);
-                pipe
+                let random_words = (0..DEVICE_BYTES / 8).map(|_| shared.rng.next_u64());
+                endless_pipe(random_words.flat_map(u64::to_le_bytes).collect())
+            }
+            b"/dev/zero" if shared.input_format >= InputFormat::V8 => {
+                endless_pipe(vec![0; DEVICE_BYTES])
             }
             _ => {
                 shared.flush_files(files);
