@@ -51,7 +51,6 @@ fn line_that_reaches_a_limit_stops_before_a_wrong_write() {
             "64 KiB",
         ),
         ("etcdctl put k </dev/urandom", "64 KiB"),
-        ("etcdctl put k </dev/zero", "64 KiB"),
         ("etcdctl put k $(printf %.70000f 1)", "60,000"),
         ("printf -v x %.70000f 1; etcdctl put k $x", "60,000"),
         (
@@ -102,6 +101,15 @@ fn line_that_reaches_a_limit_stops_before_a_wrong_write() {
         if !line.contains("{1..400}") {
             assert_eq!(keys_and_lengths(&replay(5, line)).len(), 1, "{line}");
         }
+    }
+}
+
+#[test]
+fn redirection_from_dev_zero_reaches_the_limit_from_version_8_on() {
+    for (version, message) in [(7, "No such file or directory"), (8, "64 KiB")] {
+        let session = replay(version, "etcdctl put k </dev/zero");
+        assert!(terminal_text(&session).contains(message), "{version}");
+        assert_eq!(keys_and_lengths(&session), [], "{version}");
     }
 }
 
