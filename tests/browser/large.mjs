@@ -29,8 +29,9 @@ async function taken(browsers) {
 /** Presses something and gives the milliseconds until the page shows what belongs to it. */
 const press = (button, shows) => button.evaluate((button, shows) => new Promise((done) => {
   const start = performance.now();
-  const look = () => document.querySelector(shows) && done(performance.now() - start);
-  new MutationObserver(look).observe(document.body, { childList: true, subtree: true });
+  const root = button.getRootNode();
+  const look = () => root.querySelector(shows) && done(performance.now() - start);
+  new MutationObserver(look).observe(root, { childList: true, subtree: true });
   button.click();
 }), shows);
 
@@ -46,16 +47,16 @@ async function open(browser, base) {
   let most = 0;
   const looks = setInterval(async () => { most = Math.max(most, await taken(browsers)); }, LOOK_MS);
   // The first bar that has live values in it is the estimate.
-  await page.evaluate(() => {
-    const input = document.querySelector(".viewer input[type=file]");
+  await input.evaluate((input) => {
+    const root = input.getRootNode();
     input.addEventListener("change", () => { window.begun = performance.now(); }, { capture: true });
     const look = () => {
-      const space = document.querySelector('[data-testid="space"]');
+      const space = root.querySelector('[data-testid="space"]');
       const live = Number(space?.querySelector('[data-part="live"][data-bytes]')?.dataset.bytes);
       if (live > 0) window.estimated ??= performance.now() - window.begun;
       if (space?.dataset.exact === "true") window.exact ??= performance.now() - window.begun;
     };
-    new MutationObserver(look).observe(document.body, { attributes: true, childList: true, subtree: true });
+    new MutationObserver(look).observe(root, { attributes: true, childList: true, subtree: true });
   });
   await input.setInputFiles(file);
   await parts(page);
