@@ -89,8 +89,7 @@ impl ServerConfig {
             bail!("--settings: {problem}");
         }
         // Progress notifications are as frequent as in etcd's own integration tests.
-        let cluster =
-            script::parse_settings(&format!("release=3.7 watch-progress=200000 {settings}"));
+        let cluster = script::parse_new_settings(&format!("watch-progress=200000 {settings}"));
         let mut cluster = cluster.map_err(|error| anyhow!("--settings: {error}"))?;
         if cluster.kubeadm {
             bail!("--settings: kubeadm=true needs TLS, which is not supported");

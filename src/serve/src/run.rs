@@ -160,7 +160,7 @@ fn start_with_web_app(
     let mut url = format!("http://127.0.0.1:{port}/?key={secret}");
     if is_custom {
         url.push_str("&world=");
-        url.push_str(&percent_encode(&script::format_settings(config, false)));
+        url.push_str(&percent_encode(&script::format_new_settings(config)));
     }
     let (sockets, socket_receiver) = tokio::sync::mpsc::channel(1);
     let (request_sender, request_receiver) = tokio::sync::mpsc::unbounded_channel();

@@ -146,10 +146,11 @@ struct RunningCommand {
 /// article needs one. The cluster token is set to `ARTICLE_FILE`, which identifies the session as
 /// created for an article.
 fn new_session(article: &mut Article, release: Release) -> Session {
-    let mut config = sim::Settings::from(Config::tutorial());
+    let mut config = sim::Settings::from(Config::tutorial()).with_stalling_cuts(true);
     config.flags.release = release;
     if let Some((line, settings)) = &article.settings {
-        match session::script::parse_settings(&format!("release={} {settings}", release.name())) {
+        match session::script::parse_new_settings(&format!("release={} {settings}", release.name()))
+        {
             Ok(chosen) => config = chosen,
             Err(error) => article.advice.push((*line, Advice::InvalidSettings(error))),
         }

@@ -5,6 +5,7 @@
 //! The released types in `session::lesson` are conversions of them.
 
 mod answers;
+mod behavior;
 mod client;
 mod course;
 mod disabled_rule;
@@ -29,6 +30,7 @@ mod task;
 mod track;
 
 pub use answers::{ANSWERS, Answer, parse_answers};
+pub use behavior::{CUTS_DROP, CUTS_STALL};
 pub use client::{ClientCondition, Report};
 pub use course::{
     CORE, FIGURES, FILES, LessonSummary, Part, TOUR, lesson_for_rule, lesson_summaries, merged_into,

@@ -83,7 +83,8 @@ impl Session {
         self.hash_raft_state_into(&mut hash);
         let last = world.decisions().next_back();
         hash.u64(last.map_or(0, |record| record.number))
-            .len(world.pending_call_count());
+            .len(world.pending_call_count())
+            .len(self.stalled_links().iter().map(|link| link.1).sum());
         for packet in world.packets() {
             hash.u64(packet.id)
                 .flag(packet.lost.is_some())

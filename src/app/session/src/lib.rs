@@ -87,6 +87,8 @@ pub struct Session {
     branches: Vec<Branch>,
     /// The index in `branches` of the branch being viewed.
     current_branch: usize,
+    /// The script version whose behavior new inputs get. See [`inputs::format`].
+    format_of_new_inputs: InputFormat,
     /// The number of times that the playhead was moved or the branch was switched.
     navigation_count: u64,
     /// The output and exit status of the commands started with `Session::exec`, by run number.
@@ -105,12 +107,14 @@ impl Session {
     /// Like [`Self::new`], but with all settings.
     #[must_use]
     pub fn with_settings(settings: sim::Settings) -> Self {
+        let format_of_new_inputs = inputs::format::initial_format(&settings);
         let scene = Scene::new(settings);
         let branches = vec![Branch::new(time::MAIN_BRANCH, &scene)];
         Self {
             scene,
             branches,
             current_branch: 0,
+            format_of_new_inputs,
             navigation_count: 0,
             reports: Map::new(),
             undone: Vec::new(),
@@ -164,7 +168,10 @@ impl Session {
         for entry in &journal.entries {
             session.run_to_stamp(entry.stamp);
             // The journal holds only accepted actions, and the same state accepts them again.
-            let format = InputFormat::from_legacy_flag(entry.legacy);
+            let format = match entry.legacy {
+                true => InputFormat::V4,
+                false => session.format_of_new_inputs,
+            };
             let _result = session.apply_recorded(entry.action.clone(), format);
         }
         session.run_to_stamp(journal.end);
@@ -184,7 +191,7 @@ impl Session {
     /// # Errors
     /// Returns an error that explains why the action was rejected. The session is then unchanged.
     pub fn apply(&mut self, action: Action) -> Result<(), Refusal> {
-        self.apply_recorded(action, InputFormat::default())
+        self.apply_recorded(action, self.format_of_new_inputs)
     }
 
     /// Returns whether the latest input up to the playhead came from an old saved script (format
@@ -230,6 +237,7 @@ impl Session {
                 branch.formats.push_back(format);
                 branch.record_events_and_keyframe(&mut self.scene);
                 self.undone.clear();
+                self.format_of_new_inputs = self.format_of_new_inputs.max(format);
             }
             Action::Seek(_)
             | Action::Fork { .. }
@@ -404,9 +412,15 @@ impl Session {
 impl Scene {
     /// Applies one user input, with the behavior of its format.
     fn apply_input(&mut self, action: &Action, format: InputFormat) -> Result<(), Refusal> {
-        let before = std::mem::replace(&mut self.input_format, format);
+        let before = self.input_format;
+        self.set_input_format(format);
         self.dispatch_input(action)
-            .inspect_err(|_| self.input_format = before)
+            .inspect_err(|_| self.set_input_format(before))
+    }
+
+    fn set_input_format(&mut self, format: InputFormat) {
+        self.input_format = format;
+        self.world.set_input_format(format);
     }
 
     fn dispatch_input(&mut self, action: &Action) -> Result<(), Refusal> {

@@ -49,6 +49,8 @@ pub(super) struct Scene {
     /// The format of the latest input. Code that has changed since that format keeps its old
     /// behavior. This is not hashed, so old sessions keep their hashes.
     pub(super) input_format: InputFormat,
+    /// The member that the shells ask first if they use all members.
+    pub(super) current_member: usize,
     /// The number of time slices that programs have spent on pure computation. It is used to
     /// estimate the cost of a replay.
     pub(super) cpu_slices: u64,
@@ -155,6 +157,7 @@ impl Scene {
             command_records: List::new(),
             inputs: 0,
             input_format: InputFormat::default(),
+            current_member: 0,
             cpu_slices: 0,
             timeline_events: Vec::new(),
             observer: Observer::default(),
@@ -296,11 +299,12 @@ impl Scene {
         let watch_log = std::mem::take(&mut self.watch_log);
         self.watch_log = self.updated_watch_log(watch_log);
         for notice in self.world.take_notices() {
+            self.record_ended_request(&notice);
+            self.leave_member_after_failure(&notice);
             if self.handle_kubelet_timer(&notice) || self.buffer_notice_if_frozen(&notice) {
                 continue;
             }
             let run = notice.owner().0;
-            self.record_attempts(&notice);
             self.observe_response(&notice);
             if let Some(shell_index) = self.shell_index_of_run(run) {
                 let event = crate::notice_to_event(notice);
@@ -475,6 +479,7 @@ impl Scene {
 
     pub(super) fn apply_effect(&mut self, shell_index: usize, mut effect: Effect) {
         self.map_go_endpoints(shell_index, &mut effect);
+        self.route_to_current_member(shell_index, &mut effect);
         if let Some(running) = &self.shells[shell_index].running {
             self.record_request(running.run, &effect);
         }
@@ -487,7 +492,10 @@ impl Scene {
                 self.send_client_request(owner, request_effect);
             }
             Effect::Send { stream, request } => self.world.send_on_stream(owner, stream, request),
-            Effect::Close { stream } => self.world.close_job_stream(owner, stream),
+            Effect::Close { stream } => {
+                self.world.close_job_stream(owner, stream);
+                self.world.cancel_call(owner, stream);
+            }
             Effect::Timer { timer, after } => {
                 self.cpu_slices += u64::from(after <= YIELD_INTERVAL);
                 self.world.schedule_timer(owner, timer, after);
@@ -530,6 +538,9 @@ impl Scene {
     pub(super) fn hash(&self) -> u64 {
         let mut hash = StateHash::new();
         hash.u64(self.world.hash()).u64(self.runs);
+        if self.current_member > 0 {
+            hash.len(self.current_member);
+        }
         self.files.hash_into(&mut hash);
         if let Some(kubelet) = &self.kubelet {
             kubelet.hash_into(&mut hash);

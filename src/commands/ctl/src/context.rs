@@ -6,8 +6,9 @@ pub use crate::compat::context::*;
 use std::sync::Arc;
 
 use etcd::{api, tls};
-use units::{ClientConn, Files, Micros, Release, Rng, Set};
+use units::{ClientConn, Files, InputFormat, Micros, Pings, Release, Rng, Set};
 
+use super::balancer::Balancer;
 use super::job::{Effect, Output};
 use super::login::Login;
 use super::note::Note;
@@ -116,7 +117,7 @@ pub struct JobContext {
     /// earlier, and must keep the behavior it had then. See
     /// [`Launch::legacy`](super::job::Launch::legacy).
     pub legacy: bool,
-    pub input_format: units::InputFormat,
+    pub input_format: InputFormat,
     /// The limit that has changed the result of a Unix tool, until the shell has dealt with it.
     pub reached_limit: Option<programs::Limit>,
     /// The limit at which standard input was cut off. The shell sets it before it sends the end of input.
@@ -129,6 +130,7 @@ pub struct JobContext {
     /// The simulator's explanatory note to show next to the output when the command exits.
     note_on_exit: Option<Note>,
     pub(crate) effects: Vec<Effect>,
+    pub(crate) balancer: Balancer,
     last_id: u32,
     streams: Set<u32>,
 }
@@ -276,9 +278,21 @@ impl JobContext {
         }
     }
 
+    /// Whether the command's endpoints are the playground's *all members*, rather than a list of its own.
+    pub fn uses_all_members(&self) -> bool {
+        self.balancer == Balancer::AllMembers
+    }
+
+    /// Returns the command's endpoints as they are dialed, in the order in which to try them.
+    pub(crate) fn balanced_endpoints(&self) -> Vec<String> {
+        self.balancer
+            .order(self.apply_tls_scheme(self.endpoints.clone()))
+    }
+
     /// Sends an RPC to any of the command's endpoints and returns the call ID.
     pub fn call(&mut self, request: api::Request, timeout: Micros) -> u32 {
-        self.call_at_endpoints(self.endpoints.clone(), request, timeout)
+        let endpoints = self.balanced_endpoints();
+        self.call_as_dialed(endpoints, request, timeout)
     }
 
     /// Sends an RPC to any of `endpoints` and returns the call ID.
@@ -288,8 +302,16 @@ impl JobContext {
         request: api::Request,
         timeout: Micros,
     ) -> u32 {
+        self.call_as_dialed(self.apply_tls_scheme(endpoints), request, timeout)
+    }
+
+    fn call_as_dialed(
+        &mut self,
+        endpoints: Vec<String>,
+        request: api::Request,
+        timeout: Micros,
+    ) -> u32 {
         let call = self.next_id();
-        let endpoints = self.apply_tls_scheme(endpoints);
         self.push_effect(Effect::Call {
             call,
             endpoints,
@@ -305,10 +327,35 @@ impl JobContext {
 
     /// Opens a stream, sends `request` as its first message, and returns the stream ID.
     pub fn open_stream(&mut self, request: api::StreamRequest) -> u32 {
-        let (stream, endpoints) = (
-            self.next_id(),
-            self.apply_tls_scheme(self.endpoints.clone()),
-        );
+        self.open_stream_with(request, self.client, self.lone)
+    }
+
+    /// Opens a watch that keeps waiting while its member has no leader. In etcdctl, only the `watch`
+    /// command requires a leader.
+    pub(crate) fn open_internal_watch(&mut self, request: api::WatchCreateRequest) -> u32 {
+        let stays_open = self.lone || self.input_format >= InputFormat::V9;
+        let request = api::StreamRequest::WatchCreate(request);
+        self.open_stream_with(request, self.client, stays_open)
+    }
+
+    /// Opens a keep-alive stream, which ends if its member fails or has no leader
+    /// (`NewLeaseFromLeaseClient`).
+    pub(crate) fn open_keep_alive_stream(&mut self, request: api::StreamRequest) -> u32 {
+        let own = (self.input_format >= InputFormat::V9).then(|| ClientConn {
+            pings: Pings::default(),
+            requires_leader: true,
+            ..ClientConn::from_config_values(&[])
+        });
+        self.open_stream_with(request, self.client.or(own), self.lone)
+    }
+
+    fn open_stream_with(
+        &mut self,
+        request: api::StreamRequest,
+        client: Option<ClientConn>,
+        lone: bool,
+    ) -> u32 {
+        let (stream, endpoints) = (self.next_id(), self.balanced_endpoints());
         self.streams.insert(stream);
         self.push_effect(Effect::Open {
             stream,
@@ -317,8 +364,8 @@ impl JobContext {
             token: self.token.clone(),
             plain: self.plain,
             tls: self.tls.clone(),
-            client: self.client,
-            lone: self.lone,
+            client,
+            lone,
         });
         stream
     }

@@ -3,8 +3,9 @@
 
 #[doc(hidden)]
 pub use crate::compat::globals::*;
-use units::{Micros, Release};
+use units::{InputFormat, Micros, Release, Rng, StateHash};
 
+use super::balancer::Balancer;
 use super::context::{Failure, JobContext};
 use super::flags::{Flag, Flags, Value};
 use super::job::SINGLE_ENDPOINT_SEPARATOR;
@@ -141,7 +142,29 @@ impl Invocation {
             context.write_stderr(self.format_debug_output());
         }
         context.endpoints = self.discover_endpoints()?;
+        context.balancer = self.balancer(context);
         self.reject_empty_tls_flags()
+    }
+
+    fn balancer(&self, context: &JobContext) -> Balancer {
+        if context.input_format < InputFormat::V9 {
+            Balancer::InOrder
+        } else if !self.flags.changed("endpoints")
+            && self.default_endpoint.contains(SINGLE_ENDPOINT_SEPARATOR)
+        {
+            Balancer::AllMembers
+        } else {
+            // The commands of a pipeline can have the same seed.
+            let mut hash = StateHash::new();
+            hash.u64(context.chance.state());
+            for arg in &self.raw_args {
+                hash.bytes(arg);
+            }
+            Balancer::Shuffled {
+                rng: Rng::new(hash.finish()),
+                failures: 0,
+            }
+        }
     }
 
     /// Returns whether a user was given without a password, so that etcdctl must prompt for one.

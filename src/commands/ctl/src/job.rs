@@ -204,9 +204,9 @@ pub enum Effect {
         stream: u32,
         request: api::StreamRequest,
     },
-    /// Closes a stream.
+    /// Closes a stream, or cancels a call.
     Close {
-        /// The ID that the job assigned to the stream.
+        /// The ID that the job assigned to the stream or call.
         stream: u32,
     },
     /// Starts a timer, which fires as `Event::Timer`.

@@ -10,6 +10,7 @@
 //!
 //! This crate must not depend on a cluster, a clock, a user interface or the shell that starts it.
 
+mod balancer;
 mod certificates;
 pub mod client;
 mod compat;

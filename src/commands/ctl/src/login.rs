@@ -228,7 +228,7 @@ impl JobContext {
     fn start_initial_login(&mut self) {
         let Credentials { timeout, lazy, .. } = self.login.credentials;
         if !lazy && self.login.credentials.is_complete() {
-            let call = self.authenticate(self.endpoints.clone(), timeout);
+            let call = self.authenticate(self.balanced_endpoints(), timeout);
             self.login.stage = LoginStage::Authenticating(call);
         }
     }
@@ -275,7 +275,7 @@ impl JobContext {
                 let endpoints = if lazy {
                     endpoints
                 } else {
-                    self.endpoints.clone()
+                    self.balanced_endpoints()
                 };
                 self.renew_token(call, endpoints, timeout);
                 None
@@ -397,7 +397,7 @@ impl JobContext {
                 watch_state.record_progress(&response);
             } else if response.created && watch_state.created {
                 let timeout = self.login.credentials.timeout;
-                self.renew_token(stream, self.endpoints.clone(), timeout);
+                self.renew_token(stream, self.balanced_endpoints(), timeout);
                 return FilteredEvent::Nothing;
             }
         }

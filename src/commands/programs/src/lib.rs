@@ -299,7 +299,7 @@ impl<'a> Work<'a> {
             out: Vec::new(),
             err: Vec::new(),
             commands: Vec::new(),
-            input_format: InputFormat::V8,
+            input_format: InputFormat::V9,
             reached_limit: None,
         }
     }

@@ -127,6 +127,11 @@ impl Flags {
         Micros(5_000_000 + 2 * self.election.0)
     }
 
+    /// Returns the time after which a member gives up connecting to a peer (`PeerDialTimeout`).
+    pub const fn peer_dial_timeout(&self) -> Micros {
+        Micros(1_000_000 + self.election.0)
+    }
+
     /// Returns the size of the largest gRPC message that a member reads. Watch responses are split
     /// into fragments at the same size (`MaxRequestBytesWithOverhead`).
     pub const fn max_message_bytes(&self) -> usize {

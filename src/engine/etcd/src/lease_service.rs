@@ -1,5 +1,5 @@
-//! Serves lease requests from clients and other members. Renewals, TTL queries and learner
-//! promotions are forwarded to the leader, which etcd does over HTTP (`leasehttp`). The leader
+//! Serves lease requests from clients and other members. Only the leader can serve renewals, TTL
+//! queries and learner promotions, so the other members queue them in `forward`. The leader
 //! proposes revoking expired leases (`server.go`, `revokeExpiredLeases`).
 
 use super::{
@@ -59,18 +59,6 @@ impl PeerMessage {
     }
 }
 
-/// A pending request that waits for the leader's response, or for an expired lease to be revoked.
-#[derive(Clone, Debug, PartialEq)]
-pub(super) struct ForwardedRequest {
-    pub(super) requester: Requester,
-    request: PeerRequest,
-    started_at: Micros,
-    last_sent_at: Option<Micros>,
-}
-
-/// The time that a member waits for the leader's response before it resends a lease request.
-const FORWARD_RETRY_INTERVAL: Micros = Micros::from_ms(500);
-
 impl Server {
     pub(super) fn handle_time_to_live(
         &mut self,
@@ -107,26 +95,6 @@ impl Server {
         );
     }
 
-    /// Returns the ID of the request that is being forwarded to the leader for this call, if there
-    /// is one.
-    pub fn forwarded_id_for_call(&self, call: CallKey) -> Option<u64> {
-        self.forwarded_id_for_requester(Requester::Call(call))
-    }
-
-    /// Returns the ID of the newest renewal that is being forwarded to the leader for this
-    /// keep-alive stream, if there is one.
-    pub fn forwarded_id_for_stream(&self, stream: StreamKey) -> Option<u64> {
-        self.forwarded_id_for_requester(Requester::Stream(stream))
-    }
-
-    fn forwarded_id_for_requester(&self, requester: Requester) -> Option<u64> {
-        let pending = self.forwarded.iter();
-        pending
-            .filter(|(_, forwarded)| forwarded.requester == requester)
-            .last()
-            .map(|pair| *pair.0)
-    }
-
     pub(super) fn handle_lease_list(&mut self, call: CallKey, out: &mut Vec<Output>) {
         let ids = self.state.lessor.ids_by_expiry();
         let response = api::LeaseLeasesResponse {
@@ -147,6 +115,9 @@ impl Server {
         question: PeerRequest,
         out: &mut Vec<Output>,
     ) {
+        if self.has_slow_renewal(requester) {
+            return self.queue_for_leader(requester, question, out);
+        }
         if let Some(answer) = self.try_serve_from_primary_lessor(&question) {
             return self.reply_to_requester(requester, Some(answer), out);
         }
@@ -171,24 +142,13 @@ impl Server {
         {
             return self.reply_to_requester(requester, None, out);
         }
-        let number = self.ids.next_request_id();
-        let since = self.now;
-        self.forwarded.insert(
-            number,
-            ForwardedRequest {
-                requester,
-                request: question,
-                started_at: since,
-                last_sent_at: None,
-            },
-        );
-        self.forward_to_leader(number, out);
+        self.queue_for_leader(requester, question, out);
     }
 
     /// Serves a renewal or TTL query from the local lessor. Returns `None` if this member does not
     /// serve lease requests, if the lease to renew has expired and awaits revocation, or if the
     /// request is a promotion.
-    fn try_serve_from_primary_lessor(
+    pub(super) fn try_serve_from_primary_lessor(
         &mut self,
         question: &PeerRequest,
     ) -> Option<Result<Response, Error>> {
@@ -287,24 +247,6 @@ impl Server {
         response
     }
 
-    fn forward_to_leader(&mut self, number: u64, out: &mut Vec<Output>) {
-        let (from, to, now) = (self.identity.id, self.raft.leader(), self.now);
-        let Some(forwarded) = self.forwarded.get_mut(&number) else {
-            return;
-        };
-        if to == NodeId::NONE || to == from {
-            return;
-        }
-        forwarded.last_sent_at = Some(now);
-        let question = forwarded.request.clone();
-        out.push(Output::Lease(PeerMessage::Ask {
-            from,
-            to,
-            number,
-            question,
-        }));
-    }
-
     pub(super) fn handle_peer_message(&mut self, message: PeerMessage, out: &mut Vec<Output>) {
         match message {
             PeerMessage::Ask {
@@ -316,127 +258,11 @@ impl Server {
                 self.serve_or_forward(Requester::Member(from, number), question, out);
             }
             PeerMessage::Tell {
+                from,
                 number,
-                answer: Some(answer),
+                answer,
                 ..
-            } => {
-                if self.is_final_response(number, &answer)
-                    && let Some(forwarded) = self.forwarded.remove(&number)
-                {
-                    self.reply_to_requester(forwarded.requester, Some(answer), out);
-                }
-            }
-            // The responder is not the leader. A later tick resends the request to the current
-            // leader.
-            PeerMessage::Tell { number, .. } => {
-                if let Some(forwarded) = self.forwarded.get_mut(&number)
-                    && let PeerRequest::Promote(_) = forwarded.request
-                {
-                    forwarded.last_sent_at = None;
-                }
-            }
-        }
-    }
-
-    /// Whether the leader's response to a forwarded request should be passed on to the client.
-    ///
-    /// Every response is, except a failed learner promotion whose error is not `LearnerNotReady`,
-    /// `NotLearner` or `MemberNotFound`. In some releases, `MemberNotFound` for a removed member
-    /// isn't passed on either. In those cases etcd keeps retrying until the request times out
-    /// (`PromoteMember`).
-    fn is_final_response(&self, number: u64, answer: &Result<Response, Error>) -> bool {
-        let question = self
-            .forwarded
-            .get(&number)
-            .map(|forwarded| &forwarded.request);
-        let (Some(PeerRequest::Promote(id)), Err(error)) = (question, answer) else {
-            return true;
-        };
-        match error {
-            Error::LearnerNotReady | Error::NotLearner => true,
-            Error::MemberNotFound => {
-                self.quirks().promotes_for_members || !self.state.removed.contains(id)
-            }
-            _ => false,
-        }
-    }
-
-    /// Resends unanswered forwarded requests, and fails those that have reached the request
-    /// timeout. Runs on every tick.
-    pub(super) fn retry_or_time_out_forwarded_requests(&mut self, out: &mut Vec<Output>) {
-        let (now, limit) = (self.now, self.flags.request_timeout());
-        let numbers: Vec<u64> = self.forwarded.keys().copied().collect();
-        for number in numbers {
-            let Some(forwarded) = self.forwarded.get(&number).cloned() else {
-                continue;
-            };
-            if let Some(answer) = self.try_serve_from_primary_lessor(&forwarded.request) {
-                self.forwarded.remove(&number);
-                self.reply_to_requester(forwarded.requester, Some(answer), out);
-            } else if now.since(forwarded.started_at) >= limit {
-                self.handle_forwarded_request_timeout(number, forwarded, out);
-            } else if forwarded.last_sent_at.is_none_or(|asked| {
-                // Don't resend a promotion: it would fail if the first one succeeded.
-                let once = matches!(forwarded.request, PeerRequest::Promote(_));
-                !once && now.since(asked) >= FORWARD_RETRY_INTERVAL
-            }) {
-                self.forward_to_leader(number, out);
-            }
-        }
-    }
-
-    /// Fails a forwarded request that timed out. A renewal from a simulated client's keep-alive
-    /// stream is queued again instead, because that client would retry immediately.
-    fn handle_forwarded_request_timeout(
-        &mut self,
-        number: u64,
-        forwarded: ForwardedRequest,
-        out: &mut Vec<Output>,
-    ) {
-        self.forwarded.remove(&number);
-        if let Requester::Stream(stream) = forwarded.requester
-            && !self.streams_ending_on_error.contains(&stream)
-        {
-            let since = self.now;
-            let again = ForwardedRequest {
-                started_at: since,
-                last_sent_at: None,
-                ..forwarded
-            };
-            self.forwarded.insert(self.ids.next_request_id(), again);
-            return;
-        }
-        let error = if self.leader().is_none() {
-            Error::NoLeader
-        } else {
-            Error::Timeout
-        };
-        self.reply_to_requester(forwarded.requester, Some(Err(error)), out);
-    }
-
-    /// Responds to the renewals that were waiting for this lease to be revoked.
-    pub(super) fn on_lease_revoked(&mut self, id: LeaseId, out: &mut Vec<Output>) {
-        self.revoking.remove(&id);
-        let is_waiting_renewal =
-            |f: &ForwardedRequest| f.request == PeerRequest::Renew(id) && f.last_sent_at.is_none();
-        let numbers: Vec<u64> = self
-            .forwarded
-            .iter()
-            .filter(|(_, f)| is_waiting_renewal(f))
-            .map(|(number, _)| *number)
-            .collect();
-        for number in numbers {
-            // A member that is not the primary can't respond, so the request stays queued.
-            let question = self
-                .forwarded
-                .get(&number)
-                .map(|forwarded| forwarded.request.clone());
-            if let Some(answer) =
-                question.and_then(|question| self.try_serve_from_primary_lessor(&question))
-                && let Some(forwarded) = self.forwarded.remove(&number)
-            {
-                self.reply_to_requester(forwarded.requester, Some(answer), out);
-            }
+            } => self.handle_forwarded_response(from, number, answer, out),
         }
     }
 

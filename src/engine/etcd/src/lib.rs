@@ -58,6 +58,7 @@ mod compat;
 mod decision;
 mod downgrade;
 mod flags;
+mod forward;
 mod ids;
 pub mod lease;
 mod lease_service;

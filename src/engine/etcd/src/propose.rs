@@ -13,11 +13,14 @@ use super::{
     waiter::{Caller, DeferredRequest, Proposer, ReadWaiter, Requester, Waiter},
 };
 use raft::{EntryKind, Proposal};
-use units::{Micros, NodeId};
+use units::{InputFormat, Micros, NodeId};
 
 /// The number of committed but unapplied entries above which a member rejects new proposals
 /// (`maxGapBetweenApplyAndCommit`).
 const MAX_APPLY_COMMIT_GAP: u64 = 5_000;
+
+/// The number of forwarded proposals that can wait for a leader (`maxPendingProposals`).
+const MAX_BLOCKED_PEER_PROPOSALS: usize = 4_096;
 
 impl Server {
     /// Dispatches a client call, or defers it until this member is ready and has applied the
@@ -239,9 +242,32 @@ impl Server {
         Ok(())
     }
 
+    /// Whether `message` is a forwarded proposal that must wait until this member has a leader
+    /// (`rafthttp/peer.go`, `propc`). Before script version 9, Raft dropped it instead.
+    pub(super) fn must_wait_for_leader(&self, message: &raft::Message) -> bool {
+        matches!(message.body, raft::Body::Propose(_))
+            && (self.raft.leader() == NodeId::NONE || !self.blocked_from_peers.is_empty())
+            && self.input_format >= InputFormat::V9
+            && !self.flags.paper
+    }
+
+    pub(super) fn block_peer_proposal(&mut self, message: raft::Message) {
+        if self.blocked_from_peers.len() < MAX_BLOCKED_PEER_PROPOSALS {
+            self.blocked_from_peers.push_back(message);
+        }
+    }
+
+    /// Returns the proposals that other members forwarded, and that wait until this one has a leader.
+    pub fn blocked_peer_proposals(&self) -> impl Iterator<Item = &raft::Message> {
+        self.blocked_from_peers.iter()
+    }
+
     pub(super) fn retry_blocked_proposals(&mut self, out: &mut Vec<Output>) {
-        if self.blocked.is_empty() || self.raft.leader() == NodeId::NONE {
+        if self.raft.leader() == NodeId::NONE {
             return;
+        }
+        while let Some(message) = self.blocked_from_peers.pop_front() {
+            self.raft_step(raft::Input::Message(message));
         }
         for (id, proposal) in std::mem::take(&mut self.blocked) {
             let asker = self.waiters.get(&id).map(|waiter| waiter.proposer);

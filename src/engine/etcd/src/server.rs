@@ -8,14 +8,14 @@ use super::{
     alarm::Applier,
     auth::Tokens,
     compactor::Compactor,
-    lease_service::ForwardedRequest,
+    forward::{ForwardedRequest, IdleConnections},
     read::ReadLoop,
     ready_loop::WriteJob,
     waiter::{Caller, DeferredRequest, Waiter},
     watch::Hub,
 };
 use raft::{Entry, Raft, Recovered};
-use units::{Index, LeaseId, Map, Micros, NodeId, Release, Rng, Set, StateHash};
+use units::{Index, InputFormat, LeaseId, Map, Micros, NodeId, Release, Rng, Set, StateHash};
 
 /// Identifies a client call. It is unique across the simulation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -151,6 +151,8 @@ pub enum Output {
 pub struct Server {
     pub(super) identity: Arc<Identity>,
     pub(super) flags: Flags,
+    /// The script version whose behavior the server has.
+    pub(super) input_format: InputFormat,
     pub(super) now: Micros,
     pub(super) raft: Raft,
     pub(super) state: State,
@@ -159,8 +161,11 @@ pub struct Server {
     pub(super) ids: RequestIds,
     pub(super) waiters: Map<u64, Waiter>,
     pub(super) blocked: VecDeque<(u64, raft::Proposal)>,
+    /// The proposals that other members forwarded while this member had no leader.
+    pub(super) blocked_from_peers: VecDeque<raft::Message>,
     pub(super) reads: ReadLoop,
     pub(super) forwarded: Map<u64, ForwardedRequest>,
+    pub(super) idle_connections: IdleConnections,
     pub(super) applying: VecDeque<Vec<Entry>>,
     /// The number of applied entries that wrote to the backend since the count was last taken or a
     /// commit was forced.
@@ -226,6 +231,11 @@ impl Server {
         self.state.store.release = release;
     }
 
+    /// Switches the running server to the behavior that it had in this script version.
+    pub const fn set_input_format(&mut self, format: InputFormat) {
+        self.input_format = format;
+    }
+
     /// Starts a server process. It publishes its name and client URLs as soon as there is a leader.
     #[must_use]
     pub fn start(start: Start) -> Self {
@@ -256,8 +266,11 @@ impl Server {
             ids,
             waiters: Map::new(),
             blocked: VecDeque::new(),
+            blocked_from_peers: VecDeque::new(),
             reads: ReadLoop::default(),
             forwarded: Map::new(),
+            idle_connections: Vec::new(),
+            input_format: InputFormat::default(),
             applying: VecDeque::new(),
             backend_writes: 0,
             installing: None,
@@ -314,7 +327,10 @@ impl Server {
                 }
             }
             Input::Lease(message) => self.handle_peer_message(message, out),
-            Input::Unreachable(peer) => self.raft_step(raft::Input::Unreachable(peer)),
+            Input::Unreachable(peer) => {
+                self.fail_attempts_to(peer);
+                self.raft_step(raft::Input::Unreachable(peer));
+            }
             Input::SnapshotSent(peer, arrived) => {
                 self.raft_step(raft::Input::SnapshotSent(peer, arrived));
             }
@@ -360,6 +376,10 @@ impl Server {
     fn receive_raft_message(&mut self, message: raft::Message, state: Option<Arc<State>>) {
         if state.is_some() {
             self.installing = state;
+        }
+        self.close_idle_connections(message.from);
+        if self.must_wait_for_leader(&message) {
+            return self.block_peer_proposal(message);
         }
         self.raft_step(raft::Input::Message(message));
     }
@@ -489,6 +509,9 @@ impl Server {
             .len(self.applying.len())
             .len(self.after_sync.len())
             .len(self.apply_after_sync.as_ref().map_or(0, Vec::len));
+        if !self.blocked_from_peers.is_empty() {
+            hash.len(self.blocked_from_peers.len());
+        }
         self.hash_write_queue_into(hash);
         self.reads.hash_into(hash);
         self.hash_unreplicated_auth_state(hash);

@@ -112,6 +112,8 @@ pub(super) struct Call {
     pub(super) refused_count: u32,
     /// The process that is handling the call or is about to receive it.
     pub(super) at: Option<Process>,
+    /// The member that the call was last sent to.
+    last_member: Option<usize>,
     pub(super) caller: Caller,
 }
 
@@ -165,6 +167,7 @@ impl World {
             unavailable_count: 0,
             refused_count: 0,
             at: None,
+            last_member: None,
             caller,
         };
         self.calls.insert(key, call);
@@ -221,7 +224,7 @@ impl World {
         call.at = to;
         let attempt = call.attempt;
         if let Some(to) = to {
-            call.refused_count = 0;
+            (call.refused_count, call.last_member) = (0, Some(to.member));
             self.start_keepalive_if_frozen(client, to);
             self.event_queue.schedule(
                 now + delay,
@@ -262,6 +265,9 @@ impl World {
         };
         let token = pending.caller.token.clone();
         if let Some(request) = request {
+            if let Some(error) = self.full_disk_error(to.member, &request) {
+                return self.send_response(call, Err(error));
+            }
             if let Request::MemberAdd(_) | Request::MemberRemove(_) = request {
                 let connections = self.peer_connections(to.member);
                 self.step_server(to, etcd::Input::Connections(connections));
@@ -390,6 +396,24 @@ impl World {
         }
     }
 
+    /// Cancels a job's call, as when its client exits. No response follows. Does nothing if the call
+    /// has completed.
+    pub fn cancel_call(&mut self, owner: Owner, number: u32) {
+        let mut calls = self.calls.iter();
+        let found = calls.find(|(_, call)| (call.owner, call.number) == (owner, number));
+        if let Some(call) = found.map(|(key, _)| *key) {
+            self.withdraw_queued_call(call);
+            self.calls.remove(&call);
+        }
+    }
+
+    /// Returns the member that a job's call or stream was last sent to, if it ended in the latest step.
+    pub fn member_of_ended_request(&self, owner: Owner, number: u32) -> Option<usize> {
+        let mut ended = self.ended_at.iter();
+        let found = ended.find(|(request, _)| *request == (owner, number));
+        found.map(|(_, member)| *member)
+    }
+
     fn complete_call(&mut self, call: CallKey, result: Result<api::Response, Error>) {
         let Some(pending) = self.calls.remove(&call) else {
             return;
@@ -400,6 +424,8 @@ impl World {
             self.now.since(pending.started_at),
         );
         self.record_definite_result((owner, call), &result, took);
+        self.ended_at
+            .extend(pending.last_member.map(|member| ((owner, call), member)));
         self.notices.push(Notice::Response {
             owner,
             call,

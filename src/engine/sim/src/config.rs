@@ -90,14 +90,23 @@ pub struct Settings {
     pub config: Config,
     /// Applies to the members that are not started with flags of their own.
     pub auto_compaction: AutoCompaction,
+    /// Whether a cut link stalls its messages until it is healed, as TCP does. Otherwise it loses
+    /// them, as in the Raft paper's model.
+    pub cuts_stall: bool,
+}
+
+impl Settings {
+    /// Returns these settings with cut links that stall their messages, or that lose them.
+    #[must_use]
+    pub const fn with_stalling_cuts(mut self, cuts_stall: bool) -> Self {
+        self.cuts_stall = cuts_stall;
+        self
+    }
 }
 
 impl From<Config> for Settings {
     fn from(config: Config) -> Self {
-        Self {
-            config,
-            auto_compaction: AutoCompaction::Off,
-        }
+        config.with_auto_compaction(AutoCompaction::Off)
     }
 }
 
@@ -132,6 +141,7 @@ impl Config {
         Settings {
             config: self,
             auto_compaction,
+            cuts_stall: false,
         }
     }
 

@@ -38,8 +38,10 @@ pub struct Disk {
     damaged: bool,
     /// Whether all data has been erased.
     wiped: bool,
-    /// Whether the disk is full, so that writes fail.
+    /// Whether the disk is full, so that no file can grow.
     full: bool,
+    /// The size of the entries that were written to the WAL since the disk became full.
+    bytes_written_while_full: usize,
     /// The extra latency of each WAL sync and each backend commit.
     extra_delay: Delay,
 }
@@ -73,6 +75,7 @@ impl Disk {
             damaged: false,
             wiped: false,
             full: false,
+            bytes_written_while_full: 0,
             extra_delay: Delay::default(),
         }
     }
@@ -250,7 +253,7 @@ impl Disk {
         self.damaged
     }
 
-    /// Whether the disk is full, so that writes fail.
+    /// Whether the disk is full, so that no file can grow.
     pub const fn is_full(&self) -> bool {
         self.full
     }
@@ -262,6 +265,13 @@ impl Disk {
 
     pub(super) const fn set_full(&mut self, full: bool) {
         self.full = full;
+        self.bytes_written_while_full = 0;
+    }
+
+    /// Counts a WAL write to a full disk, and returns the total size of such writes.
+    pub(super) const fn count_write_while_full(&mut self, bytes: usize) -> usize {
+        self.bytes_written_while_full += bytes;
+        self.bytes_written_while_full
     }
 
     pub(super) const fn set_extra_delay(&mut self, slow: Delay) {

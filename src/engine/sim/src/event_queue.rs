@@ -72,6 +72,12 @@ pub(super) enum Event {
         attempt: u32,
         result: Box<Result<api::Response, api::Error>>,
     },
+    /// The backend commit that a member's response had to wait for has finished.
+    Unlocked {
+        at: Process,
+        call: CallKey,
+        response: Box<api::Response>,
+    },
     /// A client retries a call.
     CallRetry { call: CallKey, attempt: u32 },
     /// The earliest call deadline is reached. The event is ignored if another deadline event has

@@ -105,8 +105,8 @@ pub enum MachineFault {
     /// Adds this delay to each WAL sync and each backend commit. Its base and spread are each
     /// limited to [`DELAY_MAX`]. Zero removes the delay.
     SlowDisk(Delay),
-    /// `true` fills the disk completely, including etcd's preallocated space, and `false` frees it.
-    /// While the disk is full, the next write makes the process exit and it cannot start again.
+    /// `true` fills the disk, and `false` frees it. While the disk is full, the process exits as soon
+    /// as one of its files must grow, and it cannot start again.
     FullDisk(bool),
     /// Leaves the last WAL record of a member that is down half written. The next start truncates
     /// the record.
@@ -124,7 +124,7 @@ pub enum MachineFault {
 /// A fault or repair that affects one direction of a link between members.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LinkFault {
-    /// Cuts the link, so that all packets are lost.
+    /// Cuts the link, so that all packets are lost, or [stalled](super::Settings::cuts_stall).
     Cut,
     /// Removes all faults from the link and releases the packets held on it.
     Heal,
@@ -343,7 +343,7 @@ impl World {
 
     fn apply_link_fault(&mut self, (from, to): (usize, usize), fault: LinkFault) {
         match fault {
-            LinkFault::Cut => self.network.set_cut(from, to, Some(self.now)),
+            LinkFault::Cut => self.set_link_cut(from, to, true),
             LinkFault::Heal => self.heal_link(from, to),
             LinkFault::Loss(ppm) => self.network.set_loss(from, to, ppm),
             LinkFault::Delay(delay) => self.network.set_delay(from, to, clamp_delay(delay)),
@@ -370,19 +370,17 @@ impl World {
     }
 
     fn heal_link(&mut self, from: usize, to: usize) {
-        self.network.record_reopening(from, to, self.now);
-        self.network.set_cut(from, to, None);
         self.network.set_loss(from, to, 0);
         self.network.set_delay(from, to, Delay::default());
         self.network.set_duplication(from, to, 0);
         self.network.set_reordering(from, to, 0);
+        self.set_link_cut(from, to, false);
         self.release_held_packets(from, to);
     }
 
     fn cut_both_directions(&mut self, one: usize, other: usize) {
-        let since = Some(self.now);
-        self.network.set_cut(one, other, since);
-        self.network.set_cut(other, one, since);
+        self.set_link_cut(one, other, true);
+        self.set_link_cut(other, one, true);
     }
 
     fn directed_member_pairs(&self) -> Vec<(usize, usize)> {
@@ -400,11 +398,7 @@ impl World {
         let group = |member: usize| groups.iter().position(|group| group.contains(&member));
         let cut = |from, to| group(from) != group(to);
         for (from, to) in self.directed_member_pairs() {
-            let since = cut(from, to).then_some(self.now);
-            if since.is_none() {
-                self.network.record_reopening(from, to, self.now);
-            }
-            self.network.set_cut(from, to, since);
+            self.set_link_cut(from, to, cut(from, to));
         }
         Ok(())
     }

@@ -65,6 +65,9 @@ impl World {
         if self.auto_compaction != etcd::AutoCompaction::Off {
             self.auto_compaction.hash_into(&mut hash);
         }
+        if self.cuts_stall {
+            self.stalled.hash_into(hash.flag(true));
+        }
         self.hash_shutdowns_into(&mut hash);
         self.hash_elections_into(&mut hash);
         if let Some(redis) = &self.redis {

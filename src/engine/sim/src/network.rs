@@ -211,6 +211,13 @@ impl Network {
         Ok(packet)
     }
 
+    /// Sends a stalled packet again. It keeps its ID and the time at which it was first sent.
+    pub(super) fn resend(&mut self, packet: &mut Packet, now: Micros, latency: (Delay, &mut Rng)) {
+        packet.arrives = self.arrival_time((packet.from, packet.to), now, latency);
+        packet.leg = (now, 0);
+        self.preserve_order_after(packet);
+    }
+
     /// Randomly duplicates `packet`, at the link's duplication rate, and returns the copy if one is
     /// made. The copy arrives after the original.
     pub(super) fn maybe_duplicate(
@@ -247,25 +254,34 @@ impl Network {
         copy
     }
 
-    fn new_packet(
-        &mut self,
+    fn arrival_time(
+        &self,
         (from, to): (usize, usize),
         now: Micros,
-        payload: Payload,
         (delay, rng): (Delay, &mut Rng),
-    ) -> Box<Packet> {
-        self.last_packet_id += 1;
+    ) -> Micros {
         let link = self.link(from, to);
         let mut travel = delay.sample(rng);
         if link.delay != Delay::default() {
             travel = travel + link.delay.sample(rng);
         }
+        (now + travel).max(link.last_arrival)
+    }
+
+    pub(super) fn new_packet(
+        &mut self,
+        (from, to): (usize, usize),
+        now: Micros,
+        payload: Payload,
+        latency: (Delay, &mut Rng),
+    ) -> Box<Packet> {
+        self.last_packet_id += 1;
         Box::new(Packet {
             id: self.last_packet_id,
             from,
             to,
             sent: now,
-            arrives: (now + travel).max(link.last_arrival),
+            arrives: self.arrival_time((from, to), now, latency),
             lost: None,
             held: None,
             leg: (now, 0),
@@ -296,11 +312,15 @@ impl Network {
         self.held.iter()
     }
 
+    pub(super) fn count_lost(&mut self, from: usize, to: usize, packets: usize) {
+        if let Some(link) = self.link_mut(from, to) {
+            link.lost += packets as u64;
+        }
+    }
+
     /// Records that `packet` was lost at time `at`.
     pub(super) fn record_loss(&mut self, mut packet: Packet, at: Micros) {
-        if let Some(link) = self.link_mut(packet.from, packet.to) {
-            link.lost += 1;
-        }
+        self.count_lost(packet.from, packet.to, 1);
         packet.lost = Some(at);
         if self.lost.len() == LOST_PACKETS_MAX {
             self.lost.pop_front();

@@ -10,7 +10,7 @@ use super::{
 };
 use etcd::{Server, State, tls};
 use raft::{Configuration, Entries, Entry, EntryKind, Rules};
-use units::{Arrange, Index, Micros, Term};
+use units::{Arrange, Index, InputFormat, Micros, Term};
 
 /// The run state of a member's process.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -273,6 +273,12 @@ impl Node {
             recovered: self.disk.recover(),
             state: State::clone(self.disk.backend()),
         }));
+    }
+
+    pub(super) fn set_input_format(&mut self, format: InputFormat) {
+        if let Some(server) = &mut self.server {
+            server.set_input_format(format);
+        }
     }
 
     /// Ends the process, leaving on disk the writes that survive this kind of exit.

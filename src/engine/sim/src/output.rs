@@ -9,7 +9,7 @@ use super::{
     event_queue::{Event, Process},
 };
 use etcd::{
-    Output, Server,
+    Output, PeerMessage, Server,
     api::{Response, StreamResponse},
 };
 use units::{Micros, NodeId};
@@ -56,7 +56,7 @@ impl World {
                 if let Ok(Response::LeaseKeepAlive(response)) = &result {
                     self.record_lease_renewal(member, response);
                 }
-                self.send_response(call, result);
+                self.respond_to_call(process, call, result);
             }
             Output::Message(stream, response) => {
                 if let StreamResponse::LeaseKeepAlive(response) = &response {
@@ -107,7 +107,17 @@ impl World {
             return;
         };
         let delay = self.config.delays.peer_link;
+        let is_blocked = self.check_blocked_by_cut(from, to);
+        if is_blocked || self.network.is_cut(from, to) || self.network.is_cut(to, from) {
+            self.report_blocked_request(from, &payload);
+        }
         let latency = (delay, &mut self.rng);
+        if is_blocked {
+            let packet = self
+                .network
+                .new_packet((from, to), self.now, payload, latency);
+            return self.stall_packet(*packet);
+        }
         match self.network.send((from, to), self.now, payload, latency) {
             Ok(packet) => {
                 let latency = (delay, &mut self.rng);
@@ -125,6 +135,16 @@ impl World {
                 let halfway = Micros(self.now.0 + (packet.arrives.0 - self.now.0) / 2);
                 self.lose_packet(*packet, halfway);
             }
+        }
+    }
+
+    /// Notifies a member if `payload` is a forwarded request, which cannot open a new connection.
+    fn report_blocked_request(&mut self, from: usize, payload: &Payload) {
+        if let Payload::Lease(message) = payload
+            && let PeerMessage::Ask { number, .. } = **message
+            && let Some(server) = &mut self.node_mut(from).server
+        {
+            server.report_request_blocked(number);
         }
     }
 
@@ -159,7 +179,7 @@ impl World {
     fn write_wal(&mut self, process: Process, write: raft::Write) {
         let member = process.member;
         let must_sync = write.must_sync;
-        if must_sync && self.nodes[member].disk.is_full() {
+        if must_sync && self.lacks_space_for_wal_write(member, &write) {
             // Only writes that need a sync fail. The others stay in etcd's own buffer and never
             // touch the disk.
             self.node_mut(member).exiting = Some(Exit::WalFull);
@@ -263,13 +283,13 @@ impl World {
             // A commit is already in progress. Entries applied since then belong to the next batch.
             return;
         }
-        if self.nodes[member].disk.is_full() {
+        if self.lacks_space_for_commit(member) {
             self.node_mut(member).exiting = Some(Exit::BackendFull);
         }
         if self.count_crash_point_and_check_exit(member) || self.nodes[member].exiting.is_some() {
             return self.end_process_if_exiting(member);
         }
-        let extra_delay = self.sample_extra_delay(self.nodes[member].disk.extra_delay());
+        let extra_delay = self.sample_commit_delay(member);
         let until = self.now + extra_delay;
         let node = self.node_mut(member);
         if extra_delay > Micros::ZERO
@@ -304,14 +324,16 @@ impl World {
     /// Commits the backend immediately and, if a snapshot is given, compacts the log up to it. etcd
     /// does both in the apply loop, so a slow disk delays the entries applied next.
     fn commit_and_compact_log(&mut self, member: usize, snapshot: Option<raft::Snapshot>) {
-        if self.nodes[member].disk.is_full() {
+        // A snapshot is saved in a new file.
+        let needs_new_file = snapshot.is_some() && self.nodes[member].disk.is_full();
+        if needs_new_file || self.lacks_space_for_commit(member) {
             self.node_mut(member).exiting = Some(Exit::BackendFull);
             return;
         }
         if self.count_crash_point_and_check_exit(member) {
             return;
         }
-        let extra_delay = self.sample_extra_delay(self.nodes[member].disk.extra_delay());
+        let extra_delay = self.sample_commit_delay(member);
         let until = self.now + extra_delay;
         let node = self.node_mut(member);
         node.commit_backend();

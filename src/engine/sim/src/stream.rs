@@ -16,7 +16,7 @@ use etcd::{
     Quirks, StreamKey,
     api::{Error, StreamRequest, StreamResponse, WatchCreateRequest, WatchResponse},
 };
-use units::{List, Micros};
+use units::{InputFormat, List, Micros};
 
 /// The client-side state of one watcher.
 #[derive(Clone, Debug)]
@@ -52,6 +52,8 @@ pub(super) struct Stream {
     endpoints: Vec<String>,
     pub(super) caller: Caller,
     pub(super) at: Option<Process>,
+    /// The member that the stream was last connected to.
+    last_member: Option<usize>,
     pub(super) connection: u32,
     pub(super) failed_connects: u32,
     /// Whether a request on this stream has reached a member.
@@ -107,6 +109,7 @@ impl World {
             endpoints,
             caller,
             at: None,
+            last_member: None,
             connection: 0,
             failed_connects: 0,
             has_reached_member: false,
@@ -223,7 +226,7 @@ impl World {
             );
             return;
         }
-        stream.failed_connects = 0;
+        (stream.failed_connects, stream.last_member) = (0, to.map(|to| to.member));
         let initial_requests = stream.requests_on_connect();
         if let Some(to) = to {
             self.start_keepalive_if_frozen(client, to);
@@ -258,6 +261,15 @@ impl World {
         to: Process,
         request: StreamRequest,
     ) {
+        if let Some(until) = self.reads_locked_until(to.member) {
+            let request = Box::new(request);
+            let event = Event::StreamUp {
+                stream,
+                to,
+                request,
+            };
+            return self.event_queue.schedule(until, event);
+        }
         let Some(known) = self.streams.get_mut(&stream) else {
             return;
         };
@@ -266,7 +278,8 @@ impl World {
         if is_new && caller.requires_leader() && self.lacks_leader(to.member) {
             return self.end_stream_without_leader(stream, to);
         }
-        if is_new && self.external_calls.contains(owner) {
+        let client_retries = caller.requires_leader() && self.input_format >= InputFormat::V9;
+        if is_new && (client_retries || self.external_calls.contains(owner)) {
             self.step_server(to, etcd::Input::EndsOnError(stream));
         }
         if caller.lone {
@@ -350,7 +363,9 @@ impl World {
         if known.is_some_and(|stream| stream.connection == connection)
             && let Some(stream) = self.streams.remove(&key)
         {
-            let (owner, stream) = (stream.owner, stream.number);
+            let (owner, last_member, stream) = (stream.owner, stream.last_member, stream.number);
+            self.ended_at
+                .extend(last_member.map(|member| ((owner, stream), member)));
             self.notices.push(Notice::Closed {
                 owner,
                 stream,
@@ -370,14 +385,13 @@ impl World {
     }
 
     /// Disconnects a stream from `process`. The stream ends with `error` if it belongs to a plain
-    /// HTTP client or is a program's keep-alive stream. Otherwise it reconnects.
+    /// HTTP client, or is the keep-alive stream of a [`Caller::client`]. Otherwise it reconnects.
     pub(super) fn break_stream(&mut self, stream: StreamKey, process: Process, error: &Error) {
         let known = self.streams.get(&stream);
         let Some(known) = known.filter(|stream| stream.at == Some(process)) else {
             return;
         };
-        // A program's keep-alive stream ends with its member, because the program's client opens a
-        // new one itself.
+        // Such a keep-alive stream ends with its member, because its client opens a new one itself.
         let is_final =
             known.caller.plain || known.caller.client.is_some() && known.watches.is_empty();
         let connection = known.connection;

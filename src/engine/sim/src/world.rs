@@ -18,12 +18,13 @@ use super::{
     protocol_event::ProtocolEventLog,
     redis_processes::RedisProcesses,
     shutdown::Shutdown,
+    stall::StalledLinks,
     stream::Stream,
     trail::Trails,
 };
 use etcd::{AutoCompaction, CallKey, StreamKey};
 use raft::{Role, Rules};
-use units::{Arrange, Map, Micros, NodeId, Rng};
+use units::{Arrange, InputFormat, Map, Micros, NodeId, Rng};
 
 /// A complete simulated cluster with its clients. A clone is an independent simulation with the
 /// same history.
@@ -31,6 +32,9 @@ use units::{Arrange, Map, Micros, NodeId, Rng};
 pub struct World {
     pub(super) config: Arc<Config>,
     pub(super) auto_compaction: AutoCompaction,
+    pub(super) cuts_stall: bool,
+    /// The script version whose behavior the cluster has. It is not hashed.
+    pub(super) input_format: InputFormat,
     /// The number of times that a restored cluster has replaced the members.
     pub(super) restore_count: u64,
     /// The Raft safety rules that are currently enabled. They start as those in the configuration,
@@ -41,6 +45,7 @@ pub struct World {
     pub(super) event_queue: EventQueue,
     pub(super) rng: Rng,
     pub(super) network: Network,
+    pub(super) stalled: StalledLinks,
     pub(super) nodes: Vec<Arc<Node>>,
     /// The Redis processes that run alongside the members, if Redis is enabled.
     pub(super) redis: Option<Arc<RedisProcesses>>,
@@ -61,6 +66,8 @@ pub struct World {
     /// The ID of the packet that is currently being delivered, if any.
     pub(super) delivering: Option<u64>,
     pub(super) notices: Vec<Notice>,
+    /// The member that each call or stream that ended in the latest step was last sent to.
+    pub(super) ended_at: Vec<((Owner, u32), usize)>,
     /// The member index and reason of each process that exited by itself, until `take_exits`
     /// collects them.
     pub(super) exits: Vec<(usize, Exit)>,
@@ -89,6 +96,7 @@ impl World {
         let Settings {
             config,
             auto_compaction,
+            cuts_stall,
         } = settings;
         let boot = ClusterBootstrap::from_config(&config);
         let members = config.members.len();
@@ -101,6 +109,7 @@ impl World {
             event_queue: EventQueue::default(),
             rng: Rng::new(config.seed),
             network: Network::new(members),
+            stalled: StalledLinks::default(),
             nodes,
             redis: config.redis.then(|| Arc::new(RedisProcesses::new(members))),
             addresses: member_addresses(config.members.iter()),
@@ -115,6 +124,7 @@ impl World {
             trails: Trails::default(),
             delivering: None,
             notices: Vec::new(),
+            ended_at: Vec::new(),
             exits: Vec::new(),
             shutdowns: Vec::new(),
             elections: Vec::new(),
@@ -126,6 +136,8 @@ impl World {
             rules: config.flags.rules,
             config: Arc::new(config),
             auto_compaction,
+            cuts_stall,
+            input_format: InputFormat::default(),
             restore_count: 0,
         };
         (0..members).for_each(|member| world.boot_member(member));
@@ -151,8 +163,10 @@ impl World {
         let heartbeat = config.flags.heartbeat;
         let phase = Micros(self.rng.below(heartbeat.0.max(1)));
         let tail = self.uncommitted_entries(member);
+        let format = self.input_format;
         let node = self.node_mut(member);
         node.boot(&config, rules, now, seed);
+        node.set_input_format(format);
         let process = node.process(member);
         // Startup truncates a torn WAL record, which may have dropped an entry.
         self.record_dropped_entries(member, &tail, None);
@@ -178,6 +192,7 @@ impl World {
         self.now = at.max(self.now);
         self.event_count += 1;
         self.protocol_events.clear();
+        self.ended_at.clear();
         let happened = self.handle_event(event);
         self.finish_draining_if_idle();
         if self.elections.is_empty() {
@@ -244,6 +259,7 @@ impl World {
             } => {
                 self.on_response_arrived(call, attempt, *result);
             }
+            Event::Unlocked { call, response, .. } => self.send_response(call, Ok(*response)),
             Event::CallRetry { call, attempt } => self.retry_call(call, attempt),
             Event::Deadline { at } => {
                 if !self.expire_calls(at) {
@@ -324,6 +340,7 @@ impl World {
             | Event::StreamUp { to: process, .. }
             | Event::StreamBlocked { to: process, .. }
             | Event::StreamGone { to: process, .. }
+            | Event::Unlocked { at: process, .. }
             | Event::Progress { at: process, .. } => *process,
             Event::AnswerArrives { .. }
             | Event::CallRetry { .. }
@@ -384,8 +401,7 @@ impl World {
     fn deliver_packet(&mut self, packet: Packet) {
         let (from, to) = (packet.from, packet.to);
         if self.network.is_cut(from, to) {
-            // The link was cut while the packet was in flight.
-            return self.lose_packet(packet, self.now);
+            return self.block_packet_in_flight(packet);
         }
         // Connections end with their process, so a restarted member does not receive packets sent
         // before it started.
@@ -403,7 +419,9 @@ impl World {
             );
             return self.lose_packet(packet, self.now);
         }
-        if self.reject_packet_from_removed_or_to_former_member(&packet) {
+        if self.reject_packet_from_removed_or_to_former_member(&packet)
+            || self.lacks_space_for_snapshot(&packet)
+        {
             return self.lose_packet(packet, self.now);
         }
         self.record_vote_requests(to, &packet.payload);
@@ -507,7 +525,9 @@ impl World {
 
     /// Returns the settings that create another cluster like this one.
     pub fn settings(&self) -> Settings {
-        Config::clone(&self.config).with_auto_compaction(self.auto_compaction)
+        Config::clone(&self.config)
+            .with_auto_compaction(self.auto_compaction)
+            .with_stalling_cuts(self.cuts_stall)
     }
 
     /// Returns the Raft safety rules that are currently enabled on the members.

@@ -49,7 +49,8 @@ pub(super) fn parse_format_entry(entry: &str) -> Option<InputFormat> {
 
 impl ProgramSpec {
     pub(super) fn set_input_format(&mut self, format: InputFormat) {
-        if format != InputFormat::default() {
+        // The entry is hashed, and the packages have not changed since version 8.
+        if format < InputFormat::V8 {
             let entry = format!("{FORMAT_ENTRY_PREFIX}{}", format.number());
             self.environment.push(entry);
         }

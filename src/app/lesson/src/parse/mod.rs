@@ -12,7 +12,7 @@ use super::{
 use task::{CommandList, FeedbackOwner, find_task_error};
 
 /// The newest version of the lesson format. Each version extends the previous one.
-const FORMAT: u32 = 7;
+const FORMAT: u32 = 8;
 const FIRST_FORMAT_WITH_OWN_PROGRAMS: u32 = 7;
 const FIRST_FORMAT_WITH_TASKS: u32 = 4;
 const FIRST_FORMAT_WITH_PLACEHOLDERS: u32 = 3;
@@ -60,6 +60,7 @@ pub(super) fn parse_with_numbers(
 ) -> Result<Lesson, LessonError> {
     let mut parser = LessonParser::new(file);
     parser.parse_lines(text, renumber)?;
+    parser.resolve_cuts_setting()?;
     parser.lesson.supply_programs([]);
     parser.lesson.source =
         (parser.format >= FIRST_FORMAT_WITH_PLACEHOLDERS).then(|| text.to_owned());
@@ -76,6 +77,7 @@ pub(super) fn parse_with_numbers(
 pub fn parse_head(file: &str, text: &str) -> Result<Lesson, LessonError> {
     let mut parser = LessonParser::new(file);
     parser.parse_lines(text, &|_, number| number)?;
+    parser.resolve_cuts_setting()?;
     Ok(parser.lesson)
 }
 
@@ -393,6 +395,12 @@ impl LessonParser {
         (self.section, self.section_start) = (section, self.at);
         (self.commands, self.feedback_owner) = Default::default();
         Ok(())
+    }
+
+    fn resolve_cuts_setting(&mut self) -> Result<(), LessonError> {
+        self.at = self.lesson.world_at;
+        let resolved = self.lesson.resolve_cuts_setting(self.format);
+        resolved.map_err(|problem| self.error_at_line(problem))
     }
 
     /// Checks that the last section is complete and that the lesson has at least one step.

@@ -154,12 +154,13 @@ impl Search {
         let has_seeds_left = self.seed.wrapping_sub(self.options.first) < self.options.seeds;
         self.stage = if has_seeds_left {
             // The counterexample of a deliberate bug is for teaching, so it leaves out other features.
-            let compaction = match self.options.mutant {
-                None => crate::auto_compaction_for_seed(self.seed),
-                Some(_) => etcd::AutoCompaction::Off,
-            };
             let plan = plan(self.seed, &self.options);
-            SearchStage::Running(Box::new(Run::with_auto_compaction(plan, compaction)))
+            let settings = match self.options.mutant {
+                None => crate::settings_for_seed(plan.config.clone(), self.seed),
+                Some(_) => plan.config.clone().into(),
+            };
+            let run = Run::with_settings(plan, settings, units::InputFormat::default());
+            SearchStage::Running(Box::new(run))
         } else {
             SearchStage::Finished
         };
@@ -261,6 +262,7 @@ fn build_counterexample(seed: u64, shrink: &Shrink, events: u64) -> Counterexamp
 /// # Errors
 /// Fails if the script cannot be parsed or uses something that the checker does not support.
 pub fn play(text: &str) -> Result<Ending, String> {
-    let (plan, compaction) = script::read_with_auto_compaction(text)?;
-    Ok(Run::with_auto_compaction(plan, compaction).run_to_end())
+    let (plan, saved) = script::parse(text)?;
+    let format = saved.newest_input_format().unwrap_or_default();
+    Ok(Run::with_settings(plan, saved.settings().clone(), format).run_to_end())
 }

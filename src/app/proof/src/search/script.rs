@@ -79,7 +79,7 @@ pub fn write_with_settings(
         hash: None,
     };
     let notes: String = notes.iter().map(|note| format!("# {note}\n")).collect();
-    notes + &SavedSession::new(recording, settings.auto_compaction).to_script(Style::Readable)
+    notes + &SavedSession::with_settings(recording, settings.clone()).to_script(Style::Readable)
 }
 
 /// Parses a session script into a plan.
@@ -98,8 +98,21 @@ pub fn read(text: &str) -> Result<Plan, String> {
 /// Parses a session script into a plan and its cluster's automatic compaction.
 ///
 /// # Errors
-/// Returns a message if the script is invalid or uses a feature that the checker does not support.
+/// Returns a message if the script is invalid, has stalling cuts, or uses a feature that the checker
+/// does not support.
 pub fn read_with_auto_compaction(text: &str) -> Result<(Plan, AutoCompaction), String> {
+    let (plan, saved) = parse(text)?;
+    match saved.settings().cuts_stall {
+        true => Err("a Plan cannot hold cuts=stall: use parse".to_owned()),
+        false => Ok((plan, saved.auto_compaction())),
+    }
+}
+
+/// Parses a session script into a plan. The saved session has the settings that a plan cannot hold.
+///
+/// # Errors
+/// Returns a message if the script is invalid or uses a feature that the checker does not support.
+pub fn parse(text: &str) -> Result<(Plan, SavedSession), String> {
     let saved = SavedSession::parse(text).map_err(|error| error.to_string())?;
     let recording = saved.recording();
     let [branch] = recording.branches.as_slice() else {
@@ -142,5 +155,5 @@ pub fn read_with_auto_compaction(text: &str) -> Result<(Plan, AutoCompaction), S
         acts,
         end: branch.end.time,
     };
-    Ok((plan, saved.auto_compaction()))
+    Ok((plan, saved))
 }

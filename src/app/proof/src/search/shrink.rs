@@ -46,7 +46,8 @@ const SEEDS_PER_REMOVAL: usize = 12;
 #[derive(Debug)]
 pub struct Shrink {
     best: Plan,
-    auto_compaction: etcd::AutoCompaction,
+    settings: sim::Settings,
+    format: units::InputFormat,
     violation: Violation,
     events: u64,
     /// The end time of the original plan. A violation that only the final checks detect needs all
@@ -77,7 +78,8 @@ impl Shrink {
         let half = best.acts.len().div_ceil(2).max(1);
         Self {
             best,
-            auto_compaction: run.world().settings().auto_compaction,
+            settings: run.world().settings(),
+            format: run.world().input_format(),
             violation,
             events: run.world().event_count(),
             end_max,
@@ -95,7 +97,7 @@ impl Shrink {
 
     /// Creates a run of `plan` with the settings of the original run.
     pub(super) fn start_run(&self, plan: Plan) -> Run {
-        Run::with_auto_compaction(plan, self.auto_compaction)
+        Run::with_settings(plan, self.settings.clone(), self.format)
     }
 
     /// Runs trials for at most `events` simulation events and subtracts the number processed.

@@ -13,6 +13,7 @@ use crate::{
     Session,
     analysis::keep_newest_spans,
     commands::watch_with_start_revision,
+    requests::exchange::is_member_failure,
     scene::{COMMAND_RECORD_CHARS_MAX, CommandRecord, Scene},
     view::{
         AlternativeMember, DroppedEntry, FailureDetails, LineKind, RecordKind, RetrySuggestion,
@@ -21,8 +22,8 @@ use crate::{
 };
 use etcd::record::request_id_of;
 use raft::Body;
-use sim::{DroppedLogEntry, Node, Overwrite, Owner, Payload, Power, Trail};
-use units::{Arrange, Index, Term};
+use sim::{DroppedLogEntry, Node, Overwrite, Owner, Packet, Payload, Power, Trail};
+use units::{Arrange, Index, InputFormat, Term};
 
 /// The maximum number of writes shown for one command.
 const WRITES_MAX: usize = 20;
@@ -92,6 +93,39 @@ fn request_records_of_run(scene: &Scene, run: u64) -> Vec<&Trail> {
 }
 
 impl Session {
+    /// Returns the member at which the command on transcript line `line` failed, if the command had
+    /// several endpoints and another member might have served it.
+    pub fn member_of_failure(&self, shell: &str, line: u64) -> Option<String> {
+        let scene = &self.scene;
+        let run = scene.run_started_by(shell, line)?;
+        let exchanges = scene.exchanges.iter_from(&(run, 0));
+        let own = exchanges.take_while(|(key, _)| key.0 == run);
+        let last = own
+            .map(|(_, each)| each)
+            .max_by_key(|each| each.responded_at)?;
+        let has_failed = matches!(&last.response, Some(Err(error)) if is_member_failure(error));
+        let member = last
+            .member
+            .filter(|_| has_failed && last.endpoints.len() > 1);
+        Some(member_name(scene, member?))
+    }
+
+    /// Whether a write of the command on transcript line `line` is stalled on a cut link, and in no log.
+    pub fn has_stalled_write(&self, shell: &str, line: u64) -> bool {
+        let (scene, world) = (&self.scene, self.scene.world());
+        let run = scene.run_started_by(shell, line);
+        let trails = run.map(|run| request_records_of_run(scene, run));
+        let mut open = trails
+            .into_iter()
+            .flatten()
+            .filter(|trail| trail.entry.is_none());
+        open.any(|trail| {
+            let mut stalled = world.stalled_packets();
+            stalled.any(|packet| packet_contains(packet, trail.request))
+                && uncommitted_copies(scene, trail.request).is_empty()
+        })
+    }
+
     /// Suggests retrying a shell's last command on a different member. Returns `None` unless the
     /// shell's member can't serve requests and another member can.
     pub fn retry_suggestion(&self, shell: &str) -> Option<RetrySuggestion> {
@@ -149,10 +183,20 @@ fn suggest_other_member(scene: &Scene, shell: &str, run: u64) -> Option<Alternat
     {
         return None;
     }
-    let members = shell
-        .endpoint
-        .split(',')
-        .filter_map(|endpoint| world.member_at(endpoint));
+    let endpoints = shell.endpoint.split(',');
+    if shell.uses_all_members && scene.input_format >= InputFormat::V9 {
+        // The shell moves on by itself, but only once the request has failed.
+        let is_up = |member: &usize| world.node(*member).map(Node::power) == Some(Power::Up);
+        let next = scene.members_in_turn(endpoints).into_iter().find(is_up)?;
+        return match reachability::can_serve_requests(world, next) {
+            true => (!is_waiting).then(|| AlternativeMember {
+                member: member_name(scene, next),
+                endpoint: crate::ALL_MEMBERS.to_owned(),
+            }),
+            false => reachability::next_serving_member(world, next),
+        };
+    }
+    let members = endpoints.filter_map(|endpoint| world.member_at(endpoint));
     // A client with several endpoints skips members that are down, but not those that are cut off.
     let may_be_used = |member: &usize| {
         !shell.endpoint.contains(',')
@@ -263,7 +307,25 @@ fn uncommitted_copies(scene: &Scene, request: u64) -> Vec<(usize, (Index, Term))
 
 /// Returns whether a request is in a Raft message that is in flight or waiting to be sent.
 fn is_in_flight(scene: &Scene, request: u64) -> bool {
-    let contains_request = |message: &raft::Message| match &message.body {
+    let world = scene.world();
+    let servers = world.nodes().filter_map(Node::server);
+    let mut unsent = servers.flat_map(|server| {
+        server
+            .unsent_messages()
+            .chain(server.blocked_peer_proposals())
+    });
+    let mut packets = world.packets().into_iter().chain(world.stalled_packets());
+    unsent.any(|message| message_contains(message, request))
+        || packets.any(|packet| packet.lost.is_none() && packet_contains(packet, request))
+}
+
+fn packet_contains(packet: &Packet, request: u64) -> bool {
+    matches!(&packet.payload, Payload::Raft(all)
+        if all.iter().any(|(message, _)| message_contains(message, request)))
+}
+
+fn message_contains(message: &raft::Message, request: u64) -> bool {
+    match &message.body {
         Body::Append { entries, .. } => entries
             .iter()
             .any(|entry| request_id_of(entry.kind, &entry.data) == request),
@@ -271,17 +333,7 @@ fn is_in_flight(scene: &Scene, request: u64) -> bool {
             .iter()
             .any(|proposal| request_id_of(proposal.kind, &proposal.data) == request),
         _ => false,
-    };
-    let world = scene.world();
-    let mut servers = world.nodes().filter_map(Node::server);
-    let mut packets = world.packets().into_iter();
-    servers.any(|server| server.unsent_messages().any(contains_request))
-        || packets.any(|packet| match &packet.payload {
-            Payload::Raft(all) => {
-                packet.lost.is_none() && all.iter().any(|pair| contains_request(&pair.0))
-            }
-            Payload::Lease(_) => false,
-        })
+    }
 }
 
 /// Returns the member with the highest commit index.

@@ -250,9 +250,12 @@ pub(super) fn shell_client_view(scene: &Scene, shell: &Shell) -> Client {
             .map(String::as_str)
             .or(exported)
             .unwrap_or(&shell.endpoint);
-        let mut members = endpoints
-            .split(',')
-            .filter_map(|endpoint| world.member_at(endpoint));
+        let endpoints = endpoints.split(',');
+        let members = match shell.uses_all_members && of_stream.is_none() && exported.is_none() {
+            true => scene.members_in_turn(endpoints),
+            false => endpoints.filter_map(|each| world.member_at(each)).collect(),
+        };
+        let mut members = members.into_iter();
         let is_up = |member: &usize| {
             world
                 .node(*member)

@@ -124,6 +124,18 @@ impl Session {
         }
     }
 
+    /// Returns each pair of members that has stalled messages, with their number in both directions. The
+    /// lower index comes first.
+    pub fn stalled_links(&self) -> Vec<((usize, usize), usize)> {
+        let world = self.scene.world();
+        let pairs = world.links().filter(|(from, to, _)| from < to);
+        let counts = pairs.map(|(a, b, _)| {
+            let count = world.stalled_message_count(a, b) + world.stalled_message_count(b, a);
+            ((a, b), count)
+        });
+        counts.filter(|(_, count)| *count > 0).collect()
+    }
+
     /// Returns the number of voters that the leader knows to have the entry at `index` on disk.
     pub fn count_voters_with_entry(&self, index: Index) -> usize {
         let node = leader_index(&self.scene).and_then(|leader| self.scene.world().node(leader));

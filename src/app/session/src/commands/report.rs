@@ -116,7 +116,7 @@ pub(crate) fn start_failure_diagnostic(faults: &[Fault], world: &World) -> Optio
         owned_member_name(world, member),
         world.node(member)?.exit()?,
     );
-    Some(match Task::from_world(world) {
+    Some(match Task::from_config(world.config()) {
         Some(_) => Diagnostic::ExitedInChallenge(name, exit),
         None if world.node(member)?.has_stale_data() => Diagnostic::StaleData(name, exit),
         None => Diagnostic::Exited(name, exit),
@@ -213,7 +213,7 @@ pub(crate) fn format_status(world: &World) -> String {
 fn format_machine_faults(name: &str, node: &Node, world: &World) -> String {
     let now = world.now();
     // In a challenge, etcd's own error is the only clue to what is on a disk.
-    let shows_hints = Task::from_world(world).is_none();
+    let shows_hints = Task::from_config(world.config()).is_none();
     let exit = node.exit().filter(|exit| exit.is_self_initiated());
     let (clock, disk) = (node.clock(), node.disk());
     let lines = [

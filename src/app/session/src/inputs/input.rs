@@ -250,8 +250,8 @@ impl Scene {
     pub(crate) fn announce_fault_event(&mut self, event: FaultEvent) {
         let now = self.world.now();
         // The disk faults that set up a challenge are for the user to find.
-        let is_setup =
-            now < crate::task::START_TIME && crate::task::Task::from_world(&self.world).is_some();
+        let is_setup = now < crate::task::START_TIME
+            && crate::task::Task::from_config(self.world.config()).is_some();
         if is_setup && matches!(event, FaultEvent::Machine(..)) {
             return;
         }

@@ -2,6 +2,7 @@
 
 pub(crate) mod action;
 pub(crate) mod external;
+pub(crate) mod format;
 pub(crate) mod input;
 pub(crate) mod journal;
 pub(crate) mod program_fault;

@@ -228,7 +228,7 @@ impl Scene {
             .filter(|pair| !already_shadowed.contains(pair))
         {
             // A real kubelet says nothing, so a challenge names the copy only in its result.
-            if Task::from_world(&self.world).is_none() {
+            if Task::from_config(self.world.config()).is_none() {
                 let (ignored, used) = (ignored.clone(), used.clone());
                 self.announce_fault_event(FaultEvent::ManifestShadowed { ignored, used });
             }

@@ -11,8 +11,8 @@ use crate::{
 };
 use ctl::job::Signal;
 use lesson::{
-    FIGURES, LEASE, Lesson, LessonLine, Step, base_lesson_name, is_in_course, matches_command,
-    parse_head,
+    CUTS_STALL, FIGURES, LEASE, Lesson, LessonLine, Step, base_lesson_name, is_in_course,
+    matches_command, parse_head,
 };
 use sim::Config;
 use units::{Arrange, FileError, LeaseId, Micros, Release, StateHash};
@@ -57,13 +57,24 @@ pub enum LessonSource {
 pub fn config(lesson: &Lesson) -> Result<sim::Settings, String> {
     let settings = &lesson.world;
     // Links to this lesson predate the use of the lesson name as the cluster token.
-    if settings == "article" {
-        return Ok(Config::tutorial_with_article_start_time().into());
+    if let Some(cuts @ ("" | CUTS_STALL)) = settings.strip_prefix("article").map(str::trim) {
+        let config = sim::Settings::from(Config::tutorial_with_article_start_time());
+        return Ok(config.with_stalling_cuts(!cuts.is_empty()));
     }
     let release = Release::default().name();
     let mut config = script::parse_settings(&format!("release={release} {settings}"))?;
     lesson.name.clone_into(&mut config.token);
     Ok(config)
+}
+
+/// Whether a cluster with this configuration was created for a lesson.
+pub(crate) fn is_lesson_cluster(config: &Config) -> bool {
+    config.token == CUSTOM_LESSON_FILE || is_article_cluster(config) || is_in_course(&config.token)
+}
+
+fn is_article_cluster(config: &Config) -> bool {
+    let article = Config::tutorial_with_article_start_time();
+    (config.unix, &config.token) == (article.unix, &article.token)
 }
 
 /// Creates a session for this lesson and runs the lesson's setup commands (its prelude). Those
@@ -81,7 +92,8 @@ pub fn open(lesson: &Lesson) -> Result<Session, Refusal> {
 
 /// Creates a session with `config`, starting from the lesson's snapshot if it has one.
 fn create_session(lesson: &Lesson, config: sim::Settings) -> Result<Session, Refusal> {
-    let mut session = create_cluster(lesson, config)?;
+    let mut session =
+        create_cluster(lesson, config)?.with_format_of_new_inputs(lesson.input_format());
     for (name, source) in &lesson.own_programs {
         session.apply(Action::File {
             path: name.clone(),
@@ -275,8 +287,7 @@ impl Session {
                 String::from_utf8_lossy(&text).into_owned(),
             ));
         }
-        let article = Config::tutorial_with_article_start_time();
-        if (config.unix, &config.token) == (article.unix, &article.token) {
+        if is_article_cluster(config) {
             return Some(LessonSource::Course("article".to_owned()));
         }
         let is_built_in = is_in_course(&config.token);

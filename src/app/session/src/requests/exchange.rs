@@ -12,7 +12,7 @@ use crate::{
 };
 use ctl::job::{Effect, Event};
 use etcd::api::{
-    Compare, Error, PutRequest, Request, Response, StreamResponse, TxnRequest, TxnResponse,
+    Code, Compare, Error, PutRequest, Request, Response, StreamResponse, TxnRequest, TxnResponse,
     request_op, response_op,
 };
 use forms::{ClientRequest, ClientResponse};
@@ -59,6 +59,8 @@ pub(crate) struct Exchange {
     pub(crate) revision_at_send: u64,
     /// The number of attempts that the client made. 0 until the call ends.
     pub(crate) attempts: u32,
+    /// The member that the request was last sent to. `None` until the call or stream ends.
+    pub(crate) member: Option<usize>,
     /// The response or error, once it has arrived. For a stream, this is the latest message.
     pub(crate) response: Option<Result<ClientResponse, Error>>,
     /// The time when the response arrived.
@@ -126,6 +128,11 @@ impl Exchange {
     pub(crate) fn endpoint(&self) -> &str {
         self.endpoints.first().map_or("", String::as_str)
     }
+}
+
+/// Whether another member might have served a request that failed with this error.
+pub(crate) fn is_member_failure(error: &Error) -> bool {
+    matches!(error.code(), Code::Unavailable | Code::DeadlineExceeded)
 }
 
 fn puts_of_txn<'a>(txn: &'a TxnRequest, response: Option<&TxnResponse>) -> Vec<&'a PutRequest> {
@@ -196,6 +203,7 @@ impl Scene {
             source_line: 0,
             revision_at_send: self.highest_applied_revision(),
             attempts: 0,
+            member: None,
             response: None,
             responded_at: None,
         };
@@ -314,14 +322,17 @@ impl Scene {
         }
     }
 
-    /// Records the number of attempts that a call took, if `notice` is its response.
-    pub(crate) fn record_attempts(&mut self, notice: &Notice) {
-        if let Notice::Response {
-            owner, call, tries, ..
-        } = notice
-        {
-            self.update_exchange(owner.0, *call, |exchange| exchange.attempts = *tries);
-        }
+    /// Records the member and the number of attempts of the call or stream that `notice` ends.
+    pub(crate) fn record_ended_request(&mut self, notice: &Notice) {
+        let (number, attempts) = match notice {
+            Notice::Response { call, tries, .. } => (*call, *tries),
+            Notice::Closed { stream, .. } => (*stream, 0),
+            Notice::Message { .. } | Notice::Timer { .. } | Notice::Redis { .. } => return,
+        };
+        let member = self.world.member_of_ended_request(notice.owner(), number);
+        self.update_exchange(notice.owner().0, number, |exchange| {
+            (exchange.member, exchange.attempts) = (member, attempts);
+        });
     }
 
     /// Returns what each running command is waiting for, with the command's run ID. Returns an

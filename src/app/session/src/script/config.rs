@@ -3,6 +3,7 @@
 
 use super::token;
 use etcd::AutoCompaction;
+use lesson::{CUTS_DROP, CUTS_STALL};
 use sim::{Config, Delay, Delays, MACHINES_MAX, MEMBERS_MAX, MemberConfig, Settings, paper};
 use units::{Micros, Release, Term, excerpt, sentences};
 
@@ -281,6 +282,7 @@ pub fn format_settings(settings: &Settings, verbose: bool) -> String {
     {
         tokens.extend(value.map(|value| format!("{name}={value}")));
     }
+    tokens.extend(settings.cuts_stall.then(|| CUTS_STALL.to_owned()));
     if config.token != defaults.token {
         tokens.push(token::quote_if_needed(
             format!("token={}", config.token).as_bytes(),
@@ -344,10 +346,15 @@ fn default_members(count: u64) -> Vec<MemberConfig> {
 /// Also fails if the text has another setting.
 pub fn parse_config(text: &str) -> Result<Config, String> {
     let settings = parse_settings(text)?;
-    match settings.auto_compaction == AutoCompaction::Off {
-        true => Ok(settings.config),
-        false => Err("a Config cannot hold automatic compaction: use parse_settings".to_owned()),
+    if settings.auto_compaction != AutoCompaction::Off {
+        return Err("a Config cannot hold automatic compaction: use parse_settings".to_owned());
     }
+    if settings.cuts_stall {
+        return Err(format!(
+            "a Config cannot hold {CUTS_STALL}: use parse_settings"
+        ));
+    }
+    Ok(settings.config)
 }
 
 /// The settings whose meaning depends on other tokens.
@@ -356,6 +363,7 @@ struct Deferred {
     members: Vec<MemberConfig>,
     /// The values of [`AutoCompaction::FLAGS`].
     compaction: [Option<String>; 2],
+    cuts_stall: Option<bool>,
 }
 
 impl Deferred {
@@ -370,6 +378,33 @@ impl Deferred {
 /// # Errors
 /// Returns a message if a token is invalid or if the settings contradict each other.
 pub fn parse_settings(text: &str) -> Result<Settings, String> {
+    parse_with_default_cuts(text, |_| false)
+}
+
+/// Like [`parse_settings`], but with the defaults of a new cluster instead of those of an old script:
+/// the current etcd release, and cuts that stall unless the cluster follows the Raft paper.
+///
+/// # Errors
+/// Returns a message if a token is invalid or if the settings contradict each other.
+pub fn parse_new_settings(text: &str) -> Result<Settings, String> {
+    let text = format!("release={} {text}", Release::default().name());
+    parse_with_default_cuts(&text, |config| !config.flags.paper)
+}
+
+/// Like [`format_settings`], but for [`parse_new_settings`]. It omits the cuts if they are the default.
+pub fn format_new_settings(settings: &Settings) -> String {
+    let is_default = settings.cuts_stall != settings.flags.paper;
+    let shown = settings
+        .clone()
+        .with_stalling_cuts(settings.cuts_stall && !is_default);
+    let text = format_settings(&shown, false);
+    match is_default || settings.cuts_stall {
+        true => text,
+        false => format!("{text} {CUTS_DROP}").trim_start().to_owned(),
+    }
+}
+
+fn parse_with_default_cuts(text: &str, stalls: fn(&Config) -> bool) -> Result<Settings, String> {
     let (mut config, mut deferred) = (default_config(), Deferred::default());
     let mut rest = text;
     while let Some((setting, after)) = token::next_token(rest) {
@@ -398,7 +433,10 @@ pub fn parse_settings(text: &str) -> Result<Settings, String> {
     } else if !custom_members.is_empty() {
         config.members = custom_members;
     }
-    Ok(config.with_auto_compaction(auto_compaction))
+    let cuts_stall = deferred.cuts_stall.unwrap_or_else(|| stalls(&config));
+    Ok(config
+        .with_auto_compaction(auto_compaction)
+        .with_stalling_cuts(cuts_stall))
 }
 
 sentences! {
@@ -506,6 +544,9 @@ fn parse_setting(config: &mut Config, deferred: &mut Deferred, setting: &str) ->
             deferred.compaction[0] = Some(value.to_owned());
         }
         "auto-compaction-retention" => deferred.compaction[1] = Some(value.to_owned()),
+        "cuts" if [CUTS_STALL, CUTS_DROP].contains(&setting) => {
+            deferred.cuts_stall = Some(setting == CUTS_STALL);
+        }
         "token" => value.clone_into(&mut config.token),
         "logs" => config.logs = parse_logs(value)?,
         _ => {

@@ -5,7 +5,7 @@
 //! text is stored or transferred. Parsing a written script yields exactly the same [`Recording`].
 //!
 //! ```text
-//! etcdscope 8 release=3.7 members=3       the version, and settings that differ from the default
+//! etcdscope 9 release=3.7 members=3       the version, and settings that differ from the default
 //! # a comment
 //! 5.000s $ etcdctl put hello world        a command typed into shell 1
 //! 5.350s "shell 2" $ watch hello          switches to another shell, for later lines too
@@ -55,6 +55,9 @@
 //! In version 8, the header can turn on automatic compaction, and so can the flags of `etcd` and of
 //! its manifest. `etcd` starts from a restored data directory, and Go's mutexes are fair. A shell
 //! can be copied, and can use all members.
+//!
+//! In version 9, the header can make cut links stall. Clients choose and change members as real ones
+//! do, and members handle forwarded lease requests and full or slow disks as etcd does.
 
 mod config;
 mod keyword;
@@ -68,7 +71,8 @@ mod write;
 #[doc(hidden)]
 pub use crate::compat::script::*;
 pub use config::{
-    SettingProblem, format_config, format_settings, parse_config, parse_settings, usable_settings,
+    SettingProblem, format_config, format_new_settings, format_settings, parse_config,
+    parse_new_settings, parse_settings, usable_settings,
 };
 pub use keyword::{Directive, ExternalCallKeyword, Keyword, SignalName};
 pub use play::Playback;
@@ -86,7 +90,7 @@ use units::Micros;
 
 /// The current version of the script format. Scripts are written with an earlier version only if
 /// all of the session's inputs were read from such a script.
-pub const VERSION: u64 = 8;
+pub const VERSION: u64 = 9;
 
 /// The size of the largest script that the app opens and that the server returns, in bytes.
 pub const MAX_FILE_BYTES: usize = 128 << 20;
@@ -356,7 +360,7 @@ impl Recording {
     /// and automatic compaction is off. [`SavedSession`] keeps both.
     pub fn to_script(&self, style: Style) -> String {
         let formats = saved::formats_from_legacy_flags(self);
-        write::write_script(self, etcd::AutoCompaction::Off, &formats, style)
+        write::write_script(self, &self.config.clone().into(), &formats, style)
     }
 
     /// Parses a script into a recording.

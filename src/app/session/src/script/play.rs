@@ -61,18 +61,13 @@ impl Playback {
     fn from_parsed(
         ParsedScript {
             recording,
-            auto_compaction,
+            settings,
             line_numbers: lines,
             formats,
         }: ParsedScript,
     ) -> Self {
         Self {
-            session: Session::with_settings(
-                recording
-                    .config
-                    .clone()
-                    .with_auto_compaction(auto_compaction),
-            ),
+            session: Session::with_settings(settings),
             recording,
             line_numbers: lines,
             formats,
@@ -324,10 +319,9 @@ impl Session {
             hash: None,
         };
         let formats = [branch.formats.iter().copied().collect()];
-        let auto_compaction = self.world().settings().auto_compaction;
         Some(write_script(
             &recording,
-            auto_compaction,
+            &self.world().settings(),
             &formats,
             Style::Short,
         ))

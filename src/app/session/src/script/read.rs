@@ -18,6 +18,7 @@ use crate::{
     terminal::shell_copy::ShellCopy, time::BRANCHES_MAX,
 };
 use etcd::AutoCompaction;
+use sim::Settings;
 use units::{InputFormat, Micros, Release};
 
 /// The default name of the first branch.
@@ -27,14 +28,15 @@ pub(super) const MAIN_BRANCH: &str = "main";
 /// of the branch's declaration followed by the line of each input.
 pub(super) struct ParsedScript {
     pub(super) recording: Recording,
-    pub(super) auto_compaction: AutoCompaction,
+    /// The recording's configuration, with the settings that it cannot hold.
+    pub(super) settings: Settings,
     pub(super) line_numbers: Vec<Vec<usize>>,
     pub(super) formats: Formats,
 }
 
 struct ScriptParser {
     recording: Recording,
-    auto_compaction: AutoCompaction,
+    settings: Settings,
     line_numbers: Vec<Vec<usize>>,
     member_names: Vec<String>,
     shell: String,
@@ -66,7 +68,7 @@ pub(super) fn parse_script(text: &str) -> (ParsedScript, Option<ScriptError>) {
             selection: String::new(),
             hash: None,
         },
-        auto_compaction: AutoCompaction::Off,
+        settings: config::default_config().into(),
         line_numbers: vec![vec![1]],
         member_names: Vec::new(),
         shell: FIRST_SHELL.to_owned(),
@@ -87,7 +89,7 @@ pub(super) fn parse_script(text: &str) -> (ParsedScript, Option<ScriptError>) {
     }
     let parsed = ParsedScript {
         recording: parser.recording,
-        auto_compaction: parser.auto_compaction,
+        settings: parser.settings,
         line_numbers: parser.line_numbers,
         formats: parser.formats,
     };
@@ -152,7 +154,7 @@ impl ScriptParser {
             Directive::InputFormat => {
                 let number = next_text_token(rest)?.0.parse().ok();
                 let Some(format) = number.and_then(InputFormat::from_number) else {
-                    return syntax_error("input-format must be 4, 5, 6, 7 or 8");
+                    return syntax_error("input-format must be a number from 4 to 9");
                 };
                 self.format = format;
             }
@@ -208,16 +210,19 @@ impl ScriptParser {
         if settings.auto_compaction != AutoCompaction::Off && self.format < InputFormat::V8 {
             return syntax_error("automatic compaction needs script version 8");
         }
+        if settings.cuts_stall && self.format < InputFormat::V9 {
+            return syntax_error("cuts=stall needs script version 9");
+        }
         let legacy = format!("release={}", config::LEGACY_RELEASE);
         if self.format >= InputFormat::V8
             && settings.config.flags.release == Release::Unnamed
             && !rest.split_whitespace().any(|setting| setting == legacy)
         {
-            return syntax_error(
-                "a version 8 script needs a release: add release=3.7 or release=3.5 to this line",
-            );
+            return syntax_error(&format!(
+                "a version {version} script needs a release: add release=3.7 or release=3.5 to this line"
+            ));
         }
-        (self.recording.config, self.auto_compaction) = (settings.config, settings.auto_compaction);
+        (self.recording.config, self.settings) = (settings.config.clone(), settings);
         self.update_member_names();
         Ok(())
     }

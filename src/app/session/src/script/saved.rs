@@ -1,9 +1,10 @@
-//! A recording together with the format of each input and the automatic compaction, for which the
+//! A recording together with the format of each input and the later cluster settings, for which the
 //! released [`Recording`] has no room.
 
 use super::{Branch, Recording, ScriptError, Style, read, write};
-use crate::Session;
+use crate::{Session, inputs::format::initial_format};
 use etcd::AutoCompaction;
+use sim::Settings;
 use units::InputFormat;
 
 /// The format of each input of each branch of a recording.
@@ -13,7 +14,8 @@ pub(super) type Formats = Vec<Vec<InputFormat>>;
 #[derive(Clone, Debug, PartialEq)]
 pub struct SavedSession {
     recording: Recording,
-    auto_compaction: AutoCompaction,
+    /// Its configuration is the same as the recording's.
+    settings: Settings,
     formats: Formats,
 }
 
@@ -21,10 +23,18 @@ impl SavedSession {
     /// Combines a recording with the automatic compaction of its cluster.
     #[must_use]
     pub fn new(recording: Recording, auto_compaction: AutoCompaction) -> Self {
+        let settings = recording.config.clone();
+        Self::with_settings(recording, settings.with_auto_compaction(auto_compaction))
+    }
+
+    /// Combines a recording with the settings of its cluster, which replace its configuration.
+    #[must_use]
+    pub fn with_settings(mut recording: Recording, settings: Settings) -> Self {
+        recording.config.clone_from(&settings.config);
         Self {
             formats: formats_from_legacy_flags(&recording),
             recording,
-            auto_compaction,
+            settings,
         }
     }
 
@@ -36,14 +46,23 @@ impl SavedSession {
         let (parsed, error) = read::parse_script(text);
         let saved = Self {
             recording: parsed.recording,
-            auto_compaction: parsed.auto_compaction,
+            settings: parsed.settings,
             formats: parsed.formats,
         };
         error.map_or(Ok(saved), Err)
     }
 
     pub const fn auto_compaction(&self) -> AutoCompaction {
-        self.auto_compaction
+        self.settings.auto_compaction
+    }
+
+    pub const fn settings(&self) -> &Settings {
+        &self.settings
+    }
+
+    /// Returns the newest script version among the inputs, or `None` if there are no inputs.
+    pub fn newest_input_format(&self) -> Option<InputFormat> {
+        self.formats.iter().flatten().copied().max()
     }
 
     pub const fn recording(&self) -> &Recording {
@@ -65,7 +84,7 @@ impl SavedSession {
     }
 
     pub fn to_script(&self, style: Style) -> String {
-        write::write_script(&self.recording, self.auto_compaction, &self.formats, style)
+        write::write_script(&self.recording, &self.settings, &self.formats, style)
     }
 }
 
@@ -80,16 +99,18 @@ impl Session {
         });
         Some(SavedSession {
             recording,
-            auto_compaction: self.world().settings().auto_compaction,
+            settings: self.world().settings(),
             formats: formats.collect(),
         })
     }
 }
 
 pub(super) fn formats_from_legacy_flags(recording: &Recording) -> Formats {
+    let current = initial_format(&recording.config.clone().into());
+    let format = |is_legacy| if is_legacy { InputFormat::V4 } else { current };
     let of_branch = |branch: &Branch| {
         let flags = branch.inputs.iter().map(|input| input.legacy);
-        flags.map(InputFormat::from_legacy_flag).collect()
+        flags.map(format).collect()
     };
     recording.branches.iter().map(of_branch).collect()
 }

@@ -13,6 +13,7 @@ use crate::{
     terminal::shell_copy::ShellCopy,
 };
 use etcd::AutoCompaction;
+use sim::Settings;
 use units::{InputFormat, Micros, Release};
 
 /// The output style of a script.
@@ -40,7 +41,7 @@ struct Writer<'a> {
 
 pub(super) fn write_script(
     recording: &Recording,
-    auto_compaction: AutoCompaction,
+    settings: &Settings,
     formats: &[Vec<InputFormat>],
     style: Style,
 ) -> String {
@@ -62,12 +63,13 @@ pub(super) fn write_script(
             .iter()
             .flatten()
             .copied()
-            .chain((auto_compaction != AutoCompaction::Off).then_some(InputFormat::V8))
+            .chain((settings.auto_compaction != AutoCompaction::Off).then_some(InputFormat::V8))
+            .chain(settings.cuts_stall.then_some(InputFormat::V9))
             .max()
             .unwrap_or(InputFormat::V4),
         text: String::new(),
     };
-    writer.write_header(auto_compaction);
+    writer.write_header(settings);
     for (branch, formats) in branches.iter().zip(formats) {
         writer.write_branch(branch, formats);
     }
@@ -97,10 +99,9 @@ impl<'a> Writer<'a> {
         self.text.push('\n');
     }
 
-    fn write_header(&mut self, auto_compaction: AutoCompaction) {
+    fn write_header(&mut self, settings: &Settings) {
         let verbose = self.style == Style::Readable;
-        let config = self.recording.config.clone();
-        let mut settings = format_settings(&config.with_auto_compaction(auto_compaction), verbose);
+        let mut settings = format_settings(settings, verbose);
         let scripts = self.recording.has_dialect_dependent_lines();
         if self.recording.dialect == Dialect::Scripts && scripts {
             let gap = if settings.is_empty() { "" } else { " " };

@@ -25,7 +25,7 @@ use std::fmt;
 use crate::{Action, Refusal, Session, lesson::Text};
 use bytes::Bytes;
 use plan::Plan;
-use sim::World;
+use sim::Config;
 use units::{FileError, Micros, Say, sentences};
 
 /// The virtual time at which every challenge starts. The time before it is used to set up the
@@ -194,8 +194,8 @@ impl Task {
 impl Task {
     /// Returns the challenge that a simulated cluster was created for, or `None` if its token is
     /// not a challenge name.
-    pub(crate) fn from_world(world: &World) -> Option<Self> {
-        let token = &world.config().token;
+    pub(crate) fn from_config(config: &Config) -> Option<Self> {
+        let token = &config.token;
         // Check the prefix first: the web app calls this at every startup, before the code that
         // parses challenge names has been loaded.
         let mut names = TaskKind::ALL.into_iter().map(TaskKind::name);
@@ -207,7 +207,7 @@ impl Task {
 impl Session {
     /// Returns the challenge that this session belongs to, if any.
     pub fn task(&self) -> Option<Task> {
-        Task::from_world(self.world())
+        Task::from_config(self.world().config())
     }
 
     /// Evaluates the session's challenge at the playhead. Returns `None` if the session is not a

@@ -1,9 +1,15 @@
 //! The default endpoints of a shell that uses every member. Such a shell follows membership changes,
 //! which a list of addresses would not.
+//!
+//! Real etcdctl picks one of its endpoints at random. To be predictable, these shells all ask the same
+//! member until a request fails there. Before script version 9, they always began with the first one.
 
-use crate::{Session, analysis::reachability::can_serve_requests, scene::Scene};
-use ctl::job::Launch;
-use sim::{Node, normalized_host_port};
+use crate::{
+    Session, analysis::reachability::can_serve_requests, requests::exchange::is_member_failure,
+    scene::Scene, terminal::shell::Shell,
+};
+use ctl::job::{Effect, Launch};
+use sim::{Node, Notice, Power, normalized_host_port};
 
 /// The endpoint that makes a shell use every member, since script version 8.
 #[doc(hidden)]
@@ -57,6 +63,84 @@ impl Scene {
             .find(is_serving)
             .or_else(|| endpoints.next());
         launch.set_all_endpoints(&shell.endpoint, single.unwrap_or_default());
+    }
+
+    /// Returns the members of a list of endpoints, beginning with the current member or else the next.
+    pub(crate) fn members_in_turn<'a>(
+        &self,
+        endpoints: impl Iterator<Item = &'a str>,
+    ) -> Vec<usize> {
+        let members = endpoints.filter_map(|endpoint| self.world.member_at(endpoint));
+        let (mut later, earlier): (Vec<_>, Vec<_>) =
+            members.partition(|member| *member >= self.current_member);
+        later.extend(earlier);
+        later
+    }
+
+    /// Sends a request of the shell's foreground command to the current member, if it uses all members.
+    pub(crate) fn route_to_current_member(&mut self, shell_index: usize, effect: &mut Effect) {
+        let (Effect::Call {
+            call: number,
+            endpoints,
+            ..
+        }
+        | Effect::Open {
+            stream: number,
+            endpoints,
+            ..
+        }) = effect
+        else {
+            return;
+        };
+        let running = self.shells[shell_index].running.as_ref();
+        if endpoints.len() < 2 || !running.is_some_and(|run| run.program.uses_all_members(*number))
+        {
+            return;
+        }
+        let members = self.members_in_turn(endpoints.iter().map(String::as_str));
+        let is_up = |member: &usize| self.world.node(*member).map(Node::power) == Some(Power::Up);
+        self.current_member = members
+            .into_iter()
+            .find(is_up)
+            .unwrap_or(self.current_member);
+        let is_current = |each: &String| self.world.member_at(each) == Some(self.current_member);
+        let first = endpoints.iter().position(is_current);
+        endpoints.rotate_left(first.unwrap_or_default());
+    }
+
+    /// Moves on from the current member if `notice` reports that a request to all members failed there.
+    /// A member that can serve requests is preferred.
+    pub(crate) fn leave_member_after_failure(&mut self, notice: &Notice) {
+        let (Notice::Response {
+            owner,
+            call: number,
+            result: Err(error),
+            ..
+        }
+        | Notice::Closed {
+            owner,
+            stream: number,
+            error,
+        }) = notice
+        else {
+            return;
+        };
+        let failed_at = self.world.member_of_ended_request(*owner, *number);
+        let uses_all_members = |shell: &Shell| {
+            let mut commands = shell.running.iter().chain(&shell.background);
+            commands.any(|each| each.run == owner.0 && each.program.uses_all_members(*number))
+        };
+        if !is_member_failure(error)
+            || failed_at != Some(self.current_member)
+            || !self.shells().any(uses_all_members)
+        {
+            return;
+        }
+        let mut others = self.members_in_turn(self.voter_endpoints().split(','));
+        others.retain(|member| *member != self.current_member);
+        let mut candidates = others.iter();
+        let serving = candidates.find(|member| can_serve_requests(&self.world, **member));
+        self.current_member = *serving.or(others.first()).unwrap_or(&self.current_member);
     }
 }
 

@@ -4,7 +4,7 @@
 
 use ctl::{TLS_SCHEME, job::Effect};
 use sim::normalized_host_port;
-use units::InputFormat;
+use units::{ClientConn, InputFormat};
 
 use crate::{commands::Notice, scene::Scene};
 
@@ -46,7 +46,8 @@ impl Scene {
         }
         | Effect::Open {
             endpoints,
-            client: Some(_),
+            // etcdctl's keep-alive stream has the number 0.
+            client: Some(ClientConn { number: 1.., .. }),
             ..
         } = effect
             && self.input_format >= InputFormat::V7

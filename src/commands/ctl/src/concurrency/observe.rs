@@ -41,12 +41,12 @@ fn request_leader(context: &mut JobContext, prefix: &Bytes) -> ObserverState {
 }
 
 fn open_watch(context: &mut JobContext, key: &Bytes, range_end: Bytes, start_revision: i64) -> u32 {
-    context.open_stream(api::StreamRequest::WatchCreate(api::WatchCreateRequest {
+    context.open_internal_watch(api::WatchCreateRequest {
         key: key.clone(),
         range_end,
         start_revision,
         ..api::WatchCreateRequest::default()
-    }))
+    })
 }
 
 impl Observer {

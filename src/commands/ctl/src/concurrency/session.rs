@@ -53,7 +53,7 @@ impl LeaseKeepAlive {
     /// Sends the first renewal immediately. The lease is given up if no response arrives within
     /// `dial_timeout` plus one second.
     pub(crate) fn begin(context: &mut JobContext, lease: i64, dial_timeout: Micros) -> Self {
-        let stream = context.open_stream(keep_alive_request(lease));
+        let stream = context.open_keep_alive_stream(keep_alive_request(lease));
         Self {
             lease,
             stream: Some(stream),
@@ -82,6 +82,7 @@ impl LeaseKeepAlive {
             }
             Event::Closed { stream, .. } if self.stream == Some(*stream) => {
                 context.mark_stream_closed(*stream);
+                context.balancer.move_on();
                 self.stream = None;
                 // If a renewal is already scheduled, it reopens the stream when it is due.
                 if self.renewal_timer.is_none() {
@@ -93,7 +94,7 @@ impl LeaseKeepAlive {
                 let request = keep_alive_request(self.lease);
                 match self.stream {
                     Some(stream) => context.send_on_stream(stream, request),
-                    None => self.stream = Some(context.open_stream(request)),
+                    None => self.stream = Some(context.open_keep_alive_stream(request)),
                 }
             }
             Event::Timer { timer } if self.expiry_timer == *timer => {

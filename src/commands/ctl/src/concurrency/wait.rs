@@ -70,9 +70,7 @@ impl OlderKeysWait {
                     start_revision: found.header.unwrap_or_default().revision,
                     ..api::WatchCreateRequest::default()
                 };
-                self.state = WaitState::Watching(
-                    context.open_stream(api::StreamRequest::WatchCreate(request)),
-                );
+                self.state = WaitState::Watching(context.open_internal_watch(request));
             }
             (
                 WaitState::Watching(watch),

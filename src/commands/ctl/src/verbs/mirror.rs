@@ -383,7 +383,6 @@ impl Mirror {
             start_revision,
             ..api::WatchCreateRequest::default()
         };
-        self.stage =
-            MirrorStage::Watch(context.open_stream(api::StreamRequest::WatchCreate(request)));
+        self.stage = MirrorStage::Watch(context.open_internal_watch(request));
     }
 }

@@ -1,7 +1,7 @@
 //! The version of the script format in which an input was recorded.
 
-/// Selects the behavior of the shell and its programs. An input from a saved session keeps the
-/// behavior that it had, so that the session makes the same writes when it is replayed.
+/// Selects the behavior of the shell, its programs and the cluster. An input from a saved session keeps
+/// the behavior that it had, so that the session makes the same writes when it is replayed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum InputFormat {
@@ -10,8 +10,9 @@ pub enum InputFormat {
     V5 = 5,
     V6 = 6,
     V7 = 7,
-    #[default]
     V8 = 8,
+    #[default]
+    V9 = 9,
 }
 
 impl InputFormat {
@@ -23,6 +24,7 @@ impl InputFormat {
             6 => Some(Self::V6),
             7 => Some(Self::V7),
             8 => Some(Self::V8),
+            9 => Some(Self::V9),
             _ => None,
         }
     }

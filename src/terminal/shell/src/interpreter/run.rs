@@ -425,7 +425,7 @@ impl Process {
                 Effect::Exit { code } => {
                     // A program may handle a signal and exit with a code of its own.
                     self.signal_exit_code = self.signal_exit_code.and(Some(code));
-                    shared.remove_routes(self.id);
+                    shared.disconnect(self.id);
                     (self.status, self.state) = (code, ProcessState::Runnable);
                     return;
                 }
@@ -455,7 +455,7 @@ impl Process {
                     shared.effects.push(effect);
                 }
             }
-            shared.remove_routes(self.id);
+            shared.disconnect(self.id);
         }
         self.state = ProcessState::Exited(BROKEN_PIPE_STATUS);
     }

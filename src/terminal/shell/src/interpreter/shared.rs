@@ -546,6 +546,14 @@ impl SharedState {
         routes.last_id
     }
 
+    /// Returns the process that owns the call, stream or timer with this script-wide ID.
+    pub(super) fn route_owner(&self, route_id: u32) -> Option<u32> {
+        self.routes
+            .owners
+            .get(&route_id)
+            .map(|(process, _)| *process)
+    }
+
     /// Given the script-wide ID of a call, stream or timer, returns the process that owns it and
     /// the ID that the process uses for it. If `is_final` is set, also removes that mapping.
     pub(super) fn resolve_route(&mut self, route_id: u32, is_final: bool) -> Option<(u32, u32)> {
@@ -562,6 +570,17 @@ impl SharedState {
     pub(super) fn remove_routes(&mut self, process: u32) {
         self.routes.owners.retain(|_, pair| pair.0 != process);
         self.routes.ids.retain(|number, _| number.0 != process);
+    }
+
+    /// Cancels the unanswered calls of a process whose program has ended, and forgets its IDs. Before
+    /// script version 9, the calls went on until the whole command line had ended.
+    pub(super) fn disconnect(&mut self, process: u32) {
+        if self.input_format >= units::InputFormat::V9 {
+            let routes = self.routes.ids.range((process, 0)..=(process, u32::MAX));
+            self.effects
+                .extend(routes.map(|(_, id)| Effect::Close { stream: *id }));
+        }
+        self.remove_routes(process);
     }
 
     pub(super) fn hash_into(&self, hash: &mut StateHash) {

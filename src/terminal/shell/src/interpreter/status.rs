@@ -125,6 +125,15 @@ impl Interpreter {
         self.foreground_jobs().chain(all).find_map(Job::go_program)
     }
 
+    /// Whether the call or stream with this ID belongs to an etcdctl that uses the playground's *all
+    /// members*.
+    pub fn uses_all_members(&self, request: u32) -> bool {
+        let owner = self.shared.route_owner(request);
+        let process = self.processes.iter().find(|each| Some(each.id) == owner);
+        let job = process.and_then(Process::running_job);
+        job.is_some_and(|job| job.context.uses_all_members())
+    }
+
     /// Whether a foreground job is waiting for a password, which the terminal must not echo.
     pub fn is_reading_password(&self) -> bool {
         self.foreground_jobs().any(Job::is_reading_password)

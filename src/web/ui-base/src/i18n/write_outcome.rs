@@ -16,6 +16,16 @@ texts! {
     /// Full explanation of a write's outcome.
     explanation: fn(&Write) -> String = |write| OutcomeExplanation(write).to_string(), |write| OutcomeExplanation(write).chinese();
 
+    /// Explains a write that waits on a cut link. Takes the command.
+    stalled: fn(&str) -> String =
+        |asked| format!("`{}` is stalled on a cut link. It can still be committed once the link is healed.", short_command_label(asked)),
+        |asked| format!("`{}` 滞留在被切断的链路上，链路恢复后仍可能被提交。", short_command_label(asked));
+
+    /// Names the member at which a command with several endpoints failed.
+    sent_to: fn(&str) -> String =
+        |member| format!("The request went to {member}."),
+        |member| format!("请求发给了 {member}。");
+
     /// Button that jumps to the time just before an entry was dropped.
     go_to_time: fn(&str) -> String = |at| format!("Go to {at}"), |at| format!("跳到 {at}");
 

@@ -106,7 +106,8 @@ fn render_setting(
 /// Starts a new cluster with the current settings, overridden by those in `chosen`.
 fn open_new_cluster(host: &Host, chosen: &[(String, String)]) {
     let mut all = current_settings(host);
-    all.retain(|(name, _)| setting_value(chosen, name).is_none());
+    // A new cluster's cuts follow from its kind of Raft.
+    all.retain(|(name, _)| setting_value(chosen, name).is_none() && name != "cuts");
     for (name, _, _) in SETTINGS {
         let value = setting_value(chosen, name);
         all.extend(value.map(|value| ((*name).to_owned(), value.to_owned())));
@@ -115,7 +116,7 @@ fn open_new_cluster(host: &Host, chosen: &[(String, String)]) {
         .iter()
         .map(|(name, value)| format!("{name}={value}"))
         .collect();
-    let config = script::parse_settings(&assignments.join(" "));
+    let config = script::parse_new_settings(&assignments.join(" "));
     let config = config.expect("the current and selectable settings are all valid");
     host.open_foreign_session(Session::ready_with_settings(config));
     host.set_clock(PlaybackClock::play);

@@ -8,7 +8,7 @@ use bytes::Bytes;
 use wasm_bindgen_futures::spawn_local;
 
 use crate::host::{Host, OpenStatus, Session};
-use session::script::{SettingProblem, usable_settings};
+use session::script::{SettingProblem, parse_new_settings, usable_settings};
 use ui_base::{
     assets,
     platform::route::{Param, Route},
@@ -38,7 +38,7 @@ pub fn new_session() -> Session {
 /// Returns the cluster settings for the introductory tour, which are the defaults used when the URL
 /// has no parameters.
 pub fn tour_config() -> sim::Settings {
-    parse_new_config("").unwrap_or_else(|_| sim::Config::tutorial().into())
+    parse_new_settings("").unwrap_or_else(|_| sim::Config::tutorial().into())
 }
 
 /// If the URL asks for a kubeadm node, fetches the Kubernetes snapshot and restarts the session
@@ -66,7 +66,7 @@ pub fn load_kubernetes_snapshot(host: &Host) {
 /// `?world=members=5+snapshot-count=10`. Settings that cannot be used are left out. The etcd release is
 /// the current one unless the URL names another.
 pub fn config_from_url() -> sim::Settings {
-    parse_new_config(&settings_from_url().0).unwrap_or_else(|_| sim::Config::tutorial().into())
+    parse_new_settings(&settings_from_url().0).unwrap_or_else(|_| sim::Config::tutorial().into())
 }
 
 fn settings_from_url() -> (String, Vec<SettingProblem>) {
@@ -84,14 +84,4 @@ pub fn report_unusable_settings(host: &Host) {
     if !problems.is_empty() && host.open_status() == OpenStatus::Idle {
         host.set_open_status(OpenStatus::UnusableSettings(problems));
     }
-}
-
-/// Parses the settings of a new cluster from script syntax. If they name no etcd release, the
-/// current one is used. The script parser alone would choose an older release, for compatibility
-/// with old scripts.
-pub fn parse_new_config(settings: &str) -> Result<sim::Settings, String> {
-    session::script::parse_settings(&format!(
-        "release={} {settings}",
-        units::Release::default().name()
-    ))
 }

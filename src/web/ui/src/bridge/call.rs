@@ -272,7 +272,7 @@ fn parse_reset_settings(settings: &str) -> Result<sim::Settings, String> {
     let mut problems = problems.iter();
     match problems.find(|problem| matches!(problem, SettingProblem::MemberCount(_))) {
         Some(problem) => Err(problem.to_string()),
-        None => ui_host::host::initial_session::parse_new_config(settings),
+        None => session::script::parse_new_settings(settings),
     }
 }
 

@@ -65,7 +65,9 @@ impl CaseRun {
     /// leader.
     pub fn new(setup: &CaseSetup) -> Result<Self, String> {
         if let Some(settings) = &setup.world {
-            let mut config = session::script::parse_settings(settings)?;
+            let release = setup.release.name();
+            let mut config =
+                session::script::parse_new_settings(&format!("release={release} {settings}"))?;
             if config.flags.release == Release::Unnamed {
                 config.flags.release = setup.release;
             }
@@ -88,7 +90,8 @@ impl CaseRun {
             config.kubeadm = true;
             config.members[0].client_url = "https://127.0.0.1:2379".to_owned();
         }
-        let session = Session::ready_with_settings(apply_flags(config, &setup.flags)?);
+        let settings = apply_flags(config, &setup.flags)?.with_stalling_cuts(true);
+        let session = Session::ready_with_settings(settings);
         let mut case_run = Self {
             session,
             background: BTreeMap::new(),

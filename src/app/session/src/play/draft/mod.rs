@@ -12,7 +12,7 @@ use crate::{
     view::{LineKind, ShellState},
 };
 use commands::{RecordedInput, first_leader, recorded_inputs};
-use lesson::{Expect, Lesson, LessonLine, Step};
+use lesson::{CUTS_STALL, Expect, Lesson, LessonLine, Step};
 use sim::Config;
 use units::Micros;
 
@@ -300,7 +300,10 @@ fn write_lesson(lesson: &Lesson, commands: &[DraftedCommand], in_chinese: bool) 
     let has_effect = |command: &DraftedCommand| !command.expectations.is_empty();
     let last = commands.iter().rposition(has_effect)?;
     let mut text = format!("title {title}\n");
-    if !lesson.world.is_empty() {
+    if lesson.world.contains(CUTS_STALL) {
+        text.insert_str(0, "format 8\n");
+    }
+    if !["", CUTS_STALL].contains(&lesson.world.as_str()) {
         text += &format!("world {}\n", lesson.world);
     }
     if let Some(line) = lesson.prelude.first() {

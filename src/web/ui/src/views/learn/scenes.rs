@@ -29,7 +29,7 @@ fn new_config(host: &Host, members: Option<usize>) -> sim::Settings {
         current.flags.release.name(),
         members.unwrap_or(host.cluster().voters)
     );
-    initial_session::parse_new_config(&settings).unwrap_or(current)
+    session::script::parse_new_settings(&settings).unwrap_or(current)
 }
 
 /// Returns a click handler that switches to another cluster, and shows it in the playground.

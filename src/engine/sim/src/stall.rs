@@ -1,0 +1,241 @@
+//! Stalls the messages on a cut link and delivers them when it is healed, as TCP retransmission does
+//! for etcd's peer streams (`rafthttp`). This applies only with [`Settings::cuts_stall`].
+//!
+//! Stalled messages belong to a connection, so they are lost when the process at either end exits.
+//! Snapshots and forwarded lease requests use HTTP requests of their own, which time out instead.
+//!
+//! [`Settings::cuts_stall`]: super::Settings::cuts_stall
+
+use std::sync::Arc;
+
+use super::{Packet, Payload, Power, World, event_queue::Event};
+use raft::Body;
+use units::{List, Map, Micros, Release, StateHash};
+
+/// The number of messages that can be stalled in one direction of a link. etcd drops any further
+/// ones (`streamBufSize`).
+pub const STALLED_MESSAGES_MAX: usize = 4_096;
+
+/// How long a sender keeps sending new data that is not acknowledged. It is Linux's minimum
+/// retransmission timeout, after which TCP only repeats its oldest segment.
+const RETRANSMISSION_TIMEOUT: Micros = Micros::from_ms(200);
+
+/// The silence after which etcd 3.5.1 closes a peer stream (`ConnReadTimeout`). In 3.7.4, this timeout
+/// has no effect.
+const STREAM_READ_TIMEOUT: Micros = Micros::from_secs(5);
+
+/// One direction of a link that is cut in this direction or the opposite one.
+#[derive(Clone, Debug, Default)]
+struct StalledLink {
+    /// The time at which the first unacknowledged packet was sent.
+    unacknowledged_since: Micros,
+    /// The stalled packets, oldest first.
+    packets: List<Arc<Packet>>,
+    messages: usize,
+}
+
+/// The links that have unacknowledged packets, by sender and receiver. Clones share the packets.
+#[derive(Clone, Debug, Default)]
+pub(super) struct StalledLinks(Map<(usize, usize), StalledLink>);
+
+impl StalledLinks {
+    pub(super) fn hash_into(&self, hash: &mut StateHash) {
+        for ((from, to), link) in &self.0 {
+            hash.len(*from)
+                .len(*to)
+                .u64(link.unacknowledged_since.0)
+                .len(link.messages);
+        }
+    }
+}
+
+impl World {
+    /// Whether cut links stall their messages instead of losing them.
+    pub const fn cuts_stall(&self) -> bool {
+        self.cuts_stall
+    }
+
+    /// Returns the number of stalled messages from member `from` to member `to`.
+    pub fn stalled_message_count(&self, from: usize, to: usize) -> usize {
+        let link = self.stalled.0.get(&(from, to));
+        link.filter(|_| self.is_connection_open(from, to))
+            .map_or(0, |link| link.messages)
+    }
+
+    /// Returns the packets that wait for a cut link to be healed. Those of one link are in order.
+    pub fn stalled_packets(&self) -> impl Iterator<Item = &Packet> {
+        let links = self.stalled.0.iter();
+        links
+            .filter(|((from, to), _)| self.is_connection_open(*from, *to))
+            .flat_map(|(_, link)| link.packets.iter().map(AsRef::as_ref))
+    }
+
+    /// Returns the time since which a link has been cut in either direction.
+    fn interrupted_since(&self, one: usize, other: usize) -> Option<Micros> {
+        let cuts = [(one, other), (other, one)].map(|(from, to)| self.network.link(from, to));
+        cuts.iter().filter_map(|link| link.cut_since).min()
+    }
+
+    /// Whether two members still have the connection that they had when their link was cut. They
+    /// cannot open another one until it is healed.
+    fn is_connection_open(&self, one: usize, other: usize) -> bool {
+        let Some(cut_at) = self.interrupted_since(one, other) else {
+            return true;
+        };
+        let has_kept_running = |member: usize| {
+            let node = &self.nodes[member];
+            node.power != Power::Down && node.started_at < cut_at
+        };
+        let has_timed_out = self.config.flags.release != Release::V3_7
+            && self.now.since(cut_at) >= STREAM_READ_TIMEOUT;
+        has_kept_running(one) && has_kept_running(other) && !has_timed_out
+    }
+
+    /// Whether a cut keeps a packet that is sent now from arriving. A cut in the opposite direction
+    /// drops TCP's acknowledgments, so it soon has the same effect. Starts the time for that.
+    pub(super) fn check_blocked_by_cut(&mut self, from: usize, to: usize) -> bool {
+        if !self.cuts_stall || self.interrupted_since(from, to).is_none() {
+            return false;
+        }
+        let now = self.now;
+        if !self.stalled.0.contains_key(&(from, to)) {
+            let link = StalledLink {
+                unacknowledged_since: now,
+                ..StalledLink::default()
+            };
+            self.stalled.0.insert((from, to), link);
+        }
+        let is_backed_up = self.stalled.0.get(&(from, to)).is_some_and(|link| {
+            link.messages > 0 || now.since(link.unacknowledged_since) >= RETRANSMISSION_TIMEOUT
+        });
+        is_backed_up || self.network.is_cut(from, to) || !self.is_connection_open(from, to)
+    }
+
+    /// Adds a packet that is blocked by a cut to its link's queue, or loses it if it cannot wait.
+    pub(super) fn stall_packet(&mut self, mut packet: Packet) {
+        let (from, to, now) = (packet.from, packet.to, self.now);
+        let is_open = self.is_connection_open(from, to);
+        let Payload::Raft(messages) = &mut packet.payload else {
+            return self.network.record_loss(packet, now);
+        };
+        let sender = self.nodes[from].process(from);
+        if messages.iter().any(|(_, snapshot)| snapshot.is_some()) {
+            messages.retain(|(_, snapshot)| snapshot.is_none());
+            let failure = Event::SnapshotSent {
+                at: sender,
+                peer: to,
+                arrived: false,
+            };
+            let at = self.time_after_local_delay(from, self.config.flags.peer_dial_timeout());
+            self.event_queue.schedule(at, failure);
+        }
+        let count = messages.len();
+        let link = self.stalled.0.get_mut(&(from, to));
+        match link.filter(|link| is_open && link.messages + count <= STALLED_MESSAGES_MAX) {
+            Some(_) if count == 0 => {}
+            Some(link) => {
+                link.messages += count;
+                link.packets.push_back(Arc::new(packet));
+            }
+            None => self.network.record_loss(packet, now),
+        }
+    }
+
+    /// Cuts one direction of a link at the current time, or reconnects it.
+    pub(super) fn set_link_cut(&mut self, from: usize, to: usize, is_cut: bool) {
+        if !is_cut {
+            self.network.record_reopening(from, to, self.now);
+            if self.cuts_stall && !self.is_connection_open(from, to) {
+                self.discard_stalled_packets(|ends| ends == (from, to) || ends == (to, from));
+            }
+        }
+        self.network.set_cut(from, to, is_cut.then_some(self.now));
+        if !self.cuts_stall {
+            return;
+        }
+        if is_cut {
+            self.stall_packets_in_flight(from, to);
+        } else if self.interrupted_since(from, to).is_none() {
+            self.resume_link(from, to);
+            self.resume_link(to, from);
+        }
+    }
+
+    /// Stalls the packets on a link that was just cut, so that they stay ahead of later ones.
+    fn stall_packets_in_flight(&mut self, from: usize, to: usize) {
+        let in_flight = self.event_queue.remove_matching(
+            |event| matches!(event, Event::Deliver(packet) if (packet.from, packet.to) == (from, to)),
+        );
+        for (_, event) in in_flight {
+            if let Event::Deliver(packet) = event {
+                self.block_packet_in_flight(*packet);
+            }
+        }
+    }
+
+    /// Stalls or loses a packet whose link was cut after the packet was sent.
+    pub(super) fn block_packet_in_flight(&mut self, packet: Packet) {
+        match self.check_blocked_by_cut(packet.from, packet.to) {
+            true => self.stall_packet(packet),
+            false => self.lose_packet(packet, self.now),
+        }
+    }
+
+    /// Sends the stalled packets of a healed link, in order.
+    fn resume_link(&mut self, from: usize, to: usize) {
+        let Some(link) = self.stalled.0.remove(&(from, to)) else {
+            return;
+        };
+        let mut packets: Vec<Packet> = Vec::new();
+        let mut follows_routine = false;
+        for packet in &link.packets {
+            // A long cut stalls thousands of heartbeats. One packet is cheaper to simulate and to draw.
+            let can_merge = std::mem::replace(&mut follows_routine, is_routine(packet));
+            let previous = packets.last_mut().filter(|_| can_merge && follows_routine);
+            match (previous.map(|last| &mut last.payload), &packet.payload) {
+                (Some(Payload::Raft(merged)), Payload::Raft(messages)) => {
+                    merged.extend_from_slice(messages);
+                }
+                _ => packets.push(Packet::clone(packet)),
+            }
+        }
+        for mut packet in packets {
+            let latency = (self.config.delays.peer_link, &mut self.rng);
+            self.network.resend(&mut packet, self.now, latency);
+            self.event_queue
+                .schedule(packet.arrives, Event::Deliver(Box::new(packet)));
+        }
+    }
+
+    /// Loses the stalled packets from and to a member whose process has ended.
+    pub(super) fn close_stalled_connections(&mut self, member: usize) {
+        self.discard_stalled_packets(|(from, to)| from == member || to == member);
+    }
+
+    fn discard_stalled_packets(&mut self, is_closed: impl Fn((usize, usize)) -> bool) {
+        let closed = self
+            .stalled
+            .0
+            .keys()
+            .copied()
+            .filter(|ends| is_closed(*ends));
+        for (from, to) in closed.collect::<Vec<_>>() {
+            if let Some(link) = self.stalled.0.remove(&(from, to)) {
+                self.network.count_lost(from, to, link.packets.len());
+            }
+        }
+    }
+}
+
+/// Whether the packet has only the messages that a member keeps repeating while it gets no response.
+fn is_routine(packet: &Packet) -> bool {
+    let Payload::Raft(messages) = &packet.payload else {
+        return false;
+    };
+    messages.iter().all(|(message, _)| {
+        matches!(
+            message.body,
+            Body::Heartbeat { .. } | Body::Vote { pre: true, .. }
+        )
+    })
+}
