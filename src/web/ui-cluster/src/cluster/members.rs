@@ -227,6 +227,16 @@ impl ClusterRenderer<'_> {
         }
         let mut label = (self.words.link)(cluster.member_name(a), cluster.member_name(b), is_cut);
         label.extend(fault.map(|(fault, _)| format!(" ({fault})")));
+        if let Some((_, count)) = self
+            .stalled
+            .iter()
+            .find(|link| link.0 == (a.min(b), a.max(b)))
+        {
+            let below = middle.translated(0.0, self.layout.font_size * 0.75 + 9.0);
+            let text = (self.words.stalled)(*count);
+            label += &format!(" ({text})");
+            parts.push(svg::text("wall-note middle", below, 12.0, text));
+        }
         self.render_menu_button(
             classes!("learn-link"),
             Some(label),

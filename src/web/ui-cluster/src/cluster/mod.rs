@@ -98,6 +98,8 @@ struct ClusterRenderer<'a> {
     client_labels: Vec<clients::ClientLabel>,
     is_playground: bool,
     logs: Vec<LogTail>,
+    /// See [`session::Session::stalled_links`].
+    stalled: Vec<((usize, usize), usize)>,
     layout: &'a Layout,
     on_act: Callback<StageAction>,
     spotlight: Spotlight,
@@ -236,6 +238,7 @@ pub fn ClusterPicture(props: &Props) -> Html {
         actors,
         client_labels,
         is_playground: props.is_playground,
+        stalled: pane.host.read(session::Session::stalled_links),
         logs: pane.host.read(|session| {
             session.log_tails(if props.shows_protocol {
                 0

@@ -22,6 +22,7 @@ enum Stamp {
         jobs: Vec<Job>,
         /// Each running member's election timer, if it is drawn, and its votes.
         elections: Vec<(u64, usize)>,
+        stalled: Vec<((usize, usize), usize)>,
     },
 }
 
@@ -42,6 +43,7 @@ impl Stamp {
             logs: host.handle_for(PaneData::Log),
             progress: host.read(Session::progress_digest),
             jobs: host.read(Session::jobs),
+            stalled: host.read(Session::stalled_links),
             elections: running
                 .map(|member| {
                     let is_late = super::members::is_timer_drawn(member);

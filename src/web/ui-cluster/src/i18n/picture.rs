@@ -12,6 +12,8 @@ ui_base::texts! {
     you: &'static str = "you", "你";
     slow: &'static str = "slow", "慢";
     lossy: &'static str = "lossy", "丢包";
+    /// Takes the number of messages that wait for a cut link to be healed.
+    stalled: fn(usize) -> String = |count| format!("{count} stalled"), |count| format!("滞留 {count} 条");
     slow_disk: &'static str = "slow disk", "磁盘慢";
     empty_disk: &'static str = "no data", "没有数据";
     damaged_log: &'static str = "damaged WAL", "WAL 损坏";

@@ -146,6 +146,14 @@ ui_base::texts! {
         },
         |lost, since| format!("自 {since} 起丢失 {lost} 条");
 
+    /// The label of a cut link that stalls messages. Takes their number and the time of the cut.
+    stalled_since: fn(usize, &str) -> String =
+        |count, since| {
+            let s = if count == 1 { "" } else { "s" };
+            format!("{count} message{s} stalled since {since}")
+        },
+        |count, since| format!("自 {since} 起滞留 {count} 条");
+
     /// Short form of `lost_since` for narrow layouts.
     lost: fn(u64) -> String = |lost| format!("{lost} lost"), |lost| format!("丢失 {lost} 条");
 

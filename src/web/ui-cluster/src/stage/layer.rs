@@ -41,6 +41,8 @@ use units::{Index, Term};
 #[derive(Default)]
 pub struct ProtocolLayer {
     pub view: Rc<Cluster>,
+    /// See [`session::Session::stalled_links`].
+    pub stalled: Vec<((usize, usize), usize)>,
     /// The picture's clients, and the areas that they cover.
     pub clients: Html,
     pub client_areas: Vec<Rect>,
@@ -91,6 +93,7 @@ pub struct Backdrop {
     /// The cluster view without its frequently changing fields, so that this layer is rarely
     /// re-rendered.
     pub view: Cluster,
+    pub stalled: Vec<((usize, usize), usize)>,
     pub client_areas: Vec<Rect>,
     pub layout: Rc<Layout>,
     pub groups: Vec<Vec<usize>>,
@@ -117,6 +120,7 @@ impl Backdrop {
         };
         Self {
             view,
+            stalled: layer.stalled.clone(),
             client_areas: layer.client_areas.clone(),
             layout: layer.layout.clone(),
             groups: partition_groups_to_draw(layer),

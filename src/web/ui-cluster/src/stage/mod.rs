@@ -110,6 +110,7 @@ pub(crate) fn use_protocol_layer(
         cut_gesture::pointer_handlers(&view, layout, &refs.0, &pointer_state, open, on_action);
     let layer = ProtocolLayer {
         view,
+        stalled: pane.host.read(session::Session::stalled_links),
         is_fast: pane.host.animation_frame().is_fast(),
         layout: layout.clone(),
         strings: pane.words,

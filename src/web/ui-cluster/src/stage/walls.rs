@@ -1,4 +1,4 @@
-//! Makes the marks on cut links into buttons that heal them, and counts the lost messages.
+//! Makes the marks on cut links into buttons that heal them, and counts the stalled or lost messages.
 
 use yew::prelude::*;
 
@@ -20,7 +20,6 @@ use ui_base::drawing::{
     geometry::{Point, Rect, Size, links::message_path_between, text},
     svg,
 };
-use units::Micros;
 
 /// Returns the `sim heal` commands that undo a cut.
 fn commands_to_heal_cut(cut: &Cut, view: &Cluster) -> Vec<String> {
@@ -32,22 +31,30 @@ fn commands_to_heal_cut(cut: &Cut, view: &Cluster) -> Vec<String> {
         .collect()
 }
 
-/// Returns the caption of a cut. It is the time of the cut if no message has been lost. Otherwise
-/// it is the number of lost messages, followed by the time if there is space.
-fn caption_for_network_cut(lost: u64, since: Micros, backdrop: &Backdrop) -> String {
-    let (strings, layout) = (backdrop.strings.stage(), &backdrop.layout);
-    let since = format_seconds(since);
-    match (lost, layout.size.w < 620.0) {
-        (0, _) => (strings.cut_since)(&since),
-        (lost, true) => (strings.lost)(lost),
-        (lost, false) => (strings.lost_since)(lost, &since),
-    }
+/// Returns the caption of some cuts. It is the number of stalled messages, or else of lost ones,
+/// followed by the time of the first cut if there is space. Without such messages, it is only the time.
+fn caption_for_cuts(cuts: &[Cut], backdrop: &Backdrop) -> Option<String> {
+    let strings = backdrop.strings.stage();
+    let since = format_seconds(cuts.iter().map(|cut| cut.since).min()?);
+    let is_cut = |(a, b)| {
+        let mut pairs = cuts.iter().flat_map(|cut| &cut.pairs);
+        pairs.any(|pair| [(a, b), (b, a)].contains(pair))
+    };
+    let stalled = backdrop.stalled.iter().filter(|(pair, _)| is_cut(*pair));
+    let stalled = stalled.map(|(_, count)| count).sum();
+    let lost = cuts.iter().map(|cut| cut.lost).sum();
+    Some(match (stalled, lost, backdrop.layout.size.w < 620.0) {
+        (0, 0, _) => (strings.cut_since)(&since),
+        (0, _, true) => (strings.lost)(lost),
+        (0, _, false) => (strings.lost_since)(lost, &since),
+        (_, _, true) => (backdrop.strings.picture().stalled)(stalled),
+        (_, _, false) => (strings.stalled_since)(stalled, &since),
+    })
 }
 
 /// Renders one caption for all cuts, at the first place along the canvas's edge that is free.
 fn render_cuts_summary(cuts: &[Cut], backdrop: &Backdrop) -> Option<Html> {
-    let since = cuts.iter().map(|cut| cut.since).min()?;
-    let caption = caption_for_network_cut(cuts.iter().map(|cut| cut.lost).sum(), since, backdrop);
+    let caption = caption_for_cuts(cuts, backdrop)?;
     let (layout, clients) = (&backdrop.layout, &backdrop.client_areas);
     let size = Size::new(text::sans_width(&caption, 12.0) + 8.0, 16.0);
     let columns = [
@@ -68,7 +75,7 @@ fn render_cuts_summary(cuts: &[Cut], backdrop: &Backdrop) -> Option<Html> {
 }
 
 fn render_wall(cut: &Cut, backdrop: &Backdrop) -> Html {
-    let caption = caption_for_network_cut(cut.lost, cut.since, backdrop);
+    let caption = caption_for_cuts(std::slice::from_ref(cut), backdrop).unwrap_or_default();
     let layout = &backdrop.layout;
     let mark = |&(from, to): &(usize, usize)| {
         let at = match cut.one_way {

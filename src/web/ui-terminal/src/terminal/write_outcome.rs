@@ -37,17 +37,25 @@ pub(super) fn render_command_outcome_rows(
         return Vec::new();
     }
     let id = command.id;
-    let aftermath = context
-        .host
-        .read(|session| session.command_failure_details(context.shell, id));
+    let (aftermath, member, is_stalled) = context.host.read(|session| {
+        (
+            session.command_failure_details(context.shell, id),
+            session.member_of_failure(context.shell, id),
+            session.has_stalled_write(context.shell, id),
+        )
+    });
+    // Only the first row names the member.
+    let mut sent_to = member.map(|member| (context.strings.write_outcome.sent_to)(&member));
     let is_running = command.did.as_ref().is_none_or(|did| did.exit.is_none());
     // While the command runs, the waiting row explains the delay, so show only lost writes.
     let settled = |fate: &&WriteOutcome| !is_running || fate.outcome.is_lost();
     let writes = aftermath.writes.iter().filter(settled).enumerate();
-    let rows =
-        writes.map(|(write_index, fate)| render_write_outcome_row(context, fate, write_index));
-    rows.chain(render_no_response_row(context, &aftermath, id))
-        .collect()
+    let row =
+        |(index, fate)| render_write_outcome_row(context, fate, index, sent_to.take(), is_stalled);
+    let mut rows: Vec<Html> = writes.map(row).collect();
+    let sent_to = sent_to.filter(|_| !is_running);
+    rows.extend(render_no_response_row(context, &aftermath, id, sent_to));
+    rows
 }
 
 /// Returns the `data-fate` attribute value for an outcome, which the style sheet uses.
@@ -63,13 +71,22 @@ fn render_write_outcome_row(
     context: OutcomeContext<'_>,
     fate: &WriteOutcome,
     index: usize,
+    sent_to: Option<String>,
+    is_stalled: bool,
 ) -> Html {
     let strings = &context.strings.write_outcome;
+    let explanation = match fate.outcome == WriteStatus::Open && fate.entry.is_none() && is_stalled
+    {
+        true => (strings.stalled)(&fate.asked),
+        false => (strings.explanation)(fate),
+    };
     html! {
         <div aria-atomic="true" key={format!("write {index}")} class="row" data-kind="fate"
             data-fate={outcome_css_name(&fate.outcome)} lang={context.strings.language.tag()}>
             <span class="text">
-                <b>{ (strings.summary)(&fate.outcome) }</b>{ " " }{ render_prose(&(strings.explanation)(fate)) }
+                <b>{ (strings.summary)(&fate.outcome) }</b>{ " " }
+                if let Some(sent_to) = sent_to { { sent_to }{ " " } }
+                { render_prose(&explanation) }
             </span>
             { render_show_entry_button(context, fate) }
         </div>
@@ -106,26 +123,33 @@ fn render_show_entry_button(context: OutcomeContext<'_>, fate: &WriteOutcome) ->
     }
 }
 
-/// Renders the row for a command that wrote nothing and got no response: the reason, and a member
-/// that would respond.
+/// Renders the row for a command that wrote nothing and failed at a member: that member, the reason for
+/// a timeout, and a member that would respond.
 fn render_no_response_row(
     context: OutcomeContext<'_>,
     aftermath: &FailureDetails,
     line: u64,
+    sent_to: Option<String>,
 ) -> Option<Html> {
     let strings = &context.strings.write_outcome;
     let reason = aftermath
         .gave_up
         .as_ref()
         .filter(|_| aftermath.writes.is_empty());
-    let reason = (strings.timeout_reason)(reason?)?;
+    let has_timed_out = reason.is_some();
+    let reason = reason.and_then(strings.timeout_reason);
+    let sentences: Vec<String> = sent_to.into_iter().chain(reason).collect();
+    if sentences.is_empty() {
+        return None;
+    }
     let other =
         retry::suggest_retry(context.host, context.shell).filter(|again| again.line == line);
     Some(html! {
         <div key={format!("no answer {line}")} class="row" data-kind="fate" data-fate="none"
             aria-atomic="true" lang={context.strings.language.tag()}>
             <span class="text">
-                <b>{ strings.no_response }</b>{ " " }{ reason }
+                if has_timed_out { <b>{ strings.no_response }</b>{ " " } }
+                { sentences.join(" ") }
                 if let Some(other) = &aftermath.ask { { " " }{ (strings.still_available)(&other.member) } }
             </span>
             { retry::render_retry_button(context.host, context.strings, context.shell, other.as_ref()) }
