@@ -2,7 +2,7 @@
 
 use inspect::scene::Scene;
 use ui_base::platform::storage::saved_work::WorkKind;
-use ui_host::host::initial_session::parse_new_config;
+use etcdscope::session::script::parse_new_settings;
 
 use super::user::User;
 
@@ -12,7 +12,7 @@ fn assign_key(user: &User, key: &str) {
 }
 
 fn settings(members: usize) -> sim::Settings {
-    parse_new_config(&format!("members={members}")).expect("the settings are valid")
+    parse_new_settings(&format!("members={members}")).expect("the settings are valid")
 }
 
 fn playground_with_a_key() -> User {
