@@ -34,6 +34,18 @@ const REWORDED: &[(&str, &str)] = &[
         "with a backreference or lookaround may",
         "with a backreference may",
     ),
+    (
+        "cut one direction, from A to B",
+        "cut one direction: drop all messages from A to B",
+    ),
+    (
+        "fill the disk so that no file can grow",
+        "fill the disk so that writes fail",
+    ),
+    (
+        "drop this share of whole messages from A to B, which a real network does not",
+        "drop this percentage of messages from A to B",
+    ),
 ];
 
 /// Converts a message to its released wording. Returns `None` if it was never reworded.
