@@ -60,6 +60,8 @@ pub use inputs::journal::{Entry, Journal, Stamp};
 pub use state::State;
 #[doc(hidden)]
 pub use terminal::all_members::ALL_MEMBERS;
+#[doc(hidden)]
+pub use terminal::command_runner::command_seed;
 pub use terminal::exec::{Report, Status, Ticket};
 pub use terminal::shell::{FIRST_SHELL, SCRIPT_SHELL, notice_to_event};
 pub use terminal::transcript::replace_control_chars;

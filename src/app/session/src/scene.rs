@@ -298,13 +298,16 @@ impl Scene {
         self.observe_cluster(happened);
         let watch_log = std::mem::take(&mut self.watch_log);
         self.watch_log = self.updated_watch_log(watch_log);
+        for failure in self.world.member_failures().to_vec() {
+            self.record_member_failure(failure);
+            self.leave_member_after_failure(failure);
+        }
         for notice in self.world.take_notices() {
-            self.record_ended_request(&notice);
-            self.leave_member_after_failure(&notice);
             if self.handle_kubelet_timer(&notice) || self.buffer_notice_if_frozen(&notice) {
                 continue;
             }
             let run = notice.owner().0;
+            self.record_attempts(&notice);
             self.observe_response(&notice);
             if let Some(shell_index) = self.shell_index_of_run(run) {
                 let event = crate::notice_to_event(notice);

@@ -1,6 +1,7 @@
 //! Decides in which order etcdctl tries its endpoints. Real etcdctl uses gRPC's `round_robin`, which
-//! starts at a random endpoint and moves on with each new stream.
+//! starts at a random endpoint.
 
+use super::TLS_SCHEME;
 use units::Rng;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -11,27 +12,36 @@ pub(crate) enum Balancer {
     InOrder,
     /// The list is the playground's *all members*, so the session chooses the member.
     AllMembers,
-    /// A shuffled order, so that the members that are up get equal shares.
-    Shuffled { rng: Rng, failures: usize },
+    /// The order of [`shuffle_endpoints`], with this seed.
+    Shuffled(u64),
 }
 
 impl Balancer {
-    /// Returns the endpoints in the order in which the next request tries them.
-    pub(crate) fn order(self, mut endpoints: Vec<String>) -> Vec<String> {
-        if let Self::Shuffled { mut rng, failures } = self {
-            for index in 1..endpoints.len() {
-                endpoints.swap(index, rng.below(index as u64 + 1) as usize);
-            }
-            let first = failures % endpoints.len().max(1);
-            endpoints.rotate_left(first);
+    /// Returns the endpoints in the order in which a request tries them.
+    pub(crate) fn order(self, endpoints: Vec<String>) -> Vec<String> {
+        match self {
+            Self::InOrder | Self::AllMembers => endpoints,
+            Self::Shuffled(seed) => shuffle_endpoints(endpoints, seed),
         }
-        endpoints
     }
+}
 
-    /// Makes later requests start at the next endpoint.
-    pub(crate) const fn move_on(&mut self) {
-        if let Self::Shuffled { failures, .. } = self {
-            *failures += 1;
+/// Returns the order in which a command with this [seed](crate::job::Launch::chance) tries its
+/// endpoints. Unlike a rotation, a shuffle gives equal shares to the members that are up.
+pub fn shuffle_endpoints(mut endpoints: Vec<String>, seed: u64) -> Vec<String> {
+    let mut rng = Rng::new(seed);
+    // The first endpoint's scheme applies to all of them.
+    let is_plain = endpoints
+        .first()
+        .is_some_and(|first| !first.starts_with(TLS_SCHEME));
+    for index in 1..endpoints.len() {
+        if let Some(address) = endpoints[index]
+            .strip_prefix(TLS_SCHEME)
+            .filter(|_| is_plain)
+        {
+            endpoints[index] = address.to_owned();
         }
+        endpoints.swap(index, rng.below(index as u64 + 1) as usize);
     }
+    endpoints
 }

@@ -338,7 +338,7 @@ impl JobContext {
         self.open_stream_with(request, self.client, stays_open)
     }
 
-    /// Opens a keep-alive stream, which ends if its member fails or has no leader
+    /// Opens a keep-alive stream, which moves on if its member fails or has no leader
     /// (`NewLeaseFromLeaseClient`).
     pub(crate) fn open_keep_alive_stream(&mut self, request: api::StreamRequest) -> u32 {
         let own = (self.input_format >= InputFormat::V9).then(|| ClientConn {

@@ -3,7 +3,7 @@
 
 #[doc(hidden)]
 pub use crate::compat::globals::*;
-use units::{InputFormat, Micros, Release, Rng, StateHash};
+use units::{InputFormat, Micros, Release};
 
 use super::balancer::Balancer;
 use super::context::{Failure, JobContext};
@@ -154,16 +154,7 @@ impl Invocation {
         {
             Balancer::AllMembers
         } else {
-            // The commands of a pipeline can have the same seed.
-            let mut hash = StateHash::new();
-            hash.u64(context.chance.state());
-            for arg in &self.raw_args {
-                hash.bytes(arg);
-            }
-            Balancer::Shuffled {
-                rng: Rng::new(hash.finish()),
-                failures: 0,
-            }
+            Balancer::Shuffled(context.chance.state())
         }
     }
 

@@ -29,6 +29,7 @@ pub mod table;
 pub mod tree;
 mod verbs;
 
+pub use balancer::shuffle_endpoints;
 pub use certificates::TLS_FILE_FLAGS;
 #[doc(hidden)]
 pub use compat::root::*;

@@ -16,7 +16,7 @@ use etcd::{
     CallKey,
     api::{self, AuthRequest, Code, Error, Request},
 };
-use units::{ClientConn, Micros};
+use units::{ClientConn, InputFormat, Micros, Release};
 
 /// Identifies the client job, such as a running command, that owns calls, streams and timers. The
 /// user of this crate assigns the IDs.
@@ -358,7 +358,13 @@ impl World {
         let unavailable = result
             .as_ref()
             .is_err_and(|error| error.code() == Code::Unavailable);
-        pending.unavailable_count += u32::from(unavailable);
+        // clientv3 3.7 retries any call that a learner rejects, if it has other endpoints.
+        let avoids_learner = result == Err(Error::NotSupportedForLearner)
+            && pending.endpoints.len() > 1
+            && pending.request.is_some()
+            && self.input_format >= InputFormat::V9
+            && self.config.flags.release == Release::V3_7;
+        pending.unavailable_count += u32::from(unavailable || avoids_learner);
         // If the caller's deadline has not passed, clientv3 treats `DeadlineExceeded` as the
         // timeout of a single attempt and retries.
         let quirks = self.config.flags.quirks();
@@ -372,7 +378,8 @@ impl World {
                 .schedule(at, Event::CallRetry { call, attempt });
             return;
         }
-        if unavailable && pending.retryable && pending.unavailable_count < max_attempts {
+        let is_retried = avoids_learner || unavailable && pending.retryable;
+        if is_retried && pending.unavailable_count < max_attempts {
             self.event_queue
                 .schedule(at, Event::CallRetry { call, attempt });
         } else {
@@ -407,13 +414,6 @@ impl World {
         }
     }
 
-    /// Returns the member that a job's call or stream was last sent to, if it ended in the latest step.
-    pub fn member_of_ended_request(&self, owner: Owner, number: u32) -> Option<usize> {
-        let mut ended = self.ended_at.iter();
-        let found = ended.find(|(request, _)| *request == (owner, number));
-        found.map(|(_, member)| *member)
-    }
-
     fn complete_call(&mut self, call: CallKey, result: Result<api::Response, Error>) {
         let Some(pending) = self.calls.remove(&call) else {
             return;
@@ -424,8 +424,9 @@ impl World {
             self.now.since(pending.started_at),
         );
         self.record_definite_result((owner, call), &result, took);
-        self.ended_at
-            .extend(pending.last_member.map(|member| ((owner, call), member)));
+        if let Err(error) = &result {
+            self.record_member_failure((owner, call), pending.last_member, error);
+        }
         self.notices.push(Notice::Response {
             owner,
             call,

@@ -49,15 +49,15 @@ impl WatchState {
 pub(super) struct Stream {
     pub(super) owner: Owner,
     number: u32,
-    endpoints: Vec<String>,
+    pub(super) endpoints: Vec<String>,
     pub(super) caller: Caller,
     pub(super) at: Option<Process>,
     /// The member that the stream was last connected to.
-    last_member: Option<usize>,
+    pub(super) last_member: Option<usize>,
     pub(super) connection: u32,
     pub(super) failed_connects: u32,
     /// Whether a request on this stream has reached a member.
-    has_reached_member: bool,
+    pub(super) has_reached_member: bool,
     /// The arrival time of the last request. Together with `last_response_arrival`, it keeps
     /// messages in order in both directions.
     pub(super) last_request_arrival: Micros,
@@ -162,6 +162,12 @@ impl World {
         self.streams
             .get(&key)
             .map_or(&[], |stream| &stream.endpoints)
+    }
+
+    /// Whether the last attempt to connect a stream failed at every endpoint.
+    pub fn is_stream_refused(&self, key: StreamKey) -> bool {
+        let stream = self.streams.get(&key);
+        stream.is_some_and(|stream| stream.failed_connects > 0)
     }
 
     pub(super) fn stream_key(&self, owner: Owner, number: u32) -> Option<StreamKey> {
@@ -360,18 +366,23 @@ impl World {
 
     pub(super) fn on_stream_closed(&mut self, key: StreamKey, connection: u32, error: Error) {
         let known = self.streams.get(&key);
-        if known.is_some_and(|stream| stream.connection == connection)
-            && let Some(stream) = self.streams.remove(&key)
-        {
-            let (owner, last_member, stream) = (stream.owner, stream.last_member, stream.number);
-            self.ended_at
-                .extend(last_member.map(|member| ((owner, stream), member)));
-            self.notices.push(Notice::Closed {
-                owner,
-                stream,
-                error,
-            });
+        let Some(known) = known.filter(|stream| stream.connection == connection) else {
+            return;
+        };
+        let (owner, stream, moves_on) = (
+            known.owner,
+            known.number,
+            known.caller.moves_on_after_failure(),
+        );
+        if self.record_member_failure((owner, stream), known.last_member, &error) && moves_on {
+            return self.reopen_at_next_endpoint(key);
         }
+        self.streams.remove(&key);
+        self.notices.push(Notice::Closed {
+            owner,
+            stream,
+            error,
+        });
     }
 
     /// Breaks all streams connected to `process`. Each one either reconnects or ends with `error`,

@@ -11,6 +11,7 @@ use super::{
     event_queue::{Event, EventQueue, Happened, Process},
     exit::CrashPoints,
     external_calls::ExternalCalls,
+    failover::MemberFailure,
     members::{self, member_addresses},
     network::Network,
     node::{ClusterBootstrap, Node, Power},
@@ -66,8 +67,8 @@ pub struct World {
     /// The ID of the packet that is currently being delivered, if any.
     pub(super) delivering: Option<u64>,
     pub(super) notices: Vec<Notice>,
-    /// The member that each call or stream that ended in the latest step was last sent to.
-    pub(super) ended_at: Vec<((Owner, u32), usize)>,
+    /// The calls and streams that failed at a member in the latest step.
+    pub(super) member_failures: Vec<MemberFailure>,
     /// The member index and reason of each process that exited by itself, until `take_exits`
     /// collects them.
     pub(super) exits: Vec<(usize, Exit)>,
@@ -124,7 +125,7 @@ impl World {
             trails: Trails::default(),
             delivering: None,
             notices: Vec::new(),
-            ended_at: Vec::new(),
+            member_failures: Vec::new(),
             exits: Vec::new(),
             shutdowns: Vec::new(),
             elections: Vec::new(),
@@ -192,7 +193,7 @@ impl World {
         self.now = at.max(self.now);
         self.event_count += 1;
         self.protocol_events.clear();
-        self.ended_at.clear();
+        self.member_failures.clear();
         let happened = self.handle_event(event);
         self.finish_draining_if_idle();
         if self.elections.is_empty() {

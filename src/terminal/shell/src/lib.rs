@@ -105,7 +105,8 @@ pub fn start_job(launch: Launch, files: &mut Files) -> (Job, Vec<Effect>) {
     start_job_in_format(launch, format, files)
 }
 
-fn start_job_in_format(
+/// Like [`start_job`], but with the behavior of a script version.
+pub fn start_job_in_format(
     launch: Launch,
     format: units::InputFormat,
     files: &mut Files,

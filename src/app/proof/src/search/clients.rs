@@ -20,7 +20,7 @@ use etcd::{
 use session::notice_to_event;
 use shell::{Job, grammar};
 use sim::{Notice, Owner, World};
-use units::{Files, Micros};
+use units::{Files, InputFormat, Micros};
 
 /// The maximum number of shells that the fuzzer's clients use. It is below the web app's limit, so
 /// that any counterexample can be opened there.
@@ -52,6 +52,8 @@ struct RunningCommand {
 #[derive(Debug, Default)]
 pub(super) struct Clients {
     last_owner: u64,
+    /// The number of command lines so far. As in a session, it is part of each command's seed.
+    submitted_lines: u64,
     shells: Vec<Shell>,
     running: BTreeMap<Owner, RunningCommand>,
     watches: BTreeMap<(Owner, u32), WatchChecker>,
@@ -93,9 +95,15 @@ impl Clients {
         let args = client_request.etcdctl_args(&self.client_history.known, world)?;
         let endpoints = member_endpoints(world, members)?;
         let line = format_command_line(&endpoints, members, timeout, is_long_running, &args);
+        self.submitted_lines += 1;
         match client_request.to_api_request(&self.client_history.known) {
             Some(request) => {
                 let owner = self.register_command(shell, None, must_succeed);
+                let seed = session::command_seed(world, self.submitted_lines);
+                let endpoints = match world.input_format() >= InputFormat::V9 {
+                    true => ctl::shuffle_endpoints(endpoints, seed),
+                    false => endpoints,
+                };
                 self.send_call(world, (owner, 1), endpoints, request, timeout);
             }
             None => self.launch_etcdctl(world, shell, &line, must_succeed),
@@ -117,6 +125,7 @@ impl Clients {
         while self.shells.len() <= shell {
             self.shells.push(Shell::default());
         }
+        self.submitted_lines += 1;
         self.shells[shell]
             .queued
             .push_back((text.to_owned(), must_succeed));
@@ -181,11 +190,12 @@ impl Clients {
             unix: world.config().unix + world.now(),
             began: world.config().unix,
             input_size: None,
-            chance: 0,
+            chance: session::command_seed(world, self.submitted_lines),
             shell: false,
             legacy: false,
         };
-        let (job, effects) = shell::start_job(launch, &mut self.files);
+        let (job, effects) =
+            shell::start_job_in_format(launch, world.input_format(), &mut self.files);
         let owner = self.register_command(shell, Some((Box::new(job), stdin)), must_succeed);
         self.apply_effects(world, owner, effects);
     }
@@ -292,10 +302,17 @@ impl Clients {
                     stream,
                     endpoints,
                     request,
+                    client,
+                    lone,
                     ..
                 } => {
                     self.track_watch((owner, stream), &request);
-                    world.open_stream((owner, stream), endpoints, request);
+                    let caller = sim::Caller {
+                        lone,
+                        client,
+                        ..sim::Caller::default()
+                    };
+                    world.open_stream_as((owner, stream), endpoints, request, caller);
                 }
                 Effect::Send { stream, request } => world.send_on_stream(owner, stream, request),
                 Effect::Close { stream } => world.close_job_stream(owner, stream),

@@ -85,7 +85,7 @@ pub(crate) fn command_wait_reason(scene: &Scene, shell: &Shell) -> Option<Waitin
     if scene
         .world()
         .streams_of(owner)
-        .any(|member_index| member_index.member.is_none())
+        .any(|stream| stream.member.is_none() && scene.world().is_stream_refused(stream.key))
     {
         let first_exchange = scene.exchanges.iter_from(&(running.run, 0)).next();
         let first_exchange = first_exchange.filter(|(key, _)| key.0 == running.run);

@@ -13,7 +13,6 @@ use crate::{
     Session,
     analysis::keep_newest_spans,
     commands::watch_with_start_revision,
-    requests::exchange::is_member_failure,
     scene::{COMMAND_RECORD_CHARS_MAX, CommandRecord, Scene},
     view::{
         AlternativeMember, DroppedEntry, FailureDetails, LineKind, RecordKind, RetrySuggestion,
@@ -103,9 +102,9 @@ impl Session {
         let last = own
             .map(|(_, each)| each)
             .max_by_key(|each| each.responded_at)?;
-        let has_failed = matches!(&last.response, Some(Err(error)) if is_member_failure(error));
+        let has_failed = matches!(last.response, Some(Err(_)));
         let member = last
-            .member
+            .failed_at
             .filter(|_| has_failed && last.endpoints.len() > 1);
         Some(member_name(scene, member?))
     }

@@ -81,7 +81,7 @@ impl Session {
                     source_line: 0,
                     revision_at_send: 0,
                     attempts: 0,
-                    member: None,
+                    failed_at: None,
                     response: None,
                     responded_at: None,
                 };

@@ -12,11 +12,11 @@ use crate::{
 };
 use ctl::job::{Effect, Event};
 use etcd::api::{
-    Code, Compare, Error, PutRequest, Request, Response, StreamResponse, TxnRequest, TxnResponse,
+    Compare, Error, PutRequest, Request, Response, StreamResponse, TxnRequest, TxnResponse,
     request_op, response_op,
 };
 use forms::{ClientRequest, ClientResponse};
-use sim::{Notice, Owner};
+use sim::{MemberFailure, Notice, Owner};
 use units::{Map, Micros};
 
 /// The maximum number of request-response pairs that are stored. Those of the oldest commands are
@@ -59,8 +59,8 @@ pub(crate) struct Exchange {
     pub(crate) revision_at_send: u64,
     /// The number of attempts that the client made. 0 until the call ends.
     pub(crate) attempts: u32,
-    /// The member that the request was last sent to. `None` until the call or stream ends.
-    pub(crate) member: Option<usize>,
+    /// The member at which the request last timed out or was unavailable.
+    pub(crate) failed_at: Option<usize>,
     /// The response or error, once it has arrived. For a stream, this is the latest message.
     pub(crate) response: Option<Result<ClientResponse, Error>>,
     /// The time when the response arrived.
@@ -128,11 +128,6 @@ impl Exchange {
     pub(crate) fn endpoint(&self) -> &str {
         self.endpoints.first().map_or("", String::as_str)
     }
-}
-
-/// Whether another member might have served a request that failed with this error.
-pub(crate) fn is_member_failure(error: &Error) -> bool {
-    matches!(error.code(), Code::Unavailable | Code::DeadlineExceeded)
 }
 
 fn puts_of_txn<'a>(txn: &'a TxnRequest, response: Option<&TxnResponse>) -> Vec<&'a PutRequest> {
@@ -203,7 +198,7 @@ impl Scene {
             source_line: 0,
             revision_at_send: self.highest_applied_revision(),
             attempts: 0,
-            member: None,
+            failed_at: None,
             response: None,
             responded_at: None,
         };
@@ -322,16 +317,19 @@ impl Scene {
         }
     }
 
-    /// Records the member and the number of attempts of the call or stream that `notice` ends.
-    pub(crate) fn record_ended_request(&mut self, notice: &Notice) {
-        let (number, attempts) = match notice {
-            Notice::Response { call, tries, .. } => (*call, *tries),
-            Notice::Closed { stream, .. } => (*stream, 0),
-            Notice::Message { .. } | Notice::Timer { .. } | Notice::Redis { .. } => return,
-        };
-        let member = self.world.member_of_ended_request(notice.owner(), number);
-        self.update_exchange(notice.owner().0, number, |exchange| {
-            (exchange.member, exchange.attempts) = (member, attempts);
+    /// Records the number of attempts that a call took, if `notice` is its response.
+    pub(crate) fn record_attempts(&mut self, notice: &Notice) {
+        if let Notice::Response {
+            owner, call, tries, ..
+        } = notice
+        {
+            self.update_exchange(owner.0, *call, |exchange| exchange.attempts = *tries);
+        }
+    }
+
+    pub(crate) fn record_member_failure(&mut self, failure: MemberFailure) {
+        self.update_exchange(failure.owner.0, failure.number, |exchange| {
+            exchange.failed_at = Some(failure.member);
         });
     }
 

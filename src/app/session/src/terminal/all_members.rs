@@ -5,11 +5,10 @@
 //! member until a request fails there. Before script version 9, they always began with the first one.
 
 use crate::{
-    Session, analysis::reachability::can_serve_requests, requests::exchange::is_member_failure,
-    scene::Scene, terminal::shell::Shell,
+    Session, analysis::reachability::can_serve_requests, scene::Scene, terminal::shell::Shell,
 };
 use ctl::job::{Effect, Launch};
-use sim::{Node, Notice, Power, normalized_host_port};
+use sim::{MemberFailure, Node, Power, normalized_host_port};
 
 /// The endpoint that makes a shell use every member, since script version 8.
 #[doc(hidden)]
@@ -108,32 +107,16 @@ impl Scene {
         endpoints.rotate_left(first.unwrap_or_default());
     }
 
-    /// Moves on from the current member if `notice` reports that a request to all members failed there.
-    /// A member that can serve requests is preferred.
-    pub(crate) fn leave_member_after_failure(&mut self, notice: &Notice) {
-        let (Notice::Response {
-            owner,
-            call: number,
-            result: Err(error),
-            ..
-        }
-        | Notice::Closed {
-            owner,
-            stream: number,
-            error,
-        }) = notice
-        else {
-            return;
-        };
-        let failed_at = self.world.member_of_ended_request(*owner, *number);
+    /// Moves on from the current member if a request to all members has failed there. A member that can
+    /// serve requests is preferred.
+    pub(crate) fn leave_member_after_failure(&mut self, failure: MemberFailure) {
         let uses_all_members = |shell: &Shell| {
             let mut commands = shell.running.iter().chain(&shell.background);
-            commands.any(|each| each.run == owner.0 && each.program.uses_all_members(*number))
+            commands.any(|command| {
+                command.run == failure.owner.0 && command.program.uses_all_members(failure.number)
+            })
         };
-        if !is_member_failure(error)
-            || failed_at != Some(self.current_member)
-            || !self.shells().any(uses_all_members)
-        {
+        if failure.member != self.current_member || !self.shells().any(uses_all_members) {
             return;
         }
         let mut others = self.members_in_turn(self.voter_endpoints().split(','));

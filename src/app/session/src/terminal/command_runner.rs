@@ -32,6 +32,14 @@ struct CommandLocation {
     record: Arc<CommandRecord>,
 }
 
+/// Derives a random seed for a command from the cluster's seed, the current time and the number of
+/// command lines that have been submitted.
+#[doc(hidden)]
+pub fn command_seed(world: &sim::World, runs: u64) -> u64 {
+    let seed = world.config().seed ^ world.now().0.rotate_left(32);
+    Rng::new(seed.wrapping_add(runs)).next_u64()
+}
+
 impl Scene {
     /// Returns the etcd release that the cluster simulates.
     pub(crate) fn release(&self) -> Release {
@@ -339,20 +347,13 @@ impl Scene {
         let mut launch = Launch {
             unix: self.world.config().unix + self.world.now(),
             began: self.world.config().unix,
-            chance: self.command_seed(),
+            chance: command_seed(&self.world, self.runs),
             release: self.release(),
             legacy: self.input_format.is_legacy(),
             ..Launch::default()
         };
         self.set_default_endpoints(shell_index, &mut launch);
         launch
-    }
-
-    /// Derives a random seed for a command from the cluster's seed, the current time and the latest
-    /// run ID.
-    fn command_seed(&self) -> u64 {
-        let seed = self.world.config().seed ^ self.world.now().0.rotate_left(32);
-        Rng::new(seed.wrapping_add(self.runs)).next_u64()
     }
 
     /// Runs a simulator command, such as `sim` or `goreman`, on behalf of a shell's foreground

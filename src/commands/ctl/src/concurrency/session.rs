@@ -82,7 +82,6 @@ impl LeaseKeepAlive {
             }
             Event::Closed { stream, .. } if self.stream == Some(*stream) => {
                 context.mark_stream_closed(*stream);
-                context.balancer.move_on();
                 self.stream = None;
                 // If a renewal is already scheduled, it reopens the stream when it is due.
                 if self.renewal_timer.is_none() {

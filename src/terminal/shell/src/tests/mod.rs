@@ -266,7 +266,11 @@ fn environment_variables_act_as_flags() {
         "get a",
         &[("ETCDCTL_ENDPOINTS", "x:1, y:2"), ("ETCDCTL_API", "3")],
     );
-    assert_eq!(run.pop_call().1, ["x:1", "y:2"]);
+    let endpoints = run.pop_call().1.join(",");
+    assert!(
+        ["x:1,y:2", "y:2,x:1"].contains(&endpoints.as_str()),
+        "{endpoints}"
+    );
     // `get` takes its timeout before the variables are read, `compaction` after.
     let short_timeout = [("ETCDCTL_COMMAND_TIMEOUT", "1s")];
     assert_eq!(

@@ -13,10 +13,7 @@ use ui_features::{
     screens::{self, thumbnail::Thumbnail},
     tab::Tab,
 };
-use ui_host::{
-    PanelProps,
-    host::{Host, initial_session},
-};
+use ui_host::{PanelProps, host::Host};
 
 const MENU_ID: &str = "scenes-menu";
 const CLUSTER_SIZES: [usize; 2] = [3, 5];
