@@ -107,14 +107,15 @@ fn footer_names_a_lost_quorum_and_keeps_its_buttons() {
 fn watch_moves_to_another_member_and_the_user_keeps_their_own_endpoint() {
     let user = User::in_playground();
     user.enter("export ETCDCTL_ENDPOINTS=127.0.0.1:2379");
-    user.submit(&format!(
-        "ETCDCTL_ENDPOINTS={} etcdctl watch a",
-        ALL_MEMBERS.replace("--endpoints=", "")
-    ));
+    user.submit("ETCDCTL_ENDPOINTS=127.0.0.1:22379,127.0.0.1:32379 etcdctl watch a");
     user.wait(Micros::from_secs(2));
-    assert_eq!(line_ends(&user), vec![center_of(&user, "node-infra1"); 2]);
-    user.run_lines(vec!["sim kill infra1".to_owned()]);
+    let ends_at = |member: &str| ["node-infra1", member].map(|each| center_of(&user, each));
+    let (first, other) = match line_ends(&user) == ends_at("node-infra2") {
+        true => ("infra2", "infra3"),
+        false => ("infra3", "infra2"),
+    };
+    assert_eq!(line_ends(&user), ends_at(&format!("node-{first}")));
+    user.run_lines(vec![format!("sim kill {first}")]);
     user.wait(Micros::from_secs(8));
-    let ends = ["node-infra1", "node-infra2"].map(|member| center_of(&user, member));
-    assert_eq!(line_ends(&user), ends);
+    assert_eq!(line_ends(&user), ends_at(&format!("node-{other}")));
 }

@@ -1,8 +1,8 @@
 //! Tests for *Start over* and scenes, and for undoing them.
 
+use etcdscope::session::script::parse_new_settings;
 use inspect::scene::Scene;
 use ui_base::platform::storage::saved_work::WorkKind;
-use etcdscope::session::script::parse_new_settings;
 
 use super::user::User;
 

@@ -132,7 +132,7 @@ fn scripts_carry_the_setting_from_version_8_on() {
         put_times(&mut session, puts);
         let script = session.script();
         assert!(
-            script.starts_with("etcdscope 8 ") && script.contains(REVISION_MODE),
+            script.starts_with("etcdscope 9 ") && script.contains(REVISION_MODE),
             "{script}"
         );
         let replayed = Session::from_script(&script).expect("the script replays");

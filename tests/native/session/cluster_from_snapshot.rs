@@ -214,7 +214,7 @@ fn script_references_its_snapshot_and_replays_once_the_file_is_supplied() {
     let script = session.script();
     let line = format!("0.000s borrow {name} {} ", file.len());
     assert!(
-        script.starts_with("etcdscope 8 ") && script.contains(&line),
+        script.starts_with("etcdscope 9 ") && script.contains(&line),
         "{script}"
     );
     assert!(script.len() < 600, "nothing of the file is in it: {script}");

@@ -212,7 +212,7 @@ fn session_hash_after_go_shell_calls(lines: &[&str]) -> u64 {
         .save()
         .expect("the session is short")
         .to_script(etcdscope::session::script::Style::Short);
-    let released = script.replace("etcdscope 8 release=legacy", "etcdscope 7");
+    let released = script.replace("etcdscope 9 release=legacy", "etcdscope 7");
     Session::from_script(&released)
         .expect("the script is valid")
         .hash()

@@ -217,7 +217,7 @@ fn continued_version_5_session_keeps_its_writes_through_saving_and_rewinding() {
     stderr_of(&mut session, "etcdctl put new{1..200000} v");
     let script = saved(&session);
     assert!(
-        script.starts_with("etcdscope 8 ") && script.contains("input-format 5\n"),
+        script.starts_with("etcdscope 9 ") && script.contains("input-format 5\n"),
         "{script}"
     );
     let mut reopened = Session::from_script(&script).expect("the script replays");

@@ -139,10 +139,10 @@ fn failed_restart_reports_the_exit_reason_and_the_fix() {
 fn member_crash_is_reported_in_other_shells_and_on_the_timeline() {
     let mut session = ready_session();
     assert_eq!(stdout_of(&mut session, "sim disk infra3 full"), "");
-    assert_eq!(stdout_of(&mut session, "put a 1"), "OK\n");
+    let put = "printf '%0100000d' 0 | etcdctl put a";
+    assert_eq!(stdout_of(&mut session, put), "OK\n");
     advance(&mut session, Micros::from_secs(1));
-    let message =
-        "infra3 exited: failed to save Raft hard state and entries: no space left on device";
+    let message = "infra3 exited: failed to commit tx: no space left on device";
     let shell = session.shell(SHELL).expect("the shell exists");
     let lines = shell.lines.iter();
     assert_eq!(lines.filter(|line| line.text == message).count(), 1);

@@ -41,6 +41,7 @@ mod member_rejoin;
 mod members;
 mod missing_programs;
 mod own_exercises;
+mod partitions;
 mod pipes;
 mod player;
 mod playground;

@@ -229,7 +229,11 @@ fn invalid_script_reports_the_line_and_reason() {
         ("+1 run a 1 b", 1, "missing"),
         ("+1 run a x", 1, "a number"),
         ("+1 open", 1, "missing argument"),
-        ("input-format 3", 1, "input-format must be 4, 5, 6, 7 or 8"),
+        (
+            "input-format 3",
+            1,
+            "input-format must be a number from 4 to 9",
+        ),
         ("end soon", 1, "end needs a time"),
         (
             "etcdscope 1 sed=7",

@@ -84,7 +84,7 @@ fn version_8_script_needs_a_release() {
         .save()
         .expect("the session is short")
         .to_script(etcdscope::session::script::Style::Short);
-    assert!(script.starts_with("etcdscope 8 release=legacy"), "{script}");
+    assert!(script.starts_with("etcdscope 9 release=legacy"), "{script}");
     assert_eq!(
         Session::from_script(&script)
             .expect("the script is valid")

@@ -166,7 +166,7 @@ fn slow_backend_commit_delays_the_next_apply() {
 }
 
 #[test]
-fn full_disk_crashes_the_member_and_prevents_its_restart() {
+fn full_disk_crashes_the_member_once_its_database_must_grow() {
     let mut world = booted_world(Config::tutorial());
     world
         .fault(&Fault::Machine(1, MachineFault::FullDisk(true)))
@@ -175,10 +175,15 @@ fn full_disk_crashes_the_member_and_prevents_its_restart() {
     assert_eq!(again, Err(FaultError::Unchanged(1)));
     advance_secs(&mut world, 2);
     assert!(node(&world, 1).server().is_some(), "nothing was written");
-    call_endpoint(&mut world, "127.0.0.1:2379", put_request("a", "1")).expect("two are enough");
+    for _ in 0..21 {
+        call_endpoint(&mut world, "127.0.0.1:22379", put_request("a", "1")).expect("it fits");
+    }
     advance_secs(&mut world, 1);
-    assert_eq!(node(&world, 1).exit(), Some(Exit::WalFull));
-    assert_eq!(world.take_exits(), [(1, Exit::WalFull)]);
+    assert!(node(&world, 1).server().is_some(), "no file had to grow");
+    let large = put_request("large", &"0".repeat(100_000));
+    call_endpoint(&mut world, "127.0.0.1:22379", large).expect("the commit comes later");
+    advance_secs(&mut world, 1);
+    assert_eq!(world.take_exits(), [(1, Exit::BackendFull)]);
     world
         .fault(&Fault::Process(1, ProcessFault::Restart))
         .expect("the member is down");
@@ -197,7 +202,8 @@ fn full_disk_crashes_the_member_and_prevents_its_restart() {
 #[test]
 fn member_exits_when_its_backend_cannot_commit() {
     let mut world = booted_world(Config::tutorial());
-    call_endpoint(&mut world, "127.0.0.1:2379", put_request("a", "1")).expect("put");
+    let large = put_request("a", &"0".repeat(100_000));
+    call_endpoint(&mut world, "127.0.0.1:2379", large).expect("put");
     world.advance_to(world.now() + Micros::from_ms(20));
     let applied = node(&world, 2).state().consistent_index();
     assert!(node(&world, 2).disk().backend().consistent_index() < applied);
