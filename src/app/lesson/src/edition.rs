@@ -37,7 +37,7 @@ earlier_editions! {
     "core-go" 1;
     "core-leases" 1 2;
     "core-locks" 1;
-    "core-partitions" 1;
+    "core-partitions" 1 2;
     "core-redis" 1 2;
     "core-revisions" 1 2;
     "core-transactions" 1;
@@ -51,7 +51,7 @@ earlier_editions! {
     "go-register" 1 2;
     "go-restore" 1;
     "go-retry" 1;
-    "go-watch" 1;
+    "go-watch" 1 2;
     "kubernetes" 1;
     "leader" 1 2;
     "leases" 1 2;
@@ -71,7 +71,7 @@ earlier_editions! {
     "paper-members" 1;
     "paper-read" 1;
     "paper-split" 1;
-    "partition" 1 2;
+    "partition" 1 2 3;
     "pods" 1;
     "queue" 1;
     "quorum" 1 2 3;
