@@ -60,7 +60,7 @@ earlier_editions! {
     "one-put" 1;
     "outage-frozen" 1;
     "outage-locks" 1;
-    "outage-partition" 1;
+    "outage-partition" 1 2;
     "paper-client" 1 2;
     "paper-commit" 1;
     "paper-compaction" 1;
