@@ -44,7 +44,7 @@ earlier_editions! {
     "core-watches" 1 2;
     "damaged" 1;
     "discovery" 1 2 3;
-    "disk" 1;
+    "disk" 1 2;
     "election" 1;
     "full" 1;
     "go-connect" 1 2;
@@ -54,7 +54,7 @@ earlier_editions! {
     "go-watch" 1 2;
     "kubernetes" 1;
     "leader" 1 2;
-    "leases" 1 2;
+    "leases" 1 2 3;
     "lock" 1;
     "members" 1;
     "one-put" 1;
@@ -75,7 +75,7 @@ earlier_editions! {
     "pods" 1;
     "queue" 1;
     "quorum" 1 2 3;
-    "reads" 1;
+    "reads" 1 2;
     "redis" 1 2;
     "redis-disk" 1 2;
     "redis-feeds" 1 2;
