@@ -86,7 +86,7 @@ earlier_editions! {
     "roles" 1;
     "space" 1;
     "txn" 1;
-    "watch" 1 2;
+    "watch" 1 2 3;
 }
 
 /// Returns the edition that new sessions of a built-in lesson use.
