@@ -1,5 +1,5 @@
 # The tour of the Learn view. docs/writing-lessons.md describes the format.
-format 3
+format 8
 title en The tour
 title zh 导览
 client en web server
@@ -202,8 +202,8 @@ stage
 show cluster
 title en A new leader
 title zh 新的 Leader
-say en Two votes win. Every committed write was on at least two servers, so it survived. Now use $LEADER. Client libraries switch to any reachable server.
-say zh 两票即当选。已提交的写入都至少存了两份，坏一台也不会丢。现在改连 $LEADER，客户端库会自动换到任意一台连得上的。
+say en Two votes win. Every committed write was on at least two servers, so it survived. Now use $LEADER. Client libraries skip a crashed server.
+say zh 两票即当选。已提交的写入都至少存了两份，坏一台也不会丢。现在改连 $LEADER，客户端库会自动跳过崩溃的服务器。
 connect $LEADER
 $ etcdctl put hello again
 
@@ -228,8 +228,8 @@ stage
 show cluster
 title en Why two of three?
 title zh 为什么至少要两台？
-say en All three agree again. Now cut the leader’s network links to the other two. You can still reach it, so write to it.
-say zh 三台又一致了。现在切断 Leader 与另外两台之间的网络。你仍然连得上它，向它写入试试。
+say en All three agree again. Now cut the leader’s network links to the other two. You can still reach it, so a client library would keep using it. Write to it.
+say zh 三台又一致了。现在切断 Leader 与另外两台之间的网络。你仍然连得上它，所以客户端库也不会避开它。向它写入试试。
 $ sim isolate $LEADER
 $ etcdctl put hello tea
 until quiet
