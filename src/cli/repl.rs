@@ -44,6 +44,8 @@ Members, numbered from 1:
   @node-pause N         Freeze a member (@node-resume resumes it)
   @leader N             Make a member the leader
   @await-leader         Wait until the cluster has a leader
+  @isolate N            Cut all links of a member (@cut A B cuts one link)
+  @heal                 Heal all links (@await-rejoin then waits for the members to catch up)
 Variables:
   @set NAME=VALUE       Set a variable
   @capture NAME REGEX   Set a variable from the previous command's output

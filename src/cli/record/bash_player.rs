@@ -272,6 +272,14 @@ impl Player for BashPlayer {
         self.cluster.await_leader()
     }
 
+    fn set_links(&mut self, directions: &[(usize, usize)], is_cut: bool) -> Result<(), String> {
+        self.cluster.set_links(directions, is_cut)
+    }
+
+    fn await_rejoin(&mut self) -> Result<(), String> {
+        self.cluster.await_rejoin()
+    }
+
     fn member_ids(&self) -> Vec<u64> {
         self.cluster.member_ids()
     }

@@ -3,6 +3,7 @@
 use std::{
     fs::File,
     io,
+    os::unix::process::CommandExt as _,
     path::{Path, PathBuf},
     process::{Child, Command, Stdio},
     time::Duration,
@@ -12,10 +13,14 @@ use anyhow::{Result, bail};
 use serde_json::Value;
 
 use super::{
+    firewall::Firewall,
     http::{send_request, send_request_as_root},
     process::{poll_until, send_signal, sleep},
 };
-use crate::proof::harness::recorded::{CaseSetup, GRACEFUL_STOP_TIMEOUT, NodeAction};
+use crate::proof::harness::recorded::{
+    CaseSetup, CutLinks, GRACEFUL_STOP_TIMEOUT, NodeAction, STALLED_MESSAGE_WAIT,
+    START_WAIT_DURING_CUT,
+};
 
 /// The client ports of the members, in order of member name.
 const CLIENT_PORTS: [u16; 5] = [2379, 22379, 32379, 42379, 52379];
@@ -29,6 +34,12 @@ const HEALTH_TIMEOUT: Duration = Duration::from_secs(40);
 /// The delay between polls of a member that is not ready.
 const POLL_INTERVAL: Duration = Duration::from_millis(4);
 
+/// The time allowed for TCP to recover after a heal. Linux backs off for at most 120 s.
+const RETRANSMISSION_TIMEOUT: Duration = Duration::from_secs(130);
+
+/// The delay between reads of the kernel's socket table, which are slow.
+const SOCKET_POLL_INTERVAL: Duration = Duration::from_millis(50);
+
 /// The start of the `/metrics` line that reports a member's number of watchers.
 const WATCHER_COUNT_METRIC: &str = "etcd_debugging_mvcc_watcher_total ";
 
@@ -39,6 +50,9 @@ pub(super) struct MemberProcesses {
     flags: Vec<String>,
     tls: bool,
     members: Vec<Member>,
+    /// `None` unless the case cuts links, so that other cases don't need nftables.
+    firewall: Option<Firewall>,
+    cuts: CutLinks,
 }
 
 #[derive(Default)]
@@ -47,22 +61,30 @@ struct Member {
     paused: bool,
 }
 
-/// A member's index and ID, and the ID of the leader that it reports.
+/// A member's ID, and the leader and applied index that it reports.
 struct MemberStatus {
-    member: usize,
     id: u64,
     leader_id: u64,
+    applied_index: u64,
 }
 
 impl MemberProcesses {
     /// Starts as many servers as the case requires, and waits until they are healthy.
-    pub(super) fn start(etcd_binary: PathBuf, directory: &Path, shape: &CaseSetup) -> Result<Self> {
+    pub(super) fn start(
+        etcd_binary: PathBuf,
+        directory: &Path,
+        shape: &CaseSetup,
+        cuts_links: bool,
+    ) -> Result<Self> {
+        let install_firewall = || Firewall::install((0..shape.members).map(peer_port).collect());
         let mut members = Self {
             etcd_binary,
             directory: directory.to_owned(),
             flags: shape.flags.clone(),
             tls: shape.tls,
             members: Vec::new(),
+            firewall: cuts_links.then(install_firewall).transpose()?,
+            cuts: CutLinks::default(),
         };
         members.members.resize_with(shape.members, Member::default);
         if shape.tls {
@@ -104,7 +126,7 @@ impl MemberProcesses {
         if self.members.len() == 1 {
             return vec!["--data-dir=default.etcd".to_owned()];
         }
-        let peer_url = |index: usize| format!("http://127.0.0.1:{}", CLIENT_PORTS[index] + 1);
+        let peer_url = |index: usize| format!("http://127.0.0.1:{}", peer_port(index));
         let client_url = format!("http://127.0.0.1:{}", CLIENT_PORTS[index]);
         let initial_cluster: Vec<String> = (0..self.members.len())
             .map(|index| format!("node{}={}", index + 1, peer_url(index)))
@@ -132,7 +154,11 @@ impl MemberProcesses {
     fn spawn_member(&mut self, index: usize, flags: &[&str]) -> io::Result<()> {
         let log = self.directory.join(format!("etcd{}.log", index + 1));
         let log = File::options().create(true).append(true).open(log)?;
-        let process = Command::new(&self.etcd_binary)
+        let mut command = Command::new(&self.etcd_binary);
+        if self.firewall.is_some() {
+            command.gid(Firewall::group_id(index));
+        }
+        let process = command
             .args(self.member_flags(index))
             .args(&self.flags)
             .args(flags)
@@ -168,9 +194,13 @@ impl MemberProcesses {
             .map(|(index, _)| index)
     }
 
-    /// Waits until all live members are healthy. Returns `false` if one exits or times out.
+    /// Waits until all live members without a cut link are healthy. Returns `false` if one exits or
+    /// times out.
     fn wait_until_healthy(&mut self) -> bool {
-        let waiting: Vec<usize> = self.live_members().collect();
+        let connected = self
+            .live_members()
+            .filter(|index| !self.cuts.affects(*index));
+        let waiting: Vec<usize> = connected.collect();
         waiting.into_iter().all(|index| {
             let healthy = poll_until(HEALTH_TIMEOUT, || {
                 let health = send_request(self.http_port(index), "/health", None);
@@ -210,7 +240,11 @@ impl MemberProcesses {
                 if self.members[index].process.is_none() {
                     drop(self.spawn_member(index, &[]));
                 }
-                self.wait_until_healthy();
+                if self.cuts.affects(index) {
+                    sleep(Duration::from_micros(START_WAIT_DURING_CUT.0));
+                } else {
+                    self.wait_until_healthy();
+                }
             }
         }
     }
@@ -243,31 +277,72 @@ impl MemberProcesses {
         self.live_members().filter_map(count).sum()
     }
 
-    fn fetch_statuses(&self) -> Option<Vec<MemberStatus>> {
-        let status = |member: usize| {
-            let path = "/v3/maintenance/status";
-            let text = send_request(self.http_port(member), path, Some("{}"))
-                .filter(|text| text.contains("header"));
-            let text = text.or_else(|| send_request_as_root(self.http_port(member), path, "{}"))?;
-            let status: Value = serde_json::from_str(&text).ok()?;
-            Some(MemberStatus {
-                member,
-                id: parse_u64_string(&status["header"]["member_id"]),
-                leader_id: parse_u64_string(&status["leader"]),
-            })
-        };
-        self.live_members().map(status).collect()
+    fn fetch_status(&self, member: usize) -> Option<MemberStatus> {
+        let path = "/v3/maintenance/status";
+        let text = send_request(self.http_port(member), path, Some("{}"))
+            .filter(|text| text.contains("header"));
+        let text = text.or_else(|| send_request_as_root(self.http_port(member), path, "{}"))?;
+        let status: Value = serde_json::from_str(&text).ok()?;
+        Some(MemberStatus {
+            id: parse_u64_string(&status["header"]["member_id"]),
+            leader_id: parse_u64_string(&status["leader"]),
+            applied_index: parse_u64_string(&status["raftAppliedIndex"]),
+        })
     }
 
-    /// Returns the index of the leader, if it is live and all live members agree on it.
+    /// Returns the index of the leader, if it is live and the live members agree on it. Members
+    /// that are cut off from it don't count.
     pub(super) fn agreed_leader(&self) -> Option<usize> {
-        let statuses = self.fetch_statuses()?;
-        let leader = statuses.first()?.leader_id;
-        let agreed = statuses.iter().all(|status| status.leader_id == leader);
-        let leader = statuses
-            .iter()
-            .find(|status| agreed && status.id == leader)?;
-        Some(leader.member)
+        let live: Vec<usize> = self.live_members().collect();
+        let agreed_on = |leader: usize| {
+            let supporters = self.cuts.supporters(leader, &live, self.members.len())?;
+            let status = self.fetch_status(leader)?;
+            let id = (status.id != 0 && status.leader_id == status.id).then_some(status.id)?;
+            let agrees = |member| {
+                self.fetch_status(member)
+                    .is_some_and(|status| status.leader_id == id)
+            };
+            supporters.into_iter().all(agrees).then_some(leader)
+        };
+        live.iter().copied().find_map(agreed_on)
+    }
+
+    /// Cuts or heals directions, given as the indexes of the sender and the receiver.
+    pub(super) fn set_links(
+        &mut self,
+        directions: impl Iterator<Item = (usize, usize)>,
+        is_cut: bool,
+    ) -> Result<()> {
+        for (from, to) in directions {
+            self.cuts.set(from, to, is_cut);
+        }
+        // A case without a firewall never cuts a link, so there is nothing to heal.
+        self.firewall
+            .as_ref()
+            .map_or(Ok(()), |firewall| firewall.apply(&self.cuts))
+    }
+
+    /// Waits until TCP has delivered what the cuts stalled, and the live members have caught up
+    /// with one leader. Returns `false` on timeout.
+    pub(super) fn wait_until_rejoined(&self) -> bool {
+        let delivered = poll_until(RETRANSMISSION_TIMEOUT, || {
+            sleep(SOCKET_POLL_INTERVAL);
+            let is_waiting = self
+                .firewall
+                .as_ref()
+                .is_some_and(Firewall::is_retransmitting);
+            (!is_waiting).then_some(())
+        });
+        sleep(Duration::from_micros(STALLED_MESSAGE_WAIT.0));
+        // With auth enabled, each status request logs in, which itself adds an entry.
+        let applied = |member| Some(self.fetch_status(member)?.applied_index);
+        delivered.is_some()
+            && self.wait_for_leader(|leader| {
+                applied(leader).is_some_and(|index| {
+                    self.live_members()
+                        .all(|member| applied(member) >= Some(index))
+                })
+            })
     }
 
     /// Polls until the members agree on a leader for which `accept`, given the leader's index,
@@ -311,6 +386,10 @@ impl Drop for MemberProcesses {
     fn drop(&mut self) {
         (0..self.members.len()).for_each(|index| self.kill(index));
     }
+}
+
+const fn peer_port(index: usize) -> u16 {
+    CLIENT_PORTS[index] + 1
 }
 
 /// Parses a 64-bit number, which etcd's JSON gateway encodes as a string. Returns 0 if it is

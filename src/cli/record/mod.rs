@@ -1,6 +1,7 @@
 //! `etcdscope record`: runs conformance cases against real etcd and saves the output.
 
 mod bash_player;
+mod firewall;
 mod http;
 mod members;
 mod pool;
@@ -33,7 +34,8 @@ use crate::{
 /// Record real etcd's output for conformance cases
 ///
 /// Runs each case against real etcd and writes `NAME.golden`. This needs Linux and root, because
-/// parallel cases run in separate network namespaces to avoid port conflicts.
+/// parallel cases run in separate network namespaces to avoid port conflicts. A case that cuts
+/// links also needs nftables.
 #[derive(clap::Args)]
 #[command(after_help = "\
 Examples:

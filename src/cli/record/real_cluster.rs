@@ -48,13 +48,15 @@ pub(super) struct RealCluster {
 
 impl RealCluster {
     /// Starts a cluster of this shape in an empty directory, waits until it is healthy, and makes
-    /// the first member the leader.
+    /// the first member the leader. Links can be cut only if `cuts_links` is set.
     pub(super) fn new(
         bin_directory: &Path,
         directory: &Path,
         shape: &CaseSetup,
+        cuts_links: bool,
     ) -> anyhow::Result<Self> {
-        let members = MemberProcesses::start(bin_directory.join("etcd"), directory, shape)?;
+        let members =
+            MemberProcesses::start(bin_directory.join("etcd"), directory, shape, cuts_links)?;
         let (cluster_id, member_ids) = members
             .fetch_ids()
             .context("cannot read the members' IDs")?;
@@ -287,6 +289,20 @@ impl Player for RealCluster {
         agreed
             .then_some(())
             .ok_or_else(|| "the live members do not agree on a leader".to_owned())
+    }
+
+    fn set_links(&mut self, directions: &[(usize, usize)], is_cut: bool) -> Result<(), String> {
+        let indexes = directions.iter().map(|(from, to)| (from - 1, to - 1));
+        self.members
+            .set_links(indexes, is_cut)
+            .map_err(|error| format!("{error:#}"))
+    }
+
+    fn await_rejoin(&mut self) -> Result<(), String> {
+        let rejoined = self.members.wait_until_rejoined();
+        rejoined
+            .then_some(())
+            .ok_or_else(|| "the live members did not catch up with a leader".to_owned())
     }
 
     fn member_ids(&self) -> Vec<u64> {

@@ -169,7 +169,7 @@ fn record_case(text: &str, bin_directory: &Path, directory: &Path) -> Result<Str
     // The directory may not exist yet.
     drop(fs::remove_dir_all(directory));
     fs::create_dir_all(directory).with_context(|| directory.display().to_string())?;
-    let real = RealCluster::new(bin_directory, directory, &shape)?;
+    let real = RealCluster::new(bin_directory, directory, &shape, case.cuts_links())?;
     let blocks = if shape.typed {
         recorded::play(&case, BashPlayer::new(real)).map_err(anyhow::Error::msg)?
     } else {

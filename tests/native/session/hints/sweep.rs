@@ -70,6 +70,12 @@ impl Player for HintRecorder<'_> {
     fn await_leader(&mut self) -> Result<(), String> {
         self.0.await_leader()
     }
+    fn set_links(&mut self, directions: &[(usize, usize)], is_cut: bool) -> Result<(), String> {
+        self.0.set_links(directions, is_cut)
+    }
+    fn await_rejoin(&mut self) -> Result<(), String> {
+        self.0.await_rejoin()
+    }
     fn member_ids(&self) -> Vec<u64> {
         self.0.member_ids()
     }

@@ -1,6 +1,6 @@
 //! Parses a conformance test case into steps. It must not depend on how the steps are run.
 
-use super::{directive::Directive, shell_script};
+use super::{directive::Directive, extra_directive::ExtraDirective, shell_script};
 use units::Release;
 
 /// A parsed conformance test case.
@@ -126,6 +126,17 @@ impl Case {
         self.steps.iter().all(|step| match &step.action {
             Action::Direct(Directive::Release(only)) => *only == release,
             _ => true,
+        })
+    }
+
+    /// Returns whether the case has a `@cut` or `@isolate` directive.
+    pub fn cuts_links(&self) -> bool {
+        self.steps.iter().any(|step| match &step.action {
+            Action::Direct(directive) => matches!(
+                ExtraDirective::decode(directive),
+                Some(ExtraDirective::Cut(_))
+            ),
+            Action::Run { .. } | Action::Start { .. } => false,
         })
     }
 
@@ -369,6 +380,13 @@ mod tests {
                 stdin: Stdin::Empty
             }
         );
+    }
+
+    #[test]
+    fn only_cut_and_isolate_count_as_cutting_links() {
+        let cuts_links = |text| Case::parse(text).expect("the case parses").cuts_links();
+        assert!(cuts_links("@cut 1 > 2\n") && cuts_links("#!/bin/bash\n@isolate 1\n"));
+        assert!(!cuts_links(SAMPLE) && !cuts_links("@heal\n"));
     }
 
     #[test]

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 
 use super::{
     case::CaseSetup,
+    cut_links::{CutLinks, STALLED_MESSAGE_WAIT, START_WAIT_DURING_CUT},
     directive::{GRACEFUL_STOP_TIMEOUT, NodeAction},
     flags::apply_flags,
     player::{BACKGROUND_OUTPUT_WAIT, Line, Outcome, Output, Player, ROOT_USER_FLAG, STEP_TIMEOUT},
@@ -14,7 +15,7 @@ use ctl::job::Signal;
 use etcd::backend::LOG_NAME;
 use raft::Role;
 use session::{Action, Command, Refusal, Report, SCRIPT_SHELL, Session, Status, Ticket};
-use sim::{Config, Fault, ProcessFault, World};
+use sim::{Config, Fault, LinkFault, ProcessFault, World};
 use units::{Micros, NodeId, Release};
 
 /// The name of the shell that runs foreground commands.
@@ -294,17 +295,34 @@ impl CaseRun {
         servers.map(|server| server.hub().len()).sum()
     }
 
-    /// Returns the running leader that all running members agree on, if there is one.
+    fn cut_links(&self) -> CutLinks {
+        let links = self.world().links();
+        links
+            .filter(|(_, _, link)| link.cut_since.is_some())
+            .map(|(from, to, _)| (from, to))
+            .collect()
+    }
+
+    /// Returns the indexes of the running members.
+    fn running_members(&self) -> Vec<usize> {
+        let nodes = self.world().nodes().enumerate();
+        nodes
+            .filter_map(|(index, node)| node.server().map(|_| index))
+            .collect()
+    }
+
+    /// Returns the running leader that the running members agree on, if there is one. Members that
+    /// are cut off from it don't count.
     fn agreed_leader(&self) -> Option<NodeId> {
-        let mut servers = self.world().nodes().filter_map(|node| node.server());
-        let leader = servers.next()?.raft().leader();
-        let agrees = servers.all(|server| server.raft().leader() == leader);
-        let leads = self
-            .world()
-            .nodes()
-            .filter_map(|node| node.server())
-            .any(|server| server.raft().id() == leader && server.raft().role() == Role::Leader);
-        (agrees && leads).then_some(leader)
+        let (cuts, running) = (self.cut_links(), self.running_members());
+        let size = self.world().nodes().count();
+        let raft = |index: usize| Some(self.world().node(index)?.server()?.raft());
+        running.iter().find_map(|&index| {
+            let leader = raft(index).filter(|raft| raft.role() == Role::Leader)?.id();
+            let agrees = |member| raft(member).is_some_and(|raft| raft.leader() == leader);
+            let supporters = cuts.supporters(index, &running, size)?;
+            supporters.into_iter().all(agrees).then_some(leader)
+        })
     }
 
     /// Returns whether a member (numbered from 1) knows a leader and has applied every committed
@@ -471,7 +489,11 @@ impl Player for CaseRun {
             NodeAction::Resume => self.apply_ignoring_error(process(ProcessFault::Thaw)),
             NodeAction::Start => {
                 self.apply_ignoring_error(process(ProcessFault::Restart));
-                self.advance_until(RECOVERY_TIMEOUT, |case_run| case_run.is_healthy(member));
+                if self.cut_links().affects(member_index) {
+                    self.advance(START_WAIT_DURING_CUT);
+                } else {
+                    self.advance_until(RECOVERY_TIMEOUT, |case_run| case_run.is_healthy(member));
+                }
             }
             NodeAction::Alone => {
                 self.apply_ignoring_error(process(ProcessFault::ForceNewCluster));
@@ -486,13 +508,17 @@ impl Player for CaseRun {
         self.await_leader()?;
         let no_member = || format!("there is no member {member}");
         let target = *self.member_ids().get(member - 1).ok_or_else(no_member)?;
-        if self.agreed_leader().map(|leader| leader.0) == Some(target) {
+        let leader = self.agreed_leader();
+        if leader == Some(NodeId(target)) {
             return Ok(());
         }
-        let members = &self.world().config().members;
+        // During a partition, a deposed leader may still claim to lead.
+        let is_partitioned = !self.cut_links().is_empty();
+        let members = self.world().config().members.iter();
         let endpoints: Vec<&str> = members
-            .iter()
-            .map(|member| member.client_url.as_str())
+            .zip(self.member_ids())
+            .filter(|(_, id)| !is_partitioned || leader == Some(NodeId(*id)))
+            .map(|(member, _)| member.client_url.as_str())
             .collect();
         let endpoints = format!("--endpoints={}", endpoints.join(","));
         let id = format!("{target:x}");
@@ -524,6 +550,36 @@ impl Player for CaseRun {
         agreed
             .then_some(())
             .ok_or_else(|| "the live members do not agree on a leader".to_owned())
+    }
+
+    fn set_links(&mut self, directions: &[(usize, usize)], is_cut: bool) -> Result<(), String> {
+        // A firewall is changed by a program too, so the startup delay applies.
+        self.advance(PROCESS_START_DELAY);
+        let what = if is_cut {
+            LinkFault::Cut
+        } else {
+            LinkFault::Heal
+        };
+        for (from, to) in directions {
+            let (from, to) = (from - 1, to - 1);
+            let fault = Action::Fault(Fault::Link { from, to, what });
+            self.session
+                .apply(fault)
+                .map_err(|error| error.to_string())?;
+        }
+        Ok(())
+    }
+
+    fn await_rejoin(&mut self) -> Result<(), String> {
+        self.advance(STALLED_MESSAGE_WAIT);
+        let rejoined = self.advance_until(RECOVERY_TIMEOUT, |case_run| {
+            let mut running = case_run.running_members().into_iter();
+            case_run.agreed_leader().is_some()
+                && running.all(|index| case_run.is_healthy(index + 1))
+        });
+        rejoined
+            .then_some(())
+            .ok_or_else(|| "the live members did not catch up with a leader".to_owned())
     }
 
     fn member_ids(&self) -> Vec<u64> {

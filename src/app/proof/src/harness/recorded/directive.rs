@@ -1,6 +1,7 @@
 //! Parses the `@` directives of a conformance test case. It must not depend on how they are
-//! executed.
+//! executed. The directives for partitions, such as `@cut`, are in `extra_directive.rs`.
 
+use super::extra_directive::ExtraDirective;
 use ctl::job::{Output, Signal};
 use units::{Micros, Release};
 
@@ -21,7 +22,8 @@ pub enum Directive {
     Tls,
     /// `@env NAME=VALUE`: sets an environment variable, or unsets it if the value is empty.
     Environment(String, String),
-    /// `@set NAME=VALUE`: sets a case variable.
+    /// `@set NAME=VALUE`: sets a case variable. If the name starts with `@`, this instead holds a
+    /// directive that has no variant of its own, such as `@cut`, and its arguments.
     Set(String, String),
     /// `@capture NAME REGEX` or `@capture-hex NAME REGEX`: stores part of the last step's output in
     /// a variable.
@@ -62,7 +64,8 @@ pub enum Directive {
     Node(usize, NodeAction),
     /// `@leader N`: makes member `N` the leader.
     Leader(usize),
-    /// `@await-leader`: waits until the running members agree on a running leader.
+    /// `@await-leader`: waits until the running members agree on a running leader. During a
+    /// partition, the leader must reach a quorum, and only the members that it reaches must agree.
     AwaitLeader,
     /// `@sort`: sorts the next step's output lines, because their order is undefined.
     Sort,
@@ -87,7 +90,8 @@ pub enum NodeAction {
     /// Sends SIGINT and waits for the process to exit. Sends SIGKILL after
     /// [`GRACEFUL_STOP_TIMEOUT`].
     Stop,
-    /// Restarts the member with its existing data, and waits until it is healthy.
+    /// Restarts the member with its existing data, and waits until it is healthy. A member with a
+    /// cut link gets [`START_WAIT_DURING_CUT`](super::START_WAIT_DURING_CUT) instead.
     Start,
     /// Kills the member if it is running, and starts it with `--force-new-cluster`.
     Alone,
@@ -190,7 +194,8 @@ impl Directive {
             "mkops" => {
                 parse_name_and_count(verb, rest).map(|(name, n)| Self::MakeOperations(name, n))
             }
-            _ => Err(format!("unknown directive @{verb}")),
+            _ => ExtraDirective::encode(verb, rest)
+                .unwrap_or_else(|| Err(format!("unknown directive @{verb}"))),
         }
     }
 }

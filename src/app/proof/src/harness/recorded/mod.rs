@@ -9,9 +9,12 @@
 mod case;
 mod case_run;
 mod compare;
+mod cut_links;
 mod directive;
+mod extra_directive;
 mod flags;
 mod http;
+mod one_of;
 mod player;
 mod rules;
 mod run;
@@ -24,6 +27,7 @@ pub use crate::compat::harness_recorded::*;
 pub use case::{Action, Case, CaseError, CaseSetup, CaseStep, Parser, Stdin};
 pub use case_run::CaseRun;
 pub use compare::diff_transcripts;
+pub use cut_links::{CutLinks, STALLED_MESSAGE_WAIT, START_WAIT_DURING_CUT};
 pub use directive::{Directive, GRACEFUL_STOP_TIMEOUT, Keep, NodeAction};
 pub use player::{
     BACKGROUND_OUTPUT_WAIT, Line, Outcome, Output, Player, ROOT_USER_FLAG, STEP_TIMEOUT,

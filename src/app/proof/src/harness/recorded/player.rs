@@ -83,11 +83,27 @@ pub trait Player {
     /// # Errors
     /// Fails if the member does not become the leader.
     fn move_leader(&mut self, member: usize) -> Result<(), String>;
-    /// Advances time until the running members agree on a running leader.
+    /// Advances time until the running members agree on a running leader. During a partition,
+    /// [`CutLinks::supporters`](super::CutLinks::supporters) decides which members must agree.
     ///
     /// # Errors
     /// Fails if they do not agree in time.
     fn await_leader(&mut self) -> Result<(), String>;
+    /// Cuts or heals links. Each direction is given as its sender and its receiver.
+    ///
+    /// # Errors
+    /// Fails if the player cannot cut links, which is the default.
+    fn set_links(&mut self, _directions: &[(usize, usize)], _is_cut: bool) -> Result<(), String> {
+        Err("this player cannot cut links".to_owned())
+    }
+    /// Advances time until the messages that were stalled by a cut have arrived, and the running
+    /// members agree on a leader and have caught up with it. No link may be cut.
+    ///
+    /// # Errors
+    /// Fails if that does not happen in time.
+    fn await_rejoin(&mut self) -> Result<(), String> {
+        self.await_leader()
+    }
     /// Returns the member IDs, ordered by member name.
     fn member_ids(&self) -> Vec<u64>;
     fn cluster_id(&self) -> u64;

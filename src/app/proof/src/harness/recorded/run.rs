@@ -9,8 +9,11 @@ use regex_lite::Regex;
 use super::{
     case::{Action, CaseError, CaseSetup, CaseStep, Stdin},
     case_run::CaseRun,
+    cut_links::CutLinks,
     directive::{Directive, NodeAction},
+    extra_directive::{ExtraDirective, Links},
     http,
+    one_of::PossibleResults,
     player::{Line, Outcome, Player},
     rules::Rules,
     transcript::{Block, CommandResult, PrintedText},
@@ -44,6 +47,9 @@ pub struct Runner<P> {
     /// The raw standard output of the last step.
     last_stdout: Vec<u8>,
     sort_next: bool,
+    possible_results: PossibleResults,
+    /// The links that the case's directives have cut.
+    cuts: CutLinks,
     /// Whether the case is a shell script, whose commands the shell parses itself.
     is_shell_script: bool,
 }
@@ -87,6 +93,8 @@ impl<P: Player> Runner<P> {
             step_count: 0,
             last_stdout: Vec::new(),
             sort_next: false,
+            possible_results: PossibleResults::default(),
+            cuts: CutLinks::default(),
             is_shell_script: setup.typed,
         }
     }
@@ -107,7 +115,10 @@ impl<P: Player> Runner<P> {
             Action::Start { name, text, stdin } => {
                 self.start_background_command(name, text, stdin).map(Some)
             }
-            Action::Direct(directive) => self.run_directive(directive),
+            Action::Direct(directive) => match ExtraDirective::decode(directive) {
+                Some(extra) => self.run_extra_directive(extra).map(|()| None),
+                None => self.run_directive(directive),
+            },
         };
         result.map_err(|text| CaseError {
             line: step.line,
@@ -239,7 +250,8 @@ impl<P: Player> Runner<P> {
             result: Some(result),
             sorted,
         };
-        let block = self.rules.apply(&raw);
+        let mut block = self.rules.apply(&raw);
+        self.possible_results.record(&mut block);
         outcome.output.stdout.clone_into(&mut self.last_stdout);
         StepOutcome {
             raw,
@@ -307,6 +319,28 @@ impl<P: Player> Runner<P> {
             }
         }
         Ok(None)
+    }
+
+    fn run_extra_directive(&mut self, directive: ExtraDirective) -> Result<(), String> {
+        match directive {
+            ExtraDirective::Cut(links) => self.set_links(links, true),
+            ExtraDirective::Heal(links) => self.set_links(links, false),
+            ExtraDirective::AwaitRejoin if self.cuts.is_empty() => self.player.await_rejoin(),
+            ExtraDirective::AwaitRejoin => Err("heal all links before @await-rejoin".to_owned()),
+            ExtraDirective::OneOf(count) => self.possible_results.expect_one_of(count),
+        }
+    }
+
+    fn set_links(&mut self, links: Links, is_cut: bool) -> Result<(), String> {
+        for member in links.named_members() {
+            self.require_member(member)?;
+        }
+        let directions = links.directions(self.player.member_ids().len());
+        self.player.set_links(&directions, is_cut)?;
+        for (from, to) in directions {
+            self.cuts.set(from - 1, to - 1, is_cut);
+        }
+        Ok(())
     }
 
     fn require_background_command(&self, name: &str) -> Result<(), String> {
