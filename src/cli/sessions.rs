@@ -24,7 +24,7 @@ use crate::units::Release;
 
 /// Compare the simulator with real etcd on random command sequences
 ///
-/// Running real etcd requires Linux and root privileges.
+/// Running real etcd requires Linux and root privileges, and `--faults` also requires nftables.
 #[derive(clap::Args)]
 #[command(args_conflicts_with_subcommands = true, subcommand_negates_reqs = true)]
 #[command(after_help = "\
@@ -37,7 +37,7 @@ pub(super) struct Args {
     /// Generate one random command sequence per seed, from A to B (exclusive)
     #[arg(long, value_name = "A..B", value_parser = range, required = true)]
     seeds: Option<Range<u64>>,
-    /// Also kill and freeze members
+    /// Also kill and freeze members, and cut the links between them
     #[arg(long)]
     faults: bool,
     /// The directory with real etcd's binaries. It is needed for sequences that are not cached
@@ -59,7 +59,7 @@ enum Command {
         /// Generate one random command sequence per seed, from A to B (exclusive)
         #[arg(long, value_name = "A..B", value_parser = range)]
         seeds: Range<u64>,
-        /// Also kill and freeze members
+        /// Also kill and freeze members, and cut the links between them
         #[arg(long)]
         faults: bool,
         /// The directory to write the case files to

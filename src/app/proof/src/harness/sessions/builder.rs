@@ -210,7 +210,8 @@ impl SessionBuilder {
     }
 
     /// Returns a random `--endpoints` flag, or an empty string for the default endpoint. It selects
-    /// a single running member if the output would reveal which member responded.
+    /// a single running member if the output would reveal which member responded, or if a member
+    /// that is cut off could get the command.
     fn random_endpoints_flag(&mut self, args: &str) -> String {
         let up = self.model.running_members();
         let member_specific = [
@@ -221,7 +222,10 @@ impl SessionBuilder {
             "snapshot",
             "watch",
         ];
-        if member_specific.iter().any(|word| args.contains(word)) || self.rng.chance_percent(60) {
+        if self.model.is_partitioned()
+            || member_specific.iter().any(|word| args.contains(word))
+            || self.rng.chance_percent(60)
+        {
             return match self.rng.choose(&up) {
                 1 if self.rng.chance_percent(50) => String::new(),
                 member => format!(" --endpoints=$EP{member}"),

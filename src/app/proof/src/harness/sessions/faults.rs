@@ -1,11 +1,13 @@
 //! Generates fault scenarios for three-member sessions. Each scenario ends with all members
 //! healthy, and continues only once a leader is established, so that its outcome is deterministic.
 
-use super::{builder::SessionBuilder, model::MemberState, stress, topics::TopicWeights};
+use super::{
+    builder::SessionBuilder, model::MemberState, partitions, stress, topics::TopicWeights,
+};
 
 /// Adds a random fault scenario: a fault, some commands while it lasts, and its repair.
 pub(super) fn add_scenario(builder: &mut SessionBuilder, topics: &TopicWeights) {
-    match builder.rng.below(11) {
+    match builder.rng.below(16) {
         0..2 => add_kill_scenario(builder, topics, false),
         2..4 => add_kill_scenario(builder, topics, true),
         4 => add_pause_scenario(builder, topics, false),
@@ -16,12 +18,13 @@ pub(super) fn add_scenario(builder: &mut SessionBuilder, topics: &TopicWeights) 
             add_random_steps(builder, topics);
         }
         7 => add_quorum_loss_scenario(builder),
-        _ => stress::add_scenario(builder),
+        8..11 => stress::add_scenario(builder),
+        _ => partitions::add_scenario(builder, topics),
     }
     add_random_steps(builder, topics);
 }
 
-fn add_random_steps(builder: &mut SessionBuilder, topics: &TopicWeights) {
+pub(super) fn add_random_steps(builder: &mut SessionBuilder, topics: &TopicWeights) {
     for _ in 0..=builder.rng.below(3) {
         topics.add_step(builder);
     }
@@ -29,7 +32,7 @@ fn add_random_steps(builder: &mut SessionBuilder, topics: &TopicWeights) {
 
 /// Makes a random member the leader. Returns the one-based numbers of that leader and of a random
 /// follower.
-fn pick_leader_and_follower(builder: &mut SessionBuilder) -> (usize, usize) {
+pub(super) fn pick_leader_and_follower(builder: &mut SessionBuilder) -> (usize, usize) {
     let leader = 1 + builder.rng.below(3);
     builder.add_directive(&format!("leader {leader}"));
     (leader, 1 + (leader + builder.rng.below(2)) % 3)

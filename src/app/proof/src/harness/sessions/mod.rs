@@ -18,6 +18,7 @@ mod kv;
 mod lease;
 mod locks;
 mod model;
+mod partitions;
 mod placeholders;
 mod quoting;
 mod rng;
@@ -33,7 +34,7 @@ use topics::TopicWeights;
 const TARGET_COMMAND_COUNT: usize = 30;
 
 /// Generates the session for `seed` in the format of recorded test cases. With `faults`, the
-/// session uses three members that are killed, paused and restarted.
+/// session uses three members that are killed, paused, restarted and cut off.
 pub fn session(seed: u64, faults: bool) -> String {
     let mut builder = SessionBuilder::new(seed, faults);
     let topics = TopicWeights::new(&mut builder.rng);
@@ -78,5 +79,26 @@ mod tests {
                 assert_eq!(text, session(seed, faults), "seed {seed}");
             }
         }
+    }
+
+    /// Without `@one-of`, such a command's result would differ between two recordings.
+    #[test]
+    fn commands_with_all_endpoints_during_a_cut_may_have_several_results() {
+        let mut checked = 0;
+        for seed in 0..200 {
+            let text = session(seed, true);
+            let (mut is_cut, mut previous) = (false, "");
+            for line in text.lines() {
+                is_cut |= line.starts_with("@cut") || line.starts_with("@isolate");
+                is_cut &= line != "@heal";
+                if is_cut && line.contains("--endpoints=$EPS") {
+                    assert_eq!(previous, "@one-of 3", "seed {seed}: {line}");
+                    checked += 1;
+                }
+                previous = line;
+            }
+            assert!(!is_cut, "seed {seed} ends during a cut");
+        }
+        assert!(checked > 0);
     }
 }

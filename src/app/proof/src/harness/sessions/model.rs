@@ -31,12 +31,13 @@ const KEYS: [&[u8]; 24] = [
     b"line\nbreak",
 ];
 
-/// Whether a member is running, killed or paused.
+/// Whether a member is running, killed, paused, or running but cut off from the leader.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum MemberState {
     Up,
     Killed,
     Paused,
+    CutOff,
 }
 
 /// The generator's approximate model of the keys, leases, users, jobs and members in a session.
@@ -129,6 +130,11 @@ impl SessionModel {
     /// Returns whether member 1, the default endpoint, is running.
     pub(super) fn is_first_member_up(&self) -> bool {
         self.members[0] == MemberState::Up
+    }
+
+    /// Returns whether a member is cut off from the leader.
+    pub(super) fn is_partitioned(&self) -> bool {
+        self.members.contains(&MemberState::CutOff)
     }
 
     /// Returns the one-based numbers of the running members.
