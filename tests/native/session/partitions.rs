@@ -47,11 +47,12 @@ fn timed_out_write_commits_after_the_heal_only_if_its_connection_survives() {
         ("", "sleep 20", true),
         ("cuts=drop", "true", false),
         ("raft=paper", "true", false),
-        ("", "sim restart infra3", false),
+        ("", "sim restart infra3", true),
+        ("", "sim restart infra3; sleep 50", true),
+        ("", "sim kill infra3 --power; sim restart infra3", false),
         ("", "sim restart infra1", false),
         ("", "sim restart infra2", true),
-        ("release=3.5", "sleep 2", true),
-        ("release=3.5", "sleep 5", false),
+        ("release=3.5", "sleep 20", true),
     ] {
         let actual = is_timed_out_put_committed(settings, meanwhile);
         assert_eq!(actual, is_committed, "{settings}: {meanwhile}");

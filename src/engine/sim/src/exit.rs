@@ -87,7 +87,7 @@ impl World {
                 self.lose_packet(*packet, now);
             }
         }
-        self.close_stalled_connections(member);
+        self.close_stalled_connections(member, exit);
         let tail = self.uncommitted_entries(member);
         self.node_mut(member).end_process(exit);
         self.record_dropped_entries(member, &tail, None);

@@ -97,6 +97,7 @@ impl World {
                 .exit_reason_if_data_dir_is_reused()
                 .filter(|_| !moved);
             *self.node_mut(index) = node;
+            self.discard_stalled_packets_of(index);
             if moved {
                 self.network.reset_links_of(index);
             }

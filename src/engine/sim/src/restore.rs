@@ -123,6 +123,7 @@ impl World {
                 self.end_process(index, Exit::Killed);
             }
             self.node_mut(index).membership = MembershipState::Removed;
+            self.discard_stalled_packets_of(index);
         }
         // The old processes' connections are gone, so the packets on them are lost.
         let in_flight: Vec<u64> = self

@@ -1,16 +1,18 @@
 //! Stalls the messages on a cut link and delivers them when it is healed, as TCP retransmission does
 //! for etcd's peer streams (`rafthttp`). This applies only with [`Settings::cuts_stall`].
 //!
-//! Stalled messages belong to a connection, so they are lost when the process at either end exits.
+//! Stalled messages belong to a connection, so they are lost when their receiver exits. If their sender
+//! exits, its kernel keeps retransmitting them for a while.
+//!
 //! Snapshots and forwarded lease requests use HTTP requests of their own, which time out instead.
 //!
 //! [`Settings::cuts_stall`]: super::Settings::cuts_stall
 
 use std::sync::Arc;
 
-use super::{Packet, Payload, Power, World, event_queue::Event};
+use super::{Exit, Packet, Payload, Power, World, event_queue::Event};
 use raft::Body;
-use units::{List, Map, Micros, Release, StateHash};
+use units::{List, Map, Micros, StateHash};
 
 /// The number of messages that can be stalled in one direction of a link. etcd drops any further
 /// ones (`streamBufSize`).
@@ -20,9 +22,9 @@ pub const STALLED_MESSAGES_MAX: usize = 4_096;
 /// retransmission timeout, after which TCP only repeats its oldest segment.
 const RETRANSMISSION_TIMEOUT: Micros = Micros::from_ms(200);
 
-/// The silence after which etcd 3.5.1 closes a peer stream (`ConnReadTimeout`). In 3.7.4, this timeout
-/// has no effect.
-const STREAM_READ_TIMEOUT: Micros = Micros::from_secs(5);
+/// The length of a cut after which Linux gives up on the data of a process that has exited
+/// (`tcp_orphan_retries`).
+const ORPHAN_TIMEOUT: Micros = Micros::from_secs(100);
 
 /// One direction of a link that is cut in this direction or the opposite one.
 #[derive(Clone, Debug, Default)]
@@ -58,7 +60,7 @@ impl World {
     /// Returns the number of stalled messages from member `from` to member `to`.
     pub fn stalled_message_count(&self, from: usize, to: usize) -> usize {
         let link = self.stalled.0.get(&(from, to));
-        link.filter(|_| self.is_connection_open(from, to))
+        link.filter(|_| self.can_still_deliver(from, to))
             .map_or(0, |link| link.messages)
     }
 
@@ -66,7 +68,7 @@ impl World {
     pub fn stalled_packets(&self) -> impl Iterator<Item = &Packet> {
         let links = self.stalled.0.iter();
         links
-            .filter(|((from, to), _)| self.is_connection_open(*from, *to))
+            .filter(|((from, to), _)| self.can_still_deliver(*from, *to))
             .flat_map(|(_, link)| link.packets.iter().map(AsRef::as_ref))
     }
 
@@ -76,19 +78,24 @@ impl World {
         cuts.iter().filter_map(|link| link.cut_since).min()
     }
 
+    fn has_run_since(&self, member: usize, time: Micros) -> bool {
+        let node = &self.nodes[member];
+        node.power != Power::Down && node.started_at < time
+    }
+
     /// Whether two members still have the connection that they had when their link was cut. They
     /// cannot open another one until it is healed.
     fn is_connection_open(&self, one: usize, other: usize) -> bool {
-        let Some(cut_at) = self.interrupted_since(one, other) else {
-            return true;
-        };
-        let has_kept_running = |member: usize| {
-            let node = &self.nodes[member];
-            node.power != Power::Down && node.started_at < cut_at
-        };
-        let has_timed_out = self.config.flags.release != Release::V3_7
-            && self.now.since(cut_at) >= STREAM_READ_TIMEOUT;
-        has_kept_running(one) && has_kept_running(other) && !has_timed_out
+        self.interrupted_since(one, other).is_none_or(|cut_at| {
+            self.has_run_since(one, cut_at) && self.has_run_since(other, cut_at)
+        })
+    }
+
+    /// Whether the packets that are stalled in one direction would arrive if the link were healed now.
+    fn can_still_deliver(&self, from: usize, to: usize) -> bool {
+        self.interrupted_since(from, to).is_none_or(|cut_at| {
+            self.has_run_since(from, cut_at) || self.now.since(cut_at) < ORPHAN_TIMEOUT
+        })
     }
 
     /// Whether a cut keeps a packet that is sent now from arriving. A cut in the opposite direction
@@ -145,8 +152,10 @@ impl World {
     pub(super) fn set_link_cut(&mut self, from: usize, to: usize, is_cut: bool) {
         if !is_cut {
             self.network.record_reopening(from, to, self.now);
-            if self.cuts_stall && !self.is_connection_open(from, to) {
-                self.discard_stalled_packets(|ends| ends == (from, to) || ends == (to, from));
+            for ends in [(from, to), (to, from)] {
+                if !self.can_still_deliver(ends.0, ends.1) {
+                    self.discard_stalled_packets(|other| other == ends);
+                }
             }
         }
         self.network.set_cut(from, to, is_cut.then_some(self.now));
@@ -207,8 +216,17 @@ impl World {
         }
     }
 
-    /// Loses the stalled packets from and to a member whose process has ended.
-    pub(super) fn close_stalled_connections(&mut self, member: usize) {
+    /// Loses the stalled packets to a member whose process has ended, and also its own if its machine
+    /// lost power.
+    pub(super) fn close_stalled_connections(&mut self, member: usize, exit: Exit) {
+        match exit {
+            Exit::PowerLost => self.discard_stalled_packets_of(member),
+            _ => self.discard_stalled_packets(|(_, to)| to == member),
+        }
+    }
+
+    /// Loses the stalled packets from and to a member.
+    pub(super) fn discard_stalled_packets_of(&mut self, member: usize) {
         self.discard_stalled_packets(|(from, to)| from == member || to == member);
     }
 
