@@ -40,6 +40,20 @@ function removeOldResults(directory) {
     rmSync(path, { recursive: true, force: true });
 }
 
+/**
+ * Whether `entry` holds a whole result. Its directory is not proof, because a CI cache may restore the directories
+ * without their files.
+ * @param {string} entry
+ */
+function isComplete(entry) {
+  try {
+    const files = Object.keys(JSON.parse(readFileSync(join(entry, "hashes.json"), "utf8")));
+    return files.every((file) => existsSync(join(entry, "files", file)));
+  } catch {
+    return false;
+  }
+}
+
 export class StageCache {
   #root;
   #directory;
@@ -89,7 +103,7 @@ export class StageCache {
       const sources = this.#hashSources(stage);
       const hash = sha256(JSON.stringify([options, sources, usedFiles])).slice(0, 16);
       const entry = join(this.#directory, stage.name, hash);
-      if (!existsSync(entry) && !(await this.#fill(entry, stage, sources, { inputs, options }))) continue;
+      if (!isComplete(entry) && !(await this.#fill(entry, stage, sources, { inputs, options }))) continue;
       utimesSync(entry, new Date(), new Date());
       removeOldResults(join(this.#directory, stage.name));
       return { directory: join(entry, "files"), hashes: JSON.parse(readFileSync(join(entry, "hashes.json"), "utf8")) };
@@ -112,7 +126,9 @@ export class StageCache {
       if (JSON.stringify(this.#hashSources(stage)) !== JSON.stringify(sources)) return false;
       writeFileSync(join(part, "hashes.json"), JSON.stringify(hashFiles(output, listFiles(output, ""))));
       // Another build may have finished the same stage first.
-      if (!existsSync(entry)) renameSync(part, entry);
+      if (isComplete(entry)) return true;
+      rmSync(entry, { recursive: true, force: true });
+      renameSync(part, entry);
       return true;
     } finally {
       rmSync(part, { recursive: true, force: true });

@@ -116,6 +116,18 @@ test("a stage runs again if its source changes while it runs", async () => {
   assert.deepEqual(ran, ["package", "site", "site"]);
 });
 
+test("stages run again if a cache restored their directories without the files", async () => {
+  await build();
+  const removeFiles = (isRemoved) => {
+    for (const file of listFiles(root, "target").filter(isRemoved)) rmSync(join(root, file));
+  };
+  removeFiles(() => true);
+  assert.ok((await build()).includes("compile"));
+  assert.deepEqual(await build(), []);
+  removeFiles((file) => file.endsWith("manual/en.html"));
+  assert.deepEqual(await build(), ["site"]);
+});
+
 test("a stage that fails leaves no result", async () => {
   await build();
   edit("docs/faq.md");
