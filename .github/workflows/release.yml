@@ -59,6 +59,9 @@ jobs:
           merge-multiple: true
       # The site contains the single-file app, so this attaches the copy that was tested.
       - run: unzip -j assets/etcdscope.zip etcdscope/etcdscope.html -d assets
-      - run: gh release create "$GITHUB_REF_NAME" assets/* --repo "$GITHUB_REPOSITORY" --verify-tag --generate-notes
+      # After a partial re-run, the artifacts include the traces of the failed attempt.
+      - run: >-
+          gh release create "$GITHUB_REF_NAME" assets/etcdscope*.zip assets/etcdscope.html assets/etcdscope-*.tar.gz
+          --repo "$GITHUB_REPOSITORY" --verify-tag --generate-notes
         env:
           GH_TOKEN: ${{ github.token }}
