@@ -4,6 +4,7 @@
 use pulldown_cmark::{Alignment, Event, Options, Parser, Tag, TextMergeStream};
 use yew::{prelude::*, virtual_dom::VTag};
 
+use super::autolink::{is_chinese, split_at_link};
 use crate::share::QrCodeButton;
 use ui_base::{drawing::prose::render_prose, i18n::Strings};
 
@@ -36,19 +37,6 @@ pub(super) fn title_of(source: &str) -> &str {
     let line = source.lines().next().unwrap_or_default();
     let unmarked = line.trim_start_matches('#').strip_prefix(' ');
     unmarked.unwrap_or(line)
-}
-
-/// Splits a line at its first URL, unless that is part of code or of a Markdown link.
-fn split_at_link(line: &str) -> Option<(&str, &str, &str)> {
-    let start = ["http://", "https://", "file://"]
-        .into_iter()
-        .find_map(|scheme| line.find(scheme))?;
-    let (before, rest) = line.split_at(start);
-    let (link, after) = rest.split_once(' ').unwrap_or((rest, ""));
-    // This punctuation ends the sentence, and is not part of the URL.
-    let link = link.trim_end_matches(['.', ',', ';', '!', '?', '。', '，', '；', '！', '？']);
-    (!before.contains('`') && !before.ends_with("](") && !before.ends_with(['<', '[']))
-        .then_some((before, link, after))
 }
 
 fn is_list_item(line: &str) -> bool {
@@ -141,6 +129,23 @@ fn events(text: &str) -> impl Iterator<Item = Event<'_>> {
     TextMergeStream::new(Parser::new_ext(text, Options::ENABLE_TABLES).map(as_text))
 }
 
+/// Whether `text` has bold text that Markdown missed, because it does not accept `**` between a
+/// punctuation mark and a Chinese character.
+fn has_unclosed_chinese_bold(text: &str) -> bool {
+    let parts: Vec<&str> = text.split("**").collect();
+    let mut bold = parts.iter().skip(1).step_by(2);
+    let is_missed = |pair: &[&str]| {
+        let [before, after] = [pair[0].chars().next_back(), pair[1].chars().next()];
+        before.zip(after).is_some_and(|(before, after)| {
+            before.is_alphanumeric() != after.is_alphanumeric()
+                && (is_chinese(before) || is_chinese(after))
+        })
+    };
+    parts.len() % 2 == 1
+        && bold.all(|part| !part.is_empty() && part.trim() == *part)
+        && parts.windows(2).any(is_missed)
+}
+
 fn text_of<'a>(event: &'a Event<'_>) -> Option<&'a str> {
     match event {
         Event::Text(text) | Event::Code(text) => Some(text),
@@ -186,8 +191,7 @@ fn render_children<'a>(
                 ));
                 children.push(element.into());
             }
-            // Markdown does not end bold text between a punctuation mark and a Chinese character.
-            Event::Text(text) if text.matches("**").count() > 1 => {
+            Event::Text(text) if has_unclosed_chinese_bold(&text) => {
                 children.push(render_prose(&text));
             }
             Event::Text(text) => children.push(text.to_string().into()),
@@ -243,6 +247,16 @@ mod tests {
         let body = SlideBody::parse("Title\n```\n> curl http://a\n```\n》 Yes\n> really");
         assert_eq!(body.sections, [markdown("\n```\n> curl http://a\n```\n")]);
         assert_eq!(body.answer, "Yes really");
+    }
+
+    #[test]
+    fn bold_fallback_is_only_for_chinese() {
+        for text in ["**注意：**这里", "请看**“术语”**一节"] {
+            assert!(has_unclosed_chinese_bold(text), "{text}");
+        }
+        for text in ["**x**", "a ** b ** c", "2 ** 3 和 4 ** 5", "**注意：这里"] {
+            assert!(!has_unclosed_chinese_bold(text), "{text}");
+        }
     }
 
     #[test]

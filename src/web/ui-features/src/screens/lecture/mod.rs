@@ -4,6 +4,7 @@
 //! Each screen handles the clicker within its part. A press that it does not handle changes the part.
 
 mod additions;
+mod autolink;
 mod catalog;
 mod markdown;
 mod notes;
