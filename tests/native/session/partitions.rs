@@ -169,11 +169,17 @@ fn explicit_endpoints_share_the_commands() {
             .map(|seed| {
                 let mut session = new_cluster(&format!("seed={seed}"));
                 let line = format!(
-                    "sim isolate {member}; sleep 5; for i in $(seq 15); do \
-                     etcdctl put k$i 1 --endpoints={} --command-timeout=100ms; done; true",
+                    "sim isolate {member}; sleep 5; puts() {{ for i in $(seq 15); do \
+                     etcdctl put k$i 1 --endpoints={} --command-timeout=100ms; done; true; }}",
                     ENDPOINTS.join(",")
                 );
-                stdout_of(&mut session, &line).matches("OK").count()
+                stdout_of(&mut session, &line);
+                let successes = stdout_of(&mut session, "puts").matches("OK").count();
+                assert!(
+                    (1..15).contains(&successes),
+                    "seed {seed}: all had one endpoint"
+                );
+                successes
             })
             .sum();
         assert!((85..=115).contains(&successes), "{successes} of 150");

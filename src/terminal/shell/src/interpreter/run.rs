@@ -342,6 +342,8 @@ impl Process {
         shared
             .effects
             .extend(Effect::program_started(&launch.words));
+        // The line may call a function that runs many programs, which must not all pick the same endpoint.
+        shared.share_seed &= shared.input_format < units::InputFormat::V9;
         let (job, effects) = crate::start_job_in_format(launch, shared.input_format, files);
         self.state = ProcessState::RunningJob(Box::new(ActiveJob {
             job,
