@@ -3,13 +3,22 @@
 use crate::view::{Actor, SpanKind, Waterfall, WaterfallOutcome, WaterfallSpan};
 use units::Micros;
 
+/// What a member knows about the leader.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Leadership {
+    Leaderless,
+    Leads,
+    /// The member follows a leader, or is down.
+    Other,
+}
+
 /// Computes the waterfall's critical path by walking backward from the end. Each part is assumed to
 /// have waited for the last part to end before it at the same client or member. If the client got
 /// no response, the walk starts at `member`, which was handling the request.
 pub(super) fn compute_critical_path(
     waterfall: &mut Waterfall,
     member: Actor,
-    leadership_times: &[[Option<Micros>; 2]],
+    roles: &[Vec<(Micros, Leadership)>],
 ) {
     let mut critical = Vec::new();
     let got_response = matches!(
@@ -33,9 +42,11 @@ pub(super) fn compute_critical_path(
         let before = before.map(|(index, part)| (index, part.from, part.begins));
         if since < until {
             let next = critical.last().map(|index| waterfall.parts[*index].what);
-            let leadership_times = actor.and_then(|index| leadership_times.get(index)).copied();
-            let kind = wait_kind(next, leadership_times.unwrap_or_default(), since);
-            critical.push(add_wait_part(waterfall, kind, (actor, since, until)));
+            let changes = actor.and_then(|index| roles.get(index));
+            let waits = classify_wait(next, changes.map_or(&[], Vec::as_slice), (since, until));
+            for (kind, begins, ends) in waits.into_iter().rev() {
+                critical.push(add_wait_part(waterfall, kind, (actor, begins, ends)));
+            }
         }
         let Some((index, from, begins)) = before else {
             break;
@@ -59,21 +70,35 @@ fn in_flight_client_part(waterfall: &Waterfall) -> Option<usize> {
     parts.rposition(|part| part.ends > waterfall.ends && !part.lost && involves_client(part))
 }
 
-/// Classifies the idle period between `since` and the `next` part by its cause.
-fn wait_kind(
+/// Splits the idle period before the `next` part where its member's role changes, and returns the kind,
+/// start and end of each piece. A member that becomes the leader meanwhile is not waiting for the others:
+/// the request may be lost.
+fn classify_wait(
     next: Option<SpanKind>,
-    [leaderless_at, leader_at]: [Option<Micros>; 2],
-    since: Micros,
-) -> SpanKind {
+    changes: &[(Micros, Leadership)],
+    (since, until): (Micros, Micros),
+) -> Vec<(SpanKind, Micros, Micros)> {
     if next == Some(SpanKind::Events) {
-        SpanKind::History
-    } else if leaderless_at.is_some_and(|at| at > since) {
-        SpanKind::Leaderless
-    } else if leader_at.is_some_and(|at| at > since) {
-        SpanKind::Others
-    } else {
-        SpanKind::Wait
+        return vec![(SpanKind::History, since, until)];
     }
+    let (earlier, later) = changes.split_at(changes.partition_point(|(at, _)| *at <= since));
+    let first = match earlier.last() {
+        Some((_, Leadership::Leaderless)) => SpanKind::Leaderless,
+        Some((_, Leadership::Leads)) => SpanKind::Others,
+        Some((_, Leadership::Other)) | None => SpanKind::Wait,
+    };
+    let mut waits = vec![(first, since, until)];
+    for (at, role) in later.iter().take_while(|(at, _)| *at < until) {
+        let kind = match role {
+            Leadership::Leaderless => SpanKind::Leaderless,
+            Leadership::Leads | Leadership::Other => SpanKind::Wait,
+        };
+        if let Some(last) = waits.last_mut().filter(|last| last.0 != kind) {
+            last.2 = *at;
+            waits.push((kind, *at, until));
+        }
+    }
+    waits
 }
 
 /// Adds a part for a period in which the request made no progress, and returns its index.

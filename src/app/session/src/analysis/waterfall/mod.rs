@@ -8,6 +8,7 @@ mod target;
 
 pub(crate) use target::TraceTarget;
 
+use self::critical_path::Leadership;
 use super::MemberLog;
 use crate::{
     scene::Scene,
@@ -41,8 +42,8 @@ pub(crate) struct WaterfallBuilder {
     packet_parts: Vec<(u64, usize)>,
     /// Each member's progress in syncing and applying the request's log entry.
     entry_progress: Vec<EntryProgress>,
-    /// For each member, the last time it knew of no leader and the last time it was the leader.
-    leadership_times: Vec<[Option<Micros>; 2]>,
+    /// For each member, the times at which its role changed.
+    roles: Vec<Vec<(Micros, Leadership)>>,
     has_started: bool,
     waterfall: Waterfall,
 }
@@ -74,7 +75,7 @@ impl WaterfallBuilder {
             next_packet_id: packets.last().map_or(0, |packet| packet.id + 1),
             packet_parts: Vec::new(),
             entry_progress: vec![EntryProgress::default(); world.nodes().len()],
-            leadership_times: vec![[None; 2]; world.nodes().len()],
+            roles: vec![Vec::new(); world.nodes().len()],
             has_started: false,
             waterfall: Waterfall {
                 about: target.about,
@@ -153,11 +154,7 @@ impl WaterfallBuilder {
         if !self.has_started {
             return None;
         }
-        critical_path::compute_critical_path(
-            &mut self.waterfall,
-            self.member,
-            &self.leadership_times,
-        );
+        critical_path::compute_critical_path(&mut self.waterfall, self.member, &self.roles);
         Some(self.waterfall)
     }
 
@@ -199,13 +196,14 @@ impl WaterfallBuilder {
     }
 
     fn observe_leadership(&mut self, member_index: usize, node: &Node, now: Micros) {
-        if let Some(raft) = node.server().map(Server::raft) {
-            let [leaderless_at, leader_at] = &mut self.leadership_times[member_index];
-            if raft.leader() == NodeId::NONE {
-                *leaderless_at = Some(now);
-            } else if raft.role() == Role::Leader {
-                *leader_at = Some(now);
-            }
+        let role = match node.server().map(Server::raft) {
+            Some(raft) if raft.leader() == NodeId::NONE => Leadership::Leaderless,
+            Some(raft) if raft.role() == Role::Leader => Leadership::Leads,
+            _ => Leadership::Other,
+        };
+        let changes = &mut self.roles[member_index];
+        if changes.last().is_none_or(|(_, last)| *last != role) {
+            changes.push((now, role));
         }
     }
 

@@ -10,7 +10,11 @@ use units::Index;
 impl WaterfallBuilder {
     pub(super) fn observe_packets(&mut self, world: &World) {
         let first = self.next_packet_id;
-        for packet in world.packets() {
+        let mut stalled: Vec<&Packet> = world.stalled_packets().collect();
+        stalled.retain(|packet| {
+            packet.id >= first || self.packet_parts.iter().any(|pair| pair.0 == packet.id)
+        });
+        for packet in world.packets().into_iter().chain(stalled.iter().copied()) {
             if let Some((_, part_index)) = self.packet_parts.iter().find(|pair| pair.0 == packet.id)
             {
                 let part = &mut self.waterfall.parts[*part_index];
@@ -28,6 +32,10 @@ impl WaterfallBuilder {
                     self.add_packet_part(packet, kind);
                 }
             }
+        }
+        // A stalled packet is drawn as not arriving, until its link is healed.
+        for (id, part_index) in &self.packet_parts {
+            self.waterfall.parts[*part_index].lost |= stalled.iter().any(|packet| packet.id == *id);
         }
     }
 
