@@ -4,7 +4,7 @@ use super::*;
 use etcdscope::session::script::parse_config;
 use session::{commands::Notice, play::narration::narrate};
 
-const LEADER_IN_TOUCH: &str = "\"infra2\" was not elected: voters ignore candidates while they hear from \
+const LEADER_IN_TOUCH: &str = "\"infra2\" was not elected: voters ignore candidates for an election timeout after hearing from \
     the leader \"infra1\". To replace a healthy leader, use etcdctl move-leader\n";
 
 /// Returns a cluster that infra1 leads, and in which no member campaigns by itself.

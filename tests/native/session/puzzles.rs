@@ -196,8 +196,8 @@ fn narration_gives_the_reasons_of_the_engine() {
     assert_eq!(
         sentences(&play("kingmaker", "cut 1 2, write 1, crash 1, wait"), 3),
         [
-            "infra3 refused infra2’s vote request: infra2’s log is behind.",
-            "infra2 got 1 of the 2 votes that it needs: no answer from infra1.",
+            "infra3 refused infra2’s pre-vote request: infra2’s log is behind.",
+            "infra2 got 1 of the 2 pre-votes that it needs to start an election: no answer from infra1.",
             "infra3 is the leader of term 3, with the votes of infra2, infra3.",
             "The leader copied `put w1` to infra2.",
         ]

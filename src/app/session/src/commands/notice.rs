@@ -29,8 +29,8 @@ sentences! {
         "没有模拟 {proxy}，请直接连接成员";
 
     LeaderInTouch(member: String, leader: String)
-        "\"{member}\" was not elected: voters ignore candidates while they hear from the leader \"{leader}\". To replace a healthy leader, use etcdctl move-leader",
-        "{member} 没有当选：投票成员还能收到 Leader {leader} 的消息，所以不理会选举。要换掉正常的 Leader，请用 etcdctl move-leader";
+        "\"{member}\" was not elected: voters ignore candidates for an election timeout after hearing from the leader \"{leader}\". To replace a healthy leader, use etcdctl move-leader",
+        "{member} 没有当选：投票成员收到 Leader {leader} 的消息后，在一个选举超时内不理会选举。要换掉正常的 Leader，请用 etcdctl move-leader";
     LogBehind(member: String, voters: String)
         "\"{member}\" was not elected: its log is behind the log of \"{voters}\"",
         "{member} 没有当选：它的日志落后于 {voters}";

@@ -8,14 +8,17 @@ use units::{Micros, NodeId, Term};
 /// The time after which an election without a winner is reported as failed.
 const VOTING_TIME: Micros = Micros::from_ms(200);
 
-/// One round of vote requests, with the answers so far.
+/// One round of vote or pre-vote requests, with the answers so far.
 #[derive(Clone, Debug)]
 struct Campaign {
     candidate: usize,
     term: Term,
+    is_pre_vote: bool,
     /// When the round is reported as failed. `None` once it has been, although votes may still arrive.
     deadline: Option<Micros>,
+    /// The members that granted their vote, and those of them whose vote has reached the candidate.
     granted: Vec<usize>,
+    counted: Vec<usize>,
     refused: Vec<(usize, VoteRefusal)>,
 }
 
@@ -86,6 +89,13 @@ impl Elections {
                 .iter()
                 .position(|campaign| Some(campaign.candidate) == candidate)
         };
+        // A delayed request of an earlier round says nothing about the candidate's current one.
+        let round_of = |to, term, pre| {
+            index_of(world.member_index(to)).filter(|index| {
+                let campaign = &self.campaigns[*index];
+                (campaign.term, campaign.is_pre_vote) == (term, pre)
+            })
+        };
         match decision {
             Decision::Campaigns { term, pre, .. } => {
                 let previous = index_of(Some(member)).map(|index| self.campaigns.remove(index));
@@ -93,8 +103,10 @@ impl Elections {
                 self.campaigns.push(Campaign {
                     candidate: member,
                     term,
+                    is_pre_vote: pre,
                     deadline,
                     granted: vec![member],
+                    counted: vec![member],
                     refused: Vec::new(),
                 });
                 // A successful pre-vote is left out, because the vote follows.
@@ -110,24 +122,38 @@ impl Elections {
                 self.leaders.retain(|(leader, ..)| *leader != member);
                 self.leaders.push((member, term, epoch_of(world, member)));
                 self.has_had_leader = true;
-                // Rivals have lost, which needs no second sentence.
+                // Rivals have lost, which is worth a sentence only if they were refused. That came first.
+                let mut events = Vec::new();
                 for rival in self.campaigns.iter_mut().filter(|rival| rival.term <= term) {
-                    rival.deadline = rival.deadline.filter(|_| !rival.refused.is_empty());
+                    if rival.deadline.take().is_some() && !rival.refused.is_empty() {
+                        events.extend(rival.summarize(world, false));
+                    }
                 }
-                return won
-                    .map(|won| won.summarize(world, true))
-                    .unwrap_or_default();
+                events.extend(won.iter().flat_map(|won| won.summarize(world, true)));
+                return events;
             }
-            Decision::VoteGranted { to, .. }
-                if let Some(index) = index_of(world.member_index(to)) =>
+            Decision::VoteCounted {
+                from,
+                granted: true,
+                ..
+            } if let Some((index, voter)) =
+                index_of(Some(member)).zip(world.member_index(from)) =>
+            {
+                let counted = &mut self.campaigns[index].counted;
+                if !counted.contains(&voter) {
+                    counted.push(voter);
+                }
+            }
+            Decision::VoteGranted { to, term, pre, .. }
+                if let Some(index) = round_of(to, term, pre) =>
             {
                 let granted = &mut self.campaigns[index].granted;
                 if !granted.contains(&member) {
                     granted.push(member);
                 }
             }
-            Decision::VoteRefused { to, why, .. }
-                if let Some(index) = index_of(world.member_index(to)) =>
+            Decision::VoteRefused { to, term, pre, why }
+                if let Some(index) = round_of(to, term, pre) =>
             {
                 let refused = &mut self.campaigns[index].refused;
                 refused.retain(|(voter, _)| *voter != member);
@@ -182,7 +208,11 @@ impl Campaign {
         let names = |is_named: &dyn Fn(&usize) -> bool| {
             member_names(world, (0..world.nodes().len()).filter(is_named))
         };
-        let sentence = |voters, why| describe_refusal(world, voters, name.clone(), self.term, why);
+        let describe = match self.is_pre_vote {
+            true => describe_pre_vote_refusal,
+            false => describe_refusal,
+        };
+        let sentence = |voters, why| describe(world, voters, name.clone(), self.term, why);
         let mut events = Vec::new();
         for (_, why) in &self.refused {
             let has_same_reason = |voter: &usize| {
@@ -204,10 +234,10 @@ impl Campaign {
             world
                 .node(*member)
                 .is_some_and(|node| voters.contains(&node.identity().id))
-                && !self.granted.contains(member)
+                && !self.counted.contains(member)
                 && self.refused.iter().all(|(other, _)| other != member)
         });
-        let (votes, needed) = (self.granted.len(), voters.len() / 2 + 1);
+        let (votes, needed) = (self.counted.len(), voters.len() / 2 + 1);
         if has_won {
             events.push(Event::Elected(
                 name,
@@ -215,9 +245,11 @@ impl Campaign {
                 names(&|member| self.granted.contains(member)),
             ));
         } else if votes < needed {
-            events.push(match silent.is_empty() {
-                true => Event::NotElected(name, votes, needed),
-                false => Event::Unanswered(name, votes, needed, silent),
+            events.push(match (self.is_pre_vote, silent.is_empty()) {
+                (false, true) => Event::NotElected(name, votes, needed),
+                (false, false) => Event::Unanswered(name, votes, needed, silent),
+                (true, true) => Event::PreVoteLost(name, votes, needed),
+                (true, false) => Event::PreVoteUnanswered(name, votes, needed, silent),
             });
         }
         events
@@ -247,5 +279,26 @@ fn describe_refusal(
         }
         VoteRefusal::StaleLog { .. } => Event::LogBehind(voters, member),
         VoteRefusal::OldTerm { .. } => Event::OldTerm(voters, member, term),
+    }
+}
+
+fn describe_pre_vote_refusal(
+    world: &World,
+    voters: String,
+    member: String,
+    Term(term): Term,
+    why: VoteRefusal,
+) -> Event {
+    match why {
+        VoteRefusal::LeaderAlive { leader, .. } => {
+            Event::PreVoteLeaderAlive(voters, member, name_of(world, leader))
+        }
+        VoteRefusal::StaleLog { candidate, own } if candidate.1 >= own.1 => {
+            Event::PreVoteLogOlder(voters, member, candidate.0.0)
+        }
+        VoteRefusal::StaleLog { .. } => Event::PreVoteLogBehind(voters, member),
+        VoteRefusal::AlreadyVoted { .. } | VoteRefusal::OldTerm { .. } => {
+            Event::PreVoteTermTaken(voters, member, term)
+        }
     }
 }

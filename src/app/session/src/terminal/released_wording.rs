@@ -35,6 +35,10 @@ const REWORDED: &[(&str, &str)] = &[
         "with a backreference may",
     ),
     (
+        "ignore candidates for an election timeout after hearing from",
+        "ignore candidates while they hear from",
+    ),
+    (
         "cut one direction, from A to B",
         "cut one direction: drop all messages from A to B",
     ),

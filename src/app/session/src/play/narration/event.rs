@@ -23,8 +23,8 @@ sentences! {
         "{voters} refused {member}’s vote request: {member}’s log is behind, and ends in the older term {term}.",
         "{voters} 拒绝给 {member} 投票：{member} 的日志落后，最后一条还是旧任期 {term} 的。";
     LeaderAlive(voters: String, member: String, leader: String)
-        "{voters} ignored {member}’s vote request: the leader {leader} is still in touch.",
-        "{voters} 不理会 {member} 的拉票：Leader {leader} 还联系得上。";
+        "{voters} ignored {member}’s vote request, still regarding {leader} as the leader.",
+        "{voters} 不理会 {member} 的拉票：仍然认为 {leader} 是 Leader。";
     AlreadyVoted(voters: String, member: String, term: u64, other: String)
         "{voters} refused {member}’s vote request: the vote for term {term} already went to {other}.",
         "{voters} 拒绝给 {member} 投票：任期 {term} 的票已经投给了 {other}。";
@@ -34,6 +34,24 @@ sentences! {
     OldTerm(voters: String, member: String, term: u64)
         "{voters} refused {member}’s vote request: term {term} is over.",
         "{voters} 拒绝给 {member} 投票：任期 {term} 已经过去了。";
+    PreVoteLost(member: String, votes: usize, needed: usize)
+        "{member} got {votes} of the {needed} pre-votes that it needs to start an election.",
+        "{member} 需要 {needed} 张预投票才能发起选举，只得到 {votes} 张。";
+    PreVoteUnanswered(member: String, votes: usize, needed: usize, silent: String)
+        "{member} got {votes} of the {needed} pre-votes that it needs to start an election: no answer from {silent}.",
+        "{member} 需要 {needed} 张预投票才能发起选举，只得到 {votes} 张：{silent} 没有回应。";
+    PreVoteLogBehind(voters: String, member: String)
+        "{voters} refused {member}’s pre-vote request: {member}’s log is behind.",
+        "{voters} 拒绝了 {member} 的预投票请求：{member} 的日志落后。";
+    PreVoteLogOlder(voters: String, member: String, term: u64)
+        "{voters} refused {member}’s pre-vote request: {member}’s log is behind, and ends in the older term {term}.",
+        "{voters} 拒绝了 {member} 的预投票请求：{member} 的日志落后，最后一条还是旧任期 {term} 的。";
+    PreVoteLeaderAlive(voters: String, member: String, leader: String)
+        "{voters} ignored {member}’s pre-vote request, still regarding {leader} as the leader.",
+        "{voters} 不理会 {member} 的预投票请求：仍然认为 {leader} 是 Leader。";
+    PreVoteTermTaken(voters: String, member: String, term: u64)
+        "{voters} refused {member}’s pre-vote request: term {term} has already begun.",
+        "{voters} 拒绝了 {member} 的预投票请求：任期 {term} 已经开始了。";
     QuorumLost(member: String, active: u32, voters: u32)
         "{member} stepped down: it reaches only {active} of {voters} members, counting itself.",
         "{member} 主动退位：算上自己，{voters} 个成员里只联系得上 {active} 个。";
@@ -103,6 +121,12 @@ impl Event {
                 | Self::AlreadyVoted(..)
                 | Self::HasLeader(..)
                 | Self::OldTerm(..)
+                | Self::PreVoteLost(..)
+                | Self::PreVoteUnanswered(..)
+                | Self::PreVoteLogBehind(..)
+                | Self::PreVoteLogOlder(..)
+                | Self::PreVoteLeaderAlive(..)
+                | Self::PreVoteTermTaken(..)
                 | Self::OldEntryWaits(..)
         )
     }
@@ -129,6 +153,10 @@ impl Event {
             | Self::AlreadyVoted(..)
             | Self::HasLeader(..)
             | Self::OldTerm(..)
+            | Self::PreVoteLogBehind(..)
+            | Self::PreVoteLogOlder(..)
+            | Self::PreVoteLeaderAlive(..)
+            | Self::PreVoteTermTaken(..)
             | Self::QuorumLost(..)
             | Self::Deposed(..)
             | Self::Discarded(..)
