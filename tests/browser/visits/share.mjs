@@ -31,7 +31,7 @@ async function linkAndBack(browser, base) {
   await field.waitFor();
   const link = await field.inputValue();
   const dialog = visitor.page.getByRole("dialog", { name: "Share this session" });
-  assert.match(await dialog.innerText(), /2 commands, 1 branch\. Current time: \d+\.\d+ s\. \d+ characters\./);
+  assert.match(await dialog.innerText(), /2 commands, 1 branch\. Current time: \d+:\d\d\.\d+\. \d+ characters\./);
   assert.equal(visitor.page.url(), link, "the address carries it");
   assert.equal(await visitor.page.evaluate(() => window.etcdscope.link()), link);
   await visitor.page.keyboard.press("Escape");

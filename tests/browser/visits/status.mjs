@@ -75,7 +75,7 @@ async function pauseMeansPause(browser, base) {
   const answered = (await visitor.state()).time;
   await visitor.keepDrawing(200);
   assert.equal((await visitor.state()).time, answered, "it stands again");
-  await visitor.byTestId("time-label").getByText(/^Paused at \d+\.\d{3} s$/).waitFor();
+  await visitor.byTestId("time-label").getByText(/^Paused at \d+:\d\d\.\d{3}$/).waitFor();
   await visitor.leave();
 }
 

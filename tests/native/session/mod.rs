@@ -40,6 +40,7 @@ mod machine_faults;
 mod member_rejoin;
 mod members;
 mod missing_programs;
+mod narration_truth;
 mod own_exercises;
 mod partitions;
 mod pipes;

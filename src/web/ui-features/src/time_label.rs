@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::i18n::FeatureStrings as _;
 use ui_base::{
-    drawing::formatting::{format_minutes_seconds, format_seconds},
+    drawing::formatting::{format_clock_time, format_minutes_seconds},
     i18n::Strings,
     platform::browser,
 };
@@ -46,7 +46,7 @@ fn describe_time(props: &Props) -> String {
         !clock.is_advancing() || clock.effective_speed(host.mode()) < Speed::REAL_TIME
     };
     let time = if props.is_precise && is_slow() {
-        format!("{} s", format_seconds(elapsed))
+        format_clock_time(elapsed)
     } else {
         format_minutes_seconds(elapsed)
     };

@@ -3,6 +3,7 @@
 
 pub(crate) mod comparisons;
 pub(crate) mod entries;
+mod entry_safety;
 pub(crate) mod log;
 pub(crate) mod message;
 mod programs;

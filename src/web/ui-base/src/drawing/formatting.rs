@@ -16,6 +16,11 @@ pub fn format_minutes_seconds(duration: Micros) -> String {
     format!("{}:{:02}", duration.as_secs() / 60, duration.as_secs() % 60)
 }
 
+/// Formats a time as the console and the time bar do, but with milliseconds: `2:07.250`.
+pub fn format_clock_time(at: Micros) -> String {
+    format!("{}.{:03}", format_minutes_seconds(at), at.as_ms() % 1_000)
+}
+
 /// Formats a duration in milliseconds with one decimal: `1.3`.
 pub fn format_millis(span: Micros) -> String {
     format!("{}.{}", span.as_ms(), span.0 % 1_000 / 100)

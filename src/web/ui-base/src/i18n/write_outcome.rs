@@ -1,6 +1,6 @@
 //! Strings that explain the outcome of a write or a timeout, and suggest another member to try.
 
-use crate::drawing::formatting::{format_seconds, short_command_label};
+use crate::drawing::formatting::{format_clock_time, short_command_label};
 use session::view::{RecordKind, Successor, Waiting, WriteOutcome as Write, WriteStatus};
 use units::{Index, Say as _, Term, sentences};
 
@@ -15,6 +15,9 @@ texts! {
 
     /// Full explanation of a write's outcome.
     explanation: fn(&Write) -> String = |write| OutcomeExplanation(write).to_string(), |write| OutcomeExplanation(write).chinese();
+
+    /// Explains an uncommitted write that no future leader can overwrite.
+    awaits_commit: fn(&Write) -> String = |write| AwaitsCommit(write).to_string(), |write| AwaitsCommit(write).chinese();
 
     /// Explains a write that waits on a cut link. Takes the command.
     stalled: fn(&str) -> String =
@@ -185,7 +188,7 @@ sentences! { OutcomeExplanation<'_>:
     Self(Write { outcome: WriteStatus::Replaced { at, by }, entry, asked, held_by }) => [
         asked = short_command_label(asked), place = EntryPosition(*entry), held = StoredOn(held_by), term = by.term,
         known = by.leader.is_some(), leader = by.leader, new = ReplacementEntry(by), index = by.index,
-        gone = at.is_some(), at = at.map(format_seconds),
+        gone = at.is_some(), at = at.map(format_clock_time),
         same = entry.is_some_and(|(index, _)| index == by.index),
     ]
         "`{asked}` was {place}, stored on {held} and never committed. \
@@ -196,6 +199,15 @@ sentences! { OutcomeExplanation<'_>:
         "`{asked}` 是{place}，{held}，未提交。{known|新的 Leader|{leader}} 在任期 {term} 当选，\
          其日志中没有该条目。{gone|{new} 取代了它，旧条目会在同步 Leader 的日志时被丢弃|\
          {same|Leader 的日志从 {index} 起与之不同，该条目于 {at} 被丢弃|{new} 于 {at} 取代了它}}。";
+}
+
+struct AwaitsCommit<'a>(&'a Write);
+
+sentences! { AwaitsCommit<'_>:
+    Self(Write { entry, asked, held_by, .. }) =>
+        [asked = short_command_label(asked), place = EntryPosition(*entry), held = StoredOn(held_by)]
+        "`{asked}` is {place}, stored on {held}. Only a member that has it can be elected, so it is committed once a leader reaches a quorum.",
+        "`{asked}` 是{place}，{held}。只有存有它的成员才能当选，所以只要 Leader 联系得上多数派，它就会被提交。";
 }
 
 /// Formats a log entry's index and term, or nothing if there is no entry.

@@ -109,11 +109,11 @@ ui_base::texts! {
             let s = |count: usize| if count == 1 { "" } else { "s" };
             let es = if branches == 1 { "" } else { "es" };
             format!(
-                "{commands} command{}, {branches} branch{es}. Current time: {at} s.",
+                "{commands} command{}, {branches} branch{es}. Current time: {at}.",
                 s(commands)
             )
         },
-        |commands, branches, at| format!("{commands} 条命令，{branches} 个分支，当前 {at} 秒。");
+        |commands, branches, at| format!("{commands} 条命令，{branches} 个分支，当前 {at}。");
 
     /// States the link's length in characters.
     length: fn(usize) -> String =

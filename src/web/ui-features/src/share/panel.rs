@@ -16,7 +16,7 @@ use crate::{i18n::FeatureStrings as _, save_picture, share_url};
 use session::{link::fragment, script::Style};
 use ui_base::{
     components::{Button, Dialog, Field, IconButton, Tabs, Target, Variant},
-    drawing::{formatting::format_seconds, icon::Glyph},
+    drawing::{formatting::format_clock_time, icon::Glyph},
     i18n::Strings,
     platform::{
         announce::Announcement,
@@ -146,7 +146,7 @@ fn summarize_session(session: &Session, strings: &'static Strings) -> String {
     let summary = (strings.share().summary)(
         commands,
         branches,
-        &format_seconds(recording.playhead_time()),
+        &format_clock_time(recording.playhead_time()),
     );
     let disabled_rules = session.cluster().rules_off;
     if disabled_rules.is_empty() {

@@ -11,7 +11,7 @@ use session::{
 };
 use ui_base::{
     components::{Button, Size},
-    drawing::{formatting::format_seconds, prose::render_prose},
+    drawing::{formatting::format_clock_time, prose::render_prose},
     i18n::Strings,
 };
 use ui_host::{follow::TraceTarget, host::Host, trace_bar::reveal_in_panel};
@@ -75,10 +75,14 @@ fn render_write_outcome_row(
     is_stalled: bool,
 ) -> Html {
     let strings = &context.strings.write_outcome;
-    let explanation = match fate.outcome == WriteStatus::Open && fate.entry.is_none() && is_stalled
-    {
-        true => (strings.stalled)(&fate.asked),
-        false => (strings.explanation)(fate),
+    let is_safe = |entry| {
+        let host = context.host;
+        host.read(|session| session.is_entry_in_every_electable_log(entry))
+    };
+    let explanation = match (&fate.outcome, fate.entry) {
+        (WriteStatus::Open, None) if is_stalled => (strings.stalled)(&fate.asked),
+        (WriteStatus::Open, Some(entry)) if is_safe(entry) => (strings.awaits_commit)(fate),
+        _ => (strings.explanation)(fate),
     };
     html! {
         <div aria-atomic="true" key={format!("write {index}")} class="row" data-kind="fate"
@@ -107,7 +111,7 @@ fn render_show_entry_button(context: OutcomeContext<'_>, fate: &WriteOutcome) ->
     };
     let label = at.map_or_else(
         || strings.show.to_owned(),
-        |at| (strings.go_to_time)(&format_seconds(at)),
+        |at| (strings.go_to_time)(&format_clock_time(at)),
     );
     let (host, choose) = (context.host.clone(), choose.clone());
     let onclick = Callback::from(move |_: MouseEvent| {

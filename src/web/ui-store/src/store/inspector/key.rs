@@ -9,7 +9,7 @@ use inspect::{Subject, facts};
 use session::view::{DiffKind, HistoryRow, KeyDetail, diff};
 use ui_base::{
     drawing::{
-        formatting::{escape_bytes, escape_key, format_seconds, truncate_and_escape_bytes},
+        formatting::{escape_bytes, escape_key, format_clock_time, truncate_and_escape_bytes},
         geometry::text::{elide_middle, mono_width},
         glossary::field_name_with_glossary,
     },
@@ -186,10 +186,11 @@ pub(super) fn describe_origin(context: &Context<'_>, detail: &KeyDetail) -> Stri
         .zip(detail.term)
         .map(|(index, term)| (strings.entry)(&index.to_string(), &term.to_string()));
     let by = detail.by.as_ref().map(|by| match &by.shell {
-        Some(shell) => {
-            (strings.by_name)(&context.words.shell_name(shell), &format_seconds(by.time))
-        }
-        None => (strings.by_expiry)(&format_seconds(by.time)),
+        Some(shell) => (strings.by_name)(
+            &context.words.shell_name(shell),
+            &format_clock_time(by.time),
+        ),
+        None => (strings.by_expiry)(&format_clock_time(by.time)),
     });
     entry.into_iter().chain(by).collect::<Vec<_>>().join(" · ")
 }
