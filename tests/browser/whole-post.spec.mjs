@@ -197,3 +197,21 @@ test("whole post: the kit checks a post", async ({ page }) => {
   await expect(page.getByTestId("article")).toContainText(/1 matching.*1 different/);
   server.close();
 });
+
+for (const [name, sample] of [
+  ["a put", "PUT\na\n1\n"],
+  ["a delete", "PUT\na\n1\nDELETE\na\n\n"],
+]) {
+  test(`embed: a watch of past revisions that ends with ${name} prints its events and stops`, async ({ page }) => {
+    const writes = `etcdctl put a 1\n${sample.includes("DELETE") ? "etcdctl del a" : ""}`;
+    const html = `<!doctype html><html lang="en"><script src="etcdscope/etcd-scope.js?auto&clock=manual"></script>
+      <pre><code>${writes}</code></pre>
+      <pre><code class="language-console">$ etcdctl watch a --rev=2\n${sample}^C</code></pre>`;
+    const server = await host({ "/": folder({ "index.html": html }), "/etcdscope/": distPath() });
+    await page.goto(server.url);
+    await runBlock(page, 0);
+    expect(await runBlock(page, 1)).toBe(sample);
+    await expect(page.getByRole("button", { name: "Stop" })).toHaveCount(0);
+    server.close();
+  });
+}
