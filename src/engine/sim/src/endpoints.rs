@@ -78,19 +78,30 @@ impl World {
     /// Whether the endpoint's scheme matches the member's listener and the TLS handshake, if any,
     /// succeeds. Schemes other than `http` and `https` always fail.
     fn handshake_succeeds(&self, member: usize, caller: &Caller, endpoint: &str) -> bool {
-        let (scheme, host_port) = endpoint.split_once("://").unwrap_or(("http", endpoint));
-        if self.config.kubeadm && normalized_host_port(endpoint) == KUBEADM_METRICS_ADDRESS {
-            return scheme.eq_ignore_ascii_case("http");
+        let (scheme, _) = endpoint.split_once("://").unwrap_or(("http", endpoint));
+        match self.tls_handshake(member, caller.tls.as_deref(), endpoint) {
+            None => scheme.eq_ignore_ascii_case("http"),
+            Some(result) => scheme.eq_ignore_ascii_case("https") && result.is_ok(),
         }
-        let Some(listener) = &self.nodes[member].tls else {
-            return scheme.eq_ignore_ascii_case("http");
-        };
+    }
+
+    /// Returns how a TLS handshake with the member at `endpoint` would end, whatever the endpoint's
+    /// scheme. Returns `None` if the member serves plain HTTP there.
+    pub fn tls_handshake(
+        &self,
+        member: usize,
+        client: Option<&tls::Client>,
+        endpoint: &str,
+    ) -> Option<Result<(), tls::HandshakeError>> {
+        if self.config.kubeadm && normalized_host_port(endpoint) == KUBEADM_METRICS_ADDRESS {
+            return None;
+        }
+        let listener = self.nodes.get(member)?.tls.as_ref()?;
+        let (_, host_port) = endpoint.split_once("://").unwrap_or(("", endpoint));
         let host = host_port
             .rsplit_once(':')
             .map_or(host_port, |(host, _)| host);
-        let default_client = tls::Client::default();
-        let client = caller.tls.as_deref().unwrap_or(&default_client);
-        scheme.eq_ignore_ascii_case("https") && listener.handshake(client, host).is_ok()
+        Some(listener.handshake(client.unwrap_or(&tls::Client::default()), host))
     }
 
     /// Whether the member serves client requests at `endpoint`, which is one of its own addresses.

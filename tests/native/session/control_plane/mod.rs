@@ -376,6 +376,52 @@ fn hint_adds_missing_certificate_flags() {
     }
 }
 
+#[test]
+fn each_tls_mistake_gets_its_own_diagnosis() {
+    use etcdscope::session::view::TlsHint;
+    let (https, pki) = ("--endpoints=https://127.0.0.1:2379", "/etc/kubernetes/pki");
+    let ca = format!("--cacert={pki}/etcd/ca.crt");
+    let pair = |name: &str| format!("--cert={pki}/{name}.crt --key={pki}/{name}.key");
+    let (good, bad) = (pair("etcd/server"), pair("apiserver-kubelet-client"));
+    for (flags, expected) in [
+        (format!("{https} {ca} {good}"), None),
+        (format!("--endpoints=127.0.0.1:2379 {ca} {good}"), None),
+        (
+            format!("--endpoints=https://127.0.0.1:2399 {ca} {good}"),
+            None,
+        ),
+        (String::new(), Some(TlsHint::PlainHttp)),
+        (
+            format!("--endpoints=http://127.0.0.1:2379 {ca} {good}"),
+            Some(TlsHint::PlainHttp),
+        ),
+        (
+            format!("{https} --cacert={pki}/ca.crt {good}"),
+            Some(TlsHint::UntrustedServer),
+        ),
+        (format!("{https} {good}"), Some(TlsHint::UntrustedServer)),
+        (format!("{https} {ca}"), Some(TlsHint::NoClientCertificate)),
+        (
+            format!("{https} {ca} {bad}"),
+            Some(TlsHint::UntrustedClient),
+        ),
+    ] {
+        for command in ["member list", "snapshot save /tmp/a.db"] {
+            let mut session = control_plane_session(Release::V3_7);
+            submit(&mut session, SHELL, &format!("etcdctl {flags} {command}"));
+            advance(&mut session, Micros::from_secs(1));
+            let waiting = session.shells().into_iter().find_map(|shell| shell.waiting);
+            let blames_tls = matches!(waiting, Some(Waiting::Tls { .. }));
+            assert_eq!(blames_tls, expected.is_some(), "{flags} {command}");
+            advance(&mut session, Micros::from_secs(7));
+            let lines = session.shell_lines_from(SHELL, 0);
+            let typed = lines.iter().rev().find(|row| row.kind == LineKind::Command);
+            let hint = session.tls_hint(SHELL, typed.expect("the transcript has the command").id);
+            assert_eq!(hint.map(|(why, _)| why), expected, "{flags} {command}");
+        }
+    }
+}
+
 /// Outside the control plane node, members serve plain HTTP. A command that uses an `https`
 /// endpoint reports the TLS mismatch while it waits.
 #[test]

@@ -140,8 +140,9 @@ pub(crate) fn command_wait_reason(scene: &Scene, shell: &Shell) -> Option<Waitin
 fn connection_wait_reason(scene: &Scene, endpoints: &[String], ends: bool) -> Waiting {
     let world = scene.world();
     let node = world.node(0).filter(|_| scene.kubelet.is_some());
-    let requires_tls = node.is_some_and(|node| node.power() == Power::Up);
     let first = endpoints.first();
+    let is_listening = first.is_some_and(|endpoint| world.member_at(endpoint).is_some());
+    let requires_tls = is_listening && node.is_some_and(|node| node.power() == Power::Up);
     let is_tls = requires_tls
         || node.is_none() && first.is_some_and(|endpoint| endpoint.starts_with(TLS_SCHEME));
     if is_tls && !first.is_some_and(|endpoint| crate::terminal::hints::has_stray_brackets(endpoint))

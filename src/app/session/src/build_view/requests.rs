@@ -76,6 +76,7 @@ impl Session {
                     sent_at: Micros::ZERO,
                     last_sent_at: Micros::ZERO,
                     endpoints: vec![endpoint],
+                    tls: None,
                     request: asked,
                     parent_stream: None,
                     source_line: 0,

@@ -50,6 +50,7 @@ pub(crate) struct Exchange {
     pub(crate) last_sent_at: Micros,
     /// The endpoints that the client may use, starting with the one it tries first.
     pub(crate) endpoints: Vec<String>,
+    pub(crate) tls: Option<Arc<etcd::tls::Client>>,
     pub(crate) request: ClientRequest,
     /// The stream that this request was sent on, if an earlier request opened it.
     pub(crate) parent_stream: Option<u32>,
@@ -158,21 +159,29 @@ impl Scene {
     /// Records the request in `effect`, if there is one, for the given run.
     pub(crate) fn record_request(&mut self, run: u64, effect: &Effect) {
         self.record_keep_alive_request(run, effect);
-        let (number, endpoints, asked) = match effect {
+        let (number, endpoints, tls, asked) = match effect {
             Effect::Call {
                 call,
                 endpoints,
                 request,
+                tls,
                 ..
-            } => (*call, endpoints, Some(ClientRequest::Call(request.clone()))),
+            } => (
+                *call,
+                endpoints,
+                tls,
+                Some(ClientRequest::Call(request.clone())),
+            ),
             Effect::Open {
                 stream,
                 endpoints,
                 request,
+                tls,
                 ..
             } => (
                 *stream,
                 endpoints,
+                tls,
                 ClientRequest::from_stream_request(request),
             ),
             Effect::Send { stream, request } => {
@@ -193,6 +202,7 @@ impl Scene {
             sent_at: self.world.now(),
             last_sent_at: self.world.now(),
             endpoints: endpoints.iter().map(strip_scheme).collect(),
+            tls: tls.clone(),
             request: asked,
             parent_stream: None,
             source_line: 0,

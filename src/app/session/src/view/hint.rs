@@ -25,6 +25,37 @@ sentences! {
 }
 
 sentences! {
+    /// Explains why a client can't connect to a member that uses TLS. Real etcdctl reports the reason
+    /// only in a log line before its error.
+    #[derive(Clone, Debug, PartialEq, Eq)]
+    #[non_exhaustive]
+    pub enum TlsHint;
+
+    /// The client connected without TLS.
+    PlainHttp
+        "This member uses HTTPS, but the command connected without TLS. The endpoint needs \
+         `https://`.",
+        "这个成员使用 HTTPS，但命令连接时没有使用 TLS。endpoint 要以 `https://` 开头。";
+    /// The client has no CA that signed the member's certificate.
+    UntrustedServer
+        "etcdctl does not trust the member's certificate. `--cacert` must name the CA that signed \
+         it. Real etcdctl logs `x509: certificate signed by unknown authority`.",
+        "etcdctl 不信任成员的证书。`--cacert` 必须指向签发该证书的 CA。真实的 etcdctl 会在日志中输出 \
+         `x509: certificate signed by unknown authority`。";
+    /// The member's certificate is for other hosts than the endpoint's.
+    WrongHost
+        "The member's certificate is not valid for the host name in this endpoint.",
+        "成员的证书不适用于这个 endpoint 中的主机名。";
+    NoClientCertificate
+        "This member requires a client certificate. Pass one with `--cert` and `--key`.",
+        "这个成员要求客户端证书。请用 `--cert` 和 `--key` 指定。";
+    UntrustedClient
+        "The member rejects the certificate in `--cert`. It must be a client certificate signed by \
+         the CA in the member's `--trusted-ca-file`.",
+        "成员拒绝了 `--cert` 指定的证书。它必须是由成员的 `--trusted-ca-file` 中的 CA 签发的客户端证书。";
+}
+
+sentences! {
     /// The kind of mistake that a hint explains. `Display` writes the hint, in which text between
     /// backticks is rendered as code.
     #[derive(Clone, Debug, PartialEq, Eq)]

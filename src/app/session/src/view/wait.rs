@@ -78,13 +78,13 @@ pub enum Waiting {
         /// The names of the members at those endpoints that are down.
         down: Vec<String>,
     },
-    /// TLS cannot succeed: the members use plain HTTP, or require a client certificate.
+    /// TLS cannot succeed: the members use plain HTTP, or the handshake fails.
     Tls {
         /// The endpoints that the client tried, separated by commas.
         endpoints: String,
         /// Whether the command has a timeout.
         ends: bool,
-        /// Whether a member requires a client certificate.
+        /// Whether the member uses TLS. [`crate::Session::tls_hint`] says why the handshake fails.
         asks: bool,
     },
     /// The member has no leader to send the proposal or read to.
@@ -166,9 +166,8 @@ sentences! { Waiting:
         "{down} {count||is|are} down. No response from {endpoints}.",
         "{down} 已停止：{endpoints} 没有响应。";
     Self::Tls { endpoints, ends, asks: true } => [endpoints, ends]
-        "The member at {endpoints} requires a trusted client certificate, so this request can't \
-         succeed{ends|. The command has no timeout: press Ctrl-C to stop it|}.",
-        "{endpoints} 上的成员要求可信的客户端证书，这个请求无法成功{ends|。命令不会超时，请按 \
+        "The TLS handshake with {endpoints} fails, so this request can't succeed{ends|. The command has no timeout: press Ctrl-C to stop it|}.",
+        "与 {endpoints} 的 TLS 握手失败，这个请求无法成功{ends|。命令不会超时，请按 \
          Ctrl-C 结束|}。";
     Self::Tls { endpoints, ends, .. } => [endpoints, ends]
         "The cluster uses plain HTTP, so this TLS connection to {endpoints} can't succeed{ends|. \

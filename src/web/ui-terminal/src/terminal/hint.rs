@@ -11,7 +11,7 @@ use super::{
     wrap::{Keep, render_text_keeping_words_whole},
 };
 use crate::i18n::TerminalStrings as _;
-use session::view::{HintKind, LeaseLabelHint, Line, LineKind, ShellState, Waiting};
+use session::view::{HintKind, LeaseLabelHint, Line, LineKind, ShellState, TlsHint, Waiting};
 use ui_base::{
     command::UiCommand,
     components::{Button, Size},
@@ -32,6 +32,7 @@ type Hint = (Reason, Option<String>);
 #[derive(Clone, Debug)]
 enum Reason {
     LeaseLabel(LeaseLabelHint),
+    Tls(TlsHint),
     Other(HintKind),
 }
 
@@ -105,6 +106,9 @@ fn cached_hint(entry: &EntryRows<'_>, line: &Line) -> Option<Hint> {
         if let Some((why, command)) = session.lease_label_hint(entry.shell, line.id) {
             return Some((Reason::LeaseLabel(why), command));
         }
+        if let Some((why, command)) = session.tls_hint(entry.shell, line.id) {
+            return Some((Reason::Tls(why), command));
+        }
         let hint = session.hint(entry.shell, line.id)?;
         Some((Reason::Other(hint.why), hint.line))
     });
@@ -120,6 +124,7 @@ fn render_hint_row(entry: &EntryRows<'_>, (reason, command): &Hint) -> Html {
     let language = entry.strings.language;
     let (text, class) = match reason {
         Reason::LeaseLabel(why) => (language.localize(why), "row lease-label-hint"),
+        Reason::Tls(why) => (language.localize(why), "row"),
         Reason::Other(why) => (language.localize(why), "row"),
     };
     html! {

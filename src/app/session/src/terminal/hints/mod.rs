@@ -19,7 +19,7 @@ mod typos;
 
 use crate::{
     Session,
-    view::{Hint, HintKind, LeaseLabelHint, Line, LineKind},
+    view::{Hint, HintKind, LeaseLabelHint, Line, LineKind, TlsHint},
 };
 use ctl::Note;
 use invocation::Invocation;
@@ -55,6 +55,20 @@ impl Session {
         let invocations = Invocation::all_started_by_command_line(self, shell, (run, line));
         let mut newest = invocations.iter().rev().take(MAX_INSPECTED_PROGRAMS);
         newest.find_map(leases::label_hint)
+    }
+
+    /// Returns why the command on `line` can't connect to a member that uses TLS, and a corrected
+    /// command. A challenge gets no command. This is more precise than [`Self::hint`].
+    pub fn tls_hint(&self, shell: &str, line: u64) -> Option<(TlsHint, Option<String>)> {
+        let run = self.scene.run_started_by(shell, line)?;
+        let shell = self.scene.shell(shell)?;
+        let invocations = Invocation::all_started_by_command_line(self, shell, (run, line));
+        let mut newest = invocations.iter().rev().take(MAX_INSPECTED_PROGRAMS);
+        newest.find_map(|invocation| {
+            let why = tls::handshake_hint(invocation)?;
+            let corrected = tls::hint(invocation).filter(|_| self.task().is_none());
+            Some((why, corrected.and_then(|hint| hint.line)))
+        })
     }
 
     /// Explains why a command failed or did something unintended, and suggests what to type

@@ -2,8 +2,9 @@
 //! certificates on a control plane node.
 
 use super::invocation::{Invocation, make_hint};
-use crate::view::{Hint, HintKind};
+use crate::view::{Hint, HintKind, TlsHint};
 use ctl::{TLS_FILE_FLAGS, TLS_SCHEME};
+use etcd::tls::HandshakeError;
 
 /// The TLS flags that take no value.
 const BOOLEAN_TLS_FLAGS: [&str; 2] = ["insecure-skip-tls-verify", "insecure-transport"];
@@ -33,6 +34,27 @@ pub(super) fn hint(invocation: &Invocation<'_>) -> Option<Hint> {
     let differs = argv != invocation.argv;
     (differs && (used_https || file_not_found && has_certificate_flag(invocation)))
         .then(|| make_hint(HintKind::Tls, invocation.format_line(&argv)))?
+}
+
+/// Returns why the command's last request can't connect to a running member that uses TLS.
+pub(super) fn handshake_hint(invocation: &Invocation<'_>) -> Option<TlsHint> {
+    let (world, exchange) = (invocation.scene.world(), invocation.exchanges.last()?);
+    let endpoint = exchange.endpoint();
+    let member = world.member_at(endpoint)?;
+    world.node(member)?.server()?;
+    if exchange.response.as_ref().is_some_and(Result::is_ok) {
+        return None;
+    }
+    let handshake = world.tls_handshake(member, exchange.tls.as_deref(), endpoint)?;
+    if !endpoint.starts_with(TLS_SCHEME) {
+        return Some(TlsHint::PlainHttp);
+    }
+    Some(match handshake.err()? {
+        HandshakeError::Unknown => TlsHint::UntrustedServer,
+        HandshakeError::Host => TlsHint::WrongHost,
+        HandshakeError::Missing => TlsHint::NoClientCertificate,
+        HandshakeError::Bad => TlsHint::UntrustedClient,
+    })
 }
 
 /// Whether an endpoint has square brackets around something other than an IPv6 address.
