@@ -69,6 +69,9 @@ export async function reportShrinksFullDatabaseWithAuth(cluster) {
   await fill(cluster, (count) => `/key/${count % 100}`);
   cluster.must("etcdctl user add root:PASSWORD; etcdctl user grant-role root root; etcdctl auth enable");
   cluster.must("etcdctl snapshot save full.db", root);
+  // A live cluster moves on, and Kubernetes compacts it every five minutes.
+  const { revision } = JSON.parse(cluster.must("etcdctl del /key/0 -w json", root)).header;
+  cluster.must(`etcdctl compaction ${revision}; etcdctl del /key/1`, root);
   const [program, ...prefix] = options.etcdscope ? [options.etcdscope] : ["cargo", "run", "--quiet", "--"];
   const args = [...prefix, "db", join(cluster.directory, "full.db"), "--json"];
   const json = execFileSync(program, args, { cwd: ROOT, encoding: "utf8", maxBuffer: 1 << 26 });

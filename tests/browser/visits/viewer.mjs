@@ -38,7 +38,7 @@ async function full(browser, base) {
   await viewer(page).locator(".path [aria-current]").filter({ hasText: "/" }).waitFor();
   await named.last().click();
   await object(page).locator("pre").first().waitFor();
-  await page.getByTestId("advice").getByText("etcdctl compaction 1878").waitFor();
+  await page.getByTestId("advice").getByText("etcdctl compaction $(").waitFor();
   await page.locator('[data-digest="Right"]').waitFor();
   await read(page, "orders stuck", /stuck/);
   const asked = visitor.requests.slice(before).map((it) => new URL(it).pathname.replace(/.*\//, ""));

@@ -73,3 +73,8 @@ impl ChunkedFile {
         panic!("it doesn't end");
     }
 }
+
+/// Reads a whole file, and returns its report.
+pub(crate) fn report_of(file: Bytes) -> etcdscope::database::Report {
+    ChunkedFile::new(file).read_completely().report()
+}

@@ -32,10 +32,11 @@ sentences! {
     /// Explains the `etcdctl compaction` command.
     #[default]
     Compact
-        "permanently discards old values and deleted objects. Keep this snapshot in case you need \
-         them later. `--physical` waits for the compaction to finish",
-        "永久丢弃旧值和已删除的对象，如果以后可能用到，请保留这份快照；`--physical` \
-         会等待压缩完成";
+        "permanently discards old values and deleted objects, up to the cluster's current \
+         revision. Keep this snapshot in case you need them later. `--physical` waits for the \
+         compaction to finish. If etcd says that the revision has been compacted, continue",
+        "永久丢弃集群当前 revision 之前的旧值和已删除的对象，如果以后可能用到，请保留这份快照；`--physical` \
+         会等待压缩完成。如果 etcd 提示该 revision 已被压缩，继续下一步即可";
     /// Explains the `etcdctl defrag` command for a single-member cluster.
     Defragment
         "shrinks the file. The member can't serve requests during defragmentation. The long \
@@ -164,8 +165,8 @@ pub fn cleanup_commands(
         lines.push(line(Step::LogIn, runbook::command("log-in", &[]), now));
     }
     if report.revision > report.compacted && compacted.in_use_bytes < now.in_use_bytes {
-        let revision = report.revision.to_string();
-        let compaction = runbook::command("reclaim-space/compact", &[("REVISION", &revision)]);
+        // Not the file's revision, which a live cluster may have compacted since.
+        let compaction = runbook::command("reclaim-space/compact", &[]);
         lines.push(line(Step::Compact, compaction, compacted));
     }
     let step = match members.count {
