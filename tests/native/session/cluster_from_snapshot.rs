@@ -10,6 +10,7 @@ use etcdscope::{
     session::{
         Borrowed, Seek,
         script::{Playback, Recording, Style},
+        view::RequestOutcome,
     },
 };
 
@@ -149,6 +150,22 @@ fn full_cluster_rejects_writes_until_compacted_defragmented_and_disarmed() {
     stdout_of(&mut session, "etcdctl defrag --cluster");
     assert_near(db_sizes(&mut session), [577_536, 569_344]);
     stdout_of(&mut session, "etcdctl alarm disarm");
+    assert_eq!(stdout_of(&mut session, "etcdctl put a 1"), "OK\n");
+}
+
+#[test]
+fn recommended_cleanup_succeeds_after_a_later_compaction_and_shows_no_rejected_write() {
+    let mut session = session_from_snapshot("kubernetes-full-3.7.db");
+    let report = crate::database::report_of(decompress_fixture("kubernetes-full-3.7.db"));
+    stdout_of(&mut session, "etcdctl compaction 1878");
+    stdout_of(&mut session, "etcdctl del /registry/pods/ --prefix");
+    for advice in report.advice {
+        if !advice.line.starts_with("export ") {
+            stdout_of(&mut session, &advice.line);
+            let outcome = session.latest_outcome();
+            assert_eq!(outcome, Some(RequestOutcome::Applied), "{}", advice.line);
+        }
+    }
     assert_eq!(stdout_of(&mut session, "etcdctl put a 1"), "OK\n");
 }
 

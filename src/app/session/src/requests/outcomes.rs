@@ -34,17 +34,20 @@ pub(crate) struct Outcomes {
 }
 
 const fn is_write(request: &ClientRequest) -> bool {
-    matches!(
-        request,
+    match request {
+        // The cleanup procedure sends this only to wait for an earlier compaction, and expects an error.
+        ClientRequest::Call(Request::Compact(compact)) => {
+            compact.revision != 0 || !compact.physical
+        }
         ClientRequest::Call(
             Request::Put(_)
-                | Request::DeleteRange(_)
-                | Request::Txn(_)
-                | Request::Compact(_)
-                | Request::LeaseGrant(_)
-                | Request::LeaseRevoke(_)
-        )
-    )
+            | Request::DeleteRange(_)
+            | Request::Txn(_)
+            | Request::LeaseGrant(_)
+            | Request::LeaseRevoke(_),
+        ) => true,
+        _ => false,
+    }
 }
 
 /// Returns the outcome of a write, or `None` if it was applied but its response was lost.
