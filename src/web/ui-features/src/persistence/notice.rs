@@ -11,11 +11,16 @@ use super::{
 use crate::{
     i18n::{FeatureStrings as _, saved_session::SavedSessionStrings},
     persistence::database_copy,
+    screens,
 };
 use ui_base::{
     components::Button,
     i18n::Strings,
-    platform::{announce::Announcement, browser, route::history},
+    platform::{
+        announce::Announcement,
+        browser,
+        route::{Mode, Screen, history},
+    },
 };
 use ui_host::host::{Host, ReplayOutcome, RestoreStatus};
 
@@ -59,6 +64,13 @@ fn status_message(host: &Host, strings: &SavedSessionStrings) -> Option<String> 
     })
 }
 
+/// Whether the page is a lesson, a challenge or another one that has nothing to do with the saved
+/// free-play session.
+fn is_on_other_page(host: &Host) -> bool {
+    host.mode() == Mode::Learn
+        && !matches!(screens::current(host), Screen::Start | Screen::Playground)
+}
+
 /// Renders the notice about the saved session. The element is rendered even while empty, and its
 /// text is announced to screen readers from the first render on. `export_button` renders the way out
 /// when storage is full.
@@ -68,7 +80,7 @@ pub fn render_restore_notice(
     export_button: impl FnOnce() -> Html,
 ) -> Html {
     let file_prompt = database_copy::missing_file_prompt(host, strings)
-        .filter(|_| host.restore_status() == RestoreStatus::NeedsFile);
+        .filter(|_| host.restore_status() == RestoreStatus::NeedsFile && !is_on_other_page(host));
     let strings = strings.saved_session();
     let status = host.restore_status();
     let prompt_text = file_prompt.as_ref().map(|(text, _)| text.clone());
