@@ -76,6 +76,28 @@ fn history_puzzles_are_assigned_without_their_solution() {
 }
 
 #[test]
+fn history_puzzle_compares_every_key_however_many_there_are() {
+    for count in [17, 120] {
+        let txn = |last: &str| {
+            let puts = (1..count).map(|number| format!("put /k/{number:03} v\\n"));
+            let puts = puts.collect::<String>();
+            format!("printf '\\n{puts}put /k/999 {last}\\n\\n\\n' | etcdctl txn")
+        };
+        let text = format!(
+            "format 7\ntitle T\nstep\npuzzle\nmoves commands\nsolution\n$ {}\n",
+            txn("right")
+        );
+        let game = open(&text);
+        for (value, wins) in [("right", true), ("wrong", false)] {
+            let played = game.puzzle().parse_move(&txn(value)).expect("a move");
+            let game = game.clone().with_moves(&[played]);
+            assert_eq!(game.is_won(), wins, "{count} keys, {value}");
+        }
+        assert_solvable_without_solution(&text);
+    }
+}
+
+#[test]
 fn cluster_puzzle_without_waiting_is_assigned_without_its_solution() {
     assert_solvable_without_solution(
         "format 6\ntitle T\nworld raft=paper\nstep\npuzzle\nmoves elect\nexpect role infra3 leader\ngoal G\nsolution\n$ elect 3\n",

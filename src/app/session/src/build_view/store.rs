@@ -29,6 +29,8 @@ const RESTART_SHOWN_FOR: Micros = Micros::from_secs(10);
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Columns {
     EveryRevision,
+    /// Every key also has a row, however many there are.
+    EveryRevisionAndKey,
     /// Runs of similar revisions share a column.
     Squeezed,
 }
@@ -133,19 +135,21 @@ impl Session {
             matching.iter().copied().filter(has_row).collect()
         };
         let mut keys = keys_since(first);
-        let is_folded = keys.len()
-            > if columns == Columns::Squeezed {
-                FOLD_ABOVE
-            } else {
-                RELEASED_FOLD_ABOVE
-            };
+        let is_folded = match columns {
+            Columns::EveryRevision => keys.len() > RELEASED_FOLD_ABOVE,
+            Columns::EveryRevisionAndKey => false,
+            Columns::Squeezed => keys.len() > FOLD_ABOVE,
+        };
         let mut pinned = query.pinned_keys.clone();
         pinned.extend(
             only_key_changed_in(store, store.revision()).filter(|_| columns == Columns::Squeezed),
         );
         pinned.arrange();
         pinned.dedup();
-        let plan = |keys: &[&Bytes]| plan_rows(keys, is_folded.then_some(&query.toggled), &pinned);
+        let plan = |keys: &[&Bytes]| match columns {
+            Columns::EveryRevisionAndKey => flat_rows(keys),
+            _ => plan_rows(keys, is_folded.then_some(&query.toggled), &pinned),
+        };
 
         let (columns, planned) =
             if columns == Columns::Squeezed && (is_folded || !query.filter.is_empty()) {

@@ -13,6 +13,20 @@ use etcd::store::Store;
 impl Session {
     /// Returns the store diagram's view model. Takes time linear in the number of keys.
     pub fn store_view(&self, query: &StoreQuery) -> StoreView {
+        self.build_store_view(query, Columns::EveryRevision)
+    }
+
+    /// Returns the newest member's whole history, with a row for every key.
+    pub(crate) fn whole_store_view(&self) -> StoreView {
+        let query = StoreQuery {
+            member: self.best_informed_member(),
+            span: u32::MAX.into(),
+            ..StoreQuery::default()
+        };
+        self.build_store_view(&query, Columns::EveryRevisionAndKey)
+    }
+
+    fn build_store_view(&self, query: &StoreQuery, columns: Columns) -> StoreView {
         let Some(node) = self.scene.world().node(query.member) else {
             return StoreView::default();
         };
@@ -24,7 +38,7 @@ impl Session {
             toggled: query.toggled.clone(),
             ..ModelQuery::default()
         };
-        let mut model = self.build_store_model(node, &query, Columns::EveryRevision);
+        let mut model = self.build_store_model(node, &query, columns);
         self.fill_leases_and_latest_change(node, &mut model);
         StoreView {
             revision: model.revision,

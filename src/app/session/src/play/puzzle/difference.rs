@@ -3,7 +3,7 @@
 
 use crate::{
     Session,
-    view::{Ending, StoreQuery, StoreView, WatchRow},
+    view::{Ending, StoreView, WatchRow},
 };
 use units::sentences;
 
@@ -72,14 +72,6 @@ impl Difference {
     }
 }
 
-pub(super) fn whole_store(session: &Session) -> StoreView {
-    session.store_view(&StoreQuery {
-        member: session.best_informed_member(),
-        span: u32::MAX.into(),
-        ..StoreQuery::default()
-    })
-}
-
 fn text(bytes: &[u8]) -> String {
     String::from_utf8_lossy(bytes)
         .replace('`', "'")
@@ -89,7 +81,8 @@ fn text(bytes: &[u8]) -> String {
 }
 
 fn change(store: &StoreView, key: &[u8], revision: u64, is_oldest: bool) -> Change {
-    let row = store.rows.iter().find(|row| row.key == key);
+    let index = store.rows.binary_search_by(|row| row.key[..].cmp(key));
+    let row = index.ok().map(|index| &store.rows[index]);
     let mut ends = row
         .into_iter()
         .flat_map(|row| &row.values)
@@ -157,7 +150,7 @@ fn compare_watches(own: &StoreView, goal: &StoreView) -> Option<(u64, Difference
 }
 
 pub(super) fn compare(own: &Session, goal: &Session) -> Comparison {
-    let (own, goal) = (whole_store(own), whole_store(goal));
+    let (own, goal) = (own.whole_store_view(), goal.whole_store_view());
     let (mut differences, mut revisions) = (Vec::new(), Vec::new());
     for revision in goal.oldest..=goal.revision {
         let difference = compare_revision(&own, &goal, revision);

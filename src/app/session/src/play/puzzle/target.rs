@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::{
     Game, MoveError, Variant,
     commands::{run_to_end, settle},
-    difference::{compare, whole_store},
+    difference::compare,
 };
 use crate::{
     Action, FIRST_SHELL, Session,
@@ -87,7 +87,7 @@ fn changes_in(session: &Session, store: &StoreView, revision: u64) -> Vec<KeyCha
 
 /// Returns the events that one move caused.
 fn describe(before: &Session, after: &Session) -> Vec<TargetEvent> {
-    let (old, new) = (whole_store(before), whole_store(after));
+    let (old, new) = (before.whole_store_view(), after.whole_store_view());
     let lacks =
         |store: &StoreView, lease: &LeaseBar| store.leases.iter().all(|other| other.id != lease.id);
     let granted = new.leases.iter().filter(|lease| lacks(&old, lease));
