@@ -64,6 +64,38 @@ fn first_command_of_a_step_closes_its_question_without_revealing_the_answer() {
 }
 
 #[test]
+fn step_that_only_asks_is_not_skipped_and_keeps_its_explanation_until_it_is_answered() {
+    let ask = "step\ntitle Quiz\nask Which?\nchoice Right\nchoice Wrong\nthen Because.\n";
+    let put = |key| format!("step\ntitle Put\n$ put {key} 1\nexpect put {key}\n");
+    let text = format!("format 8\ntitle T\n{ask}{}{ask}{}{ask}", put("a"), put("b"));
+    let lesson = lesson::parse("lesson", &text).expect("the lesson parses");
+    assert_eq!(etcdscope::proof::validator::validate(&lesson).err(), None);
+    let old = lesson::parse("lesson", &text.replace("format 8", "format 7"));
+    assert_eq!(
+        old.err().map(|error| error.wrong),
+        Some(lesson::LessonErrorKind::NeedsFormat(8))
+    );
+
+    let user = User::open(Mode::Learn);
+    user.open_lesson(&text, 0);
+    let opens_at = || user.read(|session| Player::new(lesson.clone().into(), session).step());
+    for step in [0, 2, 4] {
+        assert_eq!(opens_at(), step);
+        user.show_step(step);
+        let progress = user.lesson_progress().expect("a lesson is open");
+        assert!(!progress.standing.needs_return(), "step {step}");
+        assert_eq!(progress.steps_done.last(), Some(&(step == 4)));
+        let screen = user.screen();
+        assert_eq!(screen.first(".question").all("input").len(), 2);
+        assert!(screen.all(".then").is_empty(), "step {step}");
+        if step < 4 {
+            user.show_step(step + 1);
+            finish_step(&user);
+        }
+    }
+}
+
+#[test]
 fn skip_becomes_the_main_button_once_a_task_needs_time() {
     let elections: &[&str] = &[
         "sim kill infra2",

@@ -121,6 +121,13 @@ pub struct CaptionCondition {
 }
 
 impl Step {
+    /// Whether the step is a question that the lesson file answers, with nothing to run or to wait for.
+    pub fn only_asks(&self) -> bool {
+        self.question.as_ref().is_some_and(Question::is_conceptual)
+            && self.lines.is_empty()
+            && self.expects.is_empty()
+    }
+
     /// Returns the conditions of the `expect` and `holds` lines.
     pub fn graded_conditions(&self) -> impl Iterator<Item = (&Expect, &SourceLine)> {
         let choices = self.question.iter().flat_map(|question| &question.choices);

@@ -13,6 +13,7 @@ use task::{CommandList, FeedbackOwner, find_task_error};
 
 /// The newest version of the lesson format. Each version extends the previous one.
 const FORMAT: u32 = 8;
+const FIRST_FORMAT_WITH_QUESTION_STEPS: u32 = 8;
 const FIRST_FORMAT_WITH_OWN_PROGRAMS: u32 = 7;
 const FIRST_FORMAT_WITH_TASKS: u32 = 4;
 const FIRST_FORMAT_WITH_PLACEHOLDERS: u32 = 3;
@@ -652,11 +653,20 @@ fn find_step_error(step: &Step, format: u32) -> Option<LessonErrorKind> {
             LessonErrorKind::MixedStages,
         ),
         (
-            step.lines.is_empty() && !follows_put && !step.stages.iter().any(Stage::has_playback),
+            step.only_asks() && format < FIRST_FORMAT_WITH_QUESTION_STEPS,
+            LessonErrorKind::NeedsFormat(FIRST_FORMAT_WITH_QUESTION_STEPS),
+        ),
+        (
+            step.lines.is_empty()
+                && !step.only_asks()
+                && !follows_put
+                && !step.stages.iter().any(Stage::has_playback),
             LessonErrorKind::RunsNothing,
         ),
         (
-            step.expects.is_empty() && step.task.as_ref().is_none_or(|task| task.puzzle.is_none()),
+            step.expects.is_empty()
+                && !step.only_asks()
+                && step.task.as_ref().is_none_or(|task| task.puzzle.is_none()),
             LessonErrorKind::ExpectsNothing,
         ),
     ];

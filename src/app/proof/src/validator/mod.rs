@@ -305,7 +305,8 @@ pub fn check_idling_completes_nothing(lesson: &Lesson) -> Result<(), LessonError
         advance_by(&mut session, Micros::from_secs(60));
         if let Some(done) = play::progress(&session, lesson)
             .iter()
-            .position(|done| *done)
+            .zip(&lesson.steps)
+            .position(|(done, step)| *done && !step.only_asks())
         {
             let at = lesson.steps[done].expects_at.first();
             return Err(lesson_error(

@@ -316,6 +316,12 @@ pub fn progress(session: &Session, lesson: &Lesson) -> Vec<bool> {
     let mut done: Vec<bool> = steps
         .map(|step| step.task.is_none() && play::are_met(session, &step.expects))
         .collect();
+    // A step that only asks leaves no trace in the session.
+    for index in 1..done.len() {
+        if lesson.steps[index].only_asks() {
+            done[index] = done[index - 1];
+        }
+    }
     if let Some(last) = done
         .last_mut()
         .filter(|done| **done && lesson.is_rule_disabled())

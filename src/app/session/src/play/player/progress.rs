@@ -126,7 +126,15 @@ pub(super) fn first_unfinished_step(session: &Session, lesson: &Lesson) -> usize
     let next = (0..done.len())
         .find(has_begun_alternative)
         .or_else(|| done.iter().position(|done| !done));
-    next.unwrap_or(done.len().saturating_sub(1))
+    let Some(next) = next else {
+        return done.len().saturating_sub(1);
+    };
+    // The reader may not have seen the questions before a step that has not begun.
+    let has_begun = !play::step_command_positions(session, lesson, next).is_empty();
+    let earlier = lesson.steps[..next].iter().rev();
+    next - earlier
+        .take_while(|step| step.only_asks() && !has_begun)
+        .count()
 }
 
 impl Player {

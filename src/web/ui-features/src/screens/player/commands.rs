@@ -85,7 +85,7 @@ pub(super) fn command_foot(props: &Props, lesson: &Lesson, step: &Step) -> Foot 
         purpose: match () {
             () if is_waiting => Purpose::Skip,
             () if needs_answer => Purpose::Blocked,
-            () if is_unanswered && !is_finished => Purpose::AdvanceEarly,
+            () if is_unanswered && (!is_finished || step.only_asks()) => Purpose::AdvanceEarly,
             () => Purpose::Advance,
         },
         test_id: "player-button",

@@ -28,7 +28,8 @@ fn is_presenters_own(text: &str) -> bool {
 /// Locks the answer of every step whose result the student can have seen.
 pub(super) fn lock_revealed_answers(answers: &mut Answers, lesson: &Lesson, progress: &Progress) {
     for (step, question) in lesson.questions() {
-        let is_revealed = progress.steps_done.get(step) == Some(&true)
+        let is_revealed = (progress.steps_done.get(step) == Some(&true)
+            && !lesson.steps[step].only_asks())
             || (step == progress.current_step && progress.has_run_any_command())
             || (question.is_conceptual()
                 && answers.choice(step).is_some()

@@ -37,7 +37,8 @@ pub(super) fn render_step_player(props: &Props, lesson: &Lesson) -> Html {
     };
     let paragraph = |text: &Text| html! { <p>{ render_prose((strings.labels.text)(text)) }</p> };
     let (is_finished, is_last) = (props.seen.is_finished(), index + 1 == lesson.steps.len());
-    let announcement: Vec<&Text> = match is_finished {
+    let reveals = is_finished && (!step.only_asks() || props.guess.is_some());
+    let announcement: Vec<&Text> = match reveals {
         true => props.explanation_of(step).iter().collect(),
         false => [&step.title]
             .into_iter()
@@ -83,7 +84,7 @@ pub(super) fn render_step_player(props: &Props, lesson: &Lesson) -> Html {
                 </h1>
                 { for step.says.iter().chain(hints).map(paragraph) }
                 { task::render_goals_and_hints(props, lesson, step) }
-                if let Some(asked) = &step.question { { render_question(props, asked, is_finished) } }
+                if let Some(asked) = &step.question { { render_question(props, asked, reveals) } }
                 if is_finished || props.seen.data_loss_at.is_some() { { explanation::render_step_explanation(props, step) } }
                 if is_finished && props.homework.is_none() && props.seen.data_loss_at.is_none() && !step.damage.is_empty() {
                     { figure_index::render_data_loss_button(props, lesson, strings.see_failure) }

@@ -119,7 +119,8 @@ impl Props {
             .question
             .as_ref()
             .is_some_and(lesson::Question::is_conceptual);
-        if is_conceptual && self.hides_right_answers() {
+        let is_unanswered = step.only_asks() && self.guess.is_none();
+        if is_unanswered || (is_conceptual && self.hides_right_answers()) {
             &[]
         } else {
             &step.then
