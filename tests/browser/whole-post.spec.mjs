@@ -215,3 +215,14 @@ for (const [name, sample] of [
     server.close();
   });
 }
+
+test("embed: a lesson shows its Raft log before the reader starts it", async ({ page }) => {
+  const html = `<!doctype html><html lang="en"><script src="etcdscope/etcd-scope.js?auto"></script>
+    <pre><code class="language-sh"># etcdscope: lesson=partition</code></pre>`;
+  const server = await host({ "/": folder({ "index.html": html }), "/etcdscope/": distPath() });
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await page.goto(server.url);
+  const lesson = page.frameLocator("iframe");
+  await expect(lesson.locator("[data-prerendered] .log-picture").getByText("put price 10").first()).toBeVisible();
+  server.close();
+});
