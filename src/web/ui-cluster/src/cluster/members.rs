@@ -226,7 +226,7 @@ impl ClusterRenderer<'_> {
             parts.push(svg::text("learn-fault middle", middle, 12.0, fault));
         }
         let mut label = (self.words.link)(cluster.member_name(a), cluster.member_name(b), is_cut);
-        label.extend(fault.map(|(fault, _)| format!(" ({fault})")));
+        label.extend(fault.map(|(fault, _)| format!(", {fault}")));
         if let Some((_, count)) = self
             .stalled
             .iter()
@@ -234,7 +234,7 @@ impl ClusterRenderer<'_> {
         {
             let below = middle.translated(0.0, self.layout.font_size * 0.75 + 9.0);
             let text = (self.words.stalled)(*count);
-            label += &format!(" ({text})");
+            label += &format!(", {text}");
             parts.push(svg::text("wall-note middle", below, 12.0, text));
         }
         self.render_menu_button(
