@@ -12,6 +12,7 @@ import { allowError } from "./page-errors.mjs";
 import { expect, test } from "./playwright/fixtures.mjs";
 import { folder, host, runBlock } from "./post.mjs";
 import { nativeBinary } from "./tools.mjs";
+import { codeBox, hostPost } from "./vitepress-fixture.mjs";
 
 const POST = join(ROOT, "tests/data/posts/whole.md");
 const [LEASE, OTHER_LEASE] = ["694d77aa9e38260f", "694d77aa9e382611"];
@@ -59,12 +60,13 @@ for (const name of ["Hugo", "MkDocs", "VitePress"]) {
 
     await page.route("**/etcd-scope.js*", (route) => route.fulfill({ contentType: "text/javascript", body: "" }));
     await page.goto(url, { waitUntil: "networkidle" });
-    const withoutScript = await copyAll(page, GENERATORS[name]);
+    const { texts, edges } = await copyAll(page, GENERATORS[name]);
+    const expected = { texts: texts.map((text) => text.replace(/^# etcdscope:.*\n+/, "")), edges };
     await page.unrouteAll();
     await page.reload();
     const blocks = page.locator("etcd-scope");
     await expect(blocks).toHaveCount(OUTPUTS.length);
-    expect(await copyAll(page, GENERATORS[name])).toEqual(withoutScript);
+    expect(await copyAll(page, GENERATORS[name])).toEqual(expected);
 
     const box = page.locator(GENERATORS[name].codeBox).first();
     const { height } = await box.boundingBox();
@@ -75,7 +77,7 @@ for (const name of ["Hugo", "MkDocs", "VitePress"]) {
     expect(server.asked.join()).not.toContain("gorun");
     await runBlock(page, OUTPUTS.length - 1);
     expect(await blocks.locator("> pre").allTextContents()).toEqual(OUTPUTS);
-    expect(await copyAll(page, GENERATORS[name])).toEqual(withoutScript);
+    expect(await copyAll(page, GENERATORS[name])).toEqual(expected);
     await expect(blocks.locator("[role=status], [role=alert]")).toHaveCount(0);
     expect(missing).toEqual([]);
     if (process.env.SHOTS)
@@ -224,5 +226,28 @@ test("embed: a lesson shows its Raft log before the reader starts it", async ({ 
   await page.goto(server.url);
   const lesson = page.frameLocator("iframe");
   await expect(lesson.locator("[data-prerendered] .log-picture").getByText("put price 10").first()).toBeVisible();
+  server.close();
+});
+
+test("kit: Copy buttons leave out the options line, and keep the sample output", async ({ page }) => {
+  const text = "$ etcdctl put a 1\nOK";
+  const source = `# etcdscope: wait=2\n${text}`;
+  const server = await hostPost(codeBox(source));
+  await page.goto(server.url);
+  expect(await runBlock(page, 0)).toBe("2 seconds pass\nOK\n");
+  const copyMethods = {
+    "from the page": () => document.querySelector("button.copy").click(),
+    "from the site's own text": (source) => navigator.clipboard.writeText(source),
+    "through a temporary field": (value) => {
+      document.body.appendChild(Object.assign(document.createElement("textarea"), { value })).select();
+      document.execCommand("copy");
+    },
+  };
+  for (const [method, copy] of Object.entries(copyMethods)) {
+    await page.evaluate(() => navigator.clipboard.writeText(""));
+    await page.evaluate(copy, source);
+    await expect.poll(() => page.evaluate(() => navigator.clipboard.readText()), method).toBe(text);
+  }
+  await expect(page.locator("code [aria-hidden]")).toHaveText(["", "OK"]);
   server.close();
 });

@@ -258,7 +258,7 @@ async function badOptions(browser) {
   await page.getByText('unknown option "onclick"').waitFor();
   assert.equal(await page.locator("[onclick], iframe").count(), 0);
   assert.equal(await page.locator("pre:last-of-type + etcd-scope").count(), 0);
-  assert.equal(await page.locator("pre:last-of-type [aria-hidden]").first().textContent(), "# etcdscope: off");
+  assert.equal(await page.locator("pre:last-of-type").textContent(), "etcdctl get a");
   await close();
 }
 

@@ -1,7 +1,8 @@
 // What a block shows after it ran: its live output, what running commands of other blocks printed
 // meanwhile, and notes. All of it stays outside the site's code box.
 
-import { hideRows, textOf } from "./code-box.js";
+import { textOf } from "./code-box.js";
+import { hideRows } from "./hide-rows.js";
 import { keysOf } from "./lease-list.js";
 import { create, optionsOf } from "./page.js";
 import { stringsOf } from "./strings.js";

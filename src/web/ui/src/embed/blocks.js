@@ -2,7 +2,7 @@
 
 import { BlockOutput, textOfReport } from "./block-output.js";
 import { Cluster, SLOW_MS } from "./cluster.js";
-import { hideRows, textOf } from "./code-box.js";
+import { textOf } from "./code-box.js";
 import { LeaseList } from "./lease-list.js";
 import {
   OPENS_IN_PANEL,
@@ -17,7 +17,7 @@ import {
   sheet,
 } from "./page.js";
 import { keepInPlace } from "./keep-in-place.js";
-import { findLeaseEdits, readPost } from "./post-text.js";
+import { findLeaseEdits, readPost, toCodeRows } from "./post-text.js";
 import { stringsOf } from "./strings.js";
 
 /** @typedef {import("./etcd-scope.js").Block} Block */
@@ -53,7 +53,6 @@ function offerOriginal(block) {
     const { code, original } = block;
     if (!code || !original) return;
     code.replaceChildren(...original.cloneNode(true).childNodes);
-    hideRows(code);
     code.dispatchEvent(new Event("input"));
     block.button.focus();
     button.remove();
@@ -264,7 +263,7 @@ class Post {
       this.print(result, reports);
     });
     const { reports = [], skipped = [], problems = [], sampleRows = [], outputBlock = -1, startedBy = -1 } = response;
-    result.replaceSamples(sampleRows, reports.length ? elements[outputBlock] : undefined);
+    result.replaceSamples(toCodeRows(block, sampleRows), reports.length ? elements[outputBlock] : undefined);
     result.explainGo(blocks[index]?.text ?? "");
     const failed = reports.find(({ isHidden, exitCode }) => isHidden && exitCode);
     const problem = response.error ?? problems[0] ?? (failed && `${failed.line}: ${failed.stderr}`);

@@ -1,8 +1,4 @@
-// Reads the code blocks that site generators write, and hides rows in them. The site's Copy button must
-// still get the author's text, so nothing is removed, and nothing gets `display: none`.
-
-/** A block's first line can hold its options, because generators disagree on attributes after a fence. */
-export const OPTIONS = /^\s*(?:#|\/\/)\s*etcdscope:(.*)/;
+// Reads the code blocks that site generators write.
 
 /** Returns the elements that hold code. Some highlighters write no <code>, or one for the line numbers. @param {ParentNode} root */
 export const findCode = (root) =>
@@ -29,7 +25,7 @@ export function languageOf(code) {
 }
 
 /** Returns the text nodes and line breaks, without line numbers. @param {Node} node @returns {[ChildNode, string][]} */
-const leavesOf = (node) =>
+export const leavesOf = (node) =>
   [...node.childNodes].flatMap((child) => {
     if (child instanceof Text) return [[child, child.data]];
     if (!(child instanceof HTMLElement)) return [];
@@ -46,45 +42,3 @@ export const textOf = (code) =>
   leavesOf(code)
     .map(([, text]) => text)
     .join("");
-
-/** Hides the options and the rows with these indexes, and shows all others. @param {Element} code @param {number[]} rows */
-export function hideRows(code, rows = []) {
-  for (const element of code.querySelectorAll("[data-etcdscope-hidden]"))
-    for (const name of ["data-etcdscope-hidden", "aria-hidden"]) element.removeAttribute(name);
-  const text = textOf(code);
-  const options = OPTIONS.exec(text);
-  if (options) rows = [...rows, options[0].split("\n").length - 1];
-  if (!rows.length) return;
-  for (const [leaf] of leavesOf(code)) {
-    // Each line break gets a node of its own.
-    if (leaf instanceof Text)
-      for (const { index } of [...leaf.data.matchAll(/(?<=\n)[^]|(?<=.)\n/g)].reverse()) leaf.splitText(index);
-  }
-  let [row, lastShown] = [0, text.trimEnd().split("\n").length - 1];
-  while (rows.includes(lastShown)) lastShown -= 1;
-  const hidden = new Set();
-  for (const [leaf, text] of leavesOf(code)) {
-    // A line break before hidden last rows would leave an empty line.
-    const endsCode = row === lastShown && rows.includes(row + 1) && text === "\n" && leaf.nodeName !== "DIV";
-    if (rows.includes(row) || endsCode) hidden.add(leaf);
-    if (text === "\n") row += 1;
-  }
-  /** @param {Node} parent */
-  const hideWithin = (parent) => {
-    for (const child of [...parent.childNodes]) {
-      const leaves = leavesOf(child);
-      if (!(leaves.length ? leaves.every(([leaf]) => hidden.has(leaf)) : hidden.has(child))) {
-        hideWithin(child);
-        continue;
-      }
-      const element = leaves.length ? /** @type {HTMLElement} */ (child) : document.createElement("span");
-      if (element !== child) {
-        child.replaceWith(element);
-        element.append(child);
-      }
-      element.dataset.etcdscopeHidden = getComputedStyle(element).display;
-      element.ariaHidden = "true";
-    }
-  };
-  hideWithin(code);
-}

@@ -1,7 +1,7 @@
 // The <etcd-scope> element, which gives a code block a Run button (docs/embedding.md). Every page of a
 // site may load this script, so everything that the first click needs is in blocks.js.
 
-import { hideRows, textOf } from "./code-box.js";
+import { textOf } from "./code-box.js";
 import { upgradeFencedBlocks } from "./fenced.js";
 
 const { src } = /** @type {HTMLScriptElement} */ (document.currentScript);
@@ -24,13 +24,7 @@ async function loadRunner() {
 /** Lets the reader edit code, which stays plain text whatever is pasted. @param {HTMLElement} code */
 function makeEditable(code) {
   // mdBook would turn the page on an arrow key.
-  code.addEventListener("keydown", (event) => {
-    event.stopPropagation();
-    // The reader must not edit sample output that they can't see.
-    if (!/^(Tab|Shift|Control|Meta|Alt)$/.test(event.key)) hideRows(code);
-  });
-  // Pasting from a menu, dictation and some phone keyboards press no key.
-  code.addEventListener("beforeinput", () => hideRows(code));
+  code.addEventListener("keydown", (event) => event.stopPropagation());
   code.spellcheck = false;
   for (const name of ["autocapitalize", "autocorrect"]) code.setAttribute(name, "off");
   code.dataset.etcdscopeEditable = "";
@@ -113,7 +107,6 @@ export class Block extends HTMLElement {
       code.addEventListener("input", () => storage.setItem(key, textOf(code)));
       if (edited === null || edited === original) return;
       code.textContent = edited;
-      hideRows(code);
       void loadRunner().then((runner) => runner?.restore(this));
     } catch {
       // The browser denies storage to a sandboxed page.
@@ -175,9 +168,7 @@ function start() {
   sheet.replaceSync(`
 etcd-scope { display: block; margin-bottom: 1.2em }
 etcd-scope .etcdscope-code :is(pre, .highlight, table) { margin-bottom: 0 !important }
-[data-etcdscope-hidden] { width: 0 !important; height: 0 !important; min-height: 0 !important; padding: 0 !important; overflow: hidden; vertical-align: top }
-[data-etcdscope-hidden=inline] { display: inline-block !important }
-td:has(+ td [data-etcdscope-hidden]) { display: none !important }
+td:has(+ td [data-etcdscope-options]) { display: none !important }
 .vp-code-group [class*=language-]:not(.active) + etcd-scope { display: none }
 .etcdscope-code pre { overflow-x: auto }
 pre [data-etcdscope-editable] { outline: 0 }

@@ -1,7 +1,8 @@
 // Finds a page's ordinary code blocks, and puts an <etcd-scope> after those that should run. The code
 // stays where it is, so that the site's style sheets and scripts still find it.
 
-import { OPTIONS, boxOf, findCode, hideRows, languageOf, textOf } from "./code-box.js";
+import { boxOf, findCode, languageOf, textOf } from "./code-box.js";
+import { takeOptionsLine } from "./options-line.js";
 
 /** `etcdctl` where a command can begin, or a line that prepares for it. */
 const COMMAND =
@@ -36,14 +37,13 @@ export function upgradeFencedBlocks(settings) {
   for (const code of findCode(document)) {
     if (seen.has(code) || code.closest("etcd-scope")) continue;
     seen.add(code);
-    const [text, language] = [textOf(code), languageOf(code)];
-    const [line, options = ""] = OPTIONS.exec(text) ?? [];
+    const line = takeOptionsLine(code);
+    const [text, language, options] = [textOf(code), languageOf(code), line?.replace(/.*?:/, "") ?? ""];
     const isChosen =
       line ||
       languages?.split(",").includes(language) ||
       (selector && code.closest(selector)) ||
       (settings.has("auto") && looksRunnable(language, text));
-    if (line) hideRows(code);
     if (!isChosen || /(^|\s)off(\s|$)/.test(options.replace(/".*?"/g, ""))) continue;
     const block = /** @type {import("./etcd-scope.js").Block} */ (document.createElement("etcd-scope"));
     for (const [, name, quoted, value] of options.matchAll(/([a-z]+)(?:=(?:"(.*?)"|(\S*)))?/g)) {
@@ -54,7 +54,7 @@ export function upgradeFencedBlocks(settings) {
     }
     block.dataset.fenced = "";
     block.box = boxOf(code);
-    if (text.replace(OPTIONS, "").trim() || !block.matches("[lesson], [figure]")) block.code = code;
+    if (text.trim() || !block.matches("[lesson], [figure]")) block.code = code;
     block.box.after(block);
   }
 }

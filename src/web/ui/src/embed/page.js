@@ -28,6 +28,9 @@ sheet.replaceSync(`
     &[role=log] { border-left-style: dashed; }
   }
   .etcdscope-controls[data-waiting]:not(#_)::after { content: attr(data-waiting); font: 13px system-ui, sans-serif; }
+  [data-etcdscope-hidden] { width: 0 !important; height: 0 !important; min-height: 0 !important; padding: 0 !important; overflow: hidden; vertical-align: top; }
+  [data-etcdscope-hidden=inline] { display: inline-block !important; }
+  td:has(+ td [data-etcdscope-hidden]) { display: none !important; }
   [data-etcdscope-replaced]:not(#_) { display: none; }
   [data-etcdscope-replaced] + .etcdscope-output:not(#_) { margin-bottom: 1.2em; }
   .etcdscope-note button:not(#_) { display: block; margin-top: 6px; }

@@ -33,6 +33,12 @@ function withGrantSample(block, text) {
   return sample && / lease grant .*\s*$/.test(text) ? `${text.trimEnd()}\n${sample}\n` : text;
 }
 
+/** Puts back the line that options-line.js took out. @param {HTMLElement} code @param {string} text */
+const withOptionsLine = ({ dataset: { etcdscopeOptions: line } }, text) => (line ? `${line}\n${text}` : text);
+
+/** Converts row indexes in a block's text, which may start with the options line, to those on the page. @param {Block} block @param {number[]} rows */
+export const toCodeRows = ({ code }, rows) => (code?.dataset.etcdscopeOptions ? rows.map((row) => row - 1) : rows);
+
 /** Returns the IDs that the reader has typed into a block, and whether they have edited a grant up to it. @param {Block} block */
 export function findLeaseEdits(block) {
   const all = allBlocks().filter(({ code }) => code);
@@ -54,13 +60,14 @@ export function readPost() {
   const codes = new Map();
   for (const code of findCode(document)) {
     const box = boxOf(code);
-    codes.set(box, [{ text: textOf(code), language: languageOf(code) }, box]);
+    codes.set(box, [{ text: withOptionsLine(code, textOf(code)), language: languageOf(code) }, box]);
   }
   const runnable = allBlocks().filter((block) => block.code);
   for (const block of runnable) {
     const options = { wait: block.getAttribute("wait"), run: block.getAttribute("run") };
     const language = languageOf(block.code ?? block);
-    codes.set(block.box ?? block, [{ text: withGrantSample(block, withPrompts(block)), language, options }, block]);
+    const text = withOptionsLine(block.code ?? block, withGrantSample(block, withPrompts(block)));
+    codes.set(block.box ?? block, [{ text, language, options }, block]);
   }
   /** @type {{blocks: PageBlock[], elements: (HTMLElement | undefined)[]}} */
   const { blocks, elements } = { blocks: [], elements: [] };
