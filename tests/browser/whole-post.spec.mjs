@@ -12,7 +12,7 @@ import { allowError } from "./page-errors.mjs";
 import { expect, test } from "./playwright/fixtures.mjs";
 import { folder, host, runBlock } from "./post.mjs";
 import { nativeBinary } from "./tools.mjs";
-import { codeBox, hostPost } from "./vitepress-fixture.mjs";
+import { codeBox, codeGroup, hostPost } from "./vitepress-fixture.mjs";
 
 const POST = join(ROOT, "tests/data/posts/whole.md");
 const [LEASE, OTHER_LEASE] = ["694d77aa9e38260f", "694d77aa9e382611"];
@@ -249,5 +249,35 @@ test("kit: Copy buttons leave out the options line, and keep the sample output",
     await expect.poll(() => page.evaluate(() => navigator.clipboard.readText()), method).toBe(text);
   }
   await expect(page.locator("code [aria-hidden]")).toHaveText(["", "OK"]);
+  server.close();
+});
+
+test("kit: code tabs switch, and only the selected tab runs before later blocks", async ({ page }) => {
+  const group = codeGroup({ One: "etcdctl put one 1", Two: "etcdctl put two 2", Python: "client.put()" });
+  const server = await hostPost(group + codeBox("etcdctl get --prefix '' --keys-only"));
+  await page.goto(server.url);
+  await page.getByLabel("Python").click();
+  await expect(page.getByText("client.put()")).toBeVisible();
+  await expect(page.getByRole("button", { name: "Run" })).toHaveCount(1);
+  expect(await runBlock(page, 2)).toBe("");
+  for (const tab of ["Two", "One"]) {
+    await page.getByLabel(tab).click();
+    await expect(page.getByRole("button", { name: "Run" })).toHaveCount(2);
+    expect(await runBlock(page, 2)).toBe(`${tab.toLowerCase()}\n\n`);
+  }
+  server.close();
+});
+
+test("kit: hidden blocks run before later blocks, unless they are in another tab", async ({ page }) => {
+  const put = (key) => codeBox(`# etcdscope: view=store\netcdctl put ${key} 1`);
+  const server = await hostPost(`
+    <div role="tabpanel" hidden>${put("aria-tab")}</div>
+    <div class="tabbed-block" style="display: none">${put("mkdocs-tab")}</div>
+    <div class="tab-pane" style="display: none">${put("bootstrap-tab")}</div>
+    <details><div role="tabpanel">${put("details")}</div></details>
+    <div hidden>${put("hidden")}</div>
+    ${codeBox("etcdctl get --prefix '' --keys-only")}`);
+  await page.goto(server.url);
+  expect(await runBlock(page, 5)).toBe("details\n\nhidden\n\n");
   server.close();
 });

@@ -18,11 +18,13 @@ import {
 } from "./page.js";
 import { keepInPlace } from "./keep-in-place.js";
 import { findLeaseEdits, readPost, toCodeRows } from "./post-text.js";
+import { readSequence } from "./sequence.js";
 import { stringsOf } from "./strings.js";
 
 /** @typedef {import("./etcd-scope.js").Block} Block */
 /** @typedef {import("./cluster.js").Message} Message */
 /** @typedef {import("./cluster.js").Report} Report */
+/** @typedef {import("./sequence.js").Sequence} Sequence */
 /** @typedef {BlockOutput} Result */
 
 const PANEL_HEIGHT = 400;
@@ -146,6 +148,11 @@ class Post {
     return ranText !== undefined && ranText !== textOf(block.code ?? block);
   }
 
+  /** Whether the blocks that have run are still the first ones. Switching tabs changes that. @param {Sequence} sequence */
+  follows({ blocks }) {
+    return [...this.results.keys()].every((block, index) => block === blocks[index]);
+  }
+
   /** Whether a command is renewing a lease. */
   get isRenewing() {
     const running = [...this.results.values()].flatMap((result) => result?.running ?? []);
@@ -248,13 +255,13 @@ class Post {
     };
   }
 
-  /** Returns the block that runs this one, if this one is a Go program. @param {Result} result @param {boolean} isRepeated */
-  async runCommands(result, isRepeated) {
-    const [{ block, strings }, { blocks, elements }] = [result, readPost()];
+  /** Returns the block that runs this one, if this one is a Go program. @param {Result} result @param {boolean} isRepeated @param {Sequence} sequence */
+  async runCommands(result, isRepeated, sequence) {
+    const [{ block, strings }, { blocks, elements }] = [result, readPost(sequence)];
     const [index, hasWaited, hasExpired] = [elements.indexOf(block), this.hasWaited, this.expired.length > 0];
     const request = { type: "block", blocks, index, shell: this.shell, isRepeated, hasWaited, hasExpired };
     result.reports = [];
-    Object.assign(request, findLeaseEdits(block));
+    Object.assign(request, findLeaseEdits(block, sequence));
     const response = await this.cluster.request(request, ({ reports = [], aliases = {} }) => {
       // A grant that runs again takes the author's ID from the earlier lease.
       const taken = Object.values(aliases);
@@ -292,8 +299,8 @@ class Post {
     block.addButton(strings.retry, retry, note);
   }
 
-  /** @param {Block} block @param {Block} pressed The block whose button the reader pressed. */
-  async run(block, pressed) {
+  /** @param {Block} block @param {Block} pressed The block whose button the reader pressed. @param {Sequence} sequence */
+  async run(block, pressed, sequence) {
     if (post !== this) return;
     if (block.alert.textContent === block.failure) block.alert.remove();
     const [{ cluster }, earlier] = [this, this.results.get(block)];
@@ -314,7 +321,7 @@ class Post {
     if (this.current.latest && !cluster.hasManualClock) await cluster.request({ type: "play", ms: 0 });
     this.leaseList?.show([]);
     [this.leaseList, this.current.latest, this.isRunning] = [undefined, result, true];
-    const starter = await this.runCommands(result, Boolean(earlier));
+    const starter = await this.runCommands(result, Boolean(earlier), sequence);
     endDelay();
     await this.stopFinishedWatches();
     [this.isRunning, this.hasWaited] = [false, false];
@@ -323,7 +330,7 @@ class Post {
         this.startOverNote = result.addNote(result.strings.repeated);
       this.current.lastWithCommands = result;
     }
-    const earlierBlocks = allBlocks().slice(0, allBlocks().indexOf(block));
+    const earlierBlocks = sequence.blocks.slice(0, sequence.blocks.indexOf(block));
     if (result.reports.some(({ differs }) => differs) && !isEdited(block) && earlierBlocks.some(isEdited))
       result.addNote(result.strings.editedEarlier, "note");
     this.offerRetry(result);
@@ -341,19 +348,21 @@ onThemeChange(() => {
 
 /** A block continues where the earlier ones ended, so those that have not run yet run first. @param {Block} pressed */
 function run(pressed) {
-  const all = allBlocks().filter((block) => block.code);
-  const blocks = all.slice(0, all.indexOf(pressed) + 1);
+  const sequence = readSequence();
+  const blocks = sequence.blocks.slice(0, sequence.blocks.indexOf(pressed) + 1);
+  // The reader may have switched tabs while this script was loading.
+  if (!blocks.length) pressed.button.ariaBusy = "false";
   const problem = blocks.map(findKitProblem).find(Boolean);
   if (problem) return pressed.fail(problem);
   const release = keepInPlace(pressed.button);
-  // What an edited block did before, such as granting a lease, must not affect the blocks after it.
-  if (blocks.some((block) => post?.isOutdated(block))) post?.close();
+  // What an edited block or another tab did before, such as granting a lease, must not affect the blocks after it.
+  if (!post?.follows(sequence) || blocks.some((block) => post?.isOutdated(block))) post?.close();
   for (const block of blocks) {
     const current = (post ??= new Post(block));
     if (block !== pressed && current.results.has(block)) continue;
     current.results.set(block, current.results.get(block));
     block.button.ariaBusy = "true";
-    current.enqueue(() => current.run(block, pressed));
+    current.enqueue(() => current.run(block, pressed, sequence));
   }
   void post?.queue.then(release);
 }

@@ -113,8 +113,10 @@ export class Cluster {
   }
 
   position() {
-    const { x, y, width, height } = this.placeholder?.getBoundingClientRect() ?? new DOMRect(0, 0, 300, 300);
-    const isInvisible = !this.placeholder || (this.mustRender && (y + height <= 0 || y >= innerHeight));
+    // A placeholder in a hidden tab has no size.
+    const area = this.placeholder?.offsetWidth ? this.placeholder.getBoundingClientRect() : undefined;
+    const { x, y, width, height } = area ?? new DOMRect(0, 0, 300, 300);
+    const isInvisible = !area || (this.mustRender && (y + height <= 0 || y >= innerHeight));
     const place = isInvisible
       ? "position: fixed; left: 0; top: 0; opacity: 0"
       : `position: absolute; left: ${x + scrollX}px; top: ${y + scrollY}px`;

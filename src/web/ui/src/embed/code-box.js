@@ -1,5 +1,9 @@
 // Reads the code blocks that site generators write.
 
+/** Matches the content of one tab, in VitePress, MkDocs Material, VuePress, Hugo's themes and sites that use ARIA roles. */
+export const TAB_PANEL =
+  ".vp-code-group > .blocks > *, .tabbed-block, .tabbed-content, .code-group-item, [class*=tab-pane], [class*=tab-content], [class*=tabs-content], [role=tabpanel]";
+
 /** Returns the elements that hold code. Some highlighters write no <code>, or one for the line numbers. @param {ParentNode} root */
 export const findCode = (root) =>
   /** @type {HTMLElement[]} */ ([...root.querySelectorAll("pre > code, .highlight pre:not(:has(code))")]).filter(
@@ -11,7 +15,8 @@ export function boxOf(code) {
   let box = code.closest("pre") ?? code;
   for (let parent = box.parentElement; parent; parent = parent.parentElement) {
     if (!parent.matches("div, figure, table, tbody, tr, td") || parent.querySelector("p, h2")) break;
-    if (findCode(parent).length > 1) break;
+    // What we add after the box must be inside the tab, or the site would count it as another tab.
+    if (parent.matches(TAB_PANEL) || findCode(parent).length > 1) break;
     if (/highlight|language-|code/i.test(parent.className)) box = parent;
   }
   return box;

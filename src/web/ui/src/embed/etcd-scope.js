@@ -169,7 +169,7 @@ function start() {
 etcd-scope { display: block; margin-bottom: 1.2em }
 etcd-scope .etcdscope-code :is(pre, .highlight, table) { margin-bottom: 0 !important }
 td:has(+ td [data-etcdscope-options]) { display: none !important }
-.vp-code-group [class*=language-]:not(.active) + etcd-scope { display: none }
+.vp-code-group .active > etcd-scope { margin: 0 24px 16px }
 .etcdscope-code pre { overflow-x: auto }
 pre [data-etcdscope-editable] { outline: 0 }
 pre:has([data-etcdscope-editable]:focus-visible) { outline: 2px solid token(--color-accent, light); outline-offset: -2px }

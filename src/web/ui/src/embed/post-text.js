@@ -2,9 +2,9 @@
 // app's `article` crate decides what they mean, as it does for the checker.
 
 import { boxOf, findCode, languageOf, textOf } from "./code-box.js";
-import { allBlocks } from "./page.js";
 
 /** @typedef {import("./etcd-scope.js").Block} Block */
+/** @typedef {import("./sequence.js").Sequence} Sequence */
 /**
  * @typedef {object} PageBlock Prose, a heading or code.
  * @property {string} text
@@ -39,9 +39,8 @@ const withOptionsLine = ({ dataset: { etcdscopeOptions: line } }, text) => (line
 /** Converts row indexes in a block's text, which may start with the options line, to those on the page. @param {Block} block @param {number[]} rows */
 export const toCodeRows = ({ code }, rows) => (code?.dataset.etcdscopeOptions ? rows.map((row) => row - 1) : rows);
 
-/** Returns the IDs that the reader has typed into a block, and whether they have edited a grant up to it. @param {Block} block */
-export function findLeaseEdits(block) {
-  const all = allBlocks().filter(({ code }) => code);
+/** Returns the IDs that the reader has typed into a block, and whether they have edited a grant up to it. @param {Block} block @param {Sequence} sequence */
+export function findLeaseEdits(block, { blocks: all }) {
   const originalOf = (/** @type {Block} */ it) => textOf(it.original ?? it);
   const idsIn = (/** @type {string} */ text) => [...(text.match(/\b[\da-f]{6,}\b/g) ?? [])];
   const grantsIn = (/** @type {string} */ text) => String(text.match(/lease +grant.*/g));
@@ -54,15 +53,14 @@ export function findLeaseEdits(block) {
   };
 }
 
-/** Returns the page's blocks, and for each its <etcd-scope> or its box, if it is code. */
-export function readPost() {
+/** Returns the page's blocks, and for each its <etcd-scope> or its box, if it is code. @param {Sequence} sequence */
+export function readPost({ blocks: runnable, hiddenTabs }) {
   /** By the element that is or contains the code. @type {Map<Element, [PageBlock, HTMLElement]>} */
   const codes = new Map();
   for (const code of findCode(document)) {
     const box = boxOf(code);
     codes.set(box, [{ text: withOptionsLine(code, textOf(code)), language: languageOf(code) }, box]);
   }
-  const runnable = allBlocks().filter((block) => block.code);
   for (const block of runnable) {
     const options = { wait: block.getAttribute("wait"), run: block.getAttribute("run") };
     const language = languageOf(block.code ?? block);
@@ -82,7 +80,7 @@ export function readPost() {
   /** @param {Node} node */
   const visit = (node) => {
     if (node instanceof Text) prose += node.data;
-    if (!(node instanceof Element)) return;
+    if (!(node instanceof Element) || hiddenTabs.includes(node)) return;
     const code = codes.get(node);
     if (code) add(...code);
     else if (/^h\d$/.test(node.localName)) add({ text: node.textContent?.trim() ?? "", isHeading: true });
