@@ -281,3 +281,36 @@ test("kit: hidden blocks run before later blocks, unless they are in another tab
   expect(await runBlock(page, 5)).toBe("details\n\nhidden\n\n");
   server.close();
 });
+
+for (const [navigation, rel] of [
+  ["client-side navigation", "next"],
+  ["a page load", "external"],
+]) {
+  test(`kit: Back after ${navigation} restores the output and the reader's position`, async ({ page }) => {
+    const sections = [1, 2, 3].map((number) => codeBox(`etcdctl put key ${number}; seq 20`));
+    const server = await hostPost(
+      `${sections[0]}${sections[1]}<p><a href="other.html" rel="${rel}">Next</a></p>${sections[2]}${"<p>Text</p>".repeat(60)}`,
+    );
+    await page.goto(server.url);
+    await runBlock(page, 1);
+    const [link, outputs] = [page.getByRole("link", { name: "Next" }), page.locator("etcd-scope > pre")];
+    await link.evaluate((element) => element.scrollIntoView({ block: "center" }));
+    const [{ y }, texts] = [await link.boundingBox(), await outputs.allTextContents()];
+    const leaveAndReturn = async () => {
+      await link.click();
+      await expect(page.getByRole("heading")).toHaveText("Other page");
+      await page.goBack();
+      await expect(page.getByRole("button", { name: "Run" })).toHaveCount(3);
+    };
+    await leaveAndReturn();
+    await expect(outputs).toHaveText(texts);
+    await expect(page.locator("[aria-busy=true]")).toHaveCount(0);
+    expect(Math.abs((await link.boundingBox()).y - y)).toBeLessThan(2);
+
+    await page.getByRole("button", { name: "Start over" }).click();
+    await leaveAndReturn();
+    await runBlock(page, 0);
+    await expect(outputs).toHaveCount(1);
+    server.close();
+  });
+}

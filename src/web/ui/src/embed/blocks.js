@@ -1,6 +1,7 @@
 // Runs a page's blocks (etcd-scope.js) on their shared cluster, one action at a time, and shows the results.
 
 import { BlockOutput, textOfReport } from "./block-output.js";
+import { Bookmark, takeBookmark } from "./bookmark.js";
 import { Cluster, SLOW_MS } from "./cluster.js";
 import { textOf } from "./code-box.js";
 import { LeaseList } from "./lease-list.js";
@@ -94,6 +95,7 @@ class Post {
       if (message.type === "download") this.showDownloadState?.();
       if (message.type === "leases") this.showLeases(message);
     });
+    this.bookmark = new Bookmark(() => this.findLastUpToDate(), this.cluster.closing.signal);
   }
 
   /** @param {() => Promise<unknown>} action */
@@ -102,7 +104,8 @@ class Post {
   }
 
   /** Discards the cluster and everything that it printed. Queued actions never run. */
-  close() {
+  close({ keepsBookmark = false } = {}) {
+    if (!keepsBookmark) this.bookmark.remove();
     this.cluster.close();
     post = undefined;
     for (const [block, result] of this.results) {
@@ -146,6 +149,13 @@ class Post {
   isOutdated(block) {
     const ranText = this.results.get(block)?.ranText;
     return ranText !== undefined && ranText !== textOf(block.code ?? block);
+  }
+
+  /** Returns the last block that can run again without running an edit that the reader has not run yet. */
+  findLastUpToDate() {
+    const blocks = [...this.results.keys()];
+    const outdated = blocks.findIndex((block) => this.isOutdated(block));
+    return blocks[(outdated < 0 ? blocks.length : outdated) - 1];
   }
 
   /** Whether the blocks that have run are still the first ones. Switching tabs changes that. @param {Sequence} sequence */
@@ -336,6 +346,7 @@ class Post {
     this.offerRetry(result);
     if (starter && block === pressed) run(starter);
     await this.fitPicture(result);
+    this.bookmark.save();
     block.button.ariaBusy = "false";
   }
 }
@@ -346,15 +357,17 @@ onThemeChange(() => {
     postTo(post.cluster.iframe, { type: "theme", theme: optionsOf(post.current.shown.block).theme });
 });
 
-/** A block continues where the earlier ones ended, so those that have not run yet run first. @param {Block} pressed */
-function run(pressed) {
+/** A block continues where the earlier ones ended, so those that have not run yet run first. @param {Block} pressed @param {() => void} release Ends `keepInPlace`. */
+function run(pressed, release = keepInPlace(pressed.button)) {
   const sequence = readSequence();
   const blocks = sequence.blocks.slice(0, sequence.blocks.indexOf(pressed) + 1);
   // The reader may have switched tabs while this script was loading.
   if (!blocks.length) pressed.button.ariaBusy = "false";
   const problem = blocks.map(findKitProblem).find(Boolean);
-  if (problem) return pressed.fail(problem);
-  const release = keepInPlace(pressed.button);
+  if (problem) {
+    release();
+    return pressed.fail(problem);
+  }
   // What an edited block or another tab did before, such as granting a lease, must not affect the blocks after it.
   if (!post?.follows(sequence) || blocks.some((block) => post?.isOutdated(block))) post?.close();
   for (const block of blocks) {
@@ -364,15 +377,27 @@ function run(pressed) {
     block.button.ariaBusy = "true";
     current.enqueue(() => current.run(block, pressed, sequence));
   }
-  void post?.queue.then(release);
+  void Promise.resolve(post?.queue).then(release);
+}
+
+/** After Back or Forward, runs the blocks that had run again, and returns to where the reader was. */
+function resume() {
+  const bookmark = post ? undefined : takeBookmark();
+  if (!bookmark) return;
+  const { blocks, landmark, top } = bookmark;
+  const release = landmark ? keepInPlace(landmark, top) : () => {};
+  const last = readSequence().blocks.findLast((block) => blocks.includes(block));
+  if (last) run(last, release);
+  else release();
 }
 
 /** @type {typeof import("./etcd-scope.js").Block} */ (customElements.get("etcd-scope")).runner = {
   embed,
   run,
+  resume,
   restore: offerOriginal,
   /** After client-side navigation, the next page gets a new cluster. */
   leave(block) {
-    if (post?.results.has(block)) post.close();
+    if (post?.results.has(block)) post.close({ keepsBookmark: true });
   },
 };

@@ -3,6 +3,7 @@
 
 import { textOf } from "./code-box.js";
 import { upgradeFencedBlocks } from "./fenced.js";
+import { isReturningToBookmark, watchHistory } from "./history-entry.js";
 
 const { src } = /** @type {HTMLScriptElement} */ (document.currentScript);
 const settings = new URL(src).searchParams;
@@ -47,7 +48,7 @@ function makeEditable(code) {
 }
 
 export class Block extends HTMLElement {
-  /** blocks.js sets this. @type {Record<"run" | "embed" | "leave" | "restore", (block: Block) => void> | undefined} */
+  /** blocks.js sets this. @type {Record<"run" | "embed" | "leave" | "restore" | "resume", (block: Block) => void> | undefined} */
   static runner;
   scriptUrl = src;
   isChinese = false;
@@ -92,6 +93,8 @@ export class Block extends HTMLElement {
     }
     this.button.textContent = this.isChinese ? "▶\ufe0e 运行" : "▶\ufe0e Run";
     if (this.dataset.unknown) this.fail(`etcdscope: unknown option "${this.dataset.unknown}"`);
+    // A router may render the page before our `popstate` listener runs.
+    requestAnimationFrame(async () => isReturningToBookmark() && (await loadRunner())?.resume(this));
   }
 
   /** Saves the reader's edits for as long as the tab is open, and restores earlier ones. @param {HTMLElement} code */
@@ -182,6 +185,7 @@ background: none; color: inherit; font: 14px system-ui, sans-serif; cursor: poin
 &[aria-busy=true] { opacity: .6; cursor: progress } }
 @media print { .etcdscope-controls { display: none } }`);
   document.adoptedStyleSheets.push(sheet);
+  watchHistory();
   customElements.define("etcd-scope", Block);
   upgradeFencedBlocks(settings);
   new MutationObserver(() => upgradeFencedBlocks(settings)).observe(document, { childList: true, subtree: true });

@@ -1,12 +1,13 @@
-// Keeps a block where the reader tapped it, while the output of earlier blocks appears above it.
+// Keeps what the reader is looking at in place, while the output of earlier blocks appears above it.
 
 /**
  * Scrolls so that an element stays at its position in the window, until the reader scrolls or the returned
  * function is called.
  * @param {Element} element
+ * @param {number} top The position, if it is not the current one.
  */
-export function keepInPlace(element) {
-  const [{ top }, stopping] = [element.getBoundingClientRect(), new AbortController()];
+export function keepInPlace(element, top = element.getBoundingClientRect().top) {
+  const stopping = new AbortController();
   const restore = () => {
     if (stopping.signal.aborted || !element.isConnected) return;
     let scroller = element.parentElement;
