@@ -116,7 +116,7 @@ pub(crate) fn start_grep(work: &mut Work<'_>, args: &[Vec<u8>]) -> StartedProgra
         options.given.push((b'e', pattern));
     }
     let mut warnings = Vec::new();
-    let result = build_grep(&options, &pattern_files, &mut warnings);
+    let result = build_grep(&options, &pattern_files, work.input_format, &mut warnings);
     for operator in warnings {
         work.print_error(
             "grep",
@@ -198,6 +198,7 @@ fn collect_recursive_inputs(files: &Files, options: &Options<'_>) -> (Vec<Vec<u8
 fn build_grep(
     options: &Options<'_>,
     pattern_files: &[Bytes],
+    format: InputFormat,
     warnings: &mut Vec<&'static str>,
 ) -> Result<Grep, String> {
     let pattern_files = pattern_files.iter().filter(|bytes| !bytes.is_empty());
@@ -209,6 +210,7 @@ fn build_grep(
     let style = PatternOptions {
         extended: mode == Some(b'E'),
         perl: mode == Some(b'P'),
+        strict_perl: format >= InputFormat::V9,
         fixed: mode == Some(b'F'),
         ignore_case: options.has_any("iy"),
         whole_words: options.has_any("w"),

@@ -13,6 +13,11 @@ const REPEAT_COUNT_MAX: usize = 32_767;
 
 const LOOKAROUND_STARTS: [&[u8]; 4] = [b"?=", b"?!", b"?<=", b"?<!"];
 
+const UNSUPPORTED_ESCAPE: &str = "this escape sequence is not supported by etcdscope";
+const UNSUPPORTED_GROUP: &str = "this kind of group is not supported by etcdscope";
+const NOT_REPEATABLE: &str = "quantifier does not follow a repeatable item";
+const INVALID_RANGE: &str = "invalid range in character class";
+
 type ParseResult<T> = Result<T, &'static str>;
 
 /// The library whose syntax a regex has.
@@ -20,8 +25,9 @@ type ParseResult<T> = Result<T, &'static str>;
 pub(super) enum Dialect {
     /// jq's, in which `\h` is a hexadecimal digit. Its lookaround and `\K` are not supported.
     Oniguruma,
-    /// grep's, in which `\h` is a space or a tab.
-    Pcre,
+    /// grep's, in which `\h` is a space or a tab. Before script version 9, it is not strict, and
+    /// gives some unsupported or invalid forms another meaning.
+    Pcre { is_strict: bool },
 }
 
 /// The regex flags that are currently in effect.
@@ -80,7 +86,7 @@ fn shorthand_class(byte: u8, dialect: Dialect) -> Option<CharSet> {
         b's' => {
             CharSet::from_ascii_predicate(|byte| byte.is_ascii_whitespace() || byte == 11, false)
         }
-        b'h' if dialect == Dialect::Pcre => {
+        b'h' if dialect != Dialect::Oniguruma => {
             CharSet::from_ascii_predicate(|byte| matches!(byte, b' ' | b'\t'), false)
         }
         b'h' => CharSet::from_ascii_predicate(|byte| byte.is_ascii_hexdigit(), false),
@@ -94,6 +100,10 @@ fn shorthand_class(byte: u8, dialect: Dialect) -> Option<CharSet> {
 }
 
 impl Parser<'_> {
+    fn is_strict(&self) -> bool {
+        self.dialect == Dialect::Pcre { is_strict: true }
+    }
+
     fn peek(&self) -> Option<u8> {
         self.text.get(self.offset).copied()
     }
@@ -135,11 +145,23 @@ impl Parser<'_> {
                 self.offset += rest.take_while(|byte| **byte != b'\n').count();
                 continue;
             }
+            let is_quoted = self.is_strict() && self.text[self.offset..].starts_with(b"\\Q");
             let mut node = self.parse_atom()?;
+            // A quantifier after `\Q…\E` repeats only the last character.
+            if is_quoted
+                && let Node::Concat(characters) = &mut node
+                && let Some(last) = characters.pop()
+            {
+                sequence.append(characters);
+                node = last;
+            }
             let mut quantifier_count = 0;
             while let Some((min, max)) = self.parse_quantifier() {
-                // A trailing `?` makes the quantifier lazy. A possessive `+` is parsed as one more
-                // quantifier, because few patterns depend on the difference.
+                if self.is_strict() {
+                    self.check_quantifier(&node, quantifier_count, (min, max))?;
+                }
+                // A trailing `?` makes the quantifier lazy. Unless the dialect is strict, a possessive
+                // `+` is parsed as one more quantifier.
                 let lazy = self.eat(b"?");
                 node = Node::Repeat(Box::new(node), min, max, lazy);
                 quantifier_count += 1;
@@ -150,6 +172,24 @@ impl Parser<'_> {
             sequence.push(node);
         }
         Ok(Node::Concat(sequence))
+    }
+
+    /// Checks a quantifier that follows `node` and a number of `earlier` quantifiers.
+    fn check_quantifier(
+        &self,
+        node: &Node,
+        earlier: usize,
+        (min, max): (usize, Option<usize>),
+    ) -> ParseResult<()> {
+        if earlier > 0 || matches!(node, Node::Assertion(_) | Node::ResetStart) {
+            Err(NOT_REPEATABLE)
+        } else if max.is_some_and(|max| max < min) {
+            Err("numbers out of order in {} quantifier")
+        } else if self.peek() == Some(b'+') {
+            Err("possessive quantifiers are not supported by etcdscope")
+        } else {
+            Ok(())
+        }
     }
 
     fn parse_quantifier(&mut self) -> Option<(usize, Option<usize>)> {
@@ -173,7 +213,7 @@ impl Parser<'_> {
                     min
                 };
                 let has_comma = self.text[from..self.offset].contains(&b',');
-                if !self.eat(b"}") || min.or(max).is_none() {
+                if !self.eat(b"}") || min.or(max.filter(|_| !self.is_strict())).is_none() {
                     self.offset = from;
                     return None;
                 }
@@ -206,6 +246,7 @@ impl Parser<'_> {
             '$' => Node::Assertion(Assertion::EndOrFinalNewline),
             '(' => self.parse_group()?,
             '[' => self.parse_bracket_expression()?,
+            '*' | '+' | '?' if self.is_strict() => return Err(NOT_REPEATABLE),
             '*' | '+' | '?' => return Err("target of repeat operator is not specified"),
             '\\' => self.parse_escape()?,
             _ => self.char_set_node(CharSet::from_range(code, code)),
@@ -217,10 +258,13 @@ impl Parser<'_> {
         if self.depth > DEPTH_MAX {
             return Err("too deep nest level over");
         }
-        if self.dialect == Dialect::Pcre
+        if self.dialect != Dialect::Oniguruma
             && let Some(start) = LOOKAROUND_STARTS.into_iter().find(|start| self.eat(start))
         {
             return self.parse_lookaround(start.contains(&b'<'), start.contains(&b'!'));
+        }
+        if self.is_strict() && self.peek() == Some(b'*') {
+            return Err(UNSUPPORTED_GROUP);
         }
         let flags = self.flags;
         let named = self.eat(b"?<") || self.eat(b"?P<");
@@ -243,6 +287,7 @@ impl Parser<'_> {
                     b'i' => self.flags.ignore_case = true,
                     b'x' => self.flags.ignore_whitespace = true,
                     b's' => self.flags.dot_matches_newline = true,
+                    _ if self.is_strict() => return Err(UNSUPPORTED_GROUP),
                     _ => return Err("undefined group option"),
                 }
                 self.offset += 1;
@@ -254,7 +299,7 @@ impl Parser<'_> {
             if !self.eat(b":") {
                 return Err(match self.dialect {
                     Dialect::Oniguruma => "lookahead and lookbehind are not supported",
-                    Dialect::Pcre => "this kind of group is not supported by etcdscope",
+                    Dialect::Pcre { .. } => UNSUPPORTED_GROUP,
                 });
             }
             None
@@ -312,15 +357,22 @@ impl Parser<'_> {
             }
             return Some(Ok(Node::Concat(literal)));
         }
+        if self.is_strict() && self.eat(b"E") {
+            return Some(Ok(Node::Concat(Vec::new())));
+        }
+        // `\12` is a backreference or an octal code, depending on the number of groups.
+        if self.is_strict() && matches!(self.text[self.offset..], [b'1'..=b'9', b'0'..=b'9', ..]) {
+            return Some(Err(UNSUPPORTED_ESCAPE));
+        }
         let is_unsupported = self
             .peek()
             .is_some_and(|byte| b"CGNPRVXcgkopv".contains(&byte));
-        is_unsupported.then_some(Err("this escape sequence is not supported by etcdscope"))
+        is_unsupported.then_some(Err(UNSUPPORTED_ESCAPE))
     }
 
     fn parse_escape(&mut self) -> ParseResult<Node> {
         let byte = self.peek().ok_or("end pattern at escape")?;
-        if self.dialect == Dialect::Pcre
+        if self.dialect != Dialect::Oniguruma
             && let Some(node) = self.parse_pcre_escape()
         {
             return node;
@@ -356,7 +408,13 @@ impl Parser<'_> {
     fn parse_escaped_char(&mut self) -> ParseResult<u32> {
         let (code, length) = decode_char(self.text, self.offset).ok_or("end pattern at escape")?;
         self.offset += length;
-        Ok(match char::from_u32(code).unwrap_or_default() {
+        let escaped = char::from_u32(code).unwrap_or_default();
+        if self.is_strict()
+            && let Some(code) = self.parse_pcre_char(escaped)
+        {
+            return code;
+        }
+        Ok(match escaped {
             'n' => 10,
             't' => 9,
             'r' => 13,
@@ -376,9 +434,76 @@ impl Parser<'_> {
         })
     }
 
+    /// Parses the rest of a character escape that starts with `escaped`, or returns `None` if it means
+    /// the same in every dialect.
+    fn parse_pcre_char(&mut self, escaped: char) -> Option<ParseResult<u32>> {
+        Some(match escaped {
+            'x' if self.eat(b"{") => match (self.parse_digits(16, usize::MAX), self.eat(b"}")) {
+                (Some(0xd800..=0xdfff), true) => {
+                    Err("disallowed Unicode code point (>= 0xd800 && <= 0xdfff)")
+                }
+                (Some(0x11_0000..), true) => {
+                    Err("character code point value in \\x{} or \\o{} is too large")
+                }
+                (Some(code), true) => Ok(code),
+                _ => Err("non-hex character in \\x{} (closing brace missing?)"),
+            },
+            '0'..='7' => {
+                self.offset -= 1;
+                Ok(self.parse_digits(8, 3)?)
+            }
+            // Outside of brackets, this is a word boundary.
+            'b' => Ok(8),
+            'A' | 'B' | 'C' | 'G' | 'K' | 'R' | 'X' | 'Z' | 'z' => {
+                Err("escape sequence is invalid in character class")
+            }
+            'E' | 'N' | 'P' | 'Q' | 'V' | 'c' | 'g' | 'k' | 'o' | 'p' | 'v' => {
+                Err(UNSUPPORTED_ESCAPE)
+            }
+            'F' | 'L' | 'U' | 'l' | 'u' => {
+                Err("PCRE2 does not support \\F, \\L, \\l, \\N{name}, \\U, or \\u")
+            }
+            'a' | 'e' | 'f' | 'n' | 'r' | 't' | 'x' => return None,
+            _ if escaped.is_ascii_alphabetic() => Err("unrecognized character follows \\"),
+            _ => return None,
+        })
+    }
+
+    /// Parses a number of at most `max_digits` digits. One that is too large becomes `u32::MAX`.
+    fn parse_digits(&mut self, radix: u32, max_digits: usize) -> Option<u32> {
+        let rest = self.text[self.offset..].iter().take(max_digits);
+        let mut number = None;
+        for digit in rest.map_while(|byte| char::from(*byte).to_digit(radix)) {
+            number = Some(
+                radix
+                    .saturating_mul(number.unwrap_or(0))
+                    .saturating_add(digit),
+            );
+            self.offset += 1;
+        }
+        number
+    }
+
+    /// Whether a `-` that makes a range is at the cursor.
+    fn is_at_range(&self) -> bool {
+        self.peek() == Some(b'-') && self.text.get(self.offset + 1) != Some(&b']')
+    }
+
+    /// Fails if a class such as `\w`, which has just been parsed, starts a range.
+    fn reject_range_from_class(&self) -> ParseResult<()> {
+        match self.is_strict() && self.is_at_range() {
+            true => Err(INVALID_RANGE),
+            false => Ok(()),
+        }
+    }
+
     /// Parses a bracket expression after its opening `[`.
     fn parse_bracket_expression(&mut self) -> ParseResult<Node> {
         const UNTERMINATED: &str = "premature end of char-class";
+        let members = self.text[self.offset..].split(|byte| *byte == b']').next();
+        if self.is_strict() && matches!(members, Some([b':', .., b':'])) {
+            return Err("POSIX named classes are supported only within a class");
+        }
         let negated = self.eat(b"^");
         let (first, mut set) = (self.offset, CharSet::default());
         while !(self.offset > first && self.eat(b"]")) {
@@ -389,25 +514,31 @@ impl Parser<'_> {
                     .position(|bytes| bytes == b":]")
                     .ok_or(UNTERMINATED)?;
                 let name = &rest[..length];
+                if self.is_strict() && name.starts_with(b"^") {
+                    return Err("negated POSIX classes are not supported by etcdscope");
+                }
                 set.add_all(char_set::posix_class(name).ok_or("invalid POSIX bracket type")?);
                 self.offset += length + 2;
+                self.reject_range_from_class()?;
                 continue;
             }
             let low = self.parse_bracket_char()?;
             let Some(low) = low else {
                 let byte = self.text[self.offset - 1];
                 set.add_all(shorthand_class(byte, self.dialect).ok_or(UNTERMINATED)?);
+                self.reject_range_from_class()?;
                 continue;
             };
-            let ranges = self.peek() == Some(b'-') && self.text.get(self.offset + 1) != Some(&b']');
-            if !ranges {
+            if !self.is_at_range() {
                 set.add_all(CharSet::from_range(low, low));
                 continue;
             }
             self.offset += 1;
-            let high = self
-                .parse_bracket_char()?
-                .ok_or("char-class value at end of range")?;
+            let high = self.parse_bracket_char()?.ok_or(if self.is_strict() {
+                INVALID_RANGE
+            } else {
+                "char-class value at end of range"
+            })?;
             if high < low {
                 return Err("empty range in char class");
             }
