@@ -12,7 +12,7 @@ use etcd::{
     api::{self, check_urls},
     backend::{self, DataDir, Image, Restore, RestoreError, SHA256_BYTES, sha256},
 };
-use units::{Arrange, FileError, Files, Micros, golang::quote};
+use units::{Arrange, FileError, Files, InputFormat, Micros, golang::quote};
 
 /// The state of a `snapshot save` command that is waiting for the snapshot data.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -69,8 +69,31 @@ pub(super) fn start_snapshot_save(
             "could not open {part} (open {part}: {error})"
         )));
     }
+    make_private(context, &part);
     let call = context.call(api::Request::Snapshot(api::SnapshotRequest {}), timeout);
     Ok(CommandState::Save(Box::new(SnapshotSave { path, call })))
+}
+
+/// Gives a new file or directory the mode that etcd's tools create it with, which only lets its owner
+/// in. Before script version 9, it kept the default mode.
+fn make_private(context: &mut JobContext, path: &[u8]) {
+    if context.input_format >= InputFormat::V9 {
+        let mode = if context.files.is_dir(path) {
+            0o700
+        } else {
+            0o600
+        };
+        context.files.set_mode(path, mode).ok();
+    }
+}
+
+/// Returns `dir` and those of its ancestors that do not exist yet.
+fn missing_directories<'a>(files: &Files, dir: &'a [u8]) -> Vec<&'a [u8]> {
+    let ends = (1..=dir.len()).filter(|at| dir.get(*at).is_none_or(|byte| *byte == b'/'));
+    let ancestors = ends.map(|at| &dir[..at]);
+    ancestors
+        .filter(|ancestor| !files.is_dir(ancestor))
+        .collect()
 }
 
 /// Returns the path of the temporary `.part` file that a snapshot is downloaded to.
@@ -250,6 +273,9 @@ pub(super) fn run_snapshot_restore(
         return Err(failed(format!("wal-dir {} exists", quote(&wal_dir))));
     }
     let dir = [&data_dir, &b"/member/snap"[..]].concat();
+    let created = [&dir, &wal_dir]
+        .map(|dir| missing_directories(files, dir))
+        .concat();
     let skip_hash_check = invocation.flags.get_bool("skip-hash-check");
     let database = copy_and_verify_database(files, path, &dir, skip_hash_check).map_err(failed)?;
     let restored = backend::restore(database, &plan).map_err(|error| match error {
@@ -257,6 +283,11 @@ pub(super) fn run_snapshot_restore(
         RestoreError::Damaged(damage) => crash_failure(&damage.to_string()),
     })?;
     write_data_dir(files, &dir, &wal_dir, restored).map_err(failed)?;
+    let database = [&dir, &b"/db"[..]].concat();
+    let log = [&wal_dir[..], b"/", backend::LOG_NAME.as_bytes()].concat();
+    for path in created.into_iter().chain([&database[..], &log[..]]) {
+        make_private(context, path);
+    }
     Ok(exit_success(context))
 }
 
@@ -306,10 +337,9 @@ fn copy_and_verify_database(
 /// Creates a directory and its parents like Go's `MkdirAll`, with the same error message.
 fn mkdir_all(files: &mut Files, dir: &[u8]) -> Result<(), String> {
     files.create_dir_all(dir).map_err(|error| {
-        let ends = (1..=dir.len()).filter(|at| dir.get(*at).is_none_or(|byte| *byte == b'/'));
-        let mut ancestors = ends.map(|at| &dir[..at]);
-        let ancestor = ancestors
-            .find(|ancestor| !files.is_dir(ancestor))
+        let ancestor = missing_directories(files, dir)
+            .first()
+            .copied()
             .unwrap_or(dir);
         format!("mkdir {}: {error}", lossy_string(ancestor))
     })
