@@ -88,6 +88,9 @@ impl ServerConfig {
         if let Some(problem) = script::usable_settings(&settings).1.first() {
             bail!("--settings: {problem}");
         }
+        for warning in script::unitless_time_warnings(&settings) {
+            eprintln!("etcdscope-serve: warning: --settings: {warning}");
+        }
         // Progress notifications are as frequent as in etcd's own integration tests.
         let cluster = script::parse_new_settings(&format!("watch-progress=200000 {settings}"));
         let mut cluster = cluster.map_err(|error| anyhow!("--settings: {error}"))?;

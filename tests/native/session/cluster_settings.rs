@@ -2,7 +2,7 @@
 
 use etcdscope::{
     proof::validator::find_ineffective_settings,
-    session::script::{Playback, parse_config, usable_settings},
+    session::script::{Playback, parse_config, unitless_time_warnings, usable_settings},
 };
 
 #[test]
@@ -63,4 +63,23 @@ fn lesson_gets_a_warning_for_each_setting_without_effect() {
             "Line 3: `election"
         ]
     );
+}
+
+#[test]
+fn an_implausibly_short_time_without_a_unit_gets_a_warning() {
+    for (setting, meant) in [
+        ("election=1500", "election=1500ms"),
+        ("heartbeat=100", "heartbeat=100ms"),
+        ("auth-token-ttl=300", "auth-token-ttl=300s"),
+        ("link=50+10", "link=50ms+10ms"),
+        ("sync=2ms+1", "sync=2ms+1ms"),
+    ] {
+        let warnings = unitless_time_warnings(&format!("members=5 {setting}"));
+        assert!(
+            matches!(&warnings[..], [only] if only.to_string().ends_with(meant)),
+            "{warnings:?}"
+        );
+    }
+    let plausible = "election=1500000 heartbeat=100us link=4000+500 sync=0+0 apply=20";
+    assert_eq!(unitless_time_warnings(plausible), []);
 }

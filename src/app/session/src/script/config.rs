@@ -453,6 +453,10 @@ sentences! {
         "{setting} cannot be combined with {other}",
         "{setting} 不能与 {other} 同时使用";
     Logs "logs= requires raft=paper and at most one log per member", "logs= 需要 raft=paper，而且每个成员最多一份日志";
+    /// Only a warning, which [`usable_settings`] does not return.
+    Microseconds(setting: String, meant: String)
+        "{setting} has no unit, so it is in microseconds: you may mean {meant}",
+        "{setting} 没有单位，所以按微秒计算：你想写的可能是 {meant}";
 }
 
 /// Returns the settings of `text` that can be used together, and the problem with each of the others.

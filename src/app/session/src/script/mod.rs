@@ -65,6 +65,7 @@ mod play;
 mod read;
 mod saved;
 mod token;
+mod unitless_times;
 mod version1;
 mod write;
 
@@ -77,6 +78,7 @@ pub use config::{
 pub use keyword::{Directive, ExternalCallKeyword, Keyword, SignalName};
 pub use play::Playback;
 pub use saved::SavedSession;
+pub use unitless_times::unitless_time_warnings;
 pub use write::Style;
 
 use std::fmt;

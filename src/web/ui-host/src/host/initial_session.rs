@@ -8,7 +8,9 @@ use bytes::Bytes;
 use wasm_bindgen_futures::spawn_local;
 
 use crate::host::{Host, OpenStatus, Session};
-use session::script::{SettingProblem, parse_new_settings, usable_settings};
+use session::script::{
+    SettingProblem, parse_new_settings, unitless_time_warnings, usable_settings,
+};
 use ui_base::{
     assets,
     platform::route::{Param, Route},
@@ -78,9 +80,11 @@ fn settings_from_url() -> (String, Vec<SettingProblem>) {
     usable_settings(&settings.join(" "))
 }
 
-/// Shows a notice if a cluster setting in the URL does not take effect as written.
+/// Shows a notice if a cluster setting in the URL does not take effect as written, or probably
+/// lacks a unit.
 pub fn report_unusable_settings(host: &Host) {
-    let (_, problems) = settings_from_url();
+    let (settings, mut problems) = settings_from_url();
+    problems.extend(unitless_time_warnings(&settings));
     if !problems.is_empty() && host.open_status() == OpenStatus::Idle {
         host.set_open_status(OpenStatus::UnusableSettings(problems));
     }
