@@ -25,7 +25,7 @@ pub mod wrapper;
 pub use compat::root::*;
 pub use complete::{CompletionItem, CompletionSource, Completions, complete, complete_path};
 pub use interpreter::{
-    Interpreter, InterpreterState, Memory, PipeWrite, SimCommandResult, StartOptions,
+    Interpreter, InterpreterState, Memory, PipeWrite, ShellNotice, SimCommandResult, StartOptions,
 };
 pub use known::{is_known_command, is_kubernetes_node_program};
 pub use variables::Variable;

@@ -128,24 +128,29 @@ const CERTIFICATE_OPTIONS: &str = "--cacert --cert --key --ca-file --cert-file -
 /// was removed, also rewrites `https://` endpoints to `http://`, because the simulated members
 /// serve plaintext.
 ///
-/// Does nothing on a Kubernetes control plane node, where the members use TLS.
+/// Returns the first path that was removed. Does nothing on a Kubernetes control plane node, where the members use TLS.
 pub(crate) fn strip_unavailable_tls(
     words: &mut Vec<Vec<u8>>,
     environment: &mut Vec<(String, String)>,
     files: &Files,
-) {
+) -> Option<String> {
     if files.is_dir(tls::PKI.as_bytes()) {
-        return;
+        return None;
     }
-    let is_unavailable = |name: &str, path: &str| {
+    let mut removed = None;
+    let mut is_unavailable = |name: &str, path: &str| {
         let directory = path.rsplit_once('/').map_or("", |(directory, _)| directory);
         let is_local = !path.starts_with('/') || files.is_dir(directory.as_bytes());
-        is_one_of(name, CERTIFICATE_OPTIONS) && !is_local
+        let is_unavailable = is_one_of(name, CERTIFICATE_OPTIONS) && !is_local;
+        if is_unavailable {
+            removed.get_or_insert_with(|| path.to_owned());
+        }
+        is_unavailable
     };
     let text = |bytes: Option<&Vec<u8>>| {
         String::from_utf8_lossy(bytes.map_or(&[], |bytes| bytes)).into_owned()
     };
-    let (mut index, original_len) = (1, words.len() + environment.len());
+    let mut index = 1;
     environment.retain(|(name, value)| !is_unavailable(name, value));
     while index < words.len() && words[index] != b"--" {
         let (word, next) = (text(words.get(index)), text(words.get(index + 1)));
@@ -155,9 +160,7 @@ pub(crate) fn strip_unavailable_tls(
             _ => index += 1,
         }
     }
-    if original_len == words.len() + environment.len() {
-        return;
-    }
+    let removed = removed?;
     let to_http = |address: &str| address.replace("https://", "http://");
     for (name, value) in environment {
         if name == "ETCDCTL_ENDPOINTS" {
@@ -172,6 +175,7 @@ pub(crate) fn strip_unavailable_tls(
             words[index] = to_http(&word).into_bytes();
         }
     }
+    Some(removed)
 }
 
 #[cfg(test)]

@@ -216,11 +216,13 @@ impl Parser<'_> {
         if CLOSING_KEYWORDS.contains(&word.as_str()) {
             return self.unexpected_token();
         }
-        let compound = self.peek(0) == Some(b'(')
-            || matches!(
-                word.as_str(),
-                "if" | "while" | "until" | "for" | "select" | "case" | "{" | "[["
-            );
+        let compound = matches!(
+            word.as_str(),
+            "if" | "while" | "until" | "for" | "select" | "case" | "{"
+        );
+        if self.peek(0) == Some(b'(') || word == "[[" {
+            return self.with_command_markers(|parser| parser.parse_compound_command(&word));
+        }
         if compound {
             return self.parse_compound_command(&word);
         }
@@ -230,7 +232,7 @@ impl Parser<'_> {
         if let Some(name) = self.parse_function_header(&word) {
             return self.parse_nested(|parser| parser.parse_function_body(name));
         }
-        self.parse_simple_command()?;
+        self.with_command_markers(Self::parse_simple_command)?;
         Ok(true)
     }
 

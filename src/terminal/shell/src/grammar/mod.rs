@@ -6,6 +6,7 @@
 
 mod arithmetic;
 mod assign;
+mod command_marker;
 mod commands;
 mod compound;
 mod error;
@@ -27,6 +28,7 @@ mod word;
 pub use crate::compat::grammar::*;
 pub use arithmetic::{Names, evaluate};
 pub use assign::is_assignment;
+pub(crate) use command_marker::CommandMarker;
 pub use error::ParseError;
 pub use fields::{Field, FieldBuilder};
 pub use glob::Glob;
@@ -282,7 +284,8 @@ impl Code {
             );
             let sets = matches!(op, Op::Set(..) | Op::Assign(..) | Op::Redirect(_));
             let ends = matches!(op, Op::Jump(_) | Op::CheckErrexit | Op::Exit);
-            word || sets || ends || matches!(op, Op::Run | Op::Pipeline(_))
+            let is_marker = CommandMarker::from_op(op).is_some();
+            word || sets || ends || is_marker || matches!(op, Op::Run | Op::Pipeline(_))
         };
         let runs = self.ops.iter().filter(|op| **op == Op::Run).count();
         let pipes = self.ops.iter().find_map(|op| match op {
@@ -317,15 +320,17 @@ pub fn parse_script_with_extglob(
     aliases: &Map<String, String>,
     extglob: bool,
 ) -> Result<Code, ParseError> {
-    parse_script_in_format(text, aliases, extglob, units::InputFormat::V5)
+    parse_script_in_format(text, aliases, extglob, units::InputFormat::V5, 0)
 }
 
 /// From script version 6 on, braces that expand to too many words are an error instead of literal text.
+/// From version 9 on, the code holds its line numbers, which start after `lines_before`.
 pub(crate) fn parse_script_in_format(
     text: &str,
     aliases: &Map<String, String>,
     extglob: bool,
     format: units::InputFormat,
+    lines_before: u64,
 ) -> Result<Code, ParseError> {
     if text.len() > MAX_SCRIPT_BYTES {
         return Err(ParseError::TooLong);
@@ -333,6 +338,7 @@ pub(crate) fn parse_script_in_format(
     let mut parser = Parser::new(text, aliases);
     parser.extglob |= extglob;
     parser.rejects_excess_braces = format >= units::InputFormat::V6;
+    parser.lines_before = (format >= units::InputFormat::V9).then_some(lines_before);
     parser
         .parse_all()
         .map_err(|error| parser.add_line_to_error(text, error))

@@ -52,6 +52,8 @@ pub(super) struct Parser<'a> {
     pub(super) extglob: bool,
     /// Whether a brace expansion beyond the limits is an error, instead of literal text.
     pub(super) rejects_excess_braces: bool,
+    /// The number of lines before the script, or `None` if its commands get no markers.
+    pub(super) lines_before: Option<u64>,
     /// The indexes of the instructions that start a top-level line.
     pub(super) line_starts: Vec<usize>,
     /// Whether the input ends with a line-continuation backslash.
@@ -91,6 +93,7 @@ impl<'a> Parser<'a> {
             line_starts: Vec::new(),
             extglob: text.contains("extglob"),
             rejects_excess_braces: false,
+            lines_before: None,
             marks: Vec::new(),
             piped: false,
             unterminated_heredoc: None,

@@ -285,7 +285,10 @@ impl Parser<'_> {
         quoting: Quoting,
     ) -> Result<(), ParseError> {
         let name = match name.as_str() {
-            LINENO_VARIABLE => format!("{LINENO_VARIABLE}+{}", self.line_number()),
+            LINENO_VARIABLE => {
+                let line = self.lines_before.unwrap_or_default() + self.line_number() as u64;
+                format!("{LINENO_VARIABLE}+{line}")
+            }
             _ => name,
         };
         self.emit(Op::Value(name, quoting))?;

@@ -29,7 +29,9 @@ impl Process {
             value = format!("{name}+({value})");
         } else if append {
             let default = if name == "PATH" { DEFAULT_PATH } else { "" };
-            value = self.memory.get(&name).unwrap_or(default).to_owned() + &value;
+            let special = self.special_element(&name, shared);
+            let before = self.memory.get(&name).or(special.as_deref());
+            value = before.unwrap_or(default).to_owned() + &value;
         }
         self.set_variable(&name, value, shared, files);
     }
@@ -87,6 +89,7 @@ impl Process {
         files: &mut Files,
     ) {
         let name = &*self.memory.resolve_nameref(name).into_owned();
+        shared.report_if_ignored(name);
         if self.memory.is_readonly(name) {
             return self.abort_line(&format!("{name}: readonly variable"), shared, files);
         }

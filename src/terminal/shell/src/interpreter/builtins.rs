@@ -3,7 +3,9 @@
 use std::sync::Arc;
 
 use super::{
+    ShellNotice,
     options::{has_option, parse_options},
+    position::Callee,
     process::{BufferedCommand, Process, ProcessState},
     shared::{SharedState, Streams},
     subprocess::ShellArgs,
@@ -128,6 +130,10 @@ impl Process {
             "pwd" | "umask" if args.is_empty() => setting_query_output(name, files),
             "ulimit" if args.iter().all(|arg| arg.starts_with('-')) => {
                 setting_query_output(&args.concat(), files)
+            }
+            "umask" if args.iter().any(|mask| mask.trim_start_matches('0') != "22") => {
+                shared.notify(ShellNotice::IgnoredSetting(name.to_owned()));
+                empty_success()
             }
             "unset" => self.unset_builtin(&flags, args, shared),
             "declare" | "export" | "local" | "readonly" | "typeset" => {
@@ -277,12 +283,17 @@ impl Process {
                 }
             }
         };
-        match self.memory.parse_script(&text) {
+        let (callee, lines_before) = match args.first() {
+            Some(path) if name != "eval" => (Callee::SourcedFile(path.as_str().into()), 0),
+            _ => (Callee::Eval, self.position.line.saturating_sub(1)),
+        };
+        match self.memory.parse_script_after(&text, lines_before) {
             Ok(mut code) => {
                 // Replace the final `Exit` so that control returns to the caller.
                 code.ops.pop();
                 code.ops.push(Op::Return);
                 self.status = 0;
+                self.push_call(callee);
                 self.enter_call(Arc::new(code), 0, None, streams, shared, files);
             }
             Err(error) => {

@@ -1,6 +1,8 @@
 //! The builtins that manage variables and their attributes: `declare`, `local`, `readonly`,
 //! `export` and `unset`.
 
+use std::borrow::Cow;
+
 use super::{
     builtins::{BuiltinOutput, stderr_and_status},
     options::has_option,
@@ -31,7 +33,7 @@ impl Process {
             return (String::new(), String::new(), i32::from(missing));
         }
         if has('p') || (args.is_empty() && builtin != "local") {
-            return self.list_variables(builtin, args);
+            return self.list_variables(builtin, args, shared);
         }
         for arg in args {
             let (name, value) = match arg.split_once('=') {
@@ -72,6 +74,13 @@ impl Process {
             }
             let readonly = builtin == "readonly" || has('r');
             let exported = has('x') || builtin == "export";
+            // `export UID` passes on the shell's own value.
+            if exported
+                && !self.memory.variables.contains_key(base_name)
+                && let Some(special) = self.variable(base_name, shared).map(Cow::into_owned)
+            {
+                self.memory.variables.insert(base_name.to_owned(), special);
+            }
             if let Some(variable) = self.memory.variables.get_mut(base_name) {
                 variable.readonly |= readonly;
                 variable.exported = (variable.exported || exported) && !has('n');
@@ -123,12 +132,17 @@ impl Process {
 
     /// Lists variables as `declare` commands that would recreate them, for `declare -p` and for
     /// `export` or `readonly` without arguments.
-    fn list_variables(&self, builtin: &str, args: &[String]) -> BuiltinOutput {
+    fn list_variables(
+        &self,
+        builtin: &str,
+        args: &[String],
+        shared: &SharedState,
+    ) -> BuiltinOutput {
         let (mut out, mut err, mut status) = (String::new(), String::new(), 0);
         let variables = &self.memory.variables;
         for arg in args {
-            if let Some(variable) = variables.get(arg) {
-                out.push_str(&format_declaration(arg, variable));
+            if let Some(variable) = self.variable(arg, shared) {
+                out.push_str(&format_declaration(arg, &variable));
             }
         }
         for (name, variable) in variables {
@@ -144,7 +158,7 @@ impl Process {
         }
         for name in args
             .iter()
-            .filter(|arg| !variables.contains_key(arg.as_str()))
+            .filter(|arg| self.variable(arg, shared).is_none())
         {
             (err, status) = (format!("{builtin}: {name}: not found"), 1);
         }
@@ -177,6 +191,9 @@ impl Process {
             }
             let key = key.filter(|key| !matches!(*key, "@" | "*"));
             let key = key.map(|key| self.evaluate_subscript(name, key, shared));
+            if key.is_none() && !functions {
+                self.memory.unset_special(name);
+            }
             let variable = self.memory.variables.get_mut(name);
             match (key, variable) {
                 (Some(Ok(key)), Some(variable)) => variable.remove_element(&key),

@@ -8,7 +8,7 @@ use super::{
     process::{ArrayElements, Frame, Process, ProcessState},
     shared::{Descriptor, InputSource, OutputTarget, Pipe, SharedState, Streams},
 };
-use crate::grammar::{FieldBuilder, NAMED_DESCRIPTOR, Op, Quoting, Redirect};
+use crate::grammar::{CommandMarker, FieldBuilder, NAMED_DESCRIPTOR, Op, Quoting, Redirect};
 use units::Files;
 
 /// The limit on the number of concurrent processes in one script, above which forking fails.
@@ -51,7 +51,7 @@ impl Process {
             Op::Subscript(name) => self.push_subscripted_name(name, shared, files),
             Op::Indirect(name) => self.push_indirect_name(name, shared),
             Op::EndSubscript => drop(self.resolved_names.pop()),
-            Op::Keys(name, all, quoting) => self.append_keys(name, *all, *quoting),
+            Op::Keys(name, all, quoting) => self.append_keys(name, *all, *quoting, shared),
             Op::Names(prefix, all, quoting) => self.append_variable_names(prefix, *all, *quoting),
             Op::Trim(name, ends, quoting) => {
                 self.append_transformed(name, TransformKind::Trim(*ends), *quoting, shared, files);
@@ -190,6 +190,7 @@ impl Process {
         let function = Function {
             code,
             entry_pc: self.pc,
+            file: self.current_file().into(),
         };
         let functions = &mut self.memory.state.functions;
         functions.insert(name.to_owned(), function);
@@ -441,6 +442,14 @@ impl Process {
                 streams.outputs[1] = streams.outputs[0];
             }
             children.push(self.fork(shared, *start_pc, streams));
+            let code = Arc::clone(&self.code);
+            if let Some(marker) = code.ops.get(*start_pc).and_then(CommandMarker::from_op) {
+                // An `ERR` trap reports the last command. Only a compound command counts as a subshell.
+                self.pass_marker(marker);
+                if let Some(child) = shared.spawned.last_mut() {
+                    child.position.subshell_depth -= 1;
+                }
+            }
         }
         self.state = ProcessState::WaitingForChildren(children);
     }

@@ -1,8 +1,10 @@
 //! Parameter, arithmetic and pathname expansion.
 
+use std::borrow::Cow;
+
 use super::{
     builtins::to_string_lossy,
-    memory::{Memory, glob_matches},
+    memory::glob_matches,
     process::Process,
     shared::SharedState,
     transform::{ValueTransform, slice_array},
@@ -11,7 +13,7 @@ use crate::{
     grammar::{
         Field, FieldBuilder, Glob, Names, Quoting, RESOLVED_PARAMETER, ReplaceMode, evaluate,
     },
-    variables::{predefined_value, split_subscript},
+    variables::{Variable, predefined_value, split_subscript},
 };
 use units::{Arrange, Files, InputFormat};
 
@@ -32,7 +34,7 @@ pub(super) enum TransformKind {
 
 /// An adapter that lets the arithmetic evaluator read and assign shell variables.
 struct ArithmeticVariables<'a> {
-    memory: &'a mut Memory,
+    process: &'a mut Process,
     shared: &'a mut SharedState,
     /// Whether the expression read an unset variable under `set -u`.
     unbound: bool,
@@ -41,18 +43,18 @@ struct ArithmeticVariables<'a> {
 impl Names for ArithmeticVariables<'_> {
     fn value(&mut self, name: &str) -> String {
         let name = &self.resolve_subscript(name);
-        let value = self.memory.parameter_value(name, self.shared);
-        if name == "RANDOM" {
-            self.shared.rng.next_u64();
-        }
+        self.process.stop_if_unsupported(name, self.shared);
+        let value = self.process.variable_value(name, self.shared);
+        consume_if_random(name, self.shared);
         value.unwrap_or_default()
     }
 
     fn check_set(&mut self, name: &str) -> Result<(), String> {
-        let nounset = self.memory.state.nounset && !self.shared.launch.legacy;
+        let memory = &self.process.memory;
+        let nounset = memory.state.nounset && !self.shared.launch.legacy;
         // An unset element of an array that exists counts as 0.
         let name = split_subscript(name).0;
-        if nounset && !self.memory.variables.contains_key(name) && !self.memory.has_value(name) {
+        if nounset && !memory.variables.contains_key(name) && !memory.has_value(name) {
             self.unbound = true;
             return Err(format!("{name}: unbound variable"));
         }
@@ -61,7 +63,7 @@ impl Names for ArithmeticVariables<'_> {
 
     fn set(&mut self, name: &str, value: i64) {
         let name = self.resolve_subscript(name);
-        self.memory.set(&name, value.to_string());
+        self.process.memory.set(&name, value.to_string());
     }
 }
 
@@ -70,10 +72,8 @@ impl ArithmeticVariables<'_> {
     /// associative arrays are returned unchanged.
     fn resolve_subscript(&mut self, name: &str) -> String {
         let (base_name, key) = split_subscript(name);
-        let existing = self
-            .memory
-            .variables
-            .get(&*self.memory.resolve_nameref(base_name));
+        let memory = &self.process.memory;
+        let existing = memory.variables.get(&*memory.resolve_nameref(base_name));
         let is_associative = existing.is_some_and(|variable| variable.is_associative());
         match key.filter(|_| !is_associative) {
             Some(key) => format!("{base_name}[{}]", evaluate(key, self).unwrap_or_default()),
@@ -82,16 +82,43 @@ impl ArithmeticVariables<'_> {
     }
 }
 
-impl Memory {
+/// Advances the RNG if `name` has just been expanded to a random number.
+fn consume_if_random(name: &str, shared: &mut SharedState) {
+    if name == "RANDOM" || (name == "SRANDOM" && shared.input_format >= InputFormat::V9) {
+        shared.rng.next_u64();
+    }
+}
+
+impl Process {
+    /// Returns the value of a special variable or of one of its elements, since script version 9.
+    pub(super) fn special_element(&self, name: &str, shared: &SharedState) -> Option<String> {
+        let name = self.memory.resolve_nameref(name);
+        let (name, key) = split_subscript(&name);
+        let Cow::Owned(special) = self.variable(name, shared)? else {
+            return None;
+        };
+        special.element(key.unwrap_or("0")).map(str::to_owned)
+    }
+
     /// Returns the value of a variable, including those that the shell provides, such as `RANDOM`
     /// and `SECONDS`. Returns `None` if it is unset.
-    fn parameter_value(&self, name: &str, shared: &SharedState) -> Option<String> {
+    pub(super) fn variable_value(&self, name: &str, shared: &SharedState) -> Option<String> {
+        let has_special_variables = shared.input_format >= InputFormat::V9;
         let seconds = shared.launch.unix.since(shared.launch.began).0 / 1_000_000;
         if let Some(line) = name.strip_prefix("LINENO+") {
             let line: u64 = line.parse().unwrap_or_default();
-            return Some((self.line + line).to_string());
+            // Since script version 9, the parser has added the earlier lines.
+            let lines_before = if has_special_variables {
+                0
+            } else {
+                self.memory.line
+            };
+            return Some((lines_before + line).to_string());
         }
-        match (name, self.get(name)) {
+        if let Some(value) = self.special_element(name, shared) {
+            return Some(value);
+        }
+        match (name, self.memory.get(name)) {
             ("RANDOM", _) => {
                 // Use a copy of the RNG. The caller that consumes the value advances the real one.
                 let mut rng = shared.rng;
@@ -100,6 +127,7 @@ impl Memory {
             ("SECONDS", Some(text)) => {
                 let since = seconds
                     - self
+                        .memory
                         .state
                         .seconds_assigned_at
                         .unwrap_or(seconds)
@@ -108,12 +136,10 @@ impl Memory {
                 Some(from.saturating_add(since).to_string())
             }
             (_, Some(text)) => Some(text.to_owned()),
-            (_, None) => predefined_value(name, seconds),
+            (_, None) => predefined_value(name, seconds).filter(|_| !has_special_variables),
         }
     }
-}
 
-impl Process {
     /// Evaluates an arithmetic expression. Reading an unset variable under `set -u` also exits the
     /// process.
     pub(super) fn evaluate_arithmetic(
@@ -122,7 +148,7 @@ impl Process {
         shared: &mut SharedState,
     ) -> Result<i64, String> {
         let mut names = ArithmeticVariables {
-            memory: &mut self.memory,
+            process: self,
             shared,
             unbound: false,
         };
@@ -144,6 +170,7 @@ impl Process {
         shared: &mut SharedState,
         files: &mut Files,
     ) {
+        shared.report_if_ignored(name);
         if name == "SECONDS" {
             let seconds = shared.launch.unix.since(shared.launch.began).0 / 1_000_000;
             self.memory.state.seconds_assigned_at = Some(seconds);
@@ -205,13 +232,13 @@ impl Process {
         let text = match name {
             "?" => self.status.to_string(),
             "#" => state.arguments.len().to_string(),
-            "$" => "1000".to_owned(),
+            "$" => state.shell.pid().to_string(),
             "!" => state.last_background_pid?.to_string(),
             "-" => state.option_letters(),
             "0" => self.memory.get("0").unwrap_or("bash").to_owned(),
             _ => match name.parse::<usize>() {
                 Ok(index) => return state.arguments.get(index.wrapping_sub(1)).cloned(),
-                Err(_) => self.memory.parameter_value(name, shared)?,
+                Err(_) => self.variable_value(name, shared)?,
             },
         };
         Some(text.into_bytes())
@@ -230,7 +257,7 @@ impl Process {
 
     /// Returns the values of a list parameter such as `@` or `x[*]`, and whether they join into one
     /// word when quoted (the `*` form). Returns `None` for any other parameter.
-    fn list_values(&self, name: &str) -> Option<(Vec<Vec<u8>>, bool)> {
+    fn list_values(&self, name: &str, shared: &SharedState) -> Option<(Vec<Vec<u8>>, bool)> {
         if matches!(name, "@" | "*") {
             return Some((self.memory.state.arguments.to_vec(), name == "*"));
         }
@@ -241,11 +268,8 @@ impl Process {
             "*" => true,
             _ => return None,
         };
-        let all = self
-            .memory
-            .variables
-            .get(base_name)
-            .map_or_else(Vec::new, |variable| variable.entries());
+        let variable = self.variable(base_name, shared);
+        let all = variable.as_deref().map_or_else(Vec::new, Variable::entries);
         let all = all.into_iter().map(|(_, value)| value.as_bytes().to_vec());
         Some((all.collect(), joined))
     }
@@ -281,13 +305,11 @@ impl Process {
         shared: &mut SharedState,
         files: &mut Files,
     ) {
-        if let Some((all, joined)) = self.list_values(name) {
+        if let Some((all, joined)) = self.list_values(name, shared) {
             return self.append_values(&all, joined, quoting);
         }
         let value = self.parameter_value(name, shared);
-        if name == "RANDOM" {
-            shared.rng.next_u64();
-        }
+        consume_if_random(name, shared);
         if value.is_none() && self.memory.state.nounset {
             return self.exit_with_error(&format!("{name}: unbound variable"), 1, shared, files);
         }
@@ -313,7 +335,7 @@ impl Process {
         require_nonempty: bool,
         shared: &SharedState,
     ) -> bool {
-        let value = match self.list_values(name) {
+        let value = match self.list_values(name, shared) {
             Some((all, _)) => (!all.is_empty()).then(|| all.concat()),
             None => self.parameter_value(name, shared),
         };
@@ -334,7 +356,7 @@ impl Process {
         files: &mut Files,
     ) {
         let name = self.resolve_parameter_name(name);
-        let length = match self.list_values(&name) {
+        let length = match self.list_values(&name, shared) {
             Some((all, _)) => all.len(),
             None => {
                 // bash accepts `${#a[9]}` for an unset element, even under `set -u`.
@@ -411,12 +433,15 @@ impl Process {
     }
 
     /// Expands `${!x[@]}`, or `${!x[*]}` if `separate` is false.
-    pub(super) fn append_keys(&mut self, name: &str, separate: bool, quoting: Quoting) {
-        let list = self
-            .memory
-            .variables
-            .get(&*self.memory.resolve_nameref(name));
-        let keys = list.map_or_else(Vec::new, |variable| variable.entries());
+    pub(super) fn append_keys(
+        &mut self,
+        name: &str,
+        separate: bool,
+        quoting: Quoting,
+        shared: &SharedState,
+    ) {
+        let list = self.variable(&self.memory.resolve_nameref(name), shared);
+        let keys = list.as_deref().map_or_else(Vec::new, Variable::entries);
         let keys: Vec<_> = keys.into_iter().map(|key| key.0.into_bytes()).collect();
         self.append_values(&keys, !separate, quoting);
     }
@@ -472,10 +497,8 @@ impl Process {
         key: &str,
         shared: &mut SharedState,
     ) -> Result<String, String> {
-        let array = self
-            .memory
-            .variables
-            .get(&*self.memory.resolve_nameref(name));
+        let array = self.variable(&self.memory.resolve_nameref(name), shared);
+        let array = array.as_deref();
         if name.is_empty()
             || matches!(key, "@" | "*")
             || array.is_some_and(|variable| variable.is_associative())
@@ -507,13 +530,16 @@ impl Process {
         files: &mut Files,
     ) {
         let name = self.resolve_parameter_name(name);
-        let list = self.list_values(&name);
+        let list = self.list_values(&name, shared);
         let joined = list.as_ref().is_some_and(|list| list.1);
         let mut values = match &list {
             Some((all, _)) => all.clone(),
             None if self.exit_if_unbound(&name, shared, files) => return,
             None => vec![self.parameter_value(&name, shared).unwrap_or_default()],
         };
+        if shared.input_format >= InputFormat::V9 {
+            consume_if_random(&name, shared);
+        }
         if matches!(kind, TransformKind::Slice(_)) && matches!(name.as_str(), "@" | "*") {
             // In `${@:offset}`, offset 0 is `$0` and the arguments start at 1.
             values.splice(0..0, self.parameter_value("0", shared));

@@ -70,7 +70,7 @@ pub(super) fn parse_duration(text: &str) -> Option<Micros> {
 impl Process {
     /// Resolves a PID or job specification, such as `1234`, `%1` or `%%`, to a PID.
     fn parse_job_spec(&self, spec: &str) -> Option<u64> {
-        let jobs = &self.memory.state.jobs;
+        let jobs = self.memory.state.listed_jobs();
         match spec.strip_prefix('%') {
             Some("" | "%" | "+") => jobs.last().copied(),
             Some(job_number) => jobs
@@ -132,7 +132,8 @@ impl Process {
     pub(super) fn jobs_builtin(&self, pids_only: bool, shared: &SharedState) -> BuiltinOutput {
         let state = &self.memory.state;
         let mut out = String::new();
-        for (index, job) in state.jobs.iter().enumerate() {
+        let jobs = state.listed_jobs();
+        for (index, job) in jobs.iter().enumerate() {
             if pids_only {
                 out.push_str(&format!("{job}\n"));
                 continue;
@@ -148,7 +149,7 @@ impl Process {
                 Some(137) => ("Killed".to_owned(), ""),
                 Some(status) => (format!("Exit {status}"), ""),
             };
-            let from_end = state.jobs.len() - index;
+            let from_end = jobs.len() - index;
             let mark = ["+", "-"].get(from_end - 1).unwrap_or(&" ");
             let title = state.job_titles.get(job).map_or("", String::as_str);
             out.push_str(&format!(

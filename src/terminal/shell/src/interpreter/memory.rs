@@ -3,7 +3,9 @@
 
 use std::{borrow::Cow, collections::BTreeSet, sync::Arc};
 
-use super::{legacy::program_name_from_path, shared::SavedDescriptor};
+use super::{
+    legacy::program_name_from_path, shared::SavedDescriptor, special_variables::ShellInfo,
+};
 use crate::{
     grammar::{Code, Field, Glob, ParseError, parse_script_in_format},
     variables::{Variable, predefined_value, split_subscript},
@@ -15,6 +17,8 @@ use units::{Files, InputFormat, Map, Set, StateHash};
 pub(super) struct Function {
     pub(super) code: Arc<Code>,
     pub(super) entry_pc: usize,
+    /// The file that defined the function, for `$BASH_SOURCE`.
+    pub(super) file: Arc<str>,
 }
 
 /// The persistent state of a shell other than its variables: functions, aliases, options, traps and
@@ -63,6 +67,7 @@ pub struct InterpreterState {
     pub(super) getopts_offset: usize,
     /// The exit statuses of background jobs started by earlier command lines, by PID.
     pub(super) exit_statuses: Map<u64, i32>,
+    pub(super) shell: ShellInfo,
     /// The format of the input that is being run. The session sets it for each command line.
     pub input_format: InputFormat,
 }
@@ -85,14 +90,20 @@ impl InterpreterState {
 
     /// Returns whether no command has changed the state.
     pub fn is_initial(&self) -> bool {
-        *self == self.initial()
+        let shell = self.shell.clone();
+        *self
+            == Self {
+                shell,
+                ..self.initial()
+            }
     }
 
-    /// Returns the state that a new process starts with. Only the working directory and the user are
-    /// inherited.
+    /// Returns the state that a new process starts with. Only the working directory, the user and
+    /// `$SHLVL` are inherited.
     pub(super) fn for_new_process(&self, is_root: bool) -> Self {
         Self {
             is_root,
+            shell: self.shell.for_new_process(),
             working_directory: Arc::clone(&self.working_directory),
             ..self.initial()
         }
@@ -120,6 +131,22 @@ impl InterpreterState {
         if self.jobs.len() > MAX_TRACKED_JOBS && self.input_format < InputFormat::V6 {
             self.forget_job(self.jobs[0]);
         }
+    }
+
+    /// Sets `$!` to the PID of a process substitution, so that `wait` accepts it. It has no title,
+    /// because it is not a job.
+    pub(super) fn add_process_substitution(&mut self, pid: u64) {
+        if self.input_format >= InputFormat::V9 {
+            self.last_background_pid = Some(pid);
+            self.jobs.push(pid);
+        }
+    }
+
+    /// Returns the PIDs of the jobs that haven't been waited for, without process substitutions.
+    pub(super) fn listed_jobs(&self) -> Vec<u64> {
+        let jobs = self.jobs.iter().copied();
+        jobs.filter(|job| self.input_format < InputFormat::V9 || self.job_titles.contains_key(job))
+            .collect()
     }
 
     pub(super) fn forget_job(&mut self, pid: u64) {
@@ -267,10 +294,10 @@ impl Memory {
     }
 
     pub(super) fn is_readonly(&self, name: &str) -> bool {
-        let variable = self
-            .variables
-            .get(split_subscript(&self.resolve_nameref(name)).0);
-        variable.is_some_and(|variable| variable.readonly)
+        let name = self.resolve_nameref(name);
+        let name = split_subscript(&name).0;
+        let variable = self.variables.get(name);
+        variable.is_some_and(|variable| variable.readonly) || self.is_special_and_readonly(name)
     }
 
     /// Replaces a variable with an exported one that holds `value`.
@@ -285,8 +312,23 @@ impl Memory {
     ///
     /// Returns the same errors as [`crate::grammar::parse_script`].
     pub fn parse_script(&self, text: &str) -> Result<Code, ParseError> {
+        self.parse_script_after(text, self.line)
+    }
+
+    /// Like [`Self::parse_script`], for text whose line numbers start after `lines_before`.
+    pub(super) fn parse_script_after(
+        &self,
+        text: &str,
+        lines_before: u64,
+    ) -> Result<Code, ParseError> {
         let extended = self.state.shopt_overrides.contains("extglob");
-        parse_script_in_format(text, &self.state.aliases, extended, self.state.input_format)
+        parse_script_in_format(
+            text,
+            &self.state.aliases,
+            extended,
+            self.state.input_format,
+            lines_before,
+        )
     }
 
     /// Whether `name` names a builtin, a function or an alias.
@@ -312,7 +354,11 @@ impl Memory {
         let is_dynamic = ["LINENO", "RANDOM"]
             .iter()
             .any(|prefix| name.starts_with(prefix));
-        is_dynamic || self.get(name).is_some() || predefined_value(name, 0).is_some()
+        let is_provided = match self.state.input_format >= InputFormat::V9 {
+            true => self.is_special(split_subscript(name).0),
+            false => predefined_value(name, 0).is_some(),
+        };
+        is_dynamic || is_provided || self.get(name).is_some()
     }
 
     #[doc(hidden)]

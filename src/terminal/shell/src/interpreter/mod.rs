@@ -15,13 +15,16 @@ mod execute;
 mod expansion;
 mod jobs;
 mod lasting_pipes;
+mod launcher_environment;
 mod legacy;
 mod limits;
 mod lookup;
 mod memory;
 mod menu;
+mod notices;
 mod options;
 mod output_file;
+mod position;
 mod process;
 mod read_builtin;
 mod redirect;
@@ -29,6 +32,7 @@ mod resolve;
 mod run;
 mod settings;
 mod shared;
+mod special_variables;
 mod status;
 mod subprocess;
 mod system_tools;
@@ -38,11 +42,12 @@ mod traps;
 
 pub use lasting_pipes::PipeWrite;
 pub use memory::{InterpreterState, Memory};
+pub use notices::ShellNotice;
 pub(crate) use options::is_builtin;
 
 use std::sync::Arc;
 
-use crate::grammar::{Code, Op};
+use crate::grammar::{Code, CommandMarker, Op};
 use ctl::job::{Effect, Event, Launch, Signal, YIELD_INTERVAL};
 use delete_guard::DeleteGuard;
 use etcd::api::Response;
@@ -99,6 +104,8 @@ pub struct Interpreter {
     /// The number of simulator commands that have completed at this instant, or before script
     /// version 6, since the last event.
     sim_command_count: u32,
+    /// The number of steps that the script has executed.
+    step_count: u64,
 }
 
 /// The code and initial state that an `Interpreter` is started with.
@@ -160,6 +167,10 @@ impl Interpreter {
         shared.share_seed = code.is_pipeline();
         let mut main_process = Process::new(MAIN_PROCESS_ID, Arc::new(code), 0, memory);
         main_process.status = status;
+        if shared.input_format >= InputFormat::V9 {
+            let started_at = &mut main_process.memory.state.shell.started_at;
+            started_at.get_or_insert(shared.launch.unix);
+        }
         let saved_streams = std::mem::take(&mut main_process.memory.state.saved_streams);
         main_process.streams = shared.restore_streams(&saved_streams, files);
         let mut script = Self {
@@ -172,6 +183,7 @@ impl Interpreter {
             ended_by_error: false,
             has_other_scripts: others,
             sim_command_count: 0,
+            step_count: 0,
         };
         let effects = script.run_until_blocked(files);
         (script, effects)
@@ -487,6 +499,7 @@ impl Interpreter {
                 let mut slice = budget;
                 process.execute_ops(shared, files, &mut slice);
                 *steps_left -= budget - slice;
+                self.step_count += u64::from(budget - slice);
                 true
             }
             ProcessState::RunningJob(work) if work.wants_input && !output_blocked => {
@@ -635,13 +648,21 @@ impl Process {
     /// Executes ops until the process blocks, exits or uses up its step budget.
     fn execute_ops(&mut self, shared: &mut SharedState, files: &mut Files, steps_left: &mut u32) {
         while *steps_left > 0 && self.state == ProcessState::Runnable {
-            *steps_left -= 1;
             let code = Arc::clone(&self.code);
             let Some(op) = code.ops.get(self.pc) else {
+                *steps_left -= 1;
                 self.state = ProcessState::Exited(self.status);
                 return;
             };
             self.pc += 1;
+            if let Some(marker) = CommandMarker::from_op(op) {
+                self.pass_marker(marker);
+                continue;
+            }
+            *steps_left -= 1;
+            if self.stop_at_unsupported_expansion(op, shared) {
+                return;
+            }
             self.track_unset_variables(op, shared);
             if *op == Op::Run {
                 self.run_simple_command(shared, files);

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use super::{
     delete_guard::UnsetUses,
     memory::Memory,
+    position::Position,
     shared::{Descriptor, InputSource, ReadLimit, SharedState, Streams},
     timeout::TimeoutState,
 };
@@ -64,6 +65,9 @@ pub(super) struct Process {
     /// The start times of the active `time` commands, innermost last.
     pub(super) time_starts: Vec<Micros>,
     pub(super) memory: Memory,
+    pub(super) position: Position,
+    /// The `ETCD_*` variables of the latest `etcd` command, since script version 9.
+    pub(super) etcd_environment: Vec<(String, String)>,
     pub(super) unset_uses: UnsetUses,
     /// The nesting depth of `$(…)` and `eval` inherited from the parent process, used for the
     /// `set -x` prefix.
@@ -251,6 +255,8 @@ impl Process {
             output_substitutions: Vec::new(),
             pending_traps: Vec::new(),
             time_starts: Vec::new(),
+            position: Position::default(),
+            etcd_environment: Vec::new(),
             unset_uses: UnsetUses::default(),
             depth: 0,
             memory,
@@ -272,6 +278,11 @@ impl Process {
         let id = shared.allocate_id();
         let mut child = Self::new(id, Arc::clone(&self.code), pc, self.memory.clone());
         child.case_subjects.clone_from(&self.case_subjects);
+        child.position = Position {
+            subshell_depth: self.position.subshell_depth + 1,
+            subshell_pid: Some(shared.pid_of(id)),
+            ..self.position.clone()
+        };
         child
             .unset_uses
             .inherited
@@ -462,6 +473,7 @@ impl Process {
             return false;
         };
         self.frames.truncate(index + 1);
+        self.pop_call();
         if let Some(Frame::Call {
             code,
             return_pc: at,

@@ -183,6 +183,9 @@ impl Process {
                 .push((path.clone().into_bytes(), false));
             if is_input {
                 let child = self.fork(shared, start_pc, streams);
+                self.memory
+                    .state
+                    .add_process_substitution(shared.pid_of(child));
                 let quoting = None;
                 self.state = ProcessState::CapturingOutput {
                     child,
@@ -192,7 +195,10 @@ impl Process {
                 return;
             }
         } else {
-            self.fork(shared, start_pc, streams);
+            let child = self.fork(shared, start_pc, streams);
+            self.memory
+                .state
+                .add_process_substitution(shared.pid_of(child));
             self.substitution_descriptors.push(match is_input {
                 true => Descriptor::Read(InputSource::Pipe(pipe)),
                 false => Descriptor::Write(OutputTarget::Pipe(pipe)),
@@ -250,7 +256,11 @@ impl Process {
                 input: InputSource::Pipe(pipe),
                 ..self.streams
             };
-            (self.fork(shared, start_pc, streams), pipe)
+            let child = self.fork(shared, start_pc, streams);
+            self.memory
+                .state
+                .add_process_substitution(shared.pid_of(child));
+            (child, pipe)
         });
         self.output_substitutions[index].reader = Some(reader);
         reader

@@ -6,6 +6,7 @@
 
 use super::{
     builtins::to_string_lossy,
+    launcher_environment::split_sudo_options,
     lookup::BASH_BUILTINS,
     process::Process,
     run::quote_if_needed,
@@ -242,14 +243,29 @@ impl Process {
             if let Some(count) = json_tool_word_count(&name, words) {
                 words.splice(..count, [programs::JSON_TOOL.into()]);
             }
+            let resets_environment = shared.input_format >= InputFormat::V9;
+            if resets_environment && matches!(name.as_str(), "sudo" | "doas") {
+                split_sudo_options(words);
+            }
             let runs_as_root = is_sudo_for_root(words);
+            let may_launch = resets_environment && wrapper::may_be_wrapper(&name, "exec");
+            let before = may_launch.then(|| (words.clone(), assignments.len()));
             if opens_root_shell(words) || !strip_launcher(words, assignments) {
                 return Ok(scope);
+            }
+            if let Some((before, inherited)) = before {
+                let launcher = &before[..before.len() - words.len()];
+                shared.flush_files(files);
+                self.reset_environment((launcher, words), (assignments, inherited), shared, files);
             }
             if shared.input_format >= InputFormat::V8 {
                 self.is_root_command |= runs_as_root;
                 files.set_root(files.is_root() || runs_as_root);
-                if name == "ssh" && !words.iter().all(|word| is_plain_word(word)) {
+                if name == "ssh" && resets_environment {
+                    // The remote shell starts in the home directory.
+                    let script = [b"cd; ".to_vec(), words.join(&b' ')].concat();
+                    *words = vec![b"bash".to_vec(), b"-c".to_vec(), script];
+                } else if name == "ssh" && !words.iter().all(|word| is_plain_word(word)) {
                     *words = vec![b"bash".to_vec(), b"-c".to_vec(), words.join(&b' ')];
                 }
             }

@@ -3,11 +3,13 @@
 use std::sync::Arc;
 
 use super::{
+    ShellNotice,
     builtins::to_string_lossy,
     legacy,
     lookup::make_executable_test_pass_for_simulated_programs,
     memory::Memory,
     options::BUILTIN_TOOLS,
+    position::Callee,
     process::{ActiveJob, BROKEN_PIPE_STATUS, Frame, Process, ProcessState},
     resolve::{LookupScope, StartError, find_executable},
     shared::{Descriptor, InputSource, OutputTarget, SharedState, Streams},
@@ -19,7 +21,7 @@ use crate::{
     wrapper,
 };
 use ctl::job::{Effect, Event, Launch, Output, Signal};
-use units::Files;
+use units::{Files, InputFormat};
 
 /// Programs that never read files, so buffered file output needn't be flushed before they run.
 const PROGRAMS_WITHOUT_FILE_ACCESS: [&[u8]; 6] =
@@ -60,6 +62,8 @@ pub(super) fn new_child_process(
         return Err(reason);
     }
     let mut memory = Memory::default();
+    // Before script version 9, such a process always had the rules of version 8.
+    memory.state.input_format = shared.input_format.max(InputFormat::V8);
     for (name, value) in environment {
         memory.export(&name, value);
     }
@@ -115,6 +119,13 @@ impl Process {
         let mut words = self.pop_expanded_words(files);
         let mut assignments = std::mem::take(&mut self.assignments);
         self.hidden_variables.clear();
+        if shared.input_format >= InputFormat::V9 {
+            let last = words.last().map(|word| to_string_lossy(word));
+            self.memory.state.shell.last_argument = last.unwrap_or_default();
+            for (name, _) in &assignments {
+                shared.report_if_ignored(name);
+            }
+        }
         let substitution_status = self.substitution_status.take();
         let streams = match self.apply_redirections(shared, files) {
             Ok(streams) => streams,
@@ -154,7 +165,7 @@ impl Process {
         };
         let name = to_string_lossy(&words[0]);
         if matches!(name.as_str(), "test" | "[") {
-            self.resolve_tests_needing_shell_state(&mut words, streams);
+            self.resolve_tests_needing_shell_state(&mut words, streams, shared);
             if !legacy {
                 make_executable_test_pass_for_simulated_programs(&mut words, files);
             }
@@ -163,8 +174,9 @@ impl Process {
         if let Some(function) = function.filter(|_| scope == LookupScope::All).cloned() {
             let arguments = Some(Arc::new(words.split_off(1)));
             // In `f || …`, a failure inside the function must not trigger `set -e` either.
-            let next = self.code.ops.get(self.pc);
+            let next = self.next_ops().next();
             let is_condition = !matches!(next, None | Some(Op::CheckErrexit | Op::Exit));
+            self.push_call(Callee::Function(name, function.file));
             self.enter_call(
                 function.code,
                 function.entry_pc,
@@ -292,7 +304,11 @@ impl Process {
         let is_node_program =
             known::is_kubernetes_node_program(&name) && files.is_dir(etcd::tls::PKI.as_bytes());
         if is_node_program || known::is_sim_command(&words) {
-            if name == "etcd" {
+            if name == "etcd" && shared.input_format >= InputFormat::V9 {
+                self.etcd_environment = self.memory_for_command(false).environment(assignments);
+                self.etcd_environment
+                    .retain(|(name, _)| name.starts_with("ETCD_"));
+            } else if name == "etcd" {
                 words.splice(
                     1..1,
                     known::etcd_flags_from_environment(
@@ -318,8 +334,10 @@ impl Process {
         let mut environment = self
             .memory_for_command(shared.launch.legacy)
             .environment(assignments);
-        if matches!(name.as_str(), "etcdctl" | "etcdutl" | "curl") {
-            wrapper::strip_unavailable_tls(&mut words, &mut environment, files);
+        if matches!(name.as_str(), "etcdctl" | "etcdutl" | "curl")
+            && let Some(path) = wrapper::strip_unavailable_tls(&mut words, &mut environment, files)
+        {
+            shared.notify(ShellNotice::IgnoredCertificate(path));
         }
         let input = match streams.input {
             InputSource::Pipe(pipe) => shared.pipes.get(&pipe),
@@ -478,10 +496,15 @@ impl Process {
 
     /// Evaluates the `test` operators that need shell state, `-v NAME` and `-t FD`, and replaces
     /// each with an equivalent `-n` test.
-    fn resolve_tests_needing_shell_state(&self, words: &mut [Vec<u8>], streams: Streams) {
+    fn resolve_tests_needing_shell_state(
+        &self,
+        words: &mut [Vec<u8>],
+        streams: Streams,
+        shared: &SharedState,
+    ) {
         for index in 1..words.len().saturating_sub(1) {
             let is_true = match words[index].as_slice() {
-                b"-v" => self.is_variable_set(&to_string_lossy(&words[index + 1])),
+                b"-v" => self.is_variable_set(&to_string_lossy(&words[index + 1]), shared),
                 b"-t" => match to_string_lossy(&words[index + 1]).parse() {
                     Ok(fd) => matches!(
                         streams.descriptor(fd),
@@ -498,11 +521,14 @@ impl Process {
     }
 
     /// Whether a variable or array element has a value, as tested by `-v`.
-    fn is_variable_set(&self, name: &str) -> bool {
+    fn is_variable_set(&self, name: &str, shared: &SharedState) -> bool {
         let (base_name, key) = split_subscript(name);
-        let variable = self.memory.variables.get(base_name);
+        let variable = self.variable(base_name, shared);
         match key {
             Some("@" | "*") => variable.is_some_and(|variable| !variable.entries().is_empty()),
+            _ if shared.input_format >= InputFormat::V9 => {
+                self.variable_value(name, shared).is_some()
+            }
             _ => self.memory.get(name).is_some() || predefined_value(name, 0).is_some(),
         }
     }
@@ -528,6 +554,23 @@ impl Process {
         Ok(is_true)
     }
 
+    /// Evaluates `[[ left -lt right ]]` or a similar test, given its arithmetic operator.
+    fn compare_numbers(
+        &mut self,
+        mut left: String,
+        operator: &str,
+        mut right: String,
+        shared: &mut SharedState,
+    ) -> Result<bool, String> {
+        // Each operand is an expression of its own, so an empty one is 0.
+        if shared.input_format >= InputFormat::V9 {
+            left = self.evaluate_arithmetic(&left, shared)?.to_string();
+            right = self.evaluate_arithmetic(&right, shared)?.to_string();
+        }
+        let result = self.evaluate_arithmetic(&format!("({left}) {operator} ({right})"), shared)?;
+        Ok(result != 0)
+    }
+
     /// Evaluates one unary or binary test inside `[[ … ]]`, and sets `$?`.
     pub(super) fn run_conditional(&mut self, shared: &mut SharedState, files: &mut Files) {
         let fields = self.word_stack.pop().unwrap_or_default().into_fields();
@@ -546,7 +589,7 @@ impl Process {
             (3, b"<") => Ok(fields[0].text < fields[2].text),
             (3, b">") => Ok(fields[0].text > fields[2].text),
             (3, b"=~") => self.match_regex(&fields[2].text, &fields[0].text, shared, files),
-            (2, _) if fields[0].text == b"-v" => Ok(self.is_variable_set(&text(1))),
+            (2, _) if fields[0].text == b"-v" => Ok(self.is_variable_set(&text(1), shared)),
             (3, b"-eq" | b"-ne" | b"-lt" | b"-le" | b"-gt" | b"-ge") => {
                 let operator = match operator {
                     b"-eq" => "==",
@@ -556,9 +599,7 @@ impl Process {
                     b"-gt" => ">",
                     _ => ">=",
                 };
-                let expression = format!("({}) {operator} ({})", text(0), text(2));
-                self.evaluate_arithmetic(&expression, shared)
-                    .map(|expression| expression != 0)
+                self.compare_numbers(text(0), operator, text(2), shared)
             }
             _ => {
                 let mut words = vec![b"test".to_vec()];

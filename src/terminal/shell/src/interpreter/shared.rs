@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::delete_guard::DeleteGuard;
 use super::lasting_pipes::{PipeAddress, PipeWrite};
+use super::notices::Notices;
 use super::output_file::OutputFile;
 use super::process::Process;
 use crate::grammar::MAX_FILE_DESCRIPTORS;
@@ -245,6 +246,7 @@ pub(super) struct SharedState {
     pub(super) launch: Launch,
     /// `None` if deletions run as in bash.
     pub(super) delete_guard: Option<DeleteGuard>,
+    pub(super) notices: Notices,
     /// Whether a foreground process was stopped, so that the others must end too.
     pub(super) must_end_line: bool,
     pub(super) input_format: units::InputFormat,
@@ -360,6 +362,7 @@ impl SharedState {
             exit_statuses: BTreeMap::new(),
             rng: Rng::new(launch.chance),
             delete_guard: None,
+            notices: Notices::default(),
             must_end_line: false,
             input_format: units::InputFormat::default(),
             share_seed: false,

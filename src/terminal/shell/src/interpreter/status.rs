@@ -99,6 +99,34 @@ impl Interpreter {
             })
     }
 
+    /// Returns the `ETCD_*` variables of [`Self::pending_sim_command`], if it is `etcd`. Before script
+    /// version 9, they are among its arguments instead.
+    pub fn pending_etcd_environment(&self) -> &[(String, String)] {
+        let mut processes = self.processes.iter();
+        let pending =
+            processes.find(|process| matches!(process.state, ProcessState::SimCommand(..)));
+        pending.map_or(&[], |process| &process.etcd_environment)
+    }
+
+    /// Returns the number of steps that the script has executed. A command takes about 60.
+    pub const fn step_count(&self) -> u64 {
+        self.step_count
+    }
+
+    /// Returns, for each job that is not just reading its input, whether it runs until it is
+    /// interrupted.
+    pub fn endless_jobs(&self, includes_background: bool) -> impl Iterator<Item = bool> {
+        let processes = self.processes.iter();
+        let processes = processes.filter(move |process| includes_background || !process.background);
+        processes.filter_map(|process| match &process.state {
+            ProcessState::RunningJob(work) => {
+                let is_endless = work.job.runs_until_interrupted();
+                (is_endless || !work.wants_input).then_some(is_endless)
+            }
+            _ => None,
+        })
+    }
+
     /// Returns whether [`Self::pending_sim_command`] is back from [`Self::suspend_sim_command`].
     pub fn has_sim_command_waited(&self) -> bool {
         self.processes

@@ -12,7 +12,7 @@ use super::{
 };
 use crate::grammar::{Code, Op, Quoting, parse_script_in_format};
 use ctl::job::Event;
-use units::{Files, Map};
+use units::{Files, InputFormat, Map};
 
 impl Process {
     /// Checks whether the child processes that this process waits for have exited. If so, sets
@@ -23,6 +23,8 @@ impl Process {
         has_other_scripts: bool,
         files: &mut Files,
     ) -> bool {
+        // `wait $!` may still ask for the status of a process substitution.
+        let keeps_substitutions = shared.input_format >= InputFormat::V9;
         match &mut self.state {
             ProcessState::WaitingForChildren(children) => {
                 if !children
@@ -31,12 +33,14 @@ impl Process {
                 {
                     return false;
                 }
+                let last_op = self.code.ops.get(self.pc.wrapping_sub(1));
+                let is_kept = keeps_substitutions && last_op == Some(&Op::Drain);
                 let ended = children
                     .iter()
+                    .filter(|_| !is_kept)
                     .filter_map(|child| shared.exit_statuses.remove(child));
                 let statuses: Vec<i32> = ended.collect();
                 let failed = statuses.iter().rev().find(|status| **status != 0).copied();
-                let last_op = self.code.ops.get(self.pc.wrapping_sub(1));
                 self.status = if last_op == Some(&Op::Drain) {
                     // A `>(…)` does not change the status of its command.
                     self.status
@@ -45,6 +49,9 @@ impl Process {
                 } else {
                     statuses.last().copied().unwrap_or_default()
                 };
+                if keeps_substitutions && matches!(last_op, Some(Op::Pipeline(_))) {
+                    self.memory.state.shell.pipe_statuses = statuses;
+                }
             }
             ProcessState::CapturingOutput {
                 child,
@@ -54,6 +61,9 @@ impl Process {
                 let Some(status) = shared.exit_statuses.remove(child) else {
                     return false;
                 };
+                if keeps_substitutions && quoting.is_none() {
+                    shared.exit_statuses.insert(*child, status);
+                }
                 let text = shared.pipes.get_mut(pipe).map(Pipe::take_unread);
                 let (text, quoting) = (text.unwrap_or_default(), *quoting);
                 (self.status, self.substitution_status) = (status, Some(status));
@@ -115,6 +125,12 @@ impl Process {
                     .children
                     .iter()
                     .all(|child| shared.exit_statuses.contains_key(child));
+                // bash also waits for a process substitution, but only if it is `$!`.
+                let is_local = |pid: &u64| shared.process_id_of(*pid).is_some();
+                let last = state.last_background_pid.filter(is_local);
+                let is_substitution = |pid: &u64| !state.listed_jobs().contains(pid);
+                let over =
+                    over && !last.is_some_and(|pid| is_running(&pid) && is_substitution(&pid));
                 (
                     (over && !has_other_scripts).then_some(0),
                     state.jobs.clone(),
@@ -124,9 +140,13 @@ impl Process {
                 let last = pids.last().and_then(status).unwrap_or(127);
                 ((!pids.iter().any(is_running)).then_some(last), pids.clone())
             }
-            WaitTarget::Any => match state.jobs.iter().find(|job| status(job).is_some()) {
-                Some(job) => (status(job), vec![*job]),
-                None => (state.jobs.is_empty().then_some(127), Vec::new()),
+            WaitTarget::Any => match state
+                .listed_jobs()
+                .into_iter()
+                .find(|job| status(job).is_some())
+            {
+                Some(job) => (status(&job), vec![job]),
+                None => (state.listed_jobs().is_empty().then_some(127), Vec::new()),
             },
         };
         let over = over?;
@@ -222,11 +242,15 @@ impl Process {
                 unset_use.take_if(|_| shell_args.file.is_some());
                 let text = shell_args.script(&text, files)?;
                 memory.set("0", to_string_lossy(&shell_args.name));
+                let shell = &mut memory.state.shell;
+                shell.script_file = shell_args.file.map(|file| to_string_lossy(&file).into());
+                shell.inline_script = shell_args.script.map(|_| text.as_str().into());
                 memory.state.arguments = Arc::new(shell_args.arguments);
                 for (name, on) in shell_args.settings {
                     memory.state.set_option(&name, on);
                 }
-                let code = parse_script_in_format(&text, &Map::new(), false, shared.input_format);
+                let code =
+                    parse_script_in_format(&text, &Map::new(), false, shared.input_format, 0);
                 code.map_err(|error| (format!("{error}"), 2))
             })
         };
@@ -236,6 +260,9 @@ impl Process {
                 let mut child = Self::new(id, Arc::new(code), 0, memory);
                 (child.streams, child.background) = (child_streams, self.background);
                 child.unset_uses.inherited = unset_use;
+                if name != b"xargs" {
+                    self.introduce_child_shell(&mut child, shared);
+                }
                 shared.spawned.push(child);
                 self.state = ProcessState::WaitingForChildren(vec![id]);
             }

@@ -161,6 +161,7 @@ impl Process {
         {
             Ok(mut process) => {
                 (process.streams, process.background) = (streams, self.background);
+                process.memory.state.shell = self.memory.state.shell.for_new_process();
                 process.memory.state.is_root = files.is_root();
                 process.memory.state.working_directory =
                     self.memory.state.working_directory.clone();

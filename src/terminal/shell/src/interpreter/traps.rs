@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use super::{
     builtins::{BuiltinOutput, stderr_and_status},
+    position::Callee,
     process::{Process, ProcessState},
     shared::SharedState,
 };
@@ -86,7 +87,8 @@ impl Process {
 
     /// Starts a trap command as a call before the next op. `$?` is restored when the trap returns.
     pub(super) fn run_trap(&mut self, command: &str, shared: &mut SharedState, files: &mut Files) {
-        let Ok(mut code) = self.memory.parse_script(command) else {
+        let lines_before = self.position.line.saturating_sub(1);
+        let Ok(mut code) = self.memory.parse_script_after(command, lines_before) else {
             return self.print_error(&format!("trap: {command}: syntax error"), shared, files);
         };
         // Replace the final `Exit` so that control returns to the interrupted code.
@@ -94,6 +96,7 @@ impl Process {
         code.ops.extend([Op::Status(self.status), Op::Return]);
         let streams = self.streams;
         let arguments = Arc::clone(&self.memory.state.arguments);
+        self.push_call(Callee::Trap(self.memory.state.shell.pipe_statuses.clone()));
         self.enter_call(Arc::new(code), 0, Some(arguments), streams, shared, files);
     }
 
@@ -106,7 +109,7 @@ impl Process {
         let Some(text) = self.memory.state.traps.remove("EXIT") else {
             return false;
         };
-        let Ok(mut code) = self.memory.parse_script(&text) else {
+        let Ok(mut code) = self.memory.parse_script_after(&text, 0) else {
             self.print_error(&format!("trap: {text}: syntax error"), shared, files);
             return false;
         };
@@ -115,6 +118,7 @@ impl Process {
         (self.code, self.pc, self.state) = (Arc::new(code), 0, ProcessState::Runnable);
         self.status = status;
         self.frames.clear();
+        self.push_call(Callee::Trap(Vec::new()));
         self.signal_exit_code = None;
         true
     }
