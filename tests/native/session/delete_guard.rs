@@ -46,10 +46,29 @@ fn range_deletion_with_an_unset_variable_stops_the_paste() {
 }
 
 #[test]
+fn deleting_every_key_through_an_empty_expansion_stops_the_paste() {
+    for line in [
+        "NS=$MISSING\ndel \"$NS\" --prefix",
+        r#"NS=; del "$NS/" --prefix"#,
+        r#"NS=/; del "${NS%/}" --from-key"#,
+        r#"NS=$(get nothing); timeout 5 etcdctl del "$NS" --prefix"#,
+        r#"touch f; del "$(cat f)" --prefix"#,
+        r#"echo | while read -r p; do del "$p" --prefix; done"#,
+        "NS=\ntxn <<EOF\n\ndel \"$NS\" --prefix\n\n\nEOF",
+        r#"NS=; printf '\ndel "%s" --prefix\n\n\n' "$NS" | txn"#,
+    ] {
+        let (text, survived) = paste(&format!("{line}\necho later2"));
+        assert!(survived && text.contains("is empty, so it would"), "{text}");
+        assert!(!text.contains("\nlater"), "{text}");
+    }
+}
+
+#[test]
 fn deliberate_range_deletion_runs() {
     for line in [
         r#"NS=/app/; del "${NS%/}" --prefix"#,
-        r#"NS=; del "$NS" --prefix"#,
+        r#"NS=; del "$NS/app" --prefix"#,
+        r#"NS=/; del "$NS" --prefix"#,
         r#"del "${NS:-/app}" --prefix"#,
         r#"[[ -z $KEEP ]] && del "" --prefix"#,
         r#"echo "$NS"; etcdctl $FLAGS --endpoints "${EP:-localhost:2379}" del "" --prefix"#,

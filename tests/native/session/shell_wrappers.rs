@@ -16,6 +16,70 @@ fn ssh_parses_its_arguments_again() {
 }
 
 #[test]
+fn ssh_runs_its_command_in_another_shell() {
+    let line = "cd /tmp; ssh h cd /; ssh h exit 3; echo $? $PWD; ssh h pwd";
+    assert_eq!(stdout_of(&mut ready_session(), line), "3 /tmp\n/work\n");
+}
+
+#[test]
+fn launchers_pass_on_only_the_variables_that_they_are_asked_to() {
+    let mut session = ready_session();
+    stdout_of(&mut session, "export A=1 B=2; echo C=3 > file");
+    for (launcher, expected) in [
+        ("sudo", ""),
+        ("C=3 sudo", ""),
+        ("sudo C=3", "3"),
+        ("sudo env A=$A", "1"),
+        ("C=3 sudo -HE", "123"),
+        ("sudo --preserve-env=B,C", "2"),
+        ("sudo timeout 5", ""),
+        ("sudo -E sudo", ""),
+        ("nohup", "12"),
+        ("ssh h", ""),
+        ("ssh -o SendEnv=A h C=3", "13"),
+        ("docker exec c", ""),
+        ("docker exec -e A --env=B=4 --env-file file c", "143"),
+        ("kubectl exec p --", ""),
+    ] {
+        let line = format!("{launcher} env | grep '^[ABC]=' | cut -c3 | tr -d '\\n'");
+        assert_eq!(stdout_of(&mut session, &line), expected, "{launcher}");
+    }
+    assert_eq!(
+        stdout_of(&mut session, "sudo bash -c 'echo $EUID$A'"),
+        "0\n"
+    );
+}
+
+#[test]
+fn grep_names_the_perl_syntax_that_it_lacks() {
+    for pattern in [
+        r"[\p{Han}]+",
+        r"[\P{L}]",
+        "a*+",
+        "a{2}+",
+        "(?m)a",
+        "(*UTF)a",
+        r"(a)\101",
+    ] {
+        let error = stderr_of(
+            &mut ready_session(),
+            &format!("echo a | grep -P '{pattern}'"),
+        );
+        assert!(error.contains("not supported by etcdscope"), "{error}");
+    }
+}
+
+#[test]
+fn snapshots_and_restored_data_are_private() {
+    let line = "etcdctl snapshot save s.db >/dev/null; etcdutl snapshot restore s.db --data-dir a/b; \
+        stat -c %a s.db a a/b/member/{wal,wal/*.wal,snap/db,snap/*.snap} | xargs";
+    assert_eq!(
+        stdout_of(&mut ready_session(), line),
+        "600 700 700 600 600 644\n"
+    );
+}
+
+#[test]
 fn only_the_command_after_sudo_ignores_permissions() {
     let mut session = ready_session();
     stdout_of(&mut session, "echo a > f; chmod 000 f");
@@ -25,6 +89,9 @@ fn only_the_command_after_sudo_ignores_permissions() {
         "sudo true; cat f",
         "sudo echo d > f",
         "sudo -u nobody cat f",
+        "sudo -unobody cat f",
+        "sudo -Eu nobody cat f",
+        "sudo --user=nobody cat f",
     ] {
         assert!(
             stderr_of(&mut session, line).contains("Permission denied"),

@@ -24,13 +24,17 @@ pub(super) fn requirement_from_diagnostic(diagnostic: &Diagnostic) -> Option<Str
 }
 
 /// Returns the requirement of a command that printed the line `text`, if that line says that the
-/// simulator did not start the author's etcd.
+/// simulator did not start the author's etcd, or lacks a program or a variable.
 pub(super) fn requirement_from_notice(text: &str) -> Option<String> {
-    matches!(
-        Notice::parse(text)?,
-        Notice::FlagsNotSimulated(_) | Notice::OtherClusterRuns(_) | Notice::ProxyNotSimulated(_)
-    )
-    .then(|| NEEDS_AUTHOR_MEMBERS.to_owned())
+    match Notice::parse(text)? {
+        Notice::FlagsNotSimulated(_)
+        | Notice::OtherClusterRuns(_)
+        | Notice::ProxyNotSimulated(_)
+        | Notice::UseSimRestart(_)
+        | Notice::UrlChangeNotSimulated(_) => Some(NEEDS_AUTHOR_MEMBERS.to_owned()),
+        Notice::NoServiceManager(name) | Notice::VariableNotSimulated(name) => Some(name),
+        _ => None,
+    }
 }
 
 /// The text reported as the missing requirement when a command starts or uses the author's own etcd

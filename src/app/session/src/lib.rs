@@ -63,7 +63,10 @@ pub use terminal::all_members::ALL_MEMBERS;
 #[doc(hidden)]
 pub use terminal::command_runner::command_seed;
 pub use terminal::exec::{Report, Status, Ticket};
-pub use terminal::shell::{FIRST_SHELL, SCRIPT_SHELL, notice_to_event};
+pub use terminal::line_budget::{LineBudget, LineLimit};
+pub use terminal::shell::{
+    FIRST_SHELL, REPL_SHELL, SCRIPT_SHELL, UNNUMBERED_LINE, notice_to_event,
+};
 pub use terminal::transcript::replace_control_chars;
 pub use time::{Position, Seek};
 

@@ -54,6 +54,8 @@ pub(super) struct Scene {
     /// The number of time slices that programs have spent on pure computation. It is used to
     /// estimate the cost of a replay.
     pub(super) cpu_slices: u64,
+    /// The number of requests and timers that programs have started. It is not hashed.
+    pub(super) program_requests: u64,
     /// What has happened since the branch's chronicle was last updated, in order.
     pub(super) timeline_events: Vec<TimelineEvent>,
     pub(super) observer: Observer,
@@ -159,6 +161,7 @@ impl Scene {
             input_format: InputFormat::default(),
             current_member: 0,
             cpu_slices: 0,
+            program_requests: 0,
             timeline_events: Vec::new(),
             observer: Observer::default(),
             prompt_shell: None,
@@ -414,6 +417,7 @@ impl Scene {
     ) -> Option<i32> {
         let (mut effects, mut exit) = (VecDeque::from(effects), None);
         loop {
+            self.print_shell_notices(shell_index);
             while let Some(effect) = effects.pop_front() {
                 match effect {
                     Effect::Exit { code } => exit = Some(code),
@@ -482,7 +486,12 @@ impl Scene {
 
     pub(super) fn apply_effect(&mut self, shell_index: usize, mut effect: Effect) {
         self.map_go_endpoints(shell_index, &mut effect);
+        self.report_unknown_endpoints(shell_index, &effect);
         self.route_to_current_member(shell_index, &mut effect);
+        self.program_requests += u64::from(matches!(
+            effect,
+            Effect::Call { .. } | Effect::Send { .. } | Effect::Timer { .. } | Effect::Redis { .. }
+        ));
         if let Some(running) = &self.shells[shell_index].running {
             self.record_request(running.run, &effect);
         }

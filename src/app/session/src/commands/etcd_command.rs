@@ -107,7 +107,10 @@ pub(super) fn parse(args: &[&str], names: &[String]) -> Result<SimCommand, Comma
     flags.start_faults(names).map(SimCommand::Faults)
 }
 
+pub(crate) const FORCE_NEW_CLUSTER: &str = "force-new-cluster";
+
 /// The flags of an `etcd` command.
+#[derive(Clone)]
 pub(crate) struct EtcdFlags<'a> {
     pairs: Vec<(&'a str, &'a str)>,
     /// Whether each flag that needs a value has one.
@@ -146,6 +149,35 @@ impl<'a> EtcdFlags<'a> {
     pub(crate) fn value(&self, name: &str) -> Option<&'a str> {
         let found = self.pairs.iter().rfind(|(flag, _)| *flag == name);
         found.map(|(_, value)| *value)
+    }
+
+    /// Returns these flags together with those from the environment.
+    pub(crate) fn with_environment(mut self, pairs: &'a [(String, String)]) -> Self {
+        let pairs = pairs
+            .iter()
+            .map(|(name, value)| (name.as_str(), value.as_str()));
+        self.pairs.extend(pairs);
+        self
+    }
+
+    /// Returns a command line that has these flags.
+    pub(crate) fn to_line(&self) -> String {
+        let flags = self
+            .pairs
+            .iter()
+            .map(|(name, value)| format!(" --{name}={value}"));
+        flags.fold("etcd".to_owned(), |line, flag| line + &flag)
+    }
+
+    /// Returns the value of `--force-new-cluster`, or etcd's message if it is not a Boolean.
+    pub(crate) fn forces_new_cluster(&self) -> Result<bool, String> {
+        match self.value(FORCE_NEW_CLUSTER) {
+            Some("" | "1" | "t" | "T" | "true" | "TRUE" | "True") => Ok(true),
+            None | Some("0" | "f" | "F" | "false" | "FALSE" | "False") => Ok(false),
+            Some(value) => Err(format!(
+                "invalid boolean value \"{value}\" for -{FORCE_NEW_CLUSTER}: parse error"
+            )),
+        }
     }
 
     pub(crate) fn name(&self) -> &'a str {

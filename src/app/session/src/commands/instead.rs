@@ -90,3 +90,17 @@ pub(crate) fn member_down_error(line: &str, down_members: &[String]) -> Option<C
         .filter(|_| accesses_host && is_simple_command)?;
     Some(CommandError::Down(arg.to_owned(), name.clone()))
 }
+
+/// Returns `false` if `line` tells a service manager or container engine to do something other than
+/// start a member, as `systemctl stop etcd` does.
+pub(crate) fn may_start_member(line: &str) -> bool {
+    let args: Vec<&str> = line.split_whitespace().collect();
+    match wrapper::innermost_command(&args) {
+        [] | ["ssh", ..] => true,
+        args => {
+            args.iter()
+                .any(|arg| matches!(*arg, "start" | "restart" | "up" | "--now"))
+                && !args.contains(&"disable")
+        }
+    }
+}

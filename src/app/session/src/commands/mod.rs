@@ -10,6 +10,7 @@ mod clock;
 mod editor;
 mod error;
 mod etcd_command;
+mod etcd_validation;
 mod etcdctl_line;
 mod instead;
 mod join;
@@ -31,11 +32,14 @@ pub use clock::{ClockCommand, parse_clock_command};
 pub use editor::parse_editor_command;
 pub use error::CommandError;
 pub use etcd_command::IgnoredFlags;
-pub(super) use etcd_command::{EtcdFlags, ignored_flags_notices, proxy_notice, version_output};
+pub(super) use etcd_command::{
+    EtcdFlags, FORCE_NEW_CLUSTER, ignored_flags_notices, proxy_notice, version_output,
+};
+pub(super) use etcd_validation::{EnvironmentFlags, validate_flags};
 pub use etcdctl_line::is_get_command;
 pub(super) use etcdctl_line::watch_with_start_revision;
 pub use instead::Instead;
-pub(super) use instead::member_down_error;
+pub(super) use instead::{may_start_member, member_down_error};
 pub(super) use join::check_join_flags;
 pub use notice::Notice;
 pub use redis::is_translatable_redis_command;

@@ -27,6 +27,40 @@ sentences! {
     ProxyNotSimulated(proxy: String)
         "\"{proxy}\" is not simulated. Connect to the members directly",
         "没有模拟 {proxy}，请直接连接成员";
+    UseSimRestart(command: String)
+        "etcd was not started, because the etcd command cannot force a new cluster here. Run \"{command}\" instead",
+        "etcd 没有启动：这里的 etcd 命令不能强制创建新集群。请改用 {command}";
+    UrlChangeNotSimulated(url: String)
+        "etcd was not started, because the simulator cannot change a member's client URL. Use --advertise-client-urls \"{url}\"",
+        "etcd 没有启动：模拟器不能修改成员的客户端 URL。请使用 --advertise-client-urls {url}";
+    UnrecognizedVariables(names: String)
+        "note: etcd warns about the unrecognized environment variable \"{names}\", and ignores it",
+        "提示：etcd 不认识环境变量 {names}，会给出警告并忽略它";
+    NoServiceManager(program: String)
+        "\"{program}\" is not available, so no member was affected. sim status lists the members, goreman run stop NAME stops one, and sim restart NAME starts one that still has its data",
+        "这里没有 {program}，成员的状态没有改变。sim status 列出成员，goreman run stop NAME 停止一个成员，sim restart NAME 启动一个数据还在的成员";
+
+    NoTls(endpoint: String)
+        "note: the member at \"{endpoint}\" does not use TLS. Use http:// instead",
+        "提示：{endpoint} 上的成员没有使用 TLS，请改用 http://";
+    CertificateIgnored(path: String)
+        "note: \"{path}\" does not exist, so the command ran without it and without TLS. On a real machine, it would fail",
+        "提示：{path} 不存在，命令运行时没有使用它，也没有使用 TLS。在真实的机器上，这条命令会失败";
+    VariablesDropped(launcher: String, names: String)
+        "note: as on a real machine, \"{launcher}\" does not pass on \"{names}\". Use flags, or put env NAME=VALUE right before the program",
+        "提示：和真实的机器一样，{launcher} 不会传递 {names}。请改用选项，或紧挨着程序名在前面写 env NAME=VALUE";
+    UserNotSimulated(user: String)
+        "note: the user \"{user}\" is not simulated, so the command runs as the current user",
+        "提示：没有模拟用户 {user}，命令以当前用户的身份运行";
+    VariableNotSimulated(name: String)
+        "the command line was stopped, because etcdscope lacks bash's variable \"{name}\"",
+        "命令行已中止：etcdscope 没有 bash 的 {name} 变量";
+    SettingIgnored(name: String)
+        "note: etcdscope lacks bash's \"{name}\" setting, so changing it has no effect",
+        "提示：etcdscope 不支持 bash 的 {name} 设置，修改它不起作用";
+    EmptyPrefix(expansion: String)
+        "the command line was stopped, because \"{expansion}\" is empty, so it would delete every key. If you mean that, write the prefix without an expansion",
+        "命令行已中止：{expansion} 为空，这会删除所有 key。如果确实要这样做，请直接写出前缀";
 
     LeaderInTouch(member: String, leader: String)
         "\"{member}\" was not elected: voters ignore candidates for an election timeout after hearing from the leader \"{leader}\". To replace a healthy leader, use etcdctl move-leader",
@@ -57,6 +91,7 @@ impl Notice {
             Self::AddressMapped,
             Self::AddressUnknown,
             Self::NoContainers,
+            Self::VariablesDropped,
             Self::LeaderInTouch,
             Self::LogBehind,
             Self::VoteTaken,
@@ -69,6 +104,16 @@ impl Notice {
                 Self::FlagsNotSimulated,
                 Self::OtherClusterRuns,
                 Self::ProxyNotSimulated,
+                Self::UseSimRestart,
+                Self::UrlChangeNotSimulated,
+                Self::UnrecognizedVariables,
+                Self::NoServiceManager,
+                Self::NoTls,
+                Self::CertificateIgnored,
+                Self::UserNotSimulated,
+                Self::VariableNotSimulated,
+                Self::SettingIgnored,
+                Self::EmptyPrefix,
                 Self::VotesTooSlow,
                 Self::CannotCampaign,
             ]

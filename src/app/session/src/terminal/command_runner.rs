@@ -184,7 +184,11 @@ impl Scene {
         shell.memory.state.input_format = format;
         shell.memory.line += shell.last_line_count;
         (shell.rejected_line, shell.missing_program, shell.quit) = (None, None, false);
-        shell.last_line_count = typed.text.lines().count() as u64;
+        shell.last_line_count = match typed.text.lines().count() as u64 {
+            count if format < InputFormat::V9 => count,
+            _ if typed.text.ends_with(shell::UNNUMBERED_LINE) => 0,
+            count => count.max(1),
+        };
         shell.last_command_text = typed.text.as_str().into();
         let (commands, documents) = typed.text.split_at(typed.head_len);
         let echo = |transcript: &mut Transcript| transcript.push(now, LineKind::Command, commands);
@@ -245,10 +249,22 @@ impl Scene {
             .find_map(|command| paste::sim_command_for_containers(command, &self.member_names()));
         // That error already says how to start a member.
         let is_down = matches!(error, CommandError::Down(..));
+        let has_no_data = |name: &String| {
+            let mut nodes = self.world.nodes();
+            nodes.any(|node| {
+                node.member().name == *name && node.is_member() && node.disk().is_wiped()
+            })
+        };
+        let is_bad_advice = matches!(&error, CommandError::Down(_, name) if has_no_data(name) || !commands::may_start_member(line));
         match replacement.filter(|command| !(is_down && command.contains("start"))) {
             _ if !print => {}
             Some(command) => {
                 self.print_notice(shell_index, &Notice::NoContainers(name.to_owned(), command));
+            }
+            None if is_bad_advice => {
+                let released = format!("{}\n", Diagnostic::from(error.clone()));
+                let notice = Notice::NoServiceManager(name.to_owned());
+                self.print_notice_in_place_of(shell_index, &notice, (LineKind::Err, &released));
             }
             None => self.print_diagnostic(shell_index, &error.clone().into()),
         }
@@ -494,12 +510,18 @@ impl Scene {
     /// Reports a deletion that the interpreter has stopped, if any. If that ended the command line
     /// with `exit_code`, the rest of the paste is skipped.
     pub(crate) fn report_stopped_deletion(&mut self, shell_index: usize, exit_code: Option<i32>) {
-        let running = self.shell_mut(shell_index).running.as_mut();
-        if let Some(warning) = running.and_then(|running| running.program.take_warning()) {
+        let Some(running) = &mut self.shell_mut(shell_index).running else {
+            return;
+        };
+        if let Some(warning) = running.program.take_warning() {
             self.print_diagnostic(shell_index, &Diagnostic::Doubt(warning));
-            if let Some(code) = exit_code {
-                self.cancel_queued_lines(shell_index, code);
-            }
+        } else if let Some(expansion) = running.program.take_empty_prefix() {
+            self.print_notice(shell_index, &Notice::EmptyPrefix(expansion));
+        } else {
+            return;
+        }
+        if let Some(code) = exit_code {
+            self.cancel_queued_lines(shell_index, code);
         }
     }
 

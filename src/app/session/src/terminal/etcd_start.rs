@@ -2,14 +2,15 @@
 //! restored data directory. Inputs before script version 8 can only start a member from its disk.
 
 use crate::{
-    commands::{self, EtcdFlags, Notice},
+    commands::{self, EnvironmentFlags, EtcdFlags, FORCE_NEW_CLUSTER, Notice},
     kubelet::is_known_etcd_flag,
     scene::Scene,
     view::{Diagnostic, FaultEvent, JoinError, LineKind},
 };
 use ::shell::SimCommandResult;
 use etcd::{AutoCompaction, backend::Boot};
-use sim::{Fault, Node, Power, ProcessFault, normalized_host_port};
+use sim::{Fault, MembershipState, Node, Power, ProcessFault, normalized_host_port};
+use units::InputFormat;
 
 /// Why a simulator command failed. The released [`Diagnostic`] has no room for notices.
 enum Failure {
@@ -28,6 +29,16 @@ fn exited(flags: &EtcdFlags<'_>, error: String) -> Failure {
     Diagnostic::Join(JoinError::Rejected(flags.name().to_owned(), error)).into()
 }
 
+/// Fails if a member's first start has `--force-new-cluster`, which only a restart supports.
+fn reject_forced_start(flags: &EtcdFlags<'_>) -> Result<(), Failure> {
+    match flags.forces_new_cluster() {
+        Ok(true) => Err(Failure::Notice(Notice::FlagsNotSimulated(format!(
+            "--{FORCE_NEW_CLUSTER}"
+        )))),
+        _ => Ok(()),
+    }
+}
+
 impl Scene {
     /// Runs `line`, an `etcd` command with these flags, for a shell's foreground command.
     pub(super) fn serve_etcd_command(
@@ -37,10 +48,23 @@ impl Scene {
         flags: &EtcdFlags<'_>,
         errors_shown: bool,
     ) -> SimCommandResult {
-        match self.run_etcd(line, flags) {
-            Ok(used_data_dir) => {
-                self.report_ignored_etcd_flags(shell_index, line, used_data_dir);
-                SimCommandResult::Said(String::new())
+        match self.run_etcd_with_environment(shell_index, line, flags) {
+            Ok(()) => SimCommandResult::Said(String::new()),
+            // Running the command again without this flag would not restore the quorum.
+            Err(Failure::Notice(released @ Notice::FlagsNotSimulated(_)))
+                if errors_shown
+                    && self.input_format < InputFormat::V9
+                    && flags.forces_new_cluster() == Ok(true)
+                    && self.member_names().iter().any(|name| name == flags.name()) =>
+            {
+                let command = format!("sim restart {} --{FORCE_NEW_CLUSTER}", flags.name());
+                let released = (LineKind::Note, &*released.to_string());
+                self.print_notice_in_place_of(
+                    shell_index,
+                    &Notice::UseSimRestart(command),
+                    released,
+                );
+                SimCommandResult::Refused(None)
             }
             Err(Failure::Diagnostic(diagnostic)) => {
                 self.refuse_sim_command(shell_index, &diagnostic, errors_shown)
@@ -49,6 +73,32 @@ impl Scene {
                 self.refuse_with_notice(shell_index, &notice, errors_shown)
             }
         }
+    }
+
+    fn run_etcd_with_environment(
+        &mut self,
+        shell_index: usize,
+        line: &str,
+        flags: &EtcdFlags<'_>,
+    ) -> Result<(), Failure> {
+        let running = self.shells[shell_index].running.as_ref();
+        let variables = running.map_or(&[][..], |running| {
+            running.program.pending_etcd_environment()
+        });
+        let environment = EnvironmentFlags::new(variables, flags, self.release())
+            .map_err(|error| exited(flags, error))?;
+        if !environment.unrecognized.is_empty() {
+            let names = environment.unrecognized.join(", ");
+            self.print_notice(shell_index, &Notice::UnrecognizedVariables(names));
+        }
+        let flags = flags.clone().with_environment(&environment.pairs);
+        let line = match environment.pairs.is_empty() {
+            true => line.to_owned(),
+            false => flags.to_line(),
+        };
+        let used_data_dir = self.run_etcd(&line, &flags)?;
+        self.report_ignored_etcd_flags(shell_index, &line, used_data_dir);
+        Ok(())
     }
 
     pub(super) fn refuse_with_notice(
@@ -86,14 +136,19 @@ impl Scene {
                 format!("flag provided but not defined: -{name}"),
             ));
         }
+        let is_strict = self.input_format >= InputFormat::V9;
         let unsupported: Vec<_> = flags
             .unsupported()
+            .filter(|name| !is_strict || *name != FORCE_NEW_CLUSTER)
             .map(|name| format!("--{name}"))
             .collect();
         if !unsupported.is_empty() {
             return Err(Failure::Notice(Notice::FlagsNotSimulated(
                 unsupported.join(" "),
             )));
+        }
+        if is_strict {
+            commands::validate_flags(flags).map_err(|error| exited(flags, error))?;
         }
         let compaction =
             AutoCompaction::from_flags(AutoCompaction::FLAGS.map(|name| flags.value(name)));
@@ -114,20 +169,64 @@ impl Scene {
             let boot = boot.map_err(|error| exited(flags, format!("{directory}: {error}")))?;
             match self.member_started_from(&directory, &boot) {
                 Some(member) => {
-                    let restart = Fault::Process(member, ProcessFault::Restart);
+                    let restart = self.restart_fault(member, flags)?;
                     self.start_with_compaction(&[restart], compaction)?;
                 }
-                None => self.start_from_restored_dir(flags, boot, compaction)?,
+                None => {
+                    // The flag changes nothing for the only member of a restored cluster.
+                    if boot.state.members.len() > 1 {
+                        reject_forced_start(flags)?;
+                    }
+                    self.start_from_restored_dir(flags, boot, compaction)?;
+                }
             }
             return Ok(true);
         }
-        let faults = flags
-            .start_faults(&self.member_names())
-            .map_err(Diagnostic::from)?;
+        let is_waiting = |node: &Node| node.membership() == MembershipState::Waiting;
+        let faults = match flags.start_faults(&self.member_names()) {
+            Ok(faults) => faults,
+            Err(_)
+                if is_strict
+                    && flags.value("initial-cluster-state") != Some("existing")
+                    && self.world.nodes().any(is_waiting) =>
+            {
+                return Err(
+                    Diagnostic::Join(JoinError::NewCluster(flags.name().to_owned())).into(),
+                );
+            }
+            Err(error) => return Err(Diagnostic::from(error).into()),
+        };
+        let faults = match faults[..] {
+            [Fault::Process(member, _)] => vec![self.restart_fault(member, flags)?],
+            _ => reject_forced_start(flags).map(|()| faults)?,
+        };
         let command = commands::SimCommand::Faults(faults.clone());
         commands::check_join_flags(line, &command, &self.world).map_err(Diagnostic::Join)?;
         self.start_with_compaction(&faults, compaction)?;
         Ok(false)
+    }
+
+    /// Returns the fault that starts a member again with these flags.
+    fn restart_fault(&self, member: usize, flags: &EtcdFlags<'_>) -> Result<Fault, Failure> {
+        let node = self.world.node(member);
+        if let Some(node) = node.filter(|node| node.power() == Power::Down && node.is_member())
+            && let Some(urls) = flags.value("advertise-client-urls")
+            && self.input_format >= InputFormat::V9
+        {
+            let own = &node.member().client_url;
+            let is_own = |url: &str| {
+                url.replace("//localhost:", "//127.0.0.1:")
+                    == own.replace("//localhost:", "//127.0.0.1:")
+            };
+            if !urls.split(',').all(is_own) {
+                return Err(Failure::Notice(Notice::UrlChangeNotSimulated(own.clone())));
+            }
+        }
+        let fault = match flags.forces_new_cluster() {
+            Ok(true) => ProcessFault::ForceNewCluster,
+            _ => ProcessFault::Restart,
+        };
+        Ok(Fault::Process(member, fault))
     }
 
     /// Injects `faults`, which start a member, and gives that member the setting.

@@ -10,6 +10,8 @@ pub(crate) mod etcd_start;
 pub(crate) mod exec;
 pub(crate) mod go_endpoints;
 pub(crate) mod hints;
+pub(crate) mod line_budget;
+pub(crate) mod notices;
 pub(crate) mod precheck;
 pub(crate) mod printing;
 pub(crate) mod released_wording;

@@ -87,6 +87,17 @@ impl Transcript {
         self.push_unhashed(time, kind, text)
     }
 
+    /// Adds the note `text`, but hashes the released message that it replaces.
+    pub(crate) fn push_note_in_place_of(
+        &mut self,
+        time: Micros,
+        text: &str,
+        (kind, released): (LineKind, &str),
+    ) {
+        self.update_hash(kind, released.as_bytes());
+        self.push_unhashed(time, LineKind::Note, text);
+    }
+
     fn push_unhashed(&mut self, time: Micros, kind: LineKind, text: &str) -> u64 {
         self.start_line(time, kind);
         self.append(text.as_bytes());

@@ -1,0 +1,73 @@
+//! Prints notices about a command that does not do what its author may expect.
+
+use crate::{REPL_SHELL, SCRIPT_SHELL, commands::Notice, scene::Scene, view::LineKind};
+use ::shell::ShellNotice;
+use ctl::{TLS_SCHEME, job::Effect};
+use sim::normalized_host_port;
+use units::InputFormat;
+
+impl Scene {
+    /// Prints the notices that the interpreter of the running command has queued.
+    pub(crate) fn print_shell_notices(&mut self, shell_index: usize) {
+        let running = self.shell_mut(shell_index).running.as_mut();
+        for notice in running.map_or_else(Vec::new, |running| running.program.take_notices()) {
+            let notice = match notice {
+                ShellNotice::UnsupportedVariable(name) => Notice::VariableNotSimulated(name),
+                ShellNotice::IgnoredSetting(name) => Notice::SettingIgnored(name),
+                ShellNotice::IgnoredCertificate(path) => Notice::CertificateIgnored(path),
+                ShellNotice::DroppedVariables { launcher, names } => {
+                    Notice::VariablesDropped(launcher, names)
+                }
+                ShellNotice::UnknownUser(user) => Notice::UserNotSimulated(user),
+                _ => continue,
+            };
+            self.print_notice(shell_index, &notice);
+        }
+    }
+
+    /// Prints a notice for each endpoint of a request that cannot lead to a member. Only the CLI's
+    /// shells need this, because the console shows a hint.
+    pub(crate) fn report_unknown_endpoints(&mut self, shell_index: usize, effect: &Effect) {
+        let (Effect::Call { endpoints, .. } | Effect::Open { endpoints, .. }) = effect else {
+            return;
+        };
+        let is_cli = [SCRIPT_SHELL, REPL_SHELL].contains(&self.shells[shell_index].name.as_str());
+        if !is_cli || self.input_format < InputFormat::V9 {
+            return;
+        }
+        for endpoint in endpoints {
+            let notice = if self.world.member_at(endpoint).is_none() {
+                Notice::AddressUnknown(endpoint.clone(), self.voter_endpoints().replace(',', ", "))
+            } else if endpoint.starts_with(TLS_SCHEME) && !self.world.config().kubeadm {
+                Notice::NoTls(endpoint.clone())
+            } else {
+                continue;
+            };
+            let Some(running) = &mut self.shell_mut(shell_index).running else {
+                return;
+            };
+            let address = normalized_host_port(endpoint);
+            if !running.foreign_addresses.contains_key(&address) {
+                running.foreign_addresses.insert(address, None);
+                self.print_notice(shell_index, &notice);
+            }
+        }
+    }
+
+    /// Prints better advice in place of a released message. The state hash covers the released
+    /// message, so that earlier inputs keep their hashes.
+    pub(super) fn print_notice_in_place_of(
+        &mut self,
+        shell_index: usize,
+        notice: &Notice,
+        (kind, released): (LineKind, &str),
+    ) {
+        self.write_transcript(shell_index, |transcript, now| {
+            transcript.push_note_in_place_of(now, &notice.to_string(), (kind, released));
+        });
+        if let Some(running) = &mut self.shell_mut(shell_index).running {
+            let text = format!("{notice}\n").into_bytes();
+            running.output.append(LineKind::Err, text);
+        }
+    }
+}
