@@ -19,7 +19,7 @@ use crate::{
         Action, CaseRun, CaseSetup, CaseStep, Directive, Outcome, Parser, Player, Runner,
         StepOutcome,
     },
-    session::Refusal,
+    session::{Refusal, script::unitless_time_warnings},
     shell::grammar::{is_incomplete_script, split_logical_lines},
     units::{Micros, strip_ansi_escapes},
 };
@@ -66,8 +66,9 @@ const WARM_UP: Micros = Micros::from_secs(6);
 /// commands for time and branches are not available here.
 ///
 /// If you pipe or redirect a shell script to standard input, etcdscope runs the script and returns
-/// its exit code. Each line may run for 90 simulated seconds, and a whole loop counts as one line.
-/// If a line takes longer, the script ends with exit code 124.
+/// its exit code. Each line may run for a simulated day or over a million commands, and a whole
+/// loop counts as one line. A watch or keep-alive may run for 90 simulated seconds. If a line takes
+/// longer, the script ends with exit code 124.
 #[derive(clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -190,6 +191,9 @@ pub(super) fn clean_line(line: &str, typed: &str) -> String {
 
 fn start(shape: &CaseSetup, interactive: bool) -> Result<Runner<CaseRun>> {
     let mut cluster = CaseRun::new(shape).map_err(anyhow::Error::msg)?;
+    for warning in unitless_time_warnings(shape.world.as_deref().unwrap_or_default()) {
+        errln!("warning: {warning}");
+    }
     if shape.members > 1 {
         cluster.advance(WARM_UP);
     }

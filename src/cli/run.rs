@@ -14,14 +14,11 @@ use super::{
     text::{self, TextLines},
 };
 use crate::{
-    session::{Action, Refusal, Report, SCRIPT_SHELL, Session},
+    session::{Action, LineBudget, Refusal, Report, SCRIPT_SHELL, Session},
     shell::grammar::is_incomplete_script,
     sim::Config,
     units::{DEFAULT_WORKING_DIR, Entry, FILES_BYTES_MAX, FileError, Micros, excerpt},
 };
-
-/// How long one command may run, in simulated time.
-const TIMEOUT: Micros = Micros::from_secs(90);
 
 /// Run commands against a simulated member, using files in a local directory
 ///
@@ -31,8 +28,9 @@ const TIMEOUT: Micros = Micros::from_secs(90);
 /// syntax error, or when a command fails under `set -e`. The exit code is 1 if any top-level line
 /// ends with a nonzero status.
 ///
-/// Each line may run for 90 simulated seconds, and a whole loop counts as one line. If a line takes
-/// longer, execution stops, the files are still copied back, and the exit code is 2.
+/// Each line may run for a simulated day or over a million commands, and a whole loop counts as
+/// one line. A watch or keep-alive may run for 90 simulated seconds. If a line takes longer,
+/// execution stops, the files are still copied back, and the exit code is 2.
 #[derive(clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -116,22 +114,20 @@ fn print_report(report: &Report) -> i32 {
 
 fn run_command(session: &mut Session, line: &str) -> Result<Report> {
     let ticket = session.exec(SCRIPT_SHELL, line, None)?;
-    let end = session.now() + TIMEOUT;
+    let mut budget = LineBudget::new(session, &ticket);
     loop {
-        let report = session.exec_poll(&ticket);
-        if report.exit.is_some() {
-            return Ok(report);
+        match budget.check(session, &ticket) {
+            Ok(true) => session.apply(Action::Advance(time_to_next_event(session)))?,
+            Ok(false) => return Ok(session.exec_poll(&ticket)),
+            Err(limit) => bail!("`{}` {limit}", excerpt(line)),
         }
-        if session.now() >= end {
-            let seconds = TIMEOUT.as_secs();
-            bail!(
-                "`{}` did not finish within {seconds} simulated seconds",
-                excerpt(line)
-            );
-        }
-        let step = Action::Advance(Micros::from_ms(10));
-        session.apply(step)?;
     }
+}
+
+/// Returns the time until the next event, rounded up to a multiple of 10 ms.
+fn time_to_next_event(session: &Session) -> Micros {
+    let next = session.next_event_time().unwrap_or_default();
+    Micros(next.since(session.now()).0.max(1).next_multiple_of(10_000))
 }
 
 /// Copies a directory tree into the session, and adds each file's relative path to `loaded`.
@@ -173,6 +169,12 @@ fn save(session: &Session, directory: &Path) -> Result<()> {
             Entry::File(bytes) => fs::write(&path, bytes),
         };
         done.with_context(|| path.display().to_string())?;
+        // A snapshot must not become readable by other users.
+        #[cfg(unix)]
+        if session.files().mode(at.as_bytes()) == Ok(0o600) {
+            let private = std::os::unix::fs::PermissionsExt::from_mode(0o600);
+            fs::set_permissions(&path, private).with_context(|| path.display().to_string())?;
+        }
     }
     Ok(())
 }

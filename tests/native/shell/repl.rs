@@ -68,7 +68,67 @@ fn a_syntax_error_stops_the_script() {
 fn a_failed_directive_or_a_timeout_stops_the_script() {
     assert_repl_stdout_and_exit_code("@node-kil 1\netcdctl put a 1\n", "", 2);
     assert_repl_stdout_and_exit_code("@int nobody\netcdctl put a 1\n", "", 2);
-    assert_repl_stdout_and_exit_code("sleep 1000 || exit 1\netcdctl put a 1\n", "", 124);
+    for endless in [
+        "etcdctl watch a || exit 1",
+        "etcdctl watch a | grep b",
+        "etcdctl lock a >/dev/null",
+        "etcdctl lease grant 9 >f; etcdctl lease keep-alive $LEASE >f",
+    ] {
+        // The background job would print if the line got more than 90 seconds.
+        let script = format!("(sleep 95; echo late) &\n{endless}\netcdctl put a 1\n");
+        assert_repl_stdout_and_exit_code(&script, "", 124);
+    }
+    assert_repl_stdout_and_exit_code("etcdctl watch a & wait\n", "", 124);
+}
+
+#[test]
+fn a_line_can_wait_for_a_lease() {
+    let script = "etcdctl lease grant 200 >f\nsleep 201\netcdctl lease list\n";
+    assert_repl_stdout_and_exit_code(script, "found 0 leases\n", 0);
+    assert_repl_stdout_and_exit_code("etcdctl lock a -- sleep 100 && echo held\n", "held\n", 0);
+}
+
+#[test]
+fn a_line_gets_a_day_and_a_budget_of_steps() {
+    // Slow heartbeats make a day cheap to simulate.
+    let world = "@world members=1 heartbeat=1m election=10m\n";
+    let script = format!("{world}sleep 1d; echo day\nsleep 2d; echo days\n");
+    assert_repl_stdout_and_exit_code(&script, "day\n", 124);
+    let output =
+        run_binary_with_stdin(&["repl"], &format!("{world}while sleep 0.01; do :; done\n"));
+    assert!(String::from_utf8_lossy(&output.stderr).contains("budget of shell steps"));
+    assert_eq!(output.status.code(), Some(124));
+}
+
+#[test]
+fn line_numbers_are_those_of_the_script() {
+    assert_repl_stdout_and_exit_code("echo $LINENO\n\n# note\necho $LINENO\n", "1\n4\n", 0);
+}
+
+#[test]
+fn likely_mistakes_get_a_notice() {
+    for (script, notice) in [
+        (
+            "etcdctl --endpoints=192.0.2.21:2379 put a 1",
+            "no member listens at \"192.0.2.21:2379\"",
+        ),
+        (
+            "ETCDCTL_ENDPOINTS=db:2379 etcdctl get a",
+            "no member listens at \"db:2379\"",
+        ),
+        (
+            "etcdctl --endpoints=https://127.0.0.1:2379 get a",
+            "does not use TLS",
+        ),
+        (
+            "@world election=1500 heartbeat=100",
+            "you may mean election=1500ms",
+        ),
+    ] {
+        let output = run_binary_with_stdin(&["repl"], &format!("{script}\n"));
+        let stderr = String::from_utf8_lossy(&output.stderr);
+        assert_eq!(stderr.matches(notice).count(), 1, "{script}: {stderr}");
+    }
 }
 
 #[test]

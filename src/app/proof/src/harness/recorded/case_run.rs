@@ -14,7 +14,10 @@ use super::{
 use ctl::job::Signal;
 use etcd::backend::LOG_NAME;
 use raft::Role;
-use session::{Action, Command, Refusal, Report, SCRIPT_SHELL, Session, Status, Ticket};
+use session::{
+    Action, Command, LineBudget, LineLimit, REPL_SHELL, Refusal, Report, SCRIPT_SHELL, Session,
+    Status, Ticket,
+};
 use sim::{Config, Fault, LinkFault, ProcessFault, World};
 use units::{Micros, NodeId, Release};
 
@@ -22,7 +25,7 @@ use units::{Micros, NodeId, Release};
 const FOREGROUND_SHELL: &str = "case";
 
 /// The name of the shell that runs commands typed interactively between steps.
-const INTERACTIVE_SHELL: &str = "typed";
+const INTERACTIVE_SHELL: &str = REPL_SHELL;
 
 /// etcdctl's default endpoint. No server flag changes it.
 const DEFAULT_ENDPOINT: Option<&str> = Some("127.0.0.1:2379");
@@ -46,7 +49,7 @@ pub struct CaseRun {
     waits_for_startup: bool,
     /// The name of the shell in which [`Self::run_typed_line`] runs command lines.
     typing_shell: &'static str,
-    /// Whether the latest command was killed because it ran longer than [`STEP_TIMEOUT`].
+    /// Whether the latest command was killed because it ran for too long.
     timed_out: bool,
 }
 
@@ -145,7 +148,7 @@ impl CaseRun {
         self.typing_shell = SCRIPT_SHELL;
     }
 
-    /// Whether the latest command was killed because it ran longer than [`STEP_TIMEOUT`].
+    /// Whether the latest command was killed because it ran for too long.
     pub const fn has_timed_out(&self) -> bool {
         self.timed_out
     }
@@ -235,7 +238,7 @@ impl CaseRun {
     }
 
     /// Runs a command line in the interactive or script shell, with full shell syntax, and waits
-    /// for it to exit.
+    /// for it to exit or to use up its [`LineBudget`].
     ///
     /// # Errors
     /// Fails if the text is not one complete command.
@@ -243,7 +246,25 @@ impl CaseRun {
         let ticket = self
             .session
             .exec(self.typing_shell, text, DEFAULT_ENDPOINT)?;
-        Ok(self.wait_for_exit(self.typing_shell, &ticket))
+        let (shell, mut budget) = (self.typing_shell, LineBudget::new(&self.session, &ticket));
+        let limit = loop {
+            if self.session.is_reading_input(shell) {
+                self.apply_ignoring_error(Action::EndOfInput {
+                    shell: shell.to_owned(),
+                });
+            }
+            match budget.check(&self.session, &ticket) {
+                Ok(true) => self.advance_to_next_event(budget.next_check(&self.session)),
+                done => break done.err(),
+            }
+        };
+        let mut report = self.session.exec_poll(&ticket);
+        if let Some(limit) = limit.filter(|limit| *limit != LineLimit::EndlessWait) {
+            report
+                .stderr
+                .extend(format!("etcdscope: the line {limit}\n").bytes());
+        }
+        Ok(self.kill_unless_done(shell, report))
     }
 
     /// Returns whether the last typed command exited the shell, as `exit` does.
@@ -270,7 +291,7 @@ impl CaseRun {
     /// reads input, it gets end-of-file.
     fn wait_for_exit(&mut self, shell: &str, ticket: &Ticket) -> Outcome {
         let mut report = Report::default();
-        let done = self.advance_until(STEP_TIMEOUT, |case_run| {
+        self.advance_until(STEP_TIMEOUT, |case_run| {
             report = case_run.session.exec_poll(ticket);
             if report.status == Status::Reading {
                 let shell = shell.to_owned();
@@ -278,8 +299,13 @@ impl CaseRun {
             }
             report.exit.is_some()
         });
-        self.timed_out = !done;
-        if !done {
+        self.kill_unless_done(shell, report)
+    }
+
+    /// Returns the outcome of a command, and kills the command if its report has no exit code.
+    fn kill_unless_done(&mut self, shell: &str, mut report: Report) -> Outcome {
+        self.timed_out = report.exit.is_none();
+        if self.timed_out {
             report.stderr.extend_from_slice(b"[step timed out]\n");
             let (shell, signal) = (shell.to_owned(), Signal::Kill);
             self.apply_ignoring_error(Action::Signal { shell, signal });

@@ -20,7 +20,7 @@ use super::{
     variables::{self, Variables},
 };
 use ctl::job::{Output, Signal};
-use session::Refusal;
+use session::{Refusal, UNNUMBERED_LINE};
 use units::Micros;
 
 /// The interval at which a waiting directive checks its condition.
@@ -477,10 +477,11 @@ impl Runner<CaseRun> {
             let removed: String = removed.map(|name| format!(" {name}")).collect();
             let exports: String = self.environment.iter().map(assignment).collect();
             self.player
-                .run_typed_line(&format!("unset{removed}; export{exports}"))?;
+                .run_typed_line(&format!("unset{removed}; export{exports}{UNNUMBERED_LINE}"))?;
         }
         if !assignments.is_empty() {
-            self.player.run_typed_line(&assignments)?;
+            self.player
+                .run_typed_line(&(assignments + UNNUMBERED_LINE))?;
         }
         self.variables_in_shell = self.variables.clone();
         let outcome = self.player.run_typed_line(text)?;
