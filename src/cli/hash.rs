@@ -19,7 +19,7 @@ const SESSION_HEADER: &str = "etcdscope ";
 #[derive(clap::Args)]
 #[command(after_help = "\
 Examples:
-  # Print the hash that the browser tests expect
+  # Print the hash of a timed script
   etcdscope hash tests/scripts/hash.txt")]
 pub(super) struct Args {
     /// A session script saved from the app, or a file of `at MILLISECONDS COMMAND` lines

@@ -5,8 +5,10 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { inflateRawSync } from "node:zlib";
 
 import { ROOT } from "../browser.mjs";
+import { folder } from "../post.mjs";
 import { nativeBinary } from "../tools.mjs";
 import { Visitor } from "../visitor.mjs";
 
@@ -77,7 +79,6 @@ async function newest(browser, base) {
 async function sameAsNative(browser, base) {
   const native = nativeBinary("etcdscope");
   const script = join(ROOT, "tests/scripts/hash.txt");
-  const expected = execFileSync(native, ["hash", script], { encoding: "utf8" }).trim();
   const visitor = await Visitor.open(browser, base, { mode: "workbench" });
   await visitor.pause();
   for (const line of readFileSync(script, "utf8").split("\n")) {
@@ -89,7 +90,11 @@ async function sameAsNative(browser, base) {
     await visitor.advance(ms - time / 1000);
     if (command !== "end") await visitor.exec(command);
   }
-  assert.equal(await visitor.hash(), expected);
+  const link = await visitor.page.evaluate(() => etcdscope.link());
+  const saved = inflateRawSync(Buffer.from(link.replace(/.*#v1,/, ""), "base64url")).toString();
+  assert.match(saved, /cuts=stall/);
+  const file = join(folder({ "saved.txt": saved.replace(/^hash .*\n?/m, "") }), "saved.txt");
+  assert.equal(await visitor.hash(), execFileSync(native, ["hash", file], { encoding: "utf8" }).trim());
   await visitor.leave();
 }
 

@@ -256,8 +256,8 @@ fn invalid_script_reports_the_line_and_reason() {
     }
     let error_kind = |text: &str| Recording::parse(text).map_err(|error| error.why);
     assert_eq!(
-        error_kind("etcdscope 9"),
-        Err(ScriptErrorKind::Version("9".to_owned()))
+        error_kind("etcdscope 10"),
+        Err(ScriptErrorKind::Version("10".to_owned()))
     );
     assert_eq!(
         error_kind("99999999999s $ a"),
