@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 
 use super::{
+    calls::find_etcdctl_calls,
     change::{Change, record_change},
     classify::{LineClass, LineClassifier, referenced_variables},
     line_numbers,
@@ -167,13 +168,22 @@ fn resolve_ambiguous_prompts(lines: &mut [Line<'_>], classifier: &LineClassifier
             && classifier.classify(line.after_prompt()) == LineClass::Command
     };
     let hashes = lines.iter().any(hashes);
-    // If other commands have no prompt or a different one, `#` marks a commented-out command.
+    // If other commands have no prompt or a different one, `#` usually marks a commented-out command.
     let hash_is_root_prompt =
         hashes && !has_definite_prompt && !lines.iter().any(is_unprompted_command);
-    for line in lines.iter_mut() {
+    let mut is_root_shell = false;
+    for index in 0..lines.len() {
+        let is_comment = lines[index].has_prompt_kind(PromptKind::Hash)
+            && !hash_is_root_prompt
+            && !(has_definite_prompt
+                && (is_root_shell || is_followed_by_output(lines, index, classifier)));
+        let line = &mut lines[index];
+        if line.has_prompt_kind(PromptKind::Definite) {
+            is_root_shell = opens_root_shell(line.after_prompt());
+        }
         let is_quotation = line.has_prompt_kind(PromptKind::Continuation)
             && classifier.classify(line.after_prompt()) != LineClass::Command;
-        if is_quotation || (line.has_prompt_kind(PromptKind::Hash) && !hash_is_root_prompt) {
+        if is_quotation || is_comment {
             line.prompt = None;
         }
     }
@@ -183,6 +193,47 @@ fn resolve_ambiguous_prompts(lines: &mut [Line<'_>], classifier: &LineClassifier
             .iter_mut()
             .for_each(|line| line.requires_prompt = has_prompt);
     }
+}
+
+fn opens_root_shell(command: &str) -> bool {
+    let words: Vec<&str> = command.split_whitespace().collect();
+    matches!(
+        words[..],
+        ["su"]
+            | ["su", "-" | "root"]
+            | ["su", "-", "root"]
+            | ["sudo", "-i" | "-s" | "su" | "bash"]
+            | ["sudo", "su", "-"]
+    )
+}
+
+/// Whether the command after the `#` on line `index` has output, which shows that it is not commented out.
+fn is_followed_by_output(lines: &[Line<'_>], index: usize, classifier: &LineClassifier) -> bool {
+    let subcommand = |line: &Line<'_>| {
+        find_etcdctl_calls(line.after_prompt())
+            .first()
+            .map(|call| call.path)
+    };
+    let own = subcommand(&lines[index]);
+    // Between a command and its output, a comment explains that command or shows another way to write it.
+    let previous = lines[..index]
+        .last()
+        .filter(|line| line.has_prompt_kind(PromptKind::Definite))
+        .and_then(subcommand);
+    if previous.is_some() && (own.is_none() || own == previous) {
+        return false;
+    }
+    let continued = lines[index..]
+        .iter()
+        .take_while(|line| line.text.trim_end().ends_with('\\'))
+        .count();
+    lines.get(index + continued + 1).is_some_and(|next| {
+        let text = next.text.trim();
+        // These are the events of a watch, and the comment says what another terminal runs.
+        let is_event = ["PUT", "DELETE"].contains(&text) && own != Some("watch");
+        !(text.is_empty() || text.starts_with('#') || next.has_prompt() || is_event)
+            && classifier.classify(text) != LineClass::Command
+    })
 }
 
 /// Returns the line without its continuation prompt, such as `> `.
