@@ -83,9 +83,18 @@ fn strip_enter_marker(line: &str) -> &str {
     line.trim().trim_end_matches(ENTER_SYMBOLS).trim_end()
 }
 
+/// Whether a line is meant as a request, even if etcdctl would reject it.
 fn is_txn_request(line: &str) -> bool {
-    let word = line.split_whitespace().next().unwrap_or_default();
+    let (word, arguments) = line.split_once(' ').unwrap_or((line, ""));
+    // A sentence may start with one of these words.
+    let is_capitalized = word.contains(char::is_uppercase) && word.contains(char::is_lowercase);
+    let mistakes = [
+        "get", "put", "del", "delete", "set", "update", "remove", "rm",
+    ];
     ["get", "put", "del", "range", "delete"].contains(&word)
+        || (!arguments.is_empty()
+            && mistakes.contains(&word.to_lowercase().as_str())
+            && !is_capitalized)
 }
 
 /// Parses the lines after a `txn` command. Returns the input to send to etcdctl and the number of
@@ -119,9 +128,13 @@ pub(super) fn parse_txn_input(lines: &[&str]) -> Option<(String, usize)> {
             }
         } else if line.is_empty() {
             section += 1;
-        } else if belongs_in_txn_section(section, line) {
+        } else if belongs_in_txn_section(section, line)
+            || (has_headings && is_typed_input(&lines[index..]))
+        {
             sections[section].push(line);
-        } else if !is_comment {
+        } else if !is_comment
+            || ["SUCCESS", "FAILURE"].contains(&line.trim_start_matches(['#', ' ']))
+        {
             break;
         }
         index += 1;
@@ -150,6 +163,22 @@ pub(super) fn parse_txn_input(lines: &[&str]) -> Option<(String, usize)> {
         sections.iter().map(section_text).collect(),
         index - trailing_blank,
     ))
+}
+
+/// Whether the first of `lines` was typed at one of etcdctl's prompts, because a blank line and the next
+/// prompt follow it. It may be invalid in any way.
+fn is_typed_input(lines: &[&str]) -> bool {
+    let mut after_section = lines
+        .iter()
+        .skip_while(|line| !strip_enter_marker(line).is_empty());
+    lines[0]
+        .trim_start()
+        .starts_with(|ch: char| ch.is_ascii_lowercase())
+        && lines[0].trim().contains([' ', '('])
+        && after_section
+            .nth(1)
+            .and_then(|line| txn_section_index(line))
+            .is_some_and(|next| next > 0)
 }
 
 fn belongs_in_txn_section(section: usize, line: &str) -> bool {
