@@ -13,6 +13,7 @@ mod cluster_values;
 mod comparisons;
 mod compat;
 mod containers;
+mod diagrams;
 mod interactive_input;
 mod line_numbers;
 mod lines;
@@ -41,6 +42,7 @@ pub use cluster_values::{ClusterValue, ClusterValueKind, find_cluster_values, re
 #[doc(hidden)]
 pub use compat::root::*;
 pub use containers::{member_number, sim_command_for_containers};
+pub use diagrams::is_diagram;
 pub use interactive_input::clean_program_input;
 pub use logs::is_log_line;
 pub use pieces::defined_names;

@@ -11,6 +11,7 @@ use super::{
         starts_with_ambiguous_name,
     },
     cluster_values::mask_placeholders,
+    diagrams::starts_with_diagram_line,
     interactive_input,
     lines::{self, Line, strip_continuation_prompt},
     logs::is_log_line,
@@ -172,6 +173,9 @@ impl<'a> PasteReader<'a> {
         if class == LineClass::HostCommand && rest.trim_end().ends_with('\\') {
             class = class.max(self.classifier.classify(&self.join_command_lines(index).0));
         }
+        if self.is_in_diagram(index, class) {
+            return false;
+        }
         let has_no_prompt = line.prompt.is_none();
         if class == LineClass::HostCommand {
             // A line without a prompt may be output that happens to start with a program name.
@@ -192,6 +196,10 @@ impl<'a> PasteReader<'a> {
             }
             _ => class == LineClass::Command || self.is_separate_assignment(index),
         }
+    }
+
+    fn is_in_diagram(&self, index: usize, class: LineClass) -> bool {
+        self.is_code_block && starts_with_diagram_line(&self.lines[index..], class)
     }
 
     /// Whether the previous line is a prompt with only a comment after it, which prints nothing.
@@ -562,6 +570,9 @@ impl<'a> PasteReader<'a> {
             return false;
         }
         let class = self.classifier.classify(text);
+        if self.is_in_diagram(index, class) {
+            return false;
+        }
         if line.requires_prompt {
             return line.prompt.is_some() || class == LineClass::Command;
         }
