@@ -63,8 +63,7 @@ pub(super) fn run(args: &Args) -> ExitCode {
                 checked_any |= ran_a_command(&checker.summary());
                 let (report, matches) = report(file, &text, &checker, args.release);
                 output::stdout(report);
-                let has_unchecked =
-                    checker.summary().elsewhere + checker.article().unrun_etcd_lines().len() > 0;
+                let has_unchecked = count_all_commands(&checker).elsewhere > 0;
                 u8::from(!matches || (args.strict && has_unchecked))
             }
             Err(error) => {
@@ -98,7 +97,7 @@ fn checked(text: &str, release: Release) -> ArticleChecker {
 /// Returns the report for one article, and whether all of its output matches etcd's.
 fn report(file: &str, text: &str, checker: &ArticleChecker, release: Release) -> (String, bool) {
     let mut lines: Vec<String> = Vec::new();
-    let summary = checker.summary();
+    let summary = count_all_commands(checker);
     let other = Release::ALL.into_iter().find(|other| *other != release);
     // Output that differs is often correct for the release that the article was written for.
     let other = other.filter(|_| !summary.passed());
@@ -160,6 +159,18 @@ fn report(file: &str, text: &str, checker: &ArticleChecker, release: Release) ->
     let unrun = unrun.filter(|(line, _)| !overlooked.contains(line));
     let ignored: BTreeSet<_> = checker.ignored_lines().into_iter().chain(unrun).collect();
     for (line, text) in ignored {
+        if let Some(command) = checker.article().find_inline_command(text, release) {
+            let error = command
+                .error
+                .map(|error| format!("\n    etcdctl would reject it: {error}"));
+            lines.push(format!(
+                "{file}:{}: {}: not checked, because it is inside a sentence{}",
+                line + 1,
+                shorten(&command.text),
+                error.unwrap_or_default()
+            ));
+            continue;
+        }
         let text = shorten(text.trim_end_matches('\\').trim());
         lines.push(format!(
             "{file}:{}: {text}: neither run nor compared with any output",
@@ -167,14 +178,19 @@ fn report(file: &str, text: &str, checker: &ArticleChecker, release: Release) ->
         ));
     }
     if !ran_a_command(&summary) {
-        let reason = if summary.commands == 0 {
+        let reason = if checker.article().steps.is_empty() {
             "no commands were found"
         } else {
             "every command was skipped"
         };
         lines.push(format!("{file}: nothing was checked, because {reason}"));
     }
-    lines.extend(describe_coverage(checker).map(|text| format!("{file}: {text}")));
+    if summary.elsewhere > 0 {
+        lines.push(format!(
+            "{file}: not checked: {} of {} commands",
+            summary.elsewhere, summary.commands
+        ));
+    }
     lines.push(format!("{file}: {}\n", describe_summary(&summary, release)));
     (
         lines.join("\n"),
@@ -229,6 +245,13 @@ fn findings(checker: &ArticleChecker, place: usize, most: usize) -> Vec<String> 
 
 /// Returns why a command was not checked, or `None` if it was.
 fn skip_reason(checker: &ArticleChecker, place: usize) -> Option<String> {
+    if let Some(line) = checker.write_before_watch(place) {
+        return Some(format!(
+            "the watch starts after the write on line {}, and sees it only if it was already \
+             running in another terminal",
+            line + 1
+        ));
+    }
     let needs = checker
         .missing_requirement(place)
         .unwrap_or("another machine");
@@ -259,15 +282,15 @@ fn list_other_lines(lines: &[usize]) -> String {
     }
 }
 
-/// Says how many of the lines that look like etcd commands were not checked, if any.
-fn describe_coverage(checker: &ArticleChecker) -> Option<String> {
-    let places = (0..checker.article().steps.len()).filter(|place| checker.is_etcd_command(*place));
-    let skipped = places
-        .clone()
-        .filter(|place| checker.verdict(*place) == Verdict::Elsewhere);
-    let unrun = checker.article().unrun_etcd_lines().len();
-    let (unchecked, total) = (skipped.count() + unrun, places.count() + unrun);
-    (unchecked > 0).then(|| format!("not checked: {unchecked} of {total} etcd commands"))
+/// Counts the verdicts. A line that looks like an etcd command and did not run counts as skipped.
+fn count_all_commands(checker: &ArticleChecker) -> Summary {
+    let (mut summary, unrun) = (
+        checker.summary(),
+        checker.article().unrun_etcd_lines().len(),
+    );
+    summary.commands += unrun;
+    summary.elsewhere += unrun;
+    summary
 }
 
 fn describe_difference(line: usize, part: &Difference, command: &str) -> String {
@@ -311,9 +334,10 @@ fn describe_summary(summary: &Summary, release: Release) -> String {
         elsewhere,
     } = summary;
     format!(
-        "{commands} commands checked against etcd {}: {equal} match, {different} differ, \
+        "{} commands checked against etcd {}: {equal} match, {different} differ, \
          {impossible} cannot run, {failed} fail, {ran} have no output to compare, {elsewhere} \
          skipped",
+        commands - elsewhere,
         release.version()
     )
 }

@@ -83,7 +83,7 @@ fn one_cause_gives_one_finding() {
         lines[1].ends_with("depends on line 2 (also lines 6, 9, 12, 15)"),
         "{text}"
     );
-    assert_eq!(lines[2], "a.md: not checked: 5 of 6 etcd commands");
+    assert_eq!(lines[2], "a.md: not checked: 5 of 6 commands");
 }
 
 #[test]
@@ -123,7 +123,7 @@ fn every_line_like_an_etcd_command_is_counted_and_fails_a_strict_check() {
     ] {
         let (code, text) = report("", &format!("{put}{other}"));
         assert!(
-            code == 0 && text.contains("not checked: 1 of 2 etcd commands"),
+            code == 0 && text.contains("not checked: 1 of 2 commands"),
             "{other}\n{text}"
         );
         assert_eq!(report("--strict", &format!("{put}{other}")).0, 1, "{other}");
@@ -193,8 +193,5 @@ fn transcript_outside_a_code_block_is_counted() {
         "",
         "```\netcdctl put a 1\n```\nme@box:~$ etcdctl get a\na\n1",
     );
-    assert!(
-        output.contains("not checked: 1 of 2 etcd commands"),
-        "{output}"
-    );
+    assert!(output.contains("not checked: 1 of 2 commands"), "{output}");
 }

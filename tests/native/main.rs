@@ -4,6 +4,7 @@ mod article_certainty;
 mod article_context;
 mod article_conventions;
 mod article_forms;
+mod article_mistakes;
 mod articles;
 mod cli;
 #[path = "../common/mod.rs"]

@@ -2,7 +2,10 @@
 //!
 //! The description errs toward too much, because it only decides whether a difference is certain.
 
-use crate::{PlannedCommand, adapter::assigned_variables};
+use crate::{
+    PlannedCommand, adapter::assigned_variables, output_forms::is_txn_result,
+    usage_lines::is_argument_name,
+};
 use paste::EtcdctlCall;
 
 /// Programs that install software or look at a machine, and so change nothing in etcd.
@@ -21,6 +24,12 @@ const SERVICE_PROGRAMS: &str = "crictl docker docker-compose etcd goreman helm k
 /// Subcommands of those programs that only look.
 const READING_VERBS: &str =
     "config describe get images inspect list logs ls ps pull status version --version";
+
+/// Words that follow the name of a command in a sentence.
+const SENTENCE_WORDS: &str = "and or to command commands is 命令 和";
+
+/// The endings of the gateway's paths that only read keys.
+const READING_PATHS: [&str; 2] = ["/kv/range", "/watch"];
 
 const AUTH_ERRORS: [&str; 5] = [
     "permission denied",
@@ -78,6 +87,13 @@ impl Keys {
         }
     }
 
+    pub(crate) fn one(key: &str) -> Self {
+        Self {
+            start: key.to_owned(),
+            is_prefix: false,
+        }
+    }
+
     pub(crate) fn all() -> Self {
         Self::with_prefix("")
     }
@@ -94,11 +110,18 @@ impl Keys {
             () if literal != key || key.is_empty() || call.flags.contains(&"prefix") => {
                 Self::with_prefix(literal)
             }
-            () => Self {
-                start: key.to_owned(),
-                is_prefix: false,
-            },
+            () => Self::one(key),
         }
+    }
+
+    /// Like [`Self::of`], but returns `None` if the command may not affect all of those keys.
+    pub(crate) fn exactly_of(call: &EtcdctlCall) -> Option<Self> {
+        let keys = Self::of(call);
+        let is_literal = call
+            .operands
+            .first()
+            .is_some_and(|key| unquote(key) == keys.start);
+        (is_literal && (call.path == "put" || call.operands.len() == 1)).then_some(keys)
     }
 
     pub(crate) fn overlaps(&self, other: &Self) -> bool {
@@ -134,6 +157,23 @@ pub(crate) fn find_calls(line: &str) -> Vec<EtcdctlCall> {
     calls
 }
 
+/// Returns the requests that a transaction in a here-document ran, given its `output`.
+pub(crate) fn find_executed_requests(line: &str, output: &[String]) -> Vec<EtcdctlCall> {
+    let result = output.iter().find(|row| is_txn_result(row));
+    let Some(result) = result.filter(|_| line.contains("<<") && !line.contains("<<<")) else {
+        return Vec::new();
+    };
+    let rows: Vec<&str> = line.lines().skip(1).collect();
+    let branch = rows
+        .split(|row| row.trim().is_empty())
+        .nth(if result == "SUCCESS" { 1 } else { 2 });
+    branch
+        .into_iter()
+        .flatten()
+        .flat_map(|row| paste::find_etcdctl_calls(row))
+        .collect()
+}
+
 /// Returns the variables that the shell would expand in a line.
 pub(crate) fn expanded_variables(line: &str) -> Vec<String> {
     let (mut quote, mut expanded) = (None, String::new());
@@ -155,8 +195,8 @@ pub(crate) struct Access {
     pub calls: Vec<EtcdctlCall>,
     pub reads: Vec<Resource>,
     pub writes: Vec<Resource>,
-    /// The requests in a transaction's text that put or delete keys.
-    pub txn_writes: Vec<EtcdctlCall>,
+    /// The requests in a transaction's text.
+    pub txn_requests: Vec<EtcdctlCall>,
     pub read_keys: Vec<Keys>,
     pub written_keys: Vec<Keys>,
     /// Whether the command may start a server on other data, or is a program that may write anything.
@@ -171,7 +211,11 @@ impl Access {
         let is_complete = |call: &EtcdctlCall| match call.path {
             "auth enable" | "auth disable" => true,
             "user" | "role" | "auth" | "lease" | "member" | "txn" => false,
-            _ => !call.operands.is_empty(),
+            "put" | "del" if call.operands.len() > 2 => false,
+            _ => call
+                .operands
+                .first()
+                .is_some_and(|word| !is_argument_name(word) && !is_listed(word, SENTENCE_WORDS)),
         };
         for call in find_calls(row).into_iter().filter(is_complete) {
             access.add_call(&call, row);
@@ -207,6 +251,10 @@ impl Access {
         access
     }
 
+    pub(crate) fn has_flag(&self, flag: &str) -> bool {
+        self.calls.iter().any(|call| call.flags.contains(&flag))
+    }
+
     fn update(&mut self, resource: Resource) {
         self.reads.push(resource.clone());
         self.writes.push(resource);
@@ -229,7 +277,12 @@ impl Access {
         if has("help") {
             return;
         }
-        if has("rev") || has("write-out") || has("sort-by") {
+        let sorts_by_history = || {
+            ["CREATE", "MODIFY", "VERSION"]
+                .iter()
+                .any(|target| line.to_uppercase().contains(target))
+        };
+        if has("rev") || has("write-out") || (has("sort-by") && sorts_by_history()) {
             self.reads.push(Resource::Revisions);
         }
         let (group, verb) = call.path.split_once(' ').unwrap_or((call.path, ""));
@@ -260,14 +313,42 @@ impl Access {
     }
 
     fn add_transaction(&mut self, line: &str) {
-        self.read_keys.push(Keys::all());
-        self.reads.push(Resource::Revisions);
         let text = line.replace("\\n", "\n");
-        let requests = text
-            .lines()
-            .filter(|row| row.starts_with("put ") || row.starts_with("del "));
-        self.txn_writes = requests.flat_map(paste::find_etcdctl_calls).collect();
-        let written: Vec<Keys> = self.txn_writes.iter().map(Keys::of).collect();
+        let requests = text.lines().filter(|row| {
+            ["put ", "del ", "get "]
+                .iter()
+                .any(|verb| row.starts_with(verb))
+        });
+        self.txn_requests = requests.flat_map(paste::find_etcdctl_calls).collect();
+        // Each comparison, as the text before its key and the text from the key on.
+        let comparisons = text
+            .match_indices("(\"")
+            .map(|(at, _)| (&text[..at], &text[at + 2..]));
+        let mut read = Vec::new();
+        let mut reads_history = text.contains("--rev");
+        for (before, rest) in comparisons {
+            reads_history |= !before.ends_with("value") && !before.ends_with("val");
+            // Any earlier write shifts the revision that the author copied into a comparison.
+            let is_revision = ["mod", "create", "m", "c"]
+                .iter()
+                .any(|target| before.ends_with(target));
+            let operand = rest.lines().next().unwrap_or_default();
+            read.extend((is_revision && !operand.ends_with("\"0\"")).then(Keys::all));
+            read.push(Keys::one(rest.split('"').next().unwrap_or_default()));
+        }
+        let reading = self
+            .txn_requests
+            .iter()
+            .filter(|call| call.path != "put" || !call.flags.is_empty());
+        read.extend(reading.map(Keys::of));
+        if self.txn_requests.is_empty() || text.contains(['$', '\\', '`']) {
+            (read, reads_history) = (vec![Keys::all()], true);
+        }
+        self.read_keys.extend(read);
+        self.reads
+            .extend(reads_history.then_some(Resource::Revisions));
+        let writing = self.txn_requests.iter().filter(|call| call.path != "get");
+        let written: Vec<Keys> = writing.map(Keys::of).collect();
         // The requests may come from a file, or from input that the article doesn't show.
         if written.is_empty() && !text.contains("\nget ") {
             self.write_keys(Keys::all());
@@ -322,6 +403,13 @@ impl Access {
                 || is_listed(program, HARMLESS_PROGRAMS)
                 || is_listed(program, FILE_VIEWERS) => {}
             "source" | "." => self.writes.push(Resource::Environment),
+            "curl"
+                if line.matches("/v3").count() == 1
+                    && READING_PATHS.iter().any(|path| line.contains(path)) =>
+            {
+                self.read_keys.push(Keys::all());
+                self.reads.extend([Resource::Revisions, Resource::Leases]);
+            }
             "curl" if line.contains("/v3") => self.update_all_data(),
             "curl" => self.reads.push(Resource::Members),
             "kubectl" | "k" | "oc" if !line.contains("etcdctl") => {

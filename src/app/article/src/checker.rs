@@ -1,6 +1,6 @@
 //! Runs an article's commands in order, in a simulation created for that article.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
 
@@ -60,6 +60,8 @@ pub struct ArticleChecker {
     pub(super) runs: Vec<CommandRun>,
     /// By the index of the command whose output is right only after the wait.
     pub(super) missing_waits: BTreeMap<usize, MissingWait>,
+    /// The indexes of the steps that only show a command's syntax.
+    pub(super) usage_lines: BTreeSet<usize>,
     current: Option<RunningCommand>,
     /// The commands that were left running, whose output is evaluated at the end.
     blocking: Vec<Outcome>,
@@ -103,10 +105,15 @@ pub(super) struct CommandRun {
 
 impl CommandRun {
     pub(super) fn printed_error(&self) -> bool {
+        self.error_line().is_some()
+    }
+
+    /// Returns the first error message, which may follow prompts, warnings and other output.
+    pub(super) fn error_line(&self) -> Option<&String> {
         let errors = ["Error", "panic: ", "curl: (", r#"{"level":"fatal""#];
         self.output
             .iter()
-            .any(|row| errors.iter().any(|start| row.starts_with(start)))
+            .find(|row| errors.iter().any(|start| row.starts_with(start)))
     }
 
     /// Whether some part of the command did not do its work. An interrupted command has not failed.
@@ -188,6 +195,11 @@ impl ArticleChecker {
         let mut session = new_session(&mut article, release);
         // An article that is too large to store as a file can still be checked.
         drop(store_article_file(&mut session, text));
+        let mut usage_lines = BTreeSet::new();
+        for (index, placeholder) in article.find_usage_lines() {
+            article.steps[index].command.needs = Some(format!("a value for {placeholder}"));
+            usage_lines.insert(index);
+        }
         let front = session.shells().first().map(|shell| shell.name.clone());
         Self {
             runner: Runner::new(&article, &front.unwrap_or_default(), Mode::Check),
@@ -196,6 +208,7 @@ impl ArticleChecker {
             adapter: Adapter::default(),
             runs: Vec::new(),
             missing_waits: BTreeMap::new(),
+            usage_lines,
             current: None,
             blocking: Vec::new(),
             has_injected_fault: false,

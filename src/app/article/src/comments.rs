@@ -1,13 +1,14 @@
 //! Decides whether a comment below a command shows the command's output or explains something.
 //!
 //! A comment that mostly matches the real output always counts as output. A comment that doesn't
-//! match counts only if its code block shows output in comments and it doesn't read like an
-//! explanation.
+//! match counts if it has the form of the command's output, or if the article shows output in
+//! comments and this one doesn't read like an explanation.
 
 use super::{
     checker::{ArticleChecker, CommandRun},
+    output_forms::{has_form_of_output, is_lease_message, is_number},
     plan::{OutputPlacement, PlannedCommand},
-    text::Row,
+    text::{Row, nonblank_rows},
 };
 
 /// Prefixes that declare a comment to be output, in lowercase.
@@ -43,28 +44,39 @@ pub(super) fn parse_comment(line: &str) -> Option<(&str, bool)> {
     })
 }
 
-/// Returns the output given in a comment at the end of a command line, if the comment starts with
-/// an output marker, as in `etcdctl del a # => 1`.
-pub(super) fn inline_output(line: &str) -> Option<&str> {
-    let is_unquoted = |at: usize| {
-        let is_closed = |quote| line[..at].matches(quote).count().is_multiple_of(2);
-        is_closed('\'') && is_closed('"')
+/// Returns the comment at the end of a command line, and whether it starts with an output marker.
+fn trailing_comment(line: &str) -> Option<(&str, bool)> {
+    parse_comment(&line[paste::strip_comment(line).len()..])
+}
+
+/// Returns the output in a comment at the end of a command line, as in `etcdctl del a # => 1`, and
+/// whether it has an output marker. `earlier` holds the commands before this one.
+pub(super) fn inline_output<'a>(
+    line: &'a str,
+    earlier: &[PlannedCommand],
+) -> Option<(&'a str, bool)> {
+    let (text, marked) = trailing_comment(line)?;
+    // After other commands too, a number counts the steps or the revisions.
+    let is_numbered = |step: &PlannedCommand| {
+        !step.text.contains(" del ")
+            && trailing_comment(&step.text).is_some_and(|(text, marked)| !marked && is_number(text))
     };
-    let mut starts = line.match_indices(" #").map(|(at, _)| at);
-    let (text, marked) = parse_comment(&line[starts.find(|at| is_unquoted(*at))?..])?;
-    marked.then_some(text)
+    let is_count = || {
+        line.contains(" del ")
+            && is_number(text)
+            && !earlier.is_empty()
+            && !earlier.iter().any(is_numbered)
+    };
+    (marked || is_lease_message(text) || is_count()).then_some((text, marked))
 }
 
 /// Removes the extra lines from output that an article shows as a comment, if those lines come
-/// after the real output and seem to describe the next command.
-pub(super) fn drop_comment_lines_about_next_command(
-    step: &mut PlannedCommand,
-    output_lines: usize,
-) {
+/// after the real output and seem to be remarks.
+pub(super) fn drop_remarks_after_output(step: &mut PlannedCommand, output_lines: usize) {
     let extra = step.printed.get(output_lines..).unwrap_or_default();
     let is_caption = |(_, line): &Row| line.starts_with(char::is_alphabetic) && line.contains(' ');
     if step.shown == OutputPlacement::Remark
-        && step.comment.above_command
+        && (step.comment.above_command || output_lines > 0)
         && extra.iter().all(is_caption)
     {
         step.printed.truncate(output_lines);
@@ -117,18 +129,62 @@ fn looks_like_output(step: &PlannedCommand, run: &CommandRun) -> bool {
 impl ArticleChecker {
     /// Whether the comment below a finished command should be treated as its expected output.
     pub(super) fn comment_is_output(&self, step: &PlannedCommand, run: &CommandRun) -> bool {
+        let shown = nonblank_rows(step.printed.iter().map(|(_, row)| row));
+        let actual = nonblank_rows(
+            run.output
+                .iter()
+                .filter(|row| !row.starts_with(r#"{"level":"#)),
+        );
+        // `# 12` below `get bus` is a right remark, although etcd prints the key too.
+        if !step.comment.marked
+            && actual.len() == 2
+            && shown == actual[1..]
+            && step.command.line.contains("get ")
+        {
+            return false;
+        }
         if run.comparison.has_no_differences()
             || run.comparison.matching_rows > step.printed.len() / 2
         {
             return true;
         }
-        let has_output_comment = |(other, run): (&PlannedCommand, &CommandRun)| {
+        // A block that starts with `# 1` numbers its commands.
+        let first_row = self.article.blocks[step.block].0.rows.first();
+        let is_numbered = first_row
+            .and_then(|(_, row)| parse_comment(row))
+            .is_some_and(|(text, _)| is_number(text));
+        if is_numbered && step.comment.above_command {
+            return false;
+        }
+        if has_form_of_output(&step.command.line, &shown, &actual)
+            || self.is_other_value(step, &shown, &actual)
+        {
+            return true;
+        }
+        let has_output_comment = |(other, run): &(&PlannedCommand, &CommandRun)| {
             let matches = run.comparison.has_no_differences() && run.comparison.matching_rows > 0;
-            other.block == step.block
-                && other.shown == OutputPlacement::Remark
-                && (other.comment.marked || matches)
+            other.shown == OutputPlacement::Remark && (other.comment.marked || matches)
         };
-        let mut steps = self.article.steps.iter().zip(&self.runs);
-        looks_like_output(step, run) && steps.any(has_output_comment)
+        let mut examples = self
+            .article
+            .steps
+            .iter()
+            .zip(&self.runs)
+            .filter(has_output_comment);
+        // Another block says less about this comment than its own block does.
+        let is_value =
+            step.command.line.contains("--print-value-only") && !step.comment.above_command;
+        let is_likely =
+            shown.len() == actual.len() && (run.comparison.matching_rows > 0 || is_value);
+        looks_like_output(step, run)
+            && examples.any(|(other, _)| is_likely || other.block == step.block)
+    }
+
+    /// Whether a comment below `get --print-value-only` is one of the values that the article writes.
+    fn is_other_value(&self, step: &PlannedCommand, shown: &[&str], actual: &[&str]) -> bool {
+        let is_value = |shown: &&str| self.article.writes(shown);
+        step.command.line.contains("--print-value-only")
+            && shown.len() == actual.len()
+            && shown.iter().all(is_value)
     }
 }

@@ -3,28 +3,28 @@
 //!
 //! Once all commands have run, one pass goes through the article and tracks which state may differ from the
 //! author's, and because of which line. A command that was skipped, failed or was reported puts what it
-//! changes in doubt. A later difference counts only if the command reads nothing that is in doubt.
+//! changes in doubt. A later difference counts unless something that is in doubt can explain it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::{
-    ArticleChecker, Difference, Row, SkipReason, Verdict,
-    access::{Access, Keys, Resource, unquote},
+    ArticleChecker, PlannedCommand, SkipReason, Verdict,
+    access::{Access, Keys, Resource, find_executed_requests},
+    key_changes::Mismatch,
+    requirements::NEEDS_EXISTING_KEYS,
+    uncertain_keys::{Extent, MAX_KEY_RANGES, UncertainKeys},
     v2_api::NEEDS_V2_API,
 };
-
-/// With more ranges in doubt, all keys are, which keeps the pass linear.
-const MAX_KEY_RANGES: usize = 200;
+use paste::EtcdctlCall;
 
 /// The state that may differ from the author's. Each part has the zero-based line that is the cause.
 #[derive(Default)]
 struct Uncertainty {
     resources: BTreeMap<Resource, usize>,
-    keys: Vec<(Keys, usize)>,
-    /// The keys and values that were put for certain since keys were last put in doubt.
-    fresh_words: BTreeSet<String>,
+    keys: UncertainKeys,
     /// The article's IDs of the leases that were granted since leases were last put in doubt.
     fresh_leases: BTreeSet<String>,
+    /// The keys that are attached to leases which are not in doubt.
     leased_keys: Vec<Keys>,
     /// Whether a command has written to the cluster, or tried to.
     has_data: bool,
@@ -35,34 +35,37 @@ impl Uncertainty {
         for resource in &access.writes {
             self.resources.entry(resource.clone()).or_insert(line);
         }
+        let only_deletes =
+            !access.calls.is_empty() && access.calls.iter().all(|call| call.path == "del");
+        let extent = if only_deletes {
+            Extent::Presence
+        } else {
+            Extent::Everything
+        };
         for keys in &access.written_keys {
-            self.add_keys(keys.clone(), line);
+            self.keys.add(keys.clone(), extent, line);
         }
         self.has_data |= !access.written_keys.is_empty();
         if access.may_replace_data || access.writes.contains(&Resource::Leases) {
             self.fresh_leases.clear();
+            for keys in std::mem::take(&mut self.leased_keys) {
+                self.keys.add(keys, Extent::Presence, line);
+            }
         }
         // Until the first write, other programs install etcd and start it empty, like the simulated one.
         if access.may_replace_data && self.has_data {
-            self.add_keys(Keys::all(), line);
+            self.keys.add(Keys::all(), Extent::Everything, line);
             for resource in [Resource::Revisions, Resource::Leases, Resource::Auth] {
                 self.resources.entry(resource).or_insert(line);
             }
         }
     }
 
-    fn add_keys(&mut self, keys: Keys, line: usize) {
-        self.fresh_words.clear();
-        if self.keys.len() == MAX_KEY_RANGES {
-            self.keys = vec![(Keys::all(), self.keys[0].1)];
-        }
-        self.keys.push((keys, line));
-    }
-
     /// Records a command that did here what it did for the author.
-    fn confirm(&mut self, access: &Access, shown: &[Row]) {
+    fn confirm(&mut self, access: &Access, step: &PlannedCommand, output: &[String]) {
         if access.calls.iter().any(|call| call.path == "lease grant") {
-            let ids = shown
+            let ids = step
+                .printed
                 .iter()
                 .filter_map(|(_, row)| row.split_whitespace().nth(1));
             self.fresh_leases.extend(ids.map(str::to_owned));
@@ -73,16 +76,38 @@ impl Uncertainty {
             }
         }
         self.has_data |= !access.written_keys.is_empty() || access.writes.contains(&Resource::Auth);
-        for call in access
-            .calls
+        let executed = match &access.calls[..] {
+            [call] if call.path == "txn" => find_executed_requests(&step.command.line, output),
+            [call] => vec![call.clone()],
+            // With several commands in a line, some may not have run.
+            _ => Vec::new(),
+        };
+        let replaces_keys = |call: &&EtcdctlCall| {
+            ["put", "del"].contains(&call.path)
+                && !call.flags.iter().any(|flag| flag.starts_with("ignore-"))
+        };
+        for keys in executed
             .iter()
-            .chain(&access.txn_writes)
-            .filter(|call| call.path == "put")
+            .filter(replaces_keys)
+            .filter_map(Keys::exactly_of)
         {
-            let words = call.operands.iter().map(|word| unquote(word).to_owned());
-            self.fresh_words.extend(words);
-            if call.flags.contains(&"lease") && self.leased_keys.len() < MAX_KEY_RANGES {
-                self.leased_keys.push(Keys::of(call));
+            self.keys.confirm(keys);
+        }
+        let has_fresh_lease = || {
+            self.fresh_leases
+                .iter()
+                .any(|id| step.command.line.contains(id))
+        };
+        let calls = access.calls.iter().chain(&access.txn_requests);
+        for call in calls.filter(|call| call.path == "put" && call.flags.contains(&"lease")) {
+            match self.resources.get(&Resource::Leases) {
+                Some(line) if !has_fresh_lease() => {
+                    self.keys.add(Keys::of(call), Extent::Presence, *line);
+                }
+                _ if self.leased_keys.len() < MAX_KEY_RANGES => {
+                    self.leased_keys.push(Keys::of(call));
+                }
+                _ => self.leased_keys = vec![Keys::all()],
             }
         }
     }
@@ -94,37 +119,18 @@ impl Uncertainty {
     }
 
     /// Returns the line because of which a command's result may differ from the author's.
-    fn find_cause(&self, access: &Access, verdict: &Verdict) -> Option<usize> {
-        let is_read = |keys: &Keys| access.read_keys.iter().any(|read| read.overlaps(keys));
-        let lease = self
-            .leased_keys
-            .iter()
-            .any(is_read)
-            .then_some(&Resource::Leases);
-        let key = self.keys.iter().find(|(keys, _)| is_read(keys));
-        let key = key.filter(|_| !self.contradicts_fresh_write(verdict));
+    fn find_cause(&self, access: &Access, mismatch: &Mismatch) -> Option<usize> {
         let mut operands = access.calls.iter().flat_map(|call| &call.operands);
         let names_fresh_lease = operands.any(|word| self.fresh_leases.contains(word));
-        let resources = access.reads.iter().chain(lease);
-        self.cause_among(
-            resources.filter(|resource| !names_fresh_lease || **resource != Resource::Leases),
-        )
-        .or(key.map(|(_, line)| *line))
-    }
-
-    /// Whether the article omits or changes something that it wrote after every uncertain write.
-    fn contradicts_fresh_write(&self, verdict: &Verdict) -> bool {
-        let Verdict::Different(parts) = verdict else {
-            return false;
+        let is_about_current_keys = matches!(mismatch, Mismatch::Keys(changes) if !changes.is_empty())
+            && !access.has_flag("rev");
+        let can_explain = |resource: &&Resource| match resource {
+            Resource::Leases => !names_fresh_lease,
+            Resource::Revisions => !is_about_current_keys,
+            _ => true,
         };
-        parts.iter().any(|(_, part)| match part {
-            // A count may equal a value by chance.
-            Difference::Other(_, _, actual) | Difference::Missing(_, actual) => {
-                self.fresh_words.contains(actual)
-                    && (parts.len() == 1 || actual.parse::<u64>().is_err())
-            }
-            Difference::Extra(..) => false,
-        })
+        self.cause_among(access.reads.iter().filter(can_explain))
+            .or_else(|| self.keys.find_cause(access, mismatch))
     }
 }
 
@@ -138,6 +144,9 @@ impl ArticleChecker {
             let step = &self.article.steps[index];
             while let Some((line, row)) = mentions.next_if(|(line, _)| *line < step.line) {
                 uncertainty.add(&Access::of_mention(&row), line);
+            }
+            if self.usage_lines.contains(&index) {
+                continue;
             }
             let access = Access::of(step, &self.runs[index].output);
             // A watch also depends on what comes after it.
@@ -161,9 +170,10 @@ impl ArticleChecker {
             self.article.steps[index].line,
             self.tentative_verdict(index),
         );
+        let mismatch = self.describe_mismatch(index, access, &verdict);
         let mut cause = None;
         if verdict.is_finding() && !self.is_wrong_on_any_cluster(index, &verdict) {
-            cause = uncertainty.find_cause(access, &verdict);
+            cause = uncertainty.find_cause(access, &mismatch);
             let reason = cause.map(|line| SkipReason::DependsOn(line + 1));
             self.runs[index].skip_reason =
                 reason.or_else(|| self.find_excuse(index, &verdict, access));
@@ -173,6 +183,9 @@ impl ArticleChecker {
             || run.command_line.contains("/v2/")
         {
             // The v2 API has its own keys.
+            return;
+        }
+        if self.only_names_command(index, access) {
             return;
         }
         let is_transaction = access.calls.iter().any(|call| call.path == "txn");
@@ -195,21 +208,22 @@ impl ArticleChecker {
         let decides = is_transaction && verdict == Verdict::Ran
             || access.writes.iter().any(Resource::is_input);
         let inherited = match decides {
-            true => uncertainty.find_cause(access, &Verdict::Ran),
+            true => uncertainty.find_cause(access, &Mismatch::Unknown),
             false => {
                 uncertainty.cause_among(access.reads.iter().filter(|resource| resource.is_input()))
             }
         };
+        // Whatever made this read differ will make the next one differ too.
+        let shows_other_keys = run.missing_requirement.as_deref() == Some(NEEDS_EXISTING_KEYS)
+            && matches!(mismatch, Mismatch::Keys(_));
+        let differs = matches!(verdict, Verdict::Different(_)) && !run.has_failed();
+        if (differs || shows_other_keys) && cause.is_none() && !is_transaction {
+            uncertainty.keys.add_mismatch(access, &mismatch, line);
+        }
         if had_same_effect && inherited.is_none() {
-            uncertainty.confirm(access, &self.article.steps[index].printed);
+            uncertainty.confirm(access, &self.article.steps[index], &run.output);
         } else {
             uncertainty.add(access, cause.or(inherited).unwrap_or(line));
-        }
-        // Whatever made this read differ will make the next one differ too.
-        if matches!(verdict, Verdict::Different(_)) && cause.is_none() && !is_transaction {
-            for keys in &access.read_keys {
-                uncertainty.add_keys(keys.clone(), line);
-            }
         }
     }
 }

@@ -6,6 +6,7 @@ use crate::{
     ArticleChecker, BlockKind, CannotRunReason, Difference, PlannedCommand, SkipReason, Verdict,
     access::{Access, CONNECTION_ERRORS},
     checker::CommandRun,
+    trials::find_revisions,
 };
 
 /// etcdctl's exit code for wrong arguments.
@@ -66,9 +67,34 @@ fn may_be_template(line: &str) -> bool {
             word.len() > 1 && word.chars().all(|ch| ch.is_ascii_uppercase() || ch == '_');
         is_capitals || !word.is_ascii() || word.starts_with(['[', '{'])
     };
+    // The delimiter of a here-document is usually in capitals too.
+    let delimiter = line.lines().last().filter(|_| line.contains("<<"));
     let words = paste::strip_comment(line).split_whitespace();
+    let words = words
+        .filter(|word| Some(word.trim_matches(['<', '-', '\'', '"'])) != delimiter.map(str::trim));
     let mut values = words.map(|word| word.rsplit('=').next().unwrap_or(word));
     has_placeholder(paste::strip_comment(line)) || values.any(is_name)
+}
+
+/// Whether an error rejects a flag's value or a line of a transaction that the reader is not meant to replace.
+fn rejects_literal_text(error: &str, line: &str) -> bool {
+    if let Some((_, rest)) = error.split_once("invalid argument \"") {
+        let value = rest.split('"').next().unwrap_or_default();
+        let is_switch = error.contains("ParseBool");
+        return is_switch && line.contains(&format!("={value}")) && !may_be_template(value);
+    }
+    // Any key or value is valid, so one in capitals or in Chinese does not cause these errors.
+    let is_literal = !has_placeholder(error) && !line.contains('$');
+    let names_operand = || {
+        let comparison = error.split("; got").next().unwrap_or(error);
+        let operand = comparison.rsplit(' ').next().unwrap_or_default();
+        let is_value = comparison.contains("value(") || comparison.contains("val(");
+        !is_value && may_be_template(operand.trim_matches('"'))
+    };
+    is_literal
+        && (contains_any(error, &["invalid txn request", "Unknown result op"])
+            || (contains_any(error, &["malformed comparison", "invalid txn compare"])
+                && !names_operand()))
 }
 
 /// Whether two rows differ in exactly one word, apart from those with digits, such as addresses.
@@ -107,6 +133,13 @@ impl PlannedCommand {
             .any(|(_, row)| row.trim_start().starts_with("Error"))
     }
 
+    /// Returns the revision from which a watch replays earlier events.
+    pub(crate) fn replayed_revision(&self) -> Option<i64> {
+        find_revisions(&self.command.line)
+            .first()
+            .map(|(_, number)| *number)
+    }
+
     fn shows_any(&self, phrases: &[&str]) -> bool {
         self.printed
             .iter()
@@ -129,6 +162,10 @@ impl ArticleChecker {
             let flag = row.rsplit(' ').next().unwrap_or_default();
             is_unknown && flag.is_ascii() && !has_placeholder(flag) && step.text.contains(flag)
         };
+        let error = run.error_line().filter(|_| !step.shows_error());
+        if error.is_some_and(|error| rejects_literal_text(error, &step.command.line)) {
+            return true;
+        }
         match verdict {
             Verdict::Impossible(CannotRunReason::Copied(_), _) => true,
             Verdict::Impossible(..) if self.is_broken_go_program(index) => true,
@@ -137,10 +174,6 @@ impl ArticleChecker {
                     || (!run.rejected
                         && correction.is_some()
                         && !has_placeholder(&step.command.line))
-            }
-            Verdict::Failed(..) => {
-                run.printed_any(&["malformed comparison"])
-                    && !may_be_template(&step.command.line.replace("EOF", ""))
             }
             _ => false,
         }
@@ -181,6 +214,16 @@ impl ArticleChecker {
             .map(SkipReason::AuthorRevision)
     }
 
+    /// Whether a command failed for lack of any argument, as in a list of commands.
+    pub(super) fn only_names_command(&self, index: usize, access: &Access) -> bool {
+        !self.article.steps[index].shows_output()
+            && self.runs[index].exit == Some(USAGE_ERROR)
+            && access
+                .calls
+                .iter()
+                .all(|call| call.operands.is_empty() && call.path != "txn")
+    }
+
     fn excuse_failure(&self, index: usize, access: &Access) -> Option<SkipReason> {
         let (step, run) = (&self.article.steps[index], &self.runs[index]);
         if let Some(row) = run
@@ -191,13 +234,9 @@ impl ArticleChecker {
             return Some(SkipReason::NotSimulated(row.clone()));
         }
         let is_server_error = run.printed_any(&["etcdserver: "]);
-        // A list of commands names them without their arguments.
-        let is_bare = !step.shows_output()
-            && run.exit == Some(USAGE_ERROR)
-            && access.calls.iter().all(|call| call.operands.is_empty());
         if !is_server_error
             && !step.shows_error()
-            && (is_bare || may_be_template(&step.command.line))
+            && (self.only_names_command(index, access) || may_be_template(&step.command.line))
         {
             return Some(SkipReason::Template);
         }
@@ -234,7 +273,13 @@ impl ArticleChecker {
                 })
         };
         let is_silent = run.output.iter().all(|row| row.trim().is_empty());
-        if shown().any(|row| has_placeholder(row) && !self.article.writes(row.trim())) {
+        // The excerpt of a long difference in JSON ends with an ellipsis that is not the author's.
+        let is_edited = |row: &str| {
+            let is_excerpt = !self.article.steps[index].shows_any(&["…"]);
+            has_placeholder(row.trim_end_matches(|ch| is_excerpt && ch == '…'))
+                && !self.article.writes(row.trim())
+        };
+        if shown().any(is_edited) {
             return Some(SkipReason::EditedOutput);
         }
         if (is_silent && !self.is_etcd_command(index)) || shown().any(paste::may_be_command) {
@@ -286,8 +331,8 @@ impl ArticleChecker {
             return Some(SkipReason::AuthorEnvironment);
         }
         let is_waiting = is_silent && has_call(&["lock", "elect"]);
-        if is_waiting || (has_call(&["watch"]) && self.shows_unwritten_events(index)) {
-            return Some(SkipReason::OtherTerminal);
+        if is_waiting || (is_watch && self.shows_unwritten_events(index)) {
+            return Some(self.explain_unseen_events(index));
         }
         if self.depends_on_earlier_writes(index, differences) {
             return Some(SkipReason::EarlierWrites);
@@ -332,6 +377,17 @@ impl ArticleChecker {
         compares_unknown_key || (has_more_versions && self.adapter.author.revision_offset() > 0)
     }
 
+    /// Returns why a blocking command may have printed more for the author.
+    pub(super) fn explain_unseen_events(&self, index: usize) -> SkipReason {
+        let revision = self.article.steps[index].replayed_revision();
+        match (self.article.find_write_before_watch(index), revision) {
+            (Some(_), Some(revision)) if !self.adapter.author.has_observed_revision() => {
+                SkipReason::AuthorRevision(revision)
+            }
+            _ => SkipReason::OtherTerminal,
+        }
+    }
+
     /// Whether a watch shows events for which the article has no command.
     fn shows_unwritten_events(&self, index: usize) -> bool {
         let (step, run) = (&self.article.steps[index], &self.runs[index]);
@@ -342,7 +398,14 @@ impl ArticleChecker {
             .map(|(_, row)| row)
             .filter(is_event)
             .count();
-        shown > run.output.iter().filter(is_event).count()
+        // If the author's revisions are known, a replay of the article's own writes has no other source.
+        let mut rows = step.printed.iter().map(|(_, row)| row);
+        let is_own_replay = step.replayed_revision().is_some()
+            && self.adapter.author.has_observed_revision()
+            && rows.all(|row| {
+                is_event(&row) || row.trim().is_empty() || self.article.writes(row.trim())
+            });
+        !is_own_replay && shown > run.output.iter().filter(is_event).count()
     }
 
     /// Returns the name of a server setting in the article that would explain the output that it shows.

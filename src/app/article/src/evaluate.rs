@@ -6,7 +6,7 @@ use crate::{
     comments,
     compare::{CompareOptions, Comparison, compare_output},
     go_blocks::{compile_error, real_go_rejects},
-    requirements::{requirement_from_diagnostic, requirement_from_notice},
+    requirements::{NEEDS_EXISTING_KEYS, requirement_from_diagnostic, requirement_from_notice},
 };
 use session::{Action, Session, Status, view::LineKind};
 use units::Micros;
@@ -100,10 +100,7 @@ impl ArticleChecker {
     pub(super) fn evaluate_output(&mut self, outcome: &Outcome) {
         let (index, shell) = (outcome.step, &outcome.shell);
         let output = read_output(&self.session, shell, outcome.first_line);
-        comments::drop_comment_lines_about_next_command(
-            &mut self.article.steps[index],
-            output.len(),
-        );
+        comments::drop_remarks_after_output(&mut self.article.steps[index], output.len());
         let mut comparison = self.best_comparison(outcome, &output);
         self.flag_miscounted_revision(index, &comparison);
         self.adapter.learn(&outcome.line, &mut comparison);
@@ -127,6 +124,12 @@ impl ArticleChecker {
                     .find_map(|line| requirement_from_notice(&line.text))
             })
             .or_else(|| self.find_missing_requirement(index));
+        if self.runs[index].missing_requirement.as_deref() == Some(NEEDS_EXISTING_KEYS)
+            && self.article.watches_earlier_keys(index)
+        {
+            self.runs[index].missing_requirement = None;
+            self.runs[index].skip_reason = Some(self.explain_unseen_events(index));
+        }
         let go_file = self
             .article
             .extras

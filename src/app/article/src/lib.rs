@@ -23,11 +23,14 @@ mod directives;
 mod doubts;
 mod evaluate;
 mod go_blocks;
+mod inline_commands;
+mod key_changes;
 mod linger;
 mod options;
 mod other_terminal;
 mod outages;
 mod output_block;
+mod output_forms;
 mod output_markers;
 mod overlooked;
 mod page;
@@ -39,6 +42,8 @@ mod requirements;
 mod runner;
 mod text;
 mod trials;
+mod uncertain_keys;
+mod usage_lines;
 mod v2_api;
 mod verdict;
 
@@ -50,6 +55,8 @@ pub use compare::{ClusterValueKind, Difference};
 pub use compat::root::*;
 #[doc(hidden)]
 pub use go_blocks::GoCompleter;
+#[doc(hidden)]
+pub use inline_commands::InlineCommand;
 #[doc(hidden)]
 pub use page::{Attributes, BlockOutline, redirect_job};
 pub use plan::{Article, BlockSpan, OutputPlacement, PlannedCommand, SpanKind};

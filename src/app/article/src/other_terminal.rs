@@ -2,6 +2,7 @@
 //! while a blocking command such as `watch` runs.
 
 use super::{
+    access::{Access, Keys},
     plan::{Article, PlannedCommand},
     text::BlockKind,
 };
@@ -69,6 +70,41 @@ impl Article {
             &self.steps[..index]
         };
         !step.meanwhile.is_empty() || any_command_mentions_output(others, step)
+    }
+
+    /// Whether a blocking command shows data that the article wrote before it.
+    pub(super) fn watches_earlier_keys(&self, index: usize) -> bool {
+        let step = &self.steps[index];
+        let is_watched = |keys: &Keys| {
+            let watched = Access::of(step, &[]).read_keys;
+            watched.iter().any(|watched| watched.overlaps(keys))
+        };
+        let mut earlier = self.steps[..index]
+            .iter()
+            .filter(|step| step.command.needs.is_none());
+        step.command.holds
+            && earlier.any(|step| Access::of(step, &[]).written_keys.iter().any(is_watched))
+    }
+
+    /// Returns the last command before a watch that causes one of the events that the watch shows.
+    pub(super) fn find_write_before_watch(&self, index: usize) -> Option<&PlannedCommand> {
+        let rows: Vec<&str> = self.steps[index]
+            .printed
+            .iter()
+            .map(|(_, row)| row.trim())
+            .collect();
+        let causes_event = |step: &&PlannedCommand| {
+            let (line, written) = (&step.command.line, Access::of(step, &[]).written_keys);
+            let writes = |key: &str| written.iter().any(|keys| keys.overlaps(&Keys::one(key)));
+            (0..rows.len()).any(|at| match rows[at..] {
+                ["PUT", key, value, ..] => {
+                    writes(key) && line.contains("put") && line.contains(value)
+                }
+                ["DELETE", key, ..] => writes(key) && line.contains("del"),
+                _ => false,
+            })
+        };
+        self.steps[..index].iter().rfind(causes_event)
     }
 
     /// Finds blocking commands, such as watches, whose expected output isn't caused by any command

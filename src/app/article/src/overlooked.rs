@@ -9,6 +9,7 @@ use super::{
     plan::{Article, BlockSpan, SpanKind},
     text::{Block, BlockKind, Row},
 };
+use units::Release;
 
 /// The languages of code blocks that may hold arbitrary text, where a single mention of a command
 /// may just be prose.
@@ -57,10 +58,13 @@ impl Article {
     }
 
     /// Returns the lines that look like etcd commands and are not among the steps, such as usage lines and
-    /// commands in comments or YAML. A command within a sentence is not counted.
+    /// commands in comments, YAML or inline code. A sentence that only names a command is not counted.
     pub fn unrun_etcd_lines(&self) -> Vec<&Row> {
         let is_unrun = |((_, row), is_code): &(&Row, bool)| {
-            looks_like_etcd_command(row) && (*is_code || is_typed_command(row))
+            (looks_like_etcd_command(row)
+                && !paste::is_diagram(row)
+                && (*is_code || is_typed_command(row)))
+                || (!is_code && self.find_inline_command(row, Release::default()).is_some())
         };
         self.rows_without_commands()
             .filter(is_unrun)

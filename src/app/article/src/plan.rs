@@ -9,6 +9,7 @@ use super::{
     go_blocks::{self, GoFile},
     options::BlockOptions,
     other_terminal::command_in_comment,
+    output_forms::is_txn_result,
     output_markers::strip_output_markers,
     overlooked::{find_command_in_prose, first_command_like_line},
     pause::{Pause, find_pauses},
@@ -264,7 +265,10 @@ impl Article {
         if options.is_chosen && !options.is_off {
             return self.parse_chosen_block(block, options, parser);
         }
-        if !(may_contain_commands(block) || is_json && is_output) || self.take_key_listing(block) {
+        if !(may_contain_commands(block) || is_json && is_output)
+            || self.take_key_listing(block)
+            || paste::is_diagram(&block.text())
+        {
             return vec![whole(SpanKind::Aside)];
         }
         let parsed = parser.parse_code_block(&block.text());
@@ -379,10 +383,10 @@ impl Article {
             meanwhile: Vec::new(),
         };
         if let [(line, text)] = rows
-            && let Some(output) = comments::inline_output(text)
+            && let Some((output, marked)) = comments::inline_output(text, &self.steps)
         {
             step.printed.push((*line, output.to_owned()));
-            (step.shown, step.comment.marked) = (OutputPlacement::Remark, true);
+            (step.shown, step.comment.marked) = (OutputPlacement::Remark, marked);
         }
         self.steps.push(step);
         self.steps.len() - 1
@@ -469,9 +473,7 @@ impl PlannedCommand {
         if self.shown == OutputPlacement::Remark {
             (self.printed, self.shown) = (Vec::new(), OutputPlacement::Beneath);
         }
-        let starts_result = rows
-            .first()
-            .is_some_and(|(_, row)| ["SUCCESS", "FAILURE"].contains(&row.trim()));
+        let starts_result = rows.first().is_some_and(|(_, row)| is_txn_result(row));
         if !self.printed.is_empty() || (self.command.line.contains("txn") && !starts_result) {
             self.printed.extend(blank_rows.iter().cloned());
         }
@@ -500,7 +502,15 @@ impl PlannedCommand {
         if !self.printed.is_empty() {
             return;
         }
-        let lines = rows
+        // A blank line ends the input of a `txn`.
+        let is_result = |(_, row): &Row| {
+            comments::parse_comment(row).is_some_and(|(text, _)| is_txn_result(text))
+        };
+        let start = rows
+            .iter()
+            .position(|row| !row.1.trim().is_empty())
+            .filter(|at| is_result(&rows[*at]));
+        let lines = rows[start.unwrap_or(0)..]
             .iter()
             .map_while(|(at, row)| Some((*at, comments::parse_comment(row)?)));
         for (at, (text, marked)) in lines {

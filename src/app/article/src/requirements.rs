@@ -42,7 +42,7 @@ pub(super) fn requirement_from_notice(text: &str) -> Option<String> {
 pub(super) const NEEDS_AUTHOR_MEMBERS: &str = "the author's own etcd members";
 
 /// The requirement reported for a read that expects keys written outside the article.
-const NEEDS_EXISTING_KEYS: &str = "keys that the article never creates";
+pub(super) const NEEDS_EXISTING_KEYS: &str = "keys that the article never creates";
 
 const NEEDS_INPUT: &str = "input that the article doesn't show";
 

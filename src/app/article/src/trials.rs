@@ -21,7 +21,7 @@ const MAX_IMPLIED_WAIT_SECS: u64 = 1_800;
 /// The number of the latest revisions that one of the author's may stand for.
 const MAX_REVISION_TRIALS: usize = 30;
 
-fn find_revisions(line: &str) -> Vec<(ClusterValue, i64)> {
+pub(crate) fn find_revisions(line: &str) -> Vec<(ClusterValue, i64)> {
     let values = paste::find_cluster_values(line).into_iter();
     values
         .filter(|value| value.of == ClusterValueKind::Revision)

@@ -34,7 +34,7 @@ pub enum Verdict {
     /// The command needs a program, host, file or data that only the author's environment has.
     Elsewhere,
     /// The command failed, and the article shows no output for it. Holds the exit code and the
-    /// first nonblank line of output.
+    /// error message.
     Failed(i32, String),
 }
 
@@ -88,8 +88,8 @@ sentences! {
         "the output depends on the {name} setting of the author's server",
         "输出取决于作者服务器的 {name} 设置";
     OtherTerminal
-        "the output depends on another terminal, whose commands are not in a code block",
-        "输出取决于另一个终端，而那里的命令不在代码块中";
+        "the output depends on what another terminal runs while this command waits",
+        "输出取决于这条命令等待期间另一个终端运行的命令";
 }
 
 sentences! {
@@ -207,13 +207,13 @@ impl ArticleChecker {
             }
             _ => {}
         }
-        let first_output_line = || {
-            run.output
-                .iter()
-                .find(|row| !row.trim().is_empty())
+        let error_message = || {
+            let first_line = || run.output.iter().find(|row| !row.trim().is_empty());
+            run.error_line()
+                .or_else(first_line)
                 .cloned()
+                .unwrap_or_default()
         };
-        let first_output_line = || first_output_line().unwrap_or_default();
         if was_command_unrecognized(run) {
             if run.command_line.contains("/v2/") && !run.rejected {
                 let release = self.session.world().config().flags.release.name();
@@ -229,13 +229,13 @@ impl ArticleChecker {
             }
             let unknown = ignored_subcommand(run).map(|name| format!("unknown command \"{name}\""));
             return Verdict::Impossible(
-                CannotRunReason::Said(unknown.unwrap_or_else(first_output_line)),
+                CannotRunReason::Said(unknown.unwrap_or_else(error_message)),
                 None,
             );
         }
         match run.exit {
             Some(exit) if exit != 0 && run.printed_error() => {
-                Verdict::Failed(exit, first_output_line())
+                Verdict::Failed(exit, error_message())
             }
             _ => Verdict::Ran,
         }
@@ -250,6 +250,16 @@ impl ArticleChecker {
     /// Returns why a command was not checked, if the reason is not a [`Self::missing_requirement`].
     pub fn skip_reason(&self, index: usize) -> Option<&SkipReason> {
         self.runs.get(index)?.skip_reason.as_ref()
+    }
+
+    /// If a watch was not checked because it starts after a write that it shows, returns the zero-based
+    /// line of that write.
+    #[doc(hidden)]
+    pub fn write_before_watch(&self, index: usize) -> Option<usize> {
+        let is_live = self.skip_reason(index) == Some(&SkipReason::OtherTerminal)
+            && self.article.steps[index].replayed_revision().is_none();
+        let write = is_live.then(|| self.article.find_write_before_watch(index))??;
+        Some(write.line)
     }
 
     /// Returns the cluster-specific values that were replaced in a command before it ran.

@@ -23,7 +23,7 @@ pub(super) enum Alignment {
 }
 
 /// Whether a line marks omitted output, such as `...` or `[snip]`.
-pub(super) fn is_elision_marker(line: &str) -> bool {
+pub(crate) fn is_elision_marker(line: &str) -> bool {
     let line = line
         .trim()
         .trim_start_matches(['#', '/', ' ', '[', '<', '(', '|']);

@@ -7,6 +7,7 @@ mod author;
 mod cells;
 mod json;
 
+pub(super) use align::is_elision_marker;
 pub(super) use author::AuthorCluster;
 pub use cells::ClusterValueKind;
 pub(crate) use cells::parse_id;

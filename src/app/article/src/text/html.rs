@@ -1,5 +1,5 @@
 //! A minimal HTML reader for articles: `pre` elements become code blocks, the rest becomes
-//! prose and headings, and all tags are dropped.
+//! prose and headings, inline code is put in backticks, and all tags are dropped.
 
 use super::{Block, BlockKind, push_trimmed_block};
 
@@ -185,6 +185,8 @@ impl HtmlReader {
             {
                 self.current_block.kind = BlockKind::Code(language_from_tag(tag));
             }
+        } else if name == "code" {
+            self.push_char('`');
         } else if name == "br" || name == "hr" {
             self.end_row();
         } else if BLOCK_TAGS.contains(&name.as_str()) {

@@ -35,6 +35,12 @@ impl Block {
     }
 }
 
+/// Returns the trimmed rows of an output, without blank ones and the `^C` that ended it.
+pub(super) fn nonblank_rows<'a>(rows: impl Iterator<Item = &'a String>) -> Vec<&'a str> {
+    let rows = rows.map(|row| row.trim());
+    rows.filter(|row| !["", "^C"].contains(row)).collect()
+}
+
 /// Splits Markdown (including Hugo and Jekyll shortcodes), HTML or plain text into blocks. A text
 /// with etcdctl commands but no code blocks or headings becomes a single code block.
 pub(super) fn parse_blocks(text: &str) -> Vec<Block> {
