@@ -7,7 +7,7 @@ use super::{
     access::{find_calls, unquote},
     options::BlockOptions,
     plan::{Article, BlockSpan, SpanKind},
-    text::{Block, BlockKind, Row},
+    text::{Block, BlockKind, Row, whole_line_of_inline_code},
 };
 use units::Release;
 
@@ -123,6 +123,7 @@ fn write_in_inline_code(code: &str) -> Option<String> {
 
 /// Whether a line of prose is only a command.
 fn is_typed_command(row: &str) -> bool {
+    let row = whole_line_of_inline_code(row).unwrap_or(row);
     let after_prompt = row.split_once("$ ").or_else(|| row.split_once("# "));
     let after_prompt = after_prompt.filter(|(prompt, _)| prompt.contains('@'));
     let text = after_prompt.map_or(row, |(_, command)| command);

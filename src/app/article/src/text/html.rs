@@ -1,5 +1,5 @@
 //! A minimal HTML reader for articles: `pre` elements become code blocks, the rest becomes
-//! prose and headings, inline code is put in backticks, and all tags are dropped.
+//! prose and headings, inline commands are put in backticks, and all tags are dropped.
 
 use super::{Block, BlockKind, push_trimmed_block};
 
@@ -186,7 +186,7 @@ impl HtmlReader {
                 self.current_block.kind = BlockKind::Code(language_from_tag(tag));
             }
         } else if name == "code" {
-            self.push_char('`');
+            self.handle_inline_code_tag(is_closing);
         } else if name == "br" || name == "hr" {
             self.end_row();
         } else if BLOCK_TAGS.contains(&name.as_str()) {
@@ -196,6 +196,16 @@ impl HtmlReader {
             } else {
                 BlockKind::Text
             });
+        }
+    }
+
+    /// Keeps the backticks only around code with arguments, which may be a command.
+    fn handle_inline_code_tag(&mut self, is_closing: bool) {
+        match self.current_row.rfind('`').filter(|_| is_closing) {
+            Some(start) if !self.current_row[start..].contains(' ') => {
+                self.current_row.remove(start);
+            }
+            _ => self.push_char('`'),
         }
     }
 

@@ -172,7 +172,7 @@ impl MarkdownReader {
 }
 
 /// Returns the code of a line that is one inline code span, which some authors use instead of a fence.
-fn whole_line_of_inline_code(line: &str) -> Option<&str> {
+pub(crate) fn whole_line_of_inline_code(line: &str) -> Option<&str> {
     let code = line.trim().strip_prefix('`')?.strip_suffix('`')?;
     (!code.contains('`')).then(|| code.trim_end())
 }

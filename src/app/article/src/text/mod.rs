@@ -4,6 +4,8 @@
 mod html;
 mod markdown;
 
+pub(super) use markdown::whole_line_of_inline_code;
+
 /// A line of text with its zero-based line number in the file.
 pub type Row = (usize, String);
 
