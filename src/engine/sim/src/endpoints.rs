@@ -8,7 +8,7 @@ use super::{
     event_queue::Process,
     node::{MembershipState, Power},
 };
-use etcd::tls::{self, NODE};
+use etcd::tls::{self, HandshakeError, NODE};
 
 /// The address at which a kubeadm control plane member serves metrics and health checks without
 /// TLS.
@@ -85,14 +85,14 @@ impl World {
         }
     }
 
-    /// Returns how a TLS handshake with the member at `endpoint` would end, whatever the endpoint's
+    /// Returns how a Go client's TLS handshake with the member at `endpoint` would end, whatever the endpoint's
     /// scheme. Returns `None` if the member serves plain HTTP there.
     pub fn tls_handshake(
         &self,
         member: usize,
         client: Option<&tls::Client>,
         endpoint: &str,
-    ) -> Option<Result<(), tls::HandshakeError>> {
+    ) -> Option<Result<(), HandshakeError>> {
         if self.config.kubeadm && normalized_host_port(endpoint) == KUBEADM_METRICS_ADDRESS {
             return None;
         }
@@ -101,7 +101,20 @@ impl World {
         let host = host_port
             .rsplit_once(':')
             .map_or(host_port, |(host, _)| host);
-        Some(listener.handshake(client.unwrap_or(&tls::Client::default()), host))
+        let result = listener.handshake(client.unwrap_or(&tls::Client::default()), host);
+        // Unlike OpenSSL, Go checks the host name before the issuer.
+        let trusting = || tls::Client {
+            trusts: vec![listener.shows.clone()],
+            ..tls::Client::default()
+        };
+        Some(result.map_err(|error| match error {
+            HandshakeError::Unknown
+                if listener.handshake(&trusting(), host) == Err(HandshakeError::Host) =>
+            {
+                HandshakeError::Host
+            }
+            _ => error,
+        }))
     }
 
     /// Whether the member serves client requests at `endpoint`, which is one of its own addresses.

@@ -420,6 +420,12 @@ fn each_tls_mistake_gets_its_own_diagnosis() {
             assert_eq!(hint.map(|(why, _)| why), expected, "{flags} {command}");
         }
     }
+    // With both mistakes, etcdctl 3.7.4 reports the host name.
+    let session = control_plane_session(Release::V3_7);
+    assert_eq!(
+        session.world().tls_handshake(0, None, "https://other:2379"),
+        Some(Err(etcdscope::etcd::tls::HandshakeError::Host))
+    );
 }
 
 /// Outside the control plane node, members serve plain HTTP. A command that uses an `https`
