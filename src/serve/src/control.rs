@@ -17,7 +17,7 @@ use hyper::{
     service::service_fn,
 };
 use hyper_util::rt::TokioIo;
-use ports::{MemberPortStatus, is_reset_command};
+use server_protocol::{MemberPortStatus, is_reset_command};
 use tokio::{net::TcpListener, sync::oneshot};
 use tracing::{debug, info, warn};
 

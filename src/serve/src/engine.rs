@@ -7,7 +7,7 @@ use std::{
     time::{Duration, Instant, SystemTime, UNIX_EPOCH},
 };
 
-use ports::{
+use server_protocol::{
     ControlQueue, HistoryBudget, MemberPortStatus, PortEvent, PortRequest, PortState,
     RECORDING_CUT, is_reset_command, member_statuses_if_changed, ready_session, recording_answer,
 };

@@ -9,7 +9,7 @@ use std::{
     time::Duration,
 };
 
-use ports::{MemberPortStatus, PortState};
+use server_protocol::{MemberPortStatus, PortState};
 use tokio::{
     net::TcpListener,
     sync::{Semaphore, watch},

@@ -11,7 +11,7 @@ use hyper_util::{
     rt::{TokioExecutor, TokioIo},
     server::conn::auto::Builder,
 };
-use ports::{MemberPortStatus, PortState};
+use server_protocol::{MemberPortStatus, PortState};
 use session::ExternalAction;
 use tokio::{
     net::TcpStream,

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use gateway::grpc::{ResponsePart, Status};
-use ports::{MemberPortStatus, PortEvent, PortRequest, PortState};
+use server_protocol::{MemberPortStatus, PortEvent, PortRequest, PortState};
 use session::{ExternalAction, ExternalCall};
 use tokio::sync::{oneshot, watch};
 

@@ -11,7 +11,7 @@ use std::{
 
 use anyhow::{Context as _, Result, anyhow, bail};
 use clap::Parser as _;
-use ports::MemberPortStatus;
+use server_protocol::MemberPortStatus;
 use session::script;
 use tokio::{
     net::TcpListener,

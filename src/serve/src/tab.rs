@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use futures_util::{SinkExt, StreamExt};
-use ports::{PortEvent, PortRequest, decode, encode};
+use server_protocol::{PortEvent, PortRequest, decode, encode};
 use tokio::{
     sync::{
         mpsc::{Receiver, UnboundedReceiver},

@@ -6,8 +6,8 @@ use etcdscope::{
     session::{Action, ExternalAction, ExternalCall, Seek, Session},
     units::Micros,
 };
-use ports::{ControlQueue, HistoryBudget, PortEvent, PortRequest};
 use prost::Message;
+use server_protocol::{ControlQueue, HistoryBudget, PortEvent, PortRequest};
 
 use super::{advance, ready_session, stdout_of};
 

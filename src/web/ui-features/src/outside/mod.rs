@@ -9,7 +9,7 @@ mod notice;
 pub use notice::render_external_clients_notice;
 
 use js_sys::{Promise, Reflect, Uint8Array};
-use ports::{PortEvent, PortRequest, decode, encode};
+use server_protocol::{PortEvent, PortRequest, decode, encode};
 use wasm_bindgen::{JsCast, closure::Closure};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{BinaryType, MessageEvent, WebSocket};

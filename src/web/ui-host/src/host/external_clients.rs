@@ -6,7 +6,7 @@
 
 use std::cell::{Cell, RefCell};
 
-use ports::{
+use server_protocol::{
     CONTROL_SHELL, ControlQueue, HistoryBudget, MemberPortStatus, PortEvent, PortRequest,
     is_reset_command, member_statuses_if_changed, ready_session, recording_answer,
 };
