@@ -1,7 +1,7 @@
 //! Tests for where the app shows the selection's details.
 
 use etcdscope::units::Micros;
-use inspect::Subject;
+use playground_logic::Subject;
 use ui_base::{command::UiCommand, platform::route::Mode};
 
 use super::user::User;

@@ -1,7 +1,7 @@
 //! Tests for *Start over* and scenes, and for undoing them.
 
 use etcdscope::session::script::parse_new_settings;
-use inspect::scene::Scene;
+use playground_logic::scene::Scene;
 use ui_base::platform::storage::saved_work::WorkKind;
 
 use super::user::User;

@@ -8,7 +8,7 @@ use etcdscope::{
     },
     units::LeaseId,
 };
-use inspect::Subject;
+use playground_logic::Subject;
 use ui_base::{drawing::geometry::Size, i18n::Strings};
 use ui_store::{
     i18n::StoreStrings as _,

@@ -4,7 +4,7 @@ use etcdscope::{
     session::Session,
     units::{Index, Term},
 };
-use inspect::Subject;
+use playground_logic::Subject;
 use ui_base::{
     command::{
         EdgePositions, LayoutCommand, PanelId, PhonePicture, Splitter, UiCommand, UiState,

@@ -1,7 +1,7 @@
 //! Which components a change renders again. A component renders when its host handle changes.
 
 use etcdscope::{session::PaneData, units::Micros};
-use inspect::Subject;
+use playground_logic::Subject;
 use ui_base::command::UiCommand;
 use ui_host::host::{Host, PlaybackClock, Speed};
 

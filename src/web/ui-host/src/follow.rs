@@ -8,7 +8,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::host::{Host, Session, use_host_value};
-pub use inspect::Subject;
+pub use playground_logic::Subject;
 pub use session::view::{RequestTrace, TraceTarget};
 use ui_base::{command::UiCommand, platform::route::Mode};
 

@@ -1,6 +1,6 @@
 //! The commands with which buttons, shortcuts and lessons change what the app shows.
 
-use inspect::Subject;
+use playground_logic::Subject;
 use session::view::Landmark;
 
 use crate::{
@@ -45,7 +45,7 @@ pub enum UiCommand {
     /// Replaces the text at the active shell's prompt, without running it.
     FillPrompt(String),
     /// Puts an action's command at the prompt of a shell that can run it. Other text there moves to the history.
-    ProposeCommand(inspect::Command),
+    ProposeCommand(playground_logic::Command),
     /// Runs the text at the prompt. It counts as handled only if that is this text.
     RunProposedCommand(String),
     /// Has the store diagram preview this text, which is at the active shell's prompt.

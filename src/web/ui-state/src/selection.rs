@@ -1,6 +1,6 @@
 //! The selection that all panels share, and its history.
 
-use inspect::Subject;
+use playground_logic::Subject;
 
 /// The maximum number of subjects in the history.
 const MAX_HISTORY_LEN: usize = 100;

@@ -1,6 +1,6 @@
 //! The whole state, and the function that applies a command to it.
 
-use inspect::Subject;
+use playground_logic::Subject;
 
 use crate::{
     command::{LayoutCommand, UiCommand},

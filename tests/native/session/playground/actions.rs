@@ -5,7 +5,7 @@ use etcdscope::{
     session::view::Power,
     units::{Release, golang::quote},
 };
-use inspect::Unavailable;
+use playground_logic::Unavailable;
 
 const AWKWARD: [&[u8]; 14] = [
     b"plain",
@@ -83,7 +83,11 @@ fn cases() -> impl Iterator<Item = Case> {
 }
 
 /// Performs an action with its command or, every so often and if it has none, with its Go program.
-fn perform_somehow(session: &mut Session, action: &inspect::Action, prefers_go: bool) -> String {
+fn perform_somehow(
+    session: &mut Session,
+    action: &playground_logic::Action,
+    prefers_go: bool,
+) -> String {
     if action.step.is_ok() && !prefers_go {
         return perform(session, action);
     }

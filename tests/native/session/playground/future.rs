@@ -1,7 +1,7 @@
 //! Tests that the look into the future shows what skipping ahead then does.
 
 use super::*;
-use inspect::forecast::{Forecast, HORIZON_SECS};
+use playground_logic::forecast::{Forecast, HORIZON_SECS};
 
 #[test]
 fn the_future_equals_what_skipping_ahead_does() {

@@ -20,7 +20,7 @@ use etcdscope::{
     session::model::{ModelQuery, StoreModel},
     units::LeaseId,
 };
-use inspect::{ActionKind, Step, Subject};
+use playground_logic::{ActionKind, Step, Subject};
 
 const PREFIXES: [&str; 7] = [
     "/shop/orders/",
@@ -121,11 +121,15 @@ fn grant(session: &mut Session, ttl: u64) -> LeaseId {
     )
 }
 
-fn actions_of(session: &Session, subject: &Subject) -> Vec<inspect::Action> {
-    inspect::actions(session, session.best_informed_member(), SHELL, subject)
+fn actions_of(session: &Session, subject: &Subject) -> Vec<playground_logic::Action> {
+    playground_logic::actions(session, session.best_informed_member(), SHELL, subject)
 }
 
-fn find_action(session: &Session, subject: &Subject, kind: &ActionKind) -> inspect::Action {
+fn find_action(
+    session: &Session,
+    subject: &Subject,
+    kind: &ActionKind,
+) -> playground_logic::Action {
     let actions = actions_of(session, subject);
     let found = actions.iter().find(|action| action.kind == *kind);
     found
@@ -147,7 +151,7 @@ fn enter(session: &mut Session, line: &str) -> String {
 }
 
 /// Performs an action as the inspector does, and returns its output.
-fn perform(session: &mut Session, action: &inspect::Action) -> String {
+fn perform(session: &mut Session, action: &playground_logic::Action) -> String {
     match action.step.clone().expect("the action is available") {
         Step::Type(command) => enter(session, &command.text),
         Step::Interrupt(shell) => {

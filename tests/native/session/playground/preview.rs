@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::*;
-use inspect::preview::{Effect, Preview, SETTLE_SECS};
+use playground_logic::preview::{Effect, Preview, SETTLE_SECS};
 
 fn previewed_command(session: &Session, rng: &mut Rng) -> String {
     let (prefix, revision) = (

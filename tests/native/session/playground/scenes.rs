@@ -2,7 +2,7 @@
 
 use super::*;
 use etcdscope::session::{model::JobKind, script::parse_config};
-use inspect::scene::Scene;
+use playground_logic::scene::Scene;
 
 fn open(scene: Scene) -> Session {
     scene

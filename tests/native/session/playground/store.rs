@@ -295,7 +295,10 @@ fn a_watch_command_lists_the_endpoints_only_if_its_shell_lacks_one() {
         command.text
     };
     assert!(command(&session).ends_with(ALL_ENDPOINTS));
-    let (shell, endpoint) = (SHELL.to_owned(), inspect::all_endpoints(&session).join(","));
+    let (shell, endpoint) = (
+        SHELL.to_owned(),
+        playground_logic::all_endpoints(&session).join(","),
+    );
     session
         .apply(Action::Endpoint { shell, endpoint })
         .expect("the shell exists");

@@ -1,6 +1,6 @@
 //! Strings for the playground's scenes.
 
-use inspect::scene::Scene;
+use playground_logic::scene::Scene;
 
 const fn english(scene: Scene) -> [&'static str; 2] {
     match scene {

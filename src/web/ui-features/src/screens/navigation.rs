@@ -12,7 +12,7 @@ use crate::{
     presentation,
     tab::{self, Tab},
 };
-use inspect::scene::Scene;
+use playground_logic::scene::Scene;
 use session::sheet::Sheet;
 use ui_base::{
     command::{LayoutCommand, PanelId},

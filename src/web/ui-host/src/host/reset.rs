@@ -4,7 +4,7 @@
 use super::{
     Action, Host, PlaybackClock, Session, saved::read_state, session_switch::InactiveSession,
 };
-use inspect::scene::Scene;
+use playground_logic::scene::Scene;
 
 /// The panel state that marks a cluster that was left here. Its value is the session's key.
 pub(super) const LEFT_KEY: &str = "reset";

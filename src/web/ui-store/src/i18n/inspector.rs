@@ -1,6 +1,6 @@
 //! Strings for the inspector, its actions and the names of jobs.
 
-use inspect::{ActionKind, Unavailable};
+use playground_logic::{ActionKind, Unavailable};
 use session::model::JobKind;
 
 fn english_action(kind: &ActionKind) -> String {

@@ -6,7 +6,7 @@ use crate::{
     i18n::StoreStrings as _,
     store::{Store, inspector::Inspector, workbench::WorkbenchOptions},
 };
-use inspect::Subject;
+use playground_logic::Subject;
 use session::PaneData;
 use ui_base::drawing::pieces::render_empty_state;
 use ui_host::{PanelProps, use_panel_updates};

@@ -5,7 +5,7 @@
 use yew::prelude::*;
 
 use super::{StoreDiagram, layout::LeaseScale};
-use inspect::forecast::HORIZON_SECS;
+use playground_logic::forecast::HORIZON_SECS;
 use ui_base::{
     drawing::{
         geometry::{Point, svg_number, text::sans_width},

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::StoreDiagram;
 use forms::quoting::shell_quote;
-use inspect::{Command, Subject};
+use playground_logic::{Command, Subject};
 use session::{
     model::{Renewal, Row},
     view::{EntryAction, EventDelivery, KeyVersion, ReadResult, RequestOutcome, WatchStatus},

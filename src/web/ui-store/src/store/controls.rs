@@ -14,7 +14,7 @@ use super::{
     workbench::WorkbenchOptions,
 };
 use crate::i18n::store::Store as Words;
-use inspect::Subject;
+use playground_logic::Subject;
 use session::model::StoreModel;
 use ui_base::{
     components::{Button, Field, Size, Variant},

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::{callouts::LessonPresentation, future::Future, layout::StoreLayout, state::find_row};
 use crate::i18n::store::Store as Words;
-use inspect::{Subject, preview::Preview};
+use playground_logic::{Subject, preview::Preview};
 use session::{
     model::{Row, StoreModel},
     view::{RequestTrace, StoreActivity},

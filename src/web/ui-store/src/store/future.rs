@@ -10,7 +10,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::{StoreDiagram, controls::StateHandle};
-use inspect::{
+use playground_logic::{
     forecast::{Forecast, HORIZON_SECS, Outlook},
     preview::Effect,
 };

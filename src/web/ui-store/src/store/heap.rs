@@ -14,7 +14,7 @@ use crate::{
         motion::{is_expiring, select_all},
     },
 };
-use inspect::Subject;
+use playground_logic::Subject;
 use session::{PaneData, Session, model::LeaseModel};
 use ui_base::{
     drawing::geometry::Point,

@@ -8,7 +8,7 @@ use super::{
     layout::{LeaseScale, latest_expiry},
 };
 use crate::i18n::store::Store as Words;
-use inspect::Subject;
+use playground_logic::Subject;
 use session::{
     model::{LeaseModel, Renewal, Row},
     view::Ending,

@@ -10,7 +10,7 @@ use super::{
     state::{DiagramState, find_row},
 };
 use crate::i18n::StoreStrings as _;
-use inspect::{Subject, preview::Preview};
+use playground_logic::{Subject, preview::Preview};
 use session::{
     Session,
     model::{ModelQuery, StoreModel},

@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 use super::{StoreContentProps, StoreDiagram, captions::short_key};
 use crate::i18n::StoreStrings as _;
-use inspect::preview::{Effect, Preview, SETTLE_SECS};
+use playground_logic::preview::{Effect, Preview, SETTLE_SECS};
 use session::view::{KeyVersion, RequestOutcome};
 use ui_base::{
     command::{UiCommand, use_command_handler},

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::inspector::Inspector;
 use super::{StoreDiagram, controls::StoreControls, layout::visible_revision_count};
-use inspect::Subject;
+use playground_logic::Subject;
 use ui_host::PanelProps;
 
 /// What is selected, and how to select something else.

@@ -3,7 +3,7 @@
 
 use bytes::Bytes;
 
-use inspect::{Subject, forecast::HORIZON_SECS};
+use playground_logic::{Subject, forecast::HORIZON_SECS};
 use session::model::{Row, StoreModel};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

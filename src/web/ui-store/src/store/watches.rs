@@ -9,7 +9,7 @@ use super::{
     layout::EYE_WIDTH,
 };
 use crate::i18n::store::Store as Words;
-use inspect::Subject;
+use playground_logic::Subject;
 use session::{
     model::Row,
     view::{EventDelivery, LaneEvent, WatchLane, WatchRow, WatchStatus},

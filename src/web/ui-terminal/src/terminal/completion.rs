@@ -102,9 +102,9 @@ fn complete_number(
         (["get" | "watch", ..], "--rev=") | (["compaction" | "compact"], "") => {
             host.read(|session| {
                 let member = session.best_informed_member();
-                let (oldest, newest) = inspect::facts::readable_revisions(session, member);
+                let (oldest, newest) = playground_logic::facts::readable_revisions(session, member);
                 let item = |revision| {
-                    let changes = inspect::facts::changes_in(session, member, revision);
+                    let changes = playground_logic::facts::changes_in(session, member, revision);
                     let note = match &changes.first[..] {
                         [] => String::new(),
                         [(key, _)] => escape_key(key),

@@ -74,7 +74,12 @@ impl PromptEvents {
                 && !self.props.host.will_use_all_members(&self.props.shell)
                 && !session.is_guided()
                 && !self.props.host.is_display_only();
-            is_wanted.then(|| format!("--endpoints={}", inspect::all_endpoints(session).join(",")))
+            is_wanted.then(|| {
+                format!(
+                    "--endpoints={}",
+                    playground_logic::all_endpoints(session).join(",")
+                )
+            })
         })
     }
 
@@ -118,7 +123,7 @@ impl PromptEvents {
     }
 
     fn render_transaction_opener(&self, note: &str) -> Html {
-        let (start, end) = inspect::transaction::EMPTY;
+        let (start, end) = playground_logic::transaction::EMPTY;
         self.render_insertion("txn", note, (start.to_owned(), end.to_owned()))
     }
 

@@ -9,7 +9,7 @@ use super::{
     composer::render_chip, events::PromptEvents, field::PromptField, memory::PromptMemory,
 };
 use crate::i18n::TerminalStrings as _;
-use inspect::transaction::{Transaction, clean_section};
+use playground_logic::transaction::{Transaction, clean_section};
 use ui_base::platform::keys::key_name;
 use units::{Arrange as _, golang::quote};
 

@@ -36,7 +36,7 @@ impl LevelScreen<'_> {
         let (strings, state) = (self.words.puzzle(), self.state);
         let turn = &state.game().turns()[index];
         let label = self.words.moves().describe_move(&turn.played);
-        let label = inspect::transaction::Transaction::parse(&label)
+        let label = playground_logic::transaction::Transaction::parse(&label)
             .map_or(label, |transaction| transaction.on_one_line());
         let mark = match state.edit {
             Some(edit) if edit.index == index => {

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::InspectorProps;
 use crate::i18n::StoreStrings as _;
-use inspect::{Action, ActionKind, Step};
+use playground_logic::{Action, ActionKind, Step};
 use ui_base::{
     command::{CommandExt as _, LayoutCommand, PanelId, UiCommand},
     components::{Button, Segmented, Size},
@@ -84,7 +84,7 @@ pub(super) fn use_actions(
         (props.subject.clone(), member, stamp, shell),
         |(subject, .., shell)| {
             shell.as_ref().map_or_else(Vec::new, |shell| {
-                host.read(|session| inspect::actions(session, member, shell, subject))
+                host.read(|session| playground_logic::actions(session, member, shell, subject))
             })
         },
     );

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::{Context, Details, explanations, render_list, render_sentence};
 use crate::i18n::StoreStrings as _;
-use inspect::{Subject, facts};
+use playground_logic::{Subject, facts};
 use session::view::{DiffKind, HistoryRow, KeyDetail, diff};
 use ui_base::{
     drawing::{

@@ -10,7 +10,7 @@ use crate::{
     i18n::StoreStrings as _,
     store::heap::{LeasePile, Pile},
 };
-use inspect::facts;
+use playground_logic::facts;
 use session::model::{Job, LeaseModel, Renewal};
 use ui_base::labels::format_duration;
 use ui_host::{PanelProps, host::StableHost};

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::{Context, Details, key, render_list, render_sentence};
 use crate::i18n::StoreStrings as _;
-use inspect::{
+use playground_logic::{
     Subject,
     facts::{self, Listing},
 };

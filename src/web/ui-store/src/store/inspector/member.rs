@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::{Context, Details, render_list};
 use crate::i18n::StoreStrings as _;
-use inspect::Subject;
+use playground_logic::Subject;
 use session::view::{LogEntry, LogTail, Power, RequestOutcome};
 use ui_base::labels::describe_entry;
 

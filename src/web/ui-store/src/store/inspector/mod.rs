@@ -13,7 +13,7 @@ mod watch;
 use yew::prelude::*;
 
 use crate::i18n::StoreStrings as _;
-use inspect::Subject;
+use playground_logic::Subject;
 use session::{PaneData, Session};
 use ui_base::{components::IconButton, drawing::icon::Glyph, i18n::Strings, platform::browser};
 use ui_host::{PanelProps, use_panel_updates};

@@ -7,7 +7,7 @@ use crate::{
     i18n::StoreStrings as _,
     store::watches::{describe_event, describe_status},
 };
-use inspect::{Subject, facts};
+use playground_logic::{Subject, facts};
 use session::{
     model::Job,
     view::{LaneEvent, WatchStatus},

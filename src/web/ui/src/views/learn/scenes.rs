@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use inspect::scene::Scene;
+use playground_logic::scene::Scene;
 use ui_base::{
     components::{Button, Card, Menu, MenuItem, Size, Target, Variant},
     drawing::icon::{Glyph, icon},

@@ -16,8 +16,8 @@ use crate::{
         status::render_unseen_facts,
     },
 };
-use inspect::upcoming::Upcoming;
 use lesson::Picture;
+use playground_logic::upcoming::Upcoming;
 use session::{PaneData, view::Health};
 use ui_base::{
     command::{PhonePicture, UiCommand},

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::fixed_speed_reason;
 use crate::i18n::LayoutStrings as _;
-use inspect::upcoming::{Upcoming, upcoming};
+use playground_logic::upcoming::{Upcoming, upcoming};
 use ui_base::{
     components::{Button, Variant},
     drawing::icon::Glyph,
