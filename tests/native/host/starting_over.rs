@@ -1,7 +1,7 @@
 //! Tests for *Start over* and scenes, and for undoing them.
 
 use etcdscope::session::script::parse_new_settings;
-use playground_logic::scene::Scene;
+use playground_logic::scene::PlaygroundScene;
 use ui_base::platform::storage::saved_work::WorkKind;
 
 use super::user::User;
@@ -52,7 +52,7 @@ fn command_after_the_undo_ends_the_chance_to_redo() {
 #[test]
 fn undo_takes_back_own_commands_and_then_the_whole_scene() {
     let user = playground_with_a_key();
-    user.open_scene(Scene::Config, settings(3));
+    user.open_scene(PlaygroundScene::Config, settings(3));
     assign_key(&user, "second");
     user.assert_time_stands_still();
     let revision = user.revision();
@@ -61,7 +61,7 @@ fn undo_takes_back_own_commands_and_then_the_whole_scene() {
     assert!(user.undo());
     assert_eq!(
         (user.scene(), user.revision()),
-        (Some(Scene::Config), revision)
+        (Some(PlaygroundScene::Config), revision)
     );
     assert!(user.undo());
     assert_eq!(user.scene(), None);

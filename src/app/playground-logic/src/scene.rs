@@ -7,7 +7,7 @@ use units::Micros;
 const TIME_PER_COMMAND: Micros = Micros::from_ms(100);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Scene {
+pub enum PlaygroundScene {
     Config,
     Discovery,
     Lock,
@@ -17,7 +17,7 @@ pub enum Scene {
     Balancing,
 }
 
-impl Scene {
+impl PlaygroundScene {
     pub const ALL: [Self; 7] = [
         Self::Config,
         Self::Discovery,

@@ -2,9 +2,9 @@
 
 use super::*;
 use etcdscope::session::{model::JobKind, script::parse_config};
-use playground_logic::scene::Scene;
+use playground_logic::scene::PlaygroundScene;
 
-fn open(scene: Scene) -> Session {
+fn open(scene: PlaygroundScene) -> Session {
     scene
         .build(Config::tutorial())
         .expect("the scene's inputs are accepted")
@@ -12,7 +12,7 @@ fn open(scene: Scene) -> Session {
 
 #[test]
 fn every_scene_runs_without_errors_on_clusters_of_any_size() {
-    for (scene, members) in Scene::ALL
+    for (scene, members) in PlaygroundScene::ALL
         .into_iter()
         .flat_map(|scene| [1, 3, 5].map(|members| (scene, members)))
     {
@@ -31,13 +31,13 @@ fn every_scene_runs_without_errors_on_clusters_of_any_size() {
             errors.is_empty() && !session.is_any_shell_busy() && !keys_at(&session, 0).is_empty(),
             "{scene:?}: {errors:?}"
         );
-        assert_eq!(Scene::from_name(scene.name()), Some(scene));
+        assert_eq!(PlaygroundScene::from_name(scene.name()), Some(scene));
     }
 }
 
 #[test]
 fn one_server_drops_out_of_service_discovery() {
-    let mut session = open(Scene::Discovery);
+    let mut session = open(PlaygroundScene::Discovery);
     advance(&mut session, Micros::from_secs(90));
     assert_eq!(
         Vec::from_iter(keys_at(&session, 0).into_keys()),
@@ -56,8 +56,8 @@ fn the_next_in_line_takes_over_a_lock_or_an_election() {
         is_waiting: false,
     };
     for (scene, first, next) in [
-        (Scene::Lock, lock("A"), lock("B")),
-        (Scene::Election, election("A"), election("B")),
+        (PlaygroundScene::Lock, lock("A"), lock("B")),
+        (PlaygroundScene::Election, election("A"), election("B")),
     ] {
         let mut session = open(scene);
         let lease = Subject::Lease(session.jobs()[0].leases[0]);
@@ -68,13 +68,13 @@ fn the_next_in_line_takes_over_a_lock_or_an_election() {
 
 #[test]
 fn the_queue_is_in_creation_order_and_loads_sort_as_text() {
-    let mut queue = open(Scene::Queue);
+    let mut queue = open(PlaygroundScene::Queue);
     assert!(terminal_text(&queue).ends_with("/queue/7f3a\nresize-photo\n"));
     assert_eq!(
         stdout_of(&mut queue, "del /queue/7f3a; del /queue/7f3a"),
         "1\n0\n"
     );
-    let mut loads = open(Scene::Balancing);
+    let mut loads = open(PlaygroundScene::Balancing);
     assert!(terminal_text(&loads).ends_with("/load/web-2\n015\n"));
     stdout_of(&mut loads, "put /load/web-2 9");
     assert_eq!(first_key_of_scene_query(&mut loads), "/load/web-1");
@@ -92,10 +92,10 @@ fn first_key_of_scene_query(session: &mut Session) -> String {
 #[test]
 fn scene_queries_find_a_key_that_is_not_first_by_name() {
     for (scene, prefix) in [
-        (Scene::Lock, "/report/"),
-        (Scene::Election, "/scheduler/"),
-        (Scene::Queue, "/queue/"),
-        (Scene::Balancing, "/load/"),
+        (PlaygroundScene::Lock, "/report/"),
+        (PlaygroundScene::Election, "/scheduler/"),
+        (PlaygroundScene::Queue, "/queue/"),
+        (PlaygroundScene::Balancing, "/load/"),
     ] {
         let mut session = open(scene);
         let expected = first_key_of_scene_query(&mut session);

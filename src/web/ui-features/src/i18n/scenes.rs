@@ -1,67 +1,67 @@
 //! Strings for the playground's scenes.
 
-use playground_logic::scene::Scene;
+use playground_logic::scene::PlaygroundScene;
 
-const fn english(scene: Scene) -> [&'static str; 2] {
+const fn english(scene: PlaygroundScene) -> [&'static str; 2] {
     match scene {
-        Scene::Config => [
+        PlaygroundScene::Config => [
             "Config history",
             "The last write set the pool size to 0. Select `/config/app`, find the last good version, and restore it.",
         ],
-        Scene::Discovery => [
+        PlaygroundScene::Discovery => [
             "Service discovery",
             "A server is listed while its lease lasts, and one has stopped renewing. Drag the Store’s handle past “now” to see it drop out.",
         ],
-        Scene::Lock => [
+        PlaygroundScene::Lock => [
             "A lock",
             "The oldest key holds the lock. Select lease A and stop its client. Ctrl-C releases the lock at once, but after a crash it stays until the lease expires.",
         ],
-        Scene::PubSub => [
+        PlaygroundScene::PubSub => [
             "Publish and subscribe",
             "Select a watch and stop it. Put a key under `/news/sports/`, then watch from where it stopped to get what it missed.",
         ],
-        Scene::Election => [
+        PlaygroundScene::Election => [
             "Leader election",
             "The oldest key wins. This is your leader, not Raft's. Select lease A and stop its client, which resigns. After a crash, the next one waits for the lease to expire.",
         ],
-        Scene::Queue => [
+        PlaygroundScene::Queue => [
             "A work queue",
             "The oldest key is the next job. Run `del /queue/7f3a` twice, as two workers would. Only the one that gets 1 has the job, and if it crashes, the job is lost.",
         ],
-        Scene::Balancing => [
+        PlaygroundScene::Balancing => [
             "Load balancing",
             "Clients pick the server with the lowest value. Change web-2 to `9` and repeat the `get`. Values sort as text, not numbers.",
         ],
     }
 }
 
-const fn chinese(scene: Scene) -> [&'static str; 2] {
+const fn chinese(scene: PlaygroundScene) -> [&'static str; 2] {
     match scene {
-        Scene::Config => [
+        PlaygroundScene::Config => [
             "配置历史",
             "最后一次写入把 pool 设成了 0。选中 `/config/app`，找到上一个正常的版本并恢复它。",
         ],
-        Scene::Discovery => [
+        PlaygroundScene::Discovery => [
             "服务发现",
             "租约还在，服务器就在列表里。有一台已经停止续约。把存储图顶部的滑块拖到“现在”右边，看它何时消失。",
         ],
-        Scene::Lock => [
+        PlaygroundScene::Lock => [
             "分布式锁",
             "最早创建的 key 持有锁。选中租约 A，停止它的客户端。Ctrl-C 会立即释放锁；如果是崩溃，则要等租约到期。",
         ],
-        Scene::PubSub => [
+        PlaygroundScene::PubSub => [
             "发布与订阅",
             "选中一个监听并停止它。在 `/news/sports/` 下写入一个 key，再从停下的位置继续监听，就能补上错过的消息。",
         ],
-        Scene::Election => [
+        PlaygroundScene::Election => [
             "选主",
             "最早创建的 key 获胜。这是应用的主节点，不是 Raft 的 Leader。选中租约 A，停止它的客户端，它会主动让位；如果是崩溃，则要等租约到期。",
         ],
-        Scene::Queue => [
+        PlaygroundScene::Queue => [
             "任务队列",
             "最早创建的 key 就是下一个任务。运行两次 `del /queue/7f3a`，模拟两个 worker 争抢：得到 1 的才领到任务；它若崩溃，任务就丢了。",
         ],
-        Scene::Balancing => [
+        PlaygroundScene::Balancing => [
             "负载均衡",
             "客户端选择值最小的服务器。把 web-2 改成 `9`，再运行一次那条 `get`。值按文本排序，不按数值。",
         ],
@@ -74,7 +74,7 @@ ui_base::texts! {
     menu: &'static str = "Scenes", "场景";
 
     /// Returns a scene's title, and the thing to try in it.
-    scene: fn(Scene) -> [&'static str; 2] = english, chinese;
+    scene: fn(PlaygroundScene) -> [&'static str; 2] = english, chinese;
 
     invitation: &'static str = "No keys yet. Write one at the prompt, or open a scene.", "还没有 key。在命令行写入一个，或打开一个场景。";
 

@@ -12,7 +12,7 @@ use crate::{
     presentation,
     tab::{self, Tab},
 };
-use playground_logic::scene::Scene;
+use playground_logic::scene::PlaygroundScene;
 use session::sheet::Sheet;
 use ui_base::{
     command::{LayoutCommand, PanelId},
@@ -284,7 +284,7 @@ pub fn open_url(host: &Host) {
 /// Shows the playground, with the scene of this name if one is given.
 fn open_playground(host: &Host, scene: Option<String>) {
     Tab::Playground.select(host);
-    match scene.map(|name| Scene::from_name(&name).ok_or(name)) {
+    match scene.map(|name| PlaygroundScene::from_name(&name).ok_or(name)) {
         Some(Ok(scene)) => {
             host.open_scene(scene, initial_session::config_from_url());
             Tab::Playground.select(host);

@@ -4,7 +4,7 @@
 use super::{
     Action, Host, PlaybackClock, Session, saved::read_state, session_switch::InactiveSession,
 };
-use playground_logic::scene::Scene;
+use playground_logic::scene::PlaygroundScene;
 
 /// The panel state that marks a cluster that was left here. Its value is the session's key.
 pub(super) const LEFT_KEY: &str = "reset";
@@ -30,7 +30,7 @@ impl Host {
 
     /// Switches to a new cluster on which the scene's commands have run. Its clock runs only for
     /// commands, so that no lease expires while the user reads.
-    pub fn open_scene(&self, scene: Scene, config: sim::Settings) {
+    pub fn open_scene(&self, scene: PlaygroundScene, config: sim::Settings) {
         match scene.build(config) {
             Ok(session) => self.start_over(session),
             Err(error) => return self.report_rejected_action(error),
@@ -50,8 +50,8 @@ impl Host {
     }
 
     /// Returns the scene that the active session began with.
-    pub fn scene(&self) -> Option<Scene> {
-        Scene::from_name(self.panel_state(SCENE_KEY).split_once(' ')?.0)
+    pub fn scene(&self) -> Option<PlaygroundScene> {
+        PlaygroundScene::from_name(self.panel_state(SCENE_KEY).split_once(' ')?.0)
     }
 
     pub(super) fn setup_input_count(&self) -> usize {
@@ -79,7 +79,7 @@ impl Host {
         if self.is_untouched() && !self.is_foreign_session() && !is_prepared {
             let (previous, replaced) = (
                 self.panel_state(PREVIOUS_KEY),
-                self.scene().map_or("", Scene::name),
+                self.scene().map_or("", PlaygroundScene::name),
             );
             self.replace_session(session);
             self.set_panel_state(PREVIOUS_KEY, previous);
@@ -126,7 +126,7 @@ impl Host {
             self.panel_state(PREVIOUS_KEY),
         );
         let config = self.read(|session| session.world().settings());
-        if let Some(scene) = Scene::from_name(&self.panel_state(REPLACED_KEY)) {
+        if let Some(scene) = PlaygroundScene::from_name(&self.panel_state(REPLACED_KEY)) {
             self.switch_session(
                 |_| false,
                 || {

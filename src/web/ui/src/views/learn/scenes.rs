@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use playground_logic::scene::Scene;
+use playground_logic::scene::PlaygroundScene;
 use ui_base::{
     components::{Button, Card, Menu, MenuItem, Size, Target, Variant},
     drawing::icon::{Glyph, icon},
@@ -38,7 +38,7 @@ fn switch_handler(host: &Host, switch: impl Fn(&Host) + 'static) -> Callback<Mou
     })
 }
 
-fn open_scene_handler(host: &Host, scene: Scene) -> Callback<MouseEvent> {
+fn open_scene_handler(host: &Host, scene: PlaygroundScene) -> Callback<MouseEvent> {
     switch_handler(host, move |host| {
         host.open_scene(scene, new_config(host, None));
     })
@@ -49,11 +49,11 @@ fn open_scene_handler(host: &Host, scene: Scene) -> Callback<MouseEvent> {
 pub(super) fn SceneCards(pane: &PanelProps) -> Html {
     let strings = pane.words.scenes();
     let scenes = [
-        (Scene::Config, Thumbnail::History),
-        (Scene::Discovery, Thumbnail::Lease),
-        (Scene::Lock, Thumbnail::Lock),
+        (PlaygroundScene::Config, Thumbnail::History),
+        (PlaygroundScene::Discovery, Thumbnail::Lease),
+        (PlaygroundScene::Lock, Thumbnail::Lock),
     ];
-    let card = |((scene, thumbnail), summary): ((Scene, Thumbnail), &'static str)| {
+    let card = |((scene, thumbnail), summary): ((PlaygroundScene, Thumbnail), &'static str)| {
         html! {
             <Card onclick={open_scene_handler(&pane.host, scene)}>
                 { thumbnail.render() }
@@ -78,7 +78,7 @@ pub(super) fn reset_handler(host: &Host, members: Option<usize>) -> Callback<Mou
 
 pub(super) fn render_scenes_menu(pane: &PanelProps) -> Html {
     let (strings, host) = (pane.words.scenes(), &pane.host);
-    let scene = |scene: Scene| {
+    let scene = |scene: PlaygroundScene| {
         let route = Route::current()
             .with_screen(Mode::Learn, &Screen::Playground)
             .with(Param::Scene, scene.name());
@@ -96,7 +96,7 @@ pub(super) fn render_scenes_menu(pane: &PanelProps) -> Html {
             <Button variant={Variant::Quiet} size={Size::Small} act="scenes" target={Target::Menu(MENU_ID)}>{ strings.menu }{ icon(Glyph::Down) }</Button>
             <Menu id={MENU_ID} label={strings.menu}>
                 if host.is_startup_complete() {
-                    { for Scene::ALL.map(scene) }
+                    { for PlaygroundScene::ALL.map(scene) }
                     <hr />
                     { for CLUSTER_SIZES.map(empty) }
                     <MenuItem onclick={open_work}>{ strings.earlier_clusters }</MenuItem>
