@@ -27,7 +27,9 @@ export function takeBinary(directory, file, { output, sources }) {
 /** @param {import("./cache.mjs").Job} job */
 export default function compileApp(job) {
   const { profile, bundles } = job.options;
-  runWithSetup('compile_app "$@"', profile, ...bundles);
+  // This bundle's file name is published, so it differs from its package's name.
+  const packages = bundles.map((bundle) => (bundle === "judge" ? "check-worker" : bundle));
+  runWithSetup('compile_app "$@"', profile, ...packages);
   const directory = join(TARGET, "wasm32-unknown-unknown", profile);
   for (const bundle of bundles) takeBinary(directory, `${bundle}.wasm`, job);
   // src/build.rs makes the linker write this for the splitter.

@@ -496,8 +496,8 @@ fn invalid_lesson_is_rejected_with_its_line_number() {
         let cli_message = lesson.and_then(|lesson| lessons::validate(&lesson));
         let cli_message =
             cli_message.map_or_else(|error| error.to_string(), |validated| validated.to_string());
-        let web_message = match judge::validate_lesson(&text, Vec::new()) {
-            judge::WorkerMessage::LessonValidated(line, [english, _]) => {
+        let web_message = match check_worker::validate_lesson(&text, Vec::new()) {
+            check_worker::WorkerMessage::LessonValidated(line, [english, _]) => {
                 format!("{line}: {english}")
             }
             other => format!("{other:?}"),

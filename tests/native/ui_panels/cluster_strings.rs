@@ -1,5 +1,6 @@
 //! Tests the cluster panels' strings that are computed, or that must cover a list.
 
+use check_worker::{WorkerMessage, search_progress_message};
 use etcdscope::{
     proof::{
         checkers::{Invariant, LogViolation, Violation},
@@ -7,7 +8,6 @@ use etcdscope::{
     },
     units::{Index, Term},
 };
-use judge::{WorkerMessage, search_progress_message};
 use ui_base::i18n::Language;
 use ui_cluster::i18n::{
     ClusterStrings as _,

@@ -1,6 +1,8 @@
-//! The web app's interface to the `judge` crate, which runs checks and searches in a web worker.
+//! The web app's interface to the `check-worker` crate, which runs checks and searches in a web worker.
 
 mod worker;
 
-pub use judge::{Counterexample, InvariantViolation, Progress, WorkerMessage, WorkerRequest};
+pub use check_worker::{
+    Counterexample, InvariantViolation, Progress, WorkerMessage, WorkerRequest,
+};
 pub use worker::Worker;

@@ -4,6 +4,6 @@ fn main() {
     if cfg!(target_arch = "wasm32") {
         // Replaying a session may run Go programs.
         goprogram::set_program_starter(goprogram::start_in_process);
-        judge::serve();
+        check_worker::serve();
     }
 }
