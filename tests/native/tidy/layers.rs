@@ -1,5 +1,4 @@
-//! Crates depend only on their own layer and on lower ones, and `docs/architecture.md` describes
-//! every crate.
+//! Crates depend only on their own layer and on lower ones.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -9,12 +8,12 @@ use std::{
 use super::repository_root;
 
 /// The directories under `src/` that hold crates, bottom layer first.
-const LAYERS: [&str; 7] = [
+pub(crate) const LAYERS: [&str; 7] = [
     "engine", "commands", "go", "snapshot", "terminal", "app", "web",
 ];
 
 /// Returns a map from each crate's name to its index in `LAYERS` and the text of its `Cargo.toml`.
-fn read_crate_manifests() -> BTreeMap<String, (usize, String)> {
+pub(crate) fn read_crate_manifests() -> BTreeMap<String, (usize, String)> {
     let mut crates = BTreeMap::new();
     for (layer, directory) in LAYERS.iter().enumerate() {
         for entry in
@@ -62,22 +61,6 @@ fn crates_below_the_app_layer_do_not_depend_on_the_simulator() {
         assert!(
             !uses_sim || ["app", "web"].contains(&LAYERS[layer]),
             "{name} depends on sim"
-        );
-    }
-}
-
-#[test]
-fn every_crate_has_a_description_and_is_in_the_architecture_doc() {
-    let page = fs::read_to_string(repository_root().join("docs/architecture.md"))
-        .expect("the page exists");
-    for (name, (_, manifest)) in read_crate_manifests() {
-        assert!(
-            page.contains(&format!("`{name}`")),
-            "docs/architecture.md does not mention `{name}`"
-        );
-        assert!(
-            manifest.contains("\ndescription = "),
-            "{name} has no description in its Cargo.toml"
         );
     }
 }
