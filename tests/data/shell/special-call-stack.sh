@@ -1,3 +1,4 @@
+# shellcheck disable=SC1091,SC2128 # the script tests these constructs
 cat > lib.sh <<'END'
 show() { echo "[${BASH_SOURCE[*]}] [${FUNCNAME[*]}] [${BASH_LINENO[*]}] $LINENO"; }
 echo "[${BASH_SOURCE[*]}] [${FUNCNAME[*]}] [${BASH_LINENO[*]}]"

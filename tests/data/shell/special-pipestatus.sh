@@ -1,3 +1,4 @@
+# shellcheck disable=SC2005,SC2016,SC2034,SC2078,SC2116,SC2128,SC2145 # the script tests these constructs
 true | false | (exit 3); echo "${PIPESTATUS[@]} / ${#PIPESTATUS[@]}"
 false | true
 echo "$PIPESTATUS ${PIPESTATUS[1]} ${PIPESTATUS[-1]} ${!PIPESTATUS[@]} ${PIPESTATUS[@]:1} ${PIPESTATUS[2]-none}"

@@ -1,3 +1,4 @@
+# shellcheck disable=SC2030,SC2031,SC2043,SC2046,SC2086,SC2116,SC2164,SC2234 # the script tests these constructs
 [ "$BASHPID" = $$ ] && ( [ "$BASHPID" != $$ ] ) && echo pids
 { echo "$BASHPID" > pid; } & wait; [ "$(cat pid)" = $! ] && echo job
 bash -c 'echo $$ > pid' & wait; [ "$(cat pid)" = $! ] && echo script

@@ -1,3 +1,4 @@
+# shellcheck disable=SC2034,SC2309 # the script tests these constructs
 empty=; blank=' '
 for operator in -eq -ne -lt -le -gt -ge; do
   eval "[[ \$missing $operator 3 ]]; echo -n \$?; [[ 0 $operator \"\$empty\" ]]; echo -n \$?"

@@ -1,3 +1,4 @@
+# shellcheck disable=SC2128 # the script tests these constructs
 echo a > >(cat; exit 3); wait $!; echo $?
 echo b > >(sleep 0.2; cat; exit 4)
 wait $!; echo $?
