@@ -28,7 +28,7 @@ export function takeBinary(directory, file, { output, sources }) {
 export default function compileApp(job) {
   const { profile, bundles } = job.options;
   // This bundle's file name is published, so it differs from its package's name.
-  const packages = bundles.map((bundle) => (bundle === "judge" ? "check-worker" : bundle));
+  const packages = bundles.map((/** @type {string} */ bundle) => (bundle === "judge" ? "check-worker" : bundle));
   runWithSetup('compile_app "$@"', profile, ...packages);
   const directory = join(TARGET, "wasm32-unknown-unknown", profile);
   for (const bundle of bundles) takeBinary(directory, `${bundle}.wasm`, job);
