@@ -23,10 +23,12 @@ pub struct MemberFailure {
 
 impl Caller {
     /// Whether this is etcdctl's keep-alive client. A Go program's client has a number, and reopens its
-    /// stream itself.
+    /// stream itself. curl makes only one attempt.
     pub(super) fn moves_on_after_failure(&self) -> bool {
-        self.client
-            .is_some_and(|client| client.number == 0 && client.requires_leader)
+        !self.plain
+            && self
+                .client
+                .is_some_and(|client| client.number == 0 && client.requires_leader)
     }
 }
 

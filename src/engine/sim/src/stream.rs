@@ -284,7 +284,8 @@ impl World {
         if is_new && caller.requires_leader() && self.lacks_leader(to.member) {
             return self.end_stream_without_leader(stream, to);
         }
-        let client_retries = caller.requires_leader() && self.input_format >= InputFormat::V9;
+        let client_retries =
+            caller.requires_leader() && !caller.plain && self.input_format >= InputFormat::V9;
         if is_new && (client_retries || self.external_calls.contains(owner)) {
             self.step_server(to, etcd::Input::EndsOnError(stream));
         }
