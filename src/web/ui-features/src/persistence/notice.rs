@@ -11,7 +11,6 @@ use super::{
 use crate::{
     i18n::{FeatureStrings as _, saved_session::SavedSessionStrings},
     persistence::database_copy,
-    screens,
 };
 use ui_base::{
     components::Button,
@@ -66,9 +65,8 @@ fn status_message(host: &Host, strings: &SavedSessionStrings) -> Option<String> 
 
 /// Whether the page is a lesson, a challenge or another one that has nothing to do with the saved
 /// free-play session.
-fn is_on_other_page(host: &Host) -> bool {
-    host.mode() == Mode::Learn
-        && !matches!(screens::current(host), Screen::Start | Screen::Playground)
+fn is_on_other_page(host: &Host, screen: &Screen) -> bool {
+    host.mode() == Mode::Learn && !matches!(screen, Screen::Start | Screen::Playground)
 }
 
 /// Renders the notice about the saved session. The element is rendered even while empty, and its
@@ -76,11 +74,13 @@ fn is_on_other_page(host: &Host) -> bool {
 /// when storage is full.
 pub fn render_restore_notice(
     host: &Host,
+    screen: &Screen,
     strings: &'static Strings,
     export_button: impl FnOnce() -> Html,
 ) -> Html {
-    let file_prompt = database_copy::missing_file_prompt(host, strings)
-        .filter(|_| host.restore_status() == RestoreStatus::NeedsFile && !is_on_other_page(host));
+    let file_prompt = database_copy::missing_file_prompt(host, strings).filter(|_| {
+        host.restore_status() == RestoreStatus::NeedsFile && !is_on_other_page(host, screen)
+    });
     let strings = strings.saved_session();
     let status = host.restore_status();
     let prompt_text = file_prompt.as_ref().map(|(text, _)| text.clone());

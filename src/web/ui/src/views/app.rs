@@ -94,7 +94,7 @@ fn render_notices(host: &Host, stable_pane: &PanelProps) -> Html {
             <ClusterEventAnnouncer host={stable_host.clone()} words={strings} />
             { announce::render_aria_live_regions() }
             { render_link_notice(host, strings) }
-            { persistence::render_restore_notice(host, strings, || screens::render_export_button(host, strings, Variant::Normal, Size::Medium)) }
+            { persistence::render_restore_notice(host, &screens::current(host), strings, || screens::render_export_button(host, strings, Variant::Normal, Size::Medium)) }
             if host.may_have_external_client_notice() {
                 { render_live(stable_pane, |pane| outside::render_external_clients_notice(&pane.host, pane.words)) }
             }
