@@ -314,6 +314,8 @@ fn a_watch_that_reconnects_before_its_first_event_explains_the_earlier_write() {
     for (flag, is_explained) in [("", true), ("--rev=2", false)] {
         let mut session = ready_session();
         stdout_of(&mut session, "put a 1");
+        // A follower that had not applied the write yet would send it as a live event.
+        advance(&mut session, Micros::from_secs(1));
         let endpoints = "--endpoints=127.0.0.1:2379,127.0.0.1:22379,127.0.0.1:32379";
         enter(&mut session, &format!("etcdctl watch a {flag} {endpoints}"));
         let member = session.jobs()[0].member.expect("the watch is connected");
