@@ -54,6 +54,9 @@ use view::{Change, View, use_is_newly_shown};
 /// The number of entries that are rendered at first, and that *Show earlier entries* adds.
 const WINDOW_ENTRIES: usize = 80;
 
+/// The number of entries on each side of the playhead in the past, where every seek replaces them all.
+const PAST_WINDOW_ENTRIES: usize = 16;
+
 /// What a screen uses the console for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Usage {
@@ -162,7 +165,11 @@ pub fn Console(props: &Props) -> Html {
         use_find((view.is_searching, &on_find), words, &scroller, &|term| {
             find_matches(host, words, term)
         });
-    let mut query = ConsoleQuery::latest(WINDOW_ENTRIES * (1 + view.earlier_pages));
+    let first_page = match is_past && found.is_none() {
+        true => PAST_WINDOW_ENTRIES,
+        false => WINDOW_ENTRIES,
+    };
+    let mut query = ConsoleQuery::latest(first_page + WINDOW_ENTRIES * view.earlier_pages);
     (query.run, query.expanded) = (selected.map(|(job, _)| job.run), view.expanded.clone());
     // A lesson asks what happens next, and its text may refer to any line of the output.
     let is_guided =
