@@ -21,8 +21,8 @@ struct RandomRun {
 
 impl RandomRun {
     fn new(seed: u64) -> Self {
-        let (members, has_pre_vote) = (3 + seed % 2 * 2, seed % 3 > 0);
-        let cuts = ["stall", "drop"][usize::from(seed % 5 == 0)];
+        let (members, has_pre_vote) = (3 + seed % 2 * 2, !seed.is_multiple_of(3));
+        let cuts = ["stall", "drop"][usize::from(seed.is_multiple_of(5))];
         let settings = format!("seed={seed} members={members} pre-vote={has_pre_vote} cuts={cuts}");
         let settings = parse_new_settings(&settings).expect("the settings are valid");
         let mut run = Self {
