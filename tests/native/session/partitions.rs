@@ -157,6 +157,7 @@ fn playground_keeps_its_member_until_a_request_fails_there() {
     let put = lines.iter().find(|line| line.text == "etcdctl put a 1");
     let named = session.member_of_failure("api", put.expect("the put is echoed").id);
     assert_eq!(named.as_deref(), Some("infra1"));
+    assert_eq!(session.member_for_next_command(SHELL), Some(1));
     stdout_of(&mut session, "sim heal; sleep 2");
     assert_eq!([(); 5].map(|()| member_of_get(&mut session)), [Some(1); 5]);
 }

@@ -233,35 +233,13 @@ pub(super) fn shell_client_view(scene: &Scene, shell: &Shell) -> Client {
     let run = shell.running.as_ref().map(|running| Owner(running.run));
     let call_member = run.and_then(|run| world.pending_calls_of(run).find_map(|call| call.member));
     let stream_member = || run.and_then(|run| world.streams_of(run).find_map(|index| index.member));
-    // A stream keeps its own endpoints, and an exported variable overrides the shell's.
     let endpoint_member = || {
         let of_stream = run.and_then(|run| {
             world
                 .stream_endpoints(world.streams_of(run).next()?.key)
                 .first()
         });
-        let exported = shell
-            .memory
-            .variables
-            .get("ETCDCTL_ENDPOINTS")
-            .filter(|variable| variable.exported);
-        let exported = exported.and_then(|_| shell.variable("ETCDCTL_ENDPOINTS"));
-        let endpoints = of_stream
-            .map(String::as_str)
-            .or(exported)
-            .unwrap_or(&shell.endpoint);
-        let endpoints = endpoints.split(',');
-        let members = match shell.uses_all_members && of_stream.is_none() && exported.is_none() {
-            true => scene.members_in_turn(endpoints),
-            false => endpoints.filter_map(|each| world.member_at(each)).collect(),
-        };
-        let mut members = members.into_iter();
-        let is_up = |member: &usize| {
-            world
-                .node(*member)
-                .is_some_and(|node| node.power() == Power::Up)
-        };
-        members.clone().find(is_up).or_else(|| members.next())
+        member_at_endpoints(scene, shell, of_stream.map(String::as_str))
     };
     Client {
         shell: Some(shell.name.clone()),
@@ -270,4 +248,33 @@ pub(super) fn shell_client_view(scene: &Scene, shell: &Shell) -> Client {
         member: call_member.or_else(stream_member).or_else(endpoint_member),
         busy: matches!(shell.state(), ShellState::Running | ShellState::Holding),
     }
+}
+
+/// Returns the running member that a shell tries first, or else the first one that is down. A stream
+/// keeps its own endpoints, and an exported variable overrides the shell's.
+pub(super) fn member_at_endpoints(
+    scene: &Scene,
+    shell: &Shell,
+    of_stream: Option<&str>,
+) -> Option<usize> {
+    let world = scene.world();
+    let exported = shell
+        .memory
+        .variables
+        .get("ETCDCTL_ENDPOINTS")
+        .filter(|variable| variable.exported);
+    let exported = exported.and_then(|_| shell.variable("ETCDCTL_ENDPOINTS"));
+    let endpoints = of_stream.or(exported).unwrap_or(&shell.endpoint);
+    let endpoints = endpoints.split(',');
+    let members = match shell.uses_all_members && of_stream.is_none() && exported.is_none() {
+        true => scene.members_in_turn(endpoints),
+        false => endpoints.filter_map(|each| world.member_at(each)).collect(),
+    };
+    let mut members = members.into_iter();
+    let is_up = |member: &usize| {
+        world
+            .node(*member)
+            .is_some_and(|node| node.power() == Power::Up)
+    };
+    members.clone().find(is_up).or_else(|| members.next())
 }

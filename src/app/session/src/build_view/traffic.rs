@@ -1,6 +1,6 @@
 //! Builds the client actors of the cluster diagram, and reports which messages are in flight.
 
-use super::cluster::shell_client_view;
+use super::cluster::{member_at_endpoints, shell_client_view};
 use crate::{
     Session,
     analysis::{
@@ -48,6 +48,12 @@ impl Session {
             }
         };
         self.scene.shells().map(actor).collect()
+    }
+
+    /// Returns the member that the next command in `shell` would be sent to.
+    #[doc(hidden)]
+    pub fn member_for_next_command(&self, shell: &str) -> Option<usize> {
+        member_at_endpoints(&self.scene, self.scene.shell(shell)?, None)
     }
 
     /// Returns the member that received a shell's last request. Returns `None` unless the command

@@ -4,7 +4,7 @@ use super::LessonOptions;
 use crate::i18n::ClusterStrings as _;
 use session::{
     model::{Job, JobKind},
-    view::{ClientActor, Power},
+    view::ClientActor,
 };
 use ui_base::{drawing::geometry::text::elide_middle, i18n::Strings, labels};
 use ui_host::{PanelProps, active_shell::active_shell_name, host::Session, jobs::named_jobs};
@@ -94,7 +94,7 @@ pub(super) fn choose_playground_clients(
         .iter()
         .find(|actor| actor.shell == active && actor.is_busy && !runs_job(actor));
     let user = waiting.cloned().unwrap_or_else(|| ClientActor {
-        member: host.read(|session| member_for_next_command(session, &active)),
+        member: host.read(|session| session.member_for_next_command(&active)),
         ..ClientActor::default()
     });
     let mut clients = vec![(user, label(pane.words.picture().you.to_owned()))];
@@ -116,31 +116,6 @@ pub(super) fn choose_playground_clients(
     }));
     clients.truncate(MAX_CLIENTS);
     clients
-}
-
-/// Returns the first running member among a shell's endpoints, or else the first one.
-fn member_for_next_command(session: &Session, shell: &str) -> Option<usize> {
-    let mut environment = session.environment(shell).into_iter();
-    let endpoints = match environment.find(|(name, _)| name == "ETCDCTL_ENDPOINTS") {
-        Some((_, exported)) => exported,
-        None => {
-            session
-                .shells()
-                .into_iter()
-                .find(|open| open.name == shell)?
-                .endpoint
-        }
-    };
-    let world = session.world();
-    let mut members = endpoints
-        .split(',')
-        .filter_map(|endpoint| world.member_at(endpoint));
-    let is_up = |member: &usize| {
-        world
-            .node(*member)
-            .is_some_and(|node| node.power() == Power::Up)
-    };
-    members.clone().find(is_up).or_else(|| members.next())
 }
 
 /// Returns each shell, background job and external client with its label. If there are too many, idle
