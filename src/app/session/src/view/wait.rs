@@ -166,8 +166,8 @@ sentences! { Waiting:
         "{down} {count||is|are} down. No response from {endpoints}.",
         "{down} 已停止：{endpoints} 没有响应。";
     Self::Tls { endpoints, ends, asks: true } => [endpoints, ends]
-        "The TLS handshake with {endpoints} fails, so this request can't succeed{ends|. The command has no timeout: press Ctrl-C to stop it|}.",
-        "与 {endpoints} 的 TLS 握手失败，这个请求无法成功{ends|。命令不会超时，请按 \
+        "The command can't connect to {endpoints} with these TLS settings{ends|. The command has no timeout: press Ctrl-C to stop it|}.",
+        "使用当前的 TLS 设置无法连接 {endpoints}{ends|。命令不会超时，请按 \
          Ctrl-C 结束|}。";
     Self::Tls { endpoints, ends, .. } => [endpoints, ends]
         "The cluster uses plain HTTP, so this TLS connection to {endpoints} can't succeed{ends|. \

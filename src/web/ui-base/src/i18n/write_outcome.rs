@@ -115,8 +115,8 @@ sentences! { TimeoutReason<'_>:
         "{all} {one|were|was} down, so the command couldn't connect to {endpoints}.",
         "{down} 当时已停止：命令无法连接到 {endpoints}。";
     Self(Waiting::Tls { endpoints, asks: true, .. }) => [endpoints]
-        "The TLS handshake with {endpoints} failed.",
-        "与 {endpoints} 的 TLS 握手失败。";
+        "The command couldn't connect to {endpoints} with these TLS settings.",
+        "使用这些 TLS 设置无法连接 {endpoints}。";
     Self(Waiting::Tls { endpoints, .. }) => [endpoints]
         "The members use plain HTTP, but the command tried to connect to {endpoints} with TLS.",
         "成员使用明文 HTTP，但命令尝试用 TLS 连接 {endpoints}。";
