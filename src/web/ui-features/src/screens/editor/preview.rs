@@ -73,7 +73,7 @@ fn render_step(strings: &Strings, index: usize, step: &Step, transcript: Option<
                 <div class="stack">{ for task.rules.iter().chain(&task.mistakes).map(|check| html! { <Notice>{ prose(&check.feedback) }</Notice> }) }</div>
             }
             { step.question.as_ref().map(question) }
-            <pre lang="en">{ transcript.cloned().unwrap_or_else(commands) }</pre>
+            if !step.only_asks() { <pre lang="en">{ transcript.cloned().unwrap_or_else(commands) }</pre> }
             if !step.then.is_empty() { <blockquote>{ for step.then.iter().map(paragraph) }</blockquote> }
             if step.stages.is_empty() { <small>{ strings.editor().pictures }{ pictures.join(" · ") }</small> }
         </section>
