@@ -72,7 +72,20 @@ async function elsewhere(browser, base) {
   await visitor.leave();
 }
 
+async function unrelatedPage(browser, base) {
+  const visitor = await changed(browser, base);
+  await visitor.until(() => visitor.page.evaluate(() =>
+    Object.values(sessionStorage).some((text) => text.includes("/orders/1 changed"))), "kept");
+  await visitor.page.reload();
+  await asked(visitor).waitFor();
+  for (const name of ["Puzzles", "No space left"]) await visitor.page.getByRole("link", { name }).click();
+  await visitor.byTestId("task").waitFor();
+  assert.equal(await asked(visitor).count(), 0);
+  await visitor.leave();
+}
+
 export const visits = [
+  ["play: a challenge does not ask for the saved session's file", unrelatedPage],
   ["play: a copy goes on after a reload, once its file is dropped again", reload, { full: true, replay: true }],
   ["play: a link names the file and does not hold it", elsewhere, { replay: true }],
 ];
