@@ -218,7 +218,7 @@ for (const [name, sample] of [
   });
 }
 
-test("embed: a lesson shows its Raft log before the reader starts it", async ({ page }) => {
+test("embed: a lesson shows its Raft log before it starts", { tag: "@published" }, async ({ page }) => {
   const html = `<!doctype html><html lang="en"><script src="etcdscope/etcd-scope.js?auto"></script>
     <pre><code class="language-sh"># etcdscope: lesson=partition</code></pre>`;
   const server = await host({ "/": folder({ "index.html": html }), "/etcdscope/": distPath() });
