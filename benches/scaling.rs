@@ -33,7 +33,7 @@ use etcd::{
     store::Store,
 };
 use prost::Message as _;
-use session::{Action, ExternalAction, ExternalCall, Session, model::ConsoleQuery};
+use session::{ExternalAction, ExternalCall, Input, Session, model::ConsoleQuery};
 use sim::Config;
 use units::{LeaseId, Micros};
 
@@ -169,10 +169,10 @@ impl Workload {
             let room = CONCURRENT_CALLS - session.pending_external_call_count();
             for call in calls.by_ref().take(room) {
                 let does = ExternalAction::Call(self.put_call(call));
-                let started = session.apply(Action::Outside { call, does });
+                let started = session.apply_input(Input::External { call, action: does });
                 started.map_err(|_| "the call was rejected")?;
             }
-            let advanced = session.apply(Action::Advance(Micros::from_ms(2)));
+            let advanced = session.advance(Micros::from_ms(2));
             advanced.map_err(|_| "cannot advance the time")?;
             black_box(session.take_external_responses());
         }
@@ -190,11 +190,11 @@ impl Workload {
             let line = format!("put {} v", String::from_utf8_lossy(&self.key(put)));
             let shell = session.prompt_shell().to_owned();
             for action in [
-                Action::Submit { shell, line },
+                Input::Submit { shell, line },
                 Action::Advance(Micros::from_ms(50)),
             ] {
                 session
-                    .apply(action)
+                    .apply_input(action)
                     .map_err(|_| "the input was rejected")?;
             }
             black_box(session.console(&ConsoleQuery::latest(CONSOLE_WINDOW)));

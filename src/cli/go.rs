@@ -14,7 +14,7 @@ use anyhow::{Context as _, Error, Result};
 use super::{invalid_input, output, text};
 use crate::{
     goprogram::require_utf8,
-    session::{Action, FIRST_SHELL, Session, Status, view::Waiting},
+    session::{FIRST_SHELL, Input, Session, Status, view::Waiting},
     sim::Config,
     units::Micros,
 };
@@ -63,7 +63,7 @@ fn run_program(file: &str, arguments: &[String]) -> Result<i32> {
     let arguments: String = arguments.iter().map(|word| quoted(word)).collect();
     let line = format!("go run{}{arguments}", quoted(&path));
     let mut session = Session::with_ready_cluster(Config::tutorial());
-    session.apply(Action::File { path, bytes })?;
+    session.apply_input(Input::File { path, bytes })?;
     let ticket = session.exec(FIRST_SHELL, &line, None)?;
     let (mut out, mut err) = (0, 0);
     let (mut stdin, mut active_at, mut has_explained) = (None, session.now(), false);
@@ -93,9 +93,9 @@ fn run_program(file: &str, arguments: &[String]) -> Result<i32> {
         if report.status == Status::Reading
             && let Some(input) = stdin.get_or_insert_with(Stdin::open).next_input()?
         {
-            session.apply(input)?;
+            session.apply_input(input)?;
         }
-        session.apply(Action::Advance(Micros::from_ms(STEP_MS)))?;
+        session.advance(Micros::from_ms(STEP_MS));
     }
 }
 
@@ -149,15 +149,15 @@ impl Stdin {
     ///
     /// Simulated time stands still for a file or a fast pipe, which keeps the run repeatable. For any other
     /// input, it follows real time.
-    fn next_input(&mut self) -> Result<Option<Action>> {
+    fn next_input(&mut self) -> Result<Option<Input>> {
         let timeout = Duration::from_millis(if self.is_interactive { STEP_MS } else { 1_000 });
         let shell = FIRST_SHELL.to_owned();
         Ok(match self.lines.recv_timeout(timeout) {
-            Ok(line) => Some(Action::Input {
+            Ok(line) => Some(Input::Stdin {
                 shell,
                 text: line.context("standard input")?,
             }),
-            Err(RecvTimeoutError::Disconnected) => Some(Action::EndOfInput { shell }),
+            Err(RecvTimeoutError::Disconnected) => Some(Input::EndOfInput { shell }),
             Err(RecvTimeoutError::Timeout) => {
                 self.is_interactive = true;
                 None

@@ -4,6 +4,7 @@ use std::{fs, io::ErrorKind, path::Path, process::ExitCode};
 
 use flate2::read::MultiGzDecoder;
 
+pub use super::compat::lesson::*;
 use super::{
     output::{errln, outln},
     text,
@@ -72,15 +73,8 @@ fn split_result(result: Result<String, LessonError>) -> (String, Option<LessonEr
     result.map_or_else(|error| (String::new(), Some(error)), |text| (text, None))
 }
 
-/// Loads a lesson, together with its Go programs and the snapshot that its members start from.
-///
-/// # Errors
-/// A file cannot be read or parsed. The message starts with the file's name.
-pub fn whole(file: &str) -> Result<session::lesson::Lesson, String> {
-    load(file).map(|lesson| session::lesson::Released::from_model(&lesson))
-}
-
-/// Like [`whole`], but returns the internal model.
+/// Loads a lesson, together with its Go programs and the snapshot that its members start from. An error
+/// message starts with the file's name.
 #[doc(hidden)]
 pub fn load(file: &str) -> Result<Lesson, String> {
     let text = text::read_file(file).map_err(|error| format!("{file}: {error:#}"))?;

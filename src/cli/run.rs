@@ -14,7 +14,7 @@ use super::{
     text::{self, TextLines},
 };
 use crate::{
-    session::{Action, LineBudget, Refusal, Report, SCRIPT_SHELL, Session},
+    session::{Input, LineBudget, Refusal, Report, SCRIPT_SHELL, Session},
     shell::grammar::is_incomplete_script,
     sim::Config,
     units::{DEFAULT_WORKING_DIR, Entry, FILES_BYTES_MAX, FileError, Micros, excerpt},
@@ -117,7 +117,7 @@ fn run_command(session: &mut Session, line: &str) -> Result<Report> {
     let mut budget = LineBudget::new(session, &ticket);
     loop {
         match budget.check(session, &ticket) {
-            Ok(true) => session.apply(Action::Advance(time_to_next_event(session)))?,
+            Ok(true) => session.advance(time_to_next_event(session)),
             Ok(false) => return Ok(session.exec_poll(&ticket)),
             Err(limit) => bail!("`{}` {limit}", excerpt(line)),
         }
@@ -150,7 +150,7 @@ fn load(
         let name = path.strip_prefix(root).unwrap_or(&path);
         let path = name.to_string_lossy().into_owned();
         loaded.push(path.clone());
-        session.apply(Action::File { path, bytes })?;
+        session.apply_input(Input::File { path, bytes })?;
     }
     Ok(())
 }

@@ -67,7 +67,7 @@ fn decode(bytes: &[u8]) -> Result<String> {
 /// Replays a session script. Snapshot files that it refers to are looked up in its directory.
 pub(super) fn replay_script(path: &str, text: &str) -> Result<Session> {
     let mut playback = Playback::new(text)?;
-    let borrowed = playback.recording().borrowed_files();
+    let borrowed = playback.script().borrowed_files();
     let names = borrowed.filter_map(|file| Path::new(&file.path).file_name());
     let paths = names.map(|name| Path::new(path).with_file_name(name));
     for path in paths.collect::<Vec<_>>() {

@@ -12,7 +12,7 @@ use server_protocol::{
     RECORDING_CUT, is_reset_command, member_statuses_if_changed, ready_session, recording_answer,
 };
 use session::{
-    Action, Session,
+    Input, Session,
     commands::{ClockCommand, parse_clock_command},
 };
 use tokio::sync::watch;
@@ -140,14 +140,14 @@ impl Engine {
 
     fn advance_to_wall_clock(&mut self) {
         let span = self.target_time().since(self.session.now());
-        self.apply(Action::Advance(span));
+        self.session.advance(span);
     }
 
-    /// Applies an action to the session. A rejected action has no effect, so the error is ignored.
+    /// Applies an input to the session. A rejected input has no effect, so the error is ignored.
     /// For example, the session rejects an event for a call that already ended because its member
     /// went down.
-    fn apply(&mut self, action: Action) {
-        let _done = self.session.apply(action);
+    fn apply(&mut self, input: Input) {
+        let _done = self.session.apply_input(input);
     }
 
     fn handle_request(&mut self, request: SessionRequest) {
@@ -160,7 +160,7 @@ impl Engine {
             warn!("{RECORDING_CUT}");
         }
         match request {
-            PortRequest::Does(call, does) => self.apply(Action::Outside { call, does }),
+            PortRequest::Does(call, action) => self.apply(Input::External { call, action }),
             PortRequest::Line(id, command) => self.run_command(id, &command),
             PortRequest::Abandon(id) => self.commands.abandon(&mut self.session, id),
             PortRequest::Visit(id) => self.pending.dispatch(recording_answer(&self.session, id)),
@@ -199,7 +199,7 @@ impl Engine {
         let until = self.session.now() + duration;
         while self.session.now() < until {
             let remaining = until.since(self.session.now());
-            self.apply(Action::Advance(remaining.min(SKIP_STEP)));
+            self.session.advance(remaining.min(SKIP_STEP));
             self.publish_updates();
         }
         self.skipped_time = self.skipped_time + duration;

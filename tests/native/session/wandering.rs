@@ -87,7 +87,7 @@ impl Reader {
             text: line.to_owned(),
             ..Default::default()
         };
-        for action in play::actions(&line, &self.session) {
+        for action in play::inputs_for_command(&line, &self.session) {
             self.session
                 .apply(action)
                 .expect("the shell accepts the line");

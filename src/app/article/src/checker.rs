@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use bytes::Bytes;
 
 use super::{
-    Adapter, Advice, GoCompleter, Instruction, Mode, Outcome, Runner, SkipReason, Substitution,
+    Adapter, Advice, GoCompleter, Mode, Outcome, Runner, RunnerRequest, SkipReason, Substitution,
     access::expanded_variables,
     adapter::assigned_variables,
     compare::Comparison,
@@ -13,7 +13,7 @@ use super::{
     pause::{MAX_WAIT_SECS, seconds_to_expiries},
     plan::Article,
 };
-use session::{Action, Refusal, Session, Ticket, view::Hint};
+use session::{Input, Refusal, Session, Ticket, view::Hint};
 use sim::Config;
 use units::{Micros, Release};
 
@@ -171,7 +171,7 @@ fn new_session(article: &mut Article, release: Release) -> Session {
 
 /// Stores the article's text as a file in the session.
 fn store_article_file(session: &mut Session, text: &str) -> Result<(), Refusal> {
-    session.apply(Action::File {
+    session.apply_input(Input::File {
         path: ARTICLE_FILE.to_owned(),
         bytes: text.as_bytes().to_vec().into(),
     })
@@ -263,18 +263,18 @@ impl ArticleChecker {
     }
 
     fn step_once(&mut self) {
-        match self.runner.poll(&mut self.adapter, &self.session) {
-            Instruction::Apply(action) => self.apply_action(action),
-            Instruction::Prepare(step) => {
+        match self.runner.next_request(&mut self.adapter, &self.session) {
+            RunnerRequest::Apply(input) => self.apply_input(input),
+            RunnerRequest::Prepare(step) => {
                 self.advance_time(COMMAND_PAUSE);
                 self.mark_watch_offsets(step);
                 self.set_up_keys(step);
             }
-            Instruction::Run(line) => self.start_command(line),
-            Instruction::Wait => self.wait(),
-            Instruction::Report(outcome) => self.record_outcome(outcome),
-            Instruction::Skip(_, requirement) => self.skip_command(requirement),
-            Instruction::Abort | Instruction::Done => self.finish(),
+            RunnerRequest::Run(line) => self.start_command(line),
+            RunnerRequest::Wait => self.wait(),
+            RunnerRequest::Report(outcome) => self.record_outcome(outcome),
+            RunnerRequest::Skip(_, requirement) => self.skip_command(requirement),
+            RunnerRequest::Abort | RunnerRequest::Done => self.finish(),
         }
     }
 
@@ -293,14 +293,14 @@ impl ArticleChecker {
         }
     }
 
-    fn apply_action(&mut self, action: Action) {
+    fn apply_input(&mut self, input: Input) {
         // An action that no longer applies can safely be ignored.
-        drop(self.session.apply(action));
+        drop(self.session.apply_input(input));
     }
 
     /// Advances simulated time by `span`.
     pub(super) fn advance_time(&mut self, span: Micros) {
-        self.apply_action(Action::Advance(span));
+        self.session.advance(span);
     }
 
     /// Advances simulated time to the next event, but by no more than `COMMAND_PAUSE`.
@@ -369,7 +369,7 @@ impl ArticleChecker {
             running.was_interrupted = true;
             self.runner.stop_waiting();
             let shell = self.runner.shell().to_owned();
-            self.apply_action(Action::Interrupt { shell });
+            self.apply_input(Input::Interrupt { shell });
         } else if running.polls < BUSY_POLL_THRESHOLD {
             self.advance_to_next_event();
         } else {
@@ -448,7 +448,7 @@ impl ArticleChecker {
                 .iter()
                 .all(|other| other.shell != oldest.shell)
             {
-                self.apply_action(Action::CloseShell { name: oldest.shell });
+                self.apply_input(Input::CloseShell { name: oldest.shell });
             }
         }
     }
@@ -473,7 +473,7 @@ impl ArticleChecker {
             let now = Some(compare(&self.session)).filter(|now| !now.has_no_differences())?;
             let later = later.get_or_insert_with(|| {
                 let mut copy = self.session.clone();
-                drop(copy.apply(Action::Advance(Micros::from_secs(seconds))));
+                copy.advance(Micros::from_secs(seconds));
                 copy
             });
             compare(later)

@@ -1,12 +1,61 @@
-//! Deprecated aliases for released names that were renamed. Nothing in the workspace uses them.
+//! What exists only for the released API: aliases for names that were renamed, and frozen types that
+//! convert to and from the current ones. Nothing else in `src` may use it.
 //!
 //! Each module below is re-exported by the public module that the old names were in.
 
 #![allow(
+    deprecated,
     clippy::all,
     clippy::use_self,
     reason = "released names and signatures cannot change"
 )]
+
+pub(crate) mod runner {
+    use crate::{Adapter, Outcome, Runner, RunnerRequest};
+    use session::{Action, Session};
+
+    /// What the caller of [`Runner::poll`] has to do next.
+    #[derive(Clone, Debug)]
+    #[non_exhaustive]
+    #[deprecated(note = "use `RunnerRequest`")]
+    pub enum Instruction {
+        /// Apply an action that prepares a command or provides its input.
+        Apply(Action),
+        /// The command with this index comes next, and [`Runner::shell`] is idle.
+        Prepare(usize),
+        /// Submit this command line to [`Runner::shell`].
+        Run(String),
+        /// Advance time.
+        Wait,
+        /// A command has exited, or was left running.
+        Report(Outcome),
+        /// Tell the user that the command with this index did not run, because it needs the named
+        /// program or value.
+        Skip(usize, String),
+        /// Tell the user that the remaining commands did not run.
+        Abort,
+        Done,
+    }
+
+    impl Runner {
+        /// Like [`Self::next_request`], but aborts at a kind of input that [`Action`] omits.
+        #[deprecated(note = "use `next_request`")]
+        pub fn poll(&mut self, adapter: &mut Adapter, session: &Session) -> Instruction {
+            match self.next_request(adapter, session) {
+                RunnerRequest::Apply(input) => {
+                    Action::from_input(input).map_or(Instruction::Abort, Instruction::Apply)
+                }
+                RunnerRequest::Prepare(index) => Instruction::Prepare(index),
+                RunnerRequest::Run(line) => Instruction::Run(line),
+                RunnerRequest::Wait => Instruction::Wait,
+                RunnerRequest::Report(outcome) => Instruction::Report(outcome),
+                RunnerRequest::Skip(index, needs) => Instruction::Skip(index, needs),
+                RunnerRequest::Abort => Instruction::Abort,
+                RunnerRequest::Done => Instruction::Done,
+            }
+        }
+    }
+}
 
 pub(crate) mod root {
     #[deprecated(note = "renamed to `Substitution`")]

@@ -8,7 +8,7 @@ use crate::{
     go_blocks::{compile_error, real_go_rejects},
     requirements::{NEEDS_EXISTING_KEYS, requirement_from_diagnostic, requirement_from_notice},
 };
-use session::{Action, Session, Status, view::LineKind};
+use session::{Session, Status, view::LineKind};
 use units::Micros;
 
 /// The threshold for suspecting that the author counted revisions by hand. It applies when an
@@ -39,7 +39,7 @@ pub(crate) fn try_command(
 ) -> Option<Comparison> {
     let first_line = session.next_line_number(shell);
     let ticket = session.exec(shell, line, None).ok()?;
-    session.apply(Action::Advance(TRIAL_TIME)).ok()?;
+    session.advance(TRIAL_TIME);
     (session.exec_poll(&ticket).status == Status::Done)
         .then(|| step.compare(&read_output(&session, shell, first_line), false))
 }

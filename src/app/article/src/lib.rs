@@ -53,6 +53,7 @@ pub use comments::CommentStyle;
 pub use compare::{ClusterValueKind, Difference};
 #[doc(hidden)]
 pub use compat::root::*;
+pub use compat::runner::*;
 #[doc(hidden)]
 pub use go_blocks::GoCompleter;
 #[doc(hidden)]
@@ -61,6 +62,6 @@ pub use inline_commands::InlineCommand;
 pub use page::{Attributes, BlockOutline, redirect_job};
 pub use plan::{Article, BlockSpan, OutputPlacement, PlannedCommand, SpanKind};
 pub use preconditions::PreexistingKey;
-pub use runner::{Instruction, Mode, Outcome, Runner};
+pub use runner::{Mode, Outcome, Runner, RunnerRequest};
 pub use text::{Block, BlockKind, Row};
 pub use verdict::{Advice, CannotRunReason, ReplayCommand, SkipReason, Summary, Verdict};

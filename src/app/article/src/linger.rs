@@ -4,7 +4,7 @@
 //! Such a command may wait for time to pass, or for a later command. A copy of the session tells which.
 
 use crate::{Outcome, PlannedCommand, evaluate::read_output};
-use session::{Action, Session, view::ShellState};
+use session::{Session, view::ShellState};
 use units::{LeaseId, Micros};
 
 /// Less than the checker's and the page's limits for one command.
@@ -38,7 +38,8 @@ pub(crate) fn find_end(
     let shown = step.printed.iter().filter(|row| is_output(&row.1)).count();
     let (mut trial, mut printed_all_at) = (session.clone(), None);
     // A program also blocks for a moment while it creates a watch, so every command gets one step.
-    while trial.apply(Action::Advance(TRIAL_STEP)).is_ok() {
+    loop {
+        trial.advance(TRIAL_STEP);
         if trial.shell_state(&outcome.shell) == Some(ShellState::Idle) {
             return trial.now();
         }

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use crate::{Article, BlockKind, BlockSpan, PlannedCommand, SpanKind, evaluate::try_command};
-use session::{Action, Session};
+use session::Session;
 use units::{Arrange, Micros};
 
 /// The longest wait, in seconds. Simulating more would take noticeable time.
@@ -229,7 +229,8 @@ pub(crate) fn find_matching_wait(
     let mut trial = session.clone();
     waits.into_iter().take(MAX_TRIALS).find(|seconds| {
         let span = (session.now() + Micros::from_secs(*seconds)).since(trial.now());
-        trial.apply(Action::Advance(span)).is_ok() && matches(&trial)
+        trial.advance(span);
+        matches(&trial)
     })
 }
 

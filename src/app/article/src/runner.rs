@@ -1,7 +1,7 @@
 //! Runs an article's commands in order, as a sans-IO state machine.
 //!
-//! The caller owns the session and its clock. It calls [`Runner::poll`], carries out the returned
-//! [`Instruction`], and polls again.
+//! The caller owns the session and its clock. It calls [`Runner::next_request`], carries out the returned
+//! [`RunnerRequest`], and polls again.
 
 use std::{
     collections::{BTreeMap, BTreeSet, VecDeque},
@@ -18,7 +18,7 @@ use crate::{
     plan::StepExtras,
 };
 use session::{
-    Action, Session,
+    Input, Session,
     view::{ShellKind, ShellState},
 };
 use shell::grammar::is_assignment;
@@ -54,12 +54,12 @@ pub enum Mode {
     Check,
 }
 
-/// What the caller of [`Runner::poll`] has to do next.
+/// What the caller of [`Runner::next_request`] has to do next.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
-pub enum Instruction {
-    /// Apply an action that prepares a command or provides its input.
-    Apply(Action),
+pub enum RunnerRequest {
+    /// Apply an input that prepares a command or provides its input.
+    Apply(Input),
     /// The command with this index comes next, and [`Runner::shell`] is idle.
     Prepare(usize),
     /// Submit this command line to [`Runner::shell`].
@@ -143,7 +143,7 @@ pub struct Runner {
 }
 
 impl Runner {
-    /// The simulated time that the checker and a page let pass at each [`Instruction::Prepare`]. A person
+    /// The simulated time that the checker and a page let pass at each [`RunnerRequest::Prepare`]. A person
     /// typing the commands would be slower.
     pub const COMMAND_PAUSE: Micros = Micros::from_ms(200);
 
@@ -282,13 +282,13 @@ impl Runner {
     }
 
     /// Returns the next instruction. Do not poll again after `Abort` or `Done`.
-    pub fn poll(&mut self, adapter: &mut Adapter, session: &Session) -> Instruction {
+    pub fn next_request(&mut self, adapter: &mut Adapter, session: &Session) -> RunnerRequest {
         loop {
             if let Stage::Running(_) = self.stage {
                 return self.poll_command(adapter, session);
             }
             if self.remaining.is_empty() && self.setup.is_empty() {
-                return Instruction::Done;
+                return RunnerRequest::Done;
             }
             if let Some(instruction) = self.acquire_shell(adapter, session) {
                 return instruction;
@@ -296,7 +296,7 @@ impl Runner {
             self.started_at = session.now();
             if let Some(line) = self.setup.pop_front() {
                 let shell = self.shell.clone();
-                return Instruction::Apply(Action::Submit { shell, line });
+                return RunnerRequest::Apply(Input::Submit { shell, line });
             }
             if let Some(instruction) = self.next_stage(adapter, session) {
                 return instruction;
@@ -306,7 +306,7 @@ impl Runner {
 
     /// Returns `None` once `shell` is idle and the commands that copy the article's variables to it
     /// are queued.
-    fn acquire_shell(&mut self, adapter: &mut Adapter, session: &Session) -> Option<Instruction> {
+    fn acquire_shell(&mut self, adapter: &mut Adapter, session: &Session) -> Option<RunnerRequest> {
         let is_new = self.cancellations.is_none();
         let is_occupied = match session.shell_state(&self.shell) {
             None | Some(ShellState::Idle) => false,
@@ -320,7 +320,7 @@ impl Runner {
             // What is pasted belongs to the user, who continues in a copy of their shell.
             let (copy, name) = session.shell_copy(&self.shell);
             (self.shell, self.cancellations, self.was_opened) = (name, None, true);
-            return Some(Instruction::Apply(copy));
+            return Some(RunnerRequest::Apply(copy));
         }
         if is_occupied && self.mode != Mode::PasteInOneShell {
             (self.shell, self.cancellations, self.was_opened) =
@@ -328,18 +328,18 @@ impl Runner {
         }
         let was_opened = std::mem::replace(&mut self.was_opened, true);
         match session.shell_state(&self.shell) {
-            None if was_opened => return Some(Instruction::Abort),
+            None if was_opened => return Some(RunnerRequest::Abort),
             None => {
-                return Some(Instruction::Apply(Action::OpenShell {
+                return Some(RunnerRequest::Apply(Input::OpenShell {
                     name: self.shell.clone(),
                 }));
             }
             Some(ShellState::Idle) => {}
-            Some(_) => return Some(Instruction::Wait),
+            Some(_) => return Some(RunnerRequest::Wait),
         }
         let cancellations = session.cancellations(&self.shell);
         if let Some(before) = self.cancellations.replace(cancellations) {
-            return (cancellations > before && self.is_paste()).then_some(Instruction::Abort);
+            return (cancellations > before && self.is_paste()).then_some(RunnerRequest::Abort);
         }
         let previous = adapter
             .shells
@@ -381,7 +381,7 @@ impl Runner {
         spare.unwrap_or_else(|| session.free_shell_name())
     }
 
-    fn next_stage(&mut self, adapter: &mut Adapter, session: &Session) -> Option<Instruction> {
+    fn next_stage(&mut self, adapter: &mut Adapter, session: &Session) -> Option<RunnerRequest> {
         let index = self.remaining.start;
         let step = &self.steps[index];
         let context = Context {
@@ -395,17 +395,17 @@ impl Runner {
         match self.stage {
             Stage::Announce => {
                 if let Some(program) = step.command.needs.clone() {
-                    return Some(self.end_step(Instruction::Skip(index, program)));
+                    return Some(self.end_step(RunnerRequest::Skip(index, program)));
                 }
                 // What the later commands print depends on the wait too.
                 let pause = self.pauses.get(&index);
                 self.missed_wait |= pause.is_some_and(|pause| pause.exceeds_limit(session));
                 if self.missed_wait {
                     let needs = crate::pause::NEEDS_LONG_WAIT.to_owned();
-                    return Some(self.end_step(Instruction::Skip(index, needs)));
+                    return Some(self.end_step(RunnerRequest::Skip(index, needs)));
                 }
                 self.stage = Stage::SetUp;
-                return Some(Instruction::Prepare(index));
+                return Some(RunnerRequest::Prepare(index));
             }
             Stage::SetUp => {
                 self.setup.extend(adapter.setup_commands(&context));
@@ -413,7 +413,7 @@ impl Runner {
                 let file = self.extras.get(&index)?.go_file.as_ref()?;
                 let source =
                     (self.complete_go)(&file.source).unwrap_or_else(|| file.source.clone());
-                return Some(Instruction::Apply(Action::File {
+                return Some(RunnerRequest::Apply(Input::File {
                     path: session.resolve_path(&self.shell, &file.name),
                     bytes: source.into_bytes().into(),
                 }));
@@ -442,7 +442,7 @@ impl Runner {
                 return Some(self.start_command(outcome, adapter, session));
             }
             Stage::Repeated(ref outcome) => {
-                let report = Instruction::Report(outcome.clone());
+                let report = RunnerRequest::Report(outcome.clone());
                 return Some(self.end_step(report));
             }
             Stage::Running(_) => {}
@@ -474,13 +474,13 @@ impl Runner {
         outcome: Outcome,
         adapter: &mut Adapter,
         session: &Session,
-    ) -> Instruction {
+    ) -> RunnerRequest {
         let line = outcome.line.clone();
         // A skipped assignment would leave an older value in force, so the shell rejects it instead.
         if let Some(placeholder) = paste::find_placeholders(&line).into_iter().next()
             && !(self.is_paste() && is_assignment(line.trim_start_matches("export ").as_bytes()))
         {
-            return self.end_step(Instruction::Skip(
+            return self.end_step(RunnerRequest::Skip(
                 outcome.step,
                 format!("a value for {}", &line[placeholder]),
             ));
@@ -494,7 +494,7 @@ impl Runner {
                 .extras
                 .get(&outcome.step)
                 .is_some_and(|extras| extras.is_interrupted);
-            let interrupt = is_interrupted.then(|| Action::Interrupt {
+            let interrupt = is_interrupted.then(|| Input::Interrupt {
                 shell: shell.clone(),
             });
             let outcome = Outcome {
@@ -504,10 +504,10 @@ impl Runner {
                 ..outcome
             };
             let Some(interrupt) = interrupt else {
-                return self.end_step(Instruction::Report(outcome));
+                return self.end_step(RunnerRequest::Report(outcome));
             };
             self.stage = Stage::Repeated(outcome);
-            return Instruction::Apply(interrupt);
+            return RunnerRequest::Apply(interrupt);
         }
         adapter
             .shells
@@ -522,12 +522,12 @@ impl Runner {
                 .collect();
         }
         self.stage = Stage::Running(outcome);
-        Instruction::Run(line)
+        RunnerRequest::Run(line)
     }
 
     /// Stays with a Go program or an interrupted command for as long as the author did, and then sends
     /// the author's `^C`. Returns `None` for other commands, and afterward.
-    fn linger(&mut self, session: &Session) -> Option<Instruction> {
+    fn linger(&mut self, session: &Session) -> Option<RunnerRequest> {
         let Stage::Running(outcome) = &self.stage else {
             return None;
         };
@@ -554,31 +554,31 @@ impl Runner {
             )
         });
         if now < until {
-            return Some(Instruction::Wait);
+            return Some(RunnerRequest::Wait);
         }
         if extras.is_interrupted && self.interrupted_at.is_none() {
             self.interrupted_at = Some(now);
             let shell = self.shell.clone();
-            return Some(Instruction::Apply(Action::Interrupt { shell }));
+            return Some(RunnerRequest::Apply(Input::Interrupt { shell }));
         }
         // A program may clean up before it exits, or ignore the signal.
         if self
             .interrupted_at
             .is_some_and(|time| now.since(time) < BLOCKED_AFTER)
         {
-            return Some(Instruction::Wait);
+            return Some(RunnerRequest::Wait);
         }
         self.is_blocked = true;
         None
     }
 
-    fn poll_command(&mut self, adapter: &mut Adapter, session: &Session) -> Instruction {
+    fn poll_command(&mut self, adapter: &mut Adapter, session: &Session) -> RunnerRequest {
         if let Some(instruction) = self.linger(session) {
             return instruction;
         }
         let (step, is_paste) = (&self.steps[self.remaining.start], self.is_paste());
         let Stage::Running(outcome) = &mut self.stage else {
-            return Instruction::Wait;
+            return RunnerRequest::Wait;
         };
         let (shell, elapsed) = (self.shell.clone(), session.now().since(self.started_at));
         let is_interactive = !step.command.typed.is_empty();
@@ -600,16 +600,16 @@ impl Runner {
                     passwords::answers(&self.steps, outcome.step, login.as_deref())
                 };
                 let text = outcome.input.join("\n") + "\n";
-                return Instruction::Apply(Action::Input { shell, text });
+                return RunnerRequest::Apply(Input::Stdin { shell, text });
             }
-            Some(ShellState::Reading) if elapsed < INPUT_TIME => return Instruction::Wait,
+            Some(ShellState::Reading) if elapsed < INPUT_TIME => return RunnerRequest::Wait,
             Some(ShellState::Reading) if is_interactive || step.command.holds => true,
             Some(ShellState::Reading) if answers => {
                 self.started_at = session.now();
-                return Instruction::Apply(Action::EndOfInput { shell });
+                return RunnerRequest::Apply(Input::EndOfInput { shell });
             }
             Some(ShellState::Reading) if !is_paste => true,
-            Some(ShellState::Running | ShellState::Reading) => return Instruction::Wait,
+            Some(ShellState::Running | ShellState::Reading) => return RunnerRequest::Wait,
         };
         let mut outcome = std::mem::take(outcome);
         self.is_blocked = outcome.is_running;
@@ -631,10 +631,10 @@ impl Runner {
             let output = read_output(session, &shell, outcome.first_line);
             outcome.is_invalid_go = go_blocks::compile_error(&file.name, &output).is_some();
         }
-        self.end_step(Instruction::Report(outcome))
+        self.end_step(RunnerRequest::Report(outcome))
     }
 
-    fn end_step(&mut self, instruction: Instruction) -> Instruction {
+    fn end_step(&mut self, instruction: RunnerRequest) -> RunnerRequest {
         self.remaining.start += 1;
         self.stage = Stage::Announce;
         instruction

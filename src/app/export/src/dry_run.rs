@@ -3,7 +3,7 @@
 
 use super::leases::LeaseNumbers;
 use session::{
-    Action, FIRST_SHELL, Session,
+    FIRST_SHELL, Input, Session,
     view::{ExportCursor, ShellState},
 };
 use sim::Config;
@@ -76,16 +76,11 @@ impl DryRun {
         signatures.collect()
     }
 
-    fn advance(&mut self, span: Micros) {
-        let result = self.session.apply(Action::Advance(span));
-        debug_assert!(result.is_ok(), "time is never refused");
-    }
-
     /// Submits commands to the shell and advances time until they finish, block or time out.
     pub(super) fn run(&mut self, text: &str) -> DryRunOutcome {
         let from = self.session.now();
         let (shell, line) = (FIRST_SHELL.to_owned(), text.to_owned());
-        let submitted = self.session.apply(Action::Submit { shell, line });
+        let submitted = self.session.apply_input(Input::Submit { shell, line });
         let mut finished = submitted.is_ok();
         while finished && !self.is_idle() {
             let elapsed = self.session.now().since(from);
@@ -98,7 +93,8 @@ impl DryRun {
             // Take larger steps after the first second, because a long sleep needs no close
             // polling.
             let step = [Micros::from_ms(2), Micros::from_ms(100)];
-            self.advance(step[usize::from(elapsed > Micros::from_secs(1))]);
+            self.session
+                .advance(step[usize::from(elapsed > Micros::from_secs(1))]);
         }
         let code = self
             .session
@@ -122,14 +118,14 @@ impl DryRun {
     /// Waits for a command that was just terminated to shut down, and returns a cluster-independent
     /// description (signature) of each of its last writes.
     pub(super) fn wait_for_final_writes(&mut self) -> Vec<String> {
-        self.advance(SHUTDOWN_WAIT);
+        self.session.advance(SHUTDOWN_WAIT);
         self.take_new_writes()
     }
 
     /// Returns whether the cluster would make no write in the next `QUIET_PERIOD` if left alone.
     pub(super) fn is_quiet(&self) -> bool {
         let mut later = self.clone();
-        later.advance(QUIET_PERIOD);
+        later.session.advance(QUIET_PERIOD);
         later.take_new_writes().is_empty()
     }
 

@@ -6,7 +6,6 @@
 use lesson::{Lesson, Text};
 use session::{
     homework::Homework,
-    lesson::Released,
     sheet::{Sheet, Submission},
 };
 use units::StateHash;

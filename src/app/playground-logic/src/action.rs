@@ -221,7 +221,7 @@ impl List<'_> {
 
     fn add_stop(&mut self, job: Job) {
         let step = Ok(match job.stop {
-            session::Action::Submit { line, .. } => Step::Type(Command::new(line)),
+            session::Input::Submit { line, .. } => Step::Type(Command::new(line)),
             _ => Step::Interrupt(job.shell),
         });
         self.actions.push(Action {

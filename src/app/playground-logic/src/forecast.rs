@@ -4,7 +4,7 @@
 use bytes::Bytes;
 
 use crate::facts::store_of;
-use session::{Action, Session};
+use session::Session;
 use units::{LeaseId, Map, Micros};
 
 /// The farthest that a forecast looks, in seconds.
@@ -75,14 +75,10 @@ impl Forecast {
 
     /// Simulates one more second. Returns `false` at the horizon.
     pub fn advance(&mut self) -> bool {
-        if self.reached == HORIZON_SECS
-            || self
-                .copy
-                .apply(Action::Advance(Micros::from_secs(1)))
-                .is_err()
-        {
+        if self.reached == HORIZON_SECS {
             return false;
         }
+        self.copy.advance(Micros::from_secs(1));
         self.reached += 1;
         let (copy, mut changes, mut ended_leases) = (&self.copy, Vec::new(), Vec::new());
         if let Some(store) = store_of(copy, copy.best_informed_member())

@@ -11,7 +11,7 @@ use etcd::{
     store::Store,
 };
 use forms::ClientRequest;
-use session::{Action, Session, Status, view::ShellState};
+use session::{Input, Session, Status, view::ShellState};
 use units::{Arrange as _, LeaseId, Micros};
 
 const COMMAND_BYTES_MAX: usize = 8_000;
@@ -74,7 +74,7 @@ fn run_until(copy: &mut Session, mut is_done: impl FnMut(&mut Session) -> bool) 
             return Some(());
         }
         let wait = copy.next_event_time()?.since(copy.now());
-        copy.apply(Action::Advance(wait.max(Micros(1)))).ok()?;
+        copy.advance(wait.max(Micros(1)));
     }
     None
 }
@@ -93,7 +93,7 @@ impl Preview {
         }
         let (preparation, shell) = match session.shell_state(shell) {
             None => (
-                Some(Action::OpenShell {
+                Some(Input::OpenShell {
                     name: shell.to_owned(),
                 }),
                 shell.to_owned(),
@@ -107,7 +107,7 @@ impl Preview {
         };
         let (mut copy, shell) = (session.without_other_branches(), shell.as_str());
         preparation
-            .map(|action| copy.apply(action))
+            .map(|action| copy.apply_input(action))
             .transpose()
             .ok()?;
         let words = copy.words_of_plain_command(shell, line)?;

@@ -1,6 +1,6 @@
 //! The playground's scenes. Each is a few ordinary commands on a new cluster.
 
-use session::{Action, FIRST_SHELL, Refusal, Session};
+use session::{FIRST_SHELL, Input, Refusal, Session};
 use units::Micros;
 
 /// The simulated time that each command gets. A command on a healthy cluster needs a few milliseconds.
@@ -105,11 +105,11 @@ impl PlaygroundScene {
     /// Fails if the session rejects an input.
     pub fn build(self, settings: impl Into<sim::Settings>) -> Result<Session, Refusal> {
         let mut session = Session::ready_with_settings(settings.into());
-        let use_all_members = |shell: &str| Action::Endpoint {
+        let use_all_members = |shell: &str| Input::Endpoint {
             shell: shell.to_owned(),
             endpoint: session::ALL_MEMBERS.to_owned(),
         };
-        session.apply(use_all_members(FIRST_SHELL))?;
+        session.apply_input(use_all_members(FIRST_SHELL))?;
         for line in self.commands().lines().map(str::trim) {
             let line = line.replace(
                 "$LEASE",
@@ -118,14 +118,14 @@ impl PlaygroundScene {
             let (shell, line) = match line.strip_prefix("> ") {
                 Some(job) => {
                     let name = session.free_shell_name();
-                    session.apply(Action::OpenShell { name: name.clone() })?;
-                    session.apply(use_all_members(&name))?;
+                    session.apply_input(Input::OpenShell { name: name.clone() })?;
+                    session.apply_input(use_all_members(&name))?;
                     (name, format!("etcdctl {job}"))
                 }
                 None => (FIRST_SHELL.to_owned(), format!("etcdctl {line}")),
             };
-            session.apply(Action::Submit { shell, line })?;
-            session.apply(Action::Advance(TIME_PER_COMMAND))?;
+            session.apply_input(Input::Submit { shell, line })?;
+            session.advance(TIME_PER_COMMAND);
         }
         Ok(session)
     }

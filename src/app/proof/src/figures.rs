@@ -4,7 +4,7 @@
 
 use crate::trial::{Ending, Trial};
 use lesson::{Expect, FIGURES, FILES, Lesson, parse};
-use session::{Action, Seek, Session, play, script, view::EntryState};
+use session::{Navigation, Seek, Session, play, script, view::EntryState};
 use units::{Arrange, NodeId, Term};
 
 const SEEDS: u64 = 200;
@@ -78,11 +78,13 @@ fn play_and_assert_logs(lesson: &Lesson, expected_logs: &[&str], seed: u64) -> S
                 matches!(check_invariants(&session), Ending::Kept { .. }),
                 "{context}"
             );
-            for action in [
-                Action::Seek(Seek::At(positions[after])),
-                Action::Fork { name: None },
+            for navigation in [
+                Navigation::Seek(Seek::At(positions[after])),
+                Navigation::Fork { name: None },
             ] {
-                session.apply(action).expect("the action is valid");
+                session
+                    .navigate(navigation)
+                    .expect("the navigation is valid");
             }
         }
         play_step_to_completion(&mut session, lesson, step_index, &context);

@@ -14,7 +14,6 @@ mod compat;
 #[cfg(test)]
 mod figures;
 pub mod harness;
-pub mod lessons;
 pub mod linearizability;
 pub mod script;
 pub mod search;
@@ -22,6 +21,7 @@ pub mod trial;
 #[doc(hidden)]
 pub mod validator;
 
+pub use compat::lessons;
 #[doc(hidden)]
 pub use compat::root::*;
 use units::Release;

@@ -7,7 +7,7 @@
 use std::collections::VecDeque;
 
 use ctl::job::Signal;
-use session::{Action, Session, Status, Ticket};
+use session::{Input, Session, Status, Ticket};
 use units::Micros;
 
 use crate::{PortEvent, combined_output, substitute_leader_name};
@@ -121,7 +121,7 @@ impl ControlQueue {
             (2..=self.running.len() + 2).map(|number| format!("{CONTROL_SHELL} {number}"));
         let shell = names.find(|name| is_free(name)).unwrap_or_default();
         // The shell may exist, with older variables. If it cannot be opened, the command reports that.
-        let _closed = session.apply(Action::CloseShell {
+        let _closed = session.apply_input(Input::CloseShell {
             name: shell.clone(),
         });
         let assignments = session
@@ -145,7 +145,7 @@ impl RunningCommand {
         let mut report = session.exec_poll(&self.ticket);
         if report.status == Status::Reading && !self.is_stdin_closed {
             let shell = self.shell.clone();
-            self.is_stdin_closed = session.apply(Action::EndOfInput { shell }).is_ok();
+            self.is_stdin_closed = session.apply_input(Input::EndOfInput { shell }).is_ok();
             report = session.exec_poll(&self.ticket);
         }
         self.is_holding |= report.status == Status::Holding && self.kill_at.is_none();
@@ -161,5 +161,5 @@ impl RunningCommand {
 fn send_signal(session: &mut Session, shell: &str, signal: Signal) {
     let shell = shell.to_owned();
     // The session rejects the signal if no command is running, which is the goal anyway.
-    let _result = session.apply(Action::Signal { shell, signal });
+    let _result = session.apply_input(Input::Signal { shell, signal });
 }

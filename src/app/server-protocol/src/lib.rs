@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize, de::DeserializeOwned};
 
 use gateway::grpc::ResponsePart;
 use session::{
-    Action, ExternalAction, Report, Session,
+    ExternalAction, Report, Session,
     script::{MAX_FILE_BYTES, Style},
 };
 use sim::{Exit, Node, Power, normalized_host_port};
@@ -143,7 +143,7 @@ pub fn ready_session(settings: impl Into<sim::Settings>) -> Session {
     const WARM_UP_TIME: Micros = Micros::from_secs(5);
     let mut session = Session::ready_with_settings(settings.into());
     // Advancing time can't be rejected.
-    let _result = session.apply(Action::Advance(WARM_UP_TIME));
+    session.advance(WARM_UP_TIME);
     session
 }
 
@@ -157,7 +157,10 @@ const RECORDING_TOO_LARGE: &str = "the recording is larger than 128 MiB, which i
 /// Returns the answer to [`PortRequest::Visit`]: the session's script, or why there is none.
 #[must_use]
 pub fn recording_answer(session: &Session, request_id: u64) -> PortEvent {
-    let (text, exit_code) = match session.save().map(|saved| saved.to_script(Style::Readable)) {
+    let (text, exit_code) = match session
+        .to_script()
+        .map(|script| script.to_text(Style::Readable))
+    {
         Some(script) if script.len() <= MAX_FILE_BYTES => (script, 0),
         Some(_) => (format!("{RECORDING_TOO_LARGE}\n"), 1),
         None => (format!("{RECORDING_CUT}\n"), 1),

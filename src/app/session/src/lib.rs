@@ -1,7 +1,7 @@
 //! A user's session: a simulated cluster, the shells connected to it, and the history that time
 //! travel rewinds.
 //!
-//! A [`Session`] changes only through [`Action`]s. The UI reads the view models in [`view`] from
+//! A [`Session`] changes only through [`Input`]s and the passage of time. The UI reads the view models in [`view`] from
 //! it. This crate must not depend on a wall clock, a browser or the real file system.
 //!
 //! Invariants:
@@ -11,13 +11,13 @@
 //! 3. UI state, such as drafts, panel sizes and clock settings, is never stored here.
 //!
 //! ```
-//! use session::{Action, Session};
+//! use session::Session;
 //! use sim::Config;
 //! use units::Micros;
 //!
 //! let mut session = Session::with_ready_cluster(Config::tutorial());
 //! let ticket = session.exec("api", "put hello world", None)?;
-//! session.apply(Action::Advance(Micros::from_ms(100)))?;
+//! session.advance(Micros::from_ms(100));
 //! assert_eq!(session.exec_poll(&ticket).stdout, b"OK\n");
 //! # Ok::<(), session::Refusal>(())
 //! ```
@@ -27,13 +27,11 @@ mod build_view;
 pub mod commands;
 mod compat;
 mod digest;
-pub mod errors;
 mod event_log;
 mod files;
 pub mod homework;
 mod inputs;
 mod kubelet;
-pub mod lesson;
 pub mod link;
 #[doc(hidden)]
 pub mod model;
@@ -49,14 +47,17 @@ mod terminal;
 mod time;
 pub mod view;
 
+pub use compat::actions::*;
 #[doc(hidden)]
 pub use compat::root::*;
+pub use compat::{errors, lesson};
 pub use digest::PaneData;
 pub use files::borrowed::{AnotherFile, Borrowed};
 pub use files::from_snapshot::MAX_SNAPSHOT_BYTES;
-pub use inputs::action::{Action, Command, Refusal};
 pub use inputs::external::{ExternalAction, ExternalCall};
-pub use inputs::journal::{Entry, Journal, Stamp};
+pub use inputs::input::{Command, Input};
+pub use inputs::journal::Stamp;
+pub use inputs::refusal::Refusal;
 pub use state::State;
 #[doc(hidden)]
 pub use terminal::all_members::ALL_MEMBERS;
@@ -68,18 +69,17 @@ pub use terminal::shell::{
     FIRST_SHELL, REPL_SHELL, SCRIPT_SHELL, UNNUMBERED_LINE, notice_to_event,
 };
 pub use terminal::transcript::replace_control_chars;
-pub use time::{Position, Seek};
+pub use time::{Navigation, Position, Seek};
 
+use inputs::journal::JournalEntry;
 use scene::Scene;
-use terminal::shell_copy::ShellCopy;
 use time::Branch;
 use units::{DEFAULT_WORKING_DIR, Files, InputFormat, Map, Micros};
-use view::ShellKind;
 
 /// The maximum virtual time to wait for a new cluster to start up before showing it anyway.
 const BOOT_LIMIT: Micros = Micros::from_secs(30);
 
-/// The maximum number of events that one [`Action::Step`] processes while looking for one that
+/// The maximum number of events that one [`Session::step`] processes while looking for one that
 /// isn't a plain tick.
 const STEP_EVENTS_MAX: u32 = 100_000;
 
@@ -159,98 +159,11 @@ impl Session {
         self.advance(to.since(self.now()));
     }
 
-    /// Replays `journal` on a new cluster. The result has the same state and hash as the original
-    /// session. A journal does not mark the inputs of script version 5, so they get today's behavior.
-    #[must_use]
-    pub fn replay(config: sim::Config, journal: &Journal) -> Self {
-        Self::replay_with_settings(config.into(), journal)
-    }
-
-    /// Like [`Self::replay`], but with all settings.
-    #[must_use]
-    pub fn replay_with_settings(settings: sim::Settings, journal: &Journal) -> Self {
-        let mut session = Self::with_settings(settings);
-        for entry in &journal.entries {
-            session.run_to_stamp(entry.stamp);
-            // The journal holds only accepted actions, and the same state accepts them again.
-            let format = match entry.legacy {
-                true => InputFormat::V4,
-                false => session.format_of_new_inputs,
-            };
-            let _result = session.apply_recorded(entry.action.clone(), format);
-        }
-        session.run_to_stamp(journal.end);
-        session
-    }
-
-    /// Runs the simulation up to the event count and time in `stamp`.
-    fn run_to_stamp(&mut self, stamp: Stamp) {
-        while self.scene.world().event_count() < stamp.events && self.next_event_time().is_some() {
-            self.step_and_record();
-        }
-        self.scene.world.advance_clock_to(stamp.time);
-    }
-
-    /// Applies an action to the session.
-    ///
-    /// # Errors
-    /// Returns an error that explains why the action was rejected. The session is then unchanged.
-    pub fn apply(&mut self, action: Action) -> Result<(), Refusal> {
-        self.apply_recorded(action, self.format_of_new_inputs)
-    }
-
     /// Returns whether the latest input up to the playhead came from an old saved script (format
     /// version 4 or earlier). For such inputs, the session reproduces the old behavior, including
     /// its bugs.
     pub const fn is_legacy_input(&self) -> bool {
         matches!(self.scene.input_format, InputFormat::V4)
-    }
-
-    /// Like [`Self::apply`], but for an action that was recorded in `format`.
-    fn apply_recorded(&mut self, action: Action, format: InputFormat) -> Result<(), Refusal> {
-        match action {
-            Action::Advance(span) => self.advance(span),
-            Action::Step => self.step()?,
-            Action::Submit { .. }
-            | Action::Run { .. }
-            | Action::Interrupt { .. }
-            | Action::Signal { .. }
-            | Action::Input { .. }
-            | Action::EndOfInput { .. }
-            | Action::OpenShell { .. }
-            | Action::OpenGoShell { .. }
-            | Action::CloseShell { .. }
-            | Action::Endpoint { .. }
-            | Action::File { .. }
-            | Action::Borrow(_)
-            | Action::Outside { .. }
-            | Action::Fault(_) => {
-                self.reject_if_in_past()?;
-                let stamp = self.scene.stamp();
-                let settled = self.scene.has_no_due_events();
-                let runs = self.scene.runs;
-                self.scene.apply_input(&action, format)?;
-                let entry = Entry {
-                    stamp,
-                    settled,
-                    runs,
-                    action,
-                    legacy: format.is_legacy(),
-                };
-                let branch = &mut self.branches[self.current_branch];
-                branch.entries.push_back(entry);
-                branch.formats.push_back(format);
-                branch.record_events_and_keyframe(&mut self.scene);
-                self.undone.clear();
-                self.format_of_new_inputs = self.format_of_new_inputs.max(format);
-            }
-            Action::Seek(_)
-            | Action::Fork { .. }
-            | Action::Switch { .. }
-            | Action::RenameBranch { .. } => self.apply_time_travel(&action)?,
-        }
-        self.store_finished_reports();
-        Ok(())
     }
 
     /// Processes the next simulation event at the end of the branch, and records its effects in the
@@ -266,22 +179,25 @@ impl Session {
     }
 
     /// Advances time by `span`, first through any recorded history and then through new events.
-    fn advance(&mut self, span: Micros) {
+    pub fn advance(&mut self, span: Micros) {
         let to = self.now() + span;
         if self.is_in_past() {
             self.seek_to_target(time::ReplayTarget::Time(to));
-            if self.is_in_past() {
-                return;
+        }
+        if !self.is_in_past() {
+            while self.next_event_time().is_some_and(|at| at <= to) {
+                self.step_and_record();
             }
+            self.scene.world.advance_clock_to(to);
         }
-        while self.next_event_time().is_some_and(|at| at <= to) {
-            self.step_and_record();
-        }
-        self.scene.world.advance_clock_to(to);
+        self.store_finished_reports();
     }
 
     /// Advances to the next event that isn't a plain tick.
-    fn step(&mut self) -> Result<(), Refusal> {
+    ///
+    /// # Errors
+    /// Fails if no event is scheduled.
+    pub fn step(&mut self) -> Result<(), Refusal> {
         if self.is_in_past() {
             self.step_forward();
             return Ok(());
@@ -291,9 +207,10 @@ impl Session {
                 return Err(Refusal::NothingPlanned);
             }
             if self.step_and_record() == sim::Happened::Something {
-                return Ok(());
+                break;
             }
         }
+        self.store_finished_reports();
         Ok(())
     }
 
@@ -356,14 +273,6 @@ impl Session {
         self.scene.hash()
     }
 
-    /// Returns the inputs of the current branch and the position of its end.
-    pub fn journal(&self) -> Journal {
-        Journal {
-            end: self.scene_at_branch_end().stamp(),
-            entries: self.branches[self.current_branch].entries.clone(),
-        }
-    }
-
     /// Returns whether any shell has a queued command, or is running one that will finish on its
     /// own.
     pub fn is_any_shell_busy(&self) -> bool {
@@ -411,74 +320,5 @@ impl Session {
             .map(|number| format!("{prefix}{number}"))
             .find(|name| self.scene.shell(name).is_none())
             .expect("the number of shells is limited, so some name is free")
-    }
-}
-
-impl Scene {
-    /// Applies one user input, with the behavior of its format.
-    fn apply_input(&mut self, action: &Action, format: InputFormat) -> Result<(), Refusal> {
-        let before = self.input_format;
-        self.set_input_format(format);
-        self.dispatch_input(action)
-            .inspect_err(|_| self.set_input_format(before))
-    }
-
-    fn set_input_format(&mut self, format: InputFormat) {
-        self.input_format = format;
-        self.world.set_input_format(format);
-    }
-
-    fn dispatch_input(&mut self, action: &Action) -> Result<(), Refusal> {
-        match action {
-            Action::Submit { shell, line } => {
-                self.submit_text(self.require_shell_index(shell)?, line);
-            }
-            Action::Run { shell, command } => {
-                self.enqueue_command(self.require_shell_index(shell)?, command);
-            }
-            Action::Interrupt { shell } => self.interrupt_shell(self.require_shell_index(shell)?),
-            Action::Signal { shell, signal } => {
-                self.signal_running_command(self.require_shell_index(shell)?, *signal)?;
-            }
-            Action::Input { shell, text } => {
-                self.send_input(self.require_shell_index(shell)?, text)?;
-            }
-            Action::EndOfInput { shell } => self.end_input(self.require_shell_index(shell)?)?,
-            Action::OpenShell { name } => match ShellCopy::parse(name, self.input_format) {
-                Some(copy) => self.copy_shell(copy)?,
-                None => self.open_shell(name, ShellKind::Etcdctl)?,
-            },
-            Action::OpenGoShell { name } => self.open_shell(name, ShellKind::Go)?,
-            Action::CloseShell { name } => self.close_shell(self.require_shell_index(name)?),
-            Action::Endpoint { shell, endpoint } => {
-                let shell_index = self.require_shell_index(shell)?;
-                if endpoint.trim().is_empty() {
-                    return Err(Refusal::EmptyEndpoint);
-                }
-                let is_all = endpoint.trim() == ALL_MEMBERS && self.input_format >= InputFormat::V8;
-                let shell = self.shell_mut(shell_index);
-                endpoint.trim().clone_into(&mut shell.endpoint);
-                shell.uses_all_members = is_all;
-                self.refresh_endpoints(shell_index);
-            }
-            Action::File { path, bytes } => self.write_file(path, bytes)?,
-            Action::Borrow(borrowed) => match &borrowed.content {
-                Some(bytes) => self.write_file(&borrowed.path, bytes)?,
-                None => return Err(Refusal::Absent(Box::new(borrowed.clone()))),
-            },
-            Action::Outside { call, does } => self.apply_external_action(*call, does)?,
-            Action::Fault(fault) => {
-                self.apply_faults(std::slice::from_ref(fault))?;
-            }
-            // These aren't inputs. `Session` handles time and branches itself.
-            Action::Advance(_)
-            | Action::Step
-            | Action::Seek(_)
-            | Action::Fork { .. }
-            | Action::Switch { .. }
-            | Action::RenameBranch { .. } => {}
-        }
-        self.inputs += 1;
-        Ok(())
     }
 }

@@ -59,8 +59,8 @@ impl Session {
     /// Returns the uncompressed script for a link to this session, or `None` if the start of its
     /// history has been discarded. `selection` is the web app's current selection.
     pub fn link_payload(&self, selection: &str) -> Option<Vec<u8>> {
-        let saved = self.save()?.with_selection(selection);
-        Some(saved.to_script(Style::Short).into_bytes())
+        let saved = self.to_script()?.with_selection(selection);
+        Some(saved.to_text(Style::Short).into_bytes())
     }
 }
 

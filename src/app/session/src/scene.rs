@@ -277,23 +277,6 @@ impl Scene {
             .is_none_or(|at| at > self.world.now())
     }
 
-    /// Runs the simulation forward to the event count and time in `stamp`. Replays use this to
-    /// reach a recorded moment.
-    pub(super) fn advance_to_stamp(&mut self, stamp: Stamp) {
-        while self.world.event_count() < stamp.events && self.world.next_event_at().is_some() {
-            self.step();
-        }
-        self.world.advance_clock_to(stamp.time);
-    }
-
-    pub(super) fn advance_by(&mut self, duration: Micros) {
-        let to = self.world.now() + duration;
-        while self.world.next_event_at().is_some_and(|at| at <= to) {
-            self.step();
-        }
-        self.world.advance_clock_to(to);
-    }
-
     /// Processes the next simulation event and delivers the resulting notices to their jobs.
     pub(super) fn step(&mut self) -> Happened {
         let waits = self.wait_reasons_if_timeout_is_next();

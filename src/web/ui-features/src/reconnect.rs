@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::i18n::FeatureStrings as _;
-use session::{Action, Session, view::Power};
+use session::{Input, Session, view::Power};
 use ui_base::{
     components::{Button, Size},
     i18n::Strings,
@@ -37,7 +37,7 @@ pub fn render_reconnect_button(host: &Host, words: &Strings) -> Option<(String, 
     let endpoint = leader.client.clone();
     let onclick = move |_| {
         for shell in &shells {
-            host.apply(Action::Endpoint {
+            host.apply(Input::Endpoint {
                 shell: shell.name.clone(),
                 endpoint: endpoint.clone(),
             });

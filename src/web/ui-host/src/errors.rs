@@ -1,4 +1,4 @@
-//! Looks up explanations of errors in the catalog of [`session::errors`]. The catalog is fetched
+//! Looks up explanations of errors in the catalog of [`lesson::errors`]. The catalog is fetched
 //! when the user first asks for it or a command fails.
 
 use std::{cell::RefCell, rc::Rc};

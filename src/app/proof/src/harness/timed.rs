@@ -7,7 +7,7 @@
 
 #[doc(hidden)]
 pub use crate::compat::harness_timed::*;
-use session::{Action, Session};
+use session::Session;
 use sim::Config;
 use units::{Micros, strip_ansi_escapes};
 
@@ -92,7 +92,5 @@ pub fn run_script(
 /// Advances the session to the time `to` with a single action.
 pub fn advance_in_one_step(session: &mut Session, to: Micros) {
     let span = to.since(session.now());
-    session
-        .apply(Action::Advance(span))
-        .expect("advancing time never fails");
+    session.advance(span);
 }

@@ -264,5 +264,5 @@ fn build_counterexample(seed: u64, shrink: &Shrink, events: u64) -> Counterexamp
 pub fn play(text: &str) -> Result<Ending, String> {
     let (plan, saved) = script::parse(text)?;
     let format = saved.newest_input_format().unwrap_or_default();
-    Ok(Run::with_settings(plan, saved.settings().clone(), format).run_to_end())
+    Ok(Run::with_settings(plan, saved.settings, format).run_to_end())
 }

@@ -20,7 +20,7 @@ use lesson::{
     SourceLine, Step,
 };
 use session::{
-    Action, Position, Seek, Session,
+    Input, Navigation, Position, Seek, Session,
     play::{self, Outcome, POLL_INTERVAL},
 };
 use units::{Micros, sentences};
@@ -220,9 +220,12 @@ fn check_answers_unchanged(
 
 /// Rewinds the session to `to` and starts a new branch there.
 fn fork_at(session: &mut Session, to: Position) {
-    for action in [Action::Seek(Seek::At(to)), Action::Fork { name: None }] {
+    for navigation in [
+        Navigation::Seek(Seek::At(to)),
+        Navigation::Fork { name: None },
+    ] {
         session
-            .apply(action)
+            .navigate(navigation)
             .expect("the position was reached before, and few steps fork");
     }
 }
@@ -438,13 +441,13 @@ fn check_no_rejected_command(
 /// Runs a lesson command in the same way as clicking its button in the web app, and waits for the
 /// command to finish.
 fn run_command(session: &mut Session, line: &LessonLine) -> Result<(), LessonError> {
-    let actions = play::actions(line, session);
+    let actions = play::inputs_for_command(line, session);
     if actions.is_empty() {
         return Err(lesson_error(line.at, LessonErrorKind::Lease));
     }
     create_programs(session, line)?;
     for action in actions {
-        let done = session.apply(action);
+        let done = session.apply_input(action);
         done.map_err(|error| lesson_error(line.at, LessonErrorKind::Refused(error.to_string())))?;
     }
     play::wait_until_met(session, &[]);
@@ -458,7 +461,7 @@ fn run_command(session: &mut Session, line: &LessonLine) -> Result<(), LessonErr
 fn create_programs(session: &mut Session, line: &LessonLine) -> Result<(), LessonError> {
     for (name, text) in goprogram::built_in_programs() {
         if line.runs_program(name) && session.files().read(name.as_bytes()).is_err() {
-            let created = session.apply(Action::File {
+            let created = session.apply_input(Input::File {
                 path: (*name).to_owned(),
                 bytes: text.as_bytes().into(),
             });
@@ -486,7 +489,6 @@ fn advance_until(session: &mut Session, done: impl Fn(&Session) -> bool) {
 
 fn advance_by(session: &mut Session, span: Micros) {
     if span > Micros::ZERO {
-        let result = session.apply(Action::Advance(span));
-        result.expect("advancing time never fails");
+        session.advance(span);
     }
 }

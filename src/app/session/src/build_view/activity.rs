@@ -6,8 +6,8 @@ use crate::{
     model::{Job, JobKind, StaleRead},
     requests::{outcomes::ENTRIES_MAX, watch_log::WatchRecord},
     view::{
-        EntryAction, EventDelivery, LaneEvent, LogEntry, RequestOutcome, StoreActivity, StoreView,
-        WatchLane, WatchRow, WatchStatus,
+        EntryAction, EventDelivery, LaneEvent, LogEntry, RequestOutcome, StoreActivity, WatchLane,
+        WatchRow, WatchStatus,
     },
 };
 use etcd::store::{Change, Store};
@@ -36,18 +36,6 @@ impl WatchLane {
 }
 
 impl Session {
-    /// Returns the client activity to draw over `view`, which shows the store of `member`.
-    pub fn store_activity(&self, member: usize, view: &StoreView) -> StoreActivity {
-        let store = self
-            .scene
-            .world()
-            .node(member)
-            .map(|node| &node.state().store);
-        let last = view.window.1.min(store.map_or(0, Store::revision));
-        let columns: Vec<u64> = (view.window.0.min(last)..=last).collect();
-        self.activity_at_columns(member, &columns)
-    }
-
     /// Returns the records of the watches. An input, such as Ctrl-C, can have ended one since the
     /// last simulation event.
     pub(super) fn current_watch_records(&self) -> Vec<WatchRecord> {

@@ -2,9 +2,10 @@
 //! chronological order.
 
 use crate::{
-    Action, Borrowed, Position, Session,
+    Borrowed, Input, Position, Session,
     analysis::{MemberLog, entries},
     commands::{self, CompleteCommand, PartialCommand},
+    time::{BranchReplay, Replay, ReplayTarget},
     view::{ExportCursor, ExportError, ExportStep, ExportedCommand, FaultEvent, Write},
 };
 use etcd::{
@@ -58,28 +59,17 @@ impl Session {
         if writes != Err(ExportError::Forgotten) {
             return writes;
         }
-        let (mut replay, mut cursor) = (
-            Self::with_settings(self.world().settings()),
-            ExportCursor::default(),
+        let mut copy = Self::with_settings(self.world().settings());
+        let (mut all, mut cursor) = (Vec::new(), ExportCursor::default());
+        let (branch, target) = (
+            &self.branches[self.current_branch],
+            ReplayTarget::At(self.position()),
         );
-        let (mut all, playhead) = (Vec::new(), self.position());
-        let entries = self.branches[self.current_branch]
-            .entries
-            .iter()
-            .take(playhead.inputs);
-        let inputs = entries.map(|entry| (entry.stamp, Some(entry)));
-        for (stamp, entry) in inputs.chain([(playhead.stamp, None)]) {
-            while replay.world().event_count() < stamp.events && replay.next_event_time().is_some()
-            {
-                replay.scene.step();
-                all.extend(replay.writes_since(&mut cursor)?);
-            }
-            replay.scene.world.advance_clock_to(stamp.time);
-            if let Some(entry) = entry {
-                // The journal holds only accepted inputs, so the result can be ignored.
-                let format = self.branches[self.current_branch].format_at(replay.scene.inputs);
-                drop(replay.scene.apply_input(&entry.action, format));
-            }
+        while BranchReplay::new(&mut copy.scene, branch, target)
+            .step()
+            .is_some()
+        {
+            all.extend(copy.writes_since(&mut cursor)?);
         }
         Ok(all)
     }
@@ -104,7 +94,7 @@ impl Session {
                 stamp: entry.stamp,
                 inputs: index + 1,
             };
-            for step in splitter.steps_for_action(&entry.action, runs) {
+            for step in splitter.steps_for_input(&entry.input, runs) {
                 let run = match &step {
                     ExportStep::Line(line) => started.get(&line.run),
                     _ => None,
@@ -242,9 +232,9 @@ struct CommandSplitter {
 impl CommandSplitter {
     /// Returns the export steps for one user input. Each command execution has a sequential run
     /// number, and `runs` spans the values of that counter before and after the input.
-    fn steps_for_action(&mut self, action: &Action, runs: std::ops::Range<u64>) -> Vec<ExportStep> {
-        match action {
-            Action::Submit { shell, line } => {
+    fn steps_for_input(&mut self, input: &Input, runs: std::ops::Range<u64>) -> Vec<ExportStep> {
+        match input {
+            Input::Submit { shell, line } => {
                 let go = self.go_shells.contains(shell);
                 let open = self.incomplete_commands.remove(shell);
                 let known = open.is_some();
@@ -262,14 +252,14 @@ impl CommandSplitter {
                 }
                 command_steps(commands, shell, runs, go)
             }
-            Action::EndOfInput { shell } => {
+            Input::EndOfInput { shell } => {
                 let open = self
                     .incomplete_commands
                     .remove(shell)
                     .map(PartialCommand::finish);
                 command_steps(open, shell, runs, false)
             }
-            Action::Run { shell, command } => {
+            Input::Run { shell, command } => {
                 let words = command.words.iter();
                 let words = words.map(|word| forms::quoting::shell_quote(word).unwrap_or_default());
                 let mut text = words.collect::<Vec<_>>().join(" ");
@@ -281,24 +271,24 @@ impl CommandSplitter {
                 text.push_str(&stdin_redirection(command.stdin.as_deref()));
                 command_steps([CompleteCommand::without_heredoc(text)], shell, runs, false)
             }
-            Action::Input { shell, text } => {
+            Input::Stdin { shell, text } => {
                 let (shell, text) = (shell.clone(), text.clone());
                 vec![ExportStep::Input { shell, text }]
             }
-            Action::Interrupt { shell }
-            | Action::Signal { shell, .. }
-            | Action::CloseShell { name: shell } => {
+            Input::Interrupt { shell }
+            | Input::Signal { shell, .. }
+            | Input::CloseShell { name: shell } => {
                 self.incomplete_commands.remove(shell);
                 let shell = shell.clone();
                 vec![ExportStep::End { shell }]
             }
-            Action::OpenGoShell { name } => {
+            Input::OpenGoShell { name } => {
                 self.go_shells.push(name.clone());
                 Vec::new()
             }
-            action if action.lesson_edition().is_some() => Vec::new(),
-            Action::File { path, bytes }
-            | Action::Borrow(Borrowed {
+            input if input.lesson_edition().is_some() => Vec::new(),
+            Input::File { path, bytes }
+            | Input::Borrow(Borrowed {
                 path,
                 content: Some(bytes),
                 ..

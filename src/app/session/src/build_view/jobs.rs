@@ -2,7 +2,7 @@
 
 use super::go_run::distinguishing_args;
 use crate::{
-    Action, Session,
+    Input, Session,
     analysis::reachability::can_serve_requests,
     model::{Job, JobKind, Renewal},
     scene::Scene,
@@ -58,11 +58,11 @@ impl Scene {
     }
 }
 
-fn stop_action(shell: &Shell, command: &RunningCommand, is_background: bool) -> Action {
+fn stop_action(shell: &Shell, command: &RunningCommand, is_background: bool) -> Input {
     let name = shell.name.clone();
     if is_background {
         let pids: Vec<String> = command.program.pids().map(|pid| pid.to_string()).collect();
-        return Action::Submit {
+        return Input::Submit {
             shell: name,
             line: format!("kill {}", pids.join(" ")),
         };
@@ -77,8 +77,8 @@ fn stop_action(shell: &Shell, command: &RunningCommand, is_background: bool) -> 
         .filter(|line| line.kind == LineKind::Interrupt)
         .count()
     {
-        0 => Action::Interrupt { shell: name },
-        _ => Action::Signal {
+        0 => Input::Interrupt { shell: name },
+        _ => Input::Signal {
             shell: name,
             signal: Signal::Kill,
         },

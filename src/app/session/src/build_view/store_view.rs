@@ -1,4 +1,4 @@
-//! Derives the released [`StoreView`] from the store diagram's model.
+//! Derives a [`StoreView`] from the store diagram's model. Puzzles compare such views.
 
 use super::store::Columns;
 use crate::{
@@ -11,11 +11,6 @@ use crate::{
 use etcd::store::Store;
 
 impl Session {
-    /// Returns the store diagram's view model. Takes time linear in the number of keys.
-    pub fn store_view(&self, query: &StoreQuery) -> StoreView {
-        self.build_store_view(query, Columns::EveryRevision)
-    }
-
     /// Returns the newest member's whole history, with a row for every key.
     pub(crate) fn whole_store_view(&self) -> StoreView {
         let query = StoreQuery {
@@ -23,10 +18,14 @@ impl Session {
             span: u32::MAX.into(),
             ..StoreQuery::default()
         };
-        self.build_store_view(&query, Columns::EveryRevisionAndKey)
+        self.build_store_view(&query, true)
     }
 
-    fn build_store_view(&self, query: &StoreQuery, columns: Columns) -> StoreView {
+    pub(crate) fn build_store_view(&self, query: &StoreQuery, has_every_key: bool) -> StoreView {
+        let columns = match has_every_key {
+            true => Columns::EveryRevisionAndKey,
+            false => Columns::EveryRevision,
+        };
         let Some(node) = self.scene.world().node(query.member) else {
             return StoreView::default();
         };

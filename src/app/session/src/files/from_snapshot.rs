@@ -5,7 +5,7 @@ use crate::terminal::shell::KUBEADM_SETUP_SHELL;
 use bytes::Bytes;
 
 use crate::view::{Diagnostic, FaultEvent, SnapshotFileError};
-use crate::{Action, FIRST_SHELL, Refusal, Session, files::borrowed::Borrowed, scene::Scene};
+use crate::{FIRST_SHELL, Input, Refusal, Session, files::borrowed::Borrowed, scene::Scene};
 use etcd::backend::{Restore, Snapshot};
 use kubernetes::created_at;
 use sim::Config;
@@ -64,18 +64,18 @@ impl Session {
         }
         let is_kubeadm = config.kubeadm;
         let mut session = Self::with_settings(config);
-        session.apply(Action::Borrow(borrowed))?;
+        session.apply_input(Input::Borrow(borrowed))?;
         let line = format!("sim restore {path}");
         if is_kubeadm {
             // The restore is only setup, so keep it out of the first shell's transcript.
             let name = KUBEADM_SETUP_SHELL.to_owned();
-            session.apply(Action::OpenShell { name: name.clone() })?;
+            session.apply_input(Input::OpenShell { name: name.clone() })?;
             let shell = name.clone();
-            session.apply(Action::Submit { shell, line })?;
-            session.apply(Action::CloseShell { name })?;
+            session.apply_input(Input::Submit { shell, line })?;
+            session.apply_input(Input::CloseShell { name })?;
         } else {
             let shell = FIRST_SHELL.to_owned();
-            session.apply(Action::Submit { shell, line })?;
+            session.apply_input(Input::Submit { shell, line })?;
         }
         session.wait_for_cluster();
         Ok(session)

@@ -5,7 +5,6 @@ use bytes::Bytes;
 use super::{Homework, is_within_time_limit, puzzle::replay_puzzle, review::seek};
 use crate::{
     Seek, Session,
-    lesson::Released,
     play::{self, CUSTOM_LESSON_FILE, LessonSource},
     script::Playback,
 };
@@ -80,7 +79,7 @@ impl Homework {
     ) -> Result<(Grade, Vec<bool>, Vec<bool>), ReplayError> {
         let invalid = |error: crate::script::ScriptError| ReplayError::InvalidScript(error.line);
         let mut playback = Playback::new(&self.script).map_err(invalid)?;
-        if !is_within_time_limit(playback.recording()) {
+        if !is_within_time_limit(playback.script()) {
             return Err(ReplayError::TooLong);
         }
         if let Some(file) = database {
@@ -135,10 +134,6 @@ impl Homework {
     }
 
     /// Parses the text of this homework's lesson, as the variant that the student worked through.
-    pub fn parse_lesson(&self, text: &str) -> Option<crate::lesson::Lesson> {
-        Released::from_model(&self.lesson_model(text))
-    }
-
     #[doc(hidden)]
     pub fn lesson_model(&self, text: &str) -> Option<Lesson> {
         let Some(name) = &self.lesson else {
@@ -155,10 +150,6 @@ impl Homework {
 
     /// Returns how many of the lesson's questions the student answered correctly, and how many
     /// questions there are.
-    pub fn score(&self, lesson: &crate::lesson::Lesson) -> (usize, usize) {
-        self.score_for_model(&lesson.to_model())
-    }
-
     #[doc(hidden)]
     pub fn score_for_model(&self, lesson: &Lesson) -> (usize, usize) {
         let questions = || lesson.questions().map(|(step, _)| self.answer(step));

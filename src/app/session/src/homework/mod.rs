@@ -20,7 +20,7 @@ pub use review::Review;
 use crate::{
     Session,
     play::LessonSource,
-    script::{Recording, Style},
+    script::{Script, Style},
 };
 use lesson::FIRST_EDITION;
 use units::Micros;
@@ -50,9 +50,7 @@ impl Homework {
     /// Creates the submission for a lesson's session. Returns `None` if the session does not belong
     /// to a lesson, or exceeds the size or time limit.
     pub fn new(session: &Session, student: &str, answers: Vec<(usize, usize)>) -> Option<Self> {
-        let saved = session
-            .save()
-            .filter(|saved| is_within_time_limit(saved.recording()))?;
+        let saved = session.to_script().filter(is_within_time_limit)?;
         let homework = Self {
             lesson: match session.lesson()? {
                 LessonSource::Course(name) => Some(name),
@@ -60,7 +58,7 @@ impl Homework {
             },
             student: student.replace(char::is_control, " ").trim().to_owned(),
             answers,
-            script: saved.to_script(Style::Readable),
+            script: saved.to_text(Style::Readable),
             is_edited: false,
         };
         (homework.to_string().len() <= Self::MAX_BYTES).then_some(homework)
@@ -68,7 +66,7 @@ impl Homework {
 
     /// Returns the edition of the lesson that the student worked through.
     pub fn edition(&self) -> u32 {
-        Recording::parse(&self.script).map_or(FIRST_EDITION, |script| script.lesson_edition())
+        Script::parse(&self.script).map_or(FIRST_EDITION, |script| script.lesson_edition())
     }
 
     /// Returns the choice that the student made in a step.
@@ -78,8 +76,8 @@ impl Homework {
     }
 }
 
-fn is_within_time_limit(recording: &Recording) -> bool {
-    let durations = recording.branches.iter().map(|branch| {
+fn is_within_time_limit(script: &Script) -> bool {
+    let durations = script.branches.iter().map(|branch| {
         let start = branch.fork.map_or(Micros::ZERO, |fork| fork.at.place.time);
         branch.end.time.since(start).0
     });

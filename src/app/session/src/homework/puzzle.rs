@@ -2,7 +2,7 @@
 //! Grading plays those moves under the puzzle's rules.
 
 use crate::{
-    Action, Session,
+    Input, Session,
     play::{
         self,
         puzzle::{Game, Variant},
@@ -17,7 +17,7 @@ const MOVES_FILE: &str = ".puzzle-moves";
 pub fn puzzle_session(text: &str, moves: &str) -> Option<Session> {
     let mut session = play::open_custom(&Lesson::default(), text).ok()?;
     session
-        .apply(Action::File {
+        .apply_input(Input::File {
             path: MOVES_FILE.to_owned(),
             bytes: moves.to_owned().into(),
         })

@@ -2,7 +2,7 @@
 
 use super::puzzle::replay_puzzle;
 use crate::{
-    Action, Position, Seek, Session,
+    Input, Navigation, Position, Seek, Session,
     commands::format_fault,
     play::{self, puzzle::Game},
     view::LineKind,
@@ -30,11 +30,11 @@ pub struct Review {
 
 pub(super) fn seek(session: &Session, branch: usize, to: Seek) -> Option<Session> {
     let mut copy = session.clone();
-    copy.apply(Action::Switch {
+    copy.navigate(Navigation::Switch {
         name: session.branches[branch].name.clone(),
     })
     .ok()?;
-    copy.apply(Action::Seek(to)).ok()?;
+    copy.seek(to).ok()?;
     Some(copy)
 }
 
@@ -49,10 +49,10 @@ fn commands_on_branch(session: &Session, lesson: &Lesson, index: usize) -> Vec<R
     let all = (branch.discarded_inputs..)
         .zip(branch.entries.iter())
         .filter_map(|(inputs, entry)| {
-            let text = match &entry.action {
-                Action::Submit { line, .. } => line.clone(),
-                Action::Run { command, .. } => command.text.clone(),
-                Action::Fault(fault) => format_fault(fault, &session.scene.member_names()),
+            let text = match &entry.input {
+                Input::Submit { line, .. } => line.clone(),
+                Input::Run { command, .. } => command.text.clone(),
+                Input::Fault(fault) => format_fault(fault, &session.scene.member_names()),
                 _ => return None,
             };
             Some((

@@ -1,7 +1,7 @@
 //! The journal of a session: its inputs, each with its position in virtual time.
 
-use crate::Action;
-use units::{List, Micros};
+use crate::{Input, Refusal, Session};
+use units::{InputFormat, Micros};
 
 /// A point in the simulation, given by virtual time and event count. The time distinguishes two
 /// inputs that arrive between the same two events.
@@ -13,28 +13,64 @@ pub struct Stamp {
     pub events: u64,
 }
 
-/// One recorded input in the journal.
+/// One recorded input.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Entry {
+pub(crate) struct JournalEntry {
     /// The point in the simulation at which the input arrived.
-    pub stamp: Stamp,
+    pub(crate) stamp: Stamp,
     /// Whether all events due by then had been handled, so that the time alone determines when the
     /// input arrived.
-    pub settled: bool,
+    pub(crate) settled: bool,
     /// The number of command runs started before this input.
-    pub runs: u64,
-    /// The input itself. It is never `Advance` or `Step`.
-    pub action: Action,
-    /// Whether the input came from an old saved script (format version 4 or earlier). If so, it is
-    /// replayed with the old behavior.
-    pub legacy: bool,
+    pub(crate) runs: u64,
+    pub(crate) input: Input,
+    /// The script version whose behavior the input has.
+    pub(crate) format: InputFormat,
 }
 
-/// The inputs of a session, from which it can be replayed.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Journal {
-    /// The inputs, oldest first.
-    pub entries: List<Entry>,
-    /// The point that the session has reached after the last input.
-    pub end: Stamp,
+impl Session {
+    /// Applies an input and records it.
+    ///
+    /// # Errors
+    /// Returns an error that explains why the input was rejected. The session is then unchanged.
+    pub fn apply_input(&mut self, input: Input) -> Result<(), Refusal> {
+        self.apply_input_in_format(input, self.format_of_new_inputs)
+    }
+
+    /// Like [`Self::apply_input`], but for an input that was recorded in `format`.
+    pub(crate) fn apply_input_in_format(
+        &mut self,
+        input: Input,
+        format: InputFormat,
+    ) -> Result<(), Refusal> {
+        self.reject_if_in_past()?;
+        let entry = JournalEntry {
+            stamp: self.scene.stamp(),
+            settled: self.scene.has_no_due_events(),
+            runs: self.scene.runs,
+            input,
+            format,
+        };
+        self.scene.apply_entry(&entry)?;
+        let branch = &mut self.branches[self.current_branch];
+        branch.entries.push_back(entry);
+        branch.record_events_and_keyframe(&mut self.scene);
+        self.undone.clear();
+        self.format_of_new_inputs = self.format_of_new_inputs.max(format);
+        self.store_finished_reports();
+        Ok(())
+    }
+
+    /// Returns the inputs that the current branch retains, oldest first. Those after the playhead are
+    /// included.
+    pub fn inputs(&self) -> impl DoubleEndedIterator<Item = &Input> + ExactSizeIterator {
+        let entries = &self.branches[self.current_branch].entries;
+        (0..entries.len()).map(|index| &entries[index].input)
+    }
+
+    /// Returns the time of each of [`Self::inputs`].
+    pub fn input_times(&self) -> impl DoubleEndedIterator<Item = Micros> {
+        let entries = self.branches[self.current_branch].entries.iter();
+        entries.map(|entry| entry.stamp.time)
+    }
 }

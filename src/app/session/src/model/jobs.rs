@@ -2,7 +2,7 @@
 
 use bytes::Bytes;
 
-use crate::Action;
+use crate::Input;
 use units::LeaseId;
 
 /// A command that keeps running, such as a watch, a loop or anything started with `&`.
@@ -29,7 +29,7 @@ pub struct Job {
     /// Whether the job waits for the user to type its input.
     pub is_reading: bool,
     /// The input that stops the job. For a job that has ignored Ctrl-C, it is SIGKILL.
-    pub stop: Action,
+    pub stop: Input,
 }
 
 /// What a job does. `letter` is the label of its lease.

@@ -2,7 +2,7 @@
 //! any step.
 
 use super::expectations::first_printed_at;
-use crate::{Action, Refusal, Session, play, time::Position, view::LineKind};
+use crate::{Input, Refusal, Session, play, time::Position, view::LineKind};
 use lesson::{Lesson, Step};
 use units::Micros;
 
@@ -84,7 +84,7 @@ pub(super) fn prepare_step(
     for (name, text) in &lesson.programs {
         if step.lines.iter().any(|line| line.runs_program(name)) {
             let (path, bytes) = (name.clone(), text.clone().into_bytes().into());
-            session.apply(Action::File { path, bytes })?;
+            session.apply_input(Input::File { path, bytes })?;
         }
     }
     step.task
@@ -113,8 +113,8 @@ pub fn play_step(session: &mut Session, step: &Step) -> Result<(), Refusal> {
         play::play_stage(session, stage);
     }
     for line in &step.lines {
-        for action in play::actions(line, session) {
-            session.apply(action)?;
+        for input in play::inputs_for_command(line, session) {
+            session.apply_input(input)?;
         }
         play::wait_until_met(session, &[]);
     }

@@ -1,7 +1,7 @@
 //! A session records its edition in an input that writes [`EDITION_FILE`], so the edition survives
 //! in every format that stores a session. A session without that input has the first edition.
 
-use crate::{Action, Refusal, Session, script::Recording};
+use crate::{Input, Refusal, Session, script::Script};
 use lesson::FIRST_EDITION;
 
 const EDITION_FILE: &str = ".lesson-edition";
@@ -9,7 +9,7 @@ const EDITION_FILE: &str = ".lesson-edition";
 /// The edition is a session's first input, or follows the inputs that load the lesson's snapshot.
 const INPUTS_TO_SEARCH: usize = 8;
 
-impl Action {
+impl Input {
     /// Returns the lesson edition that this input records, if it is such an input.
     pub(crate) fn lesson_edition(&self) -> Option<u32> {
         match self {
@@ -21,10 +21,10 @@ impl Action {
     }
 }
 
-fn find_edition<'a>(inputs: impl Iterator<Item = &'a Action>) -> Option<u32> {
+fn find_edition<'a>(inputs: impl Iterator<Item = &'a Input>) -> Option<u32> {
     inputs
         .take(INPUTS_TO_SEARCH)
-        .find_map(Action::lesson_edition)
+        .find_map(Input::lesson_edition)
 }
 
 impl Session {
@@ -33,13 +33,13 @@ impl Session {
     pub fn lesson_edition(&self) -> u32 {
         self.branches
             .iter()
-            .find_map(|branch| find_edition(branch.entries.iter().map(|entry| &entry.action)))
+            .find_map(|branch| find_edition(branch.entries.iter().map(|entry| &entry.input)))
             .unwrap_or(FIRST_EDITION)
     }
 
     pub(super) fn record_lesson_edition(&mut self, edition: u32) -> Result<(), Refusal> {
         if edition != FIRST_EDITION {
-            self.apply(Action::File {
+            self.apply_input(Input::File {
                 path: EDITION_FILE.to_owned(),
                 bytes: edition.to_string().into(),
             })?;
@@ -48,12 +48,12 @@ impl Session {
     }
 }
 
-impl Recording {
+impl Script {
     /// Returns [`Session::lesson_edition`] without replaying the session.
     pub(crate) fn lesson_edition(&self) -> u32 {
         self.branches
             .iter()
-            .find_map(|branch| find_edition(branch.inputs.iter().map(|input| &input.action)))
+            .find_map(|branch| find_edition(branch.inputs.iter().map(|recorded| &recorded.input)))
             .unwrap_or(FIRST_EDITION)
     }
 }

@@ -48,8 +48,8 @@ pub use player::{
 pub use preview::step_transcripts;
 pub(crate) use progress::is_lesson_cluster;
 pub use progress::{
-    CUSTOM_LESSON_FILE, ExecutedCommand, LessonSource, POLL_INTERVAL, actions, config,
-    executed_commands, executed_commands_after, lease_for_step, open, open_custom, progress,
+    CUSTOM_LESSON_FILE, ExecutedCommand, LessonSource, POLL_INTERVAL, config, executed_commands,
+    executed_commands_after, inputs_for_command, lease_for_step, open, open_custom, progress,
     text_with_lease, times_typed,
 };
 pub use rejected::find_rejected_command;

@@ -2,7 +2,7 @@
 
 use crate::terminal::shell::SETUP_SHELL;
 use crate::{
-    Action, Refusal, Session, Status,
+    Input, Refusal, Session, Status,
     analysis::MemberLog,
     play, script,
     terminal::transcript::Transcript,
@@ -95,7 +95,7 @@ fn create_session(lesson: &Lesson, config: sim::Settings) -> Result<Session, Ref
     let mut session =
         create_cluster(lesson, config)?.with_format_of_new_inputs(lesson.input_format());
     for (name, source) in &lesson.own_programs {
-        session.apply(Action::File {
+        session.apply_input(Input::File {
             path: name.clone(),
             bytes: source.clone().into(),
         })?;
@@ -124,7 +124,7 @@ pub fn open_custom(lesson: &Lesson, text: &str) -> Result<Session, Refusal> {
     let mut config = config(lesson).unwrap_or_else(|_| Config::tutorial().into());
     CUSTOM_LESSON_FILE.clone_into(&mut config.token);
     let mut session = create_session(lesson, config)?;
-    session.apply(Action::File {
+    session.apply_input(Input::File {
         path: CUSTOM_LESSON_FILE.to_owned(),
         bytes: text.as_bytes().to_vec().into(),
     })?;
@@ -140,17 +140,18 @@ pub(super) fn run_setup(session: &mut Session, lines: &[LessonLine]) -> Result<(
         let ticket = session.exec(shell, &line.text, None)?;
         let deadline = session.now() + PRELUDE_COMMAND_TIMEOUT;
         while session.exec_poll(&ticket).status == Status::Running && session.now() < deadline {
-            session.apply(Action::Advance(Micros::from_ms(1)))?;
+            session.advance(Micros::from_ms(1));
         }
     }
     let opened = session.shells().into_iter().skip(1);
     for name in opened.map(|shell| shell.name) {
-        session.apply(Action::CloseShell { name })?;
+        session.apply_input(Input::CloseShell { name })?;
     }
     // Start on a whole second, as a new cluster does.
     let second = Micros::from_secs(1).0;
     let to = Micros(session.now().0.div_ceil(second) * second);
-    session.apply(Action::Advance(to.since(session.now())))
+    session.advance(to.since(session.now()));
+    Ok(())
 }
 
 /// Returns the command with `$LEASE` replaced by the lease granted last. Returns `None` if the
@@ -163,26 +164,26 @@ pub fn text_with_lease(command: &LessonLine, session: &Session) -> Option<String
     Some(command.text.replace(LEASE, &lease.to_string()))
 }
 
-/// Returns the actions that run this lesson command. If the command names a shell, that shell
+/// Returns the inputs that run this lesson command. If the command names a shell, that shell
 /// is opened or interrupted as needed. Otherwise the first shell that is not blocked is used,
 /// or a new one. Returns an empty list if the command uses `$LEASE` and no lease exists.
-pub fn actions(command: &LessonLine, session: &Session) -> Vec<Action> {
+pub fn inputs_for_command(command: &LessonLine, session: &Session) -> Vec<Input> {
     let Some(line) = text_with_lease(command, session) else {
         return Vec::new();
     };
-    let (shell, mut actions) = choose_shell(command, session);
+    let (shell, mut inputs) = choose_shell(command, session);
     let shell = shell.unwrap_or_else(|| session.free_shell_name());
     if session.shell_state(&shell).is_none() {
         let name = shell.clone();
-        actions.push(Action::OpenShell { name });
+        inputs.push(Input::OpenShell { name });
     }
-    actions.push(Action::Submit { shell, line });
-    actions
+    inputs.push(Input::Submit { shell, line });
+    inputs
 }
 
 /// Chooses the shell to run this command in. Returns the shell's name (`None` if a new shell is
-/// needed) and any actions that first interrupt what is running there.
-fn choose_shell(command: &LessonLine, session: &Session) -> (Option<String>, Vec<Action>) {
+/// needed) and any inputs that first interrupt what is running there.
+fn choose_shell(command: &LessonLine, session: &Session) -> (Option<String>, Vec<Input>) {
     let busy = [ShellState::Holding, ShellState::Reading];
     let Some(name) = command.shell.as_deref() else {
         let mut shells = session.shells().into_iter();
@@ -193,7 +194,7 @@ fn choose_shell(command: &LessonLine, session: &Session) -> (Option<String>, Vec
         .shell_state(name)
         .is_some_and(|state| busy.contains(&state));
     let shell = name.to_owned();
-    let interrupt = is_busy.then(|| Action::Interrupt {
+    let interrupt = is_busy.then(|| Input::Interrupt {
         shell: shell.clone(),
     });
     (Some(shell), interrupt.into_iter().collect())

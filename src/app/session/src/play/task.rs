@@ -9,7 +9,7 @@ use super::{
     has_happened,
     progress::run_setup,
 };
-use crate::{Action, Position, Refusal, Session, analysis::newest_state};
+use crate::{Input, Position, Refusal, Session, analysis::newest_state};
 use lesson::{Expect, Step, Task, Text};
 
 /// Holds the index of the task's step, and the store's revision after the setup.
@@ -47,7 +47,7 @@ pub(super) fn task_start(session: &Session) -> Option<TaskStart> {
     let branch = &session.branches[session.current_branch];
     (branch.discarded_inputs..session.position().inputs).find_map(|index| {
         let entry = branch.input_at(index)?;
-        let Action::File { path, bytes } = &entry.action else {
+        let Input::File { path, bytes } = &entry.input else {
             return None;
         };
         let (step, revision) = str::from_utf8((path == START_FILE).then_some(bytes)?)
@@ -79,9 +79,9 @@ pub(super) fn task_moves(session: &Session) -> Vec<(Position, &str)> {
     (start..end)
         .filter_map(|inputs| {
             let entry = branch.input_at(inputs)?;
-            let command = match &entry.action {
-                Action::Submit { line, .. } if !line.trim().is_empty() => line,
-                Action::Run { .. } | Action::Fault(_) => "",
+            let command = match &entry.input {
+                Input::Submit { line, .. } if !line.trim().is_empty() => line,
+                Input::Run { .. } | Input::Fault(_) => "",
                 _ => return None,
             };
             Some((
@@ -105,7 +105,7 @@ pub fn set_up_task(session: &mut Session, task: &Task) -> Result<(), Refusal> {
     }
     run_setup(session, &task.setup)?;
     let revision = newest_state(&session.scene).map_or(0, |state| state.store.revision());
-    session.apply(Action::File {
+    session.apply_input(Input::File {
         path: START_FILE.to_owned(),
         bytes: format!("{} {revision}", task.step).into(),
     })

@@ -1,6 +1,6 @@
 //! Finds a lesson's commands in the session's journal, so that the app can step back through them.
 
-use crate::{Action, Position, Session};
+use crate::{Input, Position, Session};
 use lesson::{Lesson, LessonLine};
 
 impl Session {
@@ -9,7 +9,7 @@ impl Session {
         let branch = &self.branches[self.current_branch];
         let submitted = |inputs| {
             let entry = branch.input_at(inputs)?;
-            let Action::Submit { line, .. } = &entry.action else {
+            let Input::Submit { line, .. } = &entry.input else {
                 return None;
             };
             let stamp = entry.stamp;

@@ -1,13 +1,6 @@
 //! Undoes one command or clicked fault at a time.
 
-use crate::{Action, Entry, Position, Seek, Session, event_log::Body, view::ShellState};
-
-const fn is_command(action: &Action) -> bool {
-    matches!(
-        action,
-        Action::Submit { .. } | Action::Run { .. } | Action::Fault(_)
-    )
-}
+use crate::{Input, Position, Seek, Session, event_log::Body, view::ShellState};
 
 /// Returns the position before the input at `at`, and before those that only prepared a shell for it.
 pub(super) fn before_preparations(session: &Session, mut at: Position) -> Position {
@@ -18,8 +11,11 @@ pub(super) fn before_preparations(session: &Session, mut at: Position) -> Positi
         .and_then(|index| branch.input_at(index))
         && entry.stamp == at.stamp
         && matches!(
-            entry.action,
-            Action::OpenShell { .. } | Action::Endpoint { .. } | Action::Interrupt { .. }
+            entry.input,
+            Input::OpenShell { .. }
+                | Input::CopyShell { .. }
+                | Input::Endpoint { .. }
+                | Input::Interrupt { .. }
         )
     {
         at.inputs -= 1;
@@ -38,12 +34,12 @@ pub fn undo_position(session: &Session) -> Option<Position> {
                 stamp: entry.stamp,
                 inputs,
             };
-            let is_start = match &entry.action {
-                Action::Submit { shell, .. } => {
-                    copy.apply(Action::Seek(Seek::At(at))).is_ok()
+            let is_start = match &entry.input {
+                Input::Submit { shell, .. } => {
+                    copy.seek(Seek::At(at)).is_ok()
                         && copy.shell_state(shell) != Some(ShellState::Reading)
                 }
-                other => is_command(other),
+                other => other.is_command(),
             };
             is_start.then(|| before_preparations(session, at))
         })
@@ -51,11 +47,7 @@ pub fn undo_position(session: &Session) -> Option<Position> {
 
 /// Whether the playhead is in the present, and a command or a fault precedes it.
 pub fn can_undo(session: &Session) -> bool {
-    let mut entries = session.branches[session.current_branch]
-        .entries
-        .iter()
-        .rev();
-    !session.is_in_past() && entries.any(|entry| is_command(&entry.action))
+    !session.is_in_past() && session.inputs().rev().any(Input::is_command)
 }
 
 /// Returns to the moment before the last command or fault, and removes everything after it from the
@@ -77,15 +69,15 @@ pub fn redo(session: &mut Session) -> bool {
 
 /// Returns the text of the command that [`redo`] would put back, if it was typed.
 pub fn undone_command(session: &Session) -> Option<String> {
-    match session.undone_inputs().find(|action| is_command(action))? {
-        Action::Submit { line, .. } => Some(line.clone()),
+    match session.undone_inputs().find(|input| input.is_command())? {
+        Input::Submit { line, .. } => Some(line.clone()),
         _ => None,
     }
 }
 
 /// Whether [`redo`] would put back more than one line or fault.
 pub fn undid_several_commands(session: &Session) -> bool {
-    let mut commands = session.undone_inputs().filter(|action| is_command(action));
+    let mut commands = session.undone_inputs().filter(|input| input.is_command());
     commands.nth(1).is_some()
 }
 
@@ -105,11 +97,11 @@ pub fn position_before_entry(session: &Session, id: u64) -> Option<Position> {
     };
     let inputs = output.source.command.submission.input;
     let stamp = branch.input_at(inputs)?.stamp;
-    let is_preparation = |entry: &&Entry| {
+    let is_preparation = |entry: &&crate::JournalEntry| {
         entry.stamp == stamp
             && matches!(
-                entry.action,
-                Action::OpenShell { .. } | Action::Endpoint { .. }
+                entry.input,
+                Input::OpenShell { .. } | Input::CopyShell { .. } | Input::Endpoint { .. }
             )
     };
     let preparations = (0..inputs)

@@ -1,7 +1,7 @@
 //! The keywords of the script format. The writer and the parser both match exhaustively on these
 //! enums, so a new keyword or kind of input must be handled in both.
 
-use crate::Action;
+use crate::Input;
 use ctl::job::Signal;
 
 /// Defines an enum in which each variant has a keyword, with conversions to and from that keyword.
@@ -54,12 +54,12 @@ words! {
 words! {
     /// The keyword that identifies the kind of an input. It follows the time and the shell name on
     /// a script line.
-    Keyword {
+    InputKeyword {
         Line "$",
         /// A quoted command line, used if the command has control characters or trailing
         /// whitespace.
         Type "type",
-        Input "input",
+        Stdin "input",
         Interrupt "^C",
         EndOfInput "^D",
         Signal "signal",
@@ -73,7 +73,7 @@ words! {
         /// A command that is already split into arguments.
         Run "run",
         /// An action on a gRPC call by a real program connected to the simulator.
-        Outside "outside",
+        External "outside",
         Fault "sim",
     }
 }
@@ -104,33 +104,25 @@ words! {
     }
 }
 
-impl Keyword {
-    /// Returns the script keyword for an action, or `None` if the action is not an input (it only
-    /// affects time, the playhead or branches).
-    pub fn for_action(action: &Action) -> Option<Self> {
-        Some(match action {
-            Action::Submit { line, .. } if needs_escaping(line) => Self::Type,
-            Action::Submit { .. } => Self::Line,
-            Action::Run { .. } => Self::Run,
-            Action::Interrupt { .. } => Self::Interrupt,
-            Action::Signal { .. } => Self::Signal,
-            Action::Input { .. } => Self::Input,
-            Action::EndOfInput { .. } => Self::EndOfInput,
-            Action::OpenShell { .. } => Self::Open,
-            Action::OpenGoShell { .. } => Self::OpenGo,
-            Action::CloseShell { .. } => Self::Close,
-            Action::Endpoint { .. } => Self::Endpoint,
-            Action::File { .. } => Self::File,
-            Action::Borrow(_) => Self::Borrow,
-            Action::Outside { .. } => Self::Outside,
-            Action::Fault(_) => Self::Fault,
-            Action::Advance(_)
-            | Action::Step
-            | Action::Seek(_)
-            | Action::Fork { .. }
-            | Action::Switch { .. }
-            | Action::RenameBranch { .. } => return None,
-        })
+impl InputKeyword {
+    pub fn for_input(input: &Input) -> Self {
+        match input {
+            Input::Submit { line, .. } if needs_escaping(line) => Self::Type,
+            Input::Submit { .. } => Self::Line,
+            Input::Run { .. } => Self::Run,
+            Input::Interrupt { .. } => Self::Interrupt,
+            Input::Signal { .. } => Self::Signal,
+            Input::Stdin { .. } => Self::Stdin,
+            Input::EndOfInput { .. } => Self::EndOfInput,
+            Input::OpenShell { .. } | Input::CopyShell { .. } => Self::Open,
+            Input::OpenGoShell { .. } => Self::OpenGo,
+            Input::CloseShell { .. } => Self::Close,
+            Input::Endpoint { .. } => Self::Endpoint,
+            Input::File { .. } => Self::File,
+            Input::Borrow(_) => Self::Borrow,
+            Input::External { .. } => Self::External,
+            Input::Fault(_) => Self::Fault,
+        }
     }
 }
 

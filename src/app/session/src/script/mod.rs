@@ -2,7 +2,7 @@
 //! inputs with their times.
 //!
 //! Bug reports, shared links and the CLI all use this format. This module must not know how the
-//! text is stored or transferred. Parsing a written script yields exactly the same [`Recording`].
+//! text is stored or transferred. Parsing a written script yields exactly the same [`Script`].
 //!
 //! ```text
 //! etcdscope 9 release=3.7 members=3       the version, and settings that differ from the default
@@ -60,34 +60,34 @@
 //! do, and members handle forwarded lease requests and full or slow disks as etcd does.
 
 mod config;
+mod contents;
 mod keyword;
 mod play;
 mod read;
-mod saved;
+mod save;
 mod token;
 mod unitless_times;
 mod version1;
 mod write;
 
+pub use crate::compat::recording::*;
 #[doc(hidden)]
 pub use crate::compat::script::*;
 pub use config::{
     SettingProblem, format_config, format_new_settings, format_settings, parse_config,
     parse_new_settings, parse_settings, usable_settings,
 };
-pub use keyword::{Directive, ExternalCallKeyword, Keyword, SignalName};
+pub use contents::{Script, ScriptBranch, ScriptInput};
+#[doc(hidden)]
+pub use keyword::InputKeyword;
+pub use keyword::{Directive, ExternalCallKeyword, SignalName};
 pub use play::Playback;
-pub use saved::SavedSession;
 pub use unitless_times::unitless_time_warnings;
 pub use write::Style;
 
 use std::fmt;
 
-use bytes::Bytes;
-
-use crate::{Action, Borrowed, Refusal, Session, commands, time};
-use ::shell::grammar::is_incomplete_script;
-use sim::Config;
+use crate::{Refusal, time};
 use units::Micros;
 
 /// The current version of the script format. Scripts are written with an earlier version only if
@@ -152,23 +152,6 @@ pub const INPUTS_MAX: usize = time::INPUTS_MAX;
 /// integer range.
 pub const TIME_MAX: Micros = Micros::from_secs(1_000 * 365 * 86_400);
 
-/// A recorded session, with everything that is needed to replay it.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Recording {
-    /// The cluster settings.
-    pub config: Config,
-    pub dialect: Dialect,
-    /// The recording's branches. Each branch except the first forks from an earlier one.
-    pub branches: Vec<Branch>,
-    /// The position of the playhead. `None` means the end of the last branch.
-    pub looks: Option<Playhead>,
-    /// Text that only the web app interprets, such as a question for the user who opens a link, or
-    /// UI state saved with the session.
-    pub selection: String,
-    /// The state hash at the playhead, if the script contains one.
-    pub hash: Option<RecordedHash>,
-}
-
 /// A state hash, together with the engine edition that computed it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RecordedHash {
@@ -179,100 +162,10 @@ pub struct RecordedHash {
     pub edition: Option<u16>,
 }
 
-impl Recording {
-    /// Returns the files that the script references by size and digest instead of containing them.
-    pub fn borrowed_files(&self) -> impl Iterator<Item = &Borrowed> {
-        let inputs = self.branches.iter().flat_map(|branch| &branch.inputs);
-        inputs.filter_map(|input| match &input.action {
-            Action::Borrow(file) => Some(file),
-            _ => None,
-        })
-    }
-
-    /// Attaches `file` as the contents of every input that references a file with the same size and
-    /// SHA-256 and has no contents yet. Returns whether there was such an input.
-    pub fn supply_file(&mut self, file: &Bytes) -> bool {
-        let branches = self.branches.iter_mut();
-        let inputs = branches.flat_map(|branch| &mut branch.inputs);
-        let accepted = |input: &mut Input| match &mut input.action {
-            Action::Borrow(borrowed) => {
-                borrowed.content.is_none() && borrowed.attach_content(file).is_ok()
-            }
-            _ => false,
-        };
-        // `any` would stop at the first match, but every matching input needs the file.
-        inputs.map(accepted).filter(|accepted| *accepted).count() > 0
-    }
-
-    /// Returns the recording with the contents of referenced files embedded in it. References whose
-    /// contents the user has not supplied are left as they are.
-    #[must_use]
-    pub fn with_files_inlined(mut self) -> Self {
-        for input in self
-            .branches
-            .iter_mut()
-            .flat_map(|branch| &mut branch.inputs)
-        {
-            if let Action::Borrow(Borrowed {
-                path,
-                content: Some(bytes),
-                ..
-            }) = &input.action
-            {
-                let (path, bytes) = (path.clone(), bytes.clone());
-                input.action = Action::File { path, bytes };
-            }
-        }
-        self
-    }
-
-    /// Returns whether the recording contains any input from a real program connected to the
-    /// simulator.
-    fn has_external_requests(&self) -> bool {
-        let mut inputs = self.branches.iter().flat_map(|branch| &branch.inputs);
-        inputs.any(|input| matches!(input.action, Action::Outside { .. }))
-    }
-
-    /// Returns whether the current shell might interpret any command line differently from the
-    /// shell of version 1.
-    fn has_dialect_dependent_lines(&self) -> bool {
-        let mut inputs = self.branches.iter().flat_map(|branch| &branch.inputs);
-        inputs.any(|input| match &input.action {
-            Action::Submit { line, .. } => !is_same_in_all_dialects(line),
-            _ => false,
-        })
-    }
-}
-
-/// Returns whether a command line is simple enough to behave the same in every shell dialect.
-fn is_same_in_all_dialects(line: &str) -> bool {
-    let first = commands::strip_prompt(line).split_whitespace().next();
-    let first = first.unwrap_or_default();
-    let known = [
-        "", "etcdctl", "etcdutl", "sim", "goreman", "help", "clear", "export",
-    ];
-    let known = known.contains(&first)
-        || first.starts_with('#')
-        || ctl::command_names().any(|command| command == first);
-    let special_chars = ['$', '{', '(', '`', '*', '?', '[', '&', '|', ';', '~', '\n'];
-    known && !line.contains(special_chars) && !is_incomplete_script(line)
-}
-
-/// One branch of a recording: a sequence of inputs and an end time.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Branch {
-    pub name: String,
-    /// The point at which this branch forks from its parent. `None` for the first branch.
-    pub fork: Option<Fork>,
-    pub inputs: Vec<Input>,
-    /// The time at which the branch ends.
-    pub end: ScriptTime,
-}
-
 /// The point at which a branch forks from its parent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Fork {
-    /// The index of the parent branch in `Recording::branches`.
+    /// The index of the parent branch in [`Script::branches`].
     pub branch: usize,
     /// The position in the parent branch at which the fork happens.
     pub at: BranchPosition,
@@ -280,7 +173,7 @@ pub struct Fork {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Playhead {
-    /// The index of the selected branch in `Recording::branches`.
+    /// The index of the selected branch in [`Script::branches`].
     pub branch: usize,
     /// The playhead's position in the branch. `None` means the end of the branch.
     pub at: Option<BranchPosition>,
@@ -305,16 +198,6 @@ pub struct ScriptTime {
     pub events: Option<u64>,
 }
 
-#[derive(Clone, Debug, PartialEq)]
-pub struct Input {
-    pub place: ScriptTime,
-    /// The user's action. It is never an action that only advances time or moves the playhead.
-    pub action: Action,
-    /// Whether the input was recorded in script version 4 or earlier, and must behave as it did in
-    /// that version.
-    pub legacy: bool,
-}
-
 /// An error in a script, with the line on which it occurred.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ScriptError {
@@ -333,7 +216,7 @@ pub enum ScriptErrorKind {
     Unread(String),
     /// The script exceeds the limit on inputs or on virtual time.
     TooLong,
-    /// The session rejects the line's action.
+    /// The session rejects the line's input.
     Refused(Refusal),
 }
 
@@ -356,73 +239,3 @@ impl fmt::Display for ScriptError {
 }
 
 impl std::error::Error for ScriptError {}
-
-impl Recording {
-    /// Formats the recording as a script. Inputs since version 5 become inputs of the current version,
-    /// and automatic compaction is off. [`SavedSession`] keeps both.
-    pub fn to_script(&self, style: Style) -> String {
-        let formats = saved::formats_from_legacy_flags(self);
-        write::write_script(self, &self.config.clone().into(), &formats, style)
-    }
-
-    /// Parses a script into a recording.
-    ///
-    /// # Errors
-    /// Returns an error for the first line that cannot be parsed.
-    pub fn parse(text: &str) -> Result<Self, ScriptError> {
-        let (read, error) = read::parse_script(text);
-        error.map_or(Ok(read.recording), Err)
-    }
-
-    /// Returns whether the recording is within the parser's limits on inputs and virtual time.
-    fn is_within_limits(&self) -> bool {
-        let inputs: usize = self.branches.iter().map(|branch| branch.inputs.len()).sum();
-        let mut ends = self.branches.iter().map(|branch| branch.end.time);
-        inputs <= INPUTS_MAX && ends.all(|time| time <= TIME_MAX)
-    }
-
-    /// Returns the number of commands and injected faults on all branches.
-    pub fn command_count(&self) -> usize {
-        let inputs = self.branches.iter().flat_map(|branch| &branch.inputs);
-        let commands = inputs.filter(|input| {
-            matches!(
-                input.action,
-                Action::Submit { .. } | Action::Run { .. } | Action::Fault(_)
-            )
-        });
-        commands.count()
-    }
-
-    /// Returns the virtual time at the playhead.
-    pub fn playhead_time(&self) -> Micros {
-        let last = self.branches.len().saturating_sub(1);
-        let branch = self.looks.map_or(last, |look| look.branch);
-        let end = self
-            .branches
-            .get(branch)
-            .map_or(Micros::ZERO, |branch| branch.end.time);
-        let point = self.looks.and_then(|look| look.at);
-        point.map_or(end, |point| point.place.time)
-    }
-}
-
-impl Session {
-    /// Returns the session as a human-readable script, for use in bug reports.
-    pub fn script(&self) -> String {
-        match self.save() {
-            Some(saved) => saved.to_script(Style::Readable),
-            None => "# this session's earliest inputs are no longer stored, so it has no script\n"
-                .to_owned(),
-        }
-    }
-
-    /// Parses a script and replays it into a new session.
-    ///
-    /// # Errors
-    /// Returns an error for the first line that cannot be parsed or applied.
-    pub fn from_script(text: &str) -> Result<Self, ScriptError> {
-        let mut playback = Playback::new(text)?;
-        while !playback.play_next_events(u64::MAX)? {}
-        Ok(playback.into_session())
-    }
-}

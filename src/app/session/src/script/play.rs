@@ -1,24 +1,29 @@
-//! Replays a script incrementally into a session, and converts a session back into a recording.
+//! Replays a script incrementally into a new session.
 
 use super::{
-    Action, Branch, BranchPosition, Dialect, EDITION, Fork, Input, Playhead, RecordedHash,
-    Recording, ScriptError, ScriptErrorKind, ScriptTime, Session, Style,
+    BranchPosition, EDITION, Fork, Playhead, Script, ScriptBranch, ScriptError, ScriptErrorKind,
+    ScriptInput, ScriptTime,
     read::{self, ParsedScript},
-    saved::Formats,
+    save::last_input_stamp,
     version1,
-    write::write_script,
 };
-use crate::{Entry, Position, Seek, Stamp, time};
+use crate::{
+    Input, Navigation, Position, Refusal, Seek, Session, Stamp,
+    compat::RecordingCache,
+    scene::Scene,
+    time::{Replay, Stop},
+};
 use bytes::Bytes;
-use units::{InputFormat, List, Micros, Release};
+use sim::Happened;
+use units::{Micros, Release};
 
-/// A replay of a recording in progress. The caller decides how many events to process at a time.
+/// A replay of a script in progress. The caller decides how many events to process at a time.
 #[derive(Debug)]
 pub struct Playback {
     session: Session,
-    recording: Recording,
+    script: Script,
     line_numbers: Vec<Vec<usize>>,
-    formats: Formats,
+    pub(crate) released: RecordingCache,
     /// The index of the branch that is being replayed.
     branch: usize,
     next_input: usize,
@@ -29,6 +34,8 @@ pub struct Playback {
     /// The error for the first line that could not be parsed or applied. It is only set if
     /// `tolerates_errors` is true.
     error: Option<ScriptError>,
+    /// Why the session rejected the latest input, until that has been reported.
+    refusal: Option<Refusal>,
     /// Whether a rejected line just ends the replay instead of returning an error.
     tolerates_errors: bool,
 }
@@ -49,7 +56,7 @@ impl Playback {
     pub fn new_stopping_at_first_error(text: &str) -> Self {
         let (mut parsed, error) = read::parse_script(text);
         if error.is_some() {
-            parsed.recording.selection = read::find_selection(text);
+            parsed.script.selection = read::find_selection(text);
         }
         Self {
             error,
@@ -60,22 +67,21 @@ impl Playback {
 
     fn from_parsed(
         ParsedScript {
-            recording,
-            settings,
-            line_numbers: lines,
-            formats,
+            script,
+            line_numbers,
         }: ParsedScript,
     ) -> Self {
         Self {
-            session: Session::with_settings(settings),
-            recording,
-            line_numbers: lines,
-            formats,
+            session: Session::with_settings(script.settings.clone()),
+            script,
+            line_numbers,
+            released: RecordingCache::default(),
             branch: 0,
             next_input: 0,
             previous_stamp: Stamp::default(),
             earlier_branches_time: Micros::ZERO,
             error: None,
+            refusal: None,
             tolerates_errors: false,
         }
     }
@@ -86,13 +92,14 @@ impl Playback {
     }
 
     /// Supplies the contents of a file that the script references but does not contain. Returns
-    /// whether the recording was waiting for this file.
+    /// whether the script was waiting for this file.
     pub fn supply_file(&mut self, file: &Bytes) -> bool {
-        self.recording.supply_file(file)
+        self.released.take();
+        self.script.supply_file(file)
     }
 
-    pub fn recording(&self) -> &Recording {
-        &self.recording
+    pub fn script(&self) -> &Script {
+        &self.script
     }
 
     /// Returns the session as it has been replayed so far.
@@ -102,10 +109,10 @@ impl Playback {
 
     /// Returns the virtual time replayed so far and the total virtual time of all branches.
     pub fn progress(&self) -> (Micros, Micros) {
-        let span = |branch: &Branch| branch.end.time.since(branch_start_time(branch));
-        let total = self.recording.branches.iter().map(span);
+        let span = |branch: &ScriptBranch| branch.end.time.since(branch_start_time(branch));
+        let total = self.script.branches.iter().map(span);
         let total = total.fold(Micros::ZERO, |sum, time| sum + time);
-        let branch_start = branch_start_time(&self.recording.branches[self.branch]);
+        let branch_start = branch_start_time(&self.script.branches[self.branch]);
         (
             self.earlier_branches_time + self.session.now().since(branch_start),
             total,
@@ -129,59 +136,23 @@ impl Playback {
 
     fn replay_events(&mut self, mut event_budget: u64) -> Result<bool, ScriptError> {
         loop {
-            let branch = &self.recording.branches[self.branch];
-            let input = branch.inputs.get(self.next_input);
-            let place = input.map_or(branch.end, |input| input.place);
-            let input = input.cloned();
-            if !self.advance_to_time(place, &mut event_budget) {
-                return Ok(false);
+            if self.is_event_next() {
+                let Some(rest) = event_budget.checked_sub(1) else {
+                    return Ok(false);
+                };
+                event_budget = rest;
             }
-            match input {
-                Some(input) => self.apply_input(input.action)?,
-                None if self.branch + 1 < self.recording.branches.len() => {
-                    self.start_next_branch()?;
-                }
-                None => return self.restore_playhead().map(|()| true),
+            if self.step().is_some() {
+                continue;
             }
+            if let Some(refusal) = self.refusal.take() {
+                return Err(self.error_on_current_line(refusal));
+            }
+            if self.branch + 1 == self.script.branches.len() {
+                return self.restore_playhead().map(|()| true);
+            }
+            self.start_next_branch()?;
         }
-    }
-
-    /// Runs the simulation up to `target`, subtracting each event from the budget. Returns `false`
-    /// if the budget runs out first.
-    fn advance_to_time(&mut self, target: ScriptTime, event_budget: &mut u64) -> bool {
-        let from = self.previous_stamp;
-        let target_events = target.events.map(|event| from.events.saturating_add(event));
-        let is_before_target = |session: &Session| match target_events {
-            Some(count) => session.world().event_count() < count,
-            None => {
-                target.time > from.time
-                    && session
-                        .next_event_time()
-                        .is_some_and(|at| at <= target.time)
-            }
-        };
-        while is_before_target(&self.session) && self.session.next_event_time().is_some() {
-            if *event_budget == 0 {
-                return false;
-            }
-            *event_budget -= 1;
-            self.session.step_and_record();
-        }
-        self.session.scene.world.advance_clock_to(target.time);
-        true
-    }
-
-    fn apply_input(&mut self, mut action: Action) -> Result<(), ScriptError> {
-        let format = self.formats[self.branch][self.next_input];
-        if let Action::Submit { shell, line } = &mut action
-            && let Some(shell) = self.session.scene.shell(shell)
-            && let Some(new) = version1::translate_line(line, self.recording.dialect, shell)
-        {
-            *line = new;
-        }
-        self.previous_stamp = self.session.scene.stamp();
-        self.next_input += 1;
-        self.apply_recorded(action, format)
     }
 
     /// Seeks to the next branch's fork point and creates that branch.
@@ -189,19 +160,19 @@ impl Playback {
         self.earlier_branches_time = self.progress().0;
         self.branch += 1;
         self.next_input = 0;
-        let branch = &self.recording.branches[self.branch];
+        let branch = &self.script.branches[self.branch];
         let name = Some(branch.name.clone());
         if let Some(Fork { branch, at }) = branch.fork {
             self.seek_in_branch(branch, Some(at))?;
         }
-        self.apply(Action::Fork { name })?;
+        self.navigate(Navigation::Fork { name })?;
         self.previous_stamp = self.session.scene.stamp();
         Ok(())
     }
 
     /// Moves the playhead to its recorded position, after all branches have been replayed.
     fn restore_playhead(&mut self) -> Result<(), ScriptError> {
-        match self.recording.looks {
+        match self.script.playhead {
             Some(Playhead { branch, at }) => self.seek_in_branch(branch, at),
             None => Ok(()),
         }
@@ -213,8 +184,8 @@ impl Playback {
         branch: usize,
         at: Option<BranchPosition>,
     ) -> Result<(), ScriptError> {
-        let name = self.recording.branches[branch].name.clone();
-        self.apply(Action::Switch { name })?;
+        let name = self.script.branches[branch].name.clone();
+        self.navigate(Navigation::Switch { name })?;
         let Some(BranchPosition { inputs, place }) = at else {
             return Ok(());
         };
@@ -225,22 +196,20 @@ impl Playback {
             let stamp = Stamp { time, events };
             Seek::At(Position { stamp, inputs })
         });
-        self.apply(Action::Seek(seek))
+        self.navigate(Navigation::Seek(seek))
     }
 
-    fn apply(&mut self, action: Action) -> Result<(), ScriptError> {
-        self.apply_recorded(action, InputFormat::default())
+    fn navigate(&mut self, navigation: Navigation) -> Result<(), ScriptError> {
+        let result = self.session.navigate(navigation);
+        result.map_err(|refusal| self.error_on_current_line(refusal))
     }
 
-    fn apply_recorded(&mut self, action: Action, format: InputFormat) -> Result<(), ScriptError> {
-        let line = self.line_numbers[self.branch].get(self.next_input).copied();
-        let line = line.unwrap_or(1);
-        self.session
-            .apply_recorded(action, format)
-            .map_err(|refusal| {
-                let why = ScriptErrorKind::Refused(refusal);
-                ScriptError { line, why }
-            })
+    fn error_on_current_line(&self, refusal: Refusal) -> ScriptError {
+        let line = self.line_numbers[self.branch].get(self.next_input);
+        ScriptError {
+            line: line.copied().unwrap_or(1),
+            why: ScriptErrorKind::Refused(refusal),
+        }
     }
 
     /// Returns whether the replayed state differs from the hash in the script, which means that the
@@ -249,7 +218,7 @@ impl Playback {
     pub fn has_hash_mismatch(&self) -> bool {
         let state = self.session.hash();
         let recorded = self
-            .recording
+            .script
             .hash
             .filter(|hash| hash.edition == Some(EDITION));
         recorded.is_some_and(|hash| hash.state != state)
@@ -258,7 +227,7 @@ impl Playback {
     /// Returns whether the script names no etcd release, and was not saved by the app. It then gets 3.5
     /// with some of the simulator's early bugs, which only old sessions want.
     pub fn lacks_release(&self) -> bool {
-        self.recording.config.flags.release == Release::Unnamed && self.recording.hash.is_none()
+        self.script.settings.config.flags.release == Release::Unnamed && self.script.hash.is_none()
     }
 
     /// Consumes the playback and returns the replayed session.
@@ -267,142 +236,64 @@ impl Playback {
     }
 }
 
-/// Returns the virtual time at which a branch forks from its parent, or zero for the first branch.
-fn branch_start_time(branch: &Branch) -> Micros {
-    branch.fork.map_or(Micros::ZERO, |fork| fork.at.place.time)
+impl Replay for Playback {
+    fn scene(&mut self) -> &mut Scene {
+        &mut self.session.scene
+    }
+
+    fn next_stop(&self) -> Stop {
+        let (branch, previous) = (&self.script.branches[self.branch], self.previous_stamp);
+        let input = branch.inputs.get(self.next_input);
+        let ScriptTime { time, events } = input.map_or(branch.end, |input| input.place);
+        match events {
+            None if time > previous.time => Stop::Time(time),
+            events => Stop::At(Stamp {
+                time,
+                events: previous.events.saturating_add(events.unwrap_or(0)),
+            }),
+        }
+    }
+
+    fn process_event(&mut self) -> Happened {
+        self.session.step_and_record()
+    }
+
+    fn apply_next_input(&mut self) -> bool {
+        let next = self.script.branches[self.branch]
+            .inputs
+            .get(self.next_input);
+        let Some(ScriptInput {
+            mut input, format, ..
+        }) = next.cloned()
+        else {
+            return false;
+        };
+        if let Input::Submit { shell, line } = &mut input
+            && let Some(shell) = self.session.scene.shell(shell)
+            && let Some(new) = version1::translate_line(line, self.script.dialect, shell)
+        {
+            *line = new;
+        }
+        self.previous_stamp = self.session.scene.stamp();
+        self.next_input += 1;
+        self.refusal = self.session.apply_input_in_format(input, format).err();
+        self.refusal.is_none()
+    }
 }
 
 impl Session {
-    /// Converts the session into a recording. Returns `None` if its earliest inputs have been
-    /// discarded, or if it exceeds the limits of the script format.
-    pub fn to_recording(&self) -> Option<Recording> {
-        let branches: Option<Vec<Branch>> = self
-            .branches
-            .iter()
-            .map(|branch| self.to_script_branch(branch))
-            .collect();
-        let branches = branches?;
-        let entries = &self.branches[self.current_branch].entries;
-        let at = self
-            .is_in_past()
-            .then(|| to_branch_position(entries, self.position()));
-        let branch = self.current_branch;
-        let looks =
-            (at.is_some() || branch + 1 < branches.len()).then_some(Playhead { branch, at });
-        let recording = Recording {
-            config: self.world().config().clone(),
-            dialect: Dialect::Today,
-            branches,
-            looks,
-            selection: String::new(),
-            hash: Some(RecordedHash {
-                state: self.hash(),
-                edition: Some(EDITION),
-            }),
-        };
-        recording.is_within_limits().then_some(recording)
-    }
-
-    /// Returns the whole current branch as a single-branch script, or `None` if its earliest inputs
-    /// have been discarded.
-    pub fn branch_script(&self) -> Option<String> {
-        let branch = &self.branches[self.current_branch];
-        if branch.discarded_inputs > 0 {
-            return None;
-        }
-        let recording = Recording {
-            config: self.world().config().clone(),
-            dialect: Dialect::Today,
-            branches: vec![self.to_unforked_script_branch(branch, 0, Stamp::default())],
-            looks: None,
-            selection: String::new(),
-            hash: None,
-        };
-        let formats = [branch.formats.iter().copied().collect()];
-        Some(write_script(
-            &recording,
-            &self.world().settings(),
-            &formats,
-            Style::Short,
-        ))
-    }
-
-    fn to_script_branch(&self, branch: &time::Branch) -> Option<Branch> {
-        if branch.discarded_inputs > 0 {
-            return None;
-        }
-        let fork = branch.parent.map(|fork| Fork {
-            branch: fork.branch,
-            at: to_branch_position(&branch.entries, fork.at),
-        });
-        let from = branch
-            .parent
-            .map_or_else(Stamp::default, |parent| parent.at.stamp);
-        let shared = branch.parent.map_or(0, |parent| parent.at.inputs);
-        Some(Branch {
-            name: branch.name.clone(),
-            fork,
-            ..self.to_unforked_script_branch(branch, shared, from)
-        })
-    }
-
-    /// Converts a branch into a script branch named `main` without a fork point, skipping the first
-    /// `shared` inputs.
-    fn to_unforked_script_branch(
-        &self,
-        branch: &time::Branch,
-        shared: usize,
-        from: Stamp,
-    ) -> Branch {
-        let mut encoder = ScriptTimeEncoder(from);
-        let inputs = branch.entries.iter().skip(shared).map(|entry| Input {
-            place: encoder.encode(entry.stamp, entry.settled),
-            action: entry.action.clone(),
-            legacy: entry.legacy,
-        });
-        let inputs = inputs.collect();
-        let tip = branch.tip.as_ref().unwrap_or(&self.scene);
-        Branch {
-            name: read::MAIN_BRANCH.to_owned(),
-            fork: None,
-            inputs,
-            end: encoder.encode(tip.stamp(), tip.has_no_due_events()),
-        }
+    /// Parses a script and replays it into a new session.
+    ///
+    /// # Errors
+    /// Returns an error for the first line that cannot be parsed or applied.
+    pub fn from_script(text: &str) -> Result<Self, ScriptError> {
+        let mut playback = Playback::new(text)?;
+        while !playback.play_next_events(u64::MAX)? {}
+        Ok(playback.into_session())
     }
 }
 
-/// Returns the time and event count at the last of the first `inputs` inputs, or zero if `inputs`
-/// is 0.
-fn last_input_stamp(entries: &List<Entry>, inputs: usize) -> Stamp {
-    let last = inputs.checked_sub(1).and_then(|left| entries.get(left));
-    last.map_or_else(Stamp::default, |entry| entry.stamp)
-}
-
-fn to_branch_position(entries: &List<Entry>, at: Position) -> BranchPosition {
-    let last = last_input_stamp(entries, at.inputs);
-    BranchPosition {
-        inputs: at.inputs,
-        place: ScriptTime {
-            time: at.stamp.time,
-            events: Some(at.stamp.events.saturating_sub(last.events)),
-        },
-    }
-}
-
-/// Converts consecutive stamps into script times, adding an event count only if the time alone is
-/// ambiguous. Holds the previous stamp.
-struct ScriptTimeEncoder(Stamp);
-
-impl ScriptTimeEncoder {
-    fn encode(&mut self, stamp: Stamp, settled: bool) -> ScriptTime {
-        let last = std::mem::replace(&mut self.0, stamp);
-        let time_suffices = if stamp.time == last.time {
-            stamp.events == last.events
-        } else {
-            settled
-        };
-        let events = (!time_suffices).then(|| stamp.events.saturating_sub(last.events));
-        let time = stamp.time;
-        ScriptTime { time, events }
-    }
+/// Returns the virtual time at which a branch forks from its parent, or zero for the first branch.
+fn branch_start_time(branch: &ScriptBranch) -> Micros {
+    branch.fork.map_or(Micros::ZERO, |fork| fork.at.place.time)
 }

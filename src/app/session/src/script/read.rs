@@ -1,42 +1,34 @@
-//! Parses a script into a recording.
+//! Parses the text of a script.
 
 use std::str::FromStr;
 
 use bytes::Bytes;
 
 use super::{
-    BASH_VERSION, Branch, BranchPosition, Dialect, Directive, Fork, INPUTS_MAX, Input, Keyword,
-    Playhead, RecordedHash, Recording, ScriptError, ScriptErrorKind, ScriptTime, TIME_MAX, VERSION,
+    BASH_VERSION, BranchPosition, Dialect, Directive, Fork, INPUTS_MAX, InputKeyword, Playhead,
+    RecordedHash, Script, ScriptBranch, ScriptError, ScriptErrorKind, ScriptInput, ScriptTime,
+    TIME_MAX, VERSION,
     config::{self},
     keyword::COPY_KEYWORD,
     keyword::{ExternalCallKeyword, SignalName},
-    saved::Formats,
     token::{ABSENT_TOKEN, is_reserved, next_token, starts_with_quote},
 };
 use crate::{
-    Action, Borrowed, Command, ExternalAction, ExternalCall, FIRST_SHELL, Refusal, commands,
-    terminal::shell_copy::ShellCopy, time::BRANCHES_MAX,
+    Borrowed, Command, ExternalAction, ExternalCall, FIRST_SHELL, Input, Refusal, commands,
+    time::{BRANCHES_MAX, MAIN_BRANCH},
 };
 use etcd::AutoCompaction;
-use sim::Settings;
 use units::{InputFormat, Micros, Release};
 
-/// The default name of the first branch.
-pub(super) const MAIN_BRANCH: &str = "main";
-
-/// A parsed recording and its source line numbers. For each branch, `line_numbers` holds the line
+/// A parsed script and its source line numbers. For each branch, `line_numbers` holds the line
 /// of the branch's declaration followed by the line of each input.
 pub(super) struct ParsedScript {
-    pub(super) recording: Recording,
-    /// The recording's configuration, with the settings that it cannot hold.
-    pub(super) settings: Settings,
+    pub(super) script: Script,
     pub(super) line_numbers: Vec<Vec<usize>>,
-    pub(super) formats: Formats,
 }
 
 struct ScriptParser {
-    recording: Recording,
-    settings: Settings,
+    script: Script,
     line_numbers: Vec<Vec<usize>>,
     member_names: Vec<String>,
     shell: String,
@@ -47,7 +39,6 @@ struct ScriptParser {
     input_count: usize,
     /// The format of the next input.
     format: InputFormat,
-    formats: Formats,
 }
 
 type ScriptResult<T> = Result<T, ScriptErrorKind>;
@@ -60,15 +51,14 @@ fn syntax_error<T>(message: &str) -> ScriptResult<T> {
 /// there was one.
 pub(super) fn parse_script(text: &str) -> (ParsedScript, Option<ScriptError>) {
     let mut parser = ScriptParser {
-        recording: Recording {
-            config: config::default_config(),
+        script: Script {
+            settings: config::default_config().into(),
             dialect: Dialect::Lines,
             branches: vec![empty_branch(MAIN_BRANCH.to_owned(), None)],
-            looks: None,
+            playhead: None,
             selection: String::new(),
             hash: None,
         },
-        settings: config::default_config().into(),
         line_numbers: vec![vec![1]],
         member_names: Vec::new(),
         shell: FIRST_SHELL.to_owned(),
@@ -77,33 +67,30 @@ pub(super) fn parse_script(text: &str) -> (ParsedScript, Option<ScriptError>) {
         can_continue: false,
         input_count: 0,
         format: InputFormat::V4,
-        formats: vec![Vec::new()],
     };
     parser.update_member_names();
     let result = text
         .split('\n')
         .try_for_each(|line| parser.parse_line(line));
     let line = parser.line_number;
-    if !parser.recording.has_dialect_dependent_lines() {
-        parser.recording.dialect = Dialect::Today;
+    if !parser.script.has_dialect_dependent_lines() {
+        parser.script.dialect = Dialect::Today;
     }
     let parsed = ParsedScript {
-        recording: parser.recording,
-        settings: parser.settings,
+        script: parser.script,
         line_numbers: parser.line_numbers,
-        formats: parser.formats,
     };
     (parsed, result.err().map(|why| ScriptError { line, why }))
 }
 
-fn empty_branch(name: String, fork: Option<Fork>) -> Branch {
+fn empty_branch(name: String, fork: Option<Fork>) -> ScriptBranch {
     let end = fork.map_or_else(ScriptTime::default, |fork| fork.at.place);
     // Without an `end` line, no events happen between the fork and the end of the branch.
     let end = ScriptTime {
         events: None,
         ..end
     };
-    Branch {
+    ScriptBranch {
         name,
         fork,
         inputs: Vec::new(),
@@ -113,7 +100,7 @@ fn empty_branch(name: String, fork: Option<Fork>) -> Branch {
 
 impl ScriptParser {
     fn update_member_names(&mut self) {
-        self.member_names = config::script_member_names(&self.recording.config.members);
+        self.member_names = config::script_member_names(&self.script.settings.config.members);
     }
 
     fn parse_line(&mut self, line: &str) -> ScriptResult<()> {
@@ -149,7 +136,7 @@ impl ScriptParser {
                 self.current_branch().end = end;
             }
             Directive::At => self.parse_playhead(rest)?,
-            Directive::Select => self.recording.selection = next_text_token(rest)?.0,
+            Directive::Select => self.script.selection = next_text_token(rest)?.0,
             Directive::Hash => self.parse_hash(rest)?,
             Directive::InputFormat => {
                 let number = next_text_token(rest)?.0.parse().ok();
@@ -170,7 +157,7 @@ impl ScriptParser {
         let state = state.map_err(why)?;
         let edition = next_text_token(rest).ok().map(|(token, _)| token);
         let edition = edition.and_then(|edition| u16::from_str_radix(&edition, 16).ok());
-        self.recording.hash = Some(RecordedHash { state, edition });
+        self.script.hash = Some(RecordedHash { state, edition });
         Ok(())
     }
 
@@ -178,8 +165,8 @@ impl ScriptParser {
     fn append_continuation_line(&mut self, more: &str) -> ScriptResult<()> {
         let open = self.can_continue;
         let last = self.current_branch().inputs.last_mut();
-        match last.map(|input| &mut input.action) {
-            Some(Action::Submit { line, .. }) if open => {
+        match last.map(|last| &mut last.input) {
+            Some(Input::Submit { line, .. }) if open => {
                 line.push('\n');
                 line.push_str(more);
                 Ok(())
@@ -193,7 +180,7 @@ impl ScriptParser {
     fn parse_header(&mut self, rest: &str) -> ScriptResult<()> {
         let (version, rest) = next_text_token(rest)?;
         let scripts = config::has_bash_setting(rest);
-        self.recording.dialect = match version.parse() {
+        self.script.dialect = match version.parse() {
             Ok(BASH_VERSION..=VERSION) => Dialect::Today,
             Ok(1) if scripts => Dialect::Scripts,
             Ok(1) => Dialect::Lines,
@@ -222,13 +209,13 @@ impl ScriptParser {
                 "a version {version} script needs a release: add release=3.7 or release=3.5 to this line"
             ));
         }
-        (self.recording.config, self.settings) = (settings.config.clone(), settings);
+        self.script.settings = settings;
         self.update_member_names();
         Ok(())
     }
 
-    fn current_branch(&mut self) -> &mut Branch {
-        let branches = &mut self.recording.branches;
+    fn current_branch(&mut self) -> &mut ScriptBranch {
+        let branches = &mut self.script.branches;
         branches
             .last_mut()
             .expect("the parser starts with one branch")
@@ -236,11 +223,11 @@ impl ScriptParser {
 
     fn parse_branch(&mut self, rest: &str) -> ScriptResult<()> {
         let (name, rest) = next_text_token(rest)?;
-        if rest.trim().is_empty() && self.input_count == 0 && self.recording.branches.len() == 1 {
+        if rest.trim().is_empty() && self.input_count == 0 && self.script.branches.len() == 1 {
             self.current_branch().name = name;
             return Ok(());
         }
-        if self.recording.branches.len() >= BRANCHES_MAX {
+        if self.script.branches.len() >= BRANCHES_MAX {
             return Err(ScriptErrorKind::Refused(Refusal::TooManyBranches(
                 BRANCHES_MAX,
             )));
@@ -252,7 +239,7 @@ impl ScriptParser {
             );
         };
         if self
-            .recording
+            .script
             .branches
             .iter()
             .any(|branch| branch.name == name)
@@ -261,9 +248,8 @@ impl ScriptParser {
         }
         self.previous_time = at.place.time;
         let fork = Fork { branch: parent, at };
-        self.recording.branches.push(empty_branch(name, Some(fork)));
+        self.script.branches.push(empty_branch(name, Some(fork)));
         self.line_numbers.push(vec![self.line_number]);
-        self.formats.push(Vec::new());
         Ok(())
     }
 
@@ -272,7 +258,7 @@ impl ScriptParser {
     fn parse_branch_reference<'a>(&self, rest: &'a str) -> ScriptResult<(usize, &'a str)> {
         let (name, rest) = next_text_token(rest)?;
         let index = self
-            .recording
+            .script
             .branches
             .iter()
             .position(|branch| branch.name == name);
@@ -285,7 +271,7 @@ impl ScriptParser {
     fn parse_playhead(&mut self, rest: &str) -> ScriptResult<()> {
         let (branch, rest) = self.parse_branch_reference(rest)?;
         let at = self.parse_branch_position(rest)?;
-        self.recording.looks = Some(Playhead { branch, at });
+        self.script.playhead = Some(Playhead { branch, at });
         Ok(())
     }
 
@@ -347,11 +333,11 @@ impl ScriptParser {
             };
             let token = String::from_utf8(token).map_err(|_| invalid_utf8_error())?;
             let whole = std::mem::replace(&mut rest, after);
-            match Keyword::named(&token).filter(|_| !quoted) {
+            match InputKeyword::named(&token).filter(|_| !quoted) {
                 // The keyword `sim` is also the first word of the fault command, so put it back.
-                Some(Keyword::Fault) => {
+                Some(InputKeyword::Fault) => {
                     rest = whole;
-                    break Keyword::Fault;
+                    break InputKeyword::Fault;
                 }
                 Some(keyword) => break keyword,
                 None if !quoted && is_reserved(&token) => {
@@ -360,19 +346,19 @@ impl ScriptParser {
                 None => self.shell = token,
             }
         };
-        let actions = self.parse_actions(keyword, rest)?;
+        let inputs = self.parse_arguments(keyword, rest)?;
         self.previous_time = place.time;
-        let inputs = actions.into_iter().enumerate().map(|(number, action)| {
+        let inputs = inputs.into_iter().enumerate().map(|(number, input)| {
             // All faults on one line happen at the same moment, with no events between them.
             let events = place.events.filter(|_| number == 0);
             let place = ScriptTime { events, ..place };
-            Input {
+            ScriptInput {
                 place,
-                action,
-                legacy: self.format.is_legacy(),
+                input,
+                format: self.format,
             }
         });
-        let inputs: Vec<Input> = inputs.collect();
+        let inputs: Vec<ScriptInput> = inputs.collect();
         self.input_count += inputs.len();
         if self.input_count > INPUTS_MAX {
             return Err(ScriptErrorKind::TooLong);
@@ -381,11 +367,6 @@ impl ScriptParser {
         lines
             .expect("every branch has a list of line numbers")
             .extend(inputs.iter().map(|_| line));
-        let formats = self
-            .formats
-            .last_mut()
-            .expect("every branch has a list of formats");
-        formats.extend(inputs.iter().map(|_| self.format));
         let here = self.current_branch();
         here.end = ScriptTime {
             events: None,
@@ -395,70 +376,66 @@ impl ScriptParser {
         Ok(())
     }
 
-    fn parse_actions(&mut self, keyword: Keyword, rest: &str) -> ScriptResult<Vec<Action>> {
+    fn parse_arguments(&mut self, keyword: InputKeyword, rest: &str) -> ScriptResult<Vec<Input>> {
         let shell = self.shell.clone();
         let argument = || next_text_token(rest).map(|(token, _)| token);
         Ok(vec![match keyword {
-            Keyword::Line => {
+            InputKeyword::Line => {
                 self.can_continue = true;
                 let line = rest.to_owned();
-                Action::Submit { shell, line }
+                Input::Submit { shell, line }
             }
-            Keyword::Type => Action::Submit {
+            InputKeyword::Type => Input::Submit {
                 shell,
                 line: argument()?,
             },
-            Keyword::Input => Action::Input {
+            InputKeyword::Stdin => Input::Stdin {
                 shell,
                 text: argument()?,
             },
-            Keyword::Interrupt => Action::Interrupt { shell },
-            Keyword::EndOfInput => Action::EndOfInput { shell },
-            Keyword::Signal => {
+            InputKeyword::Interrupt => Input::Interrupt { shell },
+            InputKeyword::EndOfInput => Input::EndOfInput { shell },
+            InputKeyword::Signal => {
                 let Some(name) = SignalName::named(&argument()?) else {
                     return syntax_error("the signal must be INT, TERM or KILL");
                 };
                 let signal = name.into();
-                Action::Signal { shell, signal }
+                Input::Signal { shell, signal }
             }
-            Keyword::Open => {
+            InputKeyword::Open => {
                 let (name, rest) = next_text_token(rest)?;
                 match next_text_token(rest) {
                     Ok((word, rest)) if word == COPY_KEYWORD && self.format >= InputFormat::V8 => {
                         let (original, _) = next_text_token(rest)?;
-                        ShellCopy {
-                            name: &name,
-                            original: &original,
-                        }
-                        .to_action()
+                        Input::CopyShell { name, original }
                     }
-                    _ => Action::OpenShell { name },
+                    _ => Input::OpenShell { name },
                 }
             }
-            Keyword::OpenGo => Action::OpenGoShell { name: argument()? },
-            Keyword::Close => Action::CloseShell { name: argument()? },
-            Keyword::Endpoint => {
+            InputKeyword::OpenGo => Input::OpenGoShell { name: argument()? },
+            InputKeyword::Close => Input::CloseShell { name: argument()? },
+            InputKeyword::Endpoint => {
                 let endpoint = argument()?;
-                Action::Endpoint { shell, endpoint }
+                Input::Endpoint { shell, endpoint }
             }
-            Keyword::File => {
+            InputKeyword::File => {
                 let (path, rest) = next_text_token(rest)?;
                 let Some((bytes, _)) = next_token(rest) else {
                     return syntax_error("expected the file's contents after its path");
                 };
                 let bytes = bytes.into();
-                Action::File { path, bytes }
+                Input::File { path, bytes }
             }
-            Keyword::Borrow => Action::Borrow(parse_borrowed_file(rest)?),
-            Keyword::Outside => parse_external_action(rest)?,
-            Keyword::Run => {
+            InputKeyword::Borrow => Input::Borrow(parse_borrowed_file(rest)?),
+            InputKeyword::External => parse_external_action(rest)?,
+            InputKeyword::Run => {
                 let command = parse_run_command(rest)?;
-                Action::Run { shell, command }
+                Input::Run { shell, command }
             }
-            Keyword::Fault => {
+            InputKeyword::Fault => {
                 let faults = commands::parse_script_faults(rest, &self.member_names);
                 let faults = faults.map_err(|fault| ScriptErrorKind::Unread(fault.to_string()))?;
-                return Ok(faults.into_iter().map(Action::Fault).collect());
+                return Ok(faults.into_iter().map(Input::Fault).collect());
             }
         }])
     }
@@ -482,7 +459,7 @@ fn parse_borrowed_file(rest: &str) -> ScriptResult<Borrowed> {
 
 /// Parses the arguments of an `outside` line: the call number, the action's keyword and the
 /// action's arguments.
-fn parse_external_action(rest: &str) -> ScriptResult<Action> {
+fn parse_external_action(rest: &str) -> ScriptResult<Input> {
     let (call, rest) = next_text_token(rest)?;
     let (token, rest) = next_text_token(rest)?;
     let bytes = |rest| match next_token(rest) {
@@ -524,7 +501,7 @@ fn parse_external_action(rest: &str) -> ScriptResult<Action> {
         }
     };
     let call = parse_number(call.as_bytes())?;
-    Ok(Action::Outside { call, does: action })
+    Ok(Input::External { call, action })
 }
 
 /// Parses the arguments of a `run` line: the display text, the number of environment variables,

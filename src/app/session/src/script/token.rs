@@ -3,7 +3,7 @@
 
 use std::fmt::Write;
 
-use super::Keyword;
+use super::InputKeyword;
 
 /// The token that stands for an absent value, such as the standard input of a `run` line.
 pub(super) const ABSENT_TOKEN: &str = "-";
@@ -11,7 +11,7 @@ pub(super) const ABSENT_TOKEN: &str = "-";
 /// Returns whether a bare token has a special meaning in scripts, so that a name with the same
 /// spelling must be quoted.
 pub(super) fn is_reserved(token: &str) -> bool {
-    Keyword::named(token).is_some() || [ABSENT_TOKEN, "#", "|"].contains(&token)
+    InputKeyword::named(token).is_some() || [ABSENT_TOKEN, "#", "|"].contains(&token)
 }
 
 /// Formats bytes as a script token, with quotes only if they are needed.

@@ -1,16 +1,15 @@
-//! Formats a recording as a script.
+//! Formats a script as text.
 
 use super::{
-    BASH_VERSION, BORROW_VERSION, Branch, BranchPosition, Dialect, Directive,
-    EXTERNAL_CLIENT_VERSION, Fork, Input, Keyword, RecordedHash, Recording, ScriptTime,
+    BASH_VERSION, BORROW_VERSION, BranchPosition, Dialect, Directive, EXTERNAL_CLIENT_VERSION,
+    Fork, InputKeyword, RecordedHash, Script, ScriptBranch, ScriptInput, ScriptTime,
     config::{BASH_SETTING, LEGACY_RELEASE, script_member_names},
     format_settings,
     keyword::{COPY_KEYWORD, ExternalCallKeyword, SignalName},
     token::{ABSENT_TOKEN, quote_and_escape, quote_if_needed},
 };
 use crate::{
-    Action, Command, ExternalAction, ExternalCall, commands::format_fault,
-    terminal::shell_copy::ShellCopy,
+    Command, ExternalAction, ExternalCall, Input, commands::format_fault, time::MAIN_BRANCH,
 };
 use etcd::AutoCompaction;
 use sim::Settings;
@@ -27,7 +26,7 @@ pub enum Style {
 }
 
 struct Writer<'a> {
-    recording: &'a Recording,
+    script: &'a Script,
     style: Style,
     member_names: Vec<String>,
     /// The shell that inputs go to until a line names another shell.
@@ -39,53 +38,46 @@ struct Writer<'a> {
     text: String,
 }
 
-pub(super) fn write_script(
-    recording: &Recording,
-    settings: &Settings,
-    formats: &[Vec<InputFormat>],
-    style: Style,
-) -> String {
-    let Recording {
-        config,
-        dialect: _,
-        branches,
-        looks,
-        selection,
-        hash,
-    } = recording;
-    let mut writer = Writer {
-        recording,
-        style,
-        member_names: script_member_names(&config.members),
-        current_shell: crate::FIRST_SHELL,
-        previous_time: Micros::ZERO,
-        format: formats
-            .iter()
-            .flatten()
-            .copied()
-            .chain((settings.auto_compaction != AutoCompaction::Off).then_some(InputFormat::V8))
-            .chain(settings.cuts_stall.then_some(InputFormat::V9))
-            .max()
-            .unwrap_or(InputFormat::V4),
-        text: String::new(),
-    };
-    writer.write_header(settings);
-    for (branch, formats) in branches.iter().zip(formats) {
-        writer.write_branch(branch, formats);
+impl Script {
+    pub fn to_text(&self, style: Style) -> String {
+        let Self {
+            settings,
+            dialect: _,
+            branches,
+            playhead,
+            selection,
+            hash,
+        } = self;
+        let mut writer = Writer {
+            script: self,
+            style,
+            member_names: script_member_names(&settings.config.members),
+            current_shell: crate::FIRST_SHELL,
+            previous_time: Micros::ZERO,
+            format: (self.newest_input_format())
+                .max((settings.auto_compaction != AutoCompaction::Off).then_some(InputFormat::V8))
+                .max(settings.cuts_stall.then_some(InputFormat::V9))
+                .unwrap_or(InputFormat::V4),
+            text: String::new(),
+        };
+        writer.write_header(settings);
+        for branch in branches {
+            writer.write_branch(branch);
+        }
+        if let Some(playhead) = playhead {
+            let name = quote_if_needed(branches[playhead.branch].name.as_bytes());
+            let point = playhead.at.map(format_branch_position).unwrap_or_default();
+            writer.write_directive(Directive::At, &[&name, &point]);
+        }
+        if !selection.is_empty() {
+            writer.write_directive(Directive::Select, &[&quote_if_needed(selection.as_bytes())]);
+        }
+        if let Some(RecordedHash { state, edition }) = hash {
+            let edition = edition.map_or_else(String::new, |edition| format!("{edition:04x}"));
+            writer.write_directive(Directive::Hash, &[&format!("{state:016x}"), &edition]);
+        }
+        writer.text
     }
-    if let Some(look) = looks {
-        let name = quote_if_needed(branches[look.branch].name.as_bytes());
-        let point = look.at.map(format_branch_position).unwrap_or_default();
-        writer.write_directive(Directive::At, &[&name, &point]);
-    }
-    if !selection.is_empty() {
-        writer.write_directive(Directive::Select, &[&quote_if_needed(selection.as_bytes())]);
-    }
-    if let Some(RecordedHash { state, edition }) = hash {
-        let edition = edition.map_or_else(String::new, |edition| format!("{edition:04x}"));
-        writer.write_directive(Directive::Hash, &[&format!("{state:016x}"), &edition]);
-    }
-    writer.text
 }
 
 impl<'a> Writer<'a> {
@@ -102,19 +94,21 @@ impl<'a> Writer<'a> {
     fn write_header(&mut self, settings: &Settings) {
         let verbose = self.style == Style::Readable;
         let mut settings = format_settings(settings, verbose);
-        let scripts = self.recording.has_dialect_dependent_lines();
-        if self.recording.dialect == Dialect::Scripts && scripts {
+        let scripts = self.script.has_dialect_dependent_lines();
+        if self.script.dialect == Dialect::Scripts && scripts {
             let gap = if settings.is_empty() { "" } else { " " };
             settings = format!("{BASH_SETTING}{gap}{settings}");
         }
-        let version = match self.recording.dialect {
+        let is_external = |input: &Input| matches!(input, Input::External { .. });
+        let version = match self.script.dialect {
             _ if !self.format.is_legacy() => self.format.number(),
-            _ if self.recording.has_external_requests() => EXTERNAL_CLIENT_VERSION,
-            _ if self.recording.borrowed_files().next().is_some() => BORROW_VERSION,
+            _ if self.script.inputs().any(is_external) => EXTERNAL_CLIENT_VERSION,
+            _ if self.script.borrowed_files().next().is_some() => BORROW_VERSION,
             Dialect::Today if scripts => BASH_VERSION,
             _ => 1,
         };
-        if self.format >= InputFormat::V8 && self.recording.config.flags.release == Release::Unnamed
+        if self.format >= InputFormat::V8
+            && self.script.settings.config.flags.release == Release::Unnamed
         {
             settings = format!("release={LEGACY_RELEASE} {settings}")
                 .trim_end()
@@ -125,24 +119,24 @@ impl<'a> Writer<'a> {
         }
     }
 
-    fn write_branch(&mut self, branch: &'a Branch, formats: &[InputFormat]) {
+    fn write_branch(&mut self, branch: &'a ScriptBranch) {
         let name = quote_if_needed(branch.name.as_bytes());
         match branch.fork {
             Some(Fork { branch, at }) => {
-                let parent = quote_if_needed(self.recording.branches[branch].name.as_bytes());
+                let parent = quote_if_needed(self.script.branches[branch].name.as_bytes());
                 self.write_directive(
                     Directive::Branch,
                     &[&name, &parent, &format_branch_position(at)],
                 );
                 self.previous_time = at.place.time;
             }
-            None if branch.name != super::read::MAIN_BRANCH => {
+            None if branch.name != MAIN_BRANCH => {
                 self.write_directive(Directive::Branch, &[&name]);
             }
             None => {}
         }
-        for (input, format) in branch.inputs.iter().zip(formats) {
-            self.write_input(input, *format);
+        for input in &branch.inputs {
+            self.write_input(input);
         }
         let end = self.format_next_time(branch.end);
         self.write_directive(Directive::End, &[&end]);
@@ -164,98 +158,71 @@ impl<'a> Writer<'a> {
         with_event_count(text, place.events)
     }
 
-    fn write_input(&mut self, input: &'a Input, format: InputFormat) {
-        if format != self.format {
-            self.format = format;
+    fn write_input(
+        &mut self,
+        ScriptInput {
+            place,
+            input,
+            format,
+        }: &'a ScriptInput,
+    ) {
+        if *format != self.format {
+            self.format = *format;
             self.write_directive(Directive::InputFormat, &[&format.number().to_string()]);
         }
-        let time = self.format_next_time(input.place);
+        let time = self.format_next_time(*place);
         self.text.push_str(&time);
-        if let Some(shell) = target_shell(&input.action)
+        if let Some(shell) = input.target_shell()
             && shell != self.current_shell
         {
             self.current_shell = shell;
             self.text.push(' ');
             self.text.push_str(&quote_if_needed(shell.as_bytes()));
         }
-        let words = self.format_action(&input.action);
+        let words = self.format_input(input);
         self.text.push(' ');
         self.text.push_str(&words);
         self.text.push('\n');
     }
 
-    fn format_action(&self, action: &Action) -> String {
-        let Some(keyword) = Keyword::for_action(action) else {
-            return "# no input".to_owned();
-        };
-        let rest = match action {
-            Action::Submit { line, .. } if keyword == Keyword::Type => {
+    fn format_input(&self, input: &Input) -> String {
+        let keyword = InputKeyword::for_input(input);
+        let rest = match input {
+            Input::Submit { line, .. } if keyword == InputKeyword::Type => {
                 quote_and_escape(line.as_bytes())
             }
             // Continuation lines start with `|`.
-            Action::Submit { line, .. } => line.replace('\n', "\n|"),
-            Action::Run { command, .. } => format_run_command(command),
-            Action::Signal { signal, .. } => SignalName::from(*signal).word().to_owned(),
-            Action::Input { text, .. } => quote_and_escape(text.as_bytes()),
-            Action::OpenShell { name } if let Some(copy) = ShellCopy::parse(name, self.format) => {
-                let names = [copy.name, copy.original].map(|name| quote_if_needed(name.as_bytes()));
+            Input::Submit { line, .. } => line.replace('\n', "\n|"),
+            Input::Run { command, .. } => format_run_command(command),
+            Input::Signal { signal, .. } => SignalName::from(*signal).word().to_owned(),
+            Input::Stdin { text, .. } => quote_and_escape(text.as_bytes()),
+            Input::CopyShell { name, original } => {
+                let names = [name, original].map(|name| quote_if_needed(name.as_bytes()));
                 names.join(&format!(" {COPY_KEYWORD} "))
             }
-            Action::OpenShell { name }
-            | Action::OpenGoShell { name }
-            | Action::CloseShell { name } => quote_if_needed(name.as_bytes()),
-            Action::Endpoint { endpoint, .. } => quote_if_needed(endpoint.as_bytes()),
-            Action::File { path, bytes } => {
+            Input::OpenShell { name }
+            | Input::OpenGoShell { name }
+            | Input::CloseShell { name } => quote_if_needed(name.as_bytes()),
+            Input::Endpoint { endpoint, .. } => quote_if_needed(endpoint.as_bytes()),
+            Input::File { path, bytes } => {
                 format!(
                     "{} {}",
                     quote_if_needed(path.as_bytes()),
                     quote_if_needed(bytes)
                 )
             }
-            Action::Borrow(file) => {
+            Input::Borrow(file) => {
                 let path = quote_if_needed(file.path.as_bytes());
                 format!("{path} {} {}", file.size, file.sha256_hex())
             }
-            Action::Outside { call, does } => format!("{call} {}", format_external_action(does)),
+            Input::External { call, action } => {
+                format!("{call} {}", format_external_action(action))
+            }
             // The formatted fault already starts with the `sim` keyword.
-            Action::Fault(fault) => return format_fault(fault, &self.member_names),
-            Action::Interrupt { .. }
-            | Action::EndOfInput { .. }
-            | Action::Advance(_)
-            | Action::Step
-            | Action::Seek(_)
-            | Action::Fork { .. }
-            | Action::Switch { .. }
-            | Action::RenameBranch { .. } => return keyword.word().to_owned(),
+            Input::Fault(fault) => return format_fault(fault, &self.member_names),
+            Input::Interrupt { .. } | Input::EndOfInput { .. } => return keyword.word().to_owned(),
         };
         format!("{} {rest}", keyword.word())
-    }
-}
-
-/// Returns the name of the shell that must be current for this action, or `None` if the action does
-/// not use the current shell.
-fn target_shell(action: &Action) -> Option<&str> {
-    match action {
-        Action::Submit { shell, .. }
-        | Action::Run { shell, .. }
-        | Action::Interrupt { shell }
-        | Action::Signal { shell, .. }
-        | Action::Input { shell, .. }
-        | Action::EndOfInput { shell }
-        | Action::Endpoint { shell, .. } => Some(shell),
-        Action::OpenShell { .. }
-        | Action::OpenGoShell { .. }
-        | Action::CloseShell { .. }
-        | Action::File { .. }
-        | Action::Borrow(_)
-        | Action::Outside { .. }
-        | Action::Fault(_)
-        | Action::Advance(_)
-        | Action::Step
-        | Action::Seek(_)
-        | Action::Fork { .. }
-        | Action::Switch { .. }
-        | Action::RenameBranch { .. } => None,
     }
 }
 

@@ -5,7 +5,7 @@ use bytes::Bytes;
 
 use crate::{
     Session,
-    script::{Playback, Recording, Style},
+    script::{Playback, Script, Style},
     task::{Harm, START_TIME, Task, TaskResult},
 };
 use units::{Micros, StateHash};
@@ -35,10 +35,8 @@ impl Attempt {
 
     /// Returns the session's script for submission, or `None` if the session is too long to submit.
     pub fn script_for_submission(session: &Session) -> Option<String> {
-        let saved = session
-            .save()
-            .filter(|saved| is_within_time_limit(saved.recording()))?;
-        let script = saved.to_script(Style::Readable);
+        let saved = session.to_script().filter(is_within_time_limit)?;
+        let script = saved.to_text(Style::Readable);
         (script.len() <= Self::BYTES_MAX).then(|| script.trim_end().to_owned())
     }
 
@@ -81,7 +79,7 @@ impl Attempt {
     /// with the challenge's setup.
     fn replay(&self, task: Task) -> Option<Session> {
         let mut playback = Playback::new(&self.script).ok()?;
-        if !is_within_time_limit(playback.recording()) {
+        if !is_within_time_limit(playback.script()) {
             return None;
         }
         if let Some(file) = &self.database {
@@ -94,8 +92,8 @@ impl Attempt {
     }
 }
 
-fn is_within_time_limit(recording: &Recording) -> bool {
-    let mut ends = recording.branches.iter().map(|branch| branch.end.time);
+fn is_within_time_limit(script: &Script) -> bool {
+    let mut ends = script.branches.iter().map(|branch| branch.end.time);
     ends.all(|end| end <= Micros::from_secs(SECONDS_MAX))
 }
 
@@ -109,7 +107,7 @@ fn starts_with_task_setup(session: &Session, setup: &Session) -> bool {
         && inputs.len() >= setup_inputs.len()
         && same
             .into_iter()
-            .all(|(one, other)| one.action == other.action)
+            .all(|(one, other)| one.input == other.input)
         && inputs
             .get(setup_inputs.len())
             .is_none_or(|next| next.stamp.time >= START_TIME)

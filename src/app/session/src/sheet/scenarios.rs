@@ -4,7 +4,7 @@
 //! hashes of lab sheets that have already been submitted.
 
 use crate::inputs::format::TEACHING_FORMAT;
-use crate::{Action, Session, Ticket, script, terminal::exec::Status};
+use crate::{Session, Ticket, script, terminal::exec::Status};
 use sim::{Config, Power, normalized_host_port};
 use units::{Micros, Rng};
 
@@ -191,12 +191,12 @@ impl ScenarioRunner {
 
     fn advance_time(&mut self, span: Micros) {
         // Advancing time never fails.
-        let _passed = self.session.apply(Action::Advance(span));
+        self.session.advance(span);
     }
 
     /// Advances to the next event, or by one second if no event is scheduled.
     fn step(&mut self) {
-        if self.session.apply(Action::Step).is_err() {
+        if self.session.step().is_err() {
             self.advance_time(Micros::from_secs(1));
         }
     }

@@ -2,8 +2,8 @@
 //! produced them. Goals for the cluster are conditions of the lesson format, which `play` evaluates.
 //! This module describes the unmet ones, and checks what depends on the challenge's generated plan.
 
-use super::{Harm, START_TIME, Task, TaskKind, UnmetGoal, plan::Plan, to_bilingual_text};
-use crate::{Session, kubelet::Kubelet, lesson::Text, play};
+use super::{Harm, START_TIME, Task, TaskKind, Text, UnmetGoal, plan::Plan, to_bilingual_text};
+use crate::{Session, kubelet::Kubelet, play};
 use etcd::State;
 use lesson::{Expect, StateCondition};
 use sim::{Delay, MembershipState, Node};

@@ -22,7 +22,7 @@ pub use messages::{Harm, UnmetGoal};
 
 use std::fmt;
 
-use crate::{Action, Refusal, Session, lesson::Text};
+use crate::{Refusal, Session};
 use bytes::Bytes;
 use plan::Plan;
 use sim::Config;
@@ -118,6 +118,22 @@ impl TaskKind {
     }
 }
 
+/// A text in English and Chinese.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Text {
+    pub en: String,
+    pub zh: String,
+}
+
+impl Text {
+    /// Converts the text to the type that lessons use.
+    #[doc(hidden)]
+    pub fn to_model(&self) -> lesson::Text {
+        let Self { en, zh } = self.clone();
+        lesson::Text { en, zh }
+    }
+}
+
 /// Formats a message in both English and Chinese.
 fn to_bilingual_text(message: &(impl Say + fmt::Display)) -> Text {
     Text {
@@ -164,7 +180,7 @@ impl Task {
             required.bytes = database.ok_or_else(missing)?.into();
         }
         let mut session = crate::play::open(&setup)?;
-        session.apply(Action::Advance(START_TIME.since(session.now())))?;
+        session.advance(START_TIME.since(session.now()));
         Ok(session)
     }
 

@@ -1,7 +1,7 @@
 //! Runs single commands for embedders and tests: submit a command, advance time, and poll for the
 //! result.
 //!
-//! The caller advances time in steps of its choice with [`Action::Advance`], and polls between
+//! The caller advances time in steps of its choice with [`Session::advance`], and polls between
 //! them.
 
 use std::sync::Arc;
@@ -10,7 +10,7 @@ use ctl::job::Output;
 use units::Micros;
 
 use crate::{
-    Action, Command, Refusal, Session, commands::CommandError, scene::Scene,
+    Command, Input, Refusal, Session, commands::CommandError, scene::Scene,
     terminal::shell::RunningCommand,
 };
 
@@ -99,7 +99,7 @@ impl Session {
         self.scene.check_single_command(shell, line)?;
         self.prepare_shell(shell, endpoint)?;
         let (shell, line) = (shell.to_owned(), line.to_owned());
-        self.apply_with_ticket(shell.clone(), Action::Submit { shell, line })
+        self.apply_with_ticket(shell.clone(), Input::Submit { shell, line })
     }
 
     /// Submits a command that is already split into arguments. Otherwise behaves like
@@ -115,30 +115,30 @@ impl Session {
     ) -> Result<Ticket, Refusal> {
         self.prepare_shell(shell, endpoint)?;
         let shell = shell.to_owned();
-        self.apply_with_ticket(shell.clone(), Action::Run { shell, command })
+        self.apply_with_ticket(shell.clone(), Input::Run { shell, command })
     }
 
     fn prepare_shell(&mut self, shell: &str, endpoint: Option<&str>) -> Result<(), Refusal> {
         if self.scene.shell(shell).is_none() {
             let name = shell.to_owned();
-            self.apply(Action::OpenShell { name })?;
+            self.apply_input(Input::OpenShell { name })?;
         }
         let current = self.scene.shell(shell).map(|shell| shell.endpoint.clone());
         match endpoint {
             Some(endpoint) if current.as_deref() != Some(endpoint) => {
                 let (shell, endpoint) = (shell.to_owned(), endpoint.to_owned());
-                self.apply(Action::Endpoint { shell, endpoint })
+                self.apply_input(Input::Endpoint { shell, endpoint })
             }
             _ => Ok(()),
         }
     }
 
-    fn apply_with_ticket(&mut self, shell: String, action: Action) -> Result<Ticket, Refusal> {
+    fn apply_with_ticket(&mut self, shell: String, input: Input) -> Result<Ticket, Refusal> {
         // The ticket is for the next run, or for the running command if that command reads the text
         // as input.
         let run = self.scene.run_for_next_input(&shell);
         self.reports.get_or_insert_default(run).tickets += 1;
-        match self.apply(action) {
+        match self.apply_input(input) {
             Ok(()) => Ok(Ticket { shell, run }),
             Err(error) => {
                 self.release_ticket(run);

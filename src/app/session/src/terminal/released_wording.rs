@@ -80,7 +80,7 @@ mod tests {
         "src/app/session/src/commands/error.rs",
         "src/app/session/src/commands/instead.rs",
         "src/app/session/src/commands/usage.rs",
-        "src/app/session/src/inputs/action.rs",
+        "src/app/session/src/inputs/refusal.rs",
         "src/app/session/src/view/diagnostic.rs",
         "src/app/session/src/view/fault_event.rs",
         "src/commands/ctl/src/note.rs",

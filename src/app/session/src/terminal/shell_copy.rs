@@ -1,44 +1,19 @@
 //! Gives the user a free prompt when a command keeps running. The command stays in its shell, and the
 //! user continues in a copy of that shell, with the same variables, functions, directory and `&` jobs.
-//!
-//! [`Action`] is released and cannot get a variant, so the input is an [`Action::OpenShell`] whose name
-//! also holds the original's. A script writes it as `open NAME from ORIGINAL`.
 
 use std::sync::Arc;
 
 use super::shell::{CommandSource, FIRST_SHELL, Shell};
 use crate::{
-    Action, Refusal, Session,
+    Input, Refusal, Session,
     analysis::is_running_healthy_go_program,
     scene::Scene,
     view::{ShellKind, ShellState},
 };
-use units::{InputFormat, Micros};
-
-const NAME_SEPARATOR: char = '\0';
+use units::Micros;
 
 /// The time after which any command counts as one that keeps running.
 const LONG_RUNNING_AFTER: Micros = Micros::from_secs(1);
-
-/// The input that copies the shell `original` into the shell `name`, which is opened if necessary.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct ShellCopy<'a> {
-    pub(crate) name: &'a str,
-    pub(crate) original: &'a str,
-}
-
-impl<'a> ShellCopy<'a> {
-    /// Reads the name in an [`Action::OpenShell`] that was recorded in `format`.
-    pub(crate) fn parse(name: &'a str, format: InputFormat) -> Option<Self> {
-        let (name, original) = name.split_once(NAME_SEPARATOR)?;
-        (format >= InputFormat::V8).then_some(Self { name, original })
-    }
-
-    pub(crate) fn to_action(self) -> Action {
-        let name = format!("{}{NAME_SEPARATOR}{}", self.name, self.original);
-        Action::OpenShell { name }
-    }
-}
 
 fn is_endless(line: &str) -> bool {
     line.starts_with("go run") || paste::runs_until_interrupted(line.trim_start_matches("./"))
@@ -54,12 +29,12 @@ impl Shell {
 }
 
 impl Scene {
-    pub(crate) fn copy_shell(&mut self, copy: ShellCopy<'_>) -> Result<(), Refusal> {
-        let from = self.require_shell_index(copy.original)?;
-        let to = match self.shell_index(copy.name) {
+    pub(crate) fn copy_shell(&mut self, name: &str, original: &str) -> Result<(), Refusal> {
+        let from = self.require_shell_index(original)?;
+        let to = match self.shell_index(name) {
             Some(to) if to != from && self.shells[to].is_vacant() => to,
             _ => {
-                self.open_shell(copy.name, ShellKind::Etcdctl)?;
+                self.open_shell(name, ShellKind::Etcdctl)?;
                 self.shells.len() - 1
             }
         };
@@ -86,7 +61,7 @@ impl Scene {
         shell.endpoint.clone_from(&original.endpoint);
         (shell.uses_all_members, shell.background) = (original.uses_all_members, background);
         shell.was_left = false;
-        self.prompt_shell = Some(copy.name.into());
+        self.prompt_shell = Some(name.into());
         Ok(())
     }
 
@@ -158,7 +133,7 @@ impl Session {
     /// Returns the input that copies the shell `original`, and the name of the copy. It reuses a shell
     /// only if that holds nothing of the user's.
     #[doc(hidden)]
-    pub fn shell_copy(&self, original: &str) -> (Action, String) {
+    pub fn shell_copy(&self, original: &str) -> (Input, String) {
         let is_spare = |shell: &&Shell| {
             shell.name != original
                 && shell.name.starts_with("shell ")
@@ -167,13 +142,10 @@ impl Session {
         };
         let spare = self.scene.shells().find(is_spare);
         let name = spare.map_or_else(|| self.free_shell_name(), |shell| shell.name.clone());
-        (
-            ShellCopy {
-                name: &name,
-                original,
-            }
-            .to_action(),
-            name,
-        )
+        let copy = Input::CopyShell {
+            name: name.clone(),
+            original: original.to_owned(),
+        };
+        (copy, name)
     }
 }

@@ -2,8 +2,8 @@
 //! truncates a branch.
 
 use super::{Chronicle, Position, keyframes::Keyframes};
-use crate::{Entry, scene::Scene};
-use units::{InputFormat, List, Micros};
+use crate::{JournalEntry, scene::Scene};
+use units::{List, Micros};
 
 /// The maximum number of inputs that a branch retains. Beyond this limit, the oldest quarter of its
 /// history is discarded and cannot be revisited or shared.
@@ -29,9 +29,7 @@ pub(crate) struct Branch {
     pub(crate) name: String,
     pub(crate) parent: Option<Fork>,
     /// The branch's inputs, oldest first, except for those that have been discarded.
-    pub(crate) entries: List<Entry>,
-    /// The format of each of `entries`, whose released type has no room for it.
-    pub(crate) formats: List<InputFormat>,
+    pub(crate) entries: List<JournalEntry>,
     pub(crate) discarded_inputs: usize,
     pub(super) keyframes: Keyframes,
     /// Whether keyframes are stored rarely, which saves memory and makes seeks slower.
@@ -48,7 +46,6 @@ impl Branch {
             name: name.to_owned(),
             parent: None,
             entries: List::new(),
-            formats: List::new(),
             discarded_inputs: 0,
             keyframes: Keyframes::new(first),
             has_sparse_keyframes: false,
@@ -68,7 +65,6 @@ impl Branch {
                 at,
             }),
             entries: self.entries.take(at.inputs - self.discarded_inputs),
-            formats: self.formats.take(at.inputs - self.discarded_inputs),
             discarded_inputs: self.discarded_inputs,
             keyframes: self.keyframes.truncated_at(at),
             has_sparse_keyframes: self.has_sparse_keyframes,
@@ -79,14 +75,8 @@ impl Branch {
 
     /// Returns the input with this index, counted from the start of the session. Returns `None` if
     /// it has been discarded or does not exist yet.
-    pub(crate) fn input_at(&self, index: usize) -> Option<&Entry> {
+    pub(crate) fn input_at(&self, index: usize) -> Option<&JournalEntry> {
         self.entries.get(index.checked_sub(self.discarded_inputs)?)
-    }
-
-    /// Returns the format of the input that [`Self::input_at`] returns for this index.
-    pub(crate) fn format_at(&self, index: usize) -> InputFormat {
-        let format = self.formats.get(index.wrapping_sub(self.discarded_inputs));
-        format.copied().unwrap_or_default()
     }
 
     /// Returns the earliest time that the playhead can move back to.
@@ -119,7 +109,6 @@ impl Branch {
 
     fn discard_inputs_and_events_before(&mut self, first: Position) {
         self.entries = self.entries.skip(first.inputs - self.discarded_inputs);
-        self.formats = self.formats.skip(first.inputs - self.discarded_inputs);
         self.discarded_inputs = first.inputs;
         self.chronicle.discard_before(first);
     }

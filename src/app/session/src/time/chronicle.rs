@@ -5,7 +5,7 @@
 
 use std::sync::Arc;
 
-use super::{Position, travel::ReplayTarget};
+use super::{Position, ReplayTarget};
 use crate::{
     analysis::MemberLog,
     event_log::{Body, Delivery, EventLog, Observation, PendingOutput, Source},

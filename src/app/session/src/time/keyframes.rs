@@ -194,7 +194,7 @@ fn replay_cost(scene: &Scene) -> u64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{Action, ExternalAction, Session, time::Seek};
+    use crate::{ExternalAction, Input, Session, time::Seek};
     use sim::Config;
 
     /// Builds the keyframes of a very long history, which has been thinned out many times.
@@ -242,12 +242,8 @@ mod tests {
     fn infinite_loop_gets_keyframes_in_proportion_to_its_cost() {
         let mut session = Session::new(Config::tutorial());
         let (shell, line) = ("shell 1".to_owned(), "while :; do :; done".to_owned());
-        for action in [
-            Action::Submit { shell, line },
-            Action::Advance(Micros::from_secs(1)),
-        ] {
-            assert_eq!(session.apply(action), Ok(()));
-        }
+        assert_eq!(session.apply_input(Input::Submit { shell, line }), Ok(()));
+        session.advance(Micros::from_secs(1));
         let kept = session.branches[0].keyframes.0.len() as u64;
         assert!(
             kept > 1_000 * COST_PER_CPU_SLICE / KEYFRAME_SPACING,
@@ -261,13 +257,9 @@ mod tests {
         sessions[1].prefer_memory_over_seek_speed();
         let [dense, sparse] = sessions.map(|mut session| {
             let (shell, line) = ("shell 1".to_owned(), "while :; do :; done".to_owned());
-            for action in [
-                Action::Submit { shell, line },
-                Action::Advance(Micros::from_secs(1)),
-                Action::Seek(Seek::To(Micros::from_ms(500))),
-            ] {
-                assert_eq!(session.apply(action), Ok(()));
-            }
+            assert_eq!(session.apply_input(Input::Submit { shell, line }), Ok(()));
+            session.advance(Micros::from_secs(1));
+            assert_eq!(session.seek(Seek::To(Micros::from_ms(500))), Ok(()));
             (session.branches[0].keyframes.0.len(), session.hash())
         });
         assert!(sparse.0 * 10 < dense.0, "{sparse:?} and {dense:?}");
@@ -279,13 +271,12 @@ mod tests {
         let mut session = Session::with_ready_cluster(Config::tutorial());
         session.prefer_memory_over_seek_speed();
         for _ in 0..=INPUTS_MAX {
-            let (call, does) = (1, ExternalAction::Gone);
-            for action in [
-                Action::Outside { call, does },
-                Action::Advance(Micros(5_000)),
-            ] {
-                assert_eq!(session.apply(action), Ok(()));
-            }
+            let (call, action) = (1, ExternalAction::Gone);
+            assert_eq!(
+                session.apply_input(Input::External { call, action }),
+                Ok(())
+            );
+            session.advance(Micros(5_000));
         }
         let discarded = session.branches[0].discarded_inputs;
         assert!((1..INPUTS_MAX / 2).contains(&discarded), "{discarded}");

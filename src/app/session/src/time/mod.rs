@@ -13,17 +13,18 @@ mod chronicle;
 mod keyframes;
 mod other_release;
 mod position;
+mod replay;
 mod travel;
 mod undo;
 mod waterfall;
 
-pub(super) use branch::{Branch, INPUTS_MAX};
+pub(super) use branch::{Branch, Fork, INPUTS_MAX};
 pub(super) use chronicle::{Chronicle, CommitRecord, LeaseEvent, partition_point};
 pub use position::Position;
-pub(super) use travel::ReplayTarget;
+pub(super) use replay::{BranchReplay, Replay, ReplayTarget, Stop};
 pub(super) use undo::Undone;
 
-use crate::{Action, Refusal, Session, Stamp, scene::Scene, view::Landmark};
+use crate::{Refusal, Session, Stamp, scene::Scene, view::Landmark};
 
 use units::Micros;
 
@@ -60,6 +61,26 @@ pub enum Seek {
     },
     /// Moves to the end of the current branch.
     Now,
+}
+
+/// A move of the playhead or a change to the branches. Unlike an [`crate::Input`], it is not recorded.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Navigation {
+    Seek(Seek),
+    /// Creates a branch at the playhead and switches to it. `None` generates a name from the next
+    /// unused letter.
+    Fork {
+        name: Option<String>,
+    },
+    /// Switches to the end of another branch.
+    Switch {
+        name: String,
+    },
+    RenameBranch {
+        from: String,
+        to: String,
+    },
 }
 
 impl Session {
@@ -139,21 +160,25 @@ impl Session {
         text
     }
 
-    /// Applies an action that moves the playhead or that forks, switches or renames a branch. These
-    /// actions are not recorded as inputs.
-    pub(super) fn apply_time_travel(&mut self, action: &Action) -> Result<(), Refusal> {
-        match action {
-            Action::Seek(seek) => self.seek(*seek)?,
-            Action::Fork { name } => self.fork_branch(name.as_deref())?,
-            Action::Switch { name } => self.switch_branch(name)?,
-            Action::RenameBranch { from, to } => self.rename_branch(from, to)?,
-            _ => return Ok(()),
+    /// Moves the playhead, or forks, switches or renames a branch.
+    ///
+    /// # Errors
+    /// Fails if there is no such moment or branch, or if the name or the number of branches is invalid.
+    pub fn navigate(&mut self, navigation: Navigation) -> Result<(), Refusal> {
+        match navigation {
+            Navigation::Seek(seek) => return self.seek(seek),
+            Navigation::Fork { name } => self.fork_branch(name.as_deref())?,
+            Navigation::Switch { name } => self.switch_branch(&name)?,
+            Navigation::RenameBranch { from, to } => self.rename_branch(&from, &to)?,
         }
-        if !matches!(action, Action::Seek(_)) {
-            self.undone.clear();
-        }
-        self.navigation_count += 1;
+        self.undone.clear();
+        self.finish_navigation();
         Ok(())
+    }
+
+    fn finish_navigation(&mut self) {
+        self.navigation_count += 1;
+        self.store_finished_reports();
     }
 
     fn fork_branch(&mut self, name: Option<&str>) -> Result<(), Refusal> {
@@ -183,7 +208,7 @@ impl Session {
         {
             self.remove_branch(oldest);
         }
-        self.apply(Action::Fork { name: None })
+        self.navigate(Navigation::Fork { name: None })
     }
 
     /// Every branch holds its whole history, so the children can fork from their grandparent instead.

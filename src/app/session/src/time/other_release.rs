@@ -1,6 +1,6 @@
 //! Computes what another etcd release would have printed for the same command at the same moment.
 
-use super::{Branch, travel::replay_input};
+use super::{Branch, BranchReplay, Replay, ReplayTarget};
 use crate::{
     Session,
     scene::Scene,
@@ -89,22 +89,18 @@ fn replay_input_on_release(
         .scene
         .as_ref()
         .clone();
+    let mut replay = BranchReplay::new(&mut scene, branch, ReplayTarget::Time(time));
     loop {
-        let entry = branch
-            .input_at(scene.inputs)
-            .filter(|entry| entry.stamp.time <= time)?;
-        scene.advance_to_stamp(entry.stamp);
-        if entry.stamp.time == time {
-            let mut other = scene.clone();
+        let entry = replay.next_entry()?;
+        if entry.stamp.time == time && !replay.is_event_next() {
+            let mut other = replay.scene.clone();
+            other.world.advance_clock_to(time);
             other.world.switch_to_release(release);
-            let accepted = other
-                .apply_input(&entry.action, branch.format_at(scene.inputs))
-                .is_ok();
             let began = |shell: &Shell| shell.transcript.next_id() > line;
-            if accepted && other.shell(shell).is_some_and(began) {
+            if other.apply_entry(entry).is_ok() && other.shell(shell).is_some_and(began) {
                 return Some(other);
             }
         }
-        replay_input(&mut scene, branch, entry);
+        replay.step();
     }
 }

@@ -1,45 +1,22 @@
 //! Moves the playhead by restoring the nearest earlier keyframe and replaying the inputs that
 //! follow it.
 
-use super::{Branch, Position, Seek, keyframes::Keyframe};
-use crate::{Entry, Refusal, Session, scene::Scene};
+use super::{Branch, BranchReplay, Position, Replay, ReplayTarget, Seek, keyframes::Keyframe};
+use crate::{Refusal, Session};
 use sim::Happened;
-use units::Micros;
-
-/// The point at which a replay stops.
-#[derive(Clone, Copy, Debug)]
-pub(crate) enum ReplayTarget {
-    /// Stops at this time, after all events and inputs due by then.
-    Time(Micros),
-    /// Stops at this exact position.
-    At(Position),
-}
-
-impl ReplayTarget {
-    fn is_at_or_after(self, other: Position) -> bool {
-        match self {
-            Self::Time(time) => time >= other.stamp.time,
-            Self::At(position) => position >= other,
-        }
-    }
-
-    /// Returns whether the input with this index must be replayed to reach the target.
-    fn includes_input(self, entry: &Entry, input_index: usize) -> bool {
-        match self {
-            Self::Time(time) => entry.stamp.time <= time,
-            Self::At(position) => input_index < position.inputs,
-        }
-    }
-}
 
 impl Session {
-    pub(super) fn seek(&mut self, seek: Seek) -> Result<(), Refusal> {
+    /// Moves the playhead.
+    ///
+    /// # Errors
+    /// Fails if there is no such moment.
+    pub fn seek(&mut self, seek: Seek) -> Result<(), Refusal> {
         match seek {
             Seek::To(time) => self.seek_to_target(ReplayTarget::Time(time)),
             Seek::At(position) => self.seek_to_target(ReplayTarget::At(position)),
             Seek::Now => self.seek_to_end(),
             Seek::Back => self.step_back(),
-            Seek::Forward => return self.step(),
+            Seek::Forward => self.step()?,
             Seek::Landmark { which, forward } => {
                 let chronicle = &self.branches[self.current_branch].chronicle;
                 let found = chronicle.find_landmark(which, self.position(), forward);
@@ -55,6 +32,7 @@ impl Session {
                 }
             }
         }
+        self.finish_navigation();
         Ok(())
     }
 
@@ -86,7 +64,7 @@ impl Session {
             let shown = std::mem::replace(&mut self.scene, start);
             branch.tip.get_or_insert(shown);
         }
-        replay(&mut self.scene, branch, target);
+        BranchReplay::new(&mut self.scene, branch, target).finish();
     }
 
     /// Moves the playhead back to the previous input or visible event.
@@ -95,8 +73,7 @@ impl Session {
         let branch = &self.branches[self.current_branch];
         let mut before = here;
         while let Some(keyframe) = branch.keyframes.last_before(before) {
-            let in_range = |position: Position| position < here && position <= before;
-            if let Some(found) = position_of_last_visible_event(keyframe, branch, in_range) {
+            if let Some(found) = position_of_last_visible_event(keyframe, branch, before, here) {
                 return self.seek_to_target(ReplayTarget::At(found));
             }
             before = keyframe.at;
@@ -110,89 +87,30 @@ impl Session {
     pub(crate) fn step_forward(&mut self) {
         let end = self.scene_at_branch_end().position();
         let branch = &self.branches[self.current_branch];
-        let mut is_visible = false;
-        while !is_visible
-            && self.scene.position() < end
-            && !has_nothing_left_to_replay(&self.scene, branch)
-        {
-            is_visible = replay_one_step(&mut self.scene, branch);
-        }
-        discard_replayed_output(&mut self.scene);
-        if !is_visible || self.scene.position() >= end {
+        let mut replay = BranchReplay::new(&mut self.scene, branch, ReplayTarget::At(end));
+        while replay.step() == Some(Happened::Nothing) {}
+        replay.discard_output();
+        if self.scene.position() >= end {
             self.seek_to_end();
         }
     }
 }
 
-/// Replays a branch's inputs and events on `scene` until it reaches the target.
-pub(super) fn replay(scene: &mut Scene, branch: &Branch, target: ReplayTarget) {
-    while let Some(entry) = branch.input_at(scene.inputs)
-        && target.includes_input(entry, scene.inputs)
-    {
-        replay_input(scene, branch, entry);
-    }
-    match target {
-        ReplayTarget::Time(time) => scene.advance_by(time.since(scene.world.now())),
-        ReplayTarget::At(position) => scene.advance_to_stamp(position.stamp),
-    }
-    discard_replayed_output(scene);
-}
-
-/// Advances the state to the moment at which the branch's next input was recorded, and applies that
-/// input again.
-pub(super) fn replay_input(scene: &mut Scene, branch: &Branch, entry: &Entry) {
-    scene.advance_to_stamp(entry.stamp);
-    let done = scene.apply_input(&entry.action, branch.format_at(scene.inputs));
-    debug_assert!(done.is_ok(), "what was refused was never written down");
-    if done.is_err() {
-        // Count the input even though it failed, so that it is never replayed twice.
-        scene.inputs += 1;
-    }
-}
-
-/// Discards the command reports, timeline events and responses to real clients outside the
-/// simulation that a replay produces. They were already handled when the events first happened.
-fn discard_replayed_output(scene: &mut Scene) {
-    drop(scene.take_ended_reports());
-    drop(scene.take_timeline_events());
-    scene.external_responses.clear();
-}
-
-/// Returns whether no simulation event is scheduled and the branch has no further input, so that
-/// only time can pass.
-fn has_nothing_left_to_replay(scene: &Scene, branch: &Branch) -> bool {
-    scene.world.next_event_at().is_none() && branch.input_at(scene.inputs).is_none()
-}
-
-/// Replays the next input or event. Returns whether it was visible: idle ticks are not.
-pub(super) fn replay_one_step(scene: &mut Scene, branch: &Branch) -> bool {
-    match branch.input_at(scene.inputs) {
-        Some(entry) if entry.stamp.events == scene.world.event_count() => {
-            replay_input(scene, branch, entry);
-            true
-        }
-        _ => scene.step() == Happened::Something,
-    }
-}
-
-/// Replays from a keyframe while `in_range` holds, and returns the position of the last input or
-/// visible event in that range.
+/// Replays from a keyframe up to `end`, and returns the position of the last input or visible event
+/// that precedes `here`.
 fn position_of_last_visible_event(
     keyframe: &Keyframe,
     branch: &Branch,
-    in_range: impl Fn(Position) -> bool,
+    end: Position,
+    here: Position,
 ) -> Option<Position> {
     let mut scene = keyframe.scene.as_ref().clone();
+    let mut replay = BranchReplay::new(&mut scene, branch, ReplayTarget::At(end));
     let mut found = None;
-    loop {
-        let is_finished = has_nothing_left_to_replay(&scene, branch);
-        let is_visible = replay_one_step(&mut scene, branch);
-        let position = scene.position();
-        if is_finished || !in_range(position) {
-            return found;
-        }
-        if is_visible {
-            found = Some(position);
+    while let Some(happened) = replay.step() {
+        if happened == Happened::Something && replay.scene.position() < here {
+            found = Some(replay.scene.position());
         }
     }
+    found
 }

@@ -5,7 +5,7 @@
 use std::sync::Arc;
 
 use super::{Branch, MAIN_BRANCH, Position, ReplayTarget};
-use crate::{Action, Session, scene::Scene};
+use crate::{Input, Session, scene::Scene};
 
 /// The session as it was before an undo.
 #[derive(Clone, Debug)]
@@ -27,9 +27,9 @@ impl Session {
             kept_inputs: at.inputs,
         }));
         let branch = &self.branches[self.current_branch];
-        let files: Vec<Action> = (at.inputs..)
-            .map_while(|index| Some(&branch.input_at(index)?.action))
-            .filter(|action| matches!(action, Action::File { .. } | Action::Borrow(_)))
+        let files: Vec<Input> = (at.inputs..)
+            .map_while(|index| Some(&branch.input_at(index)?.input))
+            .filter(|input| matches!(input, Input::File { .. } | Input::Borrow(_)))
             .cloned()
             .collect();
         self.seek_to_target(ReplayTarget::At(at));
@@ -49,7 +49,7 @@ impl Session {
         }
         for file in files {
             // A file is rejected only if it depended on an undone command, and then goes with it.
-            drop(self.apply(file));
+            drop(self.apply_input(file));
         }
         self.undone = undone;
         self.navigation_count += 1;
@@ -66,10 +66,10 @@ impl Session {
     }
 
     /// Returns the inputs that [`Self::redo`] would put back, oldest first.
-    pub(crate) fn undone_inputs(&self) -> impl Iterator<Item = &Action> {
+    pub(crate) fn undone_inputs(&self) -> impl Iterator<Item = &Input> {
         self.undone.last().into_iter().flat_map(|undone| {
             let branch = &undone.branches[self.current_branch];
-            (undone.kept_inputs..).map_while(|index| Some(&branch.input_at(index)?.action))
+            (undone.kept_inputs..).map_while(|index| Some(&branch.input_at(index)?.input))
         })
     }
 

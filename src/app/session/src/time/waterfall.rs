@@ -1,7 +1,7 @@
 //! Builds a request's waterfall diagram by observing a replay of the request. Nothing has to be
 //! recorded in advance, and the diagram shows exactly what happened.
 
-use super::travel::{ReplayTarget, replay, replay_one_step};
+use super::{BranchReplay, Replay, ReplayTarget};
 use crate::{
     Session,
     analysis::{TraceTarget, WaterfallBuilder, event_awaited_by_watcher},
@@ -30,25 +30,15 @@ impl Session {
             .scene
             .as_ref()
             .clone();
-        replay(&mut scene, branch, ReplayTarget::Time(before));
+        BranchReplay::new(&mut scene, branch, ReplayTarget::Time(before)).finish();
         let mut observer = WaterfallBuilder::new(&scene, target);
         let here = self.position();
+        let mut replay = BranchReplay::new(&mut scene, branch, ReplayTarget::At(here));
         for _ in 0..EVENTS_MAX {
-            if observer.observe(&scene) || scene.position() >= here {
+            if observer.observe(replay.scene) || replay.scene.position() >= here {
                 break;
             }
-            let entry = branch.input_at(scene.inputs);
-            let input_is_next =
-                entry.is_some_and(|entry| entry.stamp.events == scene.world.event_count());
-            if scene.world.event_count() >= here.stamp.events
-                && !(input_is_next && scene.inputs < here.inputs)
-            {
-                // No events or inputs remain before the playhead, so only time has to advance.
-                scene.advance_to_stamp(here.stamp);
-                observer.observe(&scene);
-                break;
-            }
-            replay_one_step(&mut scene, branch);
+            replay.step();
         }
         let waterfall = observer.finish()?;
         Some(Waterfall {

@@ -116,7 +116,7 @@ fn etcdctl_args_for_redis_command(line: &str) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use session::{Action, Refusal, Seek, Session, commands::CommandError, view};
+    use session::{Input, Refusal, Seek, Session, commands::CommandError, view};
     use sim::Config;
     use units::Say as _;
 
@@ -124,7 +124,7 @@ mod tests {
     fn run_and_get_transcript(lines: &str) -> Vec<view::Line> {
         let mut session = Session::new(Config::tutorial());
         let (shell, line) = ("shell 1".to_owned(), lines.to_owned());
-        let typed = session.apply(Action::Submit { shell, line });
+        let typed = session.apply_input(Input::Submit { shell, line });
         typed.expect("shell 1 accepts input");
         session.shell_lines_from("shell 1", 0)
     }
@@ -197,25 +197,27 @@ mod tests {
     #[test]
     fn chinese_errors_use_the_translated_shell_name() {
         let mut session = Session::new(Config::tutorial());
-        let rejected = |session: &mut Session, action| {
-            let error: Refusal = session.apply(action).expect_err("the action is invalid");
+        let rejected = |session: &mut Session, input| {
+            let error: Refusal = session
+                .apply_input(input)
+                .expect_err("the input is invalid");
             error.chinese()
         };
         let shell = "shell 2".to_owned();
-        let gone = rejected(&mut session, Action::Interrupt { shell });
+        let gone = rejected(&mut session, Input::Interrupt { shell });
         assert_eq!(gone, "没有终端 2：请先新建");
         let name = "api".to_owned();
-        let open = Action::OpenShell { name: name.clone() };
+        let open = Input::OpenShell { name: name.clone() };
         session
-            .apply(open.clone())
+            .apply_input(open.clone())
             .expect("the shell name is unused");
         assert_eq!(rejected(&mut session, open), "已经有终端 api：请换一个名字");
-        let next = Action::Seek(Seek::Landmark {
+        let next = session.seek(Seek::Landmark {
             which: view::Landmark::Fault,
             forward: true,
         });
         assert_eq!(
-            rejected(&mut session, next),
+            next.expect_err("there is no fault").chinese(),
             "这一刻之后没有故障：sim seek 15.7s 可跳到某一时刻"
         );
     }

@@ -17,7 +17,7 @@ use session::view::Cluster;
 use ui_base::{command::UiCommand, drawing::geometry::members::Detail, platform::browser};
 use ui_host::{
     PanelProps,
-    host::{Action, Host, Session},
+    host::{Host, Input, Session},
 };
 
 /// Returns the open menu or gesture, and the callback that performs the diagram's actions.
@@ -109,10 +109,10 @@ fn open_shell(host: &Host, member_index: usize) {
     };
     let shell = host.read(Session::free_shell_name);
     let select = UiCommand::ShowShell(Some(shell.clone()));
-    host.apply(Action::OpenShell {
+    host.apply(Input::OpenShell {
         name: shell.clone(),
     });
-    host.apply(Action::Endpoint {
+    host.apply(Input::Endpoint {
         shell,
         endpoint: member.client,
     });

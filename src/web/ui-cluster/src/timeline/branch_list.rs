@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use super::{branches::branch_label, events::TimelineEvents};
 use crate::i18n::ClusterStrings as _;
-use session::{Action, view::BranchSummary};
+use session::view::BranchSummary;
 use ui_base::{
     components::{Field, IconButton},
     drawing::icon::Glyph,
@@ -48,10 +48,7 @@ fn render_branch_name_input(
         let key = key_name(&event);
         if key == "Enter" {
             let field: HtmlInputElement = event.target_unchecked_into();
-            events.host.apply(Action::RenameBranch {
-                from: from.clone(),
-                to: field.value(),
-            });
+            events.host.rename_branch(from.clone(), field.value());
         }
         if matches!(key.as_str(), "Enter" | "Escape") {
             event.prevent_default();

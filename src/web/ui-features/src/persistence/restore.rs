@@ -157,7 +157,7 @@ fn report_restore_failure(host: &Host, mode: RestoreMode, text: &str, error: &Sc
         return host.set_restore_status(RestoreStatus::NeedsFile);
     }
     let valid_prefix = Playback::new_stopping_at_first_error(text);
-    let branches = &valid_prefix.recording().branches;
+    let branches = &valid_prefix.script().branches;
     let has_inputs = branches.iter().any(|branch| !branch.inputs.is_empty());
     host.set_restore_status(RestoreStatus::Damaged {
         line: has_inputs.then_some(error.line),
@@ -232,7 +232,7 @@ impl Restorer {
 
     /// Adds the session whose replay just finished to the results.
     fn collect_finished_session(&mut self) {
-        let (slot, drafts) = decode_ui_state(&self.current_playback.recording().selection);
+        let (slot, drafts) = decode_ui_state(&self.current_playback.script().selection);
         if self.replayed.is_empty() {
             self.outcome = ReplayOutcome::from_playback(&self.current_playback);
         }

@@ -17,10 +17,8 @@ pub(super) fn render_embed_files_checkbox(
     regenerate: &Callback<SharedSession>,
     strings: &'static Strings,
 ) -> Html {
-    let recording = shared.included().to_recording();
-    let borrowed = recording
-        .iter()
-        .flat_map(|recording| recording.borrowed_files());
+    let script = shared.included().to_script();
+    let borrowed = script.iter().flat_map(|script| script.borrowed_files());
     let borrowed: Vec<_> = borrowed
         .map(|file| (file.path.clone(), file.size))
         .collect();

@@ -86,11 +86,11 @@ impl SharedSession {
     /// Serializes the session as a script in the given style. Returns `None` if the start of the
     /// session has been discarded.
     fn serialize(&self, selection: &str, style: Style) -> Option<String> {
-        let mut saved = self.included().save()?.with_selection(selection);
+        let mut saved = self.included().to_script()?.with_selection(selection);
         if self.embeds_files {
             saved = saved.with_files_inlined();
         }
-        Some(saved.to_script(style))
+        Some(saved.to_text(style))
     }
 
     fn readable_script(&self) -> String {
@@ -139,14 +139,14 @@ pub struct Props {
 /// Summarizes a session for the dialog: the number of commands and branches, the current time, and
 /// any disabled rules.
 fn summarize_session(session: &Session, strings: &'static Strings) -> String {
-    let Some(recording) = session.to_recording() else {
+    let Some(script) = session.to_script() else {
         return strings.share().history_discarded.to_owned();
     };
-    let (commands, branches) = (recording.command_count(), recording.branches.len());
+    let (commands, branches) = (script.command_count(), script.branches.len());
     let summary = (strings.share().summary)(
         commands,
         branches,
-        &format_clock_time(recording.playhead_time()),
+        &format_clock_time(script.playhead_time()),
     );
     let disabled_rules = session.cluster().rules_off;
     if disabled_rules.is_empty() {

@@ -2,7 +2,7 @@
 
 use wasm_bindgen_futures::spawn_local;
 
-use super::{Action, Host, Session};
+use super::{Host, Input, Session};
 use ui_base::go;
 
 /// Its first line is the shell's name. Earlier releases stored a second shell on the next line.
@@ -47,11 +47,11 @@ pub fn open_shell(host: &Host, go: bool) -> String {
     let fallback = host.read(Session::fallback_for_new_shell);
     let fallback = fallback.filter(|_| !host.read(Session::is_in_past));
     host.apply(match go {
-        true => Action::OpenGoShell { name },
-        false => Action::OpenShell { name },
+        true => Input::OpenGoShell { name },
+        false => Input::OpenShell { name },
     });
     if let Some(other) = fallback {
-        host.apply(Action::Endpoint {
+        host.apply(Input::Endpoint {
             shell: shell_name.clone(),
             endpoint: other.endpoint,
         });

@@ -1,8 +1,8 @@
 //! Drives the [`Runner`]s of pasted text and of articles from the frame loop, so that their
 //! commands run in the terminal at the clock's speed.
 
-use super::{Action, Host, Session};
-use article::{Adapter, Instruction, Mode, Runner};
+use super::{Host, Input, Session};
+use article::{Adapter, Mode, Runner, RunnerRequest};
 use session::{ALL_MEMBERS, view::LineKind};
 use ui_base::prefs::Prefs;
 use units::Micros;
@@ -48,9 +48,9 @@ impl Host {
     }
 
     /// Polls a runner that the caller drives itself.
-    pub fn poll_runner(&self, runner: &mut Runner) -> Instruction {
+    pub fn poll_runner(&self, runner: &mut Runner) -> RunnerRequest {
         let mut terminal = self.inner.typed.borrow_mut();
-        self.read(|session| runner.poll(&mut terminal.runs.adapter, session))
+        self.read(|session| runner.next_request(&mut terminal.runs.adapter, session))
     }
 
     /// Starts running commands in the terminal. A rewound session forks first, as it does for typing.
@@ -80,7 +80,7 @@ impl Host {
             .read(Session::fallback_for_new_shell)
             .map(|other| other.endpoint);
         if let Some(endpoint) = fallback.or(first) {
-            self.apply(Action::Endpoint {
+            self.apply(Input::Endpoint {
                 shell: shell.to_owned(),
                 endpoint,
             });
@@ -152,24 +152,24 @@ impl Host {
             adapter, runners, ..
         } = &mut terminal.runs;
         let runner = &mut runners[index];
-        let instruction = self.read(|session| runner.poll(adapter, session));
+        let instruction = self.read(|session| runner.next_request(adapter, session));
         let shell = runner.shell().to_owned();
         // An article's panel already marks the commands that cannot run.
         let reports_skips = runner.mode() != Mode::Article;
         let skipped = match &instruction {
-            Instruction::Skip(step, _) if reports_skips => {
+            RunnerRequest::Skip(step, _) if reports_skips => {
                 runner.step(*step).map(|step| step.title().to_owned())
             }
             _ => None,
         };
-        if matches!(instruction, Instruction::Abort | Instruction::Done) {
+        if matches!(instruction, RunnerRequest::Abort | RunnerRequest::Done) {
             runners.remove(index);
         }
         let is_last = terminal.runs.runners.is_empty();
         let restores = is_last && std::mem::take(&mut terminal.runs.restores_all_members);
         drop(terminal);
         if restores {
-            self.apply(Action::Endpoint {
+            self.apply(Input::Endpoint {
                 shell: shell.clone(),
                 endpoint: ALL_MEMBERS.to_owned(),
             });
@@ -179,16 +179,16 @@ impl Host {
             self.print_line(&shell, LineKind::Note, &note);
         }
         match instruction {
-            Instruction::Wait => return false,
-            Instruction::Run(line) | Instruction::Apply(Action::Submit { line, .. }) => {
+            RunnerRequest::Wait => return false,
+            RunnerRequest::Run(line) | RunnerRequest::Apply(Input::Submit { line, .. }) => {
                 self.enqueue_lines(&shell, vec![line]);
             }
-            Instruction::Apply(action) => self.apply(action),
-            Instruction::Abort => {
+            RunnerRequest::Apply(action) => self.apply(action),
+            RunnerRequest::Abort => {
                 self.print_skipped_note(&shell);
                 self.notify_changed();
             }
-            Instruction::Done => self.notify_changed(),
+            RunnerRequest::Done => self.notify_changed(),
             _ => {}
         }
         true

@@ -21,9 +21,9 @@ fn inputs(script: &str) -> impl Iterator<Item = &str> {
 /// that belongs to an embed.
 pub fn list_cluster(session: &Session) -> Option<SavedWork> {
     let script = session
-        .save()
+        .to_script()
         .filter(|_| !browser::is_in_iframe())?
-        .to_script(Style::Short);
+        .to_text(Style::Short);
     let listed = WorkKind::Cluster.find(|other| inputs(other).eq(inputs(&script)));
     Some(listed.unwrap_or_else(|| WorkKind::Cluster.add("", &script)))
 }

@@ -1,7 +1,7 @@
 //! Editing a file from a shell. Commands typed ahead wait until the editor closes. Only saving the
 //! file is recorded as a session input.
 
-use super::{Action, Host};
+use super::{Host, Input};
 use session::{Refusal, view::LineKind};
 
 /// A file that is open in a shell's editor.
@@ -62,7 +62,7 @@ impl Host {
         let lines = text.lines().count();
         let message = format!("\"{path}\" {lines}L, {}B written", text.len());
         let bytes = text.into_bytes().into();
-        self.try_apply(Action::File { path, bytes })?;
+        self.try_apply(Input::File { path, bytes })?;
         self.print_line(shell, LineKind::Out, &message);
         self.run_lesson_clock_for_command();
         Ok(())

@@ -12,7 +12,7 @@ use server_protocol::{
 };
 use wasm_bindgen_futures::spawn_local;
 
-use super::{Action, Host, Session, frame_loop::ms_to_micros};
+use super::{Host, Input, Session, frame_loop::ms_to_micros};
 use crate::i18n::external_clients::SizeWarning;
 use gateway::grpc::{ResponsePart, Status};
 use session::{
@@ -216,11 +216,11 @@ impl Host {
 
     fn apply_external_call(&self, call: u64, operation: ExternalAction) -> Option<PortEvent> {
         let is_new_call = matches!(operation, ExternalAction::Call(_));
-        let action = Action::Outside {
+        let input = Input::External {
             call,
-            does: operation,
+            action: operation,
         };
-        let result = self.inner.session.borrow_mut().apply(action);
+        let result = self.inner.session.borrow_mut().apply_input(input);
         self.request_frame();
         let is_rejected = result.is_err() && is_new_call;
         is_rejected.then(|| PortEvent::Down(call, ResponsePart::End(Status::connection_broken())))
@@ -314,9 +314,9 @@ impl Host {
         drop(session.take_external_responses());
         if !session.is_in_past() {
             for call in session.active_external_calls() {
-                let does = ExternalAction::Gone;
+                let action = ExternalAction::Gone;
                 // The call may have ended already, which is harmless.
-                let _ended = session.apply(Action::Outside { call, does });
+                let _ended = session.apply_input(Input::External { call, action });
             }
         }
     }

@@ -9,8 +9,8 @@ use std::cell::{Cell, RefCell};
 use gloo::render::{AnimationFrame, request_animation_frame};
 
 use super::{
-    Action, Goal, GoalRun, Host, STARTUP_PROGRESS_PER_BUSY_FRAME, STARTUP_PROGRESS_PER_FRAME,
-    Session, clock, resting::REST_INTERVAL_MS,
+    Goal, GoalRun, Host, STARTUP_PROGRESS_PER_BUSY_FRAME, STARTUP_PROGRESS_PER_FRAME, Session,
+    clock, resting::REST_INTERVAL_MS,
 };
 use raft::Role;
 use session::view::{ElectionOutlook, Member, NextLine, ShellState, Traffic};
@@ -237,12 +237,7 @@ impl Host {
     /// Advances virtual time by one chunk, and adapts the chunk size to how long that took.
     pub fn advance(&self, chunk: Micros) {
         let start_ms = browser::wall_ms();
-        let result = self
-            .inner
-            .session
-            .borrow_mut()
-            .apply(Action::Advance(chunk));
-        result.expect("advancing time always succeeds");
+        self.inner.session.borrow_mut().advance(chunk);
         self.adapt_chunk_size(browser::wall_ms() - start_ms);
     }
 

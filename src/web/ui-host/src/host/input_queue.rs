@@ -16,7 +16,8 @@ use wasm_bindgen_futures::spawn_local;
 use yew::Callback;
 
 use super::{
-    Action, DeferredAction, EditedFile, Goal, GoalRun, Host, PlaybackClock, Seek, Session, Speed,
+    DeferredAction, EditedFile, Goal, GoalRun, Host, Input, Navigation, PlaybackClock, Seek,
+    Session, Speed,
     loops::{LoopKind, find_loop},
 };
 use session::{
@@ -264,7 +265,7 @@ impl Host {
                 .read(|session| session.parse_faults(&line))
                 .unwrap_or_default()
             {
-                self.apply(Action::Fault(fault));
+                self.apply(Input::Fault(fault));
             }
         }
     }
@@ -298,7 +299,7 @@ impl Host {
     pub fn interrupt(&self, shell: &str) {
         self.inner.typed.borrow_mut().queues.remove(shell);
         self.stop_runners(|runner| runner.shell() == shell);
-        self.apply(Action::Interrupt {
+        self.apply(Input::Interrupt {
             shell: shell.to_owned(),
         });
         // A lock releases its key before it exits.
@@ -394,11 +395,11 @@ impl Host {
         }
         self.round_up_to_millisecond();
         let (loop_kind, was_running) = (find_loop(&lines), self.is_command_running(shell));
-        let action = Action::Submit {
+        let input = Input::Submit {
             shell: shell.to_owned(),
             line: lines,
         };
-        let result = self.inner.session.borrow_mut().apply(action);
+        let result = self.inner.session.borrow_mut().apply_input(input);
         if let Err(error) = result {
             return self.print_action_error(shell, error);
         }
@@ -426,15 +427,10 @@ impl Host {
         let is_single_command = |session: &Session| {
             // A `sleep` sends nothing that slow motion would show.
             let is_sleep = |line: &str| line.starts_with("sleep ") && !line.contains([';', '&']);
-            let is_sleep_or_loop = |entry: &session::Entry| matches!(&entry.action, Action::Submit { line, .. } if is_sleep(line) || find_loop(line).is_some());
+            let is_sleep_or_loop = |input: &Input| matches!(input, Input::Submit { line, .. } if is_sleep(line) || find_loop(line).is_some());
             session.queued_command_count(shell) == 0
                 && session.task().is_none()
-                && !session
-                    .journal()
-                    .entries
-                    .iter()
-                    .next_back()
-                    .is_some_and(is_sleep_or_loop)
+                && !session.inputs().next_back().is_some_and(is_sleep_or_loop)
         };
         let should_slow = self.read(is_single_command) && self.runner_queue_len(shell) == 0;
         let mut clock = self.inner.clock.borrow_mut();
@@ -500,13 +496,13 @@ impl Host {
 }
 
 /// Returns the action of a clock command that seeks to a given moment, or that acts on a branch.
-pub fn navigation_action(command: &ClockCommand) -> Option<Action> {
+pub fn navigation_action(command: &ClockCommand) -> Option<Navigation> {
     Some(match command.clone() {
-        ClockCommand::Seek(time) => Action::Seek(Seek::To(time)),
-        ClockCommand::Now => Action::Seek(Seek::Now),
-        ClockCommand::Fork(name) => Action::Fork { name },
-        ClockCommand::Branch(name) => Action::Switch { name },
-        ClockCommand::Rename(from, to) => Action::RenameBranch { from, to },
+        ClockCommand::Seek(time) => Navigation::Seek(Seek::To(time)),
+        ClockCommand::Now => Navigation::Seek(Seek::Now),
+        ClockCommand::Fork(name) => Navigation::Fork { name },
+        ClockCommand::Branch(name) => Navigation::Switch { name },
+        ClockCommand::Rename(from, to) => Navigation::RenameBranch { from, to },
         _ => return None,
     })
 }

@@ -2,7 +2,7 @@
 //! user reads. Messages take milliseconds and leases seconds, so a stage adapts its speed to what is
 //! in flight. A step can run thousands of requests, so it uses the ordinary clock's slowdowns.
 
-use super::{Action, Host, LessonRun, Session, Speed};
+use super::{Host, LessonRun, Session, Speed};
 use lesson::Pace;
 use session::{
     play::POLL_INTERVAL,
@@ -137,7 +137,8 @@ impl Host {
                 let to_event = session
                     .next_event_time()
                     .map_or(limit, |at| at.since(before));
-                session.apply(Action::Advance(limit.min(to_event)))
+                session.advance(limit.min(to_event));
+                Ok(())
             };
             // Rounding down would leave a microsecond that is never used up.
             let spent = (session.now().since(before).0 * 1_000).div_ceil(speed.0);

@@ -68,7 +68,7 @@ async fn open_link_with(
     let playback = result.inspect_err(|_| host.set_open_status(arrival.clone()))?;
     let opened = playback.is_some();
     if let Some(playback) = playback {
-        let question = playback.recording().selection.clone();
+        let question = playback.script().selection.clone();
         host.open_foreign_session(playback.into_session());
         set_link_question(host, &question);
     }
@@ -168,11 +168,11 @@ pub fn set_link_question(host: &Host, text: &str) {
 
 /// Fetches the files that a recording needs. Failures are ignored here, because the replay reports
 /// what is missing.
-pub async fn fetch_assets_for_recording(host: &Host, recording: &str) {
-    if go::needs_loading_for(recording) {
+pub async fn fetch_assets_for_recording(host: &Host, script: &str) {
+    if go::needs_loading_for(script) {
         go::load_runner().await;
     }
-    if let Some(name) = referenced_database(recording)
+    if let Some(name) = referenced_database(script)
         && let Some(file) = fetch_lesson_database(&name).await
     {
         host.cache_file(file.into());

@@ -61,7 +61,7 @@ pub use local_output::LocalLine;
 pub use programs::{ARGUMENTS_DRAFT_PREFIX, PROGRAM_DRAFT_PREFIX};
 pub use saved::{ReplayOutcome, RestoreStatus};
 pub use saved::{ReplayedSession, SessionSlot};
-pub use session::{Action, Seek, Session};
+pub use session::{Input, Navigation, Seek, Session};
 pub use session_origin::SessionOrigin;
 pub use sessions::OpenStatus;
 pub use subscriptions::{use_host_updates, use_host_value};
@@ -216,16 +216,14 @@ impl Host {
         self.request_frame();
     }
 
-    /// Applies an action and notifies subscribers. If the user is viewing the past, the action is
+    /// Applies an input and notifies subscribers. If the user is viewing the past, the input is
     /// postponed and the user is offered a new branch to run it on. Any other error is printed in
     /// the first shell.
-    pub fn apply(&self, action: Action) {
-        let attempted = action.clone();
-        if let Err(error) = self.try_apply(action) {
-            if let Refusal::Past(_) = error {
-                return self.defer_until_fork(DeferredAction::Action(attempted));
-            }
-            self.report_rejected_action(error);
+    pub fn apply(&self, input: Input) {
+        match self.try_apply(input.clone()) {
+            Err(Refusal::Past(_)) => self.defer_until_fork(DeferredAction::Input(input)),
+            Err(error) => self.report_rejected_action(error),
+            Ok(()) => {}
         }
     }
 
@@ -237,25 +235,20 @@ impl Host {
         self.notify_changed();
     }
 
-    /// Applies an action and notifies subscribers, returning any error to the caller.
+    /// Applies an input and notifies subscribers, returning any error to the caller.
     ///
     /// # Errors
-    /// Fails if [`Session::apply`] rejects the action.
-    pub fn try_apply(&self, action: Action) -> Result<(), Refusal> {
-        if let Action::Fault(_) | Action::Interrupt { .. } = action {
+    /// Fails if [`Session::apply_input`] rejects the input.
+    pub fn try_apply(&self, input: Input) -> Result<(), Refusal> {
+        if let Input::Fault(_) | Input::Interrupt { .. } = input {
             self.round_up_to_millisecond();
         }
-        let is_seek = matches!(action, Action::Seek(_));
-        let ends_input = matches!(action, Action::EndOfInput { .. });
-        let result = self.inner.session.borrow_mut().apply(action);
+        let ends_input = matches!(input, Input::EndOfInput { .. });
+        let result = self.inner.session.borrow_mut().apply_input(input);
         if ends_input {
             self.run_lesson_clock_for_command();
         }
-        if is_seek {
-            self.notify_playhead_moved();
-        } else {
-            self.notify_changed();
-        }
+        self.notify_changed();
         self.request_frame();
         result
     }
@@ -289,19 +282,25 @@ impl Host {
         self.inner.clock.borrow_mut().pause();
         self.inner.seek_count.set(self.navigation_count() + 1);
         let display_hash = self.read(Session::cluster_view_digest);
-        self.apply(Action::Step);
-        self.step_until_visible_change(&Action::Step, display_hash);
+        let result = self.inner.session.borrow_mut().step();
+        result.unwrap_or_else(|error| self.report_rejected_action(error));
+        self.request_frame();
+        self.step_until_visible_change(&Session::step, display_hash);
     }
 
-    /// Repeats the single-event action `step` until the displayed state's hash differs from
+    /// Repeats `step` until the displayed state's hash differs from
     /// `display_hash`, the position stops changing, or the step limit is reached.
-    pub fn step_until_visible_change(&self, step: &Action, display_hash: u64) {
+    fn step_until_visible_change(
+        &self,
+        step: &dyn Fn(&mut Session) -> Result<(), Refusal>,
+        display_hash: u64,
+    ) {
         for _ in 0..MAX_INVISIBLE_STEPS {
             let at = self.read(Session::position);
             if self.read(Session::cluster_view_digest) != display_hash {
                 break;
             }
-            let result = self.inner.session.borrow_mut().apply(step.clone());
+            let result = step(&mut self.inner.session.borrow_mut());
             if result.is_err() || self.read(Session::position) == at {
                 break;
             }

@@ -1,6 +1,6 @@
 //! Go programs in the app's editor. A command that names a program sees the editor's current text.
 
-use super::{Action, Drafts, Host, saved};
+use super::{Drafts, Host, Input, saved};
 use ui_base::{
     go,
     platform::{browser, storage::saved_work::WorkKind},
@@ -110,7 +110,7 @@ impl Host {
             let text = completed.as_ref().unwrap_or(text);
             if self.read_text_file(name).as_ref() != Some(text) {
                 let (path, bytes) = (name.clone(), text.clone().into_bytes().into());
-                self.apply(Action::File { path, bytes });
+                self.apply(Input::File { path, bytes });
             }
             self.drafts()
                 .borrow_mut()

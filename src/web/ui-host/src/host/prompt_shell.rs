@@ -2,7 +2,7 @@
 //! copy of its shell, so that their variables, functions and directory stay theirs.
 
 use super::{
-    Action, Host, Session,
+    Host, Input, Session,
     active_shell::{active_shell_name, select_shell},
 };
 use session::{
@@ -101,7 +101,7 @@ impl Host {
     pub(super) fn record_default_endpoints(&self, shell: &str) {
         if self.awaits_default_endpoints(shell) && !self.read(Session::is_in_past) {
             self.round_up_to_millisecond();
-            self.apply(Action::Endpoint {
+            self.apply(Input::Endpoint {
                 shell: shell.to_owned(),
                 endpoint: ALL_MEMBERS.to_owned(),
             });
@@ -111,9 +111,9 @@ impl Host {
     /// Stops a job, as its *Stop* button does.
     pub fn stop_job(&self, job: &Job) {
         match job.stop.clone() {
-            Action::Interrupt { shell } => self.interrupt(&shell),
+            Input::Interrupt { shell } => self.interrupt(&shell),
             // `kill` needs a free prompt, and the `&` jobs move along with the user.
-            Action::Submit { shell, line } => self.run_or_defer(&shell, vec![line]),
+            Input::Submit { shell, line } => self.run_or_defer(&shell, vec![line]),
             other => self.apply(other),
         }
     }

@@ -2,7 +2,7 @@
 //! so that Undo can return to it, and is saved in *My work*. The user's Go programs come along.
 
 use super::{
-    Action, Host, PlaybackClock, Session, saved::read_state, session_switch::InactiveSession,
+    Host, Input, PlaybackClock, Session, saved::read_state, session_switch::InactiveSession,
 };
 use playground_logic::scene::PlaygroundScene;
 
@@ -64,7 +64,7 @@ impl Host {
     /// Returns the time of the last command that set up the scene, if the session began with one.
     pub fn last_setup_time(&self) -> Option<units::Micros> {
         let index = self.setup_input_count().checked_sub(1)?;
-        Some(self.read(Session::journal).entries.get(index)?.stamp.time)
+        self.read(|session| session.input_times().nth(index))
     }
 
     /// Whether the session has no inputs but those of its scene, if any.
@@ -108,14 +108,7 @@ impl Host {
         else {
             return false;
         };
-        let journal = self.read(Session::journal);
-        let mut entries = journal.entries.iter().rev().take(own);
-        !entries.any(|entry| {
-            matches!(
-                entry.action,
-                Action::Submit { .. } | Action::Run { .. } | Action::Fault(_)
-            )
-        })
+        !self.read(|session| session.inputs().rev().take(own).any(Input::is_command))
     }
 
     /// Returns to the cluster before this one, or to an empty one.

@@ -247,7 +247,7 @@ impl Host {
 }
 
 fn inputs(session: &Session) -> usize {
-    session.journal().entries.len()
+    session.inputs().len()
 }
 
 pub(super) fn read_state(drafts: &Drafts, key: &str) -> String {

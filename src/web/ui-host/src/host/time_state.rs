@@ -143,10 +143,5 @@ fn is_at_rest(session: &Session) -> bool {
 fn is_untouched_challenge(session: &Session) -> bool {
     session.task().is_some()
         && session.now() > START_TIME
-        && session
-            .journal()
-            .entries
-            .iter()
-            .next_back()
-            .is_none_or(|entry| entry.stamp.time < START_TIME)
+        && session.input_times().next_back() < Some(START_TIME)
 }

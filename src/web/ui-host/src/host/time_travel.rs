@@ -1,17 +1,19 @@
 //! Time travel in the web app: moving the playhead, switching branches, and actions that need a
 //! fork first.
 
-use super::{Action, Host, PlaybackClock, Seek, Session};
+use super::{Host, Input, Navigation, PlaybackClock, Seek, Session};
 use session::Refusal;
 use units::Micros;
 
 /// An action that was attempted while rewound. It runs once the user agrees to fork a new branch.
 #[derive(Clone, Debug, PartialEq)]
 pub enum DeferredAction {
-    /// A session action to apply.
-    Action(Action),
+    Input(Input),
     /// Command lines to run in a shell.
-    Lines { shell: String, lines: Vec<String> },
+    Lines {
+        shell: String,
+        lines: Vec<String>,
+    },
 }
 
 impl Host {
@@ -19,9 +21,9 @@ impl Host {
     /// its previous state.
     pub fn seek(&self, seek: Seek) {
         let diagram_hash = self.read(Session::cluster_view_digest);
-        self.navigate(Action::Seek(seek));
+        self.navigate(Navigation::Seek(seek));
         if let Seek::Back | Seek::Forward = seek {
-            self.step_until_visible_change(&Action::Seek(seek), diagram_hash);
+            self.step_until_visible_change(&|session| session.seek(seek), diagram_hash);
         }
     }
 
@@ -39,18 +41,18 @@ impl Host {
     /// Switches to the end of the named branch.
     pub fn switch_branch(&self, name: &str) {
         let name = name.to_owned();
-        self.navigate(Action::Switch { name });
+        self.navigate(Navigation::Switch { name });
     }
 
     /// Creates a new branch at the playhead.
     pub fn fork(&self) {
-        self.navigate(Action::Fork { name: None });
+        self.navigate(Navigation::Fork { name: None });
     }
 
     /// Applies a seek or branch action and discards any deferred action. Prints the error in the
     /// first shell if the action is rejected.
-    pub(super) fn navigate(&self, action: Action) {
-        if let Err(error) = self.try_navigate(action) {
+    pub(super) fn navigate(&self, navigation: Navigation) {
+        if let Err(error) = self.try_navigate(navigation) {
             self.report_rejected_action(error);
         }
     }
@@ -59,15 +61,15 @@ impl Host {
     /// clock to match.
     ///
     /// # Errors
-    /// As [`Session::apply`].
-    pub fn try_navigate(&self, action: Action) -> Result<(), Refusal> {
+    /// As [`Session::navigate`].
+    pub fn try_navigate(&self, navigation: Navigation) -> Result<(), Refusal> {
         self.begin_navigation();
         let was_past = self.read(Session::is_in_past);
         // Stepping forward doesn't resume playback, and forking does so only in the Learn view.
-        let forward = matches!(action, Action::Seek(Seek::Forward));
+        let forward = matches!(navigation, Navigation::Seek(Seek::Forward));
         let restores_playback =
-            !forward && (self.is_learn_view() || !matches!(action, Action::Fork { .. }));
-        let result = self.try_apply(action);
+            !forward && (self.is_learn_view() || !matches!(navigation, Navigation::Fork { .. }));
+        let result = self.navigate_session(navigation);
         match (was_past, self.read(Session::is_in_past)) {
             (false, true) => self.set_clock(PlaybackClock::pause_for_rewind),
             (true, true) if self.clock().is_running() => self.set_clock(PlaybackClock::pause),
@@ -77,6 +79,25 @@ impl Host {
             (true, false) if forward => self.set_clock(PlaybackClock::stay_paused_after_rewind),
             _ => {}
         }
+        result
+    }
+
+    /// Renames a branch. Unlike [`Self::navigate`], this keeps the clock and any deferred action.
+    pub fn rename_branch(&self, from: String, to: String) {
+        if let Err(error) = self.navigate_session(Navigation::RenameBranch { from, to }) {
+            self.report_rejected_action(error);
+        }
+    }
+
+    fn navigate_session(&self, navigation: Navigation) -> Result<(), Refusal> {
+        let is_seek = matches!(navigation, Navigation::Seek(_));
+        let result = self.inner.session.borrow_mut().navigate(navigation);
+        if is_seek {
+            self.notify_playhead_moved();
+        } else {
+            self.notify_changed();
+        }
+        self.request_frame();
         result
     }
 
@@ -114,7 +135,7 @@ impl Host {
         };
         self.fork();
         match deferred {
-            DeferredAction::Action(action) => self.apply(action),
+            DeferredAction::Input(input) => self.apply(input),
             // Don't queue faults: they would be stuck behind a command that is waiting for the
             // paused clock.
             DeferredAction::Lines { lines, .. }

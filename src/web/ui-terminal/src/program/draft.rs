@@ -158,9 +158,7 @@ fn original_source(host: &Host, name: &str) -> Option<String> {
     // Rewinding to before the file was saved must not empty the editor.
     let latest = || {
         let mut session = host.read(|session| session.is_in_past().then(|| session.clone()))?;
-        session
-            .apply(session::Action::Seek(session::Seek::Now))
-            .ok()?;
+        session.seek(session::Seek::Now).ok()?;
         Some(String::from_utf8_lossy(&session.files().read(name.as_bytes()).ok()?).into_owned())
     };
     host.read_text_file(name)

@@ -16,7 +16,7 @@ use ui_base::{
     i18n::Strings,
     platform::{browser, keys::key_name},
 };
-use ui_host::host::{ARGUMENTS_DRAFT_PREFIX, Action, Host, PROGRAM_DRAFT_PREFIX};
+use ui_host::host::{ARGUMENTS_DRAFT_PREFIX, Host, Input, PROGRAM_DRAFT_PREFIX};
 use units::Arrange;
 
 /// The key under which `Host::drafts` stores the text of the file name field while the user is
@@ -290,7 +290,7 @@ fn rename_program(host: &Host, draft: &Draft, change: &Callback<Draft>, name: &s
     let is_file = host.read_text_file(&draft.name).is_some();
     if is_file {
         let (path, bytes) = (name.to_owned(), draft.text.as_bytes().to_vec().into());
-        host.apply(Action::File { path, bytes });
+        host.apply(Input::File { path, bytes });
     }
     change.emit(Draft::new(name, &draft.text));
     if is_file {

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use crate::i18n::TerminalStrings as _;
 use session::{ALL_MEMBERS, view::Shell};
 use ui_base::i18n::Strings;
-use ui_host::host::{Action, Host};
+use ui_host::host::{Host, Input};
 
 fn chosen_value(host: &Host, shell: &Shell) -> String {
     match host.will_use_all_members(&shell.name) {
@@ -51,7 +51,7 @@ pub(super) fn render_endpoint_picker(
         Callback::from(move |event: Event| {
             let picker: HtmlSelectElement = event.target_unchecked_into();
             let endpoint = picker.value();
-            host.apply(Action::Endpoint {
+            host.apply(Input::Endpoint {
                 shell: shell.clone(),
                 endpoint,
             });

@@ -26,7 +26,7 @@ use ui_base::{
         keys::{IME_KEY, key_name},
     },
 };
-use ui_host::host::Action;
+use ui_host::host::Input;
 
 /// The prompt state that its event handlers share.
 #[derive(Clone)]
@@ -544,7 +544,7 @@ impl PromptEvents {
             return false;
         }
         if self.props.state == ShellState::Reading {
-            self.props.host.apply(Action::EndOfInput {
+            self.props.host.apply(Input::EndOfInput {
                 shell: self.props.shell.clone(),
             });
         }

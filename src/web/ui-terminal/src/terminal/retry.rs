@@ -9,7 +9,7 @@ use ui_base::{
     components::{Button, Size},
     i18n::Strings,
 };
-use ui_host::host::{Action, Host, Session};
+use ui_host::host::{Host, Input, Session};
 
 /// Returns a suggestion to retry the shell's last or pending command on another member. Returns
 /// `None` if there is none, if the user is viewing the past, or if interrupting the shell would
@@ -27,7 +27,7 @@ pub(super) fn retry_on_other_member(host: &Host, shell: &str, retry: &RetrySugge
     if host.read(|session| session.shell_state(shell)) != Some(ShellState::Idle) {
         host.interrupt(shell);
     }
-    host.apply(Action::Endpoint {
+    host.apply(Input::Endpoint {
         shell: shell.to_owned(),
         endpoint: retry.other.endpoint.clone(),
     });

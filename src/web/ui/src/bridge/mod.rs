@@ -14,7 +14,7 @@ mod travel;
 use js_sys::{Object, Promise, Reflect};
 use wasm_bindgen::{JsValue, closure::Closure};
 
-use session::{Action, Refusal, commands::parse_clock_command};
+use session::{Input, Refusal, commands::parse_clock_command};
 use ui_base::platform::browser;
 use ui_host::host::{Host, OpenStatus, RestoreStatus};
 use units::normalize_text;
@@ -130,12 +130,12 @@ fn type_text(host: &Host, shell: String, text: &JsValue) -> JsValue {
 /// string. Returns a promise.
 fn send_input(host: &Host, shell: String, text: &JsValue) -> JsValue {
     let action = match text.as_string() {
-        Some(text) if text.ends_with('\n') => Action::Input { shell, text },
-        Some(text) => Action::Input {
+        Some(text) if text.ends_with('\n') => Input::Stdin { shell, text },
+        Some(text) => Input::Stdin {
             shell,
             text: format!("{text}\n"),
         },
-        None => Action::EndOfInput { shell },
+        None => Input::EndOfInput { shell },
     };
     match host.try_apply(action) {
         Ok(()) => Promise::resolve(&JsValue::UNDEFINED).into(),

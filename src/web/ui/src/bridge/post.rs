@@ -12,8 +12,8 @@ use super::{
     run::{Started, collect_report, start_command},
     set_property,
 };
-use article::{Article, Attributes, Block, BlockKind, Instruction, Mode, Runner, redirect_job};
-use session::{Action, Session};
+use article::{Article, Attributes, Block, BlockKind, Mode, Runner, RunnerRequest, redirect_job};
+use session::{Input, Session};
 use ui_base::go;
 use units::Micros;
 
@@ -159,19 +159,19 @@ impl BlockRun<'_> {
         let (mut job_file, mut program) = (None, None);
         loop {
             let poll = |is_stalled: bool| match host.poll_runner(&mut runner) {
-                Instruction::Wait => is_stalled.then_some(Instruction::Wait),
+                RunnerRequest::Wait => is_stalled.then_some(RunnerRequest::Wait),
                 instruction => Some(instruction),
             };
             match advance_until(host, poll).await {
-                Instruction::Wait if is_sleeping && host.now().since(started_at) < MAX_SLEEP => {}
-                Instruction::Wait => runner.stop_waiting(),
-                Instruction::Prepare(_) => host.advance(Runner::COMMAND_PAUSE),
-                Instruction::Apply(action) => {
+                RunnerRequest::Wait if is_sleeping && host.now().since(started_at) < MAX_SLEEP => {}
+                RunnerRequest::Wait => runner.stop_waiting(),
+                RunnerRequest::Prepare(_) => host.advance(Runner::COMMAND_PAUSE),
+                RunnerRequest::Apply(action) => {
                     match &action {
-                        Action::File { bytes, .. } => {
+                        Input::File { bytes, .. } => {
                             program = Some(String::from_utf8_lossy(bytes).into_owned());
                         }
-                        Action::Submit { line, .. } if line.starts_with("sleep ") => {
+                        Input::Submit { line, .. } if line.starts_with("sleep ") => {
                             (started_at, is_sleeping) = (host.now(), true);
                             self.add_report(
                                 &reply::report_to_js(&session::Report {
@@ -189,7 +189,7 @@ impl BlockRun<'_> {
                         return self.add_report(&reply::rejection(&refusal), line, "");
                     }
                 }
-                Instruction::Run(line) => {
+                RunnerRequest::Run(line) => {
                     (started_at, is_sleeping) = (host.now(), line.starts_with("sleep "));
                     let path = format!("/tmp/.job-{}", host.read(Session::now).0);
                     let redirected = redirect_job(&line, &path);
@@ -197,7 +197,7 @@ impl BlockRun<'_> {
                     let line = redirected.unwrap_or(line);
                     started = Some(start_command(host, runner.shell(), &line, false).await);
                 }
-                Instruction::Report(outcome) => {
+                RunnerRequest::Report(outcome) => {
                     let report = collect_report(host, started.take(), &outcome.shell);
                     let seconds = host.now().since(started_at).as_secs() as f64;
                     set_property(&report, "seconds", &seconds.into());
@@ -217,7 +217,7 @@ impl BlockRun<'_> {
                     self.add_report(&report, &outcome.line, &outcome.shell);
                     self.finished.push(outcome.step);
                 }
-                Instruction::Skip(step, _) => {
+                RunnerRequest::Skip(step, _) => {
                     _ = self.skipped.push(&article.steps[step].title().into());
                 }
                 _ => return,

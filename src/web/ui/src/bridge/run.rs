@@ -9,7 +9,7 @@ use super::{
     call::{advance_until, exec_clock_command, is_strict, to_promise, wait_for_requested_session},
     reply, set_property,
 };
-use article::{Instruction, Mode, Runner};
+use article::{Mode, Runner, RunnerRequest};
 use session::{Ticket, commands};
 use ui_base::go;
 
@@ -45,19 +45,19 @@ pub(super) fn run_pasted_text(host: &Host, text: &JsValue, options: &JsValue) ->
         };
         loop {
             match next_instruction(&host, &mut runner).await {
-                Instruction::Apply(action) => refusal = host.try_apply(action).err(),
-                Instruction::Run(line) => {
+                RunnerRequest::Apply(action) => refusal = host.try_apply(action).err(),
+                RunnerRequest::Run(line) => {
                     started = Some(start_command(&host, runner.shell(), &line, is_strict).await);
                 }
-                Instruction::Report(outcome) => {
+                RunnerRequest::Report(outcome) => {
                     add_report(
                         collect_report(&host, started.take(), &outcome.shell),
                         &outcome.line,
                         &outcome.shell,
                     );
                 }
-                Instruction::Skip(step, _) => skipped.push(article.steps[step].title()),
-                Instruction::Abort | Instruction::Done => break,
+                RunnerRequest::Skip(step, _) => skipped.push(article.steps[step].title()),
+                RunnerRequest::Abort | RunnerRequest::Done => break,
                 _ => {}
             }
         }
@@ -82,12 +82,12 @@ pub(super) fn run_pasted_text(host: &Host, text: &JsValue, options: &JsValue) ->
 }
 
 /// Advances time until the runner has something to do.
-async fn next_instruction(host: &Host, runner: &mut Runner) -> Instruction {
+async fn next_instruction(host: &Host, runner: &mut Runner) -> RunnerRequest {
     let mut poll = |is_stalled: bool| {
         if is_stalled {
             runner.stop_waiting();
         }
-        Some(host.poll_runner(runner)).filter(|next| !matches!(next, Instruction::Wait))
+        Some(host.poll_runner(runner)).filter(|next| !matches!(next, RunnerRequest::Wait))
     };
     match poll(false) {
         Some(instruction) => instruction,

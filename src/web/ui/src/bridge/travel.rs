@@ -4,22 +4,22 @@ use js_sys::{Object, Reflect};
 use wasm_bindgen::JsValue;
 
 use super::{Host, define_method, reply};
-use session::{Action, Position, Seek, Session, Stamp};
+use session::{Navigation, Position, Seek, Session, Stamp};
 use units::Micros;
 
 /// Defines `seek`, `fork`, `switchTo`, `branches` and `position` on the API object.
 pub(super) fn define_time_travel_methods(api: &Object, host: &Host) {
     define_method(api, "seek", host, |host, target, _| {
         let seek = parse_seek_target(&target);
-        apply_and_report_position(host, Action::Seek(seek))
+        apply_and_report_position(host, Navigation::Seek(seek))
     });
     define_method(api, "fork", host, |host, name, _| {
         let name = name.as_string();
-        apply_and_report_position(host, Action::Fork { name })
+        apply_and_report_position(host, Navigation::Fork { name })
     });
     define_method(api, "switchTo", host, |host, name, _| {
         let name = name.as_string().unwrap_or_default();
-        apply_and_report_position(host, Action::Switch { name })
+        apply_and_report_position(host, Navigation::Switch { name })
     });
     define_method(api, "branches", host, |host, _, _| {
         host.read(Session::format_branches).into()
@@ -29,8 +29,8 @@ pub(super) fn define_time_travel_methods(api: &Object, host: &Host) {
 
 /// Applies a time travel action and returns the new playhead position. On failure it returns an
 /// `Error` rather than throwing it.
-fn apply_and_report_position(host: &Host, action: Action) -> JsValue {
-    match host.try_navigate(action) {
+fn apply_and_report_position(host: &Host, navigation: Navigation) -> JsValue {
+    match host.try_navigate(navigation) {
         Ok(()) => position_to_js(host),
         Err(error) => reply::js_error(&error.to_string()),
     }

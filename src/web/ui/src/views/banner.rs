@@ -11,7 +11,7 @@ use ui_base::{
     },
     i18n::Strings,
 };
-use ui_host::host::{Action, DeferredAction, Host, Session};
+use ui_host::host::{DeferredAction, Host, Input, Session};
 use units::Micros;
 
 /// Returns the message that says how far in the past the view is, and what acting there does.
@@ -23,13 +23,13 @@ pub(crate) fn past_time_message(span: Micros, branch: &str, strings: &'static St
 fn deferred_action_as_command_text(host: &Host, offer: &DeferredAction) -> String {
     match offer {
         DeferredAction::Lines { lines, .. } => lines.join("; "),
-        DeferredAction::Action(Action::Fault(fault)) => {
+        DeferredAction::Input(Input::Fault(fault)) => {
             let members = host.read(Session::cluster).members;
             let names: Vec<String> = members.into_iter().map(|member| member.name).collect();
             format_fault(fault, &names)
         }
-        DeferredAction::Action(Action::Submit { line, .. }) => line.clone(),
-        DeferredAction::Action(_) => String::new(),
+        DeferredAction::Input(Input::Submit { line, .. }) => line.clone(),
+        DeferredAction::Input(_) => String::new(),
     }
 }
 

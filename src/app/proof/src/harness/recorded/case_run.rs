@@ -15,7 +15,7 @@ use ctl::job::Signal;
 use etcd::backend::LOG_NAME;
 use raft::Role;
 use session::{
-    Action, Command, LineBudget, LineLimit, REPL_SHELL, Refusal, Report, SCRIPT_SHELL, Session,
+    Command, Input, LineBudget, LineLimit, REPL_SHELL, Refusal, Report, SCRIPT_SHELL, Session,
     Status, Ticket,
 };
 use sim::{Config, Fault, LinkFault, ProcessFault, World};
@@ -167,7 +167,7 @@ impl CaseRun {
     fn advance_to_next_event(&mut self, to: Micros) {
         let next = self.session.next_event_time().map_or(to, |at| at.min(to));
         let span = next.since(self.session.now());
-        self.apply_ignoring_error(Action::Advance(span));
+        self.session.advance(span);
         let names: Vec<String> = self.background.keys().cloned().collect();
         for name in names {
             self.poll_background(&name);
@@ -186,7 +186,7 @@ impl CaseRun {
         if report.exit.is_some() {
             background.final_report = Some(report);
             // The shell has no more output, and the number of shells is limited.
-            self.apply_ignoring_error(Action::CloseShell {
+            self.apply_ignoring_error(Input::CloseShell {
                 name: name.to_owned(),
             });
         }
@@ -194,8 +194,8 @@ impl CaseRun {
 
     /// Applies an action and ignores any error. The player's actions are normally valid, and an
     /// invalid one has no effect.
-    fn apply_ignoring_error(&mut self, action: Action) {
-        self.session.apply(action).ok();
+    fn apply_ignoring_error(&mut self, input: Input) {
+        self.session.apply_input(input).ok();
     }
 
     /// Advances time until `done` returns true or `timeout` has elapsed. Returns whether `done`
@@ -249,7 +249,7 @@ impl CaseRun {
         let (shell, mut budget) = (self.typing_shell, LineBudget::new(&self.session, &ticket));
         let limit = loop {
             if self.session.is_reading_input(shell) {
-                self.apply_ignoring_error(Action::EndOfInput {
+                self.apply_ignoring_error(Input::EndOfInput {
                     shell: shell.to_owned(),
                 });
             }
@@ -295,7 +295,7 @@ impl CaseRun {
             report = case_run.session.exec_poll(ticket);
             if report.status == Status::Reading {
                 let shell = shell.to_owned();
-                case_run.apply_ignoring_error(Action::EndOfInput { shell });
+                case_run.apply_ignoring_error(Input::EndOfInput { shell });
             }
             report.exit.is_some()
         });
@@ -308,7 +308,7 @@ impl CaseRun {
         if self.timed_out {
             report.stderr.extend_from_slice(b"[step timed out]\n");
             let (shell, signal) = (shell.to_owned(), Signal::Kill);
-            self.apply_ignoring_error(Action::Signal { shell, signal });
+            self.apply_ignoring_error(Input::Signal { shell, signal });
         }
         let exit = report.exit.unwrap_or(124);
         let output = output_from_report(report);
@@ -424,7 +424,7 @@ impl Player for CaseRun {
         );
         if !line.stdin.is_empty() {
             let text = String::from_utf8_lossy(&line.stdin).into_owned();
-            self.apply_ignoring_error(Action::Input {
+            self.apply_ignoring_error(Input::Stdin {
                 shell: name.to_owned(),
                 text,
             });
@@ -457,7 +457,7 @@ impl Player for CaseRun {
     fn send_line(&mut self, name: &str, line: &str) {
         let before = self.watcher_count();
         let (shell, text) = (name.to_owned(), format!("{line}\n"));
-        self.apply_ignoring_error(Action::Input { shell, text });
+        self.apply_ignoring_error(Input::Stdin { shell, text });
         self.poll_background(name);
         if line.starts_with("watch") {
             self.advance_until(WATCH_REGISTRATION_TIMEOUT, |case_run| {
@@ -467,14 +467,14 @@ impl Player for CaseRun {
     }
 
     fn end_input(&mut self, name: &str) {
-        self.apply_ignoring_error(Action::EndOfInput {
+        self.apply_ignoring_error(Input::EndOfInput {
             shell: name.to_owned(),
         });
         self.poll_background(name);
     }
 
     fn signal(&mut self, name: &str, signal: Signal) {
-        self.apply_ignoring_error(Action::Signal {
+        self.apply_ignoring_error(Input::Signal {
             shell: name.to_owned(),
             signal,
         });
@@ -483,7 +483,7 @@ impl Player for CaseRun {
 
     fn write_file(&mut self, name: &str, bytes: Vec<u8>) {
         let (path, bytes) = (name.to_owned(), bytes.into());
-        self.apply_ignoring_error(Action::File { path, bytes });
+        self.apply_ignoring_error(Input::File { path, bytes });
     }
 
     fn read_file(&self, name: &str) -> Option<Vec<u8>> {
@@ -502,7 +502,7 @@ impl Player for CaseRun {
         let member_index = member - 1;
         // A signal is sent by a program too, so the startup delay applies.
         self.advance(PROCESS_START_DELAY);
-        let process = |what| Action::Fault(Fault::Process(member_index, what));
+        let process = |what| Input::Fault(Fault::Process(member_index, what));
         match action {
             NodeAction::Kill => self.apply_ignoring_error(process(ProcessFault::Kill)),
             NodeAction::Stop => {
@@ -588,9 +588,9 @@ impl Player for CaseRun {
         };
         for (from, to) in directions {
             let (from, to) = (from - 1, to - 1);
-            let fault = Action::Fault(Fault::Link { from, to, what });
+            let fault = Input::Fault(Fault::Link { from, to, what });
             self.session
-                .apply(fault)
+                .apply_input(fault)
                 .map_err(|error| error.to_string())?;
         }
         Ok(())

@@ -9,8 +9,8 @@ use bytes::Bytes;
 use ctl::job::Signal;
 use etcd::api::METHODS;
 use session::{
-    Action, Borrowed, Command, ExternalAction, ExternalCall, Session,
-    script::{Directive, Keyword},
+    Borrowed, Command, ExternalAction, ExternalCall, Input, Session,
+    script::{Directive, InputKeyword},
     view::{ShellKind, ShellState},
 };
 use sim::{Config, MemberConfig};
@@ -131,7 +131,7 @@ const TRICKY_FRAGMENTS: [&str; 34] = [
 /// Returns a random string of fragments and keywords that could confuse the script parser.
 fn random_parser_edge_case_text(rng: &mut Rng) -> String {
     let fragment = |rng: &mut Rng| match rng.below(6) {
-        0 => Keyword::ALL[random_index(rng, Keyword::ALL.len())].word(),
+        0 => InputKeyword::ALL[random_index(rng, InputKeyword::ALL.len())].word(),
         1 => Directive::ALL[random_index(rng, Directive::ALL.len())].word(),
         2 => "a",
         _ => TRICKY_FRAGMENTS[random_index(rng, TRICKY_FRAGMENTS.len())],
@@ -205,10 +205,11 @@ impl Inputs {
 
     /// Generates a random input for the script keyword `keyword`. The match is exhaustive, so a new
     /// keyword must also get a generator.
-    pub fn random_input(&mut self, keyword: Keyword, session: &Session) -> Action {
+    #[doc(hidden)]
+    pub fn generate_input(&mut self, keyword: InputKeyword, session: &Session) -> Input {
         let shell = self.random_shell_name(session);
         match keyword {
-            Keyword::Line => {
+            InputKeyword::Line => {
                 let shells = session.shells();
                 let kind = shells
                     .iter()
@@ -220,51 +221,51 @@ impl Inputs {
                     &SHELL_COMMANDS[..]
                 };
                 let line = self.random_text(lines);
-                Action::Submit { shell, line }
+                Input::Submit { shell, line }
             }
-            Keyword::Type => Action::Submit {
+            InputKeyword::Type => Input::Submit {
                 shell,
                 line: format!("put odd '\r{}'", self.random_text(&["\u{7}"])),
             },
-            Keyword::Input => Action::Input {
+            InputKeyword::Stdin => Input::Stdin {
                 shell,
                 text: self.random_text(&["a line\nand\t\"more\"", "put b 1\n"]),
             },
-            Keyword::Interrupt => Action::Interrupt { shell },
-            Keyword::EndOfInput => Action::EndOfInput { shell },
-            Keyword::Signal => {
+            InputKeyword::Interrupt => Input::Interrupt { shell },
+            InputKeyword::EndOfInput => Input::EndOfInput { shell },
+            InputKeyword::Signal => {
                 let all = [Signal::Interrupt, Signal::Terminate, Signal::Kill];
                 let signal = all[random_index(&mut self.rng, all.len())];
-                Action::Signal { shell, signal }
+                Input::Signal { shell, signal }
             }
-            Keyword::Open => Action::OpenShell {
+            InputKeyword::Open => Input::OpenShell {
                 name: self.random_text(&["shell 2", "two", "“3”\n"]),
             },
-            Keyword::OpenGo => Action::OpenGoShell {
+            InputKeyword::OpenGo => Input::OpenGoShell {
                 name: self.random_text(&["Go 1", "Go 2", "open-go"]),
             },
-            Keyword::Close => Action::CloseShell { name: shell },
-            Keyword::Endpoint => Action::Endpoint {
+            InputKeyword::Close => Input::CloseShell { name: shell },
+            InputKeyword::Endpoint => Input::Endpoint {
                 shell,
                 endpoint: self.random_text(&["127.0.0.1:22379", "127.0.0.1:2379"]),
             },
-            Keyword::File => self.random_file_action(),
-            Keyword::Borrow => Action::Borrow(Borrowed::new(
+            InputKeyword::File => self.random_file(),
+            InputKeyword::Borrow => Input::Borrow(Borrowed::new(
                 "a db",
                 random_parser_edge_case_bytes(&mut self.rng).into(),
             )),
-            Keyword::Run => self.random_run_action(shell),
-            Keyword::Outside => self.random_external_call(session),
-            Keyword::Fault => {
+            InputKeyword::Run => self.random_run(shell),
+            InputKeyword::External => self.random_external_call(session),
+            InputKeyword::Fault => {
                 let kind = FaultKind::ALL[random_index(&mut self.rng, FaultKind::ALL.len())];
                 let fault = random_fault(kind, session, &mut self.rng);
                 debug_assert_eq!(FaultKind::of(&fault), kind);
-                Action::Fault(fault)
+                Input::Fault(fault)
             }
         }
     }
 
-    fn random_file_action(&mut self) -> Action {
+    fn random_file(&mut self) -> Input {
         let path = self.random_text(&["main.go", "main.go", "notes/of a day"]);
         let bytes = if path == "main.go" {
             GO_PROGRAM.as_bytes().to_vec()
@@ -272,15 +273,15 @@ impl Inputs {
             random_parser_edge_case_bytes(&mut self.rng)
         };
         let bytes = bytes.into();
-        Action::File { path, bytes }
+        Input::File { path, bytes }
     }
 
     /// Generates a random action for one of five gRPC calls from external clients (real programs
     /// connected to the simulator): starting the call, sending a message, ending the input or
     /// disconnecting.
-    fn random_external_call(&mut self, session: &Session) -> Action {
+    fn random_external_call(&mut self, session: &Session) -> Input {
         let call = self.rng.below(5);
-        let does = match self.rng.below(7) {
+        let action = match self.rng.below(7) {
             0..=2 => {
                 let nodes: Vec<_> = session.world().nodes().collect();
                 let node = nodes[random_index(&mut self.rng, nodes.len())];
@@ -298,7 +299,7 @@ impl Inputs {
             5 => ExternalAction::End,
             _ => ExternalAction::Gone,
         };
-        Action::Outside { call, does }
+        Input::External { call, action }
     }
 
     /// Returns a random gRPC message body. Usually it sets the first field to the key `a`, which
@@ -310,7 +311,7 @@ impl Inputs {
         }
     }
 
-    fn random_run_action(&mut self, shell: String) -> Action {
+    fn random_run(&mut self, shell: String) -> Input {
         let words = vec![
             b"put".to_vec(),
             b"a".to_vec(),
@@ -331,22 +332,22 @@ impl Inputs {
                 .chance(500_000)
                 .then(|| random_parser_edge_case_bytes(&mut self.rng)),
         };
-        Action::Run { shell, command }
+        Input::Run { shell, command }
     }
 
     /// Generates the next input, favoring typed commands and faults. If the target shell is busy,
     /// its command is interrupted half of the time.
-    pub(super) fn next_random_action(&mut self, session: &mut Session) -> Action {
+    pub(super) fn next_random_input(&mut self, session: &mut Session) -> Input {
         let keyword = match self.rng.below(10) {
-            0..=5 => Keyword::Line,
-            6 | 7 => Keyword::Fault,
-            _ => Keyword::ALL[random_index(&mut self.rng, Keyword::ALL.len())],
+            0..=5 => InputKeyword::Line,
+            6 | 7 => InputKeyword::Fault,
+            _ => InputKeyword::ALL[random_index(&mut self.rng, InputKeyword::ALL.len())],
         };
         if session.world().leader().is_none() && self.rng.chance(300_000) {
-            return Action::Fault(random_repair(session, &mut self.rng));
+            return Input::Fault(random_repair(session, &mut self.rng));
         }
-        let action = self.random_input(keyword, session);
-        if let Action::Submit { shell, .. } = &action
+        let input = self.generate_input(keyword, session);
+        if let Input::Submit { shell, .. } = &input
             && session
                 .shell_state(shell)
                 .is_some_and(|state| state != ShellState::Idle)
@@ -354,8 +355,8 @@ impl Inputs {
         {
             let shell = shell.clone();
             // The interrupt may find no running command, which is fine.
-            let _result = session.apply(Action::Interrupt { shell });
+            let _result = session.apply_input(Input::Interrupt { shell });
         }
-        action
+        input
     }
 }

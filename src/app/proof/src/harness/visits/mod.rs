@@ -13,7 +13,7 @@ pub use inputs::Inputs;
 
 use bytes::Bytes;
 use session::{
-    Action, Position, Refusal, Seek, Session, link,
+    Navigation, Position, Refusal, Seek, Session, link,
     script::{Playback, Style},
 };
 use sim::Config;
@@ -82,15 +82,14 @@ pub fn check_determinism_with_script_transform(
         stepped.hash(),
     )?;
     let saved = session
-        .save()
+        .to_script()
         .ok_or("the session's history was unexpectedly discarded")?;
-    if stepped.save().as_ref() != Some(&saved) {
+    if stepped.to_script().as_ref() != Some(&saved) {
         return Err("running with smaller time steps recorded different inputs".to_owned());
     }
-    let text = transform(saved.to_script(Style::Short));
+    let text = transform(saved.to_text(Style::Short));
     let text = link::validate_script(text.into_bytes()).map_err(|error| error.to_string())?;
     let files = saved
-        .recording()
         .borrowed_files()
         .filter_map(|file| file.content.as_ref());
     let (moments, replayed) = replay_with_hashes(&text, files)?;
@@ -99,7 +98,7 @@ pub fn check_determinism_with_script_transform(
         session.hash(),
         replayed.hash(),
     )?;
-    if replayed.save().as_ref() != Some(&saved) {
+    if replayed.to_script().as_ref() != Some(&saved) {
         return Err("replaying the script produced a different session".to_owned());
     }
     let hash = session.hash();
@@ -113,7 +112,7 @@ pub fn check_determinism_with_script_transform(
         )?;
     }
     Ok(CheckedSession {
-        text: saved.with_files_inlined().to_script(Style::Short),
+        text: saved.with_files_inlined().to_text(Style::Short),
         moments,
         branches: ends.len(),
         hash,
@@ -194,7 +193,7 @@ fn check_hashes_after_seeking(
         let seek =
             [Seek::Back, Seek::Forward, Seek::To(moment.at.stamp.time)][random_index(rng, 3)];
         // A seek past either end of the history fails, which is fine here.
-        let _result = session.apply(Action::Seek(seek));
+        let _result = session.seek(seek);
         check_moment(session, moment)?;
     }
     Ok(())
@@ -203,10 +202,10 @@ fn check_hashes_after_seeking(
 fn seek_and_hash(session: &mut Session, branch: &str, seek: Seek) -> Result<u64, String> {
     if session.branch_name() != branch {
         let name = branch.to_owned();
-        let result = session.apply(Action::Switch { name });
+        let result = session.navigate(Navigation::Switch { name });
         result.map_err(|error| error.to_string())?;
     }
-    let result = session.apply(Action::Seek(seek));
+    let result = session.seek(seek);
     result.map_err(|error| error.to_string())?;
     Ok(session.hash())
 }
@@ -246,8 +245,7 @@ fn advance_time(session: &mut Session, span: Micros, step_rng: &mut Option<Rng>)
             let scale = [10, 1_000, 50_000, 500_000][random_index(rng, 4)];
             Micros(1 + rng.below(scale)).min(remaining)
         });
-        let advance = session.apply(Action::Advance(step));
-        advance.expect("advancing time never fails");
+        session.advance(step);
     }
 }
 
@@ -255,24 +253,24 @@ fn advance_time(session: &mut Session, span: Micros, step_rng: &mut Option<Rng>)
 fn apply_random_action(session: &mut Session, inputs: &mut Inputs) -> Result<(), Refusal> {
     let rng = &mut inputs.rng;
     match rng.below(24) {
-        0 => session.apply(Action::Step),
+        0 => session.step(),
         1 | 2 => {
             let to = Micros(rng.below(session.end_time().0 + 1));
-            session.apply(Action::Seek(Seek::To(to)))?;
+            session.seek(Seek::To(to))?;
             match rng.below(3) {
-                0 => session.apply(Action::Seek(Seek::Now)),
-                1 => session.apply(Action::Step),
-                _ => session.apply(Action::Fork { name: None }),
+                0 => session.seek(Seek::Now),
+                1 => session.step(),
+                _ => session.navigate(Navigation::Fork { name: None }),
             }
         }
         3 => {
             let names: Vec<&str> = session.branch_names().collect();
             let name = names[random_index(rng, names.len())].to_owned();
-            session.apply(Action::Switch { name })
+            session.navigate(Navigation::Switch { name })
         }
         _ => {
-            let action = inputs.next_random_action(session);
-            session.apply(action)
+            let input = inputs.next_random_input(session);
+            session.apply_input(input)
         }
     }
 }

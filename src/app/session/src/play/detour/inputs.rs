@@ -2,7 +2,7 @@
 //! same after a reload.
 
 use super::numbering::lease_grants;
-use crate::{Action, Entry, Position, Session, view::ShellState};
+use crate::{Input, JournalEntry, Position, Session, view::ShellState};
 use etcd::api::{AuthRequest, Request};
 use forms::ClientRequest;
 use lesson::{Lesson, LessonLine, StageAction};
@@ -12,7 +12,7 @@ use units::LeaseId;
 pub(crate) struct Detours<'a> {
     session: &'a Session,
     /// Each input, with the position just before it.
-    pub(crate) inputs: Vec<(Position, &'a Entry)>,
+    pub(crate) inputs: Vec<(Position, &'a JournalEntry)>,
     /// The number of inputs at the end that came after the script's last one.
     recent: usize,
 }
@@ -38,13 +38,13 @@ fn script(lesson: &Lesson, captions: usize) -> Vec<StageAction> {
     actions
 }
 
-fn is_same(scripted: &StageAction, input: &Action) -> bool {
+fn is_same(scripted: &StageAction, input: &Input) -> bool {
     match (scripted, input) {
-        (StageAction::Run(command), Action::Submit { shell, line }) => {
+        (StageAction::Run(command), Input::Submit { shell, line }) => {
             command.matches_typed(line) && command.shell.as_ref().is_none_or(|name| name == shell)
         }
-        (StageAction::Interrupt(name), Action::Interrupt { shell })
-        | (StageAction::Close(name), Action::CloseShell { name: shell }) => name == shell,
+        (StageAction::Interrupt(name), Input::Interrupt { shell })
+        | (StageAction::Close(name), Input::CloseShell { name: shell }) => name == shell,
         _ => false,
     }
 }
@@ -67,17 +67,24 @@ impl<'a> Detours<'a> {
             let Some(entry) = branch.input_at(index) else {
                 break;
             };
-            let is_incidental = match &entry.action {
-                Action::Submit { .. } | Action::Run { .. } if setup_commands > 0 => {
+            let is_incidental = match &entry.input {
+                Input::Submit { .. } | Input::Run { .. } if setup_commands > 0 => {
                     setup_commands -= 1;
                     true
                 }
-                Action::OpenShell { .. } | Action::Endpoint { .. } | Action::Borrow(_) => true,
-                Action::CloseShell { .. } => remaining.len() == script.len(),
-                Action::File { path, bytes } => !lesson.programs.iter().any(|(name, text)| path.ends_with(name) && *bytes != text.as_bytes()),
+                Input::OpenShell { .. }
+                | Input::CopyShell { .. }
+                | Input::Endpoint { .. }
+                | Input::Borrow(_) => true,
+                Input::CloseShell { .. } => remaining.len() == script.len(),
+                Input::File { path, bytes } => !lesson
+                    .programs
+                    .iter()
+                    .any(|(name, text)| path.ends_with(name) && *bytes != text.as_bytes()),
                 // The script stops what runs in a shell before it uses that shell again.
-                Action::Interrupt { shell } => branch.input_at(index + 1).is_some_and(|next| {
-                    next.stamp == entry.stamp && matches!(&next.action, Action::Submit { shell: used, .. } if used == shell)
+                Input::Interrupt { shell } => branch.input_at(index + 1).is_some_and(|next| {
+                    next.stamp == entry.stamp
+                        && matches!(&next.input, Input::Submit { shell: used, .. } if used == shell)
                 }),
                 _ => false,
             };
@@ -86,7 +93,7 @@ impl<'a> Detours<'a> {
             }
             let found = remaining
                 .iter()
-                .position(|scripted| is_same(scripted, &entry.action));
+                .position(|scripted| is_same(scripted, &entry.input));
             if found != Some(0) || !detours.inputs.is_empty() {
                 detours.inputs.push((
                     Position {
@@ -104,8 +111,8 @@ impl<'a> Detours<'a> {
                     ..,
                     (
                         _,
-                        Entry {
-                            action: Action::File { .. },
+                        JournalEntry {
+                            input: Input::File { .. },
                             ..
                         }
                     ),
@@ -123,7 +130,7 @@ impl<'a> Detours<'a> {
     }
 
     /// Returns the reader's inputs since the script's last one.
-    pub(crate) fn recent(&self) -> &[(Position, &'a Entry)] {
+    pub(crate) fn recent(&self) -> &[(Position, &'a JournalEntry)] {
         &self.inputs[self.inputs.len() - self.recent..]
     }
 
@@ -135,8 +142,8 @@ impl<'a> Detours<'a> {
     pub(crate) fn running_shell(&self) -> Option<&'a str> {
         self.recent()
             .iter()
-            .find_map(|(_, entry)| match &entry.action {
-                Action::Submit { shell, .. } | Action::Run { shell, .. }
+            .find_map(|(_, entry)| match &entry.input {
+                Input::Submit { shell, .. } | Input::Run { shell, .. }
                     if self.session.shell_state(shell) == Some(ShellState::Running) =>
                 {
                     Some(shell.as_str())
@@ -179,7 +186,7 @@ impl<'a> Detours<'a> {
         !self
             .recent()
             .iter()
-            .any(|input| has_caused_fault(input) || matches!(input.1.action, Action::File { .. }))
+            .any(|input| has_caused_fault(input) || matches!(input.1.input, Input::File { .. }))
             && self
                 .session
                 .scene

@@ -1,11 +1,8 @@
 //! Translates a session's journal into lesson commands.
 
-use crate::{
-    ALL_MEMBERS, Action, FIRST_SHELL, Session, commands::format_fault,
-    terminal::shell_copy::ShellCopy, time::LeaseEvent,
-};
+use crate::{ALL_MEMBERS, FIRST_SHELL, Input, Session, commands::format_fault, time::LeaseEvent};
 use lesson::{LEASE, LessonLine};
-use units::{InputFormat, Micros};
+use units::Micros;
 
 /// A lesson's command may run for a minute at most.
 const MAX_SLEEP_SECONDS: u64 = 50;
@@ -54,18 +51,18 @@ pub(super) fn recorded_inputs(session: &Session) -> Vec<RecordedInput> {
             }
             inputs.push(command(shell, text));
         };
-        match &entry.action {
-            Action::Submit { shell, line } => {
+        match &entry.input {
+            Input::Submit { shell, line } => {
                 used_shells.push(shell);
                 typed(shell, line);
             }
-            Action::Run { shell, command } => typed(shell, &command.text),
-            Action::Fault(fault) => typed(
+            Input::Run { shell, command } => typed(shell, &command.text),
+            Input::Fault(fault) => typed(
                 FIRST_SHELL,
                 &format_fault(fault, &session.scene.member_names()),
             ),
             // A lesson interrupts a shell by running another command in it.
-            Action::Interrupt { shell } | Action::CloseShell { name: shell }
+            Input::Interrupt { shell } | Input::CloseShell { name: shell }
                 if used_shells.contains(&shell.as_str()) =>
             {
                 let shell = if shell == FIRST_SHELL {
@@ -75,21 +72,22 @@ pub(super) fn recorded_inputs(session: &Session) -> Vec<RecordedInput> {
                 };
                 typed(shell, "true");
             }
-            Action::Endpoint { shell, endpoint } => endpoints.push((shell, endpoint)),
-            Action::OpenShell { name } => {
-                if let Some(copy) = ShellCopy::parse(name, InputFormat::V8) {
-                    let original = endpoints.iter().rfind(|(name, _)| *name == copy.original);
-                    let inherited = original.map(|(_, endpoint)| (copy.name, *endpoint));
-                    endpoints.retain(|(name, _)| *name != copy.name);
-                    endpoints.extend(inherited);
-                }
+            Input::Endpoint { shell, endpoint } => endpoints.push((shell, endpoint)),
+            Input::CopyShell {
+                name: copy,
+                original,
+            } => {
+                let original = endpoints.iter().rfind(|(name, _)| name == original);
+                let inherited = original.map(|(_, endpoint)| (copy.as_str(), *endpoint));
+                endpoints.retain(|(name, _)| name != copy);
+                endpoints.extend(inherited);
             }
-            Action::CloseShell { .. } | Action::Interrupt { .. } => {}
-            action if action.lesson_edition().is_some() => {}
-            Action::File { path, .. } => {
+            Input::OpenShell { .. } | Input::CloseShell { .. } | Input::Interrupt { .. } => {}
+            input if input.lesson_edition().is_some() => {}
+            Input::File { path, .. } => {
                 inputs.push(RecordedInput::Unsupported(format!("the file {path}")));
             }
-            Action::Borrow(_) => {
+            Input::Borrow(_) => {
                 inputs.push(RecordedInput::Unsupported("a database file".to_owned()));
             }
             _ => inputs.push(RecordedInput::Unsupported(

@@ -8,7 +8,7 @@ mod effects;
 
 use super::preview::TranscriptMarks;
 use crate::{
-    Action, Session, play, script,
+    Input, Session, play, script,
     view::{LineKind, ShellState},
 };
 use commands::{RecordedInput, first_leader, recorded_inputs};
@@ -52,7 +52,7 @@ impl Rehearsal {
         };
         for session in &mut self.0 {
             let since = session.now();
-            if play::actions(line, session).is_empty() {
+            if play::inputs_for_command(line, session).is_empty() {
                 return Err("no lease".to_owned());
             }
             play::play_step(session, &step).map_err(|error| error.to_string())?;
@@ -204,12 +204,12 @@ fn join_typed_lines(
         rest += &format!("\n{text}");
         let session = &mut typing.0[0];
         session
-            .apply(Action::Submit {
+            .apply_input(Input::Submit {
                 shell: shell.clone(),
                 line: text,
             })
             .ok()?;
-        session.apply(Action::Advance(TIME_PER_TYPED_LINE)).ok()?;
+        session.advance(TIME_PER_TYPED_LINE);
     }
     let command = line.text.clone();
     line.text += &rest;

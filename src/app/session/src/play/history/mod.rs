@@ -12,7 +12,7 @@ use super::{
     task::task_start,
 };
 use crate::{
-    Action, Session,
+    Input, Session,
     analysis::newest_state,
     requests::exchange::{Exchange, Exchanges, MAX_EARLIER_EXCHANGES},
 };
@@ -184,8 +184,8 @@ impl<'a> History<'a> {
         inputs
             .find(|entry| {
                 !matches!(
-                    entry.action,
-                    Action::Fault(Fault::Process(_, ProcessFault::TimeoutNow))
+                    entry.input,
+                    Input::Fault(Fault::Process(_, ProcessFault::TimeoutNow))
                 )
             })
             .is_none_or(|entry| session.now().since(entry.stamp.time).as_secs() >= seconds)

@@ -2,7 +2,7 @@
 //! a presenter always returns to the exact state that the lecture was rehearsed with.
 
 use super::{Player, wait_until_met};
-use crate::{Action, Position, Refusal, Seek, Session, play::undo::before_preparations};
+use crate::{Navigation, Position, Refusal, Seek, Session, play::undo::before_preparations};
 
 /// What has happened since the session left the script.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -54,8 +54,8 @@ impl Player {
     /// As for [`Self::press`].
     pub fn restore_improvisation(&mut self, session: &mut Session) -> Result<(), Refusal> {
         if let Some(name) = self.restorable_branch(session) {
-            session.apply(Action::Switch { name })?;
-            session.apply(Action::Seek(Seek::Now))?;
+            session.navigate(Navigation::Switch { name })?;
+            session.seek(Seek::Now)?;
             wait_until_met(session, &[]);
         }
         Ok(())

@@ -17,7 +17,7 @@ mod variables;
 
 use std::sync::Arc;
 
-use crate::{Action, Position, Refusal, Seek, Session, play::detour::Reference};
+use crate::{Position, Refusal, Seek, Session, play::detour::Reference};
 pub use improvisation::Improvisation;
 use lesson::{Lesson, Stage};
 use playback::Playback;
@@ -232,7 +232,7 @@ impl Player {
     /// it includes the reader's own inputs.
     fn rewind_session(&mut self, session: &mut Session, to: Position) -> Result<(), Refusal> {
         let mut rewound = session.clone();
-        rewound.apply(Action::Seek(Seek::At(to)))?;
+        rewound.seek(Seek::At(to))?;
         let is_only_script = self.lesson.has_stages() && self.detours(session).inputs.is_empty();
         if rewound.is_in_past() && !(is_only_script && rewound.discard_future_if_single_branch()) {
             rewound.fork_replacing_oldest()?;

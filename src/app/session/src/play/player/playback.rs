@@ -8,7 +8,7 @@ use raft::Role;
 
 use super::{Variables, variables::lesson_lease};
 use crate::{
-    Action, FIRST_SHELL, Refusal, Session,
+    FIRST_SHELL, Input, Refusal, Session,
     play::{self, POLL_INTERVAL},
     view::{Member, MessageKind, Power, ShellState, Traffic, WatcherSyncState},
 };
@@ -173,25 +173,25 @@ impl Playback {
                     line.shell = Some(reader_shell(session)?);
                 }
                 self.shell.clone_from(&line.shell);
-                play::actions(&line, session)
+                play::inputs_for_command(&line, session)
                     .into_iter()
-                    .try_for_each(|action| session.apply(action))
+                    .try_for_each(|input| session.apply_input(input))
             }
             StageAction::Connect { shell, member } => {
                 let shell = shell.unwrap_or_else(|| FIRST_SHELL.to_owned());
                 if !exists(session, &shell) {
-                    session.apply(Action::OpenShell {
+                    session.apply_input(Input::OpenShell {
                         name: shell.clone(),
                     })?;
                 }
                 let (name, members) = (variables.substitute(&member), session.cluster().members);
                 let member = members.into_iter().find(|member| member.name == name);
                 let endpoint = member.map_or(name, |member| member.client);
-                session.apply(Action::Endpoint { shell, endpoint })
+                session.apply_input(Input::Endpoint { shell, endpoint })
             }
-            StageAction::Interrupt(shell) => session.apply(Action::Interrupt { shell }),
+            StageAction::Interrupt(shell) => session.apply_input(Input::Interrupt { shell }),
             StageAction::Close(name) if exists(session, &name) => {
-                session.apply(Action::CloseShell { name })
+                session.apply_input(Input::CloseShell { name })
             }
             StageAction::Close(_) => Ok(()),
         }
@@ -213,9 +213,9 @@ fn reader_shell(session: &mut Session) -> Result<String, Refusal> {
         .find(|shell| shell.name.starts_with("shell ") && shell.state == ShellState::Idle);
     let name = idle.map_or_else(|| session.free_shell_name(), |shell| shell.name.clone());
     if idle.is_none() {
-        session.apply(Action::OpenShell { name: name.clone() })?;
+        session.apply_input(Input::OpenShell { name: name.clone() })?;
     }
-    session.apply(Action::Endpoint {
+    session.apply_input(Input::Endpoint {
         shell: name.clone(),
         endpoint: first.endpoint.clone(),
     })?;

@@ -5,15 +5,15 @@
 //! that allows it. Reads and waits leave nothing to keep.
 
 use super::{Player, Standing};
-use crate::{Action, Position, Session, analysis::newest_state, play, view::ShellState};
+use crate::{Input, Position, Session, analysis::newest_state, play, view::ShellState};
 
 impl Player {
     /// Returns the reader's commands, each with the position just before it.
     pub(super) fn own_commands(&self, session: &Session) -> Vec<(Position, String)> {
         let inputs = self.detours(session).inputs.into_iter();
         inputs
-            .filter_map(|(at, entry)| match &entry.action {
-                Action::Submit { line, .. } => Some((at, line.clone())),
+            .filter_map(|(at, entry)| match &entry.input {
+                Input::Submit { line, .. } => Some((at, line.clone())),
                 _ => None,
             })
             .collect()
@@ -69,7 +69,7 @@ fn after_write(session: &Session, line: &str) -> Option<Session> {
     let mut after = session.clone();
     let (shell, line) = (shell.name, line.to_owned());
     after
-        .apply(Action::Submit {
+        .apply_input(Input::Submit {
             shell: shell.clone(),
             line,
         })

@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use super::{Player, progress::first_unfinished_step};
 use crate::{
-    Action, Position, Refusal, Seek, Session,
+    Input, Position, Refusal, Seek, Session,
     play::{
         self, Difference,
         detour::{Caption, Detours, Reference},
@@ -194,9 +194,7 @@ impl Player {
         let mut candidate = points.len().saturating_sub(1);
         while candidate > 0 {
             let (mut player, mut copy) = (self.clone(), session.clone());
-            copy.apply(Action::Seek(Seek::At(
-                player.rewind_target(points[candidate]),
-            )))?;
+            copy.seek(Seek::At(player.rewind_target(points[candidate])))?;
             copy.discard_future_and_other_branches();
             player.follow_rewind(&copy);
             if !player.detours(&copy).is_running() && player.try_rest(&copy, false).is_ok() {
@@ -220,7 +218,9 @@ impl Player {
     /// As for [`Self::press`].
     pub fn stop_own_commands(&mut self, session: &mut Session) -> Result<(), Refusal> {
         let shell = self.detours(session).running_shell().map(str::to_owned);
-        shell.map_or(Ok(()), |shell| session.apply(Action::Interrupt { shell }))
+        shell.map_or(Ok(()), |shell| {
+            session.apply_input(Input::Interrupt { shell })
+        })
     }
 
     /// A stage cannot resume halfway, so a rewind into an earlier stage goes to its start.

@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use super::{Playback, Player, Standing};
-use crate::{Action, Position, Refusal, Seek, Session, Stamp, play::detour::Detours};
+use crate::{Position, Refusal, Seek, Session, Stamp, play::detour::Detours};
 use lesson::{Lesson, StageAction};
 use units::Micros;
 
@@ -18,7 +18,7 @@ impl Player {
             return Ok(());
         }
         if session.is_in_past() {
-            session.apply(Action::Seek(Seek::Now))?;
+            session.seek(Seek::Now)?;
         }
         // Time may have passed since the last review.
         if self.stage().flows || session.has_work_in_progress() {
@@ -152,9 +152,7 @@ impl Player {
         skips_commands: bool,
     ) -> Option<()> {
         let mut at_press = session.clone();
-        at_press
-            .apply(Action::Seek(Seek::At(self.stage_start)))
-            .ok()?;
+        at_press.seek(Seek::At(self.stage_start)).ok()?;
         at_press.discard_future_and_other_branches();
         self.reference(&at_press);
         self.renumber(&at_press);

@@ -2,7 +2,7 @@
 //! the button, so the player finds its place in the journal.
 
 use super::{Playback, Player};
-use crate::{Action, Refusal, Session, play};
+use crate::{Input, Refusal, Session, play};
 use lesson::LEASE;
 use units::Micros;
 
@@ -55,11 +55,11 @@ impl Player {
             line.text = line.text.replace(LEASE, &lease.to_string());
         }
         let mut used_shell = None;
-        for action in play::actions(&line, session) {
-            if let Action::Submit { shell, .. } = &action {
+        for input in play::inputs_for_command(&line, session) {
+            if let Input::Submit { shell, .. } = &input {
                 used_shell = Some(shell.clone());
             }
-            session.apply(action)?;
+            session.apply_input(input)?;
         }
         let runs = self.progress_unreviewed(session).command_runs;
         let is_last = runs

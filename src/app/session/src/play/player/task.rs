@@ -2,7 +2,7 @@
 
 use super::{Player, Standing};
 use crate::{
-    Action, Refusal, Seek, Session,
+    Refusal, Seek, Session,
     play::{
         self, ExecutedCommand,
         autoplay::prepare_step,
@@ -53,13 +53,13 @@ impl Player {
     pub fn undo_move(&mut self, session: &mut Session) -> Result<(), Refusal> {
         let (moves, mut copy) = (task_moves(session), session.clone());
         let unbroken = moves.partition_point(|(before, _)| {
-            copy.apply(Action::Seek(Seek::At(*before))).is_ok()
+            copy.seek(Seek::At(*before)).is_ok()
                 && play::task_status(&copy, &self.lesson.steps[self.index])
                     .is_some_and(|status| !status.is_broken)
         });
         // Each line of a here-document is an input, but they are undone together.
         let starts_command = |(before, _): &&(_, _)| {
-            copy.apply(Action::Seek(Seek::At(*before))).is_ok()
+            copy.seek(Seek::At(*before)).is_ok()
                 && copy
                     .shells()
                     .iter()

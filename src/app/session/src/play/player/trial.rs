@@ -3,7 +3,7 @@
 
 use super::{Outcome, Player};
 use crate::{
-    Action, Session,
+    Input, Session,
     analysis::newest_state,
     play::{
         self, Difference,
@@ -151,7 +151,7 @@ impl Player {
             if session.files().read(name.as_bytes()).is_err() {
                 require(
                     session
-                        .apply(Action::File {
+                        .apply_input(Input::File {
                             path: name.clone(),
                             bytes: text.clone().into(),
                         })

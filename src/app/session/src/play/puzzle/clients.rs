@@ -5,7 +5,7 @@ use super::{
     moves::{SETTLE, endpoint},
 };
 use crate::{
-    Action, FIRST_SHELL, Session,
+    FIRST_SHELL, Input, Session,
     play::expectations::matches_wildcard,
     view::{GoroutineSnapshot, Line, LineKind},
 };
@@ -85,11 +85,14 @@ pub fn program_source(puzzle: &Puzzle, code: &str) -> String {
 
 /// Runs each process up to its first request. The error is the compiler's output.
 pub(super) fn start(session: &mut Session, puzzle: &Puzzle, source: String) -> Result<(), String> {
-    let apply =
-        |session: &mut Session, action| session.apply(action).map_err(|error| error.to_string());
+    let apply = |session: &mut Session, input| {
+        session
+            .apply_input(input)
+            .map_err(|error| error.to_string())
+    };
     apply(
         session,
-        Action::File {
+        Input::File {
             path: FILE.to_owned(),
             bytes: source.into(),
         },
@@ -100,7 +103,7 @@ pub(super) fn start(session: &mut Session, puzzle: &Puzzle, source: String) -> R
     // The cluster picture draws every shell as a client.
     apply(
         session,
-        Action::CloseShell {
+        Input::CloseShell {
             name: FIRST_SHELL.to_owned(),
         },
     )
@@ -124,15 +127,15 @@ pub(super) fn launch(session: &mut Session, index: usize, client: &Client) -> Re
     Ok(())
 }
 
-pub(super) fn fault_inputs(verb: &str, client: usize) -> Vec<Action> {
+pub(super) fn fault_inputs(verb: &str, client: usize) -> Vec<Input> {
     let name = || "scheduler".to_owned();
     vec![
-        Action::OpenShell { name: name() },
-        Action::Submit {
+        Input::OpenShell { name: name() },
+        Input::Submit {
             shell: name(),
             line: format!("sim {verb} {FILE} {}", client_name(client)),
         },
-        Action::CloseShell { name: name() },
+        Input::CloseShell { name: name() },
     ]
 }
 
@@ -160,7 +163,7 @@ pub(super) fn finish_step(session: &mut Session, name: &str) {
             _ => return,
         }
     }
-    drop(session.apply(Action::Interrupt {
+    drop(session.apply_input(Input::Interrupt {
         shell: name.to_owned(),
     }));
 }

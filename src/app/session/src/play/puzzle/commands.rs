@@ -3,7 +3,7 @@
 
 use super::{Game, MoveError, Turn};
 use crate::{
-    Action, FIRST_SHELL, Refusal, Session,
+    FIRST_SHELL, Input, Refusal, Session,
     play::POLL_INTERVAL,
     view::{ShellState, Traffic},
 };
@@ -140,7 +140,7 @@ fn submit(session: &Session, line: &str) -> Result<Session, MoveError> {
         ""
     };
     let mut session = session.clone();
-    session.apply(Action::Submit {
+    session.apply_input(Input::Submit {
         shell: FIRST_SHELL.to_owned(),
         line: format!("{program}{line}"),
     })?;

@@ -5,7 +5,7 @@ use crate::terminal::shell::SETUP_SHELL;
 use std::sync::Arc;
 
 use super::{Game, Turn, attacks::FINISHING_STEPS, clients, moves::SETTLE};
-use crate::{Action, Session, analysis::leader_index, play::has_happened};
+use crate::{Input, Session, analysis::leader_index, play::has_happened};
 use lesson::puzzle::{Disturbance, Job, Move, client_name};
 
 impl Game {
@@ -151,5 +151,5 @@ fn run_as_author(session: &mut Session, command: &str) {
     let name = SETUP_SHELL.to_owned();
     drop(session.exec(&name, command, None));
     session.advance(SETTLE);
-    drop(session.apply(Action::CloseShell { name }));
+    drop(session.apply_input(Input::CloseShell { name }));
 }

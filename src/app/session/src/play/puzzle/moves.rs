@@ -2,7 +2,7 @@
 
 use super::{ClientState, Game, clients, opening::ELECTION_TIMEOUT};
 use crate::{
-    Action, FIRST_SHELL, Refusal, Session,
+    FIRST_SHELL, Input, Refusal, Session,
     analysis::{self, reachability::Connectivity},
 };
 use lesson::puzzle::{Move, MoveKind, client_name};
@@ -107,8 +107,8 @@ impl Game {
     /// Returns the frames of a possible move.
     pub(super) fn run_move(&self, played: &Move) -> Result<Vec<Session>, Refusal> {
         let mut session = self.session().clone();
-        for action in self.inputs(played) {
-            session.apply(action)?;
+        for input in self.inputs(played) {
+            session.apply_input(input)?;
         }
         let mut frames = vec![session.clone()];
         match *played {
@@ -125,15 +125,15 @@ impl Game {
         Ok(frames)
     }
 
-    fn inputs(&self, played: &Move) -> Vec<Action> {
-        let process = |member, fault| vec![Action::Fault(Fault::Process(member, fault))];
+    fn inputs(&self, played: &Move) -> Vec<Input> {
+        let process = |member, fault| vec![Input::Fault(Fault::Process(member, fault))];
         let link = |one, other, what| {
             [(one, other), (other, one)]
-                .map(|(from, to)| Action::Fault(Fault::Link { from, to, what }))
+                .map(|(from, to)| Input::Fault(Fault::Link { from, to, what }))
         };
         match *played {
             Move::Command(_) | Move::Wait => Vec::new(),
-            Move::Step(client) => vec![Action::Input {
+            Move::Step(client) => vec![Input::Stdin {
                 shell: client_name(client).to_owned(),
                 text: "\n".to_owned(),
             }],
@@ -141,7 +141,7 @@ impl Game {
             Move::Resume(client) => clients::fault_inputs("thaw", client),
             Move::Cut(one, other) => link(one, other, LinkFault::Cut).into(),
             Move::Heal(one, other) => link(one, other, LinkFault::Heal).into(),
-            Move::Isolate(member) => vec![Action::Fault(Fault::Isolate(member))],
+            Move::Isolate(member) => vec![Input::Fault(Fault::Isolate(member))],
             Move::Rejoin(member) => peers(self.session(), member)
                 .flat_map(|peer| link(member, peer, LinkFault::Heal))
                 .collect(),
@@ -161,16 +161,16 @@ impl Game {
                 let open = session
                     .shell_state(&shell)
                     .is_none()
-                    .then(|| Action::OpenShell {
+                    .then(|| Input::OpenShell {
                         name: shell.clone(),
                     });
                 open.into_iter()
                     .chain([
-                        Action::Endpoint {
+                        Input::Endpoint {
                             shell: shell.clone(),
                             endpoint: endpoint(session, member),
                         },
-                        Action::Submit {
+                        Input::Submit {
                             shell,
                             line: format!(
                                 "etcdctl put w{0} {0} --command-timeout=200ms",
@@ -194,7 +194,7 @@ impl Game {
                             || raft.election_elapsed() >= raft.config().election_ticks)
                 });
                 if misses_leader {
-                    session.apply(Action::Fault(Fault::Process(
+                    session.apply_input(Input::Fault(Fault::Process(
                         member,
                         ProcessFault::TimeoutNow,
                     )))?;

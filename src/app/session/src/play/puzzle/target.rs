@@ -8,7 +8,7 @@ use super::{
     difference::compare,
 };
 use crate::{
-    Action, FIRST_SHELL, Session,
+    FIRST_SHELL, Input, Session,
     view::{LeaseBar, StoreView},
 };
 use lesson::{
@@ -200,7 +200,7 @@ pub(super) fn create(start: &Session, events: &[TargetEvent]) -> Result<Session,
     let mut session = start.clone();
     for event in events {
         let line = command_for(&session, event)?;
-        session.apply(Action::Submit {
+        session.apply_input(Input::Submit {
             shell: FIRST_SHELL.to_owned(),
             line,
         })?;

@@ -19,7 +19,6 @@ use crate::{
 use actions::{Attempt, ChallengeAction, Controller, use_controller};
 pub(super) use actions::{is_from_puzzles, prepare};
 use session::{
-    lesson::Released,
     sheet::Sheet,
     task::{START_TIME, Task, TaskKind, TaskResult},
 };

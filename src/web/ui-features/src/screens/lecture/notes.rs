@@ -11,7 +11,7 @@ use lesson::{
     Step, Text,
     lecture::{Content, Lecture, OwnPart},
 };
-use session::{Action, script::Recording};
+use session::{Input, script::Script};
 use ui_base::{components::Shown, drawing::prose::render_prose, i18n::Strings};
 use ui_cluster::i18n::ClusterStrings as _;
 
@@ -69,14 +69,14 @@ fn render_step(step: &Step, words: &Strings) -> Html {
 
 /// Returns the commands that prepared a demonstration.
 fn demo_commands(content: &Content) -> Option<String> {
-    let recording = Recording::parse(&super::own_parts::item_of(content)?.load()?).ok()?;
-    let lines = recording
+    let script = Script::parse(&super::own_parts::item_of(content)?.load()?).ok()?;
+    let lines = script
         .branches
         .last()?
         .inputs
         .iter()
-        .filter_map(|input| match &input.action {
-            Action::Submit { line, .. } => Some(format!("$ {line}\n")),
+        .filter_map(|recorded| match &recorded.input {
+            Input::Submit { line, .. } => Some(format!("$ {line}\n")),
             _ => None,
         });
     Some(lines.collect())

@@ -8,7 +8,7 @@ use crate::{
     i18n::FeatureStrings as _,
     screens::{puzzle, saved_progress::SavedProgress},
 };
-use session::script::{Recording, Style};
+use session::script::{Script, Style};
 use ui_base::{
     components::{Button, Size, Target, Variant},
     i18n::Strings,
@@ -99,12 +99,11 @@ pub(in crate::screens) fn import_progress(text: &str) -> bool {
 }
 
 fn export(host: &Host) -> String {
-    let has_commands = |script: &String| {
-        Recording::parse(script).is_ok_and(|recording| recording.command_count() > 0)
-    };
+    let has_commands =
+        |script: &String| Script::parse(script).is_ok_and(|script| script.command_count() > 0);
     let playground = host
         .playground_session()
-        .and_then(|session| Some(session.save()?.to_script(Style::Short)))
+        .and_then(|session| Some(session.to_script()?.to_text(Style::Short)))
         .filter(has_commands)
         .map(|contents| Item {
             work: SavedWork::unused(WorkKind::Cluster, "playground"),

@@ -7,7 +7,7 @@ use crate::{
     tab::Tab,
 };
 use lesson::lecture::Lecture;
-use session::{Action, script::Recording};
+use session::{Input, script::Script};
 use ui_base::{
     drawing::prose::strip_markup,
     i18n::Strings,
@@ -15,12 +15,15 @@ use ui_base::{
 };
 use ui_host::host::{Host, links};
 
-fn last_command(recording: &Recording) -> Option<String> {
-    let inputs = &recording.branches.last()?.inputs;
-    inputs.iter().rev().find_map(|input| match &input.action {
-        Action::Submit { line, .. } => line.lines().next().map(str::to_owned),
-        _ => None,
-    })
+fn last_command(script: &Script) -> Option<String> {
+    let inputs = &script.branches.last()?.inputs;
+    inputs
+        .iter()
+        .rev()
+        .find_map(|recorded| match &recorded.input {
+            Input::Submit { line, .. } => line.lines().next().map(str::to_owned),
+            _ => None,
+        })
 }
 
 /// A draft with an error still has a title line.
@@ -50,14 +53,14 @@ impl Item {
                     )
                 },
             ),
-            WorkKind::Cluster => Recording::parse(text).map_or_else(
+            WorkKind::Cluster => Script::parse(text).map_or_else(
                 |_| Default::default(),
-                |recording| {
+                |script| {
                     let title = (strings.cluster)(
-                        recording.config.members.len(),
-                        recording.command_count(),
+                        script.settings.config.members.len(),
+                        script.command_count(),
                     );
-                    (Some(title), last_command(&recording).unwrap_or_default())
+                    (Some(title), last_command(&script).unwrap_or_default())
                 },
             ),
         };

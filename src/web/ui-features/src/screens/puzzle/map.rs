@@ -12,7 +12,7 @@ use crate::{
     screens::{challenge::random_challenges, navigation::link_to, thumbnail::Thumbnail},
 };
 use lesson::Lesson;
-use session::{lesson::Released as _, task::Task};
+use session::task::Task;
 use ui_base::{
     components::{
         Button, GoalState, ListRow, Notice, Page, Size, Tone, Variant, goal_mark, section_title,

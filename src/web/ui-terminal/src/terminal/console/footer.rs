@@ -16,7 +16,7 @@ use ui_base::{
 use ui_host::{
     PanelProps,
     changes_since::ChangesSinceButton,
-    host::{Action, DeferredAction, Host, Seek},
+    host::{DeferredAction, Host, Input, Seek},
 };
 
 /// Marks the moment that the user has rewound to, where the later entries are hidden or can be compared.
@@ -62,7 +62,7 @@ pub(super) fn render_reading_label(pane: &PanelProps, shell: &Shell) -> Html {
     html! {
         <p class="console__reading">
             <span>{ title.map_or_else(|| terminal.reading.to_owned(), |title| (strings.reading)(&title)) }</span>
-            <Button size={Size::Small} shortcut="Control+D" onclick={on_click(|host, shell| host.apply(Action::EndOfInput { shell: shell.to_owned() }))}>
+            <Button size={Size::Small} shortcut="Control+D" onclick={on_click(|host, shell| host.apply(Input::EndOfInput { shell: shell.to_owned() }))}>
                 { strings.end_input }<kbd aria-hidden="true">{ "Ctrl-D" }</kbd>
             </Button>
             <Button size={Size::Small} label={terminal.interrupt} onclick={on_click(Host::interrupt)}><span aria-hidden="true">{ "Ctrl-C" }</span></Button>
@@ -88,7 +88,7 @@ pub(super) fn render_past_question(pane: &PanelProps) -> Html {
     let run_now = on_click(|host, deferred| {
         host.seek(Seek::Now);
         match deferred {
-            DeferredAction::Action(action) => host.apply(action),
+            DeferredAction::Input(input) => host.apply(input),
             DeferredAction::Lines { lines, .. } => host.run_lines(lines),
         }
     });

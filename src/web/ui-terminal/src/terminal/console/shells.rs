@@ -15,7 +15,7 @@ use ui_base::{
 use ui_host::{
     PanelProps,
     active_shell::{open_shell, select_shell},
-    host::{Action, Host},
+    host::{Host, Input},
 };
 
 /// Handles [`UiCommand::ShowShell`]. A lesson's client is opened when the user first chooses it.
@@ -28,7 +28,7 @@ pub(super) fn use_shell_commands(host: &Host, usage: Usage, change: &Callback<Ch
         };
         if let Some(name) = &shell {
             if host.read(|session| session.shell_state(name)).is_none() {
-                host.apply(Action::OpenShell { name: name.clone() });
+                host.apply(Input::OpenShell { name: name.clone() });
             }
             select_shell(&host, name);
         }
@@ -65,7 +65,7 @@ pub(super) fn render_shell_items(
     let close = closable.map(|(shell, name)| {
         let (host, shell) = (pane.host.clone(), shell.to_owned());
         let onclick = move |_| {
-            host.apply(Action::CloseShell {
+            host.apply(Input::CloseShell {
                 name: shell.clone(),
             });
         };

@@ -4,7 +4,7 @@
 
 use article::{Article, Mode, Preview, Runner, SpanKind};
 use paste::{Command, Piece, PieceKind};
-use ui_host::host::{Action, Host};
+use ui_host::host::{Host, Input};
 
 use super::{
     super::{completion::CompletionContext, events::split_commands},
@@ -147,7 +147,7 @@ impl PendingPaste {
         let name = host.next_available_shell(shell);
         host.start_runner(runner);
         if uses_second_shell && host.read(|session| session.shell_state(&name)).is_none() {
-            host.apply(Action::OpenShell { name });
+            host.apply(Input::OpenShell { name });
         }
     }
 

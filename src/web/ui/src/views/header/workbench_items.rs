@@ -13,7 +13,7 @@ use ui_base::{
 };
 use ui_cluster::{checks, i18n::ClusterStrings as _};
 use ui_features::{article::open_dialog, i18n::FeatureStrings as _, persistence, share::OFFLINE};
-use ui_host::host::{Host, Session};
+use ui_host::host::Host;
 
 /// The "new session" item that is waiting for a confirming click, if any. The inner value is its
 /// member count, or `None` for the reset item.
@@ -75,7 +75,7 @@ fn render_new_session_item(
         None => ("reset".to_owned(), strings.reset.to_owned()),
     };
     let onclick = Callback::from(move |event: MouseEvent| {
-        let has_input = !host.read(Session::journal).entries.is_empty();
+        let has_input = !host.read(|session| session.inputs().len() == 0);
         if has_input && !is_confirming {
             event.prevent_default();
             return pending_confirmation.set(Some(members));

@@ -1,109 +1,18 @@
-//! User actions, and the errors shown when an action is rejected.
-
-use bytes::Bytes;
+//! The errors for an input or a navigation that the session rejects.
 
 use crate::{
     commands::format_time,
     files::{borrowed::Borrowed, from_snapshot::MAX_SNAPSHOT_BYTES},
-    inputs::external::ExternalAction,
-    time::{Seek, format_seconds},
+    time::format_seconds,
     view::Landmark,
 };
-use ctl::job::Signal;
 use etcd::backend::BadBackend;
 use raft::Rules;
-use sim::{Fault, FaultError};
+use sim::FaultError;
 use units::{FileError, Micros, sentences};
 
-/// An action that changes a session. Most actions are user inputs, which are recorded in the
-/// journal. Those that only move through time or manage branches, such as `Advance`, `Seek` and
-/// `Fork`, are not recorded.
-#[derive(Clone, Debug, PartialEq)]
-pub enum Action {
-    /// Submits one or more lines to a shell. They run at the prompt, are queued behind a running
-    /// command, or become that command's input if it is reading.
-    Submit {
-        shell: String,
-        /// The typed text. Each line is a command, except within a here-document.
-        line: String,
-    },
-    /// Runs a command that is already split into arguments.
-    Run { shell: String, command: Command },
-    /// Presses Ctrl-C, which interrupts the running command and discards the queued ones.
-    Interrupt { shell: String },
-    /// Sends a signal to the running command.
-    Signal { shell: String, signal: Signal },
-    /// Writes text to the standard input of the running command.
-    Input {
-        shell: String,
-        /// The text to write. A line is delivered once its newline has been written.
-        text: String,
-    },
-    /// Presses Ctrl-D, which closes standard input.
-    EndOfInput { shell: String },
-    /// Opens a shell.
-    OpenShell { name: String },
-    /// Opens a shell whose commands are clientv3 calls.
-    OpenGoShell { name: String },
-    /// Closes a shell and kills its running command.
-    CloseShell { name: String },
-    /// Sets the default endpoint for later commands.
-    Endpoint {
-        shell: String,
-        /// Host and port, e.g. `127.0.0.1:22379`.
-        endpoint: String,
-    },
-    /// Writes a file in the session, creating its parent directories.
-    File {
-        path: String,
-        /// The new contents of the file.
-        bytes: Bytes,
-    },
-    /// Writes a file whose contents are not saved with the session. The session stores only the
-    /// size and SHA-256, and the user supplies the file on replay.
-    Borrow(Borrowed),
-    /// An action by a real program connected to the simulator, such as starting a gRPC call or
-    /// sending a message. `call` is the number of the affected call.
-    Outside { call: u64, does: ExternalAction },
-    /// Injects or repairs a fault.
-    Fault(Fault),
-    /// Advances virtual time by the given duration.
-    Advance(Micros),
-    /// Advances virtual time to the next event that isn't a plain tick.
-    Step,
-    /// Moves the playhead.
-    Seek(Seek),
-    /// Creates a branch at the playhead and switches to it.
-    Fork {
-        /// The name of the new branch. `None` generates a name from the next unused letter.
-        name: Option<String>,
-    },
-    /// Switches to the end of another branch.
-    Switch { name: String },
-    /// Renames a branch.
-    RenameBranch {
-        /// The current name of the branch.
-        from: String,
-        /// The new name of the branch.
-        to: String,
-    },
-}
-
-/// A command that is already split into arguments, with its environment and standard input.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Command {
-    /// The command line as the transcript shows it.
-    pub text: String,
-    /// The command's arguments as raw bytes.
-    pub words: Vec<Vec<u8>>,
-    /// Environment variables in addition to the shell's own.
-    pub environment: Vec<(String, String)>,
-    /// The command's entire standard input. `None` leaves standard input open.
-    pub stdin: Option<Vec<u8>>,
-}
-
 sentences! {
-    /// Why an action was rejected.
+    /// Why an input or a navigation was rejected.
     #[derive(Clone, Debug, PartialEq, Eq)]
     pub enum Refusal;
 

@@ -1,6 +1,9 @@
 //! The released lesson types. Never add a field or a variant here: extend the `lesson` crate.
 
-use super::convert::{Released, released};
+use super::{
+    Text,
+    convert::{Released, released},
+};
 use lesson as model;
 
 /// The 1-based line number of an item in a lesson file, or 0 if the item is not from a file.
@@ -29,11 +32,16 @@ impl Released for SourceLine {
     }
 }
 
-released! {
-    /// See [`lesson::Text`].
-    #[derive(Default)]
-    struct Text {
-        en: String, zh: String,
+impl Released for Text {
+    type Model = model::Text;
+
+    fn from_model(model: &Self::Model) -> Self {
+        let model::Text { en, zh } = model.clone();
+        Self { en, zh }
+    }
+
+    fn to_model(&self) -> Self::Model {
+        Self::to_model(self)
     }
 }
 

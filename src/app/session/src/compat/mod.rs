@@ -1,12 +1,27 @@
-//! Deprecated aliases for released names that were renamed. Nothing in the workspace uses them.
+//! What exists only for the released API: aliases for names that were renamed, and frozen types that
+//! convert to and from the current ones. Nothing else in `src` may use it.
 //!
 //! Each module below is re-exported by the public module that the old names were in.
 
 #![allow(
+    deprecated,
     clippy::all,
     clippy::use_self,
     reason = "released names and signatures cannot change"
 )]
+
+pub(crate) mod actions;
+pub mod errors;
+pub mod lesson;
+mod methods;
+pub(crate) mod recording;
+
+/// Holds the conversion to which `Playback::recording` returns a reference.
+#[expect(
+    clippy::disallowed_types,
+    reason = "the value depends only on the script"
+)]
+pub(crate) type RecordingCache = std::sync::OnceLock<recording::Recording>;
 
 pub(crate) mod root {
     #[deprecated(note = "renamed to `ExternalAction`")]
@@ -86,67 +101,6 @@ pub(crate) mod commands {
     #[deprecated(note = "renamed to `format_fault`")]
     pub fn spelled(fault: &sim::Fault, names: &[String]) -> String {
         crate::commands::format_fault(fault, names)
-    }
-}
-
-pub(crate) mod errors {
-    #[deprecated(note = "renamed to `ErrorMatch`")]
-    pub type Found<'a> = crate::errors::ErrorMatch<'a>;
-
-    #[deprecated(note = "renamed to `CatalogParseError`")]
-    pub type Mistake = crate::errors::CatalogParseError;
-}
-
-pub(crate) mod lesson {
-    #[deprecated(note = "renamed to `LessonSummary`")]
-    pub type Head = crate::lesson::LessonSummary;
-
-    #[deprecated(note = "renamed to `lesson_summaries`")]
-    pub fn heads() -> Vec<crate::lesson::LessonSummary> {
-        crate::lesson::lesson_summaries()
-    }
-
-    #[deprecated(note = "renamed to `lesson_for_rule`")]
-    pub fn loss(rule: &str) -> Option<&'static str> {
-        crate::lesson::lesson_for_rule(rule)
-    }
-
-    #[deprecated(note = "renamed to `CLASSROOM_DEMOS`")]
-    pub const MOMENTS: [crate::lesson::ClassroomDemo; 5] = crate::lesson::CLASSROOM_DEMOS;
-
-    #[deprecated(note = "renamed to `ClassroomDemo`")]
-    pub type Moment = crate::lesson::ClassroomDemo;
-
-    #[deprecated(note = "renamed to `SuggestedCommand`")]
-    pub type Next = crate::lesson::SuggestedCommand;
-
-    #[deprecated(note = "renamed to `SourceLine`")]
-    pub use crate::lesson::SourceLine as At;
-
-    #[deprecated(note = "renamed to `LessonError`")]
-    pub type Mistake = crate::lesson::LessonError;
-
-    #[deprecated(note = "renamed to `LessonErrorKind`")]
-    pub use crate::lesson::LessonErrorKind as Wrong;
-
-    #[deprecated(note = "renamed to `POLL_INTERVAL`")]
-    pub const GRAIN: units::Micros = crate::lesson::POLL_INTERVAL;
-
-    #[deprecated(note = "renamed to `LessonSource`")]
-    pub use crate::lesson::LessonSource as LessonWorld;
-
-    #[deprecated(note = "renamed to `CUSTOM_LESSON_FILE`")]
-    pub const OWN: &str = crate::lesson::CUSTOM_LESSON_FILE;
-
-    #[deprecated(note = "renamed to `ExecutedCommand`")]
-    pub type Ran = crate::lesson::ExecutedCommand;
-
-    #[deprecated(note = "renamed to `DISABLED_RULE_SUFFIX`")]
-    pub const WITHOUT: &str = crate::lesson::DISABLED_RULE_SUFFIX;
-
-    #[deprecated(note = "renamed to `base_lesson_name`")]
-    pub fn with_rule(name: &str) -> &str {
-        crate::lesson::base_lesson_name(name)
     }
 }
 

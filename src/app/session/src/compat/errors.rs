@@ -1,7 +1,5 @@
 //! The released API of the error catalog. It converts to and from [`lesson::errors`].
 
-#[doc(hidden)]
-pub use crate::compat::errors::*;
 use crate::lesson::{
     Text,
     convert::{Released, from_result, released},
@@ -82,3 +80,11 @@ pub fn find<'a>(errors: &'a [KnownError], text: &str) -> Vec<ErrorMatch<'a>> {
         .filter_map(convert)
         .collect()
 }
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `ErrorMatch`")]
+pub type Found<'a> = crate::errors::ErrorMatch<'a>;
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `CatalogParseError`")]
+pub type Mistake = crate::errors::CatalogParseError;

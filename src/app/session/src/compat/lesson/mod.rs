@@ -2,19 +2,21 @@
 //! [`lesson`] crate, which has the parser and the documentation. Code in this repository uses that
 //! crate and `session::play` instead.
 
+mod aliases;
 pub(crate) mod convert;
 mod guide;
 mod methods;
 mod playing;
 mod types;
 
-#[doc(hidden)]
-pub use crate::compat::lesson::*;
 pub use crate::play::{
     Awaited, CLASSROOM_DEMOS, CUSTOM_LESSON_FILE, ClassroomDemo, ExecutedCommand,
     LOG_ENTRIES_SHOWN, LessonSource, Outcome, POLL_INTERVAL, REVISIONS_SHOWN, Reason,
     SuggestedCommand, Variables,
 };
+pub use crate::task::Text;
+#[doc(hidden)]
+pub use aliases::*;
 #[doc(hidden)]
 pub use convert::Released;
 pub use guide::Guide;

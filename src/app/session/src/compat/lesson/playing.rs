@@ -154,7 +154,8 @@ impl LessonLine {
 
     /// Returns the actions that run this lesson command.
     pub fn actions(&self, session: &Session) -> Vec<Action> {
-        play::actions(&self.to_model(), session)
+        let inputs = play::inputs_for_command(&self.to_model(), session);
+        inputs.into_iter().filter_map(Action::from_input).collect()
     }
 }
 

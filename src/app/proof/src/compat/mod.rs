@@ -1,12 +1,16 @@
-//! Deprecated aliases for released names that were renamed. Nothing in the workspace uses them.
+//! What exists only for the released API: aliases for names that were renamed, and frozen types that
+//! convert to and from the current ones. Nothing else in `src` may use it.
 //!
 //! Each module below is re-exported by the public module that the old names were in.
 
 #![allow(
+    deprecated,
     clippy::all,
     clippy::use_self,
     reason = "released names and signatures cannot change"
 )]
+
+pub mod lessons;
 
 pub(crate) mod root {
     #[deprecated(note = "moved to `harness::compatibility`")]
@@ -170,52 +174,6 @@ pub(crate) mod harness_visits {
     }
 }
 
-pub(crate) mod lessons {
-    #[deprecated(note = "renamed to `ValidationSummary`")]
-    pub type Proven = crate::lessons::ValidationSummary;
-
-    #[deprecated(note = "renamed to `validate`")]
-    pub fn prove(
-        lesson: &session::lesson::Lesson,
-    ) -> Result<crate::lessons::ValidationSummary, session::lesson::LessonError> {
-        crate::lessons::validate(lesson)
-    }
-
-    #[deprecated(note = "renamed to `check_main_solution`")]
-    pub fn reference(
-        lesson: &session::lesson::Lesson,
-    ) -> Result<session::Session, session::lesson::LessonError> {
-        crate::lessons::check_main_solution(lesson)
-    }
-
-    #[deprecated(note = "renamed to `play_main_solution`")]
-    pub fn walked(
-        lesson: &session::lesson::Lesson,
-    ) -> Result<
-        (session::Session, Option<session::lesson::LessonError>),
-        session::lesson::LessonError,
-    > {
-        crate::lessons::play_main_solution(lesson)
-    }
-
-    #[deprecated(note = "renamed to `check_idling_completes_nothing`")]
-    pub fn empty(lesson: &session::lesson::Lesson) -> Result<(), session::lesson::LessonError> {
-        crate::lessons::check_idling_completes_nothing(lesson)
-    }
-
-    #[deprecated(note = "renamed to `check_alternative_solution`")]
-    pub fn another_way(
-        lesson: &session::lesson::Lesson,
-    ) -> Result<session::Session, session::lesson::LessonError> {
-        crate::lessons::check_alternative_solution(lesson)
-    }
-
-    #[deprecated(note = "renamed to `check_wrong_solution`")]
-    pub fn wrong_way(lesson: &session::lesson::Lesson) -> Result<(), session::lesson::LessonError> {
-        crate::lessons::check_wrong_solution(lesson)
-    }
-}
-
 pub(crate) mod linearizability {
     #[deprecated(note = "renamed to `Inconsistency`")]
     pub use crate::linearizability::Inconsistency as Misfit;
@@ -252,6 +210,38 @@ pub(crate) mod script {
     #[deprecated(note = "renamed to `fault_command`")]
     pub fn words(config: &sim::Config, fault: &sim::Fault) -> String {
         crate::script::fault_command(config, fault)
+    }
+}
+
+pub(crate) mod search_script {
+    use crate::search::{Plan, script::parse};
+    use etcd::AutoCompaction;
+    use session::script::Script;
+
+    /// Parses a session script into a plan.
+    ///
+    /// # Errors
+    /// Fails like [`read_with_auto_compaction`], or if the script turns on automatic compaction.
+    pub fn read(text: &str) -> Result<Plan, String> {
+        match read_with_auto_compaction(text)? {
+            (plan, AutoCompaction::Off) => Ok(plan),
+            _ => Err(
+                "a Plan cannot hold automatic compaction: use read_with_auto_compaction".to_owned(),
+            ),
+        }
+    }
+
+    /// Parses a session script into a plan and its cluster's automatic compaction.
+    ///
+    /// # Errors
+    /// Returns a message if the script is invalid, has stalling cuts, or uses a feature that the checker
+    /// does not support.
+    pub fn read_with_auto_compaction(text: &str) -> Result<(Plan, AutoCompaction), String> {
+        let (plan, Script { settings, .. }) = parse(text)?;
+        match settings.cuts_stall {
+            true => Err("a Plan cannot hold cuts=stall: use parse".to_owned()),
+            false => Ok((plan, settings.auto_compaction)),
+        }
     }
 }
 
@@ -492,6 +482,19 @@ impl crate::harness::visits::Inputs {
         session: &session::Session,
     ) -> session::Action {
         self.random_input(keyword, session)
+    }
+
+    #[deprecated(note = "it omits the kinds of input that `Action` omits")]
+    pub fn random_input(
+        &mut self,
+        keyword: session::script::Keyword,
+        session: &session::Session,
+    ) -> session::Action {
+        let keyword = session::script::InputKeyword::named(keyword.word());
+        let input = keyword.map(|keyword| self.generate_input(keyword, session));
+        input
+            .and_then(session::Action::from_input)
+            .expect("a released keyword has a released action")
     }
 }
 

@@ -1,0 +1,64 @@
+//! Passes each kind of input to its handler, both when it is new and when it is replayed.
+
+use crate::{ALL_MEMBERS, Input, JournalEntry, Refusal, scene::Scene, view::ShellKind};
+use units::InputFormat;
+
+impl Scene {
+    /// Applies one user input, with the behavior of its format.
+    pub(crate) fn apply_entry(&mut self, entry: &JournalEntry) -> Result<(), Refusal> {
+        let before = self.input_format;
+        self.set_input_format(entry.format);
+        self.dispatch_input(&entry.input)
+            .inspect_err(|_| self.set_input_format(before))
+    }
+
+    fn set_input_format(&mut self, format: InputFormat) {
+        self.input_format = format;
+        self.world.set_input_format(format);
+    }
+
+    fn dispatch_input(&mut self, input: &Input) -> Result<(), Refusal> {
+        match input {
+            Input::Submit { shell, line } => {
+                self.submit_text(self.require_shell_index(shell)?, line);
+            }
+            Input::Run { shell, command } => {
+                self.enqueue_command(self.require_shell_index(shell)?, command);
+            }
+            Input::Interrupt { shell } => self.interrupt_shell(self.require_shell_index(shell)?),
+            Input::Signal { shell, signal } => {
+                self.signal_running_command(self.require_shell_index(shell)?, *signal)?;
+            }
+            Input::Stdin { shell, text } => {
+                self.send_input(self.require_shell_index(shell)?, text)?;
+            }
+            Input::EndOfInput { shell } => self.end_input(self.require_shell_index(shell)?)?,
+            Input::OpenShell { name } => self.open_shell(name, ShellKind::Etcdctl)?,
+            Input::CopyShell { name, original } => self.copy_shell(name, original)?,
+            Input::OpenGoShell { name } => self.open_shell(name, ShellKind::Go)?,
+            Input::CloseShell { name } => self.close_shell(self.require_shell_index(name)?),
+            Input::Endpoint { shell, endpoint } => {
+                let shell_index = self.require_shell_index(shell)?;
+                if endpoint.trim().is_empty() {
+                    return Err(Refusal::EmptyEndpoint);
+                }
+                let is_all = endpoint.trim() == ALL_MEMBERS && self.input_format >= InputFormat::V8;
+                let shell = self.shell_mut(shell_index);
+                endpoint.trim().clone_into(&mut shell.endpoint);
+                shell.uses_all_members = is_all;
+                self.refresh_endpoints(shell_index);
+            }
+            Input::File { path, bytes } => self.write_file(path, bytes)?,
+            Input::Borrow(borrowed) => match &borrowed.content {
+                Some(bytes) => self.write_file(&borrowed.path, bytes)?,
+                None => return Err(Refusal::Absent(Box::new(borrowed.clone()))),
+            },
+            Input::External { call, action } => self.apply_external_action(*call, action)?,
+            Input::Fault(fault) => {
+                self.apply_faults(std::slice::from_ref(fault))?;
+            }
+        }
+        self.inputs += 1;
+        Ok(())
+    }
+}

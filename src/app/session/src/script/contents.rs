@@ -1,0 +1,185 @@
+//! A script in memory: what the parser returns and the writer takes.
+
+use bytes::Bytes;
+
+use super::{Dialect, Fork, Playhead, RecordedHash, ScriptError, ScriptTime, read};
+use crate::{Borrowed, Input, commands, inputs::format::initial_format, time};
+use ::shell::grammar::is_incomplete_script;
+use sim::Settings;
+use units::{InputFormat, Micros};
+
+/// A recorded session, with everything that is needed to replay it.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Script {
+    pub settings: Settings,
+    pub dialect: Dialect,
+    /// Each branch except the first forks from an earlier one.
+    pub branches: Vec<ScriptBranch>,
+    /// The position of the playhead. `None` means the end of the last branch.
+    pub playhead: Option<Playhead>,
+    /// Text that only the web app interprets, such as a question for the user who opens a link, or
+    /// UI state saved with the session.
+    pub selection: String,
+    /// The state hash at the playhead, if the script contains one.
+    pub hash: Option<RecordedHash>,
+}
+
+/// One branch of a script: a sequence of inputs and an end time.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct ScriptBranch {
+    pub name: String,
+    /// The point at which this branch forks from its parent. `None` for the first branch.
+    pub fork: Option<Fork>,
+    /// The inputs after the fork.
+    pub inputs: Vec<ScriptInput>,
+    /// The time at which the branch ends.
+    pub end: ScriptTime,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct ScriptInput {
+    pub place: ScriptTime,
+    pub input: Input,
+    /// The script version whose behavior the input has.
+    pub format: InputFormat,
+}
+
+impl Script {
+    /// Creates a script with one branch, whose inputs get the behavior that new ones would.
+    pub fn new(settings: Settings, inputs: Vec<(ScriptTime, Input)>, end: ScriptTime) -> Self {
+        let format = initial_format(&settings);
+        let inputs = inputs.into_iter().map(|(place, input)| ScriptInput {
+            place,
+            input,
+            format,
+        });
+        Self {
+            settings,
+            dialect: Dialect::Today,
+            branches: vec![ScriptBranch {
+                name: time::MAIN_BRANCH.to_owned(),
+                fork: None,
+                inputs: inputs.collect(),
+                end,
+            }],
+            playhead: None,
+            selection: String::new(),
+            hash: None,
+        }
+    }
+
+    /// Parses the text of a script.
+    ///
+    /// # Errors
+    /// Returns an error for the first line that cannot be parsed.
+    pub fn parse(text: &str) -> Result<Self, ScriptError> {
+        let (parsed, error) = read::parse_script(text);
+        error.map_or(Ok(parsed.script), Err)
+    }
+
+    #[must_use]
+    pub fn with_selection(mut self, selection: &str) -> Self {
+        selection.clone_into(&mut self.selection);
+        self
+    }
+
+    /// Returns the inputs of all branches.
+    pub fn inputs(&self) -> impl DoubleEndedIterator<Item = &Input> {
+        let recorded = self.branches.iter().flat_map(|branch| &branch.inputs);
+        recorded.map(|recorded| &recorded.input)
+    }
+
+    fn inputs_mut(&mut self) -> impl Iterator<Item = &mut Input> {
+        let recorded = self
+            .branches
+            .iter_mut()
+            .flat_map(|branch| &mut branch.inputs);
+        recorded.map(|recorded| &mut recorded.input)
+    }
+
+    /// Returns the newest script version among the inputs, or `None` if there are no inputs.
+    pub fn newest_input_format(&self) -> Option<InputFormat> {
+        let recorded = self.branches.iter().flat_map(|branch| &branch.inputs);
+        recorded.map(|recorded| recorded.format).max()
+    }
+
+    /// Returns the files that the script references by size and digest instead of containing them.
+    pub fn borrowed_files(&self) -> impl Iterator<Item = &Borrowed> {
+        self.inputs().filter_map(|input| match input {
+            Input::Borrow(file) => Some(file),
+            _ => None,
+        })
+    }
+
+    /// Attaches `file` as the contents of every input that references a file with the same size and
+    /// SHA-256 and has no contents yet. Returns whether there was such an input.
+    pub fn supply_file(&mut self, file: &Bytes) -> bool {
+        let mut is_accepted = false;
+        for input in self.inputs_mut() {
+            if let Input::Borrow(borrowed @ Borrowed { content: None, .. }) = input {
+                is_accepted |= borrowed.attach_content(file).is_ok();
+            }
+        }
+        is_accepted
+    }
+
+    /// Returns the script with the contents of referenced files embedded in it. References whose
+    /// contents the user has not supplied are left as they are.
+    #[must_use]
+    pub fn with_files_inlined(mut self) -> Self {
+        for input in self.inputs_mut() {
+            if let Input::Borrow(Borrowed {
+                path,
+                content: Some(bytes),
+                ..
+            }) = input
+            {
+                let (path, bytes) = (path.clone(), bytes.clone());
+                *input = Input::File { path, bytes };
+            }
+        }
+        self
+    }
+
+    /// Returns the number of commands and injected faults on all branches.
+    pub fn command_count(&self) -> usize {
+        self.inputs().filter(|input| input.is_command()).count()
+    }
+
+    /// Returns the virtual time at the playhead.
+    pub fn playhead_time(&self) -> Micros {
+        let last = self.branches.len().saturating_sub(1);
+        let branch = self.playhead.map_or(last, |playhead| playhead.branch);
+        let end = self
+            .branches
+            .get(branch)
+            .map_or(Micros::ZERO, |branch| branch.end.time);
+        let position = self.playhead.and_then(|playhead| playhead.at);
+        position.map_or(end, |position| position.place.time)
+    }
+
+    /// Returns whether the current shell might interpret any command line differently from the
+    /// shell of version 1.
+    pub(super) fn has_dialect_dependent_lines(&self) -> bool {
+        self.inputs().any(
+            |input| matches!(input, Input::Submit { line, .. } if !is_same_in_all_dialects(line)),
+        )
+    }
+}
+
+/// Returns whether a command line is simple enough to behave the same in every shell dialect.
+fn is_same_in_all_dialects(line: &str) -> bool {
+    let first = commands::strip_prompt(line).split_whitespace().next();
+    let first = first.unwrap_or_default();
+    let known = [
+        "", "etcdctl", "etcdutl", "sim", "goreman", "help", "clear", "export",
+    ];
+    let known = known.contains(&first)
+        || first.starts_with('#')
+        || ctl::command_names().any(|command| command == first);
+    let special_chars = ['$', '{', '(', '`', '*', '?', '[', '&', '|', ';', '~', '\n'];
+    known && !line.contains(special_chars) && !is_incomplete_script(line)
+}

@@ -1,0 +1,140 @@
+//! Converts a session into a script.
+
+use super::{
+    BranchPosition, Dialect, EDITION, Fork, INPUTS_MAX, Playhead, RecordedHash, Script,
+    ScriptBranch, ScriptInput, ScriptTime, Style, TIME_MAX,
+};
+use crate::{JournalEntry, Position, Session, Stamp, time};
+use units::List;
+
+impl Session {
+    /// Returns the session in the form that scripts and links are written from. Returns `None` if its
+    /// earliest inputs have been discarded, or if it exceeds the limits of the script format.
+    pub fn to_script(&self) -> Option<Script> {
+        let branches = self
+            .branches
+            .iter()
+            .map(|branch| self.to_script_branch(branch, branch.parent));
+        let branches: Vec<ScriptBranch> = branches.collect::<Option<_>>()?;
+        let inputs: usize = branches.iter().map(|branch| branch.inputs.len()).sum();
+        if inputs > INPUTS_MAX || branches.iter().any(|branch| branch.end.time > TIME_MAX) {
+            return None;
+        }
+        let branch = self.current_branch;
+        let entries = &self.branches[branch].entries;
+        let at = self
+            .is_in_past()
+            .then(|| to_branch_position(entries, self.position()));
+        Some(Script {
+            playhead: (at.is_some() || branch + 1 < branches.len())
+                .then_some(Playhead { branch, at }),
+            hash: Some(RecordedHash {
+                state: self.hash(),
+                edition: Some(EDITION),
+            }),
+            ..self.script_with_branches(branches)
+        })
+    }
+
+    /// Returns the session as a human-readable script, for use in bug reports.
+    pub fn script(&self) -> String {
+        match self.to_script() {
+            Some(script) => script.to_text(Style::Readable),
+            None => "# this session's earliest inputs are no longer stored, so it has no script\n"
+                .to_owned(),
+        }
+    }
+
+    /// Returns the whole current branch as a single-branch script, or `None` if its earliest inputs
+    /// have been discarded.
+    pub fn branch_script(&self) -> Option<String> {
+        let branch = ScriptBranch {
+            name: time::MAIN_BRANCH.to_owned(),
+            ..self.to_script_branch(&self.branches[self.current_branch], None)?
+        };
+        Some(
+            self.script_with_branches(vec![branch])
+                .to_text(Style::Short),
+        )
+    }
+
+    fn script_with_branches(&self, branches: Vec<ScriptBranch>) -> Script {
+        Script {
+            settings: self.world().settings(),
+            dialect: Dialect::Today,
+            branches,
+            playhead: None,
+            selection: String::new(),
+            hash: None,
+        }
+    }
+
+    /// Converts the part of a branch that follows `parent`. Returns `None` if inputs have been discarded.
+    fn to_script_branch(
+        &self,
+        branch: &time::Branch,
+        parent: Option<time::Fork>,
+    ) -> Option<ScriptBranch> {
+        if branch.discarded_inputs > 0 {
+            return None;
+        }
+        let start = parent.map(|parent| parent.at).unwrap_or_default();
+        let mut encoder = ScriptTimeEncoder(start.stamp);
+        let inputs = branch
+            .entries
+            .iter()
+            .skip(start.inputs)
+            .map(|entry| ScriptInput {
+                place: encoder.encode(entry.stamp, entry.settled),
+                input: entry.input.clone(),
+                format: entry.format,
+            });
+        let inputs = inputs.collect();
+        let tip = branch.tip.as_ref().unwrap_or(&self.scene);
+        Some(ScriptBranch {
+            name: branch.name.clone(),
+            fork: parent.map(|parent| Fork {
+                branch: parent.branch,
+                at: to_branch_position(&branch.entries, parent.at),
+            }),
+            inputs,
+            end: encoder.encode(tip.stamp(), tip.has_no_due_events()),
+        })
+    }
+}
+
+/// Returns the time and event count at the last of the first `inputs` inputs, or zero if `inputs`
+/// is 0.
+pub(super) fn last_input_stamp(entries: &List<JournalEntry>, inputs: usize) -> Stamp {
+    let last = inputs.checked_sub(1).and_then(|left| entries.get(left));
+    last.map_or_else(Stamp::default, |entry| entry.stamp)
+}
+
+fn to_branch_position(entries: &List<JournalEntry>, at: Position) -> BranchPosition {
+    let last = last_input_stamp(entries, at.inputs);
+    BranchPosition {
+        inputs: at.inputs,
+        place: ScriptTime {
+            time: at.stamp.time,
+            events: Some(at.stamp.events.saturating_sub(last.events)),
+        },
+    }
+}
+
+/// Converts consecutive stamps into script times, adding an event count only if the time alone is
+/// ambiguous. Holds the previous stamp.
+struct ScriptTimeEncoder(Stamp);
+
+impl ScriptTimeEncoder {
+    fn encode(&mut self, stamp: Stamp, settled: bool) -> ScriptTime {
+        let last = std::mem::replace(&mut self.0, stamp);
+        let time_suffices = if stamp.time == last.time {
+            stamp.events == last.events
+        } else {
+            settled
+        };
+        let events = (!time_suffices).then(|| stamp.events.saturating_sub(last.events));
+        let time = stamp.time;
+        ScriptTime { time, events }
+    }
+}
