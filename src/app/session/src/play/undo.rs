@@ -97,20 +97,7 @@ pub fn position_before_entry(session: &Session, id: u64) -> Option<Position> {
     };
     let inputs = output.source.command.submission.input;
     let stamp = branch.input_at(inputs)?.stamp;
-    let is_preparation = |entry: &&crate::JournalEntry| {
-        entry.stamp == stamp
-            && matches!(
-                entry.input,
-                Input::OpenShell { .. } | Input::CopyShell { .. } | Input::Endpoint { .. }
-            )
-    };
-    let preparations = (0..inputs)
-        .rev()
-        .map_while(|index| branch.input_at(index).filter(is_preparation));
-    Some(Position {
-        stamp,
-        inputs: inputs - preparations.count(),
-    })
+    Some(before_preparations(session, Position { stamp, inputs }))
 }
 
 /// Undoes the command of a console entry and everything after it. Returns `false` if
