@@ -70,5 +70,6 @@ macro_rules! variants {
 
 #[rustfmt::skip]
 mod aliases;
+mod conversions;
 #[rustfmt::skip]
 mod types;
