@@ -15,7 +15,10 @@ const isPublic = (item) => item.visibility === "public";
 /** @param {Item} item */
 const isExhaustive = (item) => !item.attrs.includes("non_exhaustive");
 /** @param {Item} item */
-const isAlias = (item) => Boolean(item.deprecation || item.span?.filename.endsWith("/compat.rs"));
+const isType = ({ inner }) => Boolean(inner.struct ?? inner.enum);
+/** A deprecated type is no alias, because it is still frozen. @param {Item} item */
+const isAlias = (item) =>
+  !isType(item) && (Boolean(item.deprecation) || /\/(compat|compat\/mod|aliases)\.rs$/.test(item.span?.filename ?? ""));
 /** @param {string} name */
 const escapeKeyword = (name) =>
   /^(type|match|ref|in|else|for|if|loop|move|use|as|fn|mod)$/.test(name) ? `r#${name}` : name;
