@@ -1,7 +1,7 @@
 //! Runs a script in the simulated shell and formats its output like the recordings of real bash.
 
 use etcdscope::{
-    session::{Action, FIRST_SHELL, Refusal, Session},
+    session::{FIRST_SHELL, Refusal, Session},
     shell::grammar::is_incomplete_script,
     units::Micros,
 };
@@ -19,8 +19,7 @@ fn exec_and_wait(
         if let Some(code) = report.exit {
             return Ok((report.stdout, code));
         }
-        let step = Action::Advance(Micros::from_ms(10));
-        session.apply(step).expect("advancing time cannot fail");
+        session.advance(Micros::from_ms(10));
     }
     let report = session.exec_poll(&ticket);
     let output = [report.stdout, b"it does not end\n".to_vec()];

@@ -3,7 +3,7 @@
 use std::{collections::VecDeque, fs, path::PathBuf};
 
 use etcdscope::{
-    session::{Action, Report, Session, commands::Notice},
+    session::{Input, Report, Session, commands::Notice},
     sim::Config,
     units::{Micros, Release},
 };
@@ -26,7 +26,7 @@ pub(crate) fn start_program(
     config.flags.release = release;
     let mut session = Session::with_ready_cluster(config);
     let (path, bytes) = ("main.go".to_owned(), text.as_bytes().to_vec().into());
-    let file = session.apply(Action::File { path, bytes });
+    let file = session.apply_input(Input::File { path, bytes });
     file.expect("the file fits in the session");
     let ticket = session.exec("shell 1", "go run main.go", None);
     let ticket = ticket.expect("the shell is idle");
@@ -34,8 +34,7 @@ pub(crate) fn start_program(
 }
 
 pub(crate) fn advance_time_ms(session: &mut Session, ms: u64) {
-    let step = session.apply(Action::Advance(Micros::from_ms(ms)));
-    step.expect("advancing time cannot fail");
+    session.advance(Micros::from_ms(ms));
 }
 
 /// Parses the `//at` comments in a program. Returns each fault's delay after the program's start,

@@ -2,7 +2,7 @@
 //! the session's files with the shell.
 
 use etcdscope::{
-    session::{Action, Report, Seek, Session},
+    session::{Input, Report, Seek, Session},
     sim::Config,
     units::Micros,
 };
@@ -12,7 +12,7 @@ fn session_with_program(program: &str) -> Session {
     let mut session = Session::with_ready_cluster(Config::tutorial());
     let bytes = program.as_bytes().to_vec().into();
     let path = "main.go".to_owned();
-    let file = session.apply(Action::File { path, bytes });
+    let file = session.apply_input(Input::File { path, bytes });
     file.expect("the file fits in the session");
     session
 }
@@ -39,8 +39,7 @@ fn run_command(
 }
 
 fn advance_time_ms(session: &mut Session, ms: u64) {
-    let step = session.apply(Action::Advance(Micros::from_ms(ms)));
-    step.expect("advancing time cannot fail");
+    session.advance(Micros::from_ms(ms));
 }
 
 fn output_and_exit_code(report: &Report) -> (String, i32) {
@@ -81,11 +80,13 @@ fn go_program_reads_stdin_from_a_pipe_or_the_terminal() {
     let typed = run_command(&mut session, "go run main.go", |session| {
         let shell = "shell 1".to_owned();
         let text = "5\n6\n".to_owned();
-        let input = Action::Input { shell, text };
-        session.apply(input).expect("the program is reading input");
+        let input = Input::Stdin { shell, text };
+        session
+            .apply_input(input)
+            .expect("the program is reading input");
         advance_time_ms(session, 100);
         let shell = "shell 1".to_owned();
-        let end = session.apply(Action::EndOfInput { shell });
+        let end = session.apply_input(Input::EndOfInput { shell });
         end.expect("the program is reading input");
     });
     let (text, code) = output_and_exit_code(&typed);
@@ -114,7 +115,7 @@ func main() {
 fn go_program_that_handles_sigint_exits_cleanly() {
     let interrupt = |session: &mut Session| {
         let shell = "shell 1".to_owned();
-        let done = session.apply(Action::Interrupt { shell });
+        let done = session.apply_input(Input::Interrupt { shell });
         done.expect("the program is running");
     };
     let mut session = session_with_program(SIGNAL_PROGRAM);
@@ -155,7 +156,7 @@ fn go_program_shares_files_with_the_shell_and_replays_identically() {
     assert_eq!(result, ("<nil>\nhello\nand more\n".to_owned(), 0));
     let after = (session.now(), session.hash());
     for moment in [then, after.0] {
-        let seek = session.apply(Action::Seek(Seek::To(moment)));
+        let seek = session.seek(Seek::To(moment));
         seek.expect("the time is within the retained history");
     }
     assert_eq!(session.hash(), after.1);

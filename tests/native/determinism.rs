@@ -3,8 +3,7 @@
 
 use etcdscope::{
     proof::harness::timed::{Line, advance_in_one_step, parse, run_script},
-    session::{Action, Session},
-    sim::Config,
+    session::Session,
     units::{Micros, Rng},
 };
 
@@ -55,9 +54,7 @@ fn time_step_size_does_not_affect_the_final_state() {
             while session.now() < to {
                 let scale = [1, 30, 1_000, 50_000, 2_000_000][rng.borrow_mut().below(5) as usize];
                 let span = Micros(1 + rng.borrow_mut().below(scale)).min(to.since(session.now()));
-                session
-                    .apply(Action::Advance(span))
-                    .expect("advancing time never fails");
+                session.advance(span);
             }
         };
         let sliced =
@@ -75,9 +72,8 @@ fn time_step_size_does_not_affect_the_final_state() {
 fn replayed_journal_gives_the_same_state() {
     let session =
         run_script(&parse_timed_script(), advance_in_one_step).expect("the timed script runs");
-    let journal = session.journal();
-    assert!(journal.entries.len() > 15);
-    let replayed = Session::replay(Config::tutorial(), &journal);
+    assert!(session.inputs().len() > 15);
+    let replayed = Session::from_script(&session.script()).expect("the script replays");
     assert_eq!(replayed.hash(), session.hash());
-    assert_eq!(replayed.journal(), journal);
+    assert_eq!(replayed.branch_script(), session.branch_script());
 }

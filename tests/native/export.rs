@@ -5,7 +5,7 @@ use etcdscope::{
     export::{PageStrings, Strings},
     goprogram::format_source,
     proof::{harness::visits::check, lessons},
-    session::{Action, Session, lesson, view::ExportError},
+    session::{Input, Session, lesson, view::ExportError},
     sim::Config,
     units::Micros,
 };
@@ -65,7 +65,7 @@ fn run_file_and_describe_store(path: &str, text: &str, command: &str) -> Vec<Str
         .into_bytes();
     let (path, bytes) = (path.to_owned(), bytes.into());
     session
-        .apply(Action::File { path, bytes })
+        .apply_input(Input::File { path, bytes })
         .expect("the file fits");
     let ticket = session
         .exec("shell 1", command, None)
@@ -77,8 +77,7 @@ fn run_file_and_describe_store(path: &str, text: &str, command: &str) -> Vec<Str
             assert!(exit == 0 || command.starts_with("bash"), "{stderr}\n{text}");
             return describe_store(&session);
         }
-        let step = Action::Advance(Micros::from_ms(10));
-        session.apply(step).expect("advancing time never fails");
+        session.advance(Micros::from_ms(10));
     }
     panic!("it does not end:\n{text}");
 }

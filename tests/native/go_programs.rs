@@ -4,7 +4,7 @@
 use etcdscope::{
     goprogram::SAMPLES,
     session::{
-        Action, Seek, Session,
+        Seek, Session,
         view::{GoRun, NextLine},
     },
     units::{Micros, Release},
@@ -134,7 +134,7 @@ fn seeking_in_time_restores_a_running_program() {
     let ended = (session.hash(), poll(&mut session));
     assert_eq!(ended.1.exit, Some(0));
     let seek = |session: &mut Session, to| {
-        let done = session.apply(Action::Seek(to));
+        let done = session.seek(to);
         done.expect("the time is within the session's history");
     };
     seek(&mut session, Seek::To(then));
@@ -169,8 +169,7 @@ fn step_to_next_line(session: &mut Session, depth: u32) {
         let span = match session.predict_next_line(run, (1, depth), since) {
             NextLine::At(moment) => {
                 let span = moment.since(session.now());
-                let done = session.apply(Action::Advance(span));
-                return done.expect("advancing time never fails");
+                return session.advance(span);
             }
             NextLine::After(moment) => moment.since(session.now()),
             NextLine::Waits => session
@@ -179,9 +178,7 @@ fn step_to_next_line(session: &mut Session, depth: u32) {
                 .since(session.now()),
             NextLine::Over => panic!("it has ended"),
         };
-        session
-            .apply(Action::Advance(span))
-            .expect("advancing time never fails");
+        session.advance(span);
     }
 }
 
@@ -252,7 +249,7 @@ func main() {
     assert_eq!((call.line, call.revision), (20, Some(2)));
     assert_eq!(call.text, "cli.Put(ctx, \"n\", \"2\")");
     // Rewind to the earlier line.
-    let back = session.apply(Action::Seek(Seek::To(before.0)));
+    let back = session.seek(Seek::To(before.0));
     back.expect("the time is within the session's history");
     assert_eq!(
         current_line_and_variable(&session, "i"),

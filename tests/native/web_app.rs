@@ -4,7 +4,7 @@
 //! them.
 
 use etcdscope::{
-    session::{Action, Session},
+    session::{Input, Session},
     units::Micros,
 };
 use ui::views::app::{App, Props};
@@ -37,14 +37,12 @@ fn session_after_commands(lines: &[&str]) -> Session {
     let mut session = Session::with_ready_cluster(sim::Config::tutorial());
     for line in lines {
         let shell = "shell 1".to_owned();
-        let submit = Action::Submit {
+        let submit = Input::Submit {
             shell,
             line: (*line).to_owned(),
         };
-        session.apply(submit).expect("shell 1 is open");
-        session
-            .apply(Action::Advance(Micros::from_ms(500)))
-            .expect("advancing time never fails");
+        session.apply_input(submit).expect("shell 1 is open");
+        session.advance(Micros::from_ms(500));
     }
     session
 }

@@ -13,7 +13,7 @@ use std::{collections::BTreeMap, path::Path};
 
 use etcdscope::{
     cli,
-    session::{Action, Session, Status, script},
+    session::{Input, Session, Status, script},
     shell::grammar::is_incomplete_script,
     units::Micros,
 };
@@ -80,22 +80,18 @@ fn run_in_simulator(session: &mut Session, command: &str) -> Output {
     let ticket = session.exec("docs", command, None).expect(command);
     let deadline = session.now() + Micros::from_secs(60);
     while session.exec_poll(&ticket).status == Status::Running && session.now() < deadline {
-        session
-            .apply(Action::Advance(Micros::from_ms(10)))
-            .expect("time passes");
+        session.advance(Micros::from_ms(10));
     }
     let report = session.exec_poll(&ticket);
     // A reader would interrupt a watch, and would pause before the next command.
     if report.exit.is_none() {
         session
-            .apply(Action::Interrupt {
+            .apply_input(Input::Interrupt {
                 shell: "docs".to_owned(),
             })
             .expect("it is running");
     }
-    session
-        .apply(Action::Advance(Micros::from_secs(3)))
-        .expect("time passes");
+    session.advance(Micros::from_secs(3));
     Output {
         stdout: String::from_utf8_lossy(&report.stdout).into_owned(),
         stderr: String::from_utf8_lossy(&report.stderr).into_owned(),

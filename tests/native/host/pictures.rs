@@ -2,7 +2,7 @@
 
 use etcdscope::session::task::Task;
 use ui_base::platform::route::Mode;
-use ui_host::host::Action;
+use ui_host::host::Input;
 use units::Micros;
 
 use super::user::{SHELL, User};
@@ -50,7 +50,7 @@ fn two_keep_alives_have_different_labels() {
     let user = User::open(Mode::Workbench);
     let keep_alive = "etcdctl lease keep-alive $(etcdctl lease grant 60 | cut -d' ' -f2)";
     let name = "shell 2".to_owned();
-    user.apply(Action::OpenShell { name });
+    user.apply(Input::OpenShell { name });
     for shell in [SHELL, "shell 2"] {
         user.type_lines(shell, [keep_alive.to_owned()]);
         user.wait(Micros::from_secs(4));

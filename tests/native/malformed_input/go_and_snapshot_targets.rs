@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use etcdscope::session::Action;
+use etcdscope::session::Input;
 
 use super::targets::{FuzzTarget, populated_session, run_command, run_command_in_shell};
 
@@ -55,7 +55,7 @@ pub(super) const GO_SHELL_TARGET: FuzzTarget = FuzzTarget {
         let mut session = populated_session();
         let name = SHELL.to_owned();
         session
-            .apply(Action::OpenGoShell { name })
+            .apply_input(Input::OpenGoShell { name })
             .expect("the session is within its limits");
         run_command_in_shell(&mut session, SHELL, &String::from_utf8_lossy(input));
     },
@@ -92,7 +92,7 @@ pub(super) const SNAPSHOT_FILE_TARGET: FuzzTarget = FuzzTarget {
         let path = "f.db".to_owned();
         let bytes = bytes.into();
         session
-            .apply(Action::File { path, bytes })
+            .apply_input(Input::File { path, bytes })
             .expect("the session is within its limits");
         run_command(&mut session, "etcdutl snapshot status f.db -w json");
         run_command(

@@ -50,9 +50,7 @@ pub(super) fn run_command_in_shell(session: &mut Session, shell: &str, line: &st
             return;
         }
         let slice = Micros::from_ms(20);
-        session
-            .apply(etcdscope::session::Action::Advance(slice))
-            .expect("advancing time never fails");
+        session.advance(slice);
     }
 }
 

@@ -108,9 +108,9 @@ fn sessions_that_ran_bash_scripts_replay_to_the_same_hash() {
         assert_eq!(replayed.hash(), hash, "{text}");
         let middle = Micros(end.0 - 19_700_000);
         for moment in [middle, end] {
-            let seek = Action::Seek(Seek::To(moment));
+            let seek = Navigation::Seek(Seek::To(moment));
             session
-                .apply(seek)
+                .navigate(seek)
                 .expect("the time is within the session's history");
         }
         assert_eq!(session.hash(), hash, "{text}");
@@ -136,7 +136,7 @@ fn ctrl_c_stops_an_infinite_loop() {
         }
         let shell = SHELL.to_owned();
         session
-            .apply(Action::Interrupt { shell })
+            .apply_input(Input::Interrupt { shell })
             .expect("the shell accepts an interrupt");
         advance(&mut session, Micros::from_secs(1));
         assert_eq!(session.shell_state(SHELL), Some(ShellState::Idle), "{text}");

@@ -4,7 +4,7 @@
 use bytes::Bytes;
 use etcdscope::{
     session::{
-        Action, Seek, Session, Status,
+        Navigation, Seek, Session, Status,
         task::{Harm, Task, TaskKind, TaskResult},
     },
     sim::{Config, Delay, Node, Power, normalized_host_port},
@@ -29,7 +29,7 @@ fn challenge_result(session: &Session) -> TaskResult {
 
 fn advance_ms(session: &mut Session, ms: u64) {
     let span = Micros::from_ms(ms);
-    session.apply(Action::Advance(span)).expect("time passes");
+    session.advance(span);
 }
 
 /// Runs a command in the first shell and waits until it stops running or the timeout passes.
@@ -439,8 +439,8 @@ fn challenge_reports_time_without_a_leader_as_harm_until_the_session_is_rewound(
     };
     let late = challenge_result(&session);
     assert!(has_outage(&late), "{late:?}");
-    let back = Action::Seek(Seek::To(Micros::from_secs(31)));
-    session.apply(back).expect("the time is in the history");
+    let back = Navigation::Seek(Seek::To(Micros::from_secs(31)));
+    session.navigate(back).expect("the time is in the history");
     let early = challenge_result(&session);
     assert!(
         early.harm.is_empty() && early.taken < Micros::from_secs(2),

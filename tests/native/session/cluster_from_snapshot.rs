@@ -9,7 +9,7 @@ use etcdscope::{
     etcd::backend::{Buckets, Image},
     session::{
         Borrowed, Seek,
-        script::{Playback, Recording, Style},
+        script::{Playback, Script, Style},
         view::RequestOutcome,
     },
 };
@@ -54,7 +54,7 @@ fn sim_restore_matches_restoring_each_member_by_hand() {
     let file = decompress_fixture("kubernetes-before-3.5.db");
     let mut by_hand = Session::new(Config::tutorial());
     let (path, bytes) = ("b.db".to_owned(), file.clone());
-    let written = by_hand.apply(Action::File { path, bytes });
+    let written = by_hand.apply_input(Input::File { path, bytes });
     written.expect("the file fits");
     let mut via_sim_restore = by_hand.clone();
     let members: Vec<_> = by_hand.world().config().members.clone();
@@ -260,7 +260,7 @@ fn script_references_its_snapshot_and_replays_once_the_file_is_supplied() {
     let end = session.now();
     let hash = session.hash();
     for to in [Micros::ZERO, end] {
-        let sought = session.apply(Action::Seek(Seek::To(to)));
+        let sought = session.seek(Seek::To(to));
         sought.expect("it is there");
     }
     assert_eq!(session.hash(), hash);
@@ -270,10 +270,10 @@ fn script_references_its_snapshot_and_replays_once_the_file_is_supplied() {
 fn recording_can_embed_its_snapshot_file() {
     let session = session_from_snapshot("plain-3.7.db");
     let recording = session
-        .to_recording()
+        .to_script()
         .expect("the session has its full history")
         .with_files_inlined();
-    let text = recording.to_script(Style::Short);
+    let text = recording.to_text(Style::Short);
     assert!(!text.contains("borrow"));
     let played = Session::from_script(&text).expect("the script embeds the file");
     assert_eq!(played.hash(), session.hash());
@@ -300,7 +300,7 @@ fn supplying_the_wrong_file_for_a_referenced_snapshot_reports_size_or_hash_misma
 #[test]
 fn script_with_a_malformed_file_reference_is_rejected() {
     for rest in ["", "a.db", "a.db 3", "a.db 3 0123", "a.db x 00"] {
-        let read = Recording::parse(&format!("etcdscope 3\nborrow {rest}\n"));
+        let read = Script::parse(&format!("etcdscope 3\nborrow {rest}\n"));
         assert_eq!(read.expect_err(rest).line, 2);
     }
 }

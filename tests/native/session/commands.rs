@@ -149,7 +149,7 @@ fn in_flight_messages_can_be_listed_held_and_dropped_by_id() {
         .iter()
         .all(|message| message.lost.is_some())
     {
-        session.apply(Action::Step).expect("an event is scheduled");
+        session.step().expect("an event is scheduled");
     }
     let cluster = session.cluster();
     let message = cluster

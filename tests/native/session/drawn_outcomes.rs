@@ -154,11 +154,11 @@ fn events_drawn_as_delivered_are_the_ones_that_the_watcher_printed() {
                 0 => drop(run(&mut session, "sim kill infra3")),
                 1 | 2 => drop(run(&mut session, "sim restart infra3")),
                 3 | 4 if session.watcher_count() > 0 => {
-                    let interrupt = Action::Signal {
+                    let interrupt = Input::Signal {
                         shell: SHELL.to_owned(),
                         signal: Signal::Interrupt,
                     };
-                    session.apply(interrupt).expect("the shell exists");
+                    session.apply_input(interrupt).expect("the shell exists");
                 }
                 3 => submit(&mut session, SHELL, watch),
                 4 => submit(

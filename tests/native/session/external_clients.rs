@@ -10,7 +10,7 @@ use etcdscope::etcd::api::{
 use etcdscope::{
     gateway::grpc::{ResponsePart, Status},
     session::{
-        Action, ExternalAction, ExternalCall, Seek, Session,
+        ExternalAction, ExternalCall, Input, Seek, Session,
         view::{Power, RenewalHistory},
     },
     sim::{Config, Fault, ProcessFault},
@@ -36,7 +36,10 @@ impl ExternalClient {
     }
 
     fn send(&mut self, call: u64, event: ExternalAction) {
-        let result = self.session.apply(Action::Outside { call, does: event });
+        let result = self.session.apply_input(Input::External {
+            call,
+            action: event,
+        });
         result.expect("the session accepts the external call");
     }
 
@@ -60,8 +63,7 @@ impl ExternalClient {
     }
 
     fn advance_ms(&mut self, ms: u64) {
-        let passed = self.session.apply(Action::Advance(Micros::from_ms(ms)));
-        passed.expect("time passes");
+        self.session.advance(Micros::from_ms(ms));
         self.frames.extend(self.session.take_external_responses());
     }
 
@@ -122,7 +124,7 @@ fn wrap_watch_request(request: RequestUnion) -> WatchRequest {
 
 fn inject_process_fault(client: &mut ExternalClient, member: usize, fault: ProcessFault) {
     let fault = Fault::Process(member, fault);
-    let done = client.session.apply(Action::Fault(fault));
+    let done = client.session.apply_input(Input::Fault(fault));
     done.expect("the fault is valid");
 }
 
@@ -229,7 +231,7 @@ fn require_leader_stream_ends_when_its_member_loses_the_leader() {
     client.last_call_id += 1;
     client.send(client.last_call_id, ExternalAction::Call(ends));
     client.advance_ms(200);
-    let isolated = client.session.apply(Action::Fault(Fault::Isolate(2)));
+    let isolated = client.session.apply_input(Input::Fault(Fault::Isolate(2)));
     isolated.expect("the fault is valid");
     client.advance_ms(10_000);
     assert_eq!(
@@ -446,11 +448,11 @@ fn replaying_grpc_client_calls_does_not_resend_their_responses() {
     assert_eq!(replayed.hash(), client.session.hash());
 
     // Rewinding and returning to the present must not send the responses again.
-    let result = client.session.apply(Action::Seek(Seek::To(start_time)));
+    let result = client.session.seek(Seek::To(start_time));
     result.expect("the earlier time is in the history");
     client
         .session
-        .apply(Action::Seek(Seek::Now))
+        .seek(Seek::Now)
         .expect("seeking to the present succeeds");
     assert_eq!(client.session.take_external_responses(), []);
 }
@@ -465,9 +467,9 @@ fn call_id_cannot_be_reused_while_the_call_is_open() {
     };
     let begin = |client: &mut ExternalClient| {
         let event = ExternalAction::Call(call.clone());
-        client.session.apply(Action::Outside {
+        client.session.apply_input(Input::External {
             call: 3,
-            does: event,
+            action: event,
         })
     };
     assert_eq!(begin(&mut client), Ok(()));
@@ -504,7 +506,7 @@ fn every_kind_of_external_action_survives_a_script() {
     assert_eq!(received, [(1, None), (1, None), (3, None), (3, Some(4))]);
     let replayed = Session::from_script(&client.session.script());
     let replayed = replayed.expect("the session's own script replays");
-    assert_eq!(replayed.journal(), client.session.journal());
+    assert_eq!(replayed.branch_script(), client.session.branch_script());
     assert_eq!(replayed.hash(), client.session.hash());
 }
 

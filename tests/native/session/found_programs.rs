@@ -227,7 +227,7 @@ fn source_in_another_encoding_is_rejected_with_the_reason() {
     ] {
         let (path, bytes) = ("a.go".to_owned(), bytes.into());
         session
-            .apply(Action::File { path, bytes })
+            .apply_input(Input::File { path, bytes })
             .expect("the file is small");
         let error = stderr_of(&mut session, "go run a.go");
         assert!(

@@ -8,7 +8,7 @@ const GO_SHELL: &str = "Go 1";
 fn open_go_shell(session: &mut Session) {
     let name = GO_SHELL.to_owned();
     session
-        .apply(Action::OpenGoShell { name })
+        .apply_input(Input::OpenGoShell { name })
         .expect("the name is free");
 }
 
@@ -100,7 +100,7 @@ fn variables_end_with_their_shell() {
     assert_eq!(evaluate(&mut session, &["n := 1", "n"]), "1");
     let name = GO_SHELL.to_owned();
     session
-        .apply(Action::CloseShell { name })
+        .apply_input(Input::CloseShell { name })
         .expect("the shell is open");
     open_go_shell(&mut session);
     assert_eq!(evaluate(&mut session, &["n"]), "undefined: n");

@@ -18,7 +18,7 @@ fn session_with_go_shell(release: Release) -> Session {
 fn open_go_shell(session: &mut Session, name: &str) {
     let name = name.to_owned();
     session
-        .apply(Action::OpenGoShell { name })
+        .apply_input(Input::OpenGoShell { name })
         .expect("the session is within its limits");
 }
 
@@ -204,14 +204,14 @@ fn session_hash_after_go_shell_calls(lines: &[&str]) -> u64 {
     let mut session = session_with_go_shell(Release::Unnamed);
     for line in lines {
         let (shell, line) = (GO_SHELL.to_owned(), (*line).to_owned());
-        let submit = session.apply(Action::Submit { shell, line });
+        let submit = session.apply_input(Input::Submit { shell, line });
         submit.expect("the session is within its limits");
         advance(&mut session, Micros::from_ms(300));
     }
     let script = session
-        .save()
+        .to_script()
         .expect("the session is short")
-        .to_script(etcdscope::session::script::Style::Short);
+        .to_text(etcdscope::session::script::Style::Short);
     let released = script.replace("etcdscope 9 release=legacy", "etcdscope 7");
     Session::from_script(&released)
         .expect("the script is valid")

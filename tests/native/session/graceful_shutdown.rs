@@ -139,7 +139,7 @@ fn watch_receives_events_while_it_delays_shutdown() {
     // Once the watch is canceled, nothing delays the shutdown.
     let shell = SHELL.to_owned();
     session
-        .apply(Action::Interrupt { shell })
+        .apply_input(Input::Interrupt { shell })
         .expect("the watch is running");
     advance(&mut session, Micros::from_ms(200));
     assert_eq!(
@@ -177,7 +177,7 @@ fn goreman_restart_waits_until_the_member_is_running() {
     advance(&mut session, Micros::from_secs(1));
     let shell = SHELL.to_owned();
     session
-        .apply(Action::Interrupt { shell })
+        .apply_input(Input::Interrupt { shell })
         .expect("goreman is waiting");
     assert_eq!(session.shell_state(SHELL), Some(ShellState::Idle));
     advance(&mut session, Micros::from_secs(10));

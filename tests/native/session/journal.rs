@@ -22,13 +22,13 @@ fn run_sample_session(mut next_step_micros: impl FnMut() -> u64) -> Session {
     );
     advance_ms(&mut session, 3);
     session
-        .apply(Action::OpenShell {
+        .apply_input(Input::OpenShell {
             name: "two".to_owned(),
         })
         .expect("the shell name is unused");
     let endpoint = "127.0.0.1:22379".to_owned();
     session
-        .apply(Action::Endpoint {
+        .apply_input(Input::Endpoint {
             shell: "two".to_owned(),
             endpoint,
         })
@@ -37,18 +37,18 @@ fn run_sample_session(mut next_step_micros: impl FnMut() -> u64) -> Session {
     advance_ms(&mut session, 500);
     submit(&mut session, SHELL, "put hello third");
     session
-        .apply(Action::Fault(Fault::Process(0, ProcessFault::Kill)))
+        .apply_input(Input::Fault(Fault::Process(0, ProcessFault::Kill)))
         .expect("the member is running");
     advance_ms(&mut session, 4_000);
     session
-        .apply(Action::Interrupt {
+        .apply_input(Input::Interrupt {
             shell: "two".to_owned(),
         })
         .expect("the shell exists");
     submit(&mut session, SHELL, "sim restart infra1\nget hello");
     advance_ms(&mut session, 2_345);
     session
-        .apply(Action::CloseShell {
+        .apply_input(Input::CloseShell {
             name: "two".to_owned(),
         })
         .expect("the shell exists");
@@ -58,12 +58,11 @@ fn run_sample_session(mut next_step_micros: impl FnMut() -> u64) -> Session {
 #[test]
 fn replayed_journal_gives_the_same_state() {
     let session = run_sample_session(|| u64::MAX);
-    let journal = session.journal();
-    let replayed = Session::replay(Config::tutorial(), &journal);
+    let replayed = replay_branch(&session);
     assert_eq!(replayed.hash(), session.hash());
     assert_eq!(replayed.now(), session.now());
     assert_eq!(replayed.shell(SHELL), session.shell(SHELL));
-    assert_eq!(replayed.journal(), journal);
+    assert_eq!(replayed.branch_script(), session.branch_script());
     assert!(replayed.shell("two").is_none());
 }
 
@@ -89,40 +88,40 @@ fn different_states_have_different_hashes() {
 #[test]
 fn rejected_actions_change_nothing() {
     let mut session = ready_session();
-    let before = (session.hash(), session.journal());
+    let before = (session.hash(), session.branch_script());
     let shell = "nobody".to_owned();
     for (action, error) in [
         (
-            Action::Interrupt {
+            Input::Interrupt {
                 shell: shell.clone(),
             },
             Refusal::NoSuchShell(shell.clone()),
         ),
         (
-            Action::OpenShell {
+            Input::OpenShell {
                 name: SHELL.to_owned(),
             },
             Refusal::ShellExists(SHELL.to_owned()),
         ),
         (
-            Action::Signal {
+            Input::Signal {
                 shell: SHELL.to_owned(),
                 signal: Signal::Kill,
             },
             Refusal::NothingRuns(SHELL.to_owned()),
         ),
         (
-            Action::Endpoint {
+            Input::Endpoint {
                 shell: SHELL.to_owned(),
                 endpoint: " ".to_owned(),
             },
             Refusal::EmptyEndpoint,
         ),
     ] {
-        assert_eq!(session.apply(action), Err(error));
+        assert_eq!(session.apply_input(action), Err(error));
     }
     let error = session
-        .apply(Action::Fault(Fault::Process(1, ProcessFault::Thaw)))
+        .apply_input(Input::Fault(Fault::Process(1, ProcessFault::Thaw)))
         .expect_err("the member is not frozen");
     assert_eq!(
         error.to_string(),
@@ -130,10 +129,10 @@ fn rejected_actions_change_nothing() {
     );
     assert!(
         session
-            .apply(Action::Fault(Fault::Process(7, ProcessFault::Kill)))
+            .apply_input(Input::Fault(Fault::Process(7, ProcessFault::Kill)))
             .is_err()
     );
-    assert_eq!((session.hash(), session.journal()), before);
+    assert_eq!((session.hash(), session.branch_script()), before);
 }
 
 #[test]
@@ -142,7 +141,7 @@ fn put_completes_in_fewer_than_100_simulation_events() {
     submit(&mut session, SHELL, "put a 1");
     let mut steps = 0;
     while session.is_any_shell_busy() {
-        session.apply(Action::Step).expect("an event is scheduled");
+        session.step().expect("an event is scheduled");
         steps += 1;
         assert!(steps < 100, "a put is a handful of events");
     }
@@ -154,10 +153,10 @@ fn no_events_remain_when_all_members_are_down() {
     let mut session = ready_session();
     for member in 0..3 {
         session
-            .apply(Action::Fault(Fault::Process(member, ProcessFault::Kill)))
+            .apply_input(Input::Fault(Fault::Process(member, ProcessFault::Kill)))
             .expect("the member is running");
     }
-    let last = (0..1_000).find_map(|_| session.apply(Action::Step).err());
+    let last = (0..1_000).find_map(|_| session.step().err());
     assert_eq!(last, Some(Refusal::NothingPlanned));
     let now = session.now();
     advance(&mut session, Micros::from_secs(5));

@@ -85,7 +85,7 @@ fn key_details_in_a_rewound_session_list_the_changes_that_come_later() {
     stdout_of(&mut session, "put k two");
     stdout_of(&mut session, "put later x");
     session
-        .apply(Action::Seek(Seek::To(then)))
+        .seek(Seek::To(then))
         .expect("the time is within the session's history");
     let lanes = session.revisions(0);
     assert_eq!((lanes.current, lanes.last), (2, 4));

@@ -6,7 +6,7 @@ use etcdscope::{
     cli::lesson::whole,
     raft::Role,
     session::{
-        Action, Seek, Session,
+        Navigation, Seek, Session,
         lesson::{CLASSROOM_DEMOS, DISABLED_RULE_SUFFIX, FILES, Lesson, base_lesson_name},
         view::Member,
     },
@@ -19,8 +19,8 @@ fn load_lesson(file: &str) -> Lesson {
 }
 
 fn seek_to_adjacent_change(session: &mut Session, forward: bool) {
-    let seek = Action::Seek(Seek::Change { forward });
-    session.apply(seek).expect("the seek succeeds");
+    let seek = Navigation::Seek(Seek::Change { forward });
+    session.navigate(seek).expect("the seek succeeds");
 }
 
 /// Summarizes the election. `1=2` means that member 1 is a candidate with two votes, and `2>1`

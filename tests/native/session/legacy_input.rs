@@ -82,20 +82,20 @@ fn an_old_session_continues_with_the_current_shell_and_is_saved_exactly() {
     assert!(transcript(&session).starts_with(&old));
 
     // Rewinding replays the old inputs, and a new branch shares them.
-    let rewind = Action::Seek(Seek::To(Micros::from_secs(7)));
+    let rewind = Navigation::Seek(Seek::To(Micros::from_secs(7)));
     session
-        .apply(rewind)
+        .navigate(rewind)
         .expect("the time is within the session's history");
     assert_eq!(transcript(&session), old);
-    let fork = Action::Fork { name: None };
-    session.apply(fork).expect("a second branch fits");
+    let fork = Navigation::Fork { name: None };
+    session.navigate(fork).expect("a second branch fits");
     continue_session(&mut session);
 
     let script = session.script();
     let reopened = Session::from_script(&script).expect("the script is valid");
     assert_eq!(reopened.hash(), session.hash(), "{script}");
     assert_eq!(reopened.script(), script);
-    let replayed = Session::replay(session.world().config().clone(), &session.journal());
+    let replayed = replay_branch(&session);
     assert_eq!(replayed.hash(), session.hash());
 }
 

@@ -2,21 +2,20 @@
 
 use etcdscope::{
     proof::lessons::validate,
-    session::{Action, FIRST_SHELL, Session, lesson::parse, script::parse_config},
+    session::{FIRST_SHELL, Input, Session, lesson::parse, script::parse_config},
     sim::Config,
     units::Micros,
 };
 
 fn submit(session: &mut Session, shell: &str, line: &str, seconds: u64) {
-    let submit = Action::Submit {
+    let submit = Input::Submit {
         shell: shell.to_owned(),
         line: line.to_owned(),
     };
-    for action in [submit, Action::Advance(Micros::from_secs(seconds))] {
-        session
-            .apply(action)
-            .expect("the session accepts the input");
-    }
+    session
+        .apply_input(submit)
+        .expect("the session accepts the input");
+    session.advance(Micros::from_secs(seconds));
 }
 
 /// Types commands with a pause after each, as a person would.
@@ -108,7 +107,7 @@ fn typed_lease_id_becomes_the_placeholder_and_the_lease_expires() {
 fn watches_interactive_input_and_compaction_give_a_valid_draft() {
     let mut session = session_after(Config::tutorial(), &["etcdctl watch a"]);
     session
-        .apply(Action::OpenShell {
+        .apply_input(Input::OpenShell {
             name: "shell 2".to_owned(),
         })
         .expect("a new shell");
@@ -159,9 +158,7 @@ fn draft_has_the_leaders_that_the_session_had() {
         let first = leader(&session);
         for round in 0..3 {
             // The draft has no such pause, in which the members' timers move on.
-            session
-                .apply(Action::Advance(Micros::from_ms(7_030)))
-                .expect("time passes");
+            session.advance(Micros::from_ms(7_030));
             let member = format!("infra{}", leader(&session) + 1);
             submit(&mut session, FIRST_SHELL, &format!("put a {round}"), 1);
             submit(&mut session, FIRST_SHELL, &format!("sim kill {member}"), 8);
@@ -193,7 +190,7 @@ fn a_shell_that_uses_all_members_lists_them_only_if_a_fault_needs_that() {
         etcdscope::session::ALL_MEMBERS.to_owned(),
     );
     session
-        .apply(Action::Endpoint { shell, endpoint })
+        .apply_input(Input::Endpoint { shell, endpoint })
         .expect("the shell exists");
     submit(&mut session, FIRST_SHELL, "etcdctl put a 1", 1);
     let text = validated_draft(&session);
@@ -201,7 +198,7 @@ fn a_shell_that_uses_all_members_lists_them_only_if_a_fault_needs_that() {
 
     submit(&mut session, FIRST_SHELL, "etcdctl watch b", 1);
     let (copy, shell) = session.shell_copy(FIRST_SHELL);
-    session.apply(copy).expect("the shell can be copied");
+    session.apply_input(copy).expect("the shell can be copied");
     submit(&mut session, &shell, "sim kill infra1", 8);
     submit(&mut session, &shell, "etcdctl put a 2", 8);
     let text = validated_draft(&session);

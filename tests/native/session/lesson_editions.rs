@@ -12,7 +12,7 @@ use etcdscope::{
     cli::lesson::load,
     proof::validator,
     session::{
-        Action, Seek, Session,
+        Seek, Session,
         homework::{Homework, HomeworkError},
         script::Playback,
     },
@@ -126,7 +126,7 @@ fn released_homework_replays_to_its_state_hash() {
             .play_next_events(u64::MAX)
             .expect("the script replays")
         {}
-        let recorded = playback.recording().hash.expect("the script has a hash");
+        let recorded = playback.script().hash.expect("the script has a hash");
         if playback.into_session().hash() != recorded.state {
             diverged.extend(homework.lesson);
         }
@@ -151,7 +151,7 @@ fn session_and_homework_keep_their_edition() {
                 .expect("the lesson opens");
             run(&mut session, "rm -f .lesson-edition");
             session
-                .apply(Action::Seek(Seek::To(Micros::ZERO)))
+                .seek(Seek::To(Micros::ZERO))
                 .expect("the session rewinds");
             assert_eq!(session.lesson_edition(), edition, "{}", lesson.name);
 

@@ -17,7 +17,7 @@ use etcdscope::{
     units::Micros,
 };
 
-use super::{SHELL, advance, run, stdout_of, submit};
+use super::{SHELL, advance, replay_branch, run, stdout_of, submit};
 use crate::tier::{by_tier, sample};
 
 fn article_lesson() -> Lesson {
@@ -267,6 +267,7 @@ fn repeated_lesson_command_must_be_run_twice() {
         let ran = session.executed_commands(step, Micros::ZERO);
         assert_eq!([1, 2].map(|index| ran[index].is_some()), known);
         for action in step.lines[1].actions(&session) {
+            #[expect(deprecated, reason = "the released lesson API returns actions")]
             session.apply(action).expect("the action is accepted");
         }
         advance(&mut session, Micros::from_secs(5));
@@ -321,7 +322,7 @@ fn no_lesson_passes_with_its_wrong_solution() {
 fn completed_lesson_replays_from_its_journal() {
     let session =
         lessons::check_main_solution(&article_lesson()).unwrap_or_else(|error| panic!("{error}"));
-    let replayed = Session::replay(session.world().config().clone(), &session.journal());
+    let replayed = replay_branch(&session);
     assert_eq!(
         replayed.hash(),
         session.hash(),
@@ -456,7 +457,7 @@ fn closing_a_shell_keeps_lesson_progress() {
     assert!(before[0]);
     let name = "api".to_owned();
     session
-        .apply(etcdscope::session::Action::CloseShell { name })
+        .apply_input(etcdscope::session::Input::CloseShell { name })
         .expect("the shell exists");
     advance(&mut session, Micros::from_ms(1));
     assert_eq!(session.progress(&article_lesson()), before);

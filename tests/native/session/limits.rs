@@ -212,7 +212,12 @@ fn printf_xargs_and_watch_do_what_their_arguments_say() {
 #[test]
 fn continued_version_5_session_keeps_its_writes_through_saving_and_rewinding() {
     let mut session = replay(5, "etcdctl put old{1..200000} v");
-    let saved = |session: &Session| session.save().expect("it is short").to_script(Style::Short);
+    let saved = |session: &Session| {
+        session
+            .to_script()
+            .expect("it is short")
+            .to_text(Style::Short)
+    };
     assert!(saved(&session).starts_with("etcdscope 5 "));
     stderr_of(&mut session, "etcdctl put new{1..200000} v");
     let script = saved(&session);
@@ -223,7 +228,7 @@ fn continued_version_5_session_keeps_its_writes_through_saving_and_rewinding() {
     let mut reopened = Session::from_script(&script).expect("the script replays");
     assert_eq!(reopened.hash(), session.hash());
     reopened
-        .apply(Action::Seek(Seek::To(Micros::from_secs(6))))
+        .seek(Seek::To(Micros::from_secs(6)))
         .expect("it rewinds");
     assert_eq!(
         keys_and_lengths(&reopened),

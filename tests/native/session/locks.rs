@@ -40,7 +40,7 @@ impl Locker {
         self.is_releasing = true;
         let shell = self.shell.to_owned();
         session
-            .apply(Action::Signal { shell, signal })
+            .apply_input(Input::Signal { shell, signal })
             .expect("the shell exists");
     }
 }
@@ -97,7 +97,7 @@ fn run_competing_lockers_for_two_minutes(seed: u64) -> usize {
 
 fn inject_fault(session: &mut Session, fault: Fault) {
     session
-        .apply(Action::Fault(fault))
+        .apply_input(Input::Fault(fault))
         .expect("the fault is applicable");
 }
 
@@ -128,7 +128,7 @@ fn lock_command_blocks_its_shell_while_waiting_for_the_lock() {
     assert_eq!(title(&session, "b"), Some("lock m".to_owned()));
     assert_eq!(session.exec_poll(&second).stdout, b"");
     session
-        .apply(Action::Interrupt {
+        .apply_input(Input::Interrupt {
             shell: "a".to_owned(),
         })
         .expect("the shell exists");

@@ -201,8 +201,7 @@ fn session_with_every_machine_fault_replays_exactly() {
         submit(&mut session, SHELL, line);
         advance(&mut session, Micros::from_ms(700));
     }
-    let journal = session.journal();
-    let replayed = Session::replay(Config::tutorial(), &journal);
+    let replayed = replay_branch(&session);
     assert_eq!(replayed.hash(), session.hash());
     let from_script =
         Session::from_script(&session.script()).expect("the session's own script replays");

@@ -2,7 +2,7 @@
 
 use super::*;
 use etcdscope::session::{
-    script::{Recording, Style},
+    script::{Script, Style},
     view::{Cluster, FaultEvent, Span},
 };
 use etcdscope::sim::{MembershipState, Power};
@@ -122,11 +122,11 @@ fn session_with_membership_changes_round_trips_through_its_script() {
     let session = session_with_temporary_fourth_member();
     assert_eq!(cluster_view(&session).members.len(), 4);
     let recording = session
-        .to_recording()
+        .to_script()
         .expect("the session has its full history");
     for style in [Style::Readable, Style::Short] {
-        let text = recording.to_script(style);
-        let read = Recording::parse(&text).unwrap_or_else(|error| panic!("{error} in\n{text}"));
+        let text = recording.to_text(style);
+        let read = Script::parse(&text).unwrap_or_else(|error| panic!("{error} in\n{text}"));
         assert_eq!(read, recording, "{text}");
     }
     let replayed =
@@ -142,9 +142,9 @@ fn seeking_across_membership_changes_returns_to_the_same_state() {
     let now = session.now();
     for seconds in [9, 4, 12] {
         let to = etcdscope::session::Seek::To(Micros::from_secs(seconds));
-        drop(session.apply(Action::Seek(to)));
+        drop(session.seek(to));
     }
-    drop(session.apply(Action::Seek(etcdscope::session::Seek::Now)));
+    drop(session.seek(etcdscope::session::Seek::Now));
     assert_eq!((session.now(), session.hash()), (now, end));
 }
 

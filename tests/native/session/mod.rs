@@ -1,4 +1,4 @@
-//! Tests for `Session` through its public API: they apply actions, and check the resulting views
+//! Tests for `Session` through its public API: they apply inputs, and check the resulting views
 //! and command reports.
 
 mod auto_compaction;
@@ -85,7 +85,7 @@ mod write_outcomes;
 use etcdscope::{
     ctl::job::Signal,
     session::{
-        Action, Refusal, Report, Session, Status, Ticket,
+        Input, Navigation, Refusal, Report, Session, Status, Ticket,
         view::{EntryState, LineKind, ShellState, Wait, Waiting},
     },
     sim::{Config, Fault, LinkFault, MachineFault, ProcessFault},
@@ -98,17 +98,21 @@ fn ready_session() -> Session {
     Session::with_ready_cluster(Config::tutorial())
 }
 
+/// Replays the inputs of the session's current branch on a new cluster.
+fn replay_branch(session: &Session) -> Session {
+    let script = session.branch_script().expect("the history is whole");
+    Session::from_script(&script).expect("the script replays")
+}
+
 fn submit(session: &mut Session, shell: &str, line: &str) {
     let (shell, line) = (shell.to_owned(), line.to_owned());
     session
-        .apply(Action::Submit { shell, line })
+        .apply_input(Input::Submit { shell, line })
         .expect("the shell exists");
 }
 
 fn advance(session: &mut Session, span: Micros) {
-    session
-        .apply(Action::Advance(span))
-        .expect("advancing time never fails");
+    session.advance(span);
 }
 
 /// Advances time until the command finishes, blocks its shell or waits for input, and returns its

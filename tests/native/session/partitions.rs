@@ -20,7 +20,7 @@ fn new_playground(settings: &str) -> Session {
     run(&mut session, "true");
     for shell in ["api", SHELL] {
         let (shell, endpoint) = (shell.to_owned(), ALL_MEMBERS.to_owned());
-        let applied = session.apply(Action::Endpoint { shell, endpoint });
+        let applied = session.apply_input(Input::Endpoint { shell, endpoint });
         applied.expect("the shell exists");
     }
     session

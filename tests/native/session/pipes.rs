@@ -105,7 +105,7 @@ fn piped_watch_runs_until_it_writes_to_a_closed_pipe() {
     assert_eq!(session.exec_poll(&first).exit, Some(0));
     let shell = "all".to_owned();
     session
-        .apply(Action::Interrupt { shell })
+        .apply_input(Input::Interrupt { shell })
         .expect("the command is running");
     let report = session.exec_poll(&all);
     assert_eq!(
@@ -191,7 +191,7 @@ fn command_lists_follow_and_or_and_semicolon_operators() {
     wait_for_command(&mut session, &ticket);
     let shell = "api".to_owned();
     session
-        .apply(Action::Interrupt { shell })
+        .apply_input(Input::Interrupt { shell })
         .expect("the command is running");
     assert_eq!(session.exec_poll(&ticket).exit, Some(130));
     assert_eq!(session.cluster().revision, revision);
@@ -247,14 +247,12 @@ fn compound_commands_survive_replay_and_time_travel() {
     stdout_of(&mut session, "put a9 x");
     advance(&mut session, Micros::from_ms(500));
     let end = session.now();
-    let replayed = Session::replay(Config::tutorial(), &session.journal());
+    let replayed = replay_branch(&session);
     assert_eq!(replayed.hash(), session.hash());
     let played = Session::from_script(&session.script()).expect("the session's own script replays");
     assert_eq!(played.hash(), session.hash());
     for to in [Micros::from_secs(2), end] {
-        session
-            .apply(Action::Seek(Seek::To(to)))
-            .expect("it is there");
+        session.seek(Seek::To(to)).expect("it is there");
     }
     assert_eq!(session.hash(), replayed.hash());
     let file = session.files().read(b"f").expect("the file exists");

@@ -7,7 +7,7 @@ use etcdscope::cli::lesson::load;
 use lesson::{CaptionCondition, FILES, Lesson, LessonErrorKind, TOUR, parse};
 use proof::validator;
 use session::{
-    Action, Session,
+    Input, Session,
     lesson::Released,
     play::{self, Player},
 };
@@ -72,11 +72,11 @@ fn lesson_captions_hold_when_they_appear_and_a_minute_later() {
     for lesson in sample(all_lessons()) {
         let mut starts = vec![play::open(&lesson).expect("the lesson opens")];
         for (name, text) in &lesson.programs {
-            let file = Action::File {
+            let file = Input::File {
                 path: name.clone(),
                 bytes: text.clone().into(),
             };
-            starts[0].apply(file).expect("the program is small");
+            starts[0].apply_input(file).expect("the program is small");
         }
         for (index, step) in lesson.steps.iter().enumerate() {
             let mut expected = starts[step.after.unwrap_or(index)].clone();

@@ -66,7 +66,7 @@ fn write_go_program(session: &mut Session, path: &str, body: &str) {
          fmt.Println(err)\n\t}}\n{body}}}\n"
     );
     let (path, bytes) = (path.to_owned(), text.into_bytes().into());
-    let file = session.apply(Action::File { path, bytes });
+    let file = session.apply_input(Input::File { path, bytes });
     file.expect("the file fits");
 }
 
@@ -187,7 +187,7 @@ fn time_advances_during_an_endless_loop_of_sim_commands() {
         advance(&mut session, duration);
         assert_eq!(session.now(), began + duration, "{line}");
         let shell = SHELL.to_owned();
-        let stopped = session.apply(Action::Interrupt { shell });
+        let stopped = session.apply_input(Input::Interrupt { shell });
         stopped.expect("the loop is running");
     }
 }
@@ -248,7 +248,7 @@ fn long_running_program_shows_its_title_and_health_in_its_shell_tab() {
     advance(&mut session, Micros::from_secs(5));
     assert!(tabs(&session).iter().all(|tab| !tab.1));
     session
-        .apply(Action::CloseShell {
+        .apply_input(Input::CloseShell {
             name: "two".to_owned(),
         })
         .expect("the shell exists");

@@ -64,11 +64,11 @@ fn invalid_sim_rule_commands_print_an_error() {
         let error = stderr_of(&mut session, line);
         assert!(error.contains(expected), "{line}: {error}");
     }
-    let unknown_rule = Action::Fault(Fault::Rule {
+    let unknown_rule = Input::Fault(Fault::Rule {
         rule: Rules::ALL.len(),
         on: false,
     });
-    assert!(session.apply(unknown_rule).is_err());
+    assert!(session.apply_input(unknown_rule).is_err());
 }
 
 #[test]
@@ -89,7 +89,7 @@ fn disabled_rule_survives_a_restart_and_is_undone_by_a_rewind() {
         [false; 3]
     );
     session
-        .apply(Action::Seek(Seek::To(before)))
+        .seek(Seek::To(before))
         .expect("the earlier time is in the history");
     assert_eq!(
         rule_enabled_per_member(&session, "commit-own-term-only"),
@@ -100,7 +100,7 @@ fn disabled_rule_survives_a_restart_and_is_undone_by_a_rewind() {
         (0, hash)
     );
     session
-        .apply(Action::Seek(Seek::Now))
+        .seek(Seek::Now)
         .expect("seeking to the present succeeds");
     assert_eq!(session.cluster().rules_off, ["commit-own-term-only"]);
 }
@@ -110,15 +110,14 @@ fn disabled_rule_is_replayed_from_journal_and_script() {
     let mut session = ready_session();
     stdout_of(&mut session, "sim rule confirm-reads off");
     stdout_of(&mut session, "put a 1");
-    let journal = session.journal();
-    let replayed = Session::replay(Config::tutorial(), &journal);
+    let replayed = replay_branch(&session);
     assert_eq!(replayed.hash(), session.hash());
     assert_eq!(replayed.cluster().rules_off, ["confirm-reads"]);
     for style in [Style::Readable, Style::Short] {
         let text = session
-            .to_recording()
+            .to_script()
             .expect("the session has its full history")
-            .to_script(style);
+            .to_text(style);
         assert!(text.contains("sim rule confirm-reads off"), "{text}");
         let mut playback = Playback::new(&text).expect("the script parses");
         while !playback

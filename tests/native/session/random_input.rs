@@ -167,29 +167,29 @@ pub(super) fn apply_random_action(session: &mut Session, rng: &mut Rng) {
     let shell = choose(rng, &["shell 1", "two", "nobody"]);
     let shell = shell.to_owned();
     let action = match rng.below(12) {
-        0 => Action::Interrupt { shell },
-        1 => Action::EndOfInput { shell },
-        2 => Action::Input {
+        0 => Input::Interrupt { shell },
+        1 => Input::EndOfInput { shell },
+        2 => Input::Stdin {
             shell,
             text: random_command_line(rng),
         },
-        3 => Action::Signal {
+        3 => Input::Signal {
             shell,
             signal: Signal::Kill,
         },
-        4 => Action::OpenShell { name: shell },
-        5 if rng.chance(200_000) => Action::CloseShell { name: shell },
-        6 if rng.chance(100_000) => Action::Endpoint {
+        4 => Input::OpenShell { name: shell },
+        5 if rng.chance(200_000) => Input::CloseShell { name: shell },
+        6 if rng.chance(100_000) => Input::Endpoint {
             shell,
             endpoint: random_command_line(rng),
         },
-        _ => Action::Submit {
+        _ => Input::Submit {
             shell,
             line: random_command_line(rng),
         },
     };
     // A rejected action is acceptable if its error has a message.
-    if let Err(error) = session.apply(action) {
+    if let Err(error) = session.apply_input(action) {
         assert!(!error.to_string().is_empty());
     }
     advance(session, Micros(rng.below(200_000)));
@@ -227,16 +227,16 @@ fn random_input_never_panics_or_hangs_and_replays_exactly() {
         }
         check_all_views(&session);
         writes += session.cluster().revision - 1;
-        let replayed = Session::replay(Config::tutorial(), &session.journal());
+        let replayed = replay_branch(&session);
         assert_eq!(replayed.hash(), session.hash(), "seed {seed}");
 
         submit_if_shell_is_open(&mut session, "sim heal");
         for member in 0..3 {
             let _maybe_up =
-                session.apply(Action::Fault(Fault::Process(member, ProcessFault::Restart)));
+                session.apply_input(Input::Fault(Fault::Process(member, ProcessFault::Restart)));
         }
         for shell in session.shells() {
-            let _done = session.apply(Action::Interrupt { shell: shell.name });
+            let _done = session.apply_input(Input::Interrupt { shell: shell.name });
         }
         advance(&mut session, Micros::from_secs(10));
         assert!(!session.is_any_shell_busy(), "seed {seed}: everything ends");

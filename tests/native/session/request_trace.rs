@@ -21,7 +21,7 @@ fn find_transcript_line(session: &Session, shell: &str, text: &str) -> TraceTarg
 fn open_shell(session: &mut Session, name: &str) {
     let name = name.to_owned();
     session
-        .apply(Action::OpenShell { name })
+        .apply_input(Input::OpenShell { name })
         .expect("the shell limit is not reached");
 }
 

@@ -196,7 +196,7 @@ fn watch_waterfall_shows_its_creation_and_then_its_latest_event() {
         .exec("api", "put a 1", None)
         .expect("a shell is opened");
     let waterfall = loop {
-        session.apply(Action::Step).expect("an event is scheduled");
+        session.step().expect("an event is scheduled");
         let waterfall = waterfall_in_shell(&session, "w", 0).expect("an event came before");
         if waterfall.about == WaterfallSubject::Event(4) {
             break waterfall;
@@ -260,7 +260,7 @@ fn waterfall_shows_each_client_retry() {
     let line = format!("get a {endpoints}");
     session.exec("get", &line, None).expect("a shell is opened");
     while waterfall_in_shell(&session, "get", 0).is_none_or(|waterfall| waterfall.parts.len() < 2) {
-        session.apply(Action::Step).expect("an event is scheduled");
+        session.step().expect("an event is scheduled");
     }
     let waterfall = waterfall_in_shell(&session, "get", 0).expect("the request has a waterfall");
     let asked = waterfall.parts[0].to.expect("the call goes to a member");

@@ -7,7 +7,7 @@ use super::{
 };
 use etcdscope::session::{
     Command, Seek,
-    script::{INPUTS_MAX, Playback, Recording, ScriptError, ScriptErrorKind, ScriptTime, Style},
+    script::{INPUTS_MAX, Playback, Script, ScriptError, ScriptErrorKind, ScriptTime, Style},
 };
 use etcdscope::sim::Delay;
 
@@ -19,9 +19,9 @@ fn random_session(seed: u64) -> Session {
     for _ in 0..40 {
         apply_random_action(&mut session, &mut rng);
         match rng.below(8) {
-            0 => drop(session.apply(Action::Step)),
-            1 => drop(session.apply(Action::Fault(random_fault(&mut rng)))),
-            2 => drop(session.apply(Action::Run {
+            0 => drop(session.step()),
+            1 => drop(session.apply_input(Input::Fault(random_fault(&mut rng)))),
+            2 => drop(session.apply_input(Input::Run {
                 shell: SHELL.to_owned(),
                 command: random_command(&mut rng),
             })),
@@ -35,10 +35,10 @@ fn random_session(seed: u64) -> Session {
 /// Freezes and thaws a member so that many events are due at the same instant, and then handles
 /// only one of them.
 fn freeze_thaw_and_step(session: &mut Session) {
-    drop(session.apply(Action::Fault(Fault::Process(1, ProcessFault::Freeze))));
+    drop(session.apply_input(Input::Fault(Fault::Process(1, ProcessFault::Freeze))));
     advance(session, Micros::from_ms(300));
-    drop(session.apply(Action::Fault(Fault::Process(1, ProcessFault::Thaw))));
-    drop(session.apply(Action::Step));
+    drop(session.apply_input(Input::Fault(Fault::Process(1, ProcessFault::Thaw))));
+    drop(session.step());
 }
 
 fn random_fault(rng: &mut Rng) -> Fault {
@@ -117,7 +117,7 @@ fn script_round_trips_random_sessions() {
     for seed in 0..60 {
         let session = random_session(seed);
         let recording = session
-            .to_recording()
+            .to_script()
             .expect("the session has its full history");
         inputs_with_event_count += recording.branches[0]
             .inputs
@@ -125,14 +125,18 @@ fn script_round_trips_random_sessions() {
             .filter(|input| input.place.events.is_some())
             .count();
         for style in [Style::Readable, Style::Short] {
-            let text = recording.to_script(style);
-            let read = Recording::parse(&text).unwrap_or_else(|error| panic!("{error} in\n{text}"));
+            let text = recording.to_text(style);
+            let read = Script::parse(&text).unwrap_or_else(|error| panic!("{error} in\n{text}"));
             assert_eq!(read, recording, "seed {seed}:\n{text}");
         }
         let replayed =
             Session::from_script(&session.script()).expect("the session's own script is valid");
         assert_eq!(replayed.hash(), session.hash(), "seed {seed}");
-        assert_eq!(replayed.journal(), session.journal(), "seed {seed}");
+        assert_eq!(
+            replayed.branch_script(),
+            session.branch_script(),
+            "seed {seed}"
+        );
     }
     assert!(
         inputs_with_event_count > 20,
@@ -178,9 +182,9 @@ end 7s
 ";
     let session = Session::from_script(text).expect("the script describes a valid session");
     assert_eq!(session.now(), Micros::from_secs(7));
-    assert_eq!(session.journal().entries.len(), 8, "a cut both ways is two");
+    assert_eq!(session.inputs().len(), 8, "a cut both ways is two");
     let recording = session
-        .to_recording()
+        .to_script()
         .expect("the script describes a valid session");
     assert_eq!(
         recording.branches[0].inputs[6].place.time,
@@ -209,7 +213,7 @@ end 7s
 
 #[test]
 fn invalid_script_reports_the_line_and_reason() {
-    let parse_error = |text: &str| match Recording::parse(text) {
+    let parse_error = |text: &str| match Script::parse(text) {
         Err(ScriptError {
             line,
             why: ScriptErrorKind::Unread(expected),
@@ -254,7 +258,7 @@ fn invalid_script_reports_the_line_and_reason() {
         assert_eq!(error_line, line, "{text}");
         assert!(message.contains(expected), "{text}: {message}");
     }
-    let error_kind = |text: &str| Recording::parse(text).map_err(|error| error.why);
+    let error_kind = |text: &str| Script::parse(text).map_err(|error| error.why);
     assert_eq!(
         error_kind("etcdscope 10"),
         Err(ScriptErrorKind::Version("10".to_owned()))
@@ -285,13 +289,13 @@ fn invalid_script_reports_the_line_and_reason() {
 fn session_with_a_go_shell_round_trips() {
     let mut session = random_session(1);
     let name = "Go 1".to_owned();
-    let open = Action::OpenGoShell { name };
-    session.apply(open).expect("the name is unused");
+    let open = Input::OpenGoShell { name };
+    session.apply_input(open).expect("the name is unused");
     submit(&mut session, "Go 1", "cli.Put(ctx, \"a\", \"1\")");
     advance(&mut session, Micros::from_secs(1));
     let replayed =
         Session::from_script(&session.script()).expect("the session's own script is valid");
-    assert_eq!(replayed.to_recording(), session.to_recording());
+    assert_eq!(replayed.to_script(), session.to_script());
     assert_eq!(replayed.hash(), session.hash());
 }
 
@@ -301,27 +305,30 @@ fn session_with_a_go_shell_round_trips() {
 fn session_at_the_input_limit_round_trips() {
     let mut session = Session::new(Config::tutorial());
     for member in 0..3 {
-        let kill = Action::Fault(Fault::Process(member, ProcessFault::Kill));
-        session.apply(kill).expect("the member is running");
+        let kill = Input::Fault(Fault::Process(member, ProcessFault::Kill));
+        session.apply_input(kill).expect("the member is running");
     }
     let bytes = vec![0xff; 5 << 20].into();
     let path = "big".to_owned();
     session
-        .apply(Action::File { path, bytes })
+        .apply_input(Input::File { path, bytes })
         .expect("the file fits");
     let shell = SHELL.to_owned();
     let endpoint = "127.0.0.1:22379".to_owned();
-    let input = Action::Endpoint { shell, endpoint };
-    for _ in session.journal().entries.len()..INPUTS_MAX {
-        session.apply(input.clone()).expect("the shell exists");
+    let input = Input::Endpoint { shell, endpoint };
+    let count = session.inputs().len();
+    for _ in count..INPUTS_MAX {
+        session
+            .apply_input(input.clone())
+            .expect("the shell exists");
     }
     advance(&mut session, Micros::from_secs(100 * 365 * 86_400));
     let replayed =
         Session::from_script(&session.script()).expect("the session's own script is valid");
     assert_eq!(replayed.hash(), session.hash());
-    session.apply(input).expect("the shell exists");
+    session.apply_input(input).expect("the shell exists");
     assert_eq!(
-        session.to_recording(),
+        session.to_script(),
         None,
         "no more of it is kept, so no more need be read"
     );
@@ -338,12 +345,8 @@ fn playback_up_to_error_keeps_the_inputs_before_the_invalid_line() {
             .expect("playback stops before the invalid line")
         {}
         let wrong = playback.error().map(|error| error.line);
-        let selection = playback.recording().selection.clone();
-        (
-            wrong,
-            playback.into_session().journal().entries.len(),
-            selection,
-        )
+        let selection = playback.script().selection.clone();
+        (wrong, playback.into_session().inputs().len(), selection)
     };
     let text = "5s $ put a 1\n+9 open two\n+1 LINE\n+5 two $ get a\nend 9s\nselect it\nhash 0\n";
     let with = |line| text.replace("LINE", line);
@@ -368,45 +371,43 @@ fn script_preserves_branches_and_the_playhead() {
     let fork = |session: &mut Session, tenths: u64, name: &str| {
         let to = Micros(end.0 * tenths / 10);
         session
-            .apply(Action::Seek(Seek::To(to)))
+            .seek(Seek::To(to))
             .expect("the time is in the history");
         let name = Some(name.to_owned());
         session
-            .apply(Action::Fork { name })
+            .navigate(Navigation::Fork { name })
             .expect("the name is unused");
     };
     fork(&mut session, 5, "what if");
-    let kill = Action::Fault(Fault::Process(0, ProcessFault::Restart));
-    session.apply(kill).expect("the member restarts");
+    let kill = Input::Fault(Fault::Process(0, ProcessFault::Restart));
+    session.apply_input(kill).expect("the member restarts");
     advance(&mut session, Micros(1_234_567));
     fork(&mut session, 4, "and then");
-    session.apply(Action::Step).expect("an event is scheduled");
+    session.step().expect("an event is scheduled");
     let name = "what if".to_owned();
     session
-        .apply(Action::Switch { name })
+        .navigate(Navigation::Switch { name })
         .expect("the branch exists");
-    session
-        .apply(Action::Seek(Seek::Back))
-        .expect("there is an earlier event");
+    session.seek(Seek::Back).expect("there is an earlier event");
     let recording = session
-        .to_recording()
+        .to_script()
         .expect("the session has its full history");
     for style in [Style::Readable, Style::Short] {
-        let text = recording.to_script(style);
-        assert_eq!(Recording::parse(&text).as_ref(), Ok(&recording), "{text}");
+        let text = recording.to_text(style);
+        assert_eq!(Script::parse(&text).as_ref(), Ok(&recording), "{text}");
     }
     let mut replayed =
         Session::from_script(&session.script()).expect("the session's own script is valid");
-    assert_eq!(replayed.to_recording(), Some(recording));
+    assert_eq!(replayed.to_script(), Some(recording));
     assert_eq!(replayed.position(), session.position());
     for name in ["main", "what if", "and then"] {
         let name = name.to_owned();
         for shown in [&mut replayed, &mut session] {
             shown
-                .apply(Action::Switch { name: name.clone() })
+                .navigate(Navigation::Switch { name: name.clone() })
                 .expect("the branch exists");
         }
         assert_eq!(replayed.hash(), session.hash(), "{name}");
-        assert_eq!(replayed.journal(), session.journal(), "{name}");
+        assert_eq!(replayed.branch_script(), session.branch_script(), "{name}");
     }
 }

@@ -4,7 +4,7 @@
 use super::*;
 use etcdscope::{
     proof::harness::visits::Inputs,
-    session::script::{Keyword, Playback, Recording, Style},
+    session::script::{InputKeyword, Playback, Script, Style},
 };
 use proptest::{
     collection::vec,
@@ -17,7 +17,7 @@ use proptest::{
 const PROPTEST_CASES: u32 = 200;
 
 /// An input kind and the seed from which its values are generated.
-type InputSeed = (Keyword, u64);
+type InputSeed = (InputKeyword, u64);
 
 /// Applies `inputs` to a cluster generated from the seed `world_seed`, without waiting for
 /// responses. For even seeds, a `cat` command is reading stdin when the inputs start.
@@ -32,9 +32,9 @@ fn session_from_inputs(world_seed: u64, inputs: &[InputSeed]) -> Session {
         advance(&mut session, Micros::from_ms(5));
     }
     for (keyword, seed) in inputs {
-        let action = generator(*seed).random_input(*keyword, &session);
-        // Rejected actions are not recorded, so the result can be ignored.
-        let _result = session.apply(action);
+        let input = generator(*seed).generate_input(*keyword, &session);
+        // Rejected inputs are not recorded, so the result can be ignored.
+        let _result = session.apply_input(input);
         advance(&mut session, Micros(seed % 3 * 700));
     }
     session
@@ -42,11 +42,11 @@ fn session_from_inputs(world_seed: u64, inputs: &[InputSeed]) -> Session {
 
 fn check_round_trip(session: &Session) -> Result<(), TestCaseError> {
     let recording = session
-        .to_recording()
+        .to_script()
         .expect("the session has its full history");
     for style in [Style::Readable, Style::Short] {
-        let text = recording.to_script(style);
-        let mut parsed = Recording::parse(&text);
+        let text = recording.to_text(style);
+        let mut parsed = Script::parse(&text);
         let mut playback = Playback::new(&text).expect("the script parses");
         for file in recording
             .borrowed_files()
@@ -79,7 +79,7 @@ fn deterministic_runner(cases: u32) -> TestRunner {
 
 #[test]
 fn random_input_sequences_round_trip_through_scripts() {
-    let input = (select(Keyword::ALL), any::<u64>());
+    let input = (select(InputKeyword::ALL), any::<u64>());
     let strategy = (any::<u64>(), vec(input, 0..12));
     let run = deterministic_runner(PROPTEST_CASES).run(&strategy, |(world, inputs)| {
         check_round_trip(&session_from_inputs(world, &inputs))
@@ -91,13 +91,12 @@ fn random_input_sequences_round_trip_through_scripts() {
 /// picks it or the session always rejects it.
 #[test]
 fn every_input_kind_round_trips_through_scripts() {
-    for keyword in Keyword::ALL {
+    for keyword in InputKeyword::ALL {
         let sessions = (0..100).map(|seed| session_from_inputs(seed, &[(*keyword, seed)]));
         let has_input = |session: &Session| {
-            let entries = session.journal().entries;
-            entries
-                .iter()
-                .any(|entry| Keyword::for_action(&entry.action) == Some(*keyword))
+            session
+                .inputs()
+                .any(|input| InputKeyword::for_input(input) == *keyword)
         };
         let accepted: Vec<Session> = sessions.filter(has_input).take(10).collect();
         assert!(!accepted.is_empty(), "{keyword:?} is always refused");

@@ -3,7 +3,7 @@
 
 use etcdscope::{
     etcd::api::PutRequest,
-    session::{Action, ExternalAction, ExternalCall, Seek, Session},
+    session::{ExternalAction, ExternalCall, Input, Seek, Session},
     units::Micros,
 };
 use prost::Message;
@@ -96,19 +96,22 @@ fn browser_history_stays_bounded_under_writes_with_compaction() {
     for call in 1..=40 {
         let does = does.clone();
         budget.spend(&mut session, &PortRequest::Does(call, does.clone()));
-        assert_eq!(session.apply(Action::Outside { call, does }), Ok(()));
+        assert_eq!(
+            session.apply_input(Input::External { call, action: does }),
+            Ok(())
+        );
         advance(&mut session, Micros::from_ms(200));
         stdout_of(&mut session, &format!("compaction {}", call + 1));
         for node in session.world().nodes() {
             assert!(node.state().store.history(b"blob").len() <= 18, "{call}");
         }
-        assert!(session.journal().entries.len() <= 34, "{call}");
+        assert!(session.inputs().len() <= 34, "{call}");
     }
     // The remaining history still replays to the present.
     let (position, hash) = (session.position(), session.hash());
     advance(&mut session, Micros::from_secs(1));
     for seek in [Seek::To(Micros(0)), Seek::At(position)] {
-        assert_eq!(session.apply(Action::Seek(seek)), Ok(()));
+        assert_eq!(session.seek(seek), Ok(()));
     }
     assert_eq!(session.hash(), hash);
 }

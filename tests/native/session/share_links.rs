@@ -44,10 +44,10 @@ fn random_classroom_session(seed: u64, commands: usize) -> Session {
     let mut rng = Rng::new(seed);
     let mut session = ready_session();
     let mut shell = SHELL;
-    let open = Action::OpenShell {
+    let open = Input::OpenShell {
         name: "shell 2".to_owned(),
     };
-    session.apply(open).expect("the shell name is unused");
+    session.apply_input(open).expect("the shell name is unused");
     for _ in 0..commands {
         if rng.chance(120_000) {
             shell = if shell == SHELL { "shell 2" } else { SHELL };
@@ -55,7 +55,7 @@ fn random_classroom_session(seed: u64, commands: usize) -> Session {
         if session.shell_state(shell) != Some(ShellState::Idle) {
             let shell = shell.to_owned();
             session
-                .apply(Action::Interrupt { shell })
+                .apply_input(Input::Interrupt { shell })
                 .expect("the shell exists");
         }
         submit(&mut session, shell, &random_classroom_command(&mut rng));
@@ -172,7 +172,7 @@ fn each_edit_of_a_program_adds_little_to_the_link() {
     let mut lengths = Vec::new();
     for version in 0..10 {
         let (path, bytes) = ("main.go".to_owned(), text.clone().into_bytes().into());
-        let file = session.apply(Action::File { path, bytes });
+        let file = session.apply_input(Input::File { path, bytes });
         file.expect("the file fits");
         submit(&mut session, SHELL, "go run main.go");
         advance(&mut session, Micros::from_secs(2));

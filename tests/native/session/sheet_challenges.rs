@@ -7,7 +7,7 @@ use super::{
 };
 use etcdscope::{
     session::{
-        Action, Seek, Session,
+        Navigation, Seek, Session,
         sheet::{Attempt, Experiment, Outcome, Sheet, Submission},
         task::{START_TIME, Task, TaskKind},
     },
@@ -106,10 +106,10 @@ fn grading_reports_deleted_keys_as_lost_unless_the_student_rewinds() {
     assert!(!verdict.harm.is_empty() && measured_values(&outcome)[2] > 1);
     // Rewind to the start of the challenge and solve it on a new branch.
     session
-        .apply(Action::Seek(Seek::To(START_TIME)))
+        .seek(Seek::To(START_TIME))
         .expect("the time is within the session's history");
-    let fork = Action::Fork { name: None };
-    session.apply(fork).expect("a branch can be created");
+    let fork = Navigation::Fork { name: None };
+    session.navigate(fork).expect("a branch can be created");
     assert!(run_commands_and_evaluate(&mut session, &task.solution()).solved);
     let script =
         Attempt::script_for_submission(&session).expect("the session is short enough to submit");

@@ -148,9 +148,9 @@ fn version_8_script_needs_a_release() {
     let mut continued = Session::from_script("etcdscope 7\nend 5s\n").expect("the script is valid");
     stdout_of(&mut continued, "etcdctl put a 1");
     let script = continued
-        .save()
+        .to_script()
         .expect("the session is short")
-        .to_script(etcdscope::session::script::Style::Short);
+        .to_text(etcdscope::session::script::Style::Short);
     assert!(script.starts_with("etcdscope 9 release=legacy"), "{script}");
     assert_eq!(
         Session::from_script(&script)

@@ -32,7 +32,7 @@ fn pasted_lines_beyond_the_queue_limit_are_rejected_with_an_error() {
     let text = error.map(|line| line.text.as_str()).expect("a message");
     assert!(text.contains("Ctrl-C"), "{text}");
     session
-        .apply(Action::Interrupt {
+        .apply_input(Input::Interrupt {
             shell: SHELL.to_owned(),
         })
         .expect("the shell exists");
@@ -97,7 +97,7 @@ fn watch_keeps_running_until_interrupted() {
     assert_eq!(report.stdout, b"PUT\nhello\nworld\n");
     assert!(!session.is_any_shell_busy(), "what holds does not count");
     session
-        .apply(Action::Interrupt {
+        .apply_input(Input::Interrupt {
             shell: "watcher".to_owned(),
         })
         .expect("the shell exists");
@@ -118,13 +118,13 @@ fn typed_input_goes_to_the_command_reading_stdin() {
     submit(&mut session, "api", "one");
     let (shell, text) = ("api".to_owned(), "two".to_owned());
     session
-        .apply(Action::Input {
+        .apply_input(Input::Stdin {
             shell: shell.clone(),
             text,
         })
         .expect("the command is reading stdin");
     session
-        .apply(Action::EndOfInput { shell })
+        .apply_input(Input::EndOfInput { shell })
         .expect("the command is reading stdin");
     assert_eq!(wait_for_command(&mut session, &ticket).exit, Some(0));
     assert_eq!(stdout_of(&mut session, "get text"), "text\none\ntwo\n");
@@ -187,7 +187,7 @@ fn interrupt_ends_running_and_queued_commands_with_130() {
     advance(&mut session, Micros::from_secs(1));
     assert_eq!(session.exec_poll(&queued).status, Status::Running);
     session
-        .apply(Action::Interrupt {
+        .apply_input(Input::Interrupt {
             shell: "api".to_owned(),
         })
         .expect("the shell exists");
@@ -216,7 +216,7 @@ fn a_here_document_can_be_typed_line_by_line() {
     advance(&mut session, Micros::from_secs(1));
     submit(&mut session, SHELL, "put prose <<EOF\ntwo");
     session
-        .apply(Action::EndOfInput {
+        .apply_input(Input::EndOfInput {
             shell: SHELL.to_owned(),
         })
         .expect("a here-document is open");
@@ -257,7 +257,7 @@ fn lease_grant_sets_the_lease_variable_in_its_own_shell() {
     // A failed grant leaves `$LEASE` unchanged.
     stderr_of(&mut session, "lease grant nonsense");
     assert_eq!(lease(&session, "api"), second);
-    let replayed = Session::replay(Config::tutorial(), &session.journal());
+    let replayed = replay_branch(&session);
     assert_eq!(replayed.hash(), session.hash());
     assert_eq!(lease(&replayed, "api"), second);
 }

@@ -152,19 +152,19 @@ fn views_show_the_restored_cluster() {
 fn files_survive_journal_replay_script_replay_and_seeking() {
     let mut session = restored_session();
     let (path, bytes) = ("in/x".to_owned(), vec![0, 255, b'"', b'\n'].into());
-    let file = Action::File { path, bytes };
-    session.apply(file).expect("the file fits");
+    let file = Input::File { path, bytes };
+    session.apply_input(file).expect("the file fits");
     let size = stdout_of(&mut session, "dd if=in/x status=none of=y");
     assert_eq!(size, "");
-    let replayed = Session::replay(Config::tutorial(), &session.journal());
+    let replayed = replay_branch(&session);
     assert_eq!(replayed.hash(), session.hash());
     let end = session.now();
     session
-        .apply(Action::Seek(Seek::To(Micros::from_secs(2))))
+        .seek(Seek::To(Micros::from_secs(2)))
         .expect("the time is within the session's history");
     assert!(!session.files().exists(b"y"));
     session
-        .apply(Action::Seek(Seek::To(end)))
+        .seek(Seek::To(end))
         .expect("the time is within the session's history");
     assert_eq!(session.hash(), replayed.hash());
     assert!(session.files().exists(b"y"));

@@ -39,6 +39,7 @@ fn run_suggestion(session: &mut Session, next: &SuggestedCommand) {
         ..LessonLine::default()
     };
     for action in line.actions(session) {
+        #[expect(deprecated, reason = "the released lesson API returns actions")]
         session.apply(action).expect(&next.line);
     }
     wait_until_idle(session);

@@ -33,33 +33,31 @@ fn sample_session() -> Session {
 fn open_shell(session: &mut Session, name: &str) {
     let name = name.to_owned();
     session
-        .apply(Action::OpenShell { name })
+        .apply_input(Input::OpenShell { name })
         .expect("the name is unused");
 }
 
 fn inject_fault(session: &mut Session, fault: Fault) {
     session
-        .apply(Action::Fault(fault))
+        .apply_input(Input::Fault(fault))
         .expect("the fault is valid");
 }
 
 pub(super) fn seek(session: &mut Session, seek: Seek) {
-    session
-        .apply(Action::Seek(seek))
-        .expect("the seek target exists");
+    session.seek(seek).expect("the seek target exists");
 }
 
 fn fork_branch(session: &mut Session, name: &str) {
     let name = Some(name.to_owned());
     session
-        .apply(Action::Fork { name })
+        .navigate(Navigation::Fork { name })
         .expect("the name is unused");
 }
 
 fn switch_branch(session: &mut Session, name: &str) {
     let name = name.to_owned();
     session
-        .apply(Action::Switch { name })
+        .navigate(Navigation::Switch { name })
         .expect("the branch exists");
 }
 
@@ -117,7 +115,7 @@ fn stepping_back_and_forward_visits_the_same_states() {
         seen.push((here, session.hash()));
     }
     for (position, hash) in seen.iter().rev().skip(1) {
-        session.apply(Action::Step).expect("there is a later event");
+        session.step().expect("there is a later event");
         assert_eq!((session.position(), session.hash()), (*position, *hash));
     }
     assert!(!session.is_in_past(), "the last step is the end");
@@ -164,7 +162,7 @@ fn actions_in_the_past_are_rejected_until_a_branch_is_forked() {
     let at = Micros::from_ms(3_000);
     seek(&mut session, Seek::To(at));
     let error = session
-        .apply(Action::Fault(Fault::Process(1, ProcessFault::Kill)))
+        .apply_input(Input::Fault(Fault::Process(1, ProcessFault::Kill)))
         .expect_err("the session is in the past");
     assert_eq!(error, Refusal::Past(end.since(at)));
     assert!(error.to_string().contains("sim fork"));
@@ -194,7 +192,7 @@ fn a_branch_replays_from_its_journal() {
     fork_branch(&mut session, "other");
     submit(&mut session, SHELL, "del hello");
     advance(&mut session, Micros::from_secs(2));
-    let replayed = Session::replay(Config::tutorial(), &session.journal());
+    let replayed = replay_branch(&session);
     assert_eq!(replayed.hash(), session.hash());
 }
 
@@ -202,26 +200,26 @@ fn a_branch_replays_from_its_journal() {
 fn branch_names_are_unique_and_can_be_changed() {
     let mut session = sample_session();
     session
-        .apply(Action::Fork { name: None })
+        .navigate(Navigation::Fork { name: None })
         .expect("the branch limit is not reached");
     assert_eq!(session.branch_name(), "fork A");
-    let taken = Action::Fork {
+    let taken = Navigation::Fork {
         name: Some("main".to_owned()),
     };
     assert_eq!(
-        session.apply(taken),
+        session.navigate(taken),
         Err(Refusal::BranchExists("main".to_owned()))
     );
     let (from, to) = ("fork A".to_owned(), "calm".to_owned());
     session
-        .apply(Action::RenameBranch { from, to })
+        .navigate(Navigation::RenameBranch { from, to })
         .expect("the name is unused");
     assert_eq!(session.branch_name(), "calm");
-    let switch_to_unknown = Action::Switch {
+    let switch_to_unknown = Navigation::Switch {
         name: "nobody".to_owned(),
     };
     assert_eq!(
-        session.apply(switch_to_unknown),
+        session.navigate(switch_to_unknown),
         Err(Refusal::NoSuchBranch("nobody".to_owned()))
     );
     let text = session.format_branches();
@@ -234,9 +232,8 @@ fn branch_names_are_unique_and_can_be_changed() {
 #[test]
 fn seek_jumps_to_the_previous_or_next_fault_election_expiry_or_commit() {
     let mut session = sample_session();
-    let seek_landmark = |session: &mut Session, which, forward| {
-        session.apply(Action::Seek(Seek::Landmark { which, forward }))
-    };
+    let seek_landmark =
+        |session: &mut Session, which, forward| session.seek(Seek::Landmark { which, forward });
     seek_landmark(&mut session, Landmark::Fault, false).expect("the restart");
     let restart = session.now();
     seek_landmark(&mut session, Landmark::Election, false).expect("the second election");
@@ -410,11 +407,9 @@ fn step_with_no_events_left_jumps_to_the_present() {
     stdout_of(&mut session, "sim kill infra1");
     advance(&mut session, Micros::from_secs(20));
     let before = Micros(session.now().0 - 1_000_000);
-    let seek = Action::Seek(Seek::To(before));
-    session.apply(seek).expect("the time is in the history");
+    let seek = Navigation::Seek(Seek::To(before));
+    session.navigate(seek).expect("the time is in the history");
     assert!(session.is_in_past());
-    session
-        .apply(Action::Step)
-        .expect("the step reaches the present");
+    session.step().expect("the step reaches the present");
     assert!(!session.is_in_past());
 }

@@ -181,7 +181,7 @@ fn user_fault_that_would_break_the_tour_is_rewound_and_kept_on_a_branch() {
     assert_eq!(guide.stage().title.en, "Read the past");
     assert_eq!(session.cluster().members[2].power, Power::Up);
     session
-        .apply(Action::Switch {
+        .navigate(Navigation::Switch {
             name: "main".to_owned(),
         })
         .expect("the branch limit is not reached");
@@ -247,7 +247,7 @@ fn saved_tour_resumes_at_the_start_of_the_scene_that_was_playing() {
             .expect("the branch limit is not reached");
     });
     assert!(guide.is_playing());
-    let mut restored = Session::replay(Config::tutorial(), &session.journal());
+    let mut restored = replay_branch(&session);
     let mut resumed = Guide::decode(parse_tour(), &guide.encode(), &mut restored)
         .expect("the encoded guide decodes");
     assert_eq!(
@@ -263,7 +263,7 @@ fn saved_tour_resumes_at_the_start_of_the_scene_that_was_playing() {
 
 /// Returns the guide and the session as a reload restores them.
 fn reload(guide: &Guide, session: &Session) -> (Guide, Session) {
-    let mut restored = Session::replay(Config::tutorial(), &session.journal());
+    let mut restored = replay_branch(session);
     let resumed = Guide::decode(parse_tour(), &guide.encode(), &mut restored)
         .expect("the encoded guide decodes");
     (resumed, restored)

@@ -20,7 +20,7 @@ fn assert_script_replays(session: &mut Session) {
     for name in session.branch_names() {
         for copy in [&mut original, &mut reopened] {
             let name = name.to_owned();
-            copy.apply(Action::Switch { name })
+            copy.navigate(Navigation::Switch { name })
                 .expect("the branch exists");
         }
         assert_eq!(reopened.hash(), original.hash(), "{name}");
@@ -62,12 +62,10 @@ fn redo_lasts_until_the_next_input() {
     enter(&mut session, "put a 1");
     play::undo(&mut session);
     session
-        .apply(Action::Seek(Seek::To(Micros::ZERO)))
+        .seek(Seek::To(Micros::ZERO))
         .expect("the history is whole");
     assert!(!play::redo(&mut session) && !play::undo(&mut session));
-    session
-        .apply(Action::Seek(Seek::Now))
-        .expect("the branch has an end");
+    session.seek(Seek::Now).expect("the branch has an end");
     assert!(play::can_redo(&session));
     enter(&mut session, "put b 2");
     assert!(!play::redo(&mut session));
@@ -80,7 +78,7 @@ fn undo_keeps_the_files_that_the_user_saved() {
     enter(&mut session, "put a 1");
     let (path, bytes) = (session.resolve_path(SHELL, "notes.txt"), "mine".into());
     session
-        .apply(Action::File { path, bytes })
+        .apply_input(Input::File { path, bytes })
         .expect("the file is small");
     assert!(play::undo(&mut session) && play::can_redo(&session));
     assert_eq!(session.cluster().revision, 1);
@@ -112,11 +110,9 @@ fn undo_across_fork_points_keeps_every_branch_replayable() {
                 5 => _ = play::redo(&mut session),
                 6 => {
                     let time = Micros(rng.below(session.end_time().0));
+                    session.seek(Seek::To(time)).expect("the history is whole");
                     session
-                        .apply(Action::Seek(Seek::To(time)))
-                        .expect("the history is whole");
-                    session
-                        .apply(Action::Fork { name: None })
+                        .navigate(Navigation::Fork { name: None })
                         .expect("there is room");
                 }
                 _ => {
@@ -127,7 +123,7 @@ fn undo_across_fork_points_keeps_every_branch_replayable() {
                         .expect("the index is in range")
                         .to_owned();
                     session
-                        .apply(Action::Switch { name })
+                        .navigate(Navigation::Switch { name })
                         .expect("the branch exists");
                 }
             }
@@ -144,14 +140,14 @@ fn session_without_other_branches_keeps_the_playhead_and_drops_rewound_commands(
     let fork_point = session.position();
     enter(&mut session, "put password secret");
     session
-        .apply(Action::Seek(Seek::At(fork_point)))
+        .seek(Seek::At(fork_point))
         .expect("the history is whole");
     session
-        .apply(Action::Fork { name: None })
+        .navigate(Navigation::Fork { name: None })
         .expect("there is room");
     enter(&mut session, "put b 2");
     session
-        .apply(Action::Seek(Seek::At(fork_point)))
+        .seek(Seek::At(fork_point))
         .expect("the history is whole");
 
     let script = session.without_other_branches().script();

@@ -158,7 +158,7 @@ fn lease_expires_after_its_keep_alive_is_interrupted() {
     );
 
     session
-        .apply(Action::Interrupt {
+        .apply_input(Input::Interrupt {
             shell: keep_alive.shell,
         })
         .expect("the shell exists");

@@ -67,7 +67,7 @@ fn put_whose_entry_was_overwritten_is_reported_as_lost() {
     submit(&mut session, SHELL, "sim isolate infra1\nput a 1");
     advance(&mut session, Micros::from_secs(3));
     session
-        .apply(Action::Fault(Fault::HealAll))
+        .apply_input(Input::Fault(Fault::HealAll))
         .expect("healing always succeeds");
     advance(&mut session, Micros::from_secs(1));
     assert_eq!(wait_reason(&session, SHELL), Some(Waiting::Lost));
@@ -105,7 +105,7 @@ fn second_read_waits_for_the_next_read_index_round() {
     for shell in [SHELL, "two"] {
         let name = shell.to_owned();
         // The first shell already exists, so the error is ignored.
-        drop(session.apply(Action::OpenShell { name }));
+        drop(session.apply_input(Input::OpenShell { name }));
         submit(
             &mut session,
             shell,
@@ -185,7 +185,7 @@ fn read_waits_until_its_member_applies_the_read_index() {
     advance(&mut session, Micros::from_ms(50));
     let name = "two".to_owned();
     session
-        .apply(Action::OpenShell { name })
+        .apply_input(Input::OpenShell { name })
         .expect("the shell name is unused");
     submit(
         &mut session,

@@ -12,7 +12,7 @@ use std::{
 use super::player::{all_lessons, load_lesson};
 use lesson::{Lesson, TOUR, parse};
 use session::{
-    Action, Seek, Session,
+    Input, Navigation, Seek, Session,
     play::{self, Difference, Player, Standing},
     view::ShellState,
 };
@@ -55,7 +55,7 @@ impl Reader {
         };
         for (name, text) in &lesson.programs {
             session
-                .apply(Action::File {
+                .apply_input(Input::File {
                     path: name.clone(),
                     bytes: text.clone().into(),
                 })
@@ -89,7 +89,7 @@ impl Reader {
         };
         for action in play::inputs_for_command(&line, &self.session) {
             self.session
-                .apply(action)
+                .apply_input(action)
                 .expect("the shell accepts the line");
         }
         play::wait_until_met(&mut self.session, &[]);
@@ -302,7 +302,7 @@ fn wander(
         {
             let mut experiment = reader.session.clone();
             experiment
-                .apply(Action::Switch { name: branch })
+                .navigate(Navigation::Switch { name: branch })
                 .expect("the branch exists");
             assert_eq!(experiment.hash(), hash, "the experiment is kept");
         }
@@ -502,7 +502,7 @@ fn detours_beyond_the_branch_limit_replace_the_oldest() {
         (reader.session.hash(), reader.session.format_branches())
     );
     reopened
-        .apply(Action::Seek(Seek::To(Micros::ZERO)))
+        .seek(Seek::To(Micros::ZERO))
         .expect("the history is whole");
 }
 
@@ -512,10 +512,7 @@ fn tour_recovers_from_time_that_passed_without_a_command() {
     while reader.player.stage().title.en != "Attach two keys" {
         reader.press();
     }
-    reader
-        .session
-        .apply(Action::Advance(Micros::from_secs(20)))
-        .expect("time passes");
+    reader.session.advance(Micros::from_secs(20));
     assert_eq!(reader.enter("put mine 1"), Standing::Drifted);
     reader.press();
     assert_eq!(reader.player.stage().title.en, "Five seconds left");

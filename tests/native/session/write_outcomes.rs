@@ -110,7 +110,7 @@ fn a_write_is_committed_although_its_member_died() {
     }
     advance(&mut session, Micros::from_ms(7));
     session
-        .apply(Action::Fault(Fault::Process(0, ProcessFault::Kill)))
+        .apply_input(Input::Fault(Fault::Process(0, ProcessFault::Kill)))
         .expect("the member is running");
     advance_secs(&mut session, 8);
     let fate = expect_single_unanswered_write(&session, SHELL, "size big");
@@ -256,7 +256,7 @@ fn watch_retried_on_another_member_resumes_at_the_next_revision() {
         let mut session = ready_session();
         let name = "shell 2".to_owned();
         session
-            .apply(Action::OpenShell { name })
+            .apply_input(Input::OpenShell { name })
             .expect("the shell name is unused");
         session
     };
@@ -295,9 +295,9 @@ fn rewound_session_shows_both_the_pending_and_the_eventual_outcome() {
     let settled = session.now();
     submit(&mut session, SHELL, "sim heal");
     advance_secs(&mut session, 2);
-    let seek = |to| Action::Seek(etcdscope::session::Seek::To(to));
+    let seek = |to| Navigation::Seek(etcdscope::session::Seek::To(to));
     session
-        .apply(seek(then))
+        .navigate(seek(then))
         .expect("the time is within the session's history");
     let lines = session.shell_lines_from(SHELL, 0);
     let line = lines
@@ -315,7 +315,7 @@ fn rewound_session_shows_both_the_pending_and_the_eventual_outcome() {
     ));
     // Once the write is permanently lost, there is no later outcome to report.
     session
-        .apply(seek(settled))
+        .navigate(seek(settled))
         .expect("the time is within the session's history");
     assert!(
         session.command_failure_details(SHELL, line).writes[0]
@@ -394,7 +394,7 @@ fn final_write_outcomes_never_change_and_match_the_store() {
         for nth in 0..outcomes.len() {
             let name = format!("s{nth}");
             session
-                .apply(Action::OpenShell { name: name.clone() })
+                .apply_input(Input::OpenShell { name: name.clone() })
                 .expect("the shell name is unused");
             let endpoint = format!("127.0.0.1:{}2379", ["", "2", "3"][rng.below(3) as usize]);
             submit(

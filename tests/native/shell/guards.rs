@@ -5,7 +5,7 @@
 use std::{env, fs, ops::Range};
 
 use etcdscope::{
-    session::{Action, SCRIPT_SHELL, Session},
+    session::{Input, SCRIPT_SHELL, Session},
     sim::Config,
     units::Rng,
 };
@@ -202,7 +202,7 @@ fn run_in_every_mode(
     let mut with_file = ready.clone();
     let (path, bytes) = ("s.sh".to_owned(), script.to_owned().into());
     with_file
-        .apply(Action::File { path, bytes })
+        .apply_input(Input::File { path, bytes })
         .expect("the file fits");
     let mut outputs = vec![
         ("as a file", run_script(&mut with_file, "bash s.sh")),

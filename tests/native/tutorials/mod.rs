@@ -4,8 +4,8 @@ mod cases;
 mod generated;
 
 use etcdscope::{
-    article::{Adapter, Article, ArticleChecker, BlockKind, Instruction, Mode, Runner},
-    session::{Action, Session, Status},
+    article::{Adapter, Article, ArticleChecker, BlockKind, Mode, Runner, RunnerRequest},
+    session::{Input, Session, Status},
     sim::Config,
     units::{Micros, Release},
 };
@@ -32,9 +32,7 @@ fn exec(session: &mut Session, line: &str) -> String {
             );
             return String::from_utf8(report.stdout).expect("the output is text");
         }
-        session
-            .apply(Action::Advance(Micros::from_ms(5)))
-            .expect("time advances");
+        session.advance(Micros::from_ms(5));
     }
 }
 
@@ -99,14 +97,18 @@ impl Reader {
                 self.session.now() < Micros::from_secs(300),
                 "never ends: {text}"
             );
-            let action = match runner.poll(&mut self.adapter, &self.session) {
-                Instruction::Apply(action) => action,
-                Instruction::Run(line) => Action::Submit {
+            let action = match runner.next_request(&mut self.adapter, &self.session) {
+                RunnerRequest::Apply(action) => action,
+                RunnerRequest::Run(line) => Input::Submit {
                     shell: runner.shell().to_owned(),
                     line,
                 },
-                Instruction::Wait => Action::Advance(runner.poll_interval(self.session.now())),
-                Instruction::Report(outcome) => {
+                RunnerRequest::Wait => {
+                    self.session
+                        .advance(runner.poll_interval(self.session.now()));
+                    continue;
+                }
+                RunnerRequest::Report(outcome) => {
                     let report = self.session.output(&outcome.shell).expect("a command ran");
                     if report.exit.is_some_and(|code| code != 0) {
                         self.errors.push(format!(
@@ -117,15 +119,17 @@ impl Reader {
                     }
                     continue;
                 }
-                Instruction::Skip(step, _) => {
+                RunnerRequest::Skip(step, _) => {
                     self.skipped.push(article.steps[step].text.clone());
                     continue;
                 }
-                Instruction::Abort => return self.errors.push("aborted".to_owned()),
-                Instruction::Done => return,
+                RunnerRequest::Abort => return self.errors.push("aborted".to_owned()),
+                RunnerRequest::Done => return,
                 _ => continue,
             };
-            self.session.apply(action).expect("the action is accepted");
+            self.session
+                .apply_input(action)
+                .expect("the action is accepted");
         }
     }
 }

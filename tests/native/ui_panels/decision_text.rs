@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use etcdscope::{
     raft::Rules,
-    session::{Action, Session, view::Wait, view::Waiting},
+    session::{Input, Session, view::Wait, view::Waiting},
     sim::{Decision, DecisionRecord},
     units::{Index, Micros, Say as _, Speech, Term},
 };
@@ -204,14 +204,12 @@ fn session_lists_member_actions_with_timestamps_newest_first() {
     assert_eq!(first.member, leader);
     assert!(first.packet.is_some(), "a vote made it leader");
     session
-        .apply(Action::Fault(sim::Fault::Process(
+        .apply_input(Input::Fault(sim::Fault::Process(
             leader,
             sim::ProcessFault::Kill,
         )))
         .expect("the member is running");
-    session
-        .apply(Action::Advance(Micros::from_secs(5)))
-        .expect("advancing time never fails");
+    session.advance(Micros::from_secs(5));
     let second = elected(&session).expect("a leader was elected");
     assert!(second.at > first.at && second.member != leader);
     let own = session.decisions(Some(second.member), 1_000);
@@ -224,14 +222,14 @@ fn in_flight_message_shows_why_it_was_sent_and_how_the_receiver_will_react() {
     let mut session = Session::with_ready_cluster(sim::Config::tutorial());
     let leader = session.cluster().leader.expect("the cluster has a leader");
     session
-        .apply(Action::Fault(sim::Fault::Process(
+        .apply_input(Input::Fault(sim::Fault::Process(
             leader,
             sim::ProcessFault::Kill,
         )))
         .expect("the member is running");
     let mut seen = BTreeSet::new();
     for _ in 0..10_000 {
-        session.apply(Action::Step).expect("an event is scheduled");
+        session.step().expect("an event is scheduled");
         for message in session.cluster().messages {
             let name = message.name;
             let on_arrival = session.predict_receiver_decisions(message.id);

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use bytes::Bytes;
 use etcdscope::{
-    session::{Action, Session, view},
+    session::{Input, Session, view},
     sim::Config,
     units::{Index, Micros, Revision, Term},
 };
@@ -35,14 +35,12 @@ fn key_inspector_shows_what_changed_and_explains_each_field() {
     let mut session = Session::with_ready_cluster(Config::tutorial());
     let line = r#"put cfg '{"host":"a","port":8080}'; lease grant 200; put cfg '{"host":"a","port":9090}' --lease=$LEASE; del cfg"#;
     session
-        .apply(Action::Submit {
+        .apply_input(Input::Submit {
             shell: "shell 1".to_owned(),
             line: line.to_owned(),
         })
         .expect("the shell exists");
-    session
-        .apply(Action::Advance(Micros::from_secs(1)))
-        .expect("time passes");
+    session.advance(Micros::from_secs(1));
     let render = |words, revision| {
         let context = Context {
             session: &session,

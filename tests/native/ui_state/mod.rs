@@ -7,7 +7,7 @@ mod selection;
 mod shortcuts;
 
 use etcdscope::{
-    session::{Action, Session},
+    session::{Input, Session},
     sim::Config,
     units::Micros,
 };
@@ -17,7 +17,7 @@ use ui_host::host::Host;
 fn host_after(lines: &[&str]) -> Host {
     let host = Host::new(Session::with_ready_cluster(Config::tutorial()));
     for line in lines {
-        host.apply(Action::Submit {
+        host.apply(Input::Submit {
             shell: "shell 1".to_owned(),
             line: (*line).to_owned(),
         });

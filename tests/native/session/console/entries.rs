@@ -116,12 +116,12 @@ fn entries_survive_their_shell() {
     let mut session = ready_session();
     let name = || "other".to_owned();
     session
-        .apply(Action::OpenShell { name: name() })
+        .apply_input(Input::OpenShell { name: name() })
         .expect("the name is free");
     submit(&mut session, "other", "put a 1");
     advance(&mut session, Micros::from_secs(1));
     session
-        .apply(Action::CloseShell { name: name() })
+        .apply_input(Input::CloseShell { name: name() })
         .expect("the shell exists");
     assert_eq!(transcript(&session), ["$ put a 1|OK [rev 2]"]);
 }
@@ -133,7 +133,7 @@ fn the_past_shows_later_entries_as_later() {
         play::position_before_entry(&session, entries(&session)[1].id).expect("it is a command");
     let present = transcript(&session);
     session
-        .apply(Action::Seek(Seek::At(before)))
+        .seek(Seek::At(before))
         .expect("the history is whole");
     let later: Vec<_> = entries(&session)
         .iter()

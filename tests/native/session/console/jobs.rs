@@ -6,8 +6,8 @@ use super::*;
 
 fn stop_first_job(session: &mut Session) {
     match session.jobs().remove(0).stop {
-        Action::Submit { line, .. } => enter(session, &line),
-        other => session.apply(other).expect("the job can be stopped"),
+        Input::Submit { line, .. } => enter(session, &line),
+        other => session.apply_input(other).expect("the job can be stopped"),
     }
     advance(session, Micros::from_secs(1));
 }
@@ -101,7 +101,7 @@ fn a_watch_on_an_isolated_member_is_stalled() {
 fn a_second_contender_is_never_called_the_holder() {
     let mut session = session_after(&["lock job"]);
     let (copy, shell) = session.shell_copy(SHELL);
-    session.apply(copy).expect("the shell can be copied");
+    session.apply_input(copy).expect("the shell can be copied");
     submit(&mut session, &shell, "lock job");
     for _ in 0..200 {
         advance(&mut session, Micros(250));

@@ -7,7 +7,7 @@ use etcdscope::{
     session::{
         Position, Seek, link, play,
         play::narration::Event,
-        script::{Keyword, Style},
+        script::{InputKeyword, Style},
     },
 };
 
@@ -64,26 +64,26 @@ fn random_sample(seed: u64) -> Sample {
             0..=3 => {
                 let index =
                     usize::try_from(inputs.rng.below(COMMANDS.len() as u64)).expect("it is small");
-                Action::Submit {
+                Input::Submit {
                     shell,
                     line: COMMANDS[index].to_owned(),
                 }
             }
-            4..=6 => inputs.random_input(Keyword::Line, &session),
-            7 => inputs.random_input(Keyword::Fault, &session),
+            4..=6 => inputs.generate_input(InputKeyword::Line, &session),
+            7 => inputs.generate_input(InputKeyword::Fault, &session),
             _ => {
                 let others = [
-                    Keyword::Open,
-                    Keyword::Close,
-                    Keyword::Interrupt,
-                    Keyword::Endpoint,
+                    InputKeyword::Open,
+                    InputKeyword::Close,
+                    InputKeyword::Interrupt,
+                    InputKeyword::Endpoint,
                 ];
                 let index = usize::try_from(inputs.rng.below(4)).expect("it is small");
-                inputs.random_input(others[index], &session)
+                inputs.generate_input(others[index], &session)
             }
         };
         // A rejected input must leave no trace, which the comparisons check too.
-        let _result = session.apply(action);
+        let _result = session.apply_input(action);
         let span = [1, 3_000, 400_000, 3_000_000]
             [usize::try_from(inputs.rng.below(4)).expect("it is small")];
         let span = Micros(1 + inputs.rng.below(span));
@@ -105,9 +105,9 @@ fn assert_same_log(session: &Session, expected: &[ConsoleEntry], context: &str) 
 fn the_log_is_the_same_after_a_reload_and_a_link() {
     for (seed, Sample { session, .. }) in samples() {
         let payload = session
-            .save()
+            .to_script()
             .expect("the history is whole")
-            .to_script(Style::Short);
+            .to_text(Style::Short);
         let link = link::validate_script(payload.into_bytes()).expect("the link is a script");
         for script in [session.script(), link] {
             let reopened = Session::from_script(&script).expect("the script replays");
@@ -129,21 +129,17 @@ fn the_log_is_the_same_after_a_rewind_and_on_a_fork() {
         let end = log(&session);
         for (at, expected) in moments.iter().rev().step_by(3) {
             let context = format!("seed {seed} at {at:?}");
-            session
-                .apply(Action::Seek(Seek::At(*at)))
-                .expect("the history is whole");
+            session.seek(Seek::At(*at)).expect("the history is whole");
             assert_same_log(&session, expected, &context);
             let mut fork = session.clone();
-            fork.apply(Action::Fork { name: None })
+            fork.navigate(Navigation::Fork { name: None })
                 .expect("the past can be forked");
             assert_same_log(&fork, expected, &context);
             advance(&mut fork, Micros::from_secs(3));
             let reopened = Session::from_script(&fork.script()).expect("the script replays");
             assert_same_log(&reopened, &log(&fork), &context);
         }
-        session
-            .apply(Action::Seek(Seek::Now))
-            .expect("the branch has an end");
+        session.seek(Seek::Now).expect("the branch has an end");
         assert_same_log(&session, &end, &format!("seed {seed}"));
     }
 }
@@ -153,8 +149,13 @@ fn a_fork_inside_an_entry_drops_the_rest_of_its_output() {
     let mut session = session_after(&["for i in 1 2 3 4; do echo $i; sleep 1; done"]);
     let middle = session.now();
     advance(&mut session, Micros::from_secs(5));
-    for action in [Action::Seek(Seek::To(middle)), Action::Fork { name: None }] {
-        session.apply(action).expect("the past can be forked");
+    for navigation in [
+        Navigation::Seek(Seek::To(middle)),
+        Navigation::Fork { name: None },
+    ] {
+        session
+            .navigate(navigation)
+            .expect("the past can be forked");
     }
     assert_eq!(entries(&session), log(&session));
     advance(&mut session, Micros::from_secs(5));
@@ -232,8 +233,7 @@ fn an_effect_never_precedes_its_cause() {
             };
             if let Some(cause) = all[index..].iter().find(is_cause) {
                 let mut then = session.clone();
-                then.apply(Action::Seek(Seek::At(cause.at)))
-                    .expect("the history is whole");
+                then.seek(Seek::At(cause.at)).expect("the history is whole");
                 let rows = output_of(&log(&then)[index]).map(|output| row_texts(&output.rows));
                 assert_eq!(rows, Some(row_texts(&output.rows)), "{context}");
             }

@@ -369,7 +369,7 @@ fn hint_adds_missing_certificate_flags() {
         );
         let shell = SHELL.to_owned();
         session
-            .apply(Action::Interrupt { shell })
+            .apply_input(Input::Interrupt { shell })
             .expect("the shell exists");
         let output = run(&mut session, &suggested);
         assert_eq!(output.exit, Some(0), "{suggested}: {output:?}");

@@ -38,7 +38,7 @@ fn run_and_get_hint(session: &mut Session, text: &str) -> (String, Option<Hint>)
     if session.shell_state(SHELL) != Some(ShellState::Idle) {
         let shell = SHELL.to_owned();
         session
-            .apply(Action::Interrupt { shell })
+            .apply_input(Input::Interrupt { shell })
             .expect("the shell exists");
     }
     (text, hint)

@@ -93,7 +93,7 @@ fn perform_somehow(
     }
     let program = action.go_program(session).expect("a request has a Go form");
     session
-        .apply(Action::File {
+        .apply_input(Input::File {
             path: "main.go".to_owned(),
             bytes: program.into(),
         })
@@ -460,7 +460,7 @@ fn go_programs_fail_without_a_quorum_as_their_commands_do() {
         let program = find_action(&session, &key, &kind).go_program(&session);
         let (path, bytes) = ("main.go".to_owned(), program.expect("a Go form").into());
         session
-            .apply(Action::File { path, bytes })
+            .apply_input(Input::File { path, bytes })
             .expect("the file is written");
         let line = format!("for name in {stopped}; do sim kill $name; done; go run main.go");
         submit(&mut session, SHELL, &line);

@@ -62,7 +62,7 @@ fn a_keep_alive_whose_only_member_dies_is_stalled_until_it_gets_all_endpoints() 
     stdout_of(&mut session, "sim kill infra1; sleep 5");
     let shell = session.jobs().remove(0).shell;
     session
-        .apply(Action::Endpoint {
+        .apply_input(Input::Endpoint {
             shell: shell.clone(),
             endpoint: "127.0.0.1:22379".to_owned(),
         })

@@ -141,7 +141,7 @@ fn find_action(
 fn enter(session: &mut Session, line: &str) -> String {
     let name = session.free_shell_name();
     session
-        .apply(Action::OpenShell { name: name.clone() })
+        .apply_input(Input::OpenShell { name: name.clone() })
         .expect("a shell can be opened");
     submit(session, &name, line);
     advance(session, Micros::from_ms(300));
@@ -156,7 +156,7 @@ fn perform(session: &mut Session, action: &playground_logic::Action) -> String {
         Step::Type(command) => enter(session, &command.text),
         Step::Interrupt(shell) => {
             session
-                .apply(Action::Interrupt { shell })
+                .apply_input(Input::Interrupt { shell })
                 .expect("the shell exists");
             advance(session, Micros::from_ms(300));
             String::new()

@@ -158,7 +158,7 @@ fn a_stopped_watch_misses_events_without_being_stalled() {
     advance(&mut session, Micros::from_ms(300));
     let shell = SHELL.to_owned();
     session
-        .apply(Action::Interrupt { shell })
+        .apply_input(Input::Interrupt { shell })
         .expect("the shell exists");
     stdout_of(&mut session, "put k one");
     let view = model(&session, 20);
@@ -191,7 +191,7 @@ fn lock_keys_say_who_holds_and_who_waits() {
     }
     let shell = session.jobs()[0].shell.clone();
     session
-        .apply(Action::Interrupt { shell })
+        .apply_input(Input::Interrupt { shell })
         .expect("the shell exists");
     advance(&mut session, Micros::from_ms(300));
     let [now, earlier] =
@@ -300,7 +300,7 @@ fn a_watch_command_lists_the_endpoints_only_if_its_shell_lacks_one() {
         playground_logic::all_endpoints(&session).join(","),
     );
     session
-        .apply(Action::Endpoint { shell, endpoint })
+        .apply_input(Input::Endpoint { shell, endpoint })
         .expect("the shell exists");
     assert!(
         !command(&session).contains("ndpoints"),
