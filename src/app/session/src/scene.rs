@@ -13,7 +13,7 @@ use crate::{
     inputs::external::{ExternalClient, ExternalJob},
     kubelet::Kubelet,
     requests::{
-        exchange::{Exchanges, StartedProgram},
+        exchange::{Exchanges, StartedProgram, request_number},
         outcomes::Outcomes,
         renewal::Renewal,
         watch_log::WatchRecord,
@@ -22,7 +22,7 @@ use crate::{
         shell::{self, FIRST_SHELL, RunningCommand, Shell, Submission},
         transcript::{Transcript, Written},
     },
-    view::{CommandSummary, FaultEvent, Line, LineKind, Waiting},
+    view::{CommandSummary, FaultEvent, Line, LineKind, RequestKey, Waiting},
 };
 use ctl::job::{Effect, Event, Output, YIELD_INTERVAL};
 use etcd::tls::NODE;
@@ -105,13 +105,15 @@ pub(super) struct Scene {
     pub(super) watch_log: Vec<WatchRecord>,
 }
 
-/// An event for the branch's chronicle that cannot be read from the simulation's state later.
+/// An event for the branch's chronicle.
 #[derive(Clone, Debug)]
 pub(super) enum TimelineEvent {
     /// A command line started a program.
     Command(Arc<CommandRecord>),
-    /// A fault was injected or repaired.
-    Fault(FaultEvent),
+    /// A fault was injected or repaired, by the input with this index if any.
+    Fault(FaultEvent, Option<usize>),
+    /// The command with this run ID sent a request, or received a response to it.
+    Request(u64, RequestKey),
     /// A shell echoed this command line, whether or not it starts a program.
     Typed(Arc<CommandRecord>, Arc<Line>),
     /// A command received a response, which explains its next output.
@@ -280,7 +282,7 @@ impl Scene {
     /// Processes the next simulation event and delivers the resulting notices to their jobs.
     pub(super) fn step(&mut self) -> Happened {
         let waits = self.wait_reasons_if_timeout_is_next();
-        let happened = self.world.step();
+        let (happened, reported) = (self.world.step(), self.timeline_events.len());
         self.observe_cluster(happened);
         let watch_log = std::mem::take(&mut self.watch_log);
         self.watch_log = self.updated_watch_log(watch_log);
@@ -312,6 +314,9 @@ impl Scene {
         self.end_leaderless_external_streams();
         self.announce_exits();
         self.record_timed_out_waits(waits);
+        if happened == Happened::Something || self.timeline_events.len() > reported {
+            self.observe_outcome();
+        }
         happened
     }
 
@@ -353,9 +358,7 @@ impl Scene {
 
     /// Records for the timeline that a fault was injected or repaired.
     pub(super) fn add_fault_to_timeline(&mut self, fault: FaultEvent) {
-        let replaces_data = matches!(fault, FaultEvent::Booted(_) | FaultEvent::Forced(_));
-        self.timeline_events.push(TimelineEvent::Fault(fault));
-        self.observe_fault(replaces_data);
+        self.observe_fault(fault);
         self.forget_stale_read();
     }
 
@@ -414,7 +417,10 @@ impl Scene {
                 self.collect_pipe_writes(shell_index);
                 return exit;
             };
-            effects.extend(self.serve_sim_request(shell_index, &sim_command, errors_shown));
+            let input = running.map(|running| running.record.submission.input);
+            effects.extend(self.attribute_faults(input, |scene| {
+                scene.serve_sim_request(shell_index, &sim_command, errors_shown)
+            }));
         }
     }
 
@@ -476,7 +482,12 @@ impl Scene {
             Effect::Call { .. } | Effect::Send { .. } | Effect::Timer { .. } | Effect::Redis { .. }
         ));
         if let Some(running) = &self.shells[shell_index].running {
-            self.record_request(running.run, &effect);
+            let (run, number) = (running.run, request_number(&effect));
+            let sender = number.and_then(|number| running.program.sender_of(number));
+            self.record_request(run, &effect, sender.unwrap_or_default());
+            let request =
+                number.map(|number| TimelineEvent::Request(run, RequestKey::Call(run, number)));
+            self.timeline_events.extend(request);
         }
         let Some(running) = &mut Arc::make_mut(&mut self.shells[shell_index]).running else {
             return;

@@ -131,6 +131,8 @@ pub struct JobContext {
     note_on_exit: Option<Note>,
     pub(crate) effects: Vec<Effect>,
     pub(crate) balancer: Balancer,
+    pub(crate) has_endpoints_flag: bool,
+    pub(crate) has_printed_help: bool,
     last_id: u32,
     streams: Set<u32>,
 }
@@ -281,6 +283,17 @@ impl JobContext {
     /// Whether the command's endpoints are the playground's *all members*, rather than a list of its own.
     pub fn uses_all_members(&self) -> bool {
         self.balancer == Balancer::AllMembers
+    }
+
+    /// Returns whether the command line has `--endpoints`. The environment variable does not count.
+    #[doc(hidden)]
+    pub const fn has_endpoints_flag(&self) -> bool {
+        self.has_endpoints_flag
+    }
+
+    #[doc(hidden)]
+    pub const fn has_printed_help(&self) -> bool {
+        self.has_printed_help
     }
 
     /// Returns the command's endpoints as they are dialed, in the order in which to try them.

@@ -137,6 +137,7 @@ impl Invocation {
     /// Applies environment variables, prints the `--debug` output, determines the endpoints and
     /// checks the certificate flags.
     fn resolve_endpoints(&mut self, context: &mut JobContext, note: Note) -> Result<(), Failure> {
+        context.has_endpoints_flag = self.flags.changed("endpoints");
         self.apply_env_vars(context, note)?;
         if self.flags.get_bool("debug") {
             context.write_stderr(self.format_debug_output());

@@ -57,6 +57,16 @@ pub struct Job {
     running: ProgramState,
 }
 
+/// What the session needs to know about the job that sent a request.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Sender {
+    /// Whether the user wrote the request, as with `etcdctl txn` or curl. A lock makes its own.
+    pub sends_typed_request: bool,
+    pub has_endpoints_flag: bool,
+    pub is_go_program: bool,
+}
+
 /// The program that a job runs, with its current state.
 #[derive(Clone, Debug, Default, PartialEq)]
 enum ProgramState {
@@ -289,6 +299,18 @@ impl Job {
         !self.context.ended
             && !self.context.login.is_pending()
             && self.running.runs_until_interrupted()
+    }
+
+    fn sender(&self) -> Sender {
+        use ctl::CommandState::{Txn, Unary};
+        Sender {
+            sends_typed_request: matches!(
+                self.running,
+                ProgramState::Ctl(Txn(_) | Unary(_)) | ProgramState::Curl(_)
+            ),
+            has_endpoints_flag: self.context.has_endpoints_flag(),
+            is_go_program: self.go_program().is_some(),
+        }
     }
 
     /// Returns the Unix time at which the job started, if it is a watch or a lease keep-alive.

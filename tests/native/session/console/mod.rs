@@ -4,6 +4,7 @@ mod entries;
 mod folding;
 mod jobs;
 mod members;
+mod origins;
 mod replay;
 
 use etcdscope::{
@@ -21,7 +22,7 @@ fn enter(session: &mut Session, line: &str) {
     let mut shell = session.prompt_shell().to_owned();
     if session.keeps_running(&shell) {
         let (copy, name) = session.shell_copy(&shell);
-        session.apply(copy).expect("the shell can be copied");
+        session.apply_input(copy).expect("the shell can be copied");
         shell = name;
     }
     submit(session, &shell, line);
@@ -32,7 +33,7 @@ fn session_after(lines: &[&str]) -> Session {
     let mut session = ready_session();
     let (shell, endpoint) = (SHELL.to_owned(), etcdscope::session::ALL_MEMBERS.to_owned());
     session
-        .apply(Action::Endpoint { shell, endpoint })
+        .apply_input(Input::Endpoint { shell, endpoint })
         .expect("the shell exists");
     lines.iter().for_each(|line| enter(&mut session, line));
     session

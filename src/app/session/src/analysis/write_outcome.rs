@@ -57,7 +57,7 @@ pub(crate) fn command_failure_details(scene: &Scene, shell: &str, line: u64) -> 
     let Some(run) = scene.run_started_by(shell, line) else {
         return FailureDetails::default();
     };
-    let trails = request_records_of_run(scene, run).into_iter();
+    let trails = scene.world().request_trails_of_job(Owner(run));
     let open = trails
         .filter(|trail| trail.answered.is_none())
         .take(WRITES_MAX);
@@ -72,23 +72,6 @@ pub(crate) fn command_failure_details(scene: &Scene, shell: &str, line: u64) -> 
         gave_up: scene.timed_out.get(&run).cloned(),
         ask,
     }
-}
-
-/// Returns the simulator's records of the requests that one command line sent, oldest first.
-/// Commands on the same line reuse call numbers, so a lookup by call number would find only the
-/// last command's requests.
-fn request_records_of_run(scene: &Scene, run: u64) -> Vec<&Trail> {
-    let (world, owner) = (scene.world(), Owner(run));
-    let typed = scene.command_of_run(run);
-    if !typed.is_some_and(|typed| typed.text.contains([';', '&', '|'])) {
-        return world.request_trails_of_job(owner).collect();
-    }
-    let mut all: Vec<&Trail> = world
-        .trails()
-        .filter(|trail| trail.owner == owner)
-        .collect();
-    all.reverse();
-    all
 }
 
 impl Session {
@@ -113,7 +96,7 @@ impl Session {
     pub fn has_stalled_write(&self, shell: &str, line: u64) -> bool {
         let (scene, world) = (&self.scene, self.scene.world());
         let run = scene.run_started_by(shell, line);
-        let trails = run.map(|run| request_records_of_run(scene, run));
+        let trails = run.map(|run| scene.world().request_trails_of_job(Owner(run)));
         let mut open = trails
             .into_iter()
             .flatten()
@@ -177,8 +160,8 @@ fn suggest_other_member(scene: &Scene, shell: &str, run: u64) -> Option<Alternat
     let is_own = |endpoint: &str| shell.endpoint.split(',').any(|own| own == endpoint);
     let exchanges = scene.exchanges.iter_from(&(run, 0));
     let mut exchanges = exchanges.take_while(|(key, _)| key.0 == run);
-    if !exchanges.all(|(_, exchange)| is_own(exchange.endpoint()))
-        || scene.command_of_run(run)?.text.contains("--endpoints")
+    if !exchanges
+        .all(|(_, exchange)| is_own(exchange.endpoint()) && !exchange.sender.has_endpoints_flag)
     {
         return None;
     }

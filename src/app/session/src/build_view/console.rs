@@ -8,7 +8,7 @@ use crate::{
     event_log::{Body, EventLog, LogEntry, Output},
     model::{CommandOutput, Console, ConsoleEntry, ConsoleQuery, EntryContent, OutputRow},
     terminal::shell::RunningCommand,
-    view::{Line, LineKind},
+    view::{Line, LineKind, RequestKey},
 };
 
 /// Longer output is always folded.
@@ -28,12 +28,11 @@ fn is_short(output: &Output) -> bool {
     last.is_some_and(|last| last.lines_so_far <= UNFOLDED_LINES_MAX)
 }
 
-/// Help text is asked for in order to be read, so it is not folded.
+/// Help and usage messages are printed in order to be read, so they are not folded.
 fn is_help(output: &Output) -> bool {
-    let mut words = output.source.command.text.split_whitespace();
     let lines = output.chunks.iter().flat_map(|chunk| chunk.lines.iter());
     is_short(output)
-        && (words.any(|word| matches!(word, "help" | "--help" | "-h" | "?"))
+        && (output.chunks.iter().any(|chunk| chunk.is_help)
             || lines.take(2).any(|printed| {
                 printed.line.text.eq_ignore_ascii_case("usage:") || printed.line.text == "NAME:"
             }))
@@ -92,6 +91,16 @@ impl Session {
     pub fn next_entry_id(&self) -> u64 {
         let log = self.event_log();
         log.dropped + log.count_up_to(self.position()) as u64
+    }
+
+    /// Returns the requests that a console entry has sent, or whose responses it shows, up to the playhead.
+    /// For an event, it is the request that the event happened to.
+    #[doc(hidden)]
+    pub fn requests_of_entry(&self, id: u64) -> Vec<RequestKey> {
+        let entry = self.event_log().entry_with_id(id);
+        entry.map_or_else(Vec::new, |entry| {
+            entry.origin.requests_up_to(self.position()).collect()
+        })
     }
 
     /// Returns the commands, input and output of the whole console, exactly as they were printed.

@@ -73,6 +73,7 @@ impl Session {
             requests.calls.extend(asked.map(|(index, asked)| {
                 let (asked, endpoint) = (ClientRequest::Call(asked), scene.default_endpoint());
                 let exchange = Exchange {
+                    sender: shell::Sender::default(),
                     sent_at: Micros::ZERO,
                     last_sent_at: Micros::ZERO,
                     endpoints: vec![endpoint],

@@ -74,14 +74,12 @@ impl Session {
             return None;
         }
         let typed = scene.command_records.iter().rev().take(COMMANDS_SEARCHED);
-        let (typed, exchange) =
-            typed
-                .filter(|typed| typed.shell == shell.name)
-                .find_map(|typed| {
-                    let ((run, _), exchange) = scene.exchanges.iter_from(&(typed.run, 0)).next()?;
-                    (*run == typed.run).then_some((typed, exchange))
-                })?;
-        let names_endpoints = typed.text.contains("--endpoints") || typed.text.contains("go run");
+        let exchange = typed
+            .filter(|typed| typed.shell == shell.name)
+            .find_map(|typed| {
+                let ((run, _), exchange) = scene.exchanges.iter_from(&(typed.run, 0)).next()?;
+                (*run == typed.run).then_some(exchange)
+            })?;
         let members = || {
             exchange
                 .endpoints
@@ -96,7 +94,7 @@ impl Session {
         members()
             .find(is_up)
             .or(members().next())
-            .filter(|_| names_endpoints)
+            .filter(|_| exchange.sender.has_endpoints_flag || exchange.sender.is_go_program)
     }
 
     fn did_last_command_time_out(&self, shell: &str) -> bool {

@@ -8,6 +8,7 @@ use crate::{
     model::Comparison,
     replace_control_chars,
     scene::{Scene, TimelineEvent},
+    view::RequestKey,
 };
 use etcd::api::{KeyValue, Request, Response, StreamResponse, TxnResponse, response_op};
 use forms::ClientRequest;
@@ -79,6 +80,7 @@ impl Scene {
     /// Reports a response to the log, before its command handles it.
     pub(crate) fn observe_response(&mut self, notice: &Notice) {
         let run = notice.owner().0;
+        self.observe_answered_requests(run, notice);
         let mut delivery = Delivery {
             run,
             ..Delivery::default()
@@ -132,6 +134,32 @@ impl Scene {
             .push(TimelineEvent::Delivered(delivery));
     }
 
+    fn observe_answered_requests(&mut self, run: u64, notice: &Notice) {
+        let mut report = |request| {
+            self.timeline_events
+                .push(TimelineEvent::Request(run, request));
+        };
+        match notice {
+            Notice::Message {
+                stream,
+                message: StreamResponse::Watch(watch),
+                ..
+            } if !watch.events.is_empty() => {
+                for pair in watch.events.iter().filter_map(|event| event.kv.as_ref()) {
+                    report(RequestKey::Event(
+                        run,
+                        *stream,
+                        pair.mod_revision.unsigned_abs(),
+                    ));
+                }
+            }
+            Notice::Response { call: number, .. } | Notice::Message { stream: number, .. } => {
+                report(RequestKey::Call(run, *number));
+            }
+            _ => {}
+        }
+    }
+
     /// Returns the false comparisons of a transaction that the user typed. Locks make their own.
     fn failed_comparisons_of(
         &self,
@@ -139,15 +167,11 @@ impl Scene {
         call: u32,
         response: &TxnResponse,
     ) -> Option<Vec<Comparison>> {
-        let ClientRequest::Call(Request::Txn(request)) = &self.exchanges.get(&(run, call))?.request
-        else {
+        let exchange = self.exchanges.get(&(run, call))?;
+        let ClientRequest::Call(Request::Txn(request)) = &exchange.request else {
             return None;
         };
-        let is_typed = || {
-            self.command_of_run(run)
-                .is_some_and(|command| command.text.contains("txn"))
-        };
-        let all = (!response.succeeded && is_typed())
+        let all = (!response.succeeded && exchange.sender.sends_typed_request)
             .then(|| comparisons_of(self, request, response))??;
         Some(
             all.into_iter()

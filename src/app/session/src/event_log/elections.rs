@@ -1,5 +1,7 @@
-//! Summarizes each election from the members' decisions, and says why leaders stepped down.
+//! Summarizes each election from the members' decisions, says why leaders stepped down, and tracks
+//! who leads.
 
+use super::Observation;
 use crate::play::narration::{Event, member_names};
 use raft::{Decision, VoteRefusal};
 use sim::World;
@@ -14,6 +16,9 @@ struct Campaign {
     candidate: usize,
     term: Term,
     is_pre_vote: bool,
+    started: Micros,
+    /// The start of the previous round for the same term, such as the pre-vote, or else `started`.
+    first_started: Micros,
     /// When the round is reported as failed. `None` once it has been, although votes may still arrive.
     deadline: Option<Micros>,
     /// The members that granted their vote, and those of them whose vote has reached the candidate.
@@ -32,6 +37,10 @@ pub(super) struct Elections {
     /// The index, term and process epoch of each member that was elected and has not stepped down.
     leaders: Vec<(usize, Term, u32)>,
     has_had_leader: bool,
+    /// The term and index of the cluster's leader, as last reported.
+    current: Option<(Term, usize)>,
+    /// For each member that has won an election, when its latest winning campaign started.
+    wins: Vec<(usize, Micros)>,
 }
 
 impl Elections {
@@ -51,7 +60,7 @@ impl Elections {
     }
 
     /// Reads the new decisions, and returns what they amount to.
-    pub(super) fn take_events(&mut self, world: &World) -> Vec<Event> {
+    pub(super) fn take_observations(&mut self, world: &World) -> Vec<Observation> {
         let first = self.next_decision;
         let new: Vec<_> = world
             .decisions()
@@ -60,11 +69,12 @@ impl Elections {
             .collect();
         // A leader records that it steps down before it records why.
         let leaders = self.leaders.clone();
-        let mut events = Vec::new();
+        let (mut events, mut has_vote) = (Vec::new(), false);
         for record in new.into_iter().rev() {
             self.next_decision = record.number + 1;
             if let sim::Decision::Raft(decision) = record.decision {
-                events.extend(self.read_vote(world, record.member, decision));
+                has_vote |= is_election_step(world, record.member, decision);
+                events.extend(self.read_vote(world, (record.member, record.at), decision));
                 events.extend(describe_leader_decision(
                     world,
                     &leaders,
@@ -79,11 +89,39 @@ impl Elections {
                 (campaign.deadline, campaign.refused) = (None, Vec::new());
             }
         }
+        let events = events.into_iter().map(Observation::Event);
         events
+            .chain(has_vote.then_some(Observation::Vote))
+            .collect()
+    }
+
+    /// Reports the cluster's leader if it has changed. That takes no election if the leader fails.
+    pub(super) fn take_leader_change(&mut self, world: &World) -> Option<Observation> {
+        let node = world
+            .leader()
+            .and_then(|member| Some((member, world.node(member)?)));
+        let leader = node.and_then(|(member, node)| Some((node.server()?.raft().term(), member)));
+        if std::mem::replace(&mut self.current, leader) == leader {
+            return None;
+        }
+        let win = self
+            .wins
+            .iter()
+            .find(|(winner, _)| Some(*winner) == world.leader());
+        Some(Observation::Leader {
+            leader,
+            name: node.map_or("", |(_, node)| &node.member().name).into(),
+            campaign_started: win.map(|(_, started)| *started),
+        })
     }
 
     /// Returns the summary of the round that `decision` ends, if any.
-    fn read_vote(&mut self, world: &World, member: usize, decision: Decision) -> Vec<Event> {
+    fn read_vote(
+        &mut self,
+        world: &World,
+        (member, at): (usize, Micros),
+        decision: Decision,
+    ) -> Vec<Event> {
         let index_of = |candidate| {
             self.campaigns
                 .iter()
@@ -104,6 +142,11 @@ impl Elections {
                     candidate: member,
                     term,
                     is_pre_vote: pre,
+                    started: at,
+                    first_started: previous
+                        .as_ref()
+                        .filter(|previous| previous.term == term)
+                        .map_or(at, |previous| previous.started),
                     deadline,
                     granted: vec![member],
                     counted: vec![member],
@@ -122,6 +165,9 @@ impl Elections {
                 self.leaders.retain(|(leader, ..)| *leader != member);
                 self.leaders.push((member, term, epoch_of(world, member)));
                 self.has_had_leader = true;
+                self.wins.retain(|(winner, _)| *winner != member);
+                self.wins
+                    .extend(won.as_ref().map(|won| (member, won.first_started)));
                 // Rivals have lost, which is worth a sentence only if they were refused. That came first.
                 let mut events = Vec::new();
                 for rival in self.campaigns.iter_mut().filter(|rival| rival.term <= term) {
@@ -165,6 +211,19 @@ impl Elections {
             _ => {}
         }
         Vec::new()
+    }
+}
+
+/// Returns whether a decision is a visible step of an election: starting a campaign, granting a vote
+/// (but not a pre-vote), or receiving one. A candidate's vote for itself is part of starting the campaign.
+fn is_election_step(world: &World, member: usize, decision: Decision) -> bool {
+    match decision {
+        Decision::Campaigns { .. } => true,
+        Decision::VoteGranted { pre, .. } => !pre,
+        Decision::VoteCounted { from, granted, .. } => {
+            granted && world.member_index(from) != Some(member)
+        }
+        _ => false,
     }
 }
 

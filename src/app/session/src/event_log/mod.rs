@@ -10,15 +10,22 @@
 mod delivery;
 mod elections;
 mod observer;
+mod origin;
 mod output;
+mod raft_entries;
 
 pub(crate) use delivery::Delivery;
 pub(crate) use observer::{Observation, Observer};
+pub(crate) use origin::Origin;
 pub(crate) use output::{Chunk, Output, PendingOutput, PrintedLine, Source, push_line};
 
 use std::sync::Arc;
 
-use crate::{Position, play::narration::Event, view::FaultEvent};
+use crate::{
+    Position,
+    play::narration::Event,
+    view::{FaultEvent, RequestKey},
+};
 use output::Role;
 use units::{List, Micros};
 
@@ -43,6 +50,7 @@ pub(crate) struct LogEntry {
     /// The position just after the entry's first event.
     pub(crate) at: Position,
     pub(crate) body: Body,
+    pub(crate) origin: Origin,
 }
 
 #[derive(Clone, Debug)]
@@ -60,6 +68,7 @@ pub(crate) enum Body {
 impl LogEntry {
     fn bytes(&self) -> usize {
         ENTRY_BYTES
+            + self.origin.bytes()
             + match &self.body {
                 Body::Output(output) => output.bytes(),
                 Body::Fault(_) => 0,
@@ -81,7 +90,12 @@ impl LogEntry {
         matches!(&self.body, Body::Output(output) if output.role != Role::Other && output.end.is_none())
     }
 
+    fn is_output_of(&self, run: u64) -> bool {
+        matches!(&self.body, Body::Output(output) if output.source.command.run == run)
+    }
+
     fn truncate(&mut self, here: Position) {
+        self.origin.truncate(here);
         match &mut self.body {
             Body::Output(output) => output.truncate(here),
             Body::Fault(_) => {}
@@ -101,22 +115,28 @@ pub(crate) struct EventLog {
 }
 
 impl EventLog {
-    pub(crate) fn push(&mut self, at: Position, body: Body) {
-        let entry = LogEntry { at, body };
+    pub(crate) fn push(&mut self, at: Position, body: Body, origin: Origin) {
+        let entry = LogEntry { at, body, origin };
         self.bytes += entry.bytes();
         self.entries.push_back(entry);
         self.drop_excess();
     }
 
-    pub(crate) fn push_event(&mut self, at: Position, event: Event, revision: Option<u64>) {
+    pub(crate) fn push_event(
+        &mut self,
+        at: Position,
+        event: Event,
+        revision: Option<u64>,
+        origin: Origin,
+    ) {
         let is_same = |entry: &LogEntry| matches!(&entry.body, Body::Event { event: other, .. } if **other == event);
         // A failed election causes no output, and only a fault or another event changes its result.
         let can_skip =
             |entry: &LogEntry| entry.is_routine() || matches!(entry.body, Body::Output(_));
         let earlier = self.find_recent(is_same, can_skip);
         match earlier.filter(|_| event.may_repeat()) {
-            Some(index) => self.change_entry(index, |body| {
-                if let Body::Event { repeats, .. } = body {
+            Some(index) => self.change_entry(index, |entry| {
+                if let Body::Event { repeats, .. } = &mut entry.body {
                     repeats.push_back(at);
                 }
             }),
@@ -129,6 +149,7 @@ impl EventLog {
                         revision,
                         repeats,
                     },
+                    origin,
                 );
             }
         }
@@ -137,25 +158,37 @@ impl EventLog {
     /// Adds output to its command's latest entry if the order allows that, and otherwise to a new one.
     pub(crate) fn push_output(&mut self, at: Position, pending: PendingOutput) {
         let (run, role) = (pending.source.command.run, pending.role());
-        let is_own = |entry: &LogEntry| matches!(&entry.body, Body::Output(output) if output.source.command.run == run);
         let may_precede = |entry: &LogEntry| match role {
             Role::Renewal => entry.is_routine(),
             _ => entry.is_passive() && at.stamp.time.since(entry.at.stamp.time) < REORDER_TIME_MAX,
         };
-        let own = self.find_recent(is_own, may_precede).filter(|index| {
+        let own = self.find_recent(|entry| entry.is_output_of(run), may_precede).filter(|index| {
             matches!(&self.entries[*index].body, Body::Output(output) if output.accepts(&pending))
         });
         match own {
-            Some(index) => self.change_entry(index, |body| {
-                if let Body::Output(output) = body {
+            Some(index) => self.change_entry(index, |entry| {
+                if let Body::Output(output) = &mut entry.body {
                     output.extend(at, pending);
                 }
             }),
             None if pending.is_worth_an_entry() => {
-                self.push(at, Body::Output(Output::new(at, pending)));
+                let origin = Origin::of_input(Some(pending.source.command.submission.input));
+                self.push(at, Body::Output(Output::new(at, pending)), origin);
             }
             None => {}
         }
+    }
+
+    /// Adds a request to its command's latest entry, if that can still grow.
+    pub(crate) fn add_request(&mut self, at: Position, run: u64, request: RequestKey) {
+        if let Some(index) = self.find_recent(|entry| entry.is_output_of(run), |_| true) {
+            self.change_entry(index, |entry| entry.origin.add_request(at, request));
+        }
+    }
+
+    pub(crate) fn entry_with_id(&self, id: u64) -> Option<&LogEntry> {
+        self.entries
+            .get(usize::try_from(id.checked_sub(self.dropped)?).ok()?)
     }
 
     /// Returns the index of the newest entry that `is_wanted`, if `can_skip` all entries after it.
@@ -171,10 +204,10 @@ impl EventLog {
         (is_wanted(entry) && entry.bytes() < ENTRY_BYTES_MAX).then_some(index)
     }
 
-    fn change_entry(&mut self, index: usize, change: impl FnOnce(&mut Body)) {
+    fn change_entry(&mut self, index: usize, change: impl FnOnce(&mut LogEntry)) {
         let entry = &mut self.entries[index];
         self.bytes -= entry.bytes();
-        change(&mut entry.body);
+        change(entry);
         self.bytes += entry.bytes();
         self.drop_excess();
     }

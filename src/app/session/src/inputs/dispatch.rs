@@ -55,10 +55,12 @@ impl Scene {
             },
             Input::External { call, action } => self.apply_external_action(*call, action)?,
             Input::Fault(fault) => {
-                self.apply_faults(std::slice::from_ref(fault))?;
+                let faults = std::slice::from_ref(fault);
+                self.attribute_faults(Some(self.inputs), |scene| scene.apply_faults(faults))?;
             }
         }
         self.inputs += 1;
+        self.observe_outcome();
         Ok(())
     }
 }

@@ -1,6 +1,6 @@
 //! Undoes one command or clicked fault at a time.
 
-use crate::{Input, Position, Seek, Session, event_log::Body, view::ShellState};
+use crate::{Input, Position, Seek, Session, view::ShellState};
 
 /// Returns the position before the input at `at`, and before those that only prepared a shell for it.
 pub(super) fn before_preparations(session: &Session, mut at: Position) -> Position {
@@ -81,22 +81,13 @@ pub fn undid_several_commands(session: &Session) -> bool {
     commands.nth(1).is_some()
 }
 
-/// Returns the position before the input that submitted the command of a console entry, and before
-/// the inputs that only prepared its shell. Returns `None` if the entry is no command, or if that
-/// position has been discarded.
+/// Returns the position before the input that caused a console entry, and before the inputs that only
+/// prepared its shell. Returns `None` if no input caused it, or if that position has been discarded.
 pub fn position_before_entry(session: &Session, id: u64) -> Option<Position> {
-    let (branch, log) = (
-        &session.branches[session.current_branch],
-        session.event_log(),
-    );
-    let entry = log
-        .entries
-        .get(usize::try_from(id.checked_sub(log.dropped)?).ok()?)?;
-    let Body::Output(output) = &entry.body else {
-        return None;
-    };
-    let inputs = output.source.command.submission.input;
-    let stamp = branch.input_at(inputs)?.stamp;
+    let inputs = session.event_log().entry_with_id(id)?.origin.input?;
+    let stamp = session.branches[session.current_branch]
+        .input_at(inputs)?
+        .stamp;
     Some(before_preparations(session, Position { stamp, inputs }))
 }
 

@@ -16,6 +16,7 @@ use etcd::api::{
     request_op, response_op,
 };
 use forms::{ClientRequest, ClientResponse};
+use shell::Sender;
 use sim::{MemberFailure, Notice, Owner};
 use units::{Map, Micros};
 
@@ -52,6 +53,7 @@ pub(crate) struct Exchange {
     pub(crate) endpoints: Vec<String>,
     pub(crate) tls: Option<Arc<etcd::tls::Client>>,
     pub(crate) request: ClientRequest,
+    pub(crate) sender: Sender,
     /// The stream that this request was sent on, if an earlier request opened it.
     pub(crate) parent_stream: Option<u32>,
     /// The source line of the program that made the request, or 0 if there is none.
@@ -155,9 +157,17 @@ fn puts_of_txn<'a>(txn: &'a TxnRequest, response: Option<&TxnResponse>) -> Vec<&
     puts
 }
 
+/// Returns the number of the call or stream that `effect` starts.
+pub(crate) const fn request_number(effect: &Effect) -> Option<u32> {
+    match effect {
+        Effect::Call { call: number, .. } | Effect::Open { stream: number, .. } => Some(*number),
+        _ => None,
+    }
+}
+
 impl Scene {
     /// Records the request in `effect`, if there is one, for the given run.
-    pub(crate) fn record_request(&mut self, run: u64, effect: &Effect) {
+    pub(crate) fn record_request(&mut self, run: u64, effect: &Effect, sender: Sender) {
         self.record_keep_alive_request(run, effect);
         let (number, endpoints, tls, asked) = match effect {
             Effect::Call {
@@ -204,6 +214,7 @@ impl Scene {
             endpoints: endpoints.iter().map(strip_scheme).collect(),
             tls: tls.clone(),
             request: asked,
+            sender,
             parent_stream: None,
             source_line: 0,
             revision_at_send: self.highest_applied_revision(),

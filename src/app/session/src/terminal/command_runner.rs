@@ -330,6 +330,7 @@ impl Scene {
         let running = RunningCommand {
             run,
             line,
+            is_help: record.is_go && super::shell_kinds::is_go_help_command(text),
             record,
             title: shell::tab_title_for(text),
             program,
@@ -401,6 +402,7 @@ impl Scene {
         let command = commands::parse(command_line, &self.member_names());
         let command = command.map(|command| command.unwrap_or(SimCommand::Nothing));
         let awaited = command.as_ref().ok().and_then(SimCommand::wait_condition);
+        let is_help = matches!(command, Ok(SimCommand::Text(_)));
         let running = self.shells[shell_index].running.as_ref();
         if let Some(WaitCondition::Leadership(member)) = awaited
             && running.is_some_and(|running| running.program.has_sim_command_waited())
@@ -445,6 +447,7 @@ impl Scene {
         let Some(mut running) = self.shell_mut(shell_index).running.take() else {
             return Vec::new();
         };
+        running.is_help |= is_help;
         let timer = awaited.and_then(|awaited| match awaited {
             WaitCondition::Leadership(_) if self.input_format >= InputFormat::V8 => {
                 running.program.suspend_sim_command()

@@ -79,6 +79,8 @@ pub(crate) enum CommandSource {
 pub(crate) struct RunningCommand {
     /// The command's run ID, which also identifies its requests and timers in the simulation.
     pub(crate) run: u64,
+    /// Whether the simulator itself has printed help for this command line.
+    pub(crate) is_help: bool,
     /// The ID of the transcript line that shows the command.
     pub(crate) line: u64,
     pub(crate) record: Arc<CommandRecord>,

@@ -17,6 +17,10 @@ pub(crate) fn go_variables_file(shell: &str) -> String {
     )
 }
 
+pub(super) fn is_go_help_command(text: &str) -> bool {
+    matches!(text, "?" | "help" | "help()")
+}
+
 impl Scene {
     pub(crate) fn open_shell(&mut self, name: &str, kind: ShellKind) -> Result<(), Refusal> {
         if name.trim().is_empty() {
@@ -41,7 +45,7 @@ impl Scene {
         if text.is_empty() || text.starts_with("//") {
             return Code::default();
         }
-        if matches!(text, "?" | "help" | "help()") {
+        if is_go_help_command(text) {
             return Code::from_command(
                 to_argv(&["printf", "%s", &forms::go_help()]),
                 Vec::new(),

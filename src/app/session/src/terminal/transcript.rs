@@ -39,6 +39,7 @@ pub(crate) struct Written {
     pub(crate) joint: Joint,
     /// Whether the last line has no newline yet.
     pub(crate) is_open: bool,
+    pub(crate) is_help: bool,
 }
 
 /// How a piece of output relates to the line before it.
@@ -77,6 +78,7 @@ impl Transcript {
                 lines,
                 joint,
                 is_open,
+                is_help: false,
             },
         )
     }

@@ -68,7 +68,7 @@ impl Branch {
             discarded_inputs: self.discarded_inputs,
             keyframes: self.keyframes.truncated_at(at),
             has_sparse_keyframes: self.has_sparse_keyframes,
-            chronicle: self.chronicle.truncated_at(scene),
+            chronicle: self.chronicle.truncated_at(at),
             tip: None,
         }
     }

@@ -1,22 +1,19 @@
 //! Records what has happened on a branch. The [`EventLog`] has everything that the user reads, in one
 //! order, and the other lists index the history by kind for the timeline.
 //!
+//! It detects nothing itself, but files what the scene and its [`crate::event_log::Observer`] report.
 //! Events are recorded only when time advances for the first time, never during a replay.
 
 use std::sync::Arc;
 
 use super::{Position, ReplayTarget};
 use crate::{
-    analysis::MemberLog,
-    event_log::{Body, Delivery, EventLog, Observation, PendingOutput, Source},
+    event_log::{Body, Delivery, EventLog, Observation, Origin, PendingOutput, Source},
     play::narration::Event,
     scene::{CommandRecord, Scene, TimelineEvent},
-    view::{FaultEvent, Landmark, RecordKind},
+    view::{FaultEvent, Landmark, RecordKind, RequestKey},
 };
-use etcd::record::{Act, InternalRequest};
-use raft::Entry;
-use sim::{Decision, DecisionRecord, MembershipState, Node, Owner, World};
-use units::{Index, LeaseId, List, Map, Micros, NodeId, Term};
+use units::{Index, LeaseId, List, Map, Micros, Term};
 
 /// A record that a leader was elected or that the cluster lost its leader.
 #[derive(Clone, Debug)]
@@ -44,7 +41,6 @@ pub(crate) struct CommitRecord {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct LeaseRecord {
     pub(crate) at: Position,
-    index: Index,
     pub(crate) lease: LeaseId,
     pub(crate) what: LeaseEvent,
 }
@@ -100,56 +96,12 @@ pub(crate) struct Chronicle {
     pub(crate) commands: List<CommandStart>,
     /// The positions at which a member started a campaign, granted a vote or received a vote.
     votes: List<Position>,
-    /// The sequence number of the last `DecisionRecord` (a logged action of a member, such as
-    /// granting a vote) that was checked for election activity.
-    last_seen_decision: u64,
-    last_leader: Option<(Term, usize)>,
-    /// The IDs of the members that are known to have been removed.
-    removed_ids: Vec<NodeId>,
-    last_commit_index: Index,
-    /// The lease events of entries that are committed but that no member has applied yet.
-    pending_lease_events: Vec<(Index, LeaseId, LeaseEvent)>,
 }
 
 impl Chronicle {
     /// Records the timeline events that have occurred in `scene` since the previous call.
     pub(super) fn record_new_events(&mut self, scene: &mut Scene) {
-        let booted = self.record_reported_events(scene);
-        let world = scene.world();
-        let leader = leader_term_and_index(world);
-        if leader != self.last_leader {
-            self.last_leader = leader;
-            let at = scene.position();
-            let asked = leader.and_then(|leader| campaign_start_time(world, leader));
-            let node = leader.and_then(|(_, member_index)| world.node(member_index));
-            let name = node.map_or("", |node| &node.member().name).into();
-            self.elections.push_back(LeaderChange {
-                at,
-                leader_term_and_index: leader,
-                name,
-                campaign_started: asked,
-            });
-        }
-        self.record_votes(scene);
-        let world = scene.world();
-        if !removed_nodes(world)
-            .map(node_id)
-            .eq(self.removed_ids.iter().copied())
-        {
-            self.record_removals(scene, booted);
-        }
-        let (committed, member) = highest_commit(world);
-        if committed > self.last_commit_index {
-            self.record_commits(scene, member, committed);
-        }
-        if !self.pending_lease_events.is_empty() {
-            self.record_applied_lease_events(scene);
-        }
-    }
-
-    /// Records the events that the scene has collected. Returns whether the cluster was booted.
-    fn record_reported_events(&mut self, scene: &mut Scene) -> bool {
-        let (at, mut booted) = (scene.position(), false);
+        let (at, mut requests) = (scene.position(), Vec::new());
         let (mut pending, mut delivery) = (None::<PendingOutput>, Delivery::default());
         for event in scene.take_timeline_events() {
             let continues = match (&event, &pending) {
@@ -157,7 +109,10 @@ impl Chronicle {
                     TimelineEvent::Output(source, _) | TimelineEvent::Ended(source, _),
                     Some(pending),
                 ) => source.command.run == pending.source.command.run && pending.end.is_none(),
-                _ => matches!(event, TimelineEvent::Command(_)),
+                _ => matches!(
+                    event,
+                    TimelineEvent::Command(_) | TimelineEvent::Request(..)
+                ),
             };
             if let Some(done) = pending.take_if(|_| !continues) {
                 self.log.push_output(at, done);
@@ -177,10 +132,13 @@ impl Chronicle {
                 TimelineEvent::Command(typed) => {
                     self.commands.push_back(CommandStart { at, typed });
                 }
-                TimelineEvent::Fault(what) => {
-                    booted |= matches!(what, FaultEvent::Booted(_));
-                    self.record_fault(at, what);
+                TimelineEvent::Fault(what, input) => {
+                    let what = Arc::new(what);
+                    self.log
+                        .push(at, Body::Fault(Arc::clone(&what)), Origin::of_input(input));
+                    self.faults.push_back(FaultRecord { at, what });
                 }
+                TimelineEvent::Request(run, key) => requests.push((run, key)),
                 TimelineEvent::Typed(command, line) => {
                     pending
                         .insert(begin(Source {
@@ -202,28 +160,56 @@ impl Chronicle {
         if let Some(done) = pending {
             self.log.push_output(at, done);
         }
-        booted
-    }
-
-    fn record_fault(&mut self, at: Position, what: FaultEvent) {
-        let what = Arc::new(what);
-        self.log.push(at, Body::Fault(Arc::clone(&what)));
-        self.faults.push_back(FaultRecord { at, what });
+        // The entry that shows a response may only just have been added.
+        for (run, key) in requests {
+            self.log.add_request(at, run, key);
+        }
     }
 
     fn record_observation(&mut self, at: Position, observation: Observation) {
         match observation {
-            Observation::Event(event) => self.log.push_event(at, event, None),
+            Observation::Event(event) => self.log.push_event(at, event, None, Origin::default()),
+            Observation::RequestEvent {
+                event,
+                request,
+                input,
+            } => {
+                self.log
+                    .push_event(at, event, None, Origin::of_request(at, request, input));
+            }
+            Observation::Lease(lease, what) => self.record_lease_event(at, lease, what),
             Observation::Expiry {
                 lease,
+                index,
                 keys,
                 revision,
             } => {
+                self.record_lease_event(at, lease, LeaseEvent::Expired);
                 let event = match revision {
                     Some(_) => Event::LeaseExpired(self.lease_letter(lease), keys),
                     None => Event::EmptyLeaseExpired(self.lease_letter(lease)),
                 };
-                self.log.push_event(at, event, revision);
+                let origin = Origin::of_request(at, RequestKey::Entry(index), None);
+                self.log.push_event(at, event, revision, origin);
+            }
+            Observation::Leader {
+                leader,
+                name,
+                campaign_started,
+            } => self.elections.push_back(LeaderChange {
+                at,
+                leader_term_and_index: leader,
+                name,
+                campaign_started,
+            }),
+            Observation::Vote => self.votes.push_back(at),
+            Observation::Commit { index, term, kind } => {
+                self.commits.push_back(CommitRecord {
+                    at,
+                    index,
+                    term,
+                    kind,
+                });
             }
             Observation::Write {
                 revision,
@@ -255,6 +241,14 @@ impl Chronicle {
         }
     }
 
+    fn record_lease_event(&mut self, at: Position, lease: LeaseId, what: LeaseEvent) {
+        self.leases.push_back(LeaseRecord { at, lease, what });
+        self.grant_count += u64::from(what == LeaseEvent::Granted);
+        if what == LeaseEvent::Granted && !self.lease_numbers.contains_key(&lease) {
+            self.lease_numbers.insert(lease, self.grant_count);
+        }
+    }
+
     /// See [`crate::Session::lease_letter`].
     pub(crate) fn lease_letter(&self, id: LeaseId) -> String {
         match self.lease_numbers.get(&id) {
@@ -270,103 +264,16 @@ impl Chronicle {
             .map(|(id, _)| *id)
     }
 
-    fn record_votes(&mut self, scene: &Scene) {
-        let world = scene.world();
-        let last = last_decision_number(world);
-        if last == self.last_seen_decision {
-            return;
-        }
-        let new = world.decisions().rev();
-        let mut new = new.take_while(|record| record.number > self.last_seen_decision);
-        if new.any(|record| is_election_step(world, record)) {
-            self.votes.push_back(scene.position());
-        }
-        self.last_seen_decision = last;
-    }
-
-    /// Records an event for each newly removed member. Nothing is recorded if the cluster was just
-    /// booted from other data directories, because that replaces all members at once.
-    fn record_removals(&mut self, scene: &Scene, booted: bool) {
-        let at = scene.position();
-        let left =
-            removed_nodes(scene.world()).filter(|node| !self.removed_ids.contains(&node_id(node)));
-        let names: Vec<String> = left
-            .filter(|_| !booted)
-            .map(|node| node.member().name.clone())
-            .collect();
-        for name in names {
-            self.record_fault(at, FaultEvent::Removed(name));
-        }
-        self.removed_ids = removed_nodes(scene.world()).map(node_id).collect();
-    }
-
-    /// Records the pending lease events whose entries some member has applied. A lease starts or
-    /// ends when its entry is first applied.
-    fn record_applied_lease_events(&mut self, scene: &Scene) {
-        let (at, applied) = (scene.position(), highest_applied_index(scene.world()));
-        let count = self
-            .pending_lease_events
-            .iter()
-            .take_while(|(index, ..)| *index <= applied)
-            .count();
-        for (index, lease, what) in self.pending_lease_events.drain(..count) {
-            self.leases.push_back(LeaseRecord {
-                at,
-                index,
-                lease,
-                what,
-            });
-            self.grant_count += u64::from(what == LeaseEvent::Granted);
-            if what == LeaseEvent::Granted && !self.lease_numbers.contains_key(&lease) {
-                self.lease_numbers.insert(lease, self.grant_count);
-            }
-        }
-    }
-
-    fn record_commits(&mut self, scene: &Scene, member: usize, to: Index) {
-        let at = scene.position();
-        let from = self.last_commit_index;
-        self.last_commit_index = to;
-        let Some(node) = scene.world().node(member) else {
-            return;
-        };
-        for index in (from.0 + 1..=to.0).map(Index) {
-            let Some(entry) = MemberLog::new(node).get(index) else {
-                continue;
-            };
-            self.commits.push_back(CommitRecord {
-                at,
-                index,
-                term: entry.term,
-                kind: RecordKind::of(entry),
-            });
-            self.pending_lease_events
-                .extend(lease_event_of(scene.world(), entry));
-        }
-    }
-
-    /// Returns a copy without the events after `scene`, for a branch that forks there.
-    pub(super) fn truncated_at(&self, scene: &Scene) -> Self {
-        let here = scene.position();
-        let commits = events_up_to(&self.commits, here, |committed| committed.at);
-        // Members that are down report no commit index, but the recorded commits still count.
-        let recorded = commits
-            .last()
-            .map(|commit| commit.index)
-            .unwrap_or_default();
-        let committed = highest_commit(scene.world()).0.max(recorded);
+    /// Returns a copy without the events after `here`, for a branch that forks there.
+    pub(super) fn truncated_at(&self, here: Position) -> Self {
         let leases = events_up_to(&self.leases, here, |lease_record| lease_record.at);
         let later = self.leases.iter().skip(leases.len());
         let later_grants = later
-            .clone()
             .filter(|record| record.what == LeaseEvent::Granted)
             .count();
         let grant_count = self.grant_count - later_grants as u64;
         let mut lease_numbers = self.lease_numbers.clone();
         lease_numbers.retain(|_, number| *number <= grant_count);
-        let unapplied = later.map(|record| (record.index, record.lease, record.what));
-        let unapplied = unapplied.chain(self.pending_lease_events.iter().copied());
-        let coming = unapplied.filter(|(index, ..)| *index <= committed);
         Self {
             log: self.log.truncated_at(here),
             writes: events_up_to(&self.writes, here, |write| write.at),
@@ -374,16 +281,11 @@ impl Chronicle {
             lease_numbers,
             grant_count,
             elections: events_up_to(&self.elections, here, |change| change.at),
-            commits,
+            commits: events_up_to(&self.commits, here, |committed| committed.at),
             leases,
             faults: events_up_to(&self.faults, here, |fault| fault.at),
             commands: events_up_to(&self.commands, here, |started| started.at),
             votes: events_up_to(&self.votes, here, |at| *at),
-            last_seen_decision: last_decision_number(scene.world()),
-            last_leader: leader_term_and_index(scene.world()),
-            removed_ids: removed_nodes(scene.world()).map(node_id).collect(),
-            last_commit_index: committed,
-            pending_lease_events: coming.collect(),
         }
     }
 
@@ -530,110 +432,4 @@ fn events_up_to<T: Clone>(
 
 fn events_from<T: Clone>(events: &List<T>, here: Position, at: impl Fn(&T) -> Position) -> List<T> {
     events.skip(partition_point(events, |value| at(value) < here))
-}
-
-fn leader_term_and_index(world: &World) -> Option<(Term, usize)> {
-    let member_index = world.leader()?;
-    let raft = world.node(member_index)?.server()?.raft();
-    Some((raft.term(), member_index))
-}
-
-fn removed_nodes(world: &World) -> impl Iterator<Item = &Node> {
-    let nodes = world.nodes();
-    nodes.filter(|node| node.membership() == MembershipState::Removed)
-}
-
-fn node_id(node: &Node) -> NodeId {
-    node.identity().id
-}
-
-/// Returns the time at which a leader started campaigning for its term, including the pre-vote
-/// phase if there was one.
-fn campaign_start_time(world: &World, (term, member_index): (Term, usize)) -> Option<Micros> {
-    let is_campaign = |record: &&DecisionRecord| {
-        let Decision::Raft(raft::Decision::Campaigns {
-            term: campaign_term,
-            ..
-        }) = record.decision
-        else {
-            return false;
-        };
-        record.member == member_index && campaign_term == term
-    };
-    let mut campaigns = world.decisions().rev().filter(is_campaign);
-    let last = campaigns.next()?;
-    Some(campaigns.next().map_or(last.at, |first| first.at))
-}
-
-/// Returns the sequence number of the newest entry in the world's log of notable member actions,
-/// such as campaigns and votes, or 0 if that log is empty.
-fn last_decision_number(world: &World) -> u64 {
-    let last = world.decisions().next_back();
-    last.map_or(0, |record| record.number)
-}
-
-/// Returns whether a member's logged action is a visible step of an election: starting a campaign,
-/// granting a vote (but not a pre-vote), or receiving one. A candidate's vote for itself is part of
-/// starting the campaign.
-fn is_election_step(world: &World, record: &DecisionRecord) -> bool {
-    let Decision::Raft(decision) = record.decision else {
-        return false;
-    };
-    let own = || world.node(record.member).map(|node| node.identity().id);
-    match decision {
-        raft::Decision::Campaigns { .. } => true,
-        raft::Decision::VoteGranted { pre, .. } => !pre,
-        raft::Decision::VoteCounted { from, granted, .. } => granted && own() != Some(from),
-        _ => false,
-    }
-}
-
-/// Returns the highest commit index of any running member, and that member's index.
-fn highest_commit(world: &World) -> (Index, usize) {
-    let known = world
-        .nodes()
-        .enumerate()
-        .filter_map(|(member_index, node)| {
-            let server = node.server()?;
-            Some((server.raft().log().committed(), member_index))
-        });
-    known.max_by_key(|(index, _)| *index).unwrap_or_default()
-}
-
-fn highest_applied_index(world: &World) -> Index {
-    let known = world.nodes().map(|node| node.state().consistent_index());
-    known.max().unwrap_or_default()
-}
-
-/// Returns the entry's index, the lease and the kind of event if the entry grants or revokes a
-/// lease.
-fn lease_event_of(world: &World, entry: &Entry) -> Option<(Index, LeaseId, LeaseEvent)> {
-    if !matches!(
-        RecordKind::of(entry),
-        RecordKind::LeaseGrant | RecordKind::LeaseRevoke
-    ) {
-        return None;
-    }
-    let request = InternalRequest::from_bytes(&entry.data)?;
-    let is_expiry = || {
-        let header = request.header.as_ref();
-        let trail = header.and_then(|header| world.trail(header.id));
-        trail.is_some_and(|trail| trail.owner == Owner::UNTRACED)
-    };
-    let (lease, what) = match request.act.as_ref()? {
-        Act::LeaseGrant(grant) => (grant.id, LeaseEvent::Granted),
-        Act::LeaseRevoke(revoke) if is_expiry() => (revoke.id, LeaseEvent::Expired),
-        Act::LeaseRevoke(revoke) => (revoke.id, LeaseEvent::Revoked),
-        Act::Put(_)
-        | Act::DeleteRange(_)
-        | Act::Txn(_)
-        | Act::Compaction(_)
-        | Act::ClusterVersion(_)
-        | Act::Downgrade(_)
-        | Act::Login(_)
-        | Act::Auth(_)
-        | Act::Alarm(_)
-        | Act::MemberAttributes(_) => return None,
-    };
-    Some((entry.index, LeaseId(lease), what))
 }

@@ -168,6 +168,7 @@ fn usage_error(context: &mut JobContext, command: Command, text: &str) -> Failur
 }
 
 fn print_help(context: &mut JobContext, command: Command) -> Result<CommandState, Failure> {
+    context.has_printed_help = true;
     context.write_stdout(help::format_help(command));
     context.exit(0);
     Ok(CommandState::Over)
@@ -186,6 +187,7 @@ fn run_help_command(
     let text = format!("Unknown help topic [{}]\n", names.join(" "));
     // Cobra has not added `--help` to the root command at this point.
     let root = help::format_usage(program.root(), false);
+    context.has_printed_help = true;
     if help::uses_tabbed_help(program) {
         context.write_stderr(text);
         context.write_stdout(root);

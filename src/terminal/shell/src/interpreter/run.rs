@@ -363,6 +363,7 @@ impl Process {
         // The line may call a function that runs many programs, which must not all pick the same endpoint.
         shared.share_seed &= shared.input_format < units::InputFormat::V9;
         let (job, effects) = crate::start_job_in_format(launch, shared.input_format, files);
+        shared.has_printed_help |= job.context.has_printed_help();
         self.state = ProcessState::RunningJob(Box::new(ActiveJob {
             job,
             streams,

@@ -229,6 +229,7 @@ pub(super) struct SharedState {
     /// Terminal input that no process has read yet.
     pub(super) terminal_input: Pipe,
     pub(super) terminal_eof: bool,
+    pub(super) has_printed_help: bool,
     /// The IDs of the pipes that at least one process has open for reading.
     pub(super) pipes_with_readers: BTreeSet<u32>,
     pub(super) pipes_with_writers: BTreeSet<u32>,
@@ -352,6 +353,7 @@ impl SharedState {
             last_id: 0,
             terminal_input: Pipe::default(),
             terminal_eof: false,
+            has_printed_help: false,
             pipes_with_readers: BTreeSet::new(),
             pipes_with_writers: BTreeSet::new(),
             substitution_pipes: BTreeSet::new(),

@@ -156,10 +156,26 @@ impl Interpreter {
     /// Whether the call or stream with this ID belongs to an etcdctl that uses the playground's *all
     /// members*.
     pub fn uses_all_members(&self, request: u32) -> bool {
+        self.job_of_request(request)
+            .is_some_and(|job| job.context.uses_all_members())
+    }
+
+    /// Describes the job that owns the call or stream with this ID.
+    #[doc(hidden)]
+    pub fn sender_of(&self, request: u32) -> Option<crate::Sender> {
+        self.job_of_request(request).map(Job::sender)
+    }
+
+    fn job_of_request(&self, request: u32) -> Option<&Job> {
         let owner = self.shared.route_owner(request);
         let process = self.processes.iter().find(|each| Some(each.id) == owner);
-        let job = process.and_then(Process::running_job);
-        job.is_some_and(|job| job.context.uses_all_members())
+        process.and_then(Process::running_job)
+    }
+
+    /// Whether a program of this command line has printed its help.
+    #[doc(hidden)]
+    pub const fn has_printed_help(&self) -> bool {
+        self.shared.has_printed_help
     }
 
     /// Whether a foreground job is waiting for a password, which the terminal must not echo.

@@ -239,7 +239,7 @@ impl Scene {
         let (disconnected, is_over) = (job.disconnected, job.call.is_over());
         self.external_calls.insert(owner, job);
         for effect in effects {
-            self.record_request(owner, &effect);
+            self.record_request(owner, &effect, shell::Sender::default());
             self.apply_external_effect(Owner(owner), effect);
         }
         if !disconnected {
