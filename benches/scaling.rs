@@ -172,8 +172,7 @@ impl Workload {
                 let started = session.apply_input(Input::External { call, action: does });
                 started.map_err(|_| "the call was rejected")?;
             }
-            let advanced = session.advance(Micros::from_ms(2));
-            advanced.map_err(|_| "cannot advance the time")?;
+            session.advance(Micros::from_ms(2));
             black_box(session.take_external_responses());
         }
         let members = session.world().nodes();
@@ -189,14 +188,9 @@ impl Workload {
         for put in 0..puts {
             let line = format!("put {} v", String::from_utf8_lossy(&self.key(put)));
             let shell = session.prompt_shell().to_owned();
-            for action in [
-                Input::Submit { shell, line },
-                Action::Advance(Micros::from_ms(50)),
-            ] {
-                session
-                    .apply_input(action)
-                    .map_err(|_| "the input was rejected")?;
-            }
+            let submitted = session.apply_input(Input::Submit { shell, line });
+            submitted.map_err(|_| "the input was rejected")?;
+            session.advance(Micros::from_ms(50));
             black_box(session.console(&ConsoleQuery::latest(CONSOLE_WINDOW)));
         }
         assert!(
