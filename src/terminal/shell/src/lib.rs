@@ -60,6 +60,7 @@ pub struct Job {
 /// What the session needs to know about the job that sent a request.
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Sender {
     /// Whether the user wrote the request, as with `etcdctl txn` or curl. A lock makes its own.
     pub sends_typed_request: bool,

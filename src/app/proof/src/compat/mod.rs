@@ -483,7 +483,9 @@ impl crate::harness::visits::Inputs {
     ) -> session::Action {
         self.random_input(keyword, session)
     }
+}
 
+impl crate::harness::visits::Inputs {
     #[deprecated(note = "it omits the kinds of input that `Action` omits")]
     pub fn random_input(
         &mut self,

@@ -203,8 +203,8 @@ impl Inputs {
         self.random_text(&["shell 1", "two", "“3”\n"])
     }
 
-    /// Generates a random input for the script keyword `keyword`. The match is exhaustive, so a new
-    /// keyword must also get a generator.
+    /// Generates a random input for the script keyword `keyword`. The round-trip tests fail until a
+    /// new keyword has a generator.
     #[doc(hidden)]
     pub fn generate_input(&mut self, keyword: InputKeyword, session: &Session) -> Input {
         let shell = self.random_shell_name(session);
@@ -262,6 +262,7 @@ impl Inputs {
                 debug_assert_eq!(FaultKind::of(&fault), kind);
                 Input::Fault(fault)
             }
+            _ => unreachable!("{keyword:?} has no generator"),
         }
     }
 
