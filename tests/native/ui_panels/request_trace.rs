@@ -5,7 +5,7 @@ use etcdscope::{
     session::view::{RecordKind, TypedCommand},
     units::{Index, LeaseId, Revision, Term},
 };
-use ui_host::follow::{RequestTrace, TraceTarget};
+use ui_host::follow::{RequestTrace, Subject};
 use ui_host::trace_bar::breadcrumbs;
 
 use super::{chinese_strings, english_strings};
@@ -30,16 +30,16 @@ fn sample_put_trace() -> RequestTrace {
     }
 }
 
-fn terminal_line(shell: &str, line: u64) -> TraceTarget {
+fn terminal_line(shell: &str, line: u64) -> Subject {
     let shell = shell.to_owned();
-    TraceTarget::Line { shell, line }
+    Subject::Line { shell, line }
 }
 
 #[test]
 fn trace_of_a_put_lists_command_entry_revision_and_watch_events() {
     let names = |strings| -> Vec<String> {
         let links = breadcrumbs(
-            &TraceTarget::Entry(Index(28), Term(3)),
+            &Subject::Entry(Index(28), Term(3)),
             &sample_put_trace(),
             strings,
         );
@@ -52,13 +52,13 @@ fn trace_of_a_put_lists_command_entry_revision_and_watch_events() {
 
 #[test]
 fn watch_events_link_cycles_through_all_events() {
-    let next = |thing: &TraceTarget| {
+    let next = |thing: &Subject| {
         breadcrumbs(thing, &sample_put_trace(), english_strings())
             .pop()
             .and_then(|link| link.1)
     };
     assert_eq!(
-        next(&TraceTarget::Entry(Index(28), Term(3))),
+        next(&Subject::Entry(Index(28), Term(3))),
         Some(terminal_line("a", 3))
     );
     assert_eq!(next(&terminal_line("a", 3)), Some(terminal_line("b", 5)));
@@ -74,7 +74,7 @@ fn trace_of_an_expired_lease_has_no_command_link() {
         sent: 0,
         ..sample_put_trace()
     };
-    let links = breadcrumbs(&TraceTarget::Lease(LEASE), &trace, english_strings());
+    let links = breadcrumbs(&Subject::Lease(LEASE), &trace, english_strings());
     let names: Vec<&str> = links.iter().map(|link| link.0.as_str()).collect();
     assert_eq!(
         names,

@@ -1,34 +1,14 @@
-//! Tests for the inspector of a key, and the selection that it follows.
-
-use std::rc::Rc;
+//! Tests for the inspector of a key.
 
 use bytes::Bytes;
 use etcdscope::{
-    session::{Input, Session, view},
+    session::{Input, Session},
     sim::Config,
-    units::{Index, Micros, Revision, Term},
+    units::Micros,
 };
-use ui_host::follow::{SharedSelection, TraceTarget};
 use ui_store::store::inspector::{Context, key};
 
 use super::{chinese_strings, count_matches, english_strings, render_html};
-
-#[test]
-fn selecting_a_log_entry_selects_the_first_key_that_it_changed() {
-    let at = |key: &'static str, main| (Bytes::from(key), Revision { main, sub: 0 });
-    let follow = SharedSelection {
-        selected: TraceTarget::Entry(Index(11), Term(2)),
-        trace: Rc::new(view::RequestTrace {
-            changes: vec![at("hello", 4)],
-            ..view::RequestTrace::default()
-        }),
-        ..SharedSelection::default()
-    };
-    assert_eq!(
-        ui_host::follow::selected_revision(&follow),
-        Some(at("hello", 4))
-    );
-}
 
 #[test]
 fn key_inspector_shows_what_changed_and_explains_each_field() {

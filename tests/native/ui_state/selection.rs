@@ -2,14 +2,14 @@
 
 use etcdscope::{
     session::Session,
-    units::{Index, Term},
+    units::{Index, Revision, Term},
 };
 use playground_logic::Subject;
 use ui_base::{
     command::{UiCommand, UiState},
     platform::route::Mode,
 };
-use ui_host::follow::{SharedSelection, TraceTarget};
+use ui_host::follow::SharedSelection;
 
 use super::host_after;
 
@@ -63,14 +63,30 @@ fn key_and_its_log_entry_lead_to_each_other_only_in_the_workbench() {
         revision: Some(2),
     };
     let shared = select(&key);
-    assert_eq!(Subject::of_trace_target(shared.selected), Some(key.clone()));
+    assert_eq!(shared.traced, Some(key.clone()));
     let (index, term) = shared.trace.entry.expect("the put has a log entry");
     let entry = Subject::Entry(index, term);
     assert_eq!(select(&entry).subject, Some(key.clone()));
 
     host.dispatch(&UiCommand::SetMode(Mode::Learn));
     assert_eq!(select(&entry).subject, None);
-    assert_eq!(select(&key).selected, TraceTarget::Nothing);
+    assert_eq!(select(&key).traced, None);
+}
+
+#[test]
+fn change_is_that_of_the_selected_key_or_the_first_of_the_selected_request() {
+    let host = host_after(&["put a 1", "put b 1", "del '' --prefix"]);
+    let select = |subject: Subject| {
+        host.dispatch(&UiCommand::Select(Some(subject)));
+        SharedSelection::default().updated(&host)
+    };
+    let deletion = |key: &'static str, sub| (key.into(), Revision { main: 4, sub });
+    let shared = select(Subject::latest("b".into()));
+    assert_eq!(shared.change, Some(deletion("b", 1)));
+    assert!(shared.is_traced(&Subject::of_change(deletion("b", 1))));
+    let (index, term) = shared.trace.entry.expect("the deletion has a log entry");
+    let shared = select(Subject::Entry(index, term));
+    assert_eq!(shared.change, Some(deletion("a", 0)));
 }
 
 #[test]

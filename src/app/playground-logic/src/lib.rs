@@ -58,18 +58,12 @@ impl Subject {
         }
     }
 
-    /// Returns the subject that a step of a request trace stands for.
-    pub fn of_trace_target(target: TraceTarget) -> Option<Self> {
-        Some(match target {
-            TraceTarget::Nothing => return None,
-            TraceTarget::Line { shell, line } => Self::Line { shell, line },
-            TraceTarget::Entry(index, term) => Self::Entry(index, term),
-            TraceTarget::Revision(key, at) => Self::Key {
-                key,
-                revision: Some(at.main),
-            },
-            TraceTarget::Lease(lease) => Self::Lease(lease),
-        })
+    /// Returns the subject for one change of a key.
+    pub fn of_change((key, at): (Bytes, Revision)) -> Self {
+        Self::Key {
+            key,
+            revision: Some(at.main),
+        }
     }
 
     /// Whether it stands for a request, and not for something that the cluster holds.
@@ -82,15 +76,27 @@ impl Subject {
         self.is_request() || matches!(self, Self::Key { .. } | Self::Lease(_))
     }
 
-    /// Returns the argument for [`Session::request_trace`]. A key is looked up in the store of `member`.
-    pub fn trace_target(&self, session: &Session, member: usize) -> TraceTarget {
-        match self {
-            Self::Key { key, revision } => facts::key_at(session, member, key, *revision)
-                .map(|detail| detail.at)
-                .or(revision.map(|main| Revision { main, sub: 0 }))
-                .map_or(TraceTarget::Nothing, |at| {
-                    TraceTarget::Revision(key.clone(), at)
-                }),
+    /// Returns the change that a selected key stands for in the store of `member`.
+    pub fn change(&self, session: &Session, member: usize) -> Option<(Bytes, Revision)> {
+        let Self::Key { key, revision } = self else {
+            return None;
+        };
+        let at = facts::key_at(session, member, key, *revision)
+            .map(|detail| detail.at)
+            .or(revision.map(|main| Revision { main, sub: 0 }))?;
+        Some((key.clone(), at))
+    }
+
+    /// Converts a selection to the argument of [`Session::request_trace`] and [`Session::requests`].
+    /// A key has a trace only if it names a revision.
+    pub fn trace_target(selected: Option<&Self>) -> TraceTarget {
+        let Some(subject) = selected else {
+            return TraceTarget::Nothing;
+        };
+        match subject {
+            Self::Key { key, revision } => revision.map_or(TraceTarget::Nothing, |main| {
+                TraceTarget::Revision(key.clone(), Revision { main, sub: 0 })
+            }),
             Self::Lease(lease) => TraceTarget::Lease(*lease),
             Self::Line { shell, line } => TraceTarget::Line {
                 shell: shell.clone(),

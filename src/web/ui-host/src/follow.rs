@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use crate::host::{Host, Session, use_host_value};
 pub use playground_logic::Subject;
-pub use session::view::{RequestTrace, TraceTarget};
+pub use session::view::RequestTrace;
 use ui_base::{command::UiCommand, platform::route::Mode};
 
 /// The selected subject and member that all panels share, with the callbacks that change them.
@@ -18,18 +18,17 @@ pub struct SharedSelection {
     /// What the inspector shows. In the Workbench, a command or a log entry stands for the first key
     /// that it changed.
     pub subject: Option<Subject>,
-    /// A callback that selects a subject, or clears the selection.
-    pub inspect: Callback<Option<Subject>>,
-    /// The step of `trace` that is selected.
-    pub selected: TraceTarget,
+    /// The step of `trace` that is selected. A key names the revision of its selected change.
+    pub traced: Option<Subject>,
     /// The request trace of the selection. Each panel highlights its own part of it.
     pub trace: Rc<RequestTrace>,
-    /// A callback that selects a step of a request trace.
-    pub select: Callback<TraceTarget>,
-    /// The step that going back in the history would select, or `TraceTarget::Nothing` if there is
-    /// none.
-    pub back: TraceTarget,
-    pub forward: TraceTarget,
+    /// The selected change of a key, or else the first change that the traced request made.
+    pub change: Option<KeyRevision>,
+    /// A callback that selects a subject, or clears the selection.
+    pub select: Callback<Option<Subject>>,
+    /// The step that going back in the history would select.
+    pub back: Option<Subject>,
+    pub forward: Option<Subject>,
     /// The index of the member whose store is shown. Unless the user chose one, it is the session's
     /// default.
     pub member: usize,
@@ -46,42 +45,44 @@ impl SharedSelection {
         let selection = ui.selection();
         let default_member = || host.read(Session::best_informed_member);
         let member = selection.member.unwrap_or_else(default_member);
-        let target = |subject: Option<&Subject>| {
+        let change_of = |subject: &Subject| host.read(|session| subject.change(session, member));
+        let step_of = |subject: &Subject| match subject {
+            _ if subject.is_request() => Some(subject.clone()),
             // Only the Workbench has panels that trace a key or a lease.
-            let traced = subject.filter(|subject| is_workbench || subject.is_request());
-            traced.map_or(TraceTarget::Nothing, |subject| {
-                host.read(|session| subject.trace_target(session, member))
-            })
+            _ if !is_workbench => None,
+            Subject::Lease(_) => Some(subject.clone()),
+            _ => change_of(subject).map(Subject::of_change),
         };
-        let selected = target(selection.current());
-        let trace = host.read(|session| session.request_trace(&selected));
-        let first_change = trace.changes.first().filter(|_| is_workbench);
-        let changed_key = first_change.map(|(key, at)| Subject::Key {
-            key: key.clone(),
-            revision: Some(at.main),
-        });
+        let traced = selection.current().and_then(step_of);
+        let target = Subject::trace_target(traced.as_ref());
+        let trace = host.read(|session| session.request_trace(&target));
+        let first_change = trace.changes.first().cloned();
+        let changed_key = first_change.clone().filter(|_| is_workbench);
         Self {
-            subject: ui.details().cloned().or(changed_key),
-            selected,
+            subject: ui
+                .details()
+                .cloned()
+                .or(changed_key.map(Subject::of_change)),
+            change: traced.as_ref().and_then(change_of).or(first_change),
+            traced,
             trace: Rc::new(trace),
-            back: target(selection.previous()),
-            forward: target(selection.next()),
+            back: selection.previous().and_then(step_of),
+            forward: selection.next().and_then(step_of),
             member,
             ..self.clone()
         }
     }
 
-    /// Returns a callback that selects an item, or clears the selection if that item is already
-    /// selected.
-    pub fn toggle_callback(&self) -> Callback<TraceTarget> {
-        let current = self.selected.clone();
-        self.select.reform(move |next: TraceTarget| {
-            if next == current {
-                TraceTarget::Nothing
-            } else {
-                next
-            }
-        })
+    pub fn is_traced(&self, subject: &Subject) -> bool {
+        self.traced.as_ref() == Some(subject)
+    }
+
+    /// Returns a callback that selects a step of a request trace, or clears the selection if that step
+    /// is already selected.
+    pub fn toggle_callback(&self) -> Callback<Subject> {
+        let current = self.traced.clone();
+        self.select
+            .reform(move |next| Some(next).filter(|next| current.as_ref() != Some(next)))
     }
 }
 
@@ -91,10 +92,8 @@ pub fn use_shared_selection(host: &Host) -> SharedSelection {
     let callbacks = use_memo((), |()| {
         let host = host.clone();
         let dispatch = Callback::from(move |command| _ = host.dispatch(&command));
-        let inspect = dispatch.reform(UiCommand::Select);
         SharedSelection {
-            select: inspect.reform(Subject::of_trace_target),
-            inspect,
+            select: dispatch.reform(UiCommand::Select),
             select_member: dispatch.reform(UiCommand::SelectMember),
             ..SharedSelection::default()
         }
@@ -104,15 +103,3 @@ pub fn use_shared_selection(host: &Host) -> SharedSelection {
 
 /// A key and one of its revisions.
 pub type KeyRevision = (bytes::Bytes, units::Revision);
-
-/// Returns the selected key revision, or else the first change made by the selected command, entry
-/// or lease.
-pub fn selected_revision(follow: &SharedSelection) -> Option<KeyRevision> {
-    match &follow.selected {
-        TraceTarget::Revision(key, revision) => Some((key.clone(), *revision)),
-        TraceTarget::Nothing
-        | TraceTarget::Line { .. }
-        | TraceTarget::Entry(..)
-        | TraceTarget::Lease(_) => follow.trace.changes.first().cloned(),
-    }
-}

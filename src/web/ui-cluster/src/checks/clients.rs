@@ -16,7 +16,7 @@ use ui_base::{
     },
     platform::announce::Announcement,
 };
-use ui_host::{PanelProps, follow::TraceTarget, host::Session};
+use ui_host::{PanelProps, follow::Subject, host::Session};
 use units::{Arrange, Micros};
 
 /// The maximum number of operations shown. The newest ones are kept.
@@ -132,11 +132,11 @@ fn render_operation_row(
     let sent_at = format_seconds(operation.asked);
     let answered_at = operation.answered.map(format_seconds);
     let title = (strings.span)(&sent_at, answered_at.as_deref());
-    let selection = TraceTarget::Line {
+    let selection = Subject::Line {
         shell: operation.shell.clone(),
         line: operation.line,
     };
-    let followed = pane.follow.selected == selection;
+    let followed = pane.follow.is_traced(&selection);
     let onclick = pane
         .follow
         .toggle_callback()

@@ -93,11 +93,11 @@ impl ClusterRenderer<'_> {
         let has_menu = !continues && subject.is_none() && matches!(action, StageAction::Open(_));
         let is_selected = subject.is_some() && subject == self.pane.follow.subject;
         let on_press = {
-            let (on_act, inspect) = (self.on_act.clone(), self.pane.follow.inspect.clone());
+            let (on_act, select) = (self.on_act.clone(), self.pane.follow.select.clone());
             Callback::from(move |()| match &subject {
                 _ if continues => _ = UiCommand::Continue.send(),
                 Some(subject) => {
-                    inspect.emit(Some(subject.clone()));
+                    select.emit(Some(subject.clone()));
                     browser::reveal_when_rendered(".subject".to_owned());
                 }
                 None => on_act.emit(action.clone()),

@@ -19,7 +19,7 @@ use ui_base::{
     i18n::Strings,
     platform::keys::key_name,
 };
-use ui_host::{PanelProps, follow::TraceTarget};
+use ui_host::{PanelProps, follow::Subject};
 use units::{Index, Term};
 
 pub(super) struct Protocol {
@@ -113,7 +113,7 @@ pub(super) fn use_protocol(
     let on_follow = pane
         .follow
         .toggle_callback()
-        .reform(|(index, term)| TraceTarget::Entry(index, term));
+        .reform(|(index, term)| Subject::Entry(index, term));
     let (keyed_view, table, turn_to) = (view.clone(), table.clone(), turn_to.clone());
     // A visible entry is focused without waiting for a render, because the next key may follow quickly.
     let inspect = inspected.setter();

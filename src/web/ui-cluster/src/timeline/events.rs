@@ -14,7 +14,7 @@ use ui_base::{
     platform::{browser, keys::key_name},
 };
 use ui_host::{
-    follow::{SharedSelection, TraceTarget},
+    follow::{SharedSelection, Subject},
     host::{Host, Session},
 };
 use units::{Index, LeaseId, Micros, Term};
@@ -196,11 +196,13 @@ impl TimelineEvents {
         if let Some((index, term)) =
             parse_attribute(&mark, "data-index").zip(parse_attribute(&mark, "data-of"))
         {
-            let entry = TraceTarget::Entry(Index(index), Term(term));
-            self.follow.select.emit(entry);
+            let entry = Subject::Entry(Index(index), Term(term));
+            self.follow.select.emit(Some(entry));
         }
         if let Some(lease) = parse_attribute(&mark, "data-lease") {
-            self.follow.select.emit(TraceTarget::Lease(LeaseId(lease)));
+            self.follow
+                .select
+                .emit(Some(Subject::Lease(LeaseId(lease))));
         }
         self.host.seek(Seek::To(Micros(at)));
         Some(())

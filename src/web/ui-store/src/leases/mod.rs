@@ -9,7 +9,7 @@ use crate::{
     revisions::stale_notice::render_stale_data_notice,
     store::{Store, heap::LeaseHeap, inspector::Inspector, workbench::WorkbenchOptions},
 };
-use ui_host::{PanelProps, follow::TraceTarget};
+use ui_host::{PanelProps, follow::Subject};
 use units::{Micros, Term};
 
 pub mod notes;
@@ -45,7 +45,7 @@ pub fn Leases(pane: &PanelProps) -> Html {
     let member = cluster.member_name(view.member).to_owned();
     let host = pane.host.clone();
     let followed = pane.follow.trace.lease;
-    let on_follow = pane.follow.toggle_callback().reform(TraceTarget::Lease);
+    let on_follow = pane.follow.toggle_callback().reform(Subject::Lease);
     let panel = use_lease_panel(&LeasePanel {
         view: Rc::new(view),
         member: member.into(),
@@ -67,7 +67,7 @@ pub fn Leases(pane: &PanelProps) -> Html {
                     <LeaseHeap pane={pane.clone()} leases_min=1 />
                     { panel }
                     if let Some(subject) = pane.follow.subject.clone() {
-                        <Inspector pane={pane.clone()} {subject} member={inspected} on_select={&pane.follow.inspect} has_actions=true />
+                        <Inspector pane={pane.clone()} {subject} member={inspected} on_select={&pane.follow.select} has_actions=true />
                     }
                 </div>
             </div>

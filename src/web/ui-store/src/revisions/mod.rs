@@ -43,7 +43,7 @@ fn SelectionInspector(props: &SelectionProps) -> Html {
         None => return Html::default(),
     };
     html! {
-        <Inspector pane={pane.clone()} {subject} on_select={&pane.follow.inspect} has_actions=true can_close={pane.follow.subject.is_some()} />
+        <Inspector pane={pane.clone()} {subject} on_select={&pane.follow.select} has_actions=true can_close={pane.follow.subject.is_some()} />
     }
 }
 

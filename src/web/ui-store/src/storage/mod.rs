@@ -16,10 +16,7 @@ use ui_base::{
     drawing::{geometry::Size, measure::use_size},
     platform::browser,
 };
-use ui_host::{
-    PanelProps,
-    follow::{TraceTarget, selected_revision},
-};
+use ui_host::{PanelProps, follow::Subject};
 
 /// The panel size to use until the panel has been measured.
 const DEFAULT_SIZE: Size = Size::new(480.0, 600.0);
@@ -55,7 +52,7 @@ pub fn Storage(pane: &PanelProps) -> Html {
     let query = StorageQuery {
         member: pane.follow.member,
         bucket: *bucket,
-        at: selected_revision(&pane.follow),
+        at: pane.follow.change.clone(),
     };
     let view = pane.host.read(|session| session.storage(&query));
     let cluster = pane.host.cluster();
@@ -76,8 +73,8 @@ pub fn Storage(pane: &PanelProps) -> Html {
         let (rows, row) = (view.rows.clone(), row.clone());
         Callback::from(move |index: usize| {
             row.set(Some(index));
-            if let Some((key, revision)) = rows.get(index).and_then(|row| row.change.clone()) {
-                follow.emit(TraceTarget::Revision(key, revision));
+            if let Some(change) = rows.get(index).and_then(|row| row.change.clone()) {
+                follow.emit(Some(Subject::of_change(change)));
             }
         })
     };

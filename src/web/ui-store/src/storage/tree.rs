@@ -11,7 +11,7 @@ use ui_base::drawing::{
     geometry::text::elide_key,
     glossary::{FieldTerm, render_glossary_term},
 };
-use ui_host::{PanelProps, follow::TraceTarget};
+use ui_host::{PanelProps, follow::Subject};
 use units::Revision;
 
 /// The maximum number of characters of a key that are shown.
@@ -75,7 +75,7 @@ fn render_revision_button(
     at: Option<&(Bytes, Revision)>,
 ) -> Html {
     let followed = at.is_some_and(|(followed_key, at)| followed_key == key && *at == revision);
-    let target = TraceTarget::Revision(key.clone(), revision);
+    let target = Subject::of_change((key.clone(), revision));
     let onclick = pane
         .follow
         .toggle_callback()

@@ -122,7 +122,7 @@ pub fn LeaseHeap(props: &LeaseHeapProps) -> Html {
     html! {
         <section class="panel lease-heap" aria-label={strings.lease_heap} data-testid="lease-heap">
             <div class="panel__head"><b>{ strings.lease_heap }</b>{ pile.leader.as_deref().map(strings.heap_owner) }</div>
-            <LeasePile host={StableHost(host.clone())} words={pane.words} {pile} {selected} {paused_at} on_select={&pane.follow.inspect} />
+            <LeasePile host={StableHost(host.clone())} words={pane.words} {pile} {selected} {paused_at} on_select={&pane.follow.select} />
         </section>
     }
 }

@@ -42,7 +42,7 @@ pub(super) fn use_selection(
     if !has_own_inspector {
         return Selection {
             subject: pane.follow.subject.clone(),
-            select: pane.follow.inspect.clone(),
+            select: pane.follow.select.clone(),
         };
     }
     let subject = own.borrow().clone();

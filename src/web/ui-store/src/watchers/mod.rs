@@ -19,7 +19,7 @@ use ui_base::{
     },
     i18n::Strings,
 };
-use ui_host::{PanelProps, follow::TraceTarget, host::Session};
+use ui_host::{PanelProps, follow::Subject, host::Session};
 
 /// The size used before the panel has been measured.
 const DEFAULT_SIZE: Size = Size::new(480.0, 600.0);
@@ -142,8 +142,8 @@ fn render_watch_event_row(event: &WatchEvent, index: usize, pane: &PanelProps) -
         Some((version, value)) => ("PUT", version.to_string(), text(value)),
         None => ("DELETE", "–".to_owned(), html! { "–" }),
     };
-    let target = TraceTarget::Revision(event.key.clone(), event.revision);
-    let followed = pane.follow.selected == target;
+    let target = Subject::of_change((event.key.clone(), event.revision));
+    let followed = pane.follow.is_traced(&target);
     let follow = pane.follow.toggle_callback();
     let onclick = follow.reform(move |_: MouseEvent| target.clone());
     html! {

@@ -9,7 +9,7 @@ use crate::{
 };
 use session::view::{GoCall, GoCallDetail};
 use ui_base::i18n::Strings;
-use ui_host::{PanelProps, follow::TraceTarget, trace_bar};
+use ui_host::{PanelProps, follow::Subject, trace_bar};
 
 /// Renders one titled row of a call's details.
 fn render_detail_row(title: &'static str, content: Html) -> Html {
@@ -44,7 +44,7 @@ pub(super) fn render_call_details(pane: &PanelProps, run: u64, call: &GoCall) ->
                 <><b>{ &details.message.0 }</b>{ " " }<code>{ &details.message.1 }</code></>
             }) }
             if let Some((index, term)) = call.entry {
-                { render_detail_row(strings.entry, render_trace_target_button(pane, TraceTarget::Entry(index, term), index.to_string())) }
+                { render_detail_row(strings.entry, render_trace_target_button(pane, Subject::Entry(index, term), index.to_string())) }
             }
             if let Some(revision) = call.revision {
                 { render_detail_row(strings.revision, render_revision_link(pane, call, revision)) }
@@ -74,24 +74,22 @@ fn render_endpoints(details: &GoCallDetail, strings: &'static Strings) -> Html {
 }
 
 /// Renders a button that selects `target` and shows the panel for it.
-fn render_trace_target_button(pane: &PanelProps, target: TraceTarget, name: String) -> Html {
+fn render_trace_target_button(pane: &PanelProps, target: Subject, name: String) -> Html {
     let choose = pane.follow.select.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        choose.emit(target.clone());
+        choose.emit(Some(target.clone()));
         trace_bar::reveal_in_panel(&target);
     });
     html! { <button type="button" class="tag" {onclick}>{ name }</button> }
 }
 
 fn render_revision_link(pane: &PanelProps, call: &GoCall, revision: u64) -> Html {
-    let target = call
-        .entry
-        .map(|(index, term)| TraceTarget::Entry(index, term));
-    let trace = target.map(|target| pane.host.read(|host| host.request_trace(&target)));
-    let change = trace.and_then(|trace| trace.changes.into_iter().next());
+    let entry = call.entry.map(|(index, term)| Subject::Entry(index, term));
+    let target = Subject::trace_target(entry.as_ref());
+    let trace = pane.host.read(|session| session.request_trace(&target));
     let name = format!("rev {revision}");
-    match change {
-        Some((key, at)) => render_trace_target_button(pane, TraceTarget::Revision(key, at), name),
+    match trace.changes.into_iter().next() {
+        Some(change) => render_trace_target_button(pane, Subject::of_change(change), name),
         None => html! { <span class="tag">{ name }</span> },
     }
 }

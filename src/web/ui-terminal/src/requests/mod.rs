@@ -15,7 +15,7 @@ use forms::RequestForms;
 pub use forms::render_clientv3_op;
 use response::{render_response, render_write_outcome};
 use ui_base::drawing::pieces::IncrementalChildren;
-use ui_host::{PanelProps, follow::TraceTarget};
+use ui_host::{PanelProps, follow::Subject};
 pub use waterfall::RequestWaterfall;
 
 /// The inspector tab that shows a request, its path through the cluster and its response.
@@ -23,10 +23,9 @@ pub use waterfall::RequestWaterfall;
 pub fn Requests(pane: &PanelProps) -> Html {
     let chosen = use_state_eq(|| 0_usize);
     let strings = pane.words;
-    let requests = pane
-        .host
-        .read(|session| session.requests(&pane.follow.selected));
-    let has_selection = pane.follow.selected != TraceTarget::Nothing;
+    let target = Subject::trace_target(pane.follow.traced.as_ref());
+    let requests = pane.host.read(|session| session.requests(&target));
+    let has_selection = pane.follow.traced.is_some();
     let call_index = (*chosen).min(requests.calls.len().saturating_sub(1));
     let Some(call) = requests.calls.get(call_index) else {
         let hint = if has_selection {

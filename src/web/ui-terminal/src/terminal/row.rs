@@ -12,7 +12,7 @@ use ui_base::{
     drawing::spotlight::use_spotlight,
     i18n::Strings,
 };
-use ui_host::follow::{SharedSelection, TraceTarget};
+use ui_host::follow::{SharedSelection, Subject};
 
 /// The number of characters of a line rendered until the user expands it. A value can be megabytes
 /// long.
@@ -263,13 +263,10 @@ pub(super) fn render_trace_tag(
         (None, index) => ((strings.entry)(index?.0), (strings.made_entry)(index?.0)),
     };
     let is_followed = follow.trace.has_line(shell, line.id);
-    let target = match is_followed {
-        true => TraceTarget::Nothing,
-        false => TraceTarget::Line {
-            shell: shell.to_owned(),
-            line: line.id,
-        },
-    };
+    let target = (!is_followed).then(|| Subject::Line {
+        shell: shell.to_owned(),
+        line: line.id,
+    });
     let onclick = follow.select.reform(move |_: MouseEvent| target.clone());
     // The arrow keys reach it from the newest command's margin.
     Some(html! {

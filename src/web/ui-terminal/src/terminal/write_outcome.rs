@@ -14,7 +14,7 @@ use ui_base::{
     drawing::{formatting::format_clock_time, prose::render_prose},
     i18n::Strings,
 };
-use ui_host::{follow::TraceTarget, host::Host, trace_bar::reveal_in_panel};
+use ui_host::{follow::Subject, host::Host, trace_bar::reveal_in_panel};
 use units::Micros;
 
 /// The context needed to render write outcome rows.
@@ -25,7 +25,7 @@ pub(super) struct OutcomeContext<'a> {
     /// The shell's name.
     pub shell: &'a str,
     /// Called to select a log entry and highlight it in every panel. Only the Workbench has a log.
-    pub choose: Option<&'a Callback<TraceTarget>>,
+    pub choose: Option<&'a Callback<Option<Subject>>>,
 }
 
 /// Renders the outcome rows for one command. There are none if the command got a response.
@@ -115,8 +115,8 @@ fn render_show_entry_button(context: OutcomeContext<'_>, fate: &WriteOutcome) ->
     );
     let (host, choose) = (context.host.clone(), choose.clone());
     let onclick = Callback::from(move |_: MouseEvent| {
-        let thing = TraceTarget::Entry(index, term);
-        choose.emit(thing.clone());
+        let thing = Subject::Entry(index, term);
+        choose.emit(Some(thing.clone()));
         if let Some(at) = at {
             host.seek(Seek::To(Micros(at.0.saturating_sub(1))));
         }

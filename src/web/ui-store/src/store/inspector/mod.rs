@@ -124,7 +124,7 @@ pub fn Inspector(props: &InspectorProps) -> Html {
                         (1, listing::revision_details(&context, *revision))
                     }
                     Subject::Line { .. } | Subject::Entry(..) => {
-                        let trace = session.request_trace(&subject.trace_target(session, member));
+                        let trace = session.request_trace(&Subject::trace_target(Some(subject)));
                         let revision = trace.revision.unwrap_or_default();
                         (1, listing::revision_details(&context, revision))
                     }

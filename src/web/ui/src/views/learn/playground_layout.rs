@@ -56,6 +56,6 @@ fn render_details_or_heap(pane: PanelProps) -> Html {
     let Some(subject) = pane.follow.subject.clone() else {
         return html! { <LeaseHeap {pane} /> };
     };
-    let on_select = pane.follow.inspect.clone();
+    let on_select = pane.follow.select.clone();
     html! { <div class="panel learn-inspector"><Inspector {pane} {subject} {on_select} has_actions=true /></div> }
 }
