@@ -6,6 +6,7 @@
 
 mod clock;
 mod cluster_picture;
+mod commands;
 mod console;
 mod element;
 mod lessons;

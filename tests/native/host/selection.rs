@@ -19,7 +19,7 @@ fn workbench_shows_the_latest_key_until_another_is_selected() {
     user.enter("etcdctl put first 1; etcdctl put second 2");
     assert!(details(&user).contains("second"));
 
-    user.dispatch(&UiCommand::Select(Some(Subject::Key {
+    user.dispatch(UiCommand::Select(Some(Subject::Key {
         key: "first".into(),
         revision: Some(2),
     })));
@@ -34,7 +34,7 @@ fn a_members_log_counts_the_holders_of_an_entry_that_others_lack() {
     user.wait(Micros::from_secs(1));
     user.submit("sim kill infra2; sim kill infra3; etcdctl put color blue");
     user.wait(Micros::from_secs(1));
-    user.dispatch(&UiCommand::Select(Some(Subject::Member(0))));
+    user.dispatch(UiCommand::Select(Some(Subject::Member(0))));
     let notes = user.screen().by_test_id("selection").texts("small");
     assert_eq!(notes[..2], ["uncommitted · on 1 of 3", "rev 2"]);
 }

@@ -10,6 +10,7 @@ use etcdscope::{
 };
 use playground_logic::Subject;
 use ui_base::{drawing::geometry::Size, i18n::Strings};
+use ui_host::host::{Host, initial_session};
 use ui_store::{
     i18n::StoreStrings as _,
     store::{
@@ -135,7 +136,8 @@ fn render(
         presentation: None,
         followed: None,
     };
-    render_html(picture.render_body()) + &render_html(picture.render_caption())
+    let host = Host::new(initial_session::new_session());
+    render_html(picture.render_body()) + &render_html(picture.render_caption(&host))
 }
 
 #[test]

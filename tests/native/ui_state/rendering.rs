@@ -54,8 +54,5 @@ fn pausing_renders_the_shells_because_they_show_a_notice() {
 #[test]
 fn selecting_renders_only_the_screen() {
     let select = UiCommand::Select(Some(Subject::Member(0)));
-    assert_eq!(
-        invalidated_by(|host| _ = host.dispatch(&select)),
-        ["screen"]
-    );
+    assert_eq!(invalidated_by(|host| host.dispatch(select)), ["screen"]);
 }

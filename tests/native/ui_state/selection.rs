@@ -18,7 +18,7 @@ fn back_and_forward_navigate_the_selection_history() {
     use UiCommand::{Select, SelectNext, SelectPrevious};
     let entry = |index| Some(Subject::Entry(Index(index), Term(1)));
     let member = Some(Subject::Member(0));
-    let mut state = UiState::default();
+    let host = host_after(&[]);
     for (step, (command, expected)) in [
         (SelectPrevious, None),
         (Select(entry(1)), entry(1)),
@@ -42,9 +42,9 @@ fn back_and_forward_navigate_the_selection_history() {
     .into_iter()
     .enumerate()
     {
-        state.apply(&command);
+        host.dispatch(command);
         assert_eq!(
-            state.selection().current(),
+            host.ui().selection().current(),
             expected.as_ref(),
             "step {step}"
         );
@@ -55,7 +55,7 @@ fn back_and_forward_navigate_the_selection_history() {
 fn key_and_its_log_entry_lead_to_each_other_only_in_the_workbench() {
     let host = host_after(&["put a 1", "put a 2"]);
     let select = |subject: &Subject| {
-        host.dispatch(&UiCommand::Select(Some(subject.clone())));
+        host.dispatch(UiCommand::Select(Some(subject.clone())));
         SharedSelection::default().updated(&host)
     };
     let key = Subject::Key {
@@ -68,7 +68,7 @@ fn key_and_its_log_entry_lead_to_each_other_only_in_the_workbench() {
     let entry = Subject::Entry(index, term);
     assert_eq!(select(&entry).subject, Some(key.clone()));
 
-    host.dispatch(&UiCommand::SetMode(Mode::Learn));
+    host.dispatch(UiCommand::SetMode(Mode::Learn));
     assert_eq!(select(&entry).subject, None);
     assert_eq!(select(&key).traced, None);
 }
@@ -77,7 +77,7 @@ fn key_and_its_log_entry_lead_to_each_other_only_in_the_workbench() {
 fn change_is_that_of_the_selected_key_or_the_first_of_the_selected_request() {
     let host = host_after(&["put a 1", "put b 1", "del '' --prefix"]);
     let select = |subject: Subject| {
-        host.dispatch(&UiCommand::Select(Some(subject)));
+        host.dispatch(UiCommand::Select(Some(subject)));
         SharedSelection::default().updated(&host)
     };
     let deletion = |key: &'static str, sub| (key.into(), Revision { main: 4, sub });
@@ -92,8 +92,8 @@ fn change_is_that_of_the_selected_key_or_the_first_of_the_selected_request() {
 #[test]
 fn another_session_starts_without_a_selection() {
     let host = host_after(&["put a 1"]);
-    host.dispatch(&UiCommand::Select(Some(Subject::latest("a".into()))));
-    host.dispatch(&UiCommand::SelectMember(Some(2)));
+    host.dispatch(UiCommand::Select(Some(Subject::latest("a".into()))));
+    host.dispatch(UiCommand::SelectMember(Some(2)));
     host.replace_session(host_after(&[]).read(Session::clone));
     assert_eq!(host.ui().selection(), UiState::default().selection());
 }

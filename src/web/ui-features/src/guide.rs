@@ -87,8 +87,6 @@ pub struct MainButton<'a> {
     /// Whether a presenter's clicker presses it too.
     pub has_clicker: bool,
     pub on_press: Callback<()>,
-    /// The commands that are bound to it.
-    pub bindings: Html,
 }
 
 impl MainButton<'_> {
@@ -99,7 +97,7 @@ impl MainButton<'_> {
                 data-playing={(self.purpose == Purpose::Skip).to_string()} data-help={(self.purpose == Purpose::Help).to_string()}
                 data-finished={self.is_finished.to_string()} data-clicker={self.has_clicker.then_some("forward")}
                 aria-disabled={(self.purpose == Purpose::Blocked).then_some("true")} onclick={self.on_press.reform(drop)}>
-                { self.bindings }{ icon(self.glyph) }{ self.label }
+                { icon(self.glyph) }{ self.label }
             </button>
         }
     }

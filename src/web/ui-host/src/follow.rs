@@ -91,7 +91,7 @@ impl SharedSelection {
 pub fn use_shared_selection(host: &Host) -> SharedSelection {
     let callbacks = use_memo((), |()| {
         let host = host.clone();
-        let dispatch = Callback::from(move |command| _ = host.dispatch(&command));
+        let dispatch = Callback::from(move |command: UiCommand| host.dispatch(command));
         SharedSelection {
             select: dispatch.reform(UiCommand::Select),
             select_member: dispatch.reform(UiCommand::SelectMember),

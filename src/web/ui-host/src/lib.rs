@@ -13,7 +13,7 @@
 //!   it renders.
 //! * It changes the session through `Host`, by applying an action or running a command such as
 //!   `sim kill infra1`, and never inside `read`.
-//! * To show another panel, tab or shell, it sends a [`ui_base::command::UiCommand`].
+//! * To show another panel, tab or shell, it passes a [`ui_base::command::UiCommand`] to [`Host::dispatch`].
 //! * A view that changes often memoizes its static parts with [`ui_base::drawing::memo::render_memoized`].
 //! * Anything that moves with virtual time between two changes (messages, timer rings, countdowns)
 //!   registers a [`host::motion::use_animation`] callback. The callback gets the virtual time of
@@ -28,7 +28,9 @@
 //! * Compute message times in integer microseconds. Floats belong in `geometry`.
 
 pub mod changes_since;
+pub mod effect;
 pub mod errors;
+pub mod faults;
 pub mod follow;
 pub mod host;
 pub mod i18n;
@@ -40,7 +42,12 @@ pub use host::active_shell;
 
 use follow::SharedSelection;
 use host::Host;
-use ui_base::i18n::Strings;
+use ui_base::{
+    command::{LayoutCommand, PanelId},
+    components::IconButton,
+    drawing::icon::Glyph,
+    i18n::Strings,
+};
 use yew::prelude::*;
 
 /// The properties that every panel of the web app receives.
@@ -82,4 +89,10 @@ fn Live(props: &LiveProps) -> Html {
 pub fn render_live(pane: &PanelProps, render: impl Fn(PanelProps) -> Html + 'static) -> Html {
     let render = Callback::from(render);
     html! { <Live pane={pane.clone()} {render} /> }
+}
+
+/// Renders the button in the head of a Workbench panel that maximizes the panel.
+pub fn render_maximize_button(pane: &PanelProps, panel: PanelId, name: &str) -> Html {
+    let tap = LayoutCommand::TapPanel(panel);
+    html! { <IconButton icon={Glyph::Expand} act="maximize" label={(pane.words.app.enlarge)(name)} onclick={pane.host.on_click(tap)} /> }
 }

@@ -6,6 +6,7 @@ use yew::prelude::*;
 use crate::{
     PanelProps,
     follow::{RequestTrace, SharedSelection, Subject},
+    host::Host,
     i18n::HostStrings as _,
 };
 use session::view::RecordKind;
@@ -103,10 +104,10 @@ fn next_watch_event(target: &Subject, trace: &RequestTrace) -> Option<Subject> {
 }
 
 /// Switches to the tab that shows an item and scrolls the item into view.
-pub fn reveal_in_panel(target: &Subject) {
+pub fn reveal_in_panel(host: &Host, target: &Subject) {
     match target {
         Subject::Line { shell, line } => {
-            UiCommand::ShowShell(None).send();
+            host.dispatch(UiCommand::ShowShell(None));
             browser::reveal_when_rendered(browser::attribute_selector(
                 "data-line",
                 &format!("{shell}/{line}"),
@@ -115,15 +116,15 @@ pub fn reveal_in_panel(target: &Subject) {
         Subject::Entry(index, term) => {
             let (index, term) = (index.0, term.0);
             let entry = format!("[data-index=\"{index}\"][data-of=\"{term}\"]");
-            LayoutCommand::RevealPanel(PanelId::Log).send();
+            host.dispatch(LayoutCommand::RevealPanel(PanelId::Log));
             browser::reveal_when_rendered(format!(".log {entry}"));
         }
         Subject::Key { .. } => {
-            LayoutCommand::SelectTab(InspectorTab::Revisions).send();
+            host.dispatch(LayoutCommand::SelectTab(InspectorTab::Revisions));
             browser::reveal_when_rendered(".inspector .store-body".to_owned());
         }
         Subject::Lease(id) => {
-            LayoutCommand::SelectTab(InspectorTab::Leases).send();
+            host.dispatch(LayoutCommand::SelectTab(InspectorTab::Leases));
             browser::reveal_when_rendered(format!("[data-testid=\"lease-{id}\"]"));
         }
         Subject::Revision(_) | Subject::Prefix(_) | Subject::Watch { .. } | Subject::Member(_) => {}
@@ -142,10 +143,10 @@ fn render_breadcrumb(
     let both =
         watch_event_index(&to, trace).is_some() && watch_event_index(target, trace).is_some();
     let current = both || to == *target;
-    let choose = pane.follow.select.clone();
+    let (host, choose) = (pane.host.clone(), pane.follow.select.clone());
     let onclick = Callback::from(move |_: MouseEvent| {
         choose.emit(Some(to.clone()));
-        reveal_in_panel(&to);
+        reveal_in_panel(&host, &to);
     });
     html! {
         <li>
@@ -182,10 +183,12 @@ fn render_history_button(
     title: &'static str,
     symbol: &'static str,
 ) -> Html {
-    let destination = to.cloned();
+    let (host, destination) = (pane.host.clone(), to.cloned());
     let onclick = Callback::from(move |_: MouseEvent| {
-        command.send();
-        destination.iter().for_each(reveal_in_panel);
+        host.dispatch(command.clone());
+        if let Some(destination) = &destination {
+            reveal_in_panel(&host, destination);
+        }
     });
     html! {
         <button type="button" class="icon-button" aria-label={title} title={title} aria-description=""

@@ -10,13 +10,12 @@ use crate::{
     targets::{InspectorTab, Mode, PanelId, Splitter},
 };
 
+/// Send one with `Host::dispatch`.
 #[derive(Clone, Debug, PartialEq)]
 pub enum UiCommand {
     SetMode(Mode),
-    /// Reports that another session has become active, with the state of its Go editor.
-    SwitchSession {
-        is_editor_open: bool,
-    },
+    /// Reports that another session has become active.
+    SwitchSession,
     /// Selects a subject in every panel, or clears the selection.
     Select(Option<Subject>),
     /// Goes back in the selection's history.
@@ -46,15 +45,15 @@ pub enum UiCommand {
     FillPrompt(String),
     /// Puts an action's command at the prompt of a shell that can run it. Other text there moves to the history.
     ProposeCommand(playground_logic::Command),
-    /// Runs the text at the prompt. It counts as handled only if that is this text.
-    RunProposedCommand(String),
+    /// Runs the command if it is still at the prompt, and otherwise proposes it again.
+    RunProposedCommand(playground_logic::Command),
     /// Has the store diagram preview this text, which is at the active shell's prompt.
     PreviewDraft(String),
     /// Ends the store diagram's look into the future.
     LeaveFuture,
     /// Opens this source code in the Go editor.
     OpenGoProgram(String),
-    /// Marks the compile errors in the Go editor. It counts as handled only if there are any.
+    /// Marks the compile errors in the Go editor.
     ShowCompileErrors,
     ShowShortcuts,
     TogglePlayback,
@@ -109,6 +108,12 @@ pub enum LayoutCommand {
     PreselectTab(Option<InspectorTab>),
     /// Shows the decisions of one member, or of all.
     ShowDecisions(Option<usize>),
+}
+
+impl From<LayoutCommand> for UiCommand {
+    fn from(command: LayoutCommand) -> Self {
+        Self::Layout(command)
+    }
 }
 
 /// The single-key shortcuts, spelled as in `aria-keyshortcuts`. Digits select inspector tabs.

@@ -1,11 +1,11 @@
 //! What the web app shows of a session: the mode, the selection and the layout. None of it enters
 //! the session's journal.
 //!
-//! [`UiState`] changes only through a [`UiCommand`]. This crate uses neither Yew nor the browser, so
-//! native tests reach all of it. Hover and scroll positions stay in the components.
+//! [`UiState`] changes only through a [`UiCommand`], whose handlers are in `ui_host`. This crate uses
+//! neither Yew nor the browser, so native tests reach all of it. Hover and scroll positions stay in the
+//! components.
 
 mod command;
-mod dispatch;
 mod edges;
 mod layout;
 mod panels;
@@ -15,7 +15,6 @@ mod state;
 mod targets;
 
 pub use command::{LayoutCommand, UiCommand};
-pub use dispatch::CommandHandler;
 pub use edges::EdgePositions;
 pub use layout::Layout;
 pub use panels::{PanelLayout, WindowShape};

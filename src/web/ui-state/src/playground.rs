@@ -21,7 +21,6 @@ impl PhonePicture {
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct PlaygroundLayout {
-    pub is_editor_open: bool,
     pub(crate) suggested_picture: PhonePicture,
     pub(crate) chosen_picture: Option<PhonePicture>,
 }

@@ -1,14 +1,15 @@
-//! The whole state, and the function that applies a command to it.
+//! The whole state, and the changes that commands make to it.
 
 use playground_logic::Subject;
 
 use crate::{
-    command::{LayoutCommand, UiCommand},
+    command::LayoutCommand,
     edges::EdgePositions,
     layout::Layout,
-    playground::PlaygroundLayout,
+    panels::WindowShape,
+    playground::{PhonePicture, PlaygroundLayout},
     selection::Selection,
-    targets::Mode,
+    targets::{Mode, Splitter},
 };
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -50,47 +51,58 @@ impl UiState {
 
     /// Returns the playground's `data-layout`: space-separated keywords, by which its style sheets
     /// place the panels.
-    pub fn playground_layout_name(&self) -> String {
+    pub fn playground_layout_name(&self, is_editor_open: bool) -> String {
         let keywords = [
             Some("playground"),
             Some(self.playground.picture().as_str()),
-            self.playground.is_editor_open.then_some("editor"),
+            is_editor_open.then_some("editor"),
             self.details().map(|_| "details"),
         ];
         keywords.into_iter().flatten().collect::<Vec<_>>().join(" ")
     }
 
-    /// Applies a command, and returns whether the state has changed. Commands that belong to a panel
-    /// change nothing.
-    pub fn apply(&mut self, command: &UiCommand) -> bool {
-        let before = self.clone();
-        match command {
-            UiCommand::SetMode(mode) => self.mode = *mode,
-            // A selection means nothing in another session.
-            UiCommand::SwitchSession { is_editor_open } => {
-                self.selection = Selection::default();
-                self.playground.is_editor_open = *is_editor_open;
-                self.playground.chosen_picture = None;
-            }
-            UiCommand::Select(subject) => self.selection.select(subject.clone()),
-            UiCommand::SelectPrevious => self.selection.go(-1),
-            UiCommand::SelectNext => self.selection.go(1),
-            UiCommand::SelectMember(member) => self.selection.member = *member,
-            UiCommand::ShowEditor(is_open) => self.playground.is_editor_open = *is_open,
-            UiCommand::SuggestPicture(picture) => self.playground.suggested_picture = *picture,
-            UiCommand::ChoosePicture(picture) => self.playground.chosen_picture = *picture,
-            UiCommand::MoveEdge(splitter, shape, size) => {
-                self.edges.set(splitter.css_property(*shape), *size);
-            }
-            UiCommand::SetEdges(edges) => self.edges = edges.clone(),
-            UiCommand::Layout(command) if self.mode == Mode::Workbench => {
-                self.workbench = self.workbench.reduce(command);
-                if *command == LayoutCommand::Reset {
-                    self.edges = EdgePositions::default();
-                }
-            }
-            _ => {}
+    pub fn set_mode(&mut self, mode: Mode) {
+        self.mode = mode;
+    }
+
+    /// Drops the choices that mean nothing in another session.
+    pub fn leave_session(&mut self) {
+        self.selection = Selection::default();
+        self.playground.chosen_picture = None;
+    }
+
+    pub fn select(&mut self, subject: Option<Subject>) {
+        self.selection.select(subject);
+    }
+
+    pub fn move_in_selection_history(&mut self, steps: isize) {
+        self.selection.go(steps);
+    }
+
+    pub fn select_member(&mut self, member: Option<usize>) {
+        self.selection.member = member;
+    }
+
+    pub fn suggest_picture(&mut self, picture: PhonePicture) {
+        self.playground.suggested_picture = picture;
+    }
+
+    pub fn choose_picture(&mut self, picture: Option<PhonePicture>) {
+        self.playground.chosen_picture = picture;
+    }
+
+    pub fn move_edge(&mut self, splitter: Splitter, shape: WindowShape, size: Option<u32>) {
+        self.edges.set(splitter.css_property(shape), size);
+    }
+
+    pub fn set_edges(&mut self, edges: EdgePositions) {
+        self.edges = edges;
+    }
+
+    pub fn change_layout(&mut self, command: &LayoutCommand) {
+        self.workbench = self.workbench.reduce(command);
+        if *command == LayoutCommand::Reset {
+            self.edges = EdgePositions::default();
         }
-        *self != before
     }
 }

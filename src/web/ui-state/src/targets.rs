@@ -135,7 +135,7 @@ pub enum InspectorTab {
 }
 
 impl InspectorTab {
-    /// The order assigns the digit keys. Redis must stay first, because `available_tabs` skips it.
+    /// The order assigns the digit keys. Redis must stay first, because [`Self::available`] skips it.
     pub const ALL: [Self; 9] = [
         Self::Redis,
         Self::Revisions,
@@ -147,6 +147,11 @@ impl InspectorTab {
         Self::Checks,
         Self::Program,
     ];
+
+    /// Returns the tabs of a simulation with or without Redis.
+    pub fn available(has_redis: bool) -> &'static [Self] {
+        &Self::ALL[usize::from(!has_redis)..]
+    }
 
     /// Returns the tab that a value of the URL parameter `view` names.
     pub fn from_view(view: &str) -> Option<Self> {

@@ -71,6 +71,7 @@ pub struct ButtonProps {
     /// The `data-act` attribute, by which scripts and tests find the control.
     #[prop_or_default]
     pub act: Option<AttrValue>,
+    #[prop_or_default]
     pub children: Html,
 }
 

@@ -23,7 +23,7 @@ pub use field::Field;
 pub use menu::{Menu, MenuItem, handle_menu_key};
 pub use notice::{Notice, Tone};
 pub use page::{Page, section_title};
-pub use panel::{Caption, Panel, render_maximize_button};
+pub use panel::{Caption, Panel};
 pub use progress::{GoalState, goal_mark, progress_bar};
 pub use shown::Shown;
 pub use tabs::{Segmented, Tabs};

@@ -2,12 +2,7 @@
 
 use yew::prelude::*;
 
-use super::{IconButton, Tone};
-use crate::{
-    command::{CommandExt as _, LayoutCommand, PanelId},
-    drawing::icon::Glyph,
-    i18n::Strings,
-};
+use super::Tone;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct PanelProps {
@@ -37,9 +32,4 @@ pub struct CaptionProps {
 #[component]
 pub fn Caption(props: &CaptionProps) -> Html {
     html! { <div class={classes!("caption", props.tone.class())}><b>{ &props.tag }</b>{ props.children.clone() }</div> }
-}
-
-/// Renders the button in the head of a Workbench panel that maximizes the panel.
-pub fn render_maximize_button(panel: PanelId, name: &str, words: &Strings) -> Html {
-    html! { <IconButton icon={Glyph::Expand} act="maximize" label={(words.app.enlarge)(name)} onclick={LayoutCommand::TapPanel(panel).on_click()} /> }
 }

@@ -279,6 +279,11 @@ pub fn click(selector: &str) {
     }
 }
 
+/// Returns the text of the textarea with this ID, if there is one.
+pub fn field_text(id: &str) -> Option<String> {
+    element_by_id::<web_sys::HtmlTextAreaElement>(id).map(|field| field.value())
+}
+
 /// Replaces the text of the textarea with this ID as if by typing, so that undo restores it.
 pub fn replace_field_text(id: &str, text: &str) {
     let Some(field) = element_by_id::<web_sys::HtmlTextAreaElement>(id) else {

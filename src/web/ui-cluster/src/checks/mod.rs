@@ -34,11 +34,14 @@ use ui_host::{PanelProps, host::Host, use_panel_updates};
 /// The element ID of the cluster settings dialog, which buttons use as their `popovertarget`.
 pub const SETTINGS_DIALOG_ID: &str = "rules";
 
-/// Opens the Checks tab and brings its rule switches into view.
-pub fn scroll_to_raft_rule_switches() {
-    LayoutCommand::ShowPanel(PanelId::Inspector).send();
-    LayoutCommand::SelectTab(InspectorTab::Checks).send();
-    browser::reveal_when_rendered("#checks-rules .switch".to_owned());
+/// Returns a click handler that opens the Checks tab and brings its rule switches into view.
+pub fn rule_switches_handler(host: &Host) -> Callback<MouseEvent> {
+    let host = host.clone();
+    Callback::from(move |_| {
+        host.dispatch(LayoutCommand::ShowPanel(PanelId::Inspector));
+        host.dispatch(LayoutCommand::SelectTab(InspectorTab::Checks));
+        browser::reveal_when_rendered("#checks-rules .switch".to_owned());
+    })
 }
 
 /// Renders the banner that lists the Raft rules that are turned off, with the checker's result.
@@ -58,7 +61,7 @@ fn render_disabled_rules_banner(
             if !disabled_rules.is_empty() {
                 <p role="status" aria-live="off">{ &message }</p>
                 { render_check_result(result, host, strings) }
-                <Button size={Size::Small} onclick={|_: MouseEvent| scroll_to_raft_rule_switches()}>
+                <Button size={Size::Small} onclick={rule_switches_handler(host)}>
                     { strings.rules().title[0] }
                 </Button>
             }

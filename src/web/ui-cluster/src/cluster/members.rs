@@ -93,9 +93,10 @@ impl ClusterRenderer<'_> {
         let has_menu = !continues && subject.is_none() && matches!(action, StageAction::Open(_));
         let is_selected = subject.is_some() && subject == self.pane.follow.subject;
         let on_press = {
+            let host = self.pane.host.clone();
             let (on_act, select) = (self.on_act.clone(), self.pane.follow.select.clone());
             Callback::from(move |()| match &subject {
-                _ if continues => _ = UiCommand::Continue.send(),
+                _ if continues => host.dispatch(UiCommand::Continue),
                 Some(subject) => {
                     select.emit(Some(subject.clone()));
                     browser::reveal_when_rendered(".subject".to_owned());

@@ -14,7 +14,7 @@ use session::{
     view::{ClientContent, EntryAction, LogEntry, Message, MessageKind, Power},
 };
 use ui_base::{
-    command::{CommandExt as _, UiCommand},
+    command::UiCommand,
     drawing::{
         formatting,
         geometry::{
@@ -295,7 +295,7 @@ impl ClusterRenderer<'_> {
         });
         html! {
             <g {class} data-client={label.color} role={name.as_ref().map(|_| "img")} aria-label={name}
-                onclick={shell.map(|shell| UiCommand::ShowShell(Some(shell)).on_click())}>{ for parts }</g>
+                onclick={shell.map(|shell| self.pane.host.on_click(UiCommand::ShowShell(Some(shell))))}>{ for parts }</g>
         }
     }
 

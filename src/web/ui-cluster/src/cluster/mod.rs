@@ -210,7 +210,7 @@ pub fn ClusterPicture(props: &Props) -> Html {
         },
     );
     let spotlight = use_spotlight();
-    let (open, on_act) = use_overlay(&pane.host);
+    let (open, on_act) = use_overlay(&pane.host, props.shows_protocol);
     let cluster = pane.host.cluster();
     let canvases = canvas_sizes(cluster.members.len());
     let measured = match props.shows_protocol {
@@ -300,7 +300,7 @@ pub fn ClusterPicture(props: &Props) -> Html {
         layer.clients = clients;
         return html! {
             <div class="panel stage" ref={section}>
-                { render_stage_header(&cluster, open, pane.words, &on_act) }
+                { render_stage_header(pane, &cluster, open) }
                 <div class="stage-body" ref={body} data-crowd={(cluster.members.len() > 3).to_string()} data-sheets={canvases.to_json()}>
                     <svg class="scene" ref={refs.0} role="group" tabindex="-1" aria-label={pane.words.stage().topology} viewBox={view_box}
                         onpointerdown={pointer.down} onpointermove={pointer.moved} onpointerup={pointer.up}

@@ -17,7 +17,7 @@ use yew::prelude::*;
 use crate::i18n::ClusterStrings as _;
 use sim::DecisionRecord;
 use ui_base::{
-    command::{CommandExt as _, Layout, LayoutCommand},
+    command::{Layout, LayoutCommand},
     drawing::pieces::IncrementalChildren,
 };
 use ui_host::PanelProps;
@@ -61,7 +61,7 @@ pub fn Decisions(pane: &PanelProps) -> Html {
     decisions.truncate(MAX_DECISIONS);
     let filter_button = |member: Option<usize>, name: &str| {
         let chosen = member_filter == member;
-        let onclick = LayoutCommand::ShowDecisions(member).on_click();
+        let onclick = pane.host.on_click(LayoutCommand::ShowDecisions(member));
         let mark = member.map_or_else(|| "all".to_owned(), |member| member.to_string());
         html! {
             <button type="button" class="button button--quiet" data-whose={mark}

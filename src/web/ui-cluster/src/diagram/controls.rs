@@ -17,18 +17,28 @@ use session::view::Cluster;
 use ui_base::{command::UiCommand, drawing::geometry::members::Detail, platform::browser};
 use ui_host::{
     PanelProps,
-    host::{Host, Input, Session},
+    effect::{ClusterEffect, Effect, Owner},
+    host::{Host, Input, Session, use_effect_owner},
 };
 
 /// Returns the open menu or gesture, and the callback that performs the diagram's actions.
 #[hook]
-pub fn use_overlay(host: &Host) -> (Overlay, Callback<StageAction>) {
+pub fn use_overlay(host: &Host, is_workbench: bool) -> (Overlay, Callback<StageAction>) {
     let open = use_state_eq(|| Overlay::Nothing);
-    let (host, setter) = (host.clone(), open.setter());
-    (
-        *open,
-        Callback::from(move |action| perform_action(&host, &setter, action)),
-    )
+    let (action_host, setter) = (host.clone(), open.setter());
+    let on_action = Callback::from(move |action| perform_action(&action_host, &setter, action));
+    let act = on_action.clone();
+    let perform = Callback::from(move |effect| {
+        let Effect::Cluster(effect) = effect else {
+            return;
+        };
+        act.emit(match effect {
+            ClusterEffect::OpenPartitionDialog => StageAction::Open(Overlay::PartitionDialog(0)),
+            ClusterEffect::Heal => StageAction::RunCommands(vec!["sim heal".to_owned()]),
+        });
+    });
+    use_effect_owner(host, is_workbench.then_some(Owner::Cluster), perform);
+    (*open, on_action)
 }
 
 /// Renders the menu or dialog that is currently open, if any.
@@ -78,7 +88,7 @@ fn perform_action(host: &Host, open: &UseStateSetter<Overlay>, action: StageActi
         StageAction::Open(next) => (next, Vec::new()),
         StageAction::RunCommands(commands) => (Overlay::Nothing, commands),
         StageAction::Layout(command) => {
-            command.send();
+            host.dispatch(command);
             (Overlay::Nothing, Vec::new())
         }
         StageAction::OpenShell(member_index) => {
@@ -116,9 +126,10 @@ fn open_shell(host: &Host, member_index: usize) {
         shell,
         endpoint: member.client,
     });
-    select.send();
-    spawn_local(async {
+    host.dispatch(select);
+    let host = host.clone();
+    spawn_local(async move {
         browser::sleep_ms(0).await;
-        UiCommand::FocusPrompt.send();
+        host.dispatch(UiCommand::FocusPrompt);
     });
 }

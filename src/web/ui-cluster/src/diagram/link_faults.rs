@@ -8,6 +8,7 @@ use session::{
 };
 use sim::Delay;
 use ui_base::{drawing::geometry::cut, i18n::Strings};
+use ui_host::faults::{has_fault, is_degraded};
 
 /// Returns the directed link from member `from` to member `to`.
 pub fn find_link(view: &Cluster, from: usize, to: usize) -> Option<Link> {
@@ -19,17 +20,6 @@ pub fn find_link(view: &Cluster, from: usize, to: usize) -> Option<Link> {
 pub fn links_of_member(view: &Cluster, member_index: usize) -> Vec<Link> {
     let involves_member = |link: &&Link| link.from == member_index || link.to == member_index;
     view.links.iter().filter(involves_member).copied().collect()
-}
-
-/// Returns whether a link is cut or degraded.
-pub fn has_fault(link: &Link) -> bool {
-    link.cut_since.is_some() || is_degraded(link)
-}
-
-/// Returns whether a link delays, drops, duplicates or reorders messages.
-pub fn is_degraded(link: &Link) -> bool {
-    let rates = [link.loss_ppm, link.duplicate_ppm, link.reorder_ppm];
-    rates.iter().any(|ppm| *ppm > 0) || link.delay != Delay::default()
 }
 
 /// Returns the `(from, to)` member indexes of all links that delay, drop, duplicate or reorder

@@ -11,13 +11,6 @@ use session::{
 use sim::Delay;
 use ui_base::{drawing::geometry::svg_number, i18n::Strings};
 
-/// Returns whether the member has a fault that `sim heal` removes: clock skew, clock drift, or a
-/// full or slow disk.
-pub fn has_healable_fault(member: &Member) -> bool {
-    let clock = member.clock_offset != 0 || member.drift_ppm != 0;
-    clock || member.disk.full || member.disk.slow != Delay::default()
-}
-
 /// Returns a short description of each clock or disk fault, such as `clock +2s` or `disk full`.
 pub fn describe_machine_faults(member: &Member, strings: &'static Strings) -> Vec<String> {
     let strings = strings.machine();

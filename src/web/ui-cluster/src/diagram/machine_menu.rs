@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::{
-    machine_faults::{describe_machine_faults, has_healable_fault},
+    machine_faults::describe_machine_faults,
     menu::{MenuItem, render_menu, render_menu_item, render_menu_row},
     overlay::{MenuContext, Overlay, StageAction},
 };
@@ -13,6 +13,7 @@ use session::{
     view::{Member, Power},
 };
 use sim::Delay;
+use ui_host::faults::has_healable_fault;
 use units::Micros;
 
 /// The choices for the wall clock's offset, in seconds.

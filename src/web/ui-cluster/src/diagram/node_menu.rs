@@ -4,7 +4,7 @@
 use yew::prelude::*;
 
 use super::{
-    link_faults::{has_fault, has_fault_between, is_cut, links_of_member},
+    link_faults::{has_fault_between, is_cut, links_of_member},
     menu::{MenuItem, render_menu, render_menu_fields, render_menu_item, render_menu_row},
     overlay::{MenuContext, Overlay, StageAction},
 };
@@ -12,6 +12,7 @@ use crate::i18n::ClusterStrings as _;
 use raft::Role;
 use session::view::{Cluster, Member, Power};
 use ui_base::{command::LayoutCommand, i18n::Strings};
+use ui_host::faults::has_fault;
 
 /// An action that the user can perform on a member from its menu.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

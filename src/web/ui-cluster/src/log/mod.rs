@@ -16,7 +16,7 @@ use session::{PaneData, play::LOG_ENTRIES_SHOWN};
 use table::Table;
 use ui_base::{
     command::PanelId,
-    components::{Button, Variant, render_maximize_button},
+    components::{Button, Variant},
     drawing::{
         geometry::Size,
         glossary::{FieldTerm, render_glossary_term},
@@ -25,7 +25,7 @@ use ui_base::{
         spotlight::use_spotlight,
     },
 };
-use ui_host::{PanelProps, use_panel_updates};
+use ui_host::{PanelProps, render_maximize_button, use_panel_updates};
 
 /// The size assumed for the table until it has been measured.
 const DEFAULT_SIZE: Size = Size::new(860.0, 300.0);
@@ -141,7 +141,7 @@ pub fn Log(props: &Props) -> Html {
                 <span class="grow" />
                 if end < last { <Button variant={Variant::Quiet} onclick={turn_to.reform(|_| None)}>{ strings.newest }</Button> }
                 <>{ for pager }</>
-                { render_maximize_button(PanelId::Log, strings.title, pane.words) }
+                { render_maximize_button(pane, PanelId::Log, strings.title) }
             </header>
             { picture }
             { protocol.render_detail(&cluster) }

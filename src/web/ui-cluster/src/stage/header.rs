@@ -6,20 +6,15 @@ use yew::prelude::*;
 use super::legend;
 use crate::{
     checks,
-    diagram::{
-        link_faults::has_fault,
-        machine_faults::has_healable_fault,
-        message_glyph::render_message_glyph,
-        overlay::{Overlay, StageAction},
-    },
+    diagram::{message_glyph::render_message_glyph, overlay::Overlay},
     i18n::ClusterStrings as _,
 };
 use session::view::{Cluster, MessageKind};
 use ui_base::{
-    command::{CommandExt as _, PanelId, UiCommand},
-    components::{Button, Target, Variant, render_maximize_button},
-    i18n::Strings,
+    command::{PanelId, UiCommand},
+    components::{Button, Target, Variant},
 };
+use ui_host::{PanelProps, faults, render_maximize_button};
 
 /// Renders the glyph and name of one message kind for the header's short legend.
 fn render_message_legend_item(kind: MessageKind, name: &'static str, lost: bool) -> Html {
@@ -35,20 +30,11 @@ fn render_message_legend_item(kind: MessageKind, name: &'static str, lost: bool)
 
 /// Renders the cluster diagram's header. The heal button appears only while there is a fault that
 /// `sim heal` removes.
-pub fn render_stage_header(
-    view: &Cluster,
-    open: Overlay,
-    app_strings: &'static Strings,
-    on_action: &Callback<StageAction>,
-) -> Html {
+pub fn render_stage_header(pane: &PanelProps, view: &Cluster, open: Overlay) -> Html {
+    let (host, app_strings) = (&pane.host, pane.words);
     let strings = app_strings.stage();
     let [what_if, rules] = app_strings.rules().title;
-    let has_held_message = view.messages.iter().any(|message| message.held.is_some());
-    let has_network_fault = has_held_message || view.links.iter().any(has_fault);
-    let has_fault = has_network_fault || view.members.iter().any(has_healable_fault);
     let open = matches!(open, Overlay::PartitionDialog(_));
-    let split = on_action.reform(|()| StageAction::Open(Overlay::PartitionDialog(0)));
-    let heal = on_action.reform(|()| StageAction::RunCommands(vec!["sim heal".to_owned()]));
     html! {
         <header class="panel__head">
             <h2 class="panel__title">{ app_strings.app.cluster }</h2>
@@ -62,27 +48,25 @@ pub fn render_stage_header(
             if view.members.len() > 1 {
                 <button type="button" class="button button--quiet" data-act="split"
                     aria-haspopup="dialog" aria-expanded={open.to_string()}
-                    aria-keyshortcuts={UiCommand::CutLinks.shortcut()} onclick={split.reform(drop)}>
-                    { UiCommand::CutLinks.bind(&split) }
+                    aria-keyshortcuts={UiCommand::CutLinks.shortcut()} onclick={host.on_click(UiCommand::CutLinks)}>
                     { strings.cut_links }
                 </button>
             }
-            if has_fault {
+            if faults::can_heal(view) {
                 <button type="button" class="button button--quiet" data-act="heal"
-                    aria-keyshortcuts={UiCommand::Heal.shortcut()} onclick={heal.reform(drop)}>
-                    { UiCommand::Heal.bind(&heal) }
+                    aria-keyshortcuts={UiCommand::Heal.shortcut()} onclick={host.on_click(UiCommand::Heal)}>
                     { strings.heal_all }
                 </button>
             }
             <button type="button" class="button button--quiet" data-act="rules"
                 aria-label={rules} title={rules} aria-description=""
-                onclick={|_: MouseEvent| checks::scroll_to_raft_rule_switches()}>
+                onclick={checks::rule_switches_handler(host)}>
                 { what_if }
             </button>
             <Button variant={Variant::Quiet} target={Target::Dialog(legend::ID)}>
                 { strings.legend }
             </Button>
-            { render_maximize_button(PanelId::Cluster, app_strings.app.cluster, app_strings) }
+            { render_maximize_button(pane, PanelId::Cluster, app_strings.app.cluster) }
         </header>
     }
 }

@@ -7,7 +7,7 @@ use super::layer::Backdrop;
 use crate::{
     diagram::{
         link::{linked_pairs, render_wire},
-        link_faults::{degraded_link_directions, describe_degradation, is_degraded},
+        link_faults::{degraded_link_directions, describe_degradation},
         overlay::{Overlay, StageAction},
     },
     i18n::ClusterStrings as _,
@@ -18,6 +18,7 @@ use ui_base::drawing::geometry::{
     links::{message_path_between, svg_line_path},
     svg_number,
 };
+use ui_host::faults::is_degraded;
 
 /// Renders the label beside a degraded link that describes its faults, such as delay or loss.
 fn render_fault_label(link: &Link, backdrop: &Backdrop) -> Option<Html> {

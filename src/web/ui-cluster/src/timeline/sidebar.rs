@@ -7,7 +7,7 @@ use super::{branch_list, events::TimelineEvents};
 use crate::i18n::ClusterStrings as _;
 use session::{Seek, view::Landmark};
 use ui_base::{
-    command::{CommandExt as _, UiCommand},
+    command::UiCommand,
     drawing::{
         geometry::time::Lane,
         glossary::{FieldTerm, render_glossary_term},
@@ -37,15 +37,14 @@ fn render_seek_to_mark_button(
     let host = events.host.clone();
     let command = (!forward).then_some(UiCommand::JumpToPrevious(which));
     let key = command.as_ref().and_then(UiCommand::shortcut);
-    let seek = Callback::from(move |()| {
+    let seek = Callback::from(move |_| {
         if !at_end {
             host.seek(Seek::Landmark { which, forward });
         }
     });
     html! {
         <button type="button" class="icon-button way-to" aria-label={name} title={name} aria-description=""
-            aria-keyshortcuts={key} aria-disabled={at_end.to_string()} onclick={seek.reform(drop)}>
-            { command.map(|command| command.bind(&seek)) }
+            aria-keyshortcuts={key} aria-disabled={at_end.to_string()} onclick={seek}>
             <span aria-hidden="true">{ if forward { "›" } else { "‹" } }</span>
         </button>
     }

@@ -14,7 +14,7 @@ use ui_cluster::cluster::{ClusterPicture, LessonOptions};
 use ui_host::{
     PanelProps,
     follow::SharedSelection,
-    host::{Host, StableHost, links},
+    host::{StableHost, links},
 };
 use ui_store::store::Store;
 
@@ -72,7 +72,7 @@ pub(super) fn StudentReview(props: &Props) -> Html {
     let result = use_memo(current, |current| {
         let (session, output) = review?.0.result((*current)?)?;
         Some((
-            Host::for_display(session),
+            props.host.0.for_display(session),
             SharedSelection::default(),
             output.join("\n"),
         ))

@@ -149,14 +149,15 @@ pub(super) fn open_go_program(host: &Host, name: &str, source: String) {
     program::import_program(host, name, &source);
     host.notify_changed();
     if host.mode() == Mode::Workbench {
-        return program::reveal_editor_for_import(&source);
+        return program::reveal_editor_for_import(host, &source);
     }
     presentation::set_on(false);
     host.set_mode(Mode::Workbench);
+    let host = host.clone();
     spawn_local(async move {
         // The Workbench's panels have to be rendered first.
         browser::sleep_ms(0).await;
-        program::reveal_editor_for_import(&source);
+        program::reveal_editor_for_import(&host, &source);
     });
 }
 

@@ -21,7 +21,7 @@ use crate::{
 use lesson::Reference;
 use session::play::Progress;
 use ui_base::{
-    command::{CommandExt as _, UiCommand},
+    command::UiCommand,
     components::{Button, Variant},
     drawing::icon::{Glyph, icon},
     i18n::Strings,
@@ -198,7 +198,7 @@ impl Frame<'_> {
                 <span class="grow" />
                 if self.can_leave { <Button variant={Variant::Quiet} onclick={context.leaves_activity()}>{ strings.leave }</Button> }
                 <button class="icon-button fold" aria-label={strings.collapse} title={strings.collapse} aria-description=""
-                    aria-keyshortcuts={UiCommand::TOGGLE_LESSON.shortcut()} onclick={UiCommand::TOGGLE_LESSON.on_click()}>
+                    aria-keyshortcuts={UiCommand::TOGGLE_LESSON.shortcut()} onclick={context.host.0.on_click(UiCommand::TOGGLE_LESSON)}>
                     { icon(Glyph::Left) }
                 </button>
             </>

@@ -27,7 +27,7 @@ pub(super) fn use_error_and_lesson_links(host: &Host) {
                     named.and_then(|named| named.get_attribute(errors::ERROR_ATTRIBUTE))
                 {
                     open(&host, Screen::Error(name));
-                    reveal_lesson_panel();
+                    reveal_lesson_panel(&host);
                 }
                 let rule =
                     target.and_then(|target| focus::closest(&target, DATA_LOSS_LINK_SELECTOR));
@@ -40,7 +40,7 @@ pub(super) fn use_error_and_lesson_links(host: &Host) {
                             Some(usize::MAX),
                         ),
                     );
-                    reveal_lesson_panel();
+                    reveal_lesson_panel(&host);
                 }
             })
         });

@@ -128,15 +128,15 @@ fn render_deferred_parts(context: &Context) -> Html {
     let [text_host, file_host, lesson_host] = std::array::from_fn(|_| context.host.0.clone());
     let text = AlwaysEqual(Callback::from(move |text: String| {
         files::open_text(&text_host, "", &text);
-        navigation::reveal_lesson_panel();
+        navigation::reveal_lesson_panel(&text_host);
     }));
     let file = AlwaysEqual(Callback::from(move |file| {
         files::open_file(&file_host, file);
-        navigation::reveal_lesson_panel();
+        navigation::reveal_lesson_panel(&file_host);
     }));
     let learn = AlwaysEqual(Callback::from(move |name: String| {
         open(&lesson_host, Screen::lesson(&name, None));
-        navigation::reveal_lesson_panel();
+        navigation::reveal_lesson_panel(&lesson_host);
     }));
     html! {
         <>

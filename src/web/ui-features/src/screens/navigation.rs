@@ -90,7 +90,7 @@ pub fn open(host: &Host, screen: Screen) {
     // Expanding removes the focused button. A screen that is ready by then takes the focus in the same
     // render, so that a screen reader does not announce the prompt in between.
     open_from(host, screen, Origin::Link);
-    LayoutCommand::OpenLessons.send();
+    host.dispatch(LayoutCommand::OpenLessons);
 }
 
 fn open_from(host: &Host, screen: Screen, origin: Origin) {
@@ -166,7 +166,7 @@ fn show(host: &Host, page: Option<Screen>, takes_focus: bool) {
 
 /// Shows the lesson, challenge or article of the active session, or else the catalog.
 pub(super) fn show_session(host: &Host) {
-    LayoutCommand::OpenLessons.send();
+    host.dispatch(LayoutCommand::OpenLessons);
     show(host, None, true);
 }
 
@@ -214,8 +214,8 @@ pub(super) fn leave_activity(host: &Host) {
 }
 
 /// Brings the Workbench's lesson panel into view. Phones show the cluster by default.
-pub(super) fn reveal_lesson_panel() {
-    LayoutCommand::ShowPanel(PanelId::Lesson).send();
+pub(super) fn reveal_lesson_panel(host: &Host) {
+    host.dispatch(LayoutCommand::ShowPanel(PanelId::Lesson));
 }
 
 /// Does what a click on a tab of the Learn view does.
@@ -268,7 +268,7 @@ pub fn open_url(host: &Host) {
     );
     // A URL with the `view` parameter asks for one panel only.
     if has_content && !route.has(Param::View) && !is_resumed {
-        reveal_lesson_panel();
+        reveal_lesson_panel(host);
     }
     open_from(
         host,

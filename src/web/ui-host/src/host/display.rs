@@ -23,9 +23,10 @@ pub(super) struct Display {
 }
 
 impl Host {
-    /// Creates a host that only displays sessions.
-    pub fn for_display(session: Session) -> Self {
-        let host = Self::new(session);
+    /// Creates a host that only displays sessions, on the same page as this one.
+    #[must_use]
+    pub fn for_display(&self, session: Session) -> Self {
+        let host = Self::with_owners(session, self.inner.owners.clone());
         host.inner.startup_progress.set(super::STARTUP_COMPLETE);
         host.send_commands_to(Callback::noop());
         host.set_mode(Mode::Learn);

@@ -8,14 +8,17 @@ mod article_runs;
 mod back_pressure;
 mod bench;
 mod clock;
+mod dispatch;
 mod display;
 mod earlier_clusters;
 mod editing;
+mod effect_owners;
 mod external_clients;
 mod external_files;
 mod frame_loop;
 pub mod initial_session;
 mod input_queue;
+mod jumps;
 mod lesson_clock;
 pub mod links;
 mod local_output;
@@ -51,8 +54,10 @@ use units::Micros;
 pub use back_pressure::EffectProbe;
 pub use bench::run_benchmark;
 pub use clock::{Goal, GoalRun, LessonRun, PlaybackClock, Speed};
+pub use dispatch::Outcome;
 pub use earlier_clusters::list_cluster;
 pub use editing::EditedFile;
+pub use effect_owners::{GuideControls, Ownership, use_effect_owner};
 pub use external_clients::{ExternalClientStatus, PauseImpact, ServerStatus};
 pub use external_files::missing_file;
 pub use frame_loop::FRAME_BUDGET_MS;
@@ -82,6 +87,7 @@ struct HostState {
     sessions: sessions::Sessions,
     navigation: navigation::Navigation,
     ui: ui::Ui,
+    owners: Rc<effect_owners::Owners>,
     driver: frame_loop::FrameLoop,
     rest: resting::Rest,
     player: player::PlayerState,
@@ -139,6 +145,10 @@ impl Host {
     /// Creates a host that owns `session`.
     #[must_use]
     pub fn new(session: Session) -> Self {
+        Self::with_owners(session, Rc::default())
+    }
+
+    fn with_owners(session: Session, owners: Rc<effect_owners::Owners>) -> Self {
         let inner = HostState {
             session: RefCell::new(session),
             clock: RefCell::default(),
@@ -148,6 +158,7 @@ impl Host {
             sessions: sessions::Sessions::default(),
             navigation: navigation::Navigation::default(),
             ui: ui::Ui::default(),
+            owners,
             driver: frame_loop::FrameLoop::default(),
             rest: resting::Rest::default(),
             player: player::PlayerState::default(),

@@ -46,7 +46,7 @@ impl Host {
     /// Switches to the other view, which starts on the session's own screen.
     pub fn set_mode(&self, mode: Mode) {
         let (navigation, shown) = (&self.inner.navigation, self.mode());
-        self.dispatch(&UiCommand::SetMode(mode));
+        self.dispatch(UiCommand::SetMode(mode));
         if self.mode() != shown {
             navigation.page.take();
             navigation.error.take();

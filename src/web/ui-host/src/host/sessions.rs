@@ -5,6 +5,8 @@ use std::{
     rc::Rc,
 };
 
+use ui_base::command::UiCommand;
+
 use super::{
     Host, ReplayOutcome, RestoreStatus, Session, SessionOrigin, external_files::ExternalFiles,
     input_queue::TerminalState, session_switch::InactiveSession,
@@ -252,7 +254,7 @@ impl Host {
             terminal: self.inner.typed.replace(next.terminal),
             clock: self.inner.clock.replace(clock),
         };
-        self.report_session_switch();
+        self.dispatch(UiCommand::SwitchSession);
         previous
     }
 }

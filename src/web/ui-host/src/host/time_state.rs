@@ -43,7 +43,7 @@ impl Host {
     pub fn time_state(&self) -> TimeState {
         if self.read(Session::is_in_past) {
             TimeState::Past
-        } else if self.inner.attention.is_looking_ahead.get() {
+        } else if self.is_looking_ahead() {
             TimeState::LookingAhead
         } else if !self.inner.clock.borrow().is_advancing() {
             TimeState::Paused
@@ -56,6 +56,10 @@ impl Host {
     pub fn set_pauses_for_typing(&self, pauses: bool) {
         self.inner.attention.pauses_clock.set(pauses);
         self.request_frame();
+    }
+
+    pub(super) fn is_looking_ahead(&self) -> bool {
+        self.inner.attention.is_looking_ahead.get()
     }
 
     /// Only the playground makes the clock wait while the user types.

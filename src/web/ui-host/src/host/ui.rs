@@ -1,10 +1,10 @@
-//! The host's [`UiState`]: it applies commands, and notifies the components that read the state. A
-//! change of it invalidates no panel's handle.
+//! The host's [`UiState`], and whether the Go editor is open. A change of either notifies the components
+//! that read it, and invalidates no panel's handle.
 
 use std::cell::{Ref, RefCell};
 
 use super::Host;
-use ui_base::command::{UiCommand, UiState};
+use ui_base::command::UiState;
 
 /// The panel state that is not empty while the session's Go editor is open.
 const EDITOR_STATE_KEY: &str = "go-editor";
@@ -17,21 +17,34 @@ impl Host {
         self.inner.ui.borrow()
     }
 
-    /// Applies a command to the [`UiState`], and returns whether that has changed.
-    pub fn dispatch(&self, command: &UiCommand) -> bool {
-        if let UiCommand::ShowEditor(is_open) = command {
-            let state = if *is_open { "open" } else { "" };
-            self.set_panel_state(EDITOR_STATE_KEY, state.to_owned());
-        }
-        let has_changed = self.inner.ui.borrow_mut().apply(command);
+    /// Returns whether `change` has made a difference.
+    pub(super) fn update_ui(&self, change: impl FnOnce(&mut UiState)) -> bool {
+        let mut next = self.ui().clone();
+        change(&mut next);
+        self.replace_ui(next)
+    }
+
+    fn replace_ui(&self, next: UiState) -> bool {
+        let has_changed = self.inner.ui.replace(next) != *self.ui();
         if has_changed {
             self.notify_ui_changed();
         }
         has_changed
     }
 
-    pub(super) fn report_session_switch(&self) {
-        let is_editor_open = !self.panel_state(EDITOR_STATE_KEY).is_empty();
-        self.dispatch(&UiCommand::SwitchSession { is_editor_open });
+    /// Whether the playground shows its Go editor. This is saved with the session.
+    pub fn is_editor_open(&self) -> bool {
+        !self.panel_state(EDITOR_STATE_KEY).is_empty()
+    }
+
+    /// Returns whether this has made a difference.
+    pub(super) fn set_editor_open(&self, is_open: bool) -> bool {
+        let has_changed = self.is_editor_open() != is_open;
+        if has_changed {
+            let state = if is_open { "open" } else { "" };
+            self.set_panel_state(EDITOR_STATE_KEY, state.to_owned());
+            self.notify_ui_changed();
+        }
+        has_changed
     }
 }

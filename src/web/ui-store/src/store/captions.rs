@@ -11,11 +11,12 @@ use session::{
     view::{EntryAction, EventDelivery, KeyVersion, ReadResult, RequestOutcome, WatchStatus},
 };
 use ui_base::{
-    command::{CommandExt as _, UiCommand},
+    command::UiCommand,
     drawing::{formatting, geometry::text::elide_middle},
     labels,
     platform::announce::{Announcement, AnnouncementKind},
 };
+use ui_host::host::Host;
 
 pub(super) fn short_key(key: &[u8]) -> String {
     elide_middle(&formatting::escape_key(key), 40)
@@ -319,11 +320,11 @@ impl StoreDiagram<'_> {
     }
 
     /// Renders the caption below the diagram, with the command that reads at a past revision.
-    pub fn render_caption(&self) -> Html {
+    pub fn render_caption(&self, host: &Host) -> Html {
         let (kind, text) = self.caption();
         let command = self.read.map(|revision| {
             let command = self.get_command_at_revision(revision);
-            let onclick = UiCommand::ProposeCommand(Command::new(command.clone())).on_click();
+            let onclick = host.on_click(UiCommand::ProposeCommand(Command::new(command.clone())));
             html! {
                 <button type="button" class="chip store-command" title={self.strings.insert_command} {onclick}>
                     <code>{ command }</code>

@@ -15,12 +15,7 @@ use playground_logic::{
     preview::Effect,
 };
 use session::Session;
-use ui_base::{
-    command::{UiCommand, use_command_handler},
-    drawing::svg,
-    labels,
-    platform::browser,
-};
+use ui_base::{drawing::svg, labels, platform::browser};
 use ui_host::host::Host;
 use units::{LeaseId, Micros};
 
@@ -104,7 +99,7 @@ pub(super) fn use_future(
         .as_ref()
         .filter(|(at, _)| *at == present(host))
         .map(|(_, forecast)| forecast.clone());
-    let (clock_host, leaving) = (host.clone(), handle.clone());
+    let clock_host = host.clone();
     use_effect_with(is_looking, move |&is_looking| {
         if is_looking {
             clock_host.notify_changed();
@@ -116,11 +111,6 @@ pub(super) fn use_future(
             }
         }
     });
-    use_command_handler(Callback::from(move |command| {
-        let ends_look = is_looking && command == UiCommand::LeaveFuture;
-        leaving.update(|state| state.ahead = state.ahead.filter(|_| !ends_look));
-        ends_look
-    }));
     let (simulated, handle) = (forecast.clone(), handle.clone());
     use_effect_with((ahead, forecast.is_some()), move |&(ahead, _)| {
         let canceled = match (ahead, simulated) {

@@ -15,6 +15,7 @@ mod columns;
 mod comparison;
 mod controls;
 mod diagram;
+mod effects;
 mod future;
 mod groups;
 pub mod heap;
@@ -175,8 +176,10 @@ fn StoreContent(props: &StoreContentProps) -> Html {
 
     let is_free_play = !has_own_inspector && future::is_offered(&pane.host);
     let is_at_present = (state.read, state.until, state.ahead) == (None, None, None);
+    let draft = effects::use_store_effects(&pane.host, &handle);
     let preview = preview::use_preview(
         props,
+        &draft,
         is_at_present && (is_free_play || props.store.is_practice),
     );
     let addition = preview
@@ -294,7 +297,7 @@ fn StoreContent(props: &StoreContentProps) -> Html {
                 { preview::render_caption(preview, pane.words) }
             } else if has_foot {
                 <div class="store-foot" data-empty={is_foot_empty.then_some("true")}>
-                    { diagram.render_caption() }
+                    { diagram.render_caption(&pane.host) }
                     { controls.render_time_buttons(&pane.host, &diagram) }
                     if presentation.is_none() { { scrolling::render_hidden_row_counts(hidden_rows, &body, strings) } }
                 </div>

@@ -6,7 +6,6 @@
 use std::rc::Rc;
 
 use bytes::Bytes;
-use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::{StoreContentProps, StoreDiagram, captions::short_key};
@@ -14,42 +13,23 @@ use crate::i18n::StoreStrings as _;
 use playground_logic::preview::{Effect, Preview, SETTLE_SECS};
 use session::view::{KeyVersion, RequestOutcome};
 use ui_base::{
-    command::{UiCommand, use_command_handler},
     components::{Caption, Tone},
     i18n::Strings,
     labels::describe_comparison,
-    platform::browser,
 };
 use ui_host::{PanelProps, active_shell::active_shell_name};
 use units::LeaseId;
 
-/// Lets the browser paint a keystroke before its preview is computed.
-const PAINT_DELAY_MS: i32 = 17;
-
-/// Returns the preview of the text at the active prompt.
+/// Returns the preview of `draft`, which is the text at the active prompt.
 #[hook]
-pub(super) fn use_preview(props: &StoreContentProps, is_offered: bool) -> Option<Rc<Preview>> {
-    let (latest, draft) = (use_mut_ref(String::new), use_state_eq(String::new));
-    let set_draft = draft.setter();
-    use_command_handler(Callback::from(move |command| {
-        if let UiCommand::PreviewDraft(text) = command
-            && latest.replace(text.clone()) != text
-        {
-            let (latest, set_draft) = (latest.clone(), set_draft.clone());
-            spawn_local(async move {
-                if !text.is_empty() {
-                    browser::sleep_ms(PAINT_DELAY_MS).await;
-                }
-                let text = latest.borrow().clone();
-                set_draft.set(text);
-            });
-        }
-        // A screen can have several store diagrams.
-        false
-    }));
+pub(super) fn use_preview(
+    props: &StoreContentProps,
+    draft: &str,
+    is_offered: bool,
+) -> Option<Rc<Preview>> {
     let host = &props.store.pane.host;
     let command =
-        (is_offered && !draft.is_empty()).then(|| (active_shell_name(host), (*draft).clone()));
+        (is_offered && !draft.is_empty()).then(|| (active_shell_name(host), draft.to_owned()));
     let preview = use_memo(
         (
             command,

@@ -75,10 +75,10 @@ fn render_endpoints(details: &GoCallDetail, strings: &'static Strings) -> Html {
 
 /// Renders a button that selects `target` and shows the panel for it.
 fn render_trace_target_button(pane: &PanelProps, target: Subject, name: String) -> Html {
-    let choose = pane.follow.select.clone();
+    let (host, choose) = (pane.host.clone(), pane.follow.select.clone());
     let onclick = Callback::from(move |_: MouseEvent| {
         choose.emit(Some(target.clone()));
-        trace_bar::reveal_in_panel(&target);
+        trace_bar::reveal_in_panel(&host, &target);
     });
     html! { <button type="button" class="tag" {onclick}>{ name }</button> }
 }

@@ -40,7 +40,7 @@ impl Draft {
 
     /// Returns the program that the editor opens with: the selected one, or else the one run last,
     /// a Go file in the session, or the first sample.
-    fn initial(host: &Host) -> Self {
+    pub(super) fn initial(host: &Host) -> Self {
         let selected = host.drafts().borrow().get(PROGRAM_DRAFT_PREFIX).cloned();
         let last_run = host.read(Session::go_runs).pop();
         let name = selected

@@ -31,9 +31,7 @@ use session::{
 };
 use steps::StepSize;
 use ui_base::{
-    command::{
-        CommandExt as _, InspectorTab, LayoutCommand, PanelId, UiCommand, use_command_handler,
-    },
+    command::{InspectorTab, LayoutCommand, PanelId, UiCommand},
     components::{Button, Size, Variant},
     drawing::icon::{Glyph, icon},
     go,
@@ -42,16 +40,17 @@ use ui_base::{
 };
 use ui_host::{
     PanelProps, active_shell,
-    host::{Host, PlaybackClock, Session, use_host_updates},
+    effect::Owner,
+    host::{Host, PlaybackClock, Session, use_effect_owner, use_host_updates},
 };
 
 /// Brings the Go editor into view for an imported program. If the program is long, moves the editor
 /// to the center of the window.
-pub fn reveal_editor_for_import(text: &str) {
-    LayoutCommand::ShowPanel(PanelId::Inspector).send();
-    LayoutCommand::SelectTab(InspectorTab::Program).send();
+pub fn reveal_editor_for_import(host: &Host, text: &str) {
+    host.dispatch(LayoutCommand::ShowPanel(PanelId::Inspector));
+    host.dispatch(LayoutCommand::SelectTab(InspectorTab::Program));
     if text.lines().count() > MAX_LINES_IN_SIDE_PANEL {
-        LayoutCommand::CenterInspector.send();
+        host.dispatch(LayoutCommand::CenterInspector);
     }
 }
 
@@ -193,16 +192,20 @@ fn Editor(pane: &PanelProps) -> Html {
     }
 }
 
-/// Handles [`UiCommand::ShowCompileErrors`].
+/// Whether the editor is on the screen, and the text in it does not compile.
+pub fn has_compile_errors(host: &Host) -> bool {
+    browser::field_text(draft::EDITOR_ID).is_some_and(|text| {
+        let shown = Draft::new(&Draft::initial(host).name, &text);
+        !shown.prepare_to_run(host).compile_errors.is_empty()
+    })
+}
+
+/// Performs [`ui_host::effect::Effect::MarkCompileErrors`].
 #[hook]
 fn use_compile_check(host: &Host, draft: &Draft, on_change: &Callback<Draft>) {
-    let (host, draft, on_change) = (host.clone(), draft.clone(), on_change.clone());
-    use_command_handler(Callback::from(move |command| {
-        let checked =
-            (command == UiCommand::ShowCompileErrors).then(|| draft.prepare_to_run(&host));
-        let broken = checked.filter(|checked| !checked.compile_errors.is_empty());
-        broken.map(|broken| on_change.emit(broken)).is_some()
-    }));
+    let (draft_host, draft) = (host.clone(), draft.clone());
+    let perform = on_change.reform(move |_| draft.prepare_to_run(&draft_host));
+    use_effect_owner(host, Some(Owner::GoEditor), perform);
 }
 
 /// Offers to repair the punctuation of a program that does not compile.
@@ -311,7 +314,7 @@ fn render_run_picker(
         let onclick = Callback::from(move |_: MouseEvent| {
             choose.emit(selection);
             // Otherwise the active shell's own program would stay selected.
-            show_shell.send();
+            host.dispatch(show_shell.clone());
             if let Some(name) = &other {
                 change.emit(Draft::load(&host, name));
             }
@@ -424,9 +427,9 @@ fn render_toolbar(context: &EditorContext<'_>) -> Html {
             { files::render_export_link(context.host, context.words, context.draft) }
             { for draft::render_reset_sample_button(context.host, context.words, context.draft) }
             <button class="button larger" type="button" data-act="middle"
-                onclick={LayoutCommand::ToggleInspectorCentered.on_click()} title={strings.larger_help}>{ strings.larger }</button>
+                onclick={context.host.on_click(LayoutCommand::ToggleInspectorCentered)} title={strings.larger_help}>{ strings.larger }</button>
             <button class="button smaller" type="button" data-act="middle"
-                onclick={LayoutCommand::ToggleInspectorCentered.on_click()}
+                onclick={context.host.on_click(LayoutCommand::ToggleInspectorCentered)}
                 title={context.words.app.restore_size_help}>{ context.words.app.restore_size }</button>
             { files.render_command_fields() }
             <Button variant={Variant::Primary} title={tooltip} onclick={run}>{ icon(Glyph::Play) }{ label }</Button>

@@ -54,7 +54,7 @@ pub(super) fn run_program(host: &Host, draft: &Draft, start_paused: bool) {
         // The clock was paused, so run it only until the command finishes.
         host.run_until_response(&shell);
     }
-    UiCommand::ShowShell(None).send();
+    host.dispatch(UiCommand::ShowShell(None));
 }
 
 /// Runs a `sim` subcommand, such as `freeze` or `kill`, against a running program.

@@ -7,19 +7,20 @@ use yew::prelude::*;
 
 use crate::i18n::TerminalStrings as _;
 use ui_base::{
-    command::{CommandExt as _, Layout, LayoutCommand, PanelId},
+    command::{Layout, LayoutCommand, PanelId},
     drawing::icon::{Glyph, icon},
     i18n::Strings,
 };
+use ui_host::host::Host;
 
 /// Returns whether the console is enlarged, and the button that toggles it.
 #[hook]
-pub(super) fn use_enlarge_button(strings: &'static Strings) -> (bool, Html) {
+pub(super) fn use_enlarge_button(host: &Host, strings: &'static Strings) -> (bool, Html) {
     let (enlarged, layout) = (use_state_eq(|| false), use_context::<Layout>());
     let (is_enlarged, onclick) = match layout {
         Some(layout) => (
             layout.maximized_panel() == Some(PanelId::Terminal),
-            LayoutCommand::TapPanel(PanelId::Terminal).on_click(),
+            host.on_click(LayoutCommand::TapPanel(PanelId::Terminal)),
         ),
         None => (*enlarged, Callback::from(move |_| enlarged.set(!*enlarged))),
     };

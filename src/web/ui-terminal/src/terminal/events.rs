@@ -57,7 +57,8 @@ impl PromptEvents {
             repair = self.find_repair(&text);
             let text = repair.clone().map_or(text, |repair| repair.text);
             let is_command = self.props.kind == ShellKind::Etcdctl;
-            UiCommand::PreviewDraft(if is_command { text } else { String::new() }).send();
+            let draft = if is_command { text } else { String::new() };
+            self.props.host.dispatch(UiCommand::PreviewDraft(draft));
         }
         let mut aid = self.aid.borrow_mut();
         let has_changed = aid.repair != repair || aid.reported_text != parts;
@@ -202,7 +203,7 @@ impl PromptEvents {
     }
 
     pub(super) fn on_input(&self, event: InputEvent) {
-        UiCommand::LeaveFuture.send();
+        self.props.host.dispatch(UiCommand::LeaveFuture);
         if !event.is_composing() {
             self.on_text_changed();
         }

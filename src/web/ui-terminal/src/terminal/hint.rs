@@ -152,12 +152,12 @@ fn abbreviate_command(line: &str) -> String {
 /// shell forever.
 fn render_suggested_command_button(entry: &EntryRows<'_>, line: &str) -> Html {
     let (shell, text) = (entry.shell.to_owned(), line.to_owned());
-    let stuck = is_stuck_on_tls(entry).then(|| entry.host.clone());
+    let (host, is_stuck) = (entry.host.clone(), is_stuck_on_tls(entry));
     let onclick = Callback::from(move |_: MouseEvent| {
-        if let Some(host) = &stuck {
+        if is_stuck {
             host.interrupt(&shell);
         }
-        UiCommand::FillPrompt(text.clone()).send();
+        host.dispatch(UiCommand::FillPrompt(text.clone()));
     });
     let label = (entry.strings.terminal().insert_command)(line);
     html! {

@@ -131,19 +131,19 @@ impl PromptEvents {
 
     /// Opens a pasted Go program in the editor, because programs run from files.
     fn open_pasted_go_program(&self, text: &str) {
-        if self.props.host.is_learn_view() && UiCommand::OpenGoProgram(text.to_owned()).send() {
-            return;
-        }
         let Props {
             host,
             words: strings,
             shell,
             ..
         } = &self.props;
+        if host.is_learn_view() {
+            return host.dispatch(UiCommand::OpenGoProgram(text.to_owned()));
+        }
         let name = program::import_program(host, program::DEFAULT_FILE_NAME, text);
         host.print_line(shell, LineKind::Out, &(strings.program().pasted)(&name));
         host.notify_changed();
-        program::reveal_editor_for_import(text);
+        program::reveal_editor_for_import(host, text);
     }
 
     /// Sends pasted text to the program that is reading input. If the program is etcdctl and the

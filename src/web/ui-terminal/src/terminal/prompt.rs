@@ -22,13 +22,15 @@ use super::{
 use crate::i18n::TerminalStrings as _;
 use session::view::{ShellKind, ShellState};
 use ui_base::{
-    command::{UiCommand, use_command_handler},
     components::{Button, IconButton, Size, Variant},
     drawing::icon::Glyph,
     i18n::{Language, Strings},
     platform::{announce::Announcement, browser},
 };
-use ui_host::host::Host;
+use ui_host::{
+    effect::{Effect, Owner, PromptEffect},
+    host::{Host, use_effect_owner},
+};
 
 /// The properties of `Prompt`.
 #[derive(Clone, Properties)]
@@ -88,28 +90,33 @@ impl PartialEq for Props {
     }
 }
 
-#[hook]
-fn use_fill_command(events: &PromptEvents) {
-    let events = events.clone();
-    use_command_handler(Callback::from(move |command| match command {
-        UiCommand::FillPrompt(text) => {
+fn perform_effect(events: &PromptEvents, effect: PromptEffect) {
+    match effect {
+        PromptEffect::Fill(text) => {
             events.set_text(&text, "");
             events.field.focus();
             events.report_typing();
-            true
         }
-        UiCommand::ProposeCommand(command) => {
-            events.propose(command.text.split_at(command.caret));
-            true
-        }
-        UiCommand::RunProposedCommand(text) if events.field.text() == text => {
-            events.run_text(&text);
+        PromptEffect::RunOrPropose(command) if events.field.text() == command.text => {
+            events.run_text(&command.text);
             events.field.set_text("", "");
             events.report_typing();
-            true
         }
-        _ => false,
-    }));
+        PromptEffect::Propose(command) | PromptEffect::RunOrPropose(command) => {
+            events.propose(command.text.split_at(command.caret));
+        }
+    }
+}
+
+#[hook]
+fn use_prompt_effects(events: &PromptEvents) {
+    let (host, events) = (&events.props.host, events.clone());
+    let perform = Callback::from(move |effect| {
+        if let Effect::Prompt(effect) = effect {
+            perform_effect(&events, effect);
+        }
+    });
+    use_effect_owner(host, Some(Owner::Prompt), perform);
 }
 
 /// Updates the typing state after each render, because a restored draft fires no input event.
@@ -166,7 +173,7 @@ pub(super) fn Prompt(props: &Props) -> Html {
         aid.popup.is_some() || (!browser::is_partly_loaded() && !aid.reported_text.0.is_empty())
     };
     use_chinese_notes(needs_notes, &events.redraw);
-    use_fill_command(&events);
+    use_prompt_effects(&events);
     use_typing_report(&events);
     let form = super::transaction::use_transaction_form(&events);
     use_native_listeners(&events);

@@ -35,10 +35,11 @@ pub(super) fn suggested_first_command(host: &Host, is_go: bool) -> &'static str 
 
 /// Renders the button that opens the troubleshooting lessons. Clicking it also shows the lesson
 /// panel, if that is hidden.
-fn render_troubleshooting_button(strings: &'static Strings) -> Html {
+fn render_troubleshooting_button(host: &Host, strings: &'static Strings) -> Html {
+    let host = host.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         let track = format!("[data-testid=door-{}]", Door::Broken.as_str());
-        LayoutCommand::ShowPanel(PanelId::Lesson).send();
+        host.dispatch(LayoutCommand::ShowPanel(PanelId::Lesson));
         browser::reveal_when_rendered(track);
     });
     html! {
@@ -66,7 +67,7 @@ pub(super) fn render_workbench_welcome(
 ) -> Html {
     // When embedded in an iframe, the app sticks to the topic of the surrounding page.
     let opener = (!browser::is_in_iframe()).then(|| {
-        html! { <>{ snapshot_viewer::render_open_viewer_button(host, strings) }{ " " }{ render_troubleshooting_button(strings) }</> }
+        html! { <>{ snapshot_viewer::render_open_viewer_button(host, strings) }{ " " }{ render_troubleshooting_button(host, strings) }</> }
     });
     let all_strings = strings;
     let (strings, is_go) = (strings.terminal(), shell.kind == ShellKind::Go);
@@ -80,8 +81,9 @@ pub(super) fn render_workbench_welcome(
         Some(leader) => (strings.welcome)(cluster.members.len(), &leader.name),
         None => (strings.welcome_no_leader)(cluster.members.len()),
     };
-    let program = Callback::from(|_: MouseEvent| {
-        LayoutCommand::SelectTab(InspectorTab::Program).send();
+    let program_host = host.clone();
+    let program = Callback::from(move |_: MouseEvent| {
+        program_host.dispatch(LayoutCommand::SelectTab(InspectorTab::Program));
         browser::reveal_when_rendered("#program-text".to_owned());
     });
     html! {

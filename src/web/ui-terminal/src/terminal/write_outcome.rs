@@ -120,7 +120,7 @@ fn render_show_entry_button(context: OutcomeContext<'_>, fate: &WriteOutcome) ->
         if let Some(at) = at {
             host.seek(Seek::To(Micros(at.0.saturating_sub(1))));
         }
-        reveal_in_panel(&thing);
+        reveal_in_panel(&host, &thing);
     });
     html! {
         <Button size={Size::Small} {onclick}>{ label }</Button>

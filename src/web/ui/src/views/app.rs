@@ -3,8 +3,9 @@
 use yew::prelude::*;
 
 use crate::views::{
-    cluster_events::ClusterEventAnnouncer, embedded, frame::use_ui_commands, learn::Learn,
-    mode::use_mode, router::use_router, shortcuts::use_shortcuts, workbench::Workbench,
+    cluster_events::ClusterEventAnnouncer, effects::use_app_effects, embedded,
+    frame::use_stored_edges, learn::Learn, mode::use_mode, router::use_router,
+    shortcuts::use_shortcuts, workbench::Workbench,
 };
 use ui_base::{
     components::{Size, Variant},
@@ -42,7 +43,8 @@ pub fn App(props: &Props) -> Html {
             prefs.set(next);
         })
     };
-    use_ui_commands(&host);
+    use_app_effects(&host);
+    use_stored_edges(&host);
     use_mode(&host);
     use_router(&host, *prefs);
     let follow = use_shared_selection(&host);

@@ -5,12 +5,9 @@ use gloo::events::EventListener;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::views::splitters;
+use crate::views::effects::use_workbench_effects;
 use ui_base::{
-    command::{
-        EdgePositions, Layout, LayoutCommand, PanelId, PanelLayout, UiCommand, WindowShape,
-        use_command_handler,
-    },
+    command::{EdgePositions, Layout, LayoutCommand, PanelId, PanelLayout, UiCommand, WindowShape},
     platform::{
         browser,
         route::{Param, Route},
@@ -56,7 +53,7 @@ fn load_panel_layout() -> PanelLayout {
 }
 
 /// Saves the panel layout in browser storage, for both the app and `first.js`.
-fn store_panel_layout(panels: PanelLayout) {
+pub(super) fn store_panel_layout(panels: PanelLayout) {
     Key::Panels.set(&panels.to_storage_string());
     Key::StartupPanels.set(&panels.format_startup_panels_per_window_shape());
 }
@@ -73,71 +70,44 @@ fn open_workbench(host: &Host) {
         shape: detect_window_shape(),
     };
     for command in std::iter::once(open).chain(view_in_url()) {
-        host.dispatch(&command.into());
+        // The effects are left out, because nothing is rendered yet and there is nothing new to save.
+        host.handle(command.into());
     }
 }
 
 /// On a busy machine Yew renders several keystrokes later, and a hidden prompt would miss them.
-fn show_panels_now(layout: Layout) -> Option<()> {
+pub(super) fn show_panels_now(layout: Layout) -> Option<()> {
     let app = browser::document()?.query_selector(".app").ok()??;
     app.set_attribute("data-shown", &layout.panels.shown_names(layout.shape))
         .ok()
 }
 
-/// Applies a command to the host's state, and shows and saves the edges if they have moved.
-fn dispatch_and_save_edges(host: &Host, command: &UiCommand) -> bool {
-    let before = host.ui().edges().clone();
-    let has_changed = host.dispatch(command);
-    let edges = host.ui().edges().clone();
-    if edges != before {
-        splitters::show_edges(&edges);
-        Key::PanelSizes.set(&edges.to_storage_string());
-    }
-    has_changed
-}
-
-/// Applies the commands that change the host's state, except those that need an open Workbench.
+/// Loads the panel sizes that the user has chosen.
 #[hook]
-pub(super) fn use_ui_commands(host: &Host) {
+pub(super) fn use_stored_edges(host: &Host) {
     use_memo((), |()| {
         let edges = EdgePositions::from_storage_string(&Key::PanelSizes.text());
-        host.dispatch(&UiCommand::SetEdges(edges));
+        host.dispatch(UiCommand::SetEdges(edges));
     });
-    let host = host.clone();
-    use_command_handler(Callback::from(move |command| {
-        !matches!(command, UiCommand::Layout(_)) && dispatch_and_save_edges(&host, &command)
-    }));
 }
 
-/// Returns the Workbench's layout, and applies layout commands while the component is mounted.
+/// Returns the Workbench's layout. Layout commands apply while the component is mounted.
 #[hook]
 pub(super) fn use_workbench_layout(host: &Host) -> Layout {
+    use_workbench_effects(host);
     use_memo((), |()| open_workbench(host));
-    let (layout, host) = (host.ui().workbench(), host.clone());
-    use_command_handler(Callback::from(move |command| {
-        let UiCommand::Layout(change) = &command else {
-            return false;
-        };
-        let before = host.ui().workbench();
-        dispatch_and_save_edges(&host, &command);
-        let after = host.ui().workbench();
-        if after.panels != before.panels && !matches!(change, LayoutCommand::ShowView(_)) {
-            store_panel_layout(after.panels);
-        }
-        if after != before {
-            show_panels_now(after);
-        }
-        after != before
-    }));
-    use_effect_with((), |()| {
+    let (layout, resize_host, url_host) = (host.ui().workbench(), host.clone(), host.clone());
+    use_effect_with((), move |()| {
         let listeners = browser::window().map(|window| {
             [
-                EventListener::new(&window, "resize", |_| {
-                    _ = LayoutCommand::Resize(detect_window_shape()).send();
+                EventListener::new(&window, "resize", move |_| {
+                    resize_host.dispatch(LayoutCommand::Resize(detect_window_shape()));
                 }),
                 // An embedding page can change the URL.
-                EventListener::new(&window, "popstate", |_| {
-                    _ = view_in_url().map(LayoutCommand::send);
+                EventListener::new(&window, "popstate", move |_| {
+                    if let Some(view) = view_in_url() {
+                        url_host.dispatch(view);
+                    }
                 }),
             ]
         });

@@ -6,11 +6,7 @@ use yew::prelude::*;
 
 use session::PaneData;
 use ui_base::{
-    command::{
-        CommandExt as _, InspectorTab, Layout, LayoutCommand, PanelId, UiCommand,
-        use_command_handler,
-    },
-    components::render_maximize_button,
+    command::{InspectorTab, Layout, LayoutCommand, PanelId},
     drawing::icon::{Glyph, icon},
     i18n::Strings,
     platform::{
@@ -28,6 +24,7 @@ use ui_cluster::{
 use ui_host::{
     PanelProps,
     host::{Host, Session},
+    render_maximize_button,
     trace_bar::trace_bar,
     use_panel_updates,
 };
@@ -35,21 +32,10 @@ use ui_store::{
     i18n::StoreStrings as _, leases::Leases, revisions::Revisions, storage::Storage,
     watchers::Watchers,
 };
-use ui_terminal::{
-    i18n::TerminalStrings as _,
-    program::{self, Program},
-    requests::Requests,
-};
+use ui_terminal::{i18n::TerminalStrings as _, program::Program, requests::Requests};
 
 /// The key under which the selected tab is saved with the session.
 const PANEL_STATE_KEY: &str = "inspector";
-
-/// Returns the tabs that apply to the current simulation. The Redis tab is left out unless the
-/// simulation includes Redis.
-fn available_tabs(pane: &PanelProps) -> &'static [InspectorTab] {
-    let has_redis = pane.host.read(Session::has_redis);
-    &InspectorTab::ALL[usize::from(!has_redis)..]
-}
 
 /// Returns the tab that the URL selects, as in `?view=leases`, if any.
 fn tab_in_url() -> Option<InspectorTab> {
@@ -90,16 +76,16 @@ fn neighbor(current: InspectorTab, backward: bool, all: &[InspectorTab]) -> Insp
 #[hook]
 fn use_selected_tab(host: &Host, first: InspectorTab) -> Option<InspectorTab> {
     let tab = use_context::<Layout>().and_then(|layout| layout.tab);
+    let (chooser, reader, writer) = (host.clone(), host.clone(), host.clone());
     // The Redis tab is the default whenever it exists.
-    use_effect_with(first, |first| {
+    use_effect_with(first, move |first| {
         if *first == InspectorTab::Redis {
-            LayoutCommand::PreselectTab(tab_in_url()).send();
+            chooser.dispatch(LayoutCommand::PreselectTab(tab_in_url()));
         }
     });
-    let (reader, writer) = (host.clone(), host.clone());
     use_effect_with(host.session_id(), move |_| {
         if let (None, Some(saved)) = (tab_in_url(), saved_tab(&reader)) {
-            LayoutCommand::PreselectTab(Some(saved)).send();
+            reader.dispatch(LayoutCommand::PreselectTab(Some(saved)));
         }
     });
     use_effect_with(tab, move |tab| {
@@ -110,38 +96,22 @@ fn use_selected_tab(host: &Host, first: InspectorTab) -> Option<InspectorTab> {
     tab
 }
 
-fn select_and_focus(tab: InspectorTab) {
-    LayoutCommand::SelectTab(tab).send();
-    browser::focus_by_id(tab.id());
-}
-
 /// Renders the inspector panel: its tab list and the selected tab's content.
 #[component]
 pub fn Inspector(pane: &PanelProps) -> Html {
     let pane = &use_panel_updates(pane, PaneData::Store);
-    let all = available_tabs(pane);
+    let all = InspectorTab::available(pane.host.read(Session::has_redis));
     let first = all[0];
     let selected_tab = use_selected_tab(&pane.host, first);
     // The search state lives here so that the search keeps running while another tab is selected.
     let search = use_search();
-    let host = pane.host.clone();
-    use_command_handler(Callback::from(move |command| {
-        if let UiCommand::OpenGoProgram(text) = &command {
-            program::import_program(&host, program::DEFAULT_FILE_NAME, text);
-            select_and_focus(InspectorTab::Program);
-            return true;
-        }
-        let UiCommand::SelectTabAt(index) = command else {
-            return false;
-        };
-        all.get(index).copied().map(select_and_focus).is_some()
-    }));
     let selected_tab = selected_tab
         .filter(|tab| all.contains(tab))
         .unwrap_or(first);
     // Scroll the selected tab into view, because a narrow window shows only some of the tabs.
     use_effect_with(selected_tab.id(), |id| browser::scroll_tab_into_view(id));
     let on_keydown = {
+        let host = pane.host.clone();
         Callback::from(move |event: KeyboardEvent| {
             // Start from the focused tab, because a second key press may arrive before the first
             // one has been rendered.
@@ -160,7 +130,8 @@ pub fn Inspector(pane: &PanelProps) -> Html {
                 _ => return,
             };
             event.prevent_default();
-            select_and_focus(next);
+            host.dispatch(LayoutCommand::SelectTab(next));
+            browser::focus_by_id(next.id());
         })
     };
     html! {
@@ -174,9 +145,9 @@ pub fn Inspector(pane: &PanelProps) -> Html {
                 </div>
                 <span class="grow" />
                 <button class="icon-button smaller" type="button" data-act="middle"
-                    onclick={LayoutCommand::ToggleInspectorCentered.on_click()}
+                    onclick={pane.host.on_click(LayoutCommand::ToggleInspectorCentered)}
                     aria-label={pane.words.app.restore_size} title={pane.words.app.restore_size_help}>{ icon(Glyph::Cross) }</button>
-                { render_maximize_button(PanelId::Inspector, pane.words.app.inspector, pane.words) }
+                { render_maximize_button(pane, PanelId::Inspector, pane.words.app.inspector) }
             </div>
             <div class="instrument" role="tabpanel" id="instrument"
                 aria-labelledby={selected_tab.id()}>
@@ -190,7 +161,7 @@ pub fn Inspector(pane: &PanelProps) -> Html {
 
 fn render_tab_button(pane: &PanelProps, tab: InspectorTab, selected_tab: InspectorTab) -> Html {
     let selected = tab == selected_tab;
-    let on_select = LayoutCommand::SelectTab(tab).on_click();
+    let on_select = pane.host.on_click(LayoutCommand::SelectTab(tab));
     html! {
         <button class="tab" role="tab" id={tab.id()} aria-selected={selected.to_string()}
             aria-controls="instrument" tabindex={if selected { "0" } else { "-1" }}

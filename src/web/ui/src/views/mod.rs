@@ -3,6 +3,7 @@
 pub mod app;
 pub mod banner;
 mod cluster_events;
+mod effects;
 mod embedded;
 pub mod frame;
 mod header;

@@ -8,10 +8,11 @@
 use yew::prelude::*;
 
 use ui_base::{
-    command::{CommandExt as _, Layout, LayoutCommand, PanelId, WindowShape},
+    command::{Layout, LayoutCommand, PanelId, WindowShape},
     drawing::icon::{Glyph, icon},
     i18n::Strings,
 };
+use ui_host::host::Host;
 use ui_terminal::i18n::TerminalStrings as _;
 
 fn label_and_icon(panel: PanelId, strings: &'static Strings) -> (&'static str, Glyph) {
@@ -25,7 +26,7 @@ fn label_and_icon(panel: PanelId, strings: &'static Strings) -> (&'static str, G
     }
 }
 
-pub fn render_panel_switcher(layout: Layout, strings: &'static Strings) -> Html {
+pub fn render_panel_switcher(host: &Host, layout: Layout, strings: &'static Strings) -> Html {
     let (shown, maximized) = (
         &layout.panels.visible_panels(layout.shape)[..],
         layout.maximized_panel(),
@@ -39,7 +40,7 @@ pub fn render_panel_switcher(layout: Layout, strings: &'static Strings) -> Html 
         } else {
             LayoutCommand::TapPanel
         };
-        let onclick = command(panel).on_click();
+        let onclick = host.on_click(command(panel));
         let (label, glyph) = label_and_icon(panel, strings);
         let title = match (maximized, shown) {
             _ if is_toggle && shown.contains(&panel) => strings.app.hide,

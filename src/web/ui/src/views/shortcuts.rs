@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 use session::Seek;
 use ui_base::{
-    command::{LayoutCommand, PanelId, UiCommand, use_command_handler},
+    command::{LayoutCommand, UiCommand},
     platform::{
         browser,
         focus::{self, FocusTracker, navigation, use_focus_tracker},
@@ -19,24 +19,7 @@ use ui_base::{
     },
 };
 use ui_features::{presentation, screens::lecture};
-use ui_host::host::{Host, Session, Speed};
-
-/// Handles the commands that belong to no panel.
-fn handle_global_command(host: &Host, command: &UiCommand) -> bool {
-    match *command {
-        UiCommand::FocusPrompt => {
-            LayoutCommand::RevealPanel(PanelId::Terminal).send();
-            focus::focus_prompt();
-        }
-        UiCommand::ChangeSpeed(by) => host.set_clock(|clock| {
-            let stop = clock.speed.preset_index().saturating_add_signed(by);
-            clock.speed = Speed::from_preset(stop);
-        }),
-        UiCommand::Fork => host.fork(),
-        _ => return false,
-    }
-    true
-}
+use ui_host::host::{Host, Session};
 
 /// Handles Escape. An open popover or dialog is left to close itself. Otherwise, the first
 /// applicable action is taken: discard an action that was attempted in the past, return to the
@@ -50,8 +33,12 @@ fn on_escape(host: &Host, document: &Document) -> Option<()> {
         host.discard_deferred_action();
     } else if host.read(Session::is_in_past) {
         host.seek(Seek::Now);
-    } else if !UiCommand::LeaveFuture.send() && !host.dispatch(&UiCommand::Select(None)) {
-        return LayoutCommand::Unmaximize.send().then_some(());
+    } else if !host.try_dispatch(UiCommand::LeaveFuture)
+        && !host.try_dispatch(UiCommand::Select(None))
+    {
+        return host
+            .try_dispatch(LayoutCommand::Unmaximize.into())
+            .then_some(());
     }
     Some(())
 }
@@ -79,6 +66,7 @@ fn is_activated_by_space(element: &Element) -> bool {
 /// focused panel are shortcuts. Any other key moves the focus to the prompt, which then receives
 /// the character.
 fn on_character_key(
+    host: &Host,
     keyboard: &FocusTracker,
     shortcuts_enabled: bool,
     shift: bool,
@@ -89,9 +77,11 @@ fn on_character_key(
         return None;
     }
     if shortcuts_enabled && keyboard.is_panel_shortcut(target, key) {
-        return UiCommand::from_key(key, shift)?.send().then_some(());
+        return host
+            .try_dispatch(UiCommand::from_key(key, shift)?)
+            .then_some(());
     }
-    UiCommand::FocusPrompt.send();
+    host.dispatch(UiCommand::FocusPrompt);
     None
 }
 
@@ -121,7 +111,7 @@ fn handle_global_keydown(
     if event.ctrl_key() || event.meta_key() || event.alt_key() {
         let is_paste = !event.alt_key() && key.eq_ignore_ascii_case("v");
         if !keeps_input && is_paste && !focus::focus_dialog_field() {
-            UiCommand::FocusPrompt.send();
+            host.dispatch(UiCommand::FocusPrompt);
         }
         return None;
     }
@@ -130,12 +120,19 @@ fn handle_global_keydown(
         key if key.chars().count() > 1 => navigation::focus_adjacent_control(&document, key),
         // A field that was just hidden keeps the focus until the next frame.
         _ if is_text_field(&target) && !navigation::is_visible(&target) => {
-            UiCommand::FocusPrompt.send();
+            host.dispatch(UiCommand::FocusPrompt);
             None
         }
         _ if is_text_field(&target) || (key == " " && is_activated_by_space(&target)) => None,
         _ if focus::focus_dialog_field() || keeps_input => None,
-        key => on_character_key(keyboard, shortcuts_enabled, event.shift_key(), &target, key),
+        key => on_character_key(
+            host,
+            keyboard,
+            shortcuts_enabled,
+            event.shift_key(),
+            &target,
+            key,
+        ),
     }
 }
 
@@ -143,10 +140,6 @@ fn handle_global_keydown(
 /// `shortcuts_enabled` enables the single-key shortcuts.
 #[hook]
 pub fn use_shortcuts(host: &Host, shortcuts_enabled: bool) {
-    let command_host = host.clone();
-    use_command_handler(Callback::from(move |command| {
-        handle_global_command(&command_host, &command)
-    }));
     let (host, keyboard) = (host.clone(), use_focus_tracker());
     use_effect_with(shortcuts_enabled, move |_| {
         let listener = browser::window().map(|window| {

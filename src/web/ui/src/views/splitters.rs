@@ -16,6 +16,7 @@ use ui_base::{
     i18n::Strings,
     platform::{browser, keys::key_name},
 };
+use ui_host::host::Host;
 
 /// The distance that an arrow key moves a splitter, in thousandths of the container.
 const ARROW_KEY_STEP: f64 = 20.0;
@@ -99,6 +100,7 @@ fn measure_panel(splitter: Splitter, element: &Element, is_vertical: bool) -> Op
 /// The state that all splitters share, with their event handlers.
 #[derive(Clone)]
 pub struct Splitters {
+    host: Host,
     /// The current window shape, which determines the panel layout.
     pub shape: WindowShape,
     /// The drag in progress, if any.
@@ -108,8 +110,9 @@ pub struct Splitters {
 
 /// Returns the state for the splitters of one screen.
 #[hook]
-pub fn use_splitters(shape: WindowShape, strings: &'static Strings) -> Splitters {
+pub fn use_splitters(host: &Host, shape: WindowShape, strings: &'static Strings) -> Splitters {
     Splitters {
+        host: host.clone(),
         shape,
         drag_start: use_memo((), |()| Cell::default()),
         strings,
@@ -120,7 +123,8 @@ impl Splitters {
     /// Reports a panel's new size. `None` restores its default.
     fn save_size(&self, splitter: Splitter, size: Option<f64>) {
         let size = size.map(|size| size.clamp(COLLAPSE_THRESHOLD, MAX_PANEL_SIZE).round() as u32);
-        UiCommand::MoveEdge(splitter, self.shape, size).send();
+        self.host
+            .dispatch(UiCommand::MoveEdge(splitter, self.shape, size));
     }
 
     /// Resizes the panel, within the allowed range, and updates the splitter's `aria-valuenow`.
@@ -183,7 +187,7 @@ impl Splitters {
         }
         // Crossing the threshold in either direction collapses or restores the panel.
         if (size < COLLAPSE_THRESHOLD) != (drag_start.size < COLLAPSE_THRESHOLD) {
-            LayoutCommand::ToggleCollapsed(splitter).send();
+            self.host.dispatch(LayoutCommand::ToggleCollapsed(splitter));
         }
         Some(())
     }
@@ -204,7 +208,7 @@ impl Splitters {
             ("End", _) => MAX_PANEL_SIZE,
             ("Enter", _) => {
                 event.prevent_default();
-                LayoutCommand::ToggleCollapsed(splitter).send();
+                self.host.dispatch(LayoutCommand::ToggleCollapsed(splitter));
                 return None;
             }
             ("Delete" | "Backspace", _) => {

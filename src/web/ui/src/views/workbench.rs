@@ -14,7 +14,7 @@ use crate::views::{
     time_bar::WorkbenchTimeBar,
 };
 use ui_base::{
-    command::{CommandExt as _, Layout, LayoutCommand, PanelId, Splitter, UiCommand},
+    command::{Layout, LayoutCommand, PanelId, Splitter, UiCommand},
     platform::route::{Mode, Route, Screen},
     prefs::Prefs,
 };
@@ -60,12 +60,16 @@ pub(crate) fn Workbench(props: &Props) -> Html {
     let layout = use_workbench_layout(host);
     // The lessons' panel also shows why a file did not open.
     let has_screen = screens::current(host) != Screen::Start || host.screen_error().is_some();
-    use_effect_with(has_screen, |has_screen| {
-        _ = has_screen.then(|| LayoutCommand::OpenLessons.send());
+    let (lesson_host, title_host) = (host.clone(), host.clone());
+    use_effect_with(has_screen, move |has_screen| {
+        _ = has_screen.then(|| lesson_host.dispatch(LayoutCommand::OpenLessons));
     });
-    let splitters = use_splitters(layout.shape, strings);
-    let ondblclick =
-        |event| _ = panel_of_title_bar(&event).map(|panel| LayoutCommand::TapPanel(panel).send());
+    let splitters = use_splitters(host, layout.shape, strings);
+    let ondblclick = move |event| {
+        if let Some(panel) = panel_of_title_bar(&event) {
+            title_host.dispatch(LayoutCommand::TapPanel(panel));
+        }
+    };
     let shown = layout.panels.visible_panels(layout.shape);
     let large = layout.maximized_panel();
     let (pane, stable) = (props.pane.clone(), &props.stable_pane);
@@ -83,7 +87,7 @@ pub(crate) fn Workbench(props: &Props) -> Html {
         <div class="app" data-layout={format!("workbench {}", layout.shape.as_str())} data-density="compact" data-shape={layout.shape.as_str()} data-shown={layout.panels.shown_names(layout.shape)}
             data-large={large.is_some().to_string()}>
             // A skip link, so that keyboard users reach the prompt quickly.
-            <button type="button" class="unseen" onclick={UiCommand::FocusPrompt.on_click()}>{ strings.terminal().to_prompt }</button>
+            <button type="button" class="unseen" onclick={host.on_click(UiCommand::FocusPrompt)}>{ strings.terminal().to_prompt }</button>
             <Header host={StableHost(stable.host.clone())} mode={Mode::Workbench} {tab} is_presenting=false shared_view={SharedView::Workbench}
                 swap_label={switch_session_label(host, strings)}
                 settings={Route::current().settings()} prefs={props.prefs} on_prefs={&props.on_prefs} on_switch={props.on_learn.clone()} />
@@ -119,7 +123,7 @@ pub(crate) fn Workbench(props: &Props) -> Html {
                 <section class="panel timeline" />
             }
             <footer class="foot">
-                { render_panel_switcher(layout, strings) }
+                { render_panel_switcher(host, layout, strings) }
                 <WorkbenchTimeBar host={stable.host.clone()} words={strings} on_learn={props.on_learn.clone()} />
             </footer>
         </div>

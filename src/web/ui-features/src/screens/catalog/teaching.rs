@@ -15,11 +15,11 @@ use crate::{
 use lesson::base_lesson_name;
 use session::play::{CLASSROOM_DEMOS, ClassroomDemo};
 use ui_base::{
-    command::{CommandExt as _, UiCommand},
     components::{Button, Card, ListRow, Notice, Page, Size, Target, Tone, Variant},
     drawing::icon::{Glyph, icon},
     platform::route::Screen,
 };
+use ui_host::host::GuideControls;
 
 /// Renders a button for each demo. `test_id_prefix` tells the two lists apart.
 fn render_demo_list(context: &Context, test_id_prefix: &str) -> Html {
@@ -47,7 +47,7 @@ pub(super) fn render_presentation_menu(context: &Context, show_all: Callback<Mou
             <h2>{ strings.demos }</h2>
             <section class="card">{ render_demo_list(context, "room") }</section>
             <p>{ context.words.teaching().clicker_help }{ " " }{ ui_base::manual::link("teaching.md#present-a-lecture", context.words.menu.teaching_guide, context.words) }</p>
-            if context.place.is_none() { { UiCommand::NextSlide.bind(&lecture::first_lecture_callback(&context.host.0)) } }
+            if context.place.is_none() { { GuideControls::next_slide_only(lecture::first_lecture_callback(&context.host.0)).render(&context.host.0) } }
             <p class="inline inline--wrap">
                 <Button act="all-lessons"
                     onclick={show_all}>{ strings.all }</Button>

@@ -100,7 +100,7 @@ pub(super) fn use_controller(context: &Context) -> Controller {
             && opened.attempt().gradings == 0
             && opened.grade().is_some()
         {
-            reveal_lesson_panel();
+            reveal_lesson_panel(&opened.host);
         }
     });
     let should_focus = controller.should_focus_result.clone();

@@ -187,8 +187,10 @@ fn undo_in_playground(host: &Host) -> bool {
 /// Handles a press of the clicker, in a lecture or outside one. Returns whether the press had a meaning.
 pub fn press_clicker(host: &Host, direction: Direction) -> bool {
     let press = || match direction {
-        Direction::Forward => UiCommand::NextSlide.send(),
-        Direction::Backward => UiCommand::PreviousSlide.send() || undo_in_playground(host),
+        Direction::Forward => host.try_dispatch(UiCommand::NextSlide),
+        Direction::Backward => {
+            host.try_dispatch(UiCommand::PreviousSlide) || undo_in_playground(host)
+        }
     };
     let Some(place) = Place::current() else {
         return press();

@@ -10,7 +10,6 @@ use crate::{
 };
 use lesson::lecture::Lecture;
 use ui_base::{
-    command::{CommandExt as _, UiCommand},
     components::IconButton,
     drawing::{
         icon::Glyph,
@@ -19,7 +18,7 @@ use ui_base::{
     i18n::Strings,
     platform::announce::Announcement,
 };
-use ui_host::host::StableHost;
+use ui_host::host::{GuideControls, StableHost};
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
@@ -43,6 +42,11 @@ pub(super) fn Slide(Props { host, words, place }: &Props) -> Html {
         !answer.is_empty() && !*is_revealed,
     );
     let toggle = Callback::from(move |()| is_revealed.set(!*is_revealed));
+    let controls = GuideControls {
+        on_next_slide: hides_answer.then(|| toggle.clone()),
+        on_previous_slide: shows_answer.then_some(toggle),
+        ..GuideControls::default()
+    };
     let press = |direction| {
         let host = host.0.clone();
         Callback::from(move |()| _ = press_clicker(&host, direction))
@@ -59,15 +63,14 @@ pub(super) fn Slide(Props { host, words, place }: &Props) -> Html {
         is_finished: false,
         has_clicker: true,
         on_press: press(Direction::Forward),
-        bindings: Html::default(),
     };
     html! {
         <section class="slide" data-testid="slide" aria-labelledby="slide-title">
             <div class="slide-text markdown">
                 <h1 id="slide-title">{ &title }</h1>
                 { body.render(Some(words)) }
-                if shows_answer { <p class="slide-answer">{ render_prose(answer) }{ UiCommand::PreviousSlide.bind(&toggle) }</p> }
-                if hides_answer { { UiCommand::NextSlide.bind(&toggle) } }
+                if shows_answer { <p class="slide-answer">{ render_prose(answer) }</p> }
+                { controls.render(&host.0) }
             </div>
             <Announcement text={strip_markup(&if shows_answer { answer.clone() } else { format!("{title} {}", body.plain_text()) })} />
             <div class="slide-buttons">

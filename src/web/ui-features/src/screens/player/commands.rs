@@ -11,7 +11,7 @@ use crate::{
 };
 use lesson::{LEASE, Lesson, LessonLine, Step};
 use ui_base::{
-    command::{CommandExt as _, UiCommand},
+    command::UiCommand,
     components::{Button, IconButton, Variant},
     drawing::{
         command::render_command,
@@ -20,13 +20,13 @@ use ui_base::{
     },
     platform::{announce, browser, route::Screen},
 };
-use ui_host::host::TimeState;
-use ui_terminal::i18n::TerminalStrings as _;
+use ui_host::host::{GuideControls, TimeState};
+use ui_terminal::{i18n::TerminalStrings as _, program};
 
 /// The CSS selector for the command that is running or comes next.
 const CURRENT_COMMAND_SELECTOR: &str = ".command-card [data-current]";
 
-pub(super) fn command_foot(props: &Props, lesson: &Lesson, step: &Step) -> Foot {
+pub(super) fn command_foot(props: &Props, lesson: &Lesson, step: &Step) -> (Foot, GuideControls) {
     let (strings, progress) = (props.words.player(), &props.seen);
     let is_finished = progress.is_finished();
     let is_hidden = props.hints <= step.hints.len()
@@ -79,6 +79,11 @@ pub(super) fn command_foot(props: &Props, lesson: &Lesson, step: &Step) -> Foot 
     };
     let is_unanswered =
         step.question.is_some() && props.guess.is_none() && !progress.has_run_any_command();
+    let controls = GuideControls {
+        on_continue: Some(proceed.clone()),
+        on_next_slide: (!is_end).then(|| proceed.clone()),
+        ..GuideControls::default()
+    };
     let main = MainButton {
         label,
         glyph,
@@ -92,7 +97,6 @@ pub(super) fn command_foot(props: &Props, lesson: &Lesson, step: &Step) -> Foot 
         is_finished,
         // A press too many on the clicker must not leave the lesson.
         has_clicker: !is_end,
-        bindings: html! { <>{ UiCommand::Continue.bind(&proceed) }if !is_end { { UiCommand::NextSlide.bind(&proceed) } }</> },
         on_press: proceed,
     };
     let lead = html! {
@@ -126,12 +130,13 @@ pub(super) fn command_foot(props: &Props, lesson: &Lesson, step: &Step) -> Foot 
             if is_finished || (remaining == 0 && !progress.is_busy) { { render_run_again_button(props, step) } }
         </>
     };
-    Foot {
+    let foot = Foot {
         lead,
         main: main.render(),
         tools,
         ..Foot::default()
-    }
+    };
+    (foot, controls)
 }
 
 /// Returns a callback for `action`. It runs no command while the user's edits do not compile, so
@@ -143,9 +148,11 @@ fn checked_callback(props: &Props, action: LessonAction) -> Callback<()> {
             | LessonAction::RunNextCommand(_)
             | LessonAction::RunAllCommands
     );
-    let proceed = props.callback(action);
+    let (host, proceed) = (props.host.0.clone(), props.callback(action));
     Callback::from(move |()| {
-        if !(runs && UiCommand::ShowCompileErrors.send()) {
+        if runs && program::has_compile_errors(&host) {
+            host.dispatch(UiCommand::ShowCompileErrors);
+        } else {
             proceed.emit(());
         }
     })

@@ -10,7 +10,6 @@ use crate::{
 };
 use session::{Session, play::Standing};
 use ui_base::{
-    command::{CommandExt as _, UiCommand},
     components::{Button, Size, Variant},
     drawing::{
         icon::Glyph,
@@ -19,7 +18,7 @@ use ui_base::{
     i18n::Strings,
     platform::announce::Announcement,
 };
-use ui_host::host::TimeState;
+use ui_host::host::{GuideControls, TimeState};
 use ui_store::i18n::StoreStrings as _;
 use units::Micros;
 
@@ -108,7 +107,7 @@ pub(super) fn render_note(props: &Props) -> Html {
 }
 
 /// Returns the foot that replaces a step's commands while they cannot work, or the presenter improvises.
-pub(super) fn way_back(props: &Props) -> Option<Foot> {
+pub(super) fn way_back(props: &Props) -> Option<(Foot, GuideControls)> {
     let (strings, is_improvising) = (
         props.words.player(),
         props.is_presenting && props.seen.improvisation.is_some(),
@@ -121,6 +120,15 @@ pub(super) fn way_back(props: &Props) -> Option<Foot> {
     if !is_improvising && !matches!(props.seen.standing, Standing::OffScript(..)) {
         return None;
     }
+    let controls = match is_improvising {
+        true => {
+            GuideControls::next_slide_only(props.callback(LessonAction::SkipOrEndImprovisation))
+        }
+        false => GuideControls {
+            on_continue: Some(go_back.clone()),
+            ..GuideControls::next_slide_only(go_back.clone())
+        },
+    };
     let main = MainButton {
         label: strings.back_to_script,
         glyph: Glyph::Replay,
@@ -128,13 +136,6 @@ pub(super) fn way_back(props: &Props) -> Option<Foot> {
         test_id: "player-button",
         is_finished: false,
         has_clicker: true,
-        bindings: html! {
-            if is_improvising {
-                { UiCommand::NextSlide.bind(&props.callback(LessonAction::SkipOrEndImprovisation)) }
-            } else {
-                { UiCommand::Continue.bind(&go_back) }{ UiCommand::NextSlide.bind(&go_back) }
-            }
-        },
         on_press: go_back,
     };
     let mut foot = Foot {
@@ -149,5 +150,5 @@ pub(super) fn way_back(props: &Props) -> Option<Foot> {
         let skip = props.on_click(LessonAction::SkipSeconds(SKIP_SECONDS));
         foot.tools = render_tool(props.words.course().skip, Some(skip));
     }
-    Some(foot)
+    Some((foot, controls))
 }

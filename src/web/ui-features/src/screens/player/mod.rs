@@ -115,9 +115,10 @@ pub(super) fn use_active_lesson(host: &Host) -> ActiveLesson {
             .iter()
             .find_map(|picture| inspector_tab(*picture))
     });
-    use_effect_with(tab.filter(|_| !host.is_learn_view()), |tab| {
+    let tab_host = host.clone();
+    use_effect_with(tab.filter(|_| !host.is_learn_view()), move |tab| {
         if tab.is_some() && !Route::current().has(Param::View) {
-            LayoutCommand::PreselectTab(*tab).send();
+            tab_host.dispatch(LayoutCommand::PreselectTab(*tab));
         }
     });
     let step = open.as_ref().map(|(.., progress)| progress.current_step);

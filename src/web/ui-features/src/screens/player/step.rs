@@ -15,7 +15,6 @@ use crate::{
 };
 use lesson::{Lesson, Text};
 use ui_base::{
-    command::{CommandExt as _, UiCommand},
     components::IconButton,
     drawing::{
         icon::Glyph,
@@ -56,14 +55,17 @@ pub(super) fn render_step_player(props: &Props, lesson: &Lesson) -> Html {
     let is_workbench = props.host.0.mode() == Mode::Workbench;
     let is_brief = step.task.is_none()
         && step.says.iter().map(|text| text.en.len()).sum::<usize>() <= BRIEF_TEXT_BYTES;
-    let foot = detour::way_back(props)
+    let (foot, mut controls) = detour::way_back(props)
         .or_else(|| task::task_foot(props, step))
         .unwrap_or_else(|| commands::command_foot(props, lesson, step));
+    controls.on_previous_slide = props
+        .is_presenting
+        .then(|| props.callback(LessonAction::StepBack));
     let foot = Foot {
         lead: html! {
             <>
                 <div>
-                    if props.is_presenting { { UiCommand::PreviousSlide.bind(&props.callback(LessonAction::StepBack)) } }
+                    { controls.render(&props.host.0) }
                     if step.task.is_none() { { detour::render_note(props) } }
                 </div>
                 { foot.lead }

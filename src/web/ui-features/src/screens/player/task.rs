@@ -13,7 +13,7 @@ use session::{
     view::ElectionOutlook,
 };
 use ui_base::{
-    command::{CommandExt as _, UiCommand},
+    command::UiCommand,
     components::{Button, Size},
     drawing::{
         icon::Glyph,
@@ -21,7 +21,7 @@ use ui_base::{
     },
     platform::announce::Announcement,
 };
-use ui_host::host::{Host, Session, TimeState};
+use ui_host::host::{GuideControls, Host, Session, TimeState};
 use units::Micros;
 
 pub(super) const NEWEST_HINT_SELECTOR: &str = ".task-hints li:last-child";
@@ -106,7 +106,7 @@ fn render_examples(props: &Props, lesson: &Lesson) -> Option<Html> {
     }
     let example = |text: &&str| {
         let fill = UiCommand::FillPrompt((*text).to_owned());
-        html! { <button type="button" lang="en" onclick={fill.on_click()}>{ *text }</button> }
+        html! { <button type="button" lang="en" onclick={props.host.0.on_click(fill)}>{ *text }</button> }
     };
     (!examples.is_empty()).then(|| html! {
         <details class="task-examples"><summary>{ props.words.course().examples }</summary>{ for examples.iter().map(example) }
@@ -131,7 +131,7 @@ pub(super) fn render_success(props: &Props, step: &Step) -> Option<Html> {
 }
 
 /// Returns the feedback and the buttons of an unsolved task.
-pub(super) fn task_foot(props: &Props, step: &Step) -> Option<Foot> {
+pub(super) fn task_foot(props: &Props, step: &Step) -> Option<(Foot, GuideControls)> {
     step.task.as_ref().filter(|_| !props.seen.is_finished())?;
     let (strings, status) = (
         props.words.course(),
@@ -188,13 +188,15 @@ pub(super) fn task_foot(props: &Props, step: &Step) -> Option<Foot> {
             { button(strings.start_over, status.has_moves, LessonAction::RetryStep) }
         </span>
     };
-    let main = render_main_button(props, step, &status, skips_first).unwrap_or_default();
-    Some(Foot {
+    let (main, controls) =
+        render_main_button(props, step, &status, skips_first).unwrap_or_default();
+    let foot = Foot {
         lead,
         main,
         tools,
         ..Foot::default()
-    })
+    };
+    Some((foot, controls))
 }
 
 /// Returns the label of the button that shows the next hint or the solution, if there is either.
@@ -217,7 +219,7 @@ fn render_main_button(
     step: &Step,
     status: &TaskStatus,
     skips_first: bool,
-) -> Option<Html> {
+) -> Option<(Html, GuideControls)> {
     let (words, progress) = (props.words, &props.seen);
     let shows_solution = props.hints > step.hints.len();
     let is_waiting = props.time == TimeState::Running
@@ -257,6 +259,12 @@ fn render_main_button(
         _ => Purpose::Advance,
     };
     let press = props.callback(action);
+    // Enter at an empty prompt must not give a hint away.
+    let has_enter = shows_solution && (!status.has_moves || progress.has_run_any_command());
+    let controls = GuideControls {
+        on_continue: has_enter.then(|| press.clone()),
+        ..GuideControls::next_slide_only(press.clone())
+    };
     let main = MainButton {
         label,
         glyph,
@@ -264,15 +272,11 @@ fn render_main_button(
         test_id: "player-button",
         is_finished: false,
         has_clicker: true,
-        bindings: html! {
-            <>
-                // Enter at an empty prompt must not give a hint away.
-                if shows_solution && (!status.has_moves || progress.has_run_any_command()) { { UiCommand::Continue.bind(&press) } }
-                { UiCommand::NextSlide.bind(&press) }
-            </>
-        },
         on_press: press,
     };
     // A new element drops the focus of the previous step's button, so that one more Enter shows no hint.
-    Some(html! { <div class="stack">{ main.render() }</div> })
+    Some((
+        html! { <div class="stack">{ main.render() }</div> },
+        controls,
+    ))
 }

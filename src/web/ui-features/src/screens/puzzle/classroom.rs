@@ -17,11 +17,8 @@ use crate::{
     screens::lecture,
 };
 use session::play::{LessonSource, puzzle::Game};
-use ui_base::{
-    command::{CommandExt as _, UiCommand},
-    platform::route::{Param, Route, Screen},
-};
-use ui_host::host::StableHost;
+use ui_base::platform::route::{Param, Route, Screen};
+use ui_host::host::{GuideControls, StableHost};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Purpose {
@@ -113,17 +110,18 @@ impl LevelScreen<'_> {
         }
     }
 
-    /// Renders the clicker's bindings or the student's bar.
+    /// Renders the clicker's controls or the student's bar.
     pub(super) fn render_classroom_controls(&self) -> Html {
-        let bind = |command: UiCommand, action: Option<PuzzleAction>| {
-            action.map(|action| command.bind(&self.act.reform(move |()| action.clone())))
-        };
+        let callback = |action: PuzzleAction| self.act.reform(move |()| action.clone());
         let record = &self.state.record;
         match self.purpose {
             Purpose::Practice => Html::default(),
-            Purpose::Presentation => {
-                html! { <>{ bind(UiCommand::NextSlide, self.forward_action()) }{ bind(UiCommand::PreviousSlide, self.backward_action()) }</> }
+            Purpose::Presentation => GuideControls {
+                on_next_slide: self.forward_action().map(callback),
+                on_previous_slide: self.backward_action().map(callback),
+                ..GuideControls::default()
             }
+            .render(self.app),
             Purpose::Homework => {
                 let is_solved = !record.attack.is_empty();
                 let puzzle = (

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::{level::LevelScreen, state::PuzzleAction};
 use crate::i18n::FeatureStrings as _;
-use ui_base::command::{CommandExt as _, UiCommand};
+use ui_base::command::UiCommand;
 use ui_host::PanelProps;
 use ui_store::store::{ComparedStore, Store, callouts::LessonPresentation};
 use ui_terminal::terminal::{Console, Usage};
@@ -73,7 +73,10 @@ impl LevelScreen<'_> {
         let chip = |(command, arguments): (&'static str, &'static str)| {
             let onclick = match command {
                 "txn" => self.on_click(PuzzleAction::Play(command.to_owned())),
-                _ => UiCommand::FillPrompt(format!("{command} ")).on_click(),
+                _ => self
+                    .pane
+                    .host
+                    .on_click(UiCommand::FillPrompt(format!("{command} "))),
             };
             html! { <button type="button" class="chip" {onclick}><b>{ command }</b>{ " " }{ arguments }if command == "put" && is_known("lease") { { " [--lease=$A]" } }</button> }
         };

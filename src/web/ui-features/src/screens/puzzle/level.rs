@@ -17,7 +17,7 @@ use crate::i18n::FeatureStrings as _;
 use lesson::{Picture, Text, puzzle::Chapter};
 use session::play::puzzle::{Game, MoveError};
 use ui_base::{
-    command::{CommandExt as _, UiCommand},
+    command::UiCommand,
     components::Shown,
     drawing::prose::render_prose,
     i18n::Strings,
@@ -27,7 +27,7 @@ use ui_cluster::cluster::{ClusterPicture, LessonOptions};
 use ui_host::{
     PanelProps,
     follow::SharedSelection,
-    host::{Host, StableHost},
+    host::{GuideControls, Host, StableHost},
 };
 
 /// The time for which a playback shows each move.
@@ -74,7 +74,7 @@ pub(super) struct LevelScreen<'a> {
 }
 
 impl Controller {
-    fn new(start: &Game, purpose: Purpose, redraw: UseForceUpdateHandle) -> Self {
+    fn new(app: &Host, start: &Game, purpose: Purpose, redraw: UseForceUpdateHandle) -> Self {
         let name = &start.lesson().name;
         let replay = linked_text(name, Param::Moves);
         let mut state = LevelState::new(
@@ -94,7 +94,7 @@ impl Controller {
             state.game().session(),
             start.goal().unwrap_or(start.session()),
         ]
-        .map(|session| Host::for_display(session.clone()));
+        .map(|session| app.for_display(session.clone()));
         Self {
             state: RefCell::new(state),
             hosts,
@@ -144,7 +144,7 @@ impl Controller {
         }
         self.redraw.force_update();
         if let Some(text) = prompt {
-            UiCommand::FillPrompt(text).send();
+            host.dispatch(UiCommand::FillPrompt(text));
         }
     }
 }
@@ -215,7 +215,7 @@ pub(super) fn Level(props: &Props) -> Html {
     });
     match *is_prepared {
         true => html! { <PreparedLevel ..props.clone() /> },
-        false => UiCommand::NextSlide.bind(&Callback::noop()),
+        false => GuideControls::next_slide_only(Callback::noop()).render(&props.app.0),
     }
 }
 
@@ -223,7 +223,7 @@ pub(super) fn Level(props: &Props) -> Html {
 fn PreparedLevel(props: &Props) -> Html {
     let redraw = use_force_update();
     let controller = use_memo((), |()| {
-        Controller::new(&props.start, props.purpose, redraw)
+        Controller::new(&props.app.0, &props.start, props.purpose, redraw)
     });
     // Only a reload returns to a fix. From anywhere else, the level opens on its board.
     use_effect_with((), |()| || Key::PuzzleScreen.remove());

@@ -35,13 +35,11 @@ pub(crate) use links::{
 };
 pub(crate) use record::{export_progress, import_progress, reset_progress};
 use session::play::puzzle::{Game, Variant};
-use ui_base::{
-    assets,
-    command::{CommandExt as _, UiCommand},
-    components::Button,
-    go,
+use ui_base::{assets, components::Button, go};
+use ui_host::{
+    PanelProps,
+    host::{GuideControls, StableHost},
 };
-use ui_host::{PanelProps, host::StableHost};
 
 /// The built-in levels, in the order of the map.
 type Levels = Rc<Vec<Arc<Lesson>>>;
@@ -181,7 +179,7 @@ pub fn Puzzles(Props { pane, name }: &Props) -> Html {
         },
         // A clicker must not skip a puzzle that is still loading.
         None => {
-            html! { <main class="puzzle-status"><h1>{ words.puzzle().loading }</h1>{ UiCommand::NextSlide.bind(&Callback::noop()) }</main> }
+            html! { <main class="puzzle-status"><h1>{ words.puzzle().loading }</h1>{ GuideControls::next_slide_only(Callback::noop()).render(&pane.host) }</main> }
         }
     };
     html! { <><PageTitle text={title} />{ screen }</> }

@@ -7,7 +7,7 @@ use super::InspectorProps;
 use crate::i18n::StoreStrings as _;
 use playground_logic::{Action, ActionKind, Step};
 use ui_base::{
-    command::{CommandExt as _, LayoutCommand, PanelId, UiCommand},
+    command::{LayoutCommand, PanelId, UiCommand},
     components::{Button, Segmented, Size},
     platform::announce::Announcement,
 };
@@ -32,11 +32,11 @@ fn perform(host: &Host, action: &Action, is_second_press: bool) {
     match &action.step {
         Ok(Step::Type(command)) if action.kind.acts_at_once() => host.run_line(&command.text),
         Ok(Step::Type(command)) => {
-            LayoutCommand::RevealPanel(PanelId::Terminal).send();
-            let may_run = is_second_press && !needs_editing(&action.kind);
-            if !(may_run && UiCommand::RunProposedCommand(command.text.clone()).send()) {
-                UiCommand::ProposeCommand(command.clone()).send();
-            }
+            host.dispatch(LayoutCommand::RevealPanel(PanelId::Terminal));
+            host.dispatch(match is_second_press && !needs_editing(&action.kind) {
+                true => UiCommand::RunProposedCommand(command.clone()),
+                false => UiCommand::ProposeCommand(command.clone()),
+            });
         }
         Ok(Step::Interrupt(shell)) => host.interrupt(shell),
         Err(_) => {}
@@ -167,7 +167,7 @@ pub(super) fn use_actions(
         program: program.map(|program| html! {
             <>
                 <pre class="subject__code" tabindex="0">{ call_in(&program) }</pre>
-                <Button size={Size::Small} onclick={UiCommand::OpenGoProgram(program.clone()).on_click()}>{ strings.open_in_editor }</Button>
+                <Button size={Size::Small} onclick={host.on_click(UiCommand::OpenGoProgram(program.clone()))}>{ strings.open_in_editor }</Button>
             </>
         }),
         buttons: Some(html! {

@@ -7,7 +7,7 @@ use super::{Change, Usage, clients::Clients};
 use crate::i18n::TerminalStrings as _;
 use session::model::{Job, JobKind};
 use ui_base::{
-    command::{CommandExt as _, UiCommand},
+    command::UiCommand,
     components::{Button, Size, Variant},
     labels::job_label,
     platform::focus,
@@ -74,7 +74,9 @@ impl Chips<'_> {
                     } else {
                         strings.type_as
                     },
-                    UiCommand::ShowShell(Some(shell.clone())).on_click(),
+                    self.pane
+                        .host
+                        .on_click(UiCommand::ShowShell(Some(shell.clone()))),
                 ),
                 None => {
                     let filter = Change::Filter(run.filter(|_| self.selected != run));

@@ -95,7 +95,7 @@ pub(super) fn render_past_question(pane: &PanelProps) -> Html {
     let cancel = on_click(|host, deferred| {
         host.discard_deferred_action();
         if let DeferredAction::Lines { lines, .. } = deferred {
-            UiCommand::FillPrompt(lines.join("\n")).send();
+            host.dispatch(UiCommand::FillPrompt(lines.join("\n")));
         }
     });
     html! {

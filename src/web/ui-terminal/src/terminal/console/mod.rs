@@ -49,7 +49,7 @@ use ui_host::{
     PanelProps, active_shell::active_shell_name, host::Session, jobs::named_jobs, use_panel_updates,
 };
 use units::Micros;
-use view::{Change, View, use_is_newly_shown};
+use view::{Change, View, use_is_newly_shown, use_view};
 
 /// The number of entries that are rendered at first, and that *Show earlier entries* adds.
 const WINDOW_ENTRIES: usize = 80;
@@ -124,16 +124,11 @@ pub fn Console(props: &Props) -> Html {
     let (host, words, usage) = (&pane.host, pane.words, props.usage);
     let memory: Rc<RefCell<PromptMemory>> = use_mut_ref(|| PromptMemory::new(host.drafts()));
     let (scroller, content, field) = (use_node_ref(), use_node_ref(), use_node_ref());
-    let (view, copy_status, redraw) = (
-        use_reducer_eq(View::default),
-        use_state_eq(|| ""),
-        use_force_update(),
-    );
-    let change = use_callback(view.dispatcher(), |change, view| view.dispatch(change));
+    let (copy_status, redraw) = (use_state_eq(|| ""), use_force_update());
+    let (view, change) = use_view(host);
     let on_find = change.reform(Change::Search);
     keyboard::use_keyboard_tracking();
-    shells::use_shell_commands(host, usage, &change);
-    let (is_enlarged, enlarge_button) = use_enlarge_button(words);
+    let (is_enlarged, enlarge_button) = use_enlarge_button(host, words);
     use_effect_with(host.session_id(), focus_prompt_on_startup);
 
     let (shells, jobs) = (host.read(Session::shells), named_jobs(host, words));
@@ -270,11 +265,12 @@ pub fn Console(props: &Props) -> Html {
         let stays_in_shell = alone == Some(&own_shell)
             && !host.read(|session| session.is_shell_occupied(&own_shell));
         let (change, keeps_filter) = (change.clone(), *name != own_shell || stays_in_shell);
+        let host = host.clone();
         show_latest.reform(move |()| {
             if !keeps_filter {
                 change.emit(Change::Filter(None));
             }
-            UiCommand::StayInTour.send();
+            host.dispatch(UiCommand::StayInTour);
         })
     };
     let has_own_chip = jobs

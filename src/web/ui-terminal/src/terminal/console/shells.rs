@@ -1,11 +1,10 @@
-//! Opens, chooses and closes shells, outside the playground.
+//! Opens and closes shells, outside the playground.
 
 use yew::prelude::*;
 
-use super::{Change, Usage};
+use super::Usage;
 use crate::i18n::TerminalStrings as _;
 use ui_base::{
-    command::{UiCommand, use_command_handler},
     components::MenuItem,
     platform::{
         announce::{self, AnnouncementKind},
@@ -15,28 +14,8 @@ use ui_base::{
 use ui_host::{
     PanelProps,
     active_shell::{open_shell, select_shell},
-    host::{Host, Input},
+    host::Input,
 };
-
-/// Handles [`UiCommand::ShowShell`]. A lesson's client is opened when the user first chooses it.
-#[hook]
-pub(super) fn use_shell_commands(host: &Host, usage: Usage, change: &Callback<Change>) {
-    let (host, change) = (host.clone(), change.clone());
-    use_command_handler(Callback::from(move |command| {
-        let UiCommand::ShowShell(shell) = command else {
-            return false;
-        };
-        if let Some(name) = &shell {
-            if host.read(|session| session.shell_state(name)).is_none() {
-                host.apply(Input::OpenShell { name: name.clone() });
-            }
-            select_shell(&host, name);
-        }
-        let alone = shell.filter(|_| usage == Usage::Workbench);
-        change.emit(alone.map_or(Change::Filter(None), Change::ShowAlone));
-        true
-    }));
-}
 
 /// Returns a click handler that opens a shell and chooses it. A Go shell runs Go code line by line.
 pub(super) fn new_shell_handler(pane: &PanelProps, is_go: bool) -> Callback<MouseEvent> {

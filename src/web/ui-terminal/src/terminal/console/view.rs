@@ -6,6 +6,10 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use ui_base::platform::browser;
+use ui_host::{
+    effect::{Effect, Owner},
+    host::{Host, use_effect_owner},
+};
 
 /// After this delay, the browser has registered newly shown entries, and screen readers no longer
 /// treat them as new output.
@@ -59,6 +63,19 @@ impl Reducible for View {
         }
         Rc::new(next)
     }
+}
+
+/// Returns the view, and the callback that changes it. Commands can change its filter too.
+#[hook]
+pub(super) fn use_view(host: &Host) -> (UseReducerHandle<View>, Callback<Change>) {
+    let view = use_reducer_eq(View::default);
+    let change = use_callback(view.dispatcher(), |change, view| view.dispatch(change));
+    let perform = change.reform(|effect| match effect {
+        Effect::FilterConsole(Some(shell)) => Change::ShowAlone(shell),
+        _ => Change::Filter(None),
+    });
+    use_effect_owner(host, Some(Owner::Console), perform);
+    (view, change)
 }
 
 /// Returns `true` for a short time after `view_key` changes. This keeps screen readers from

@@ -19,7 +19,7 @@ use ui_features::{
     tab::Tab,
 };
 use ui_host::{host::StableHost, snapshot_viewer};
-use workbench_items::{CommonItems, SessionItems, ToolItems};
+use workbench_items::{CommonItems, SessionItems, render_tool_items};
 
 const MENU_ID: &str = "menu";
 
@@ -131,7 +131,7 @@ fn render_menu(props: &Props) -> Html {
     };
     html! {
         <Menu id={MENU_ID} label={strings.menu} is_compact={is_workbench}>
-            if is_workbench { <ToolItems {prefs} on_prefs={&props.on_prefs} /><hr /> }
+            if is_workbench { { render_tool_items(host, prefs, &props.on_prefs) }<hr /> }
             <MenuItem act="lecture" note={(!props.is_presenting).then_some(strings.for_projector)} onclick={presentation::toggle_handler(host)}>
                 { if props.is_presenting { words.teaching().stop_presenting } else { words.teaching().present } }
             </MenuItem>

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use crate::views::shortcuts_dialog;
 use ui_base::{
-    command::{CommandExt as _, LayoutCommand, UiCommand},
+    command::{LayoutCommand, UiCommand},
     components::{MenuItem, Target},
     i18n::Strings,
     platform::{announce, browser, route::history},
@@ -95,24 +95,22 @@ fn render_dialog_item(act: &'static str, dialog: &'static str, label: &'static s
     }
 }
 
-#[derive(PartialEq, Properties)]
-pub(super) struct ToolProps {
-    pub(super) prefs: Prefs,
-    pub(super) on_prefs: Callback<Prefs>,
-}
-
-#[component]
-pub(super) fn ToolItems(ToolProps { prefs, on_prefs }: &ToolProps) -> Html {
+pub(super) fn render_tool_items(host: &Host, prefs: Prefs, on_prefs: &Callback<Prefs>) -> Html {
     let words = prefs.language.strings();
     html! {
         <>
             <MenuItem shortcut={UiCommand::ShowShortcuts.shortcut()}
                 target={Target::Dialog(shortcuts_dialog::DIALOG_ID)}>{ words.menu.shortcuts }</MenuItem>
-            { UiCommand::ShowShortcuts.bind(&Callback::from(|()| browser::toggle_popover(shortcuts_dialog::DIALOG_ID))) }
-            { render_shortcuts_toggle(*prefs, on_prefs, words) }
-            <MenuItem act="panels" onclick={LayoutCommand::Reset.on_click()}>{ words.app.reset_panels }</MenuItem>
+            { render_shortcuts_toggle(prefs, on_prefs, words) }
+            <MenuItem act="panels" onclick={host.on_click(LayoutCommand::Reset)}>{ words.app.reset_panels }</MenuItem>
         </>
     }
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct ToolProps {
+    pub(super) prefs: Prefs,
+    pub(super) on_prefs: Callback<Prefs>,
 }
 
 /// The tools that both views have.

@@ -5,10 +5,7 @@ use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use ui_base::{
-    command::{UiCommand, use_command_handler},
-    components::IconButton,
-    drawing::icon::Glyph,
-    platform::browser,
+    command::UiCommand, components::IconButton, drawing::icon::Glyph, platform::browser,
 };
 use ui_features::{i18n::FeatureStrings as _, tab::Tab};
 use ui_host::{
@@ -16,10 +13,6 @@ use ui_host::{
     host::{Host, PROGRAM_DRAFT_PREFIX},
 };
 use ui_terminal::program::{self, Program};
-
-pub(super) fn is_open(host: &Host) -> bool {
-    host.ui().playground().is_editor_open
-}
 
 pub(super) fn set_open(host: &Host, open: bool) {
     if open && host.drafts().borrow().get(PROGRAM_DRAFT_PREFIX).is_none() {
@@ -29,7 +22,7 @@ pub(super) fn set_open(host: &Host, open: bool) {
             program::NEW_PROGRAM_TEMPLATE,
         );
     }
-    host.dispatch(&UiCommand::ShowEditor(open));
+    host.dispatch(UiCommand::ShowEditor(open));
     host.notify_changed();
     let target = if open {
         ".learn-editor"
@@ -39,29 +32,28 @@ pub(super) fn set_open(host: &Host, open: bool) {
     browser::reveal_when_rendered(target.to_owned());
 }
 
-/// Opens pasted Go in the playground, where it cannot disturb a lesson.
+/// Switches to the playground, and opens the source code in its editor.
+pub(crate) fn open_program(host: &Host, text: &str) {
+    Tab::Playground.select(host);
+    program::import_program(host, program::DEFAULT_FILE_NAME, text);
+    set_open(host, true);
+}
+
 #[hook]
 pub(super) fn use_pasted_go(host: &Host) {
     let host = host.clone();
-    use_command_handler(Callback::from(move |command| {
-        let UiCommand::OpenGoProgram(text) = command else {
-            return false;
-        };
-        Tab::Playground.select(&host);
-        program::import_program(&host, program::DEFAULT_FILE_NAME, &text);
-        set_open(&host, true);
-        true
-    }));
-    use_effect_with((), |()| {
+    use_effect_with((), move |()| {
         let options = EventListenerOptions::enable_prevent_default();
         let listener = browser::window().map(|window| {
-            EventListener::new_with_options(&window, "paste", options, |event| _ = on_paste(event))
+            EventListener::new_with_options(&window, "paste", options, move |event| {
+                _ = on_paste(&host, event);
+            })
         });
         move || drop(listener)
     });
 }
 
-fn on_paste(event: &Event) -> Option<()> {
+fn on_paste(host: &Host, event: &Event) -> Option<()> {
     // The prompt and the editors handle their own pastes.
     if event.default_prevented() || browser::element_exists("textarea:focus") {
         return None;
@@ -70,7 +62,7 @@ fn on_paste(event: &Event) -> Option<()> {
         .unchecked_ref::<web_sys::ClipboardEvent>()
         .clipboard_data()?;
     let text = units::normalize_text(&clipboard.get_data("text/plain").ok()?).to_string();
-    UiCommand::OpenGoProgram(paste::extract_go_source(&text)?).send();
+    host.dispatch(UiCommand::OpenGoProgram(paste::extract_go_source(&text)?));
     event.prevent_default();
     Some(())
 }

@@ -1,7 +1,7 @@
 //! The Learn view: the header, and below it the tour or the playground. The Lessons and Puzzles tabs
 //! are implemented in `ui_features`.
 
-mod go_editor;
+pub(super) mod go_editor;
 mod playground;
 mod playground_layout;
 mod preview;
@@ -104,7 +104,7 @@ pub(crate) fn Learn(props: &Props) -> Html {
     let stable = || props.stable_pane.clone();
     let tour = tour.as_ref();
     let layout = match tab {
-        Tab::Playground => host.ui().playground_layout_name(),
+        Tab::Playground => host.ui().playground_layout_name(host.is_editor_open()),
         _ => tab.as_str().to_owned(),
     };
     let outlet_pane = stable();

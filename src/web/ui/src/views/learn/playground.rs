@@ -52,7 +52,7 @@ pub(super) fn PlaygroundConsole(pane: &PanelProps) -> Html {
         (
             host.session_id(),
             host.scene(),
-            go_editor::is_open(host),
+            host.is_editor_open(),
             history,
             describe_present(host, words),
         )

@@ -24,11 +24,11 @@ pub(super) fn Playground(pane: &PanelProps) -> Html {
         // The stored session may well have keys.
         let is_restoring = matches!(host.restore_status(), RestoreStatus::Restoring { .. });
         (
-            go_editor::is_open(host),
+            host.is_editor_open(),
             !is_restoring && !presentation::is_on(),
         )
     });
-    let splitters = use_splitters(WindowShape::default(), pane.words);
+    let splitters = use_splitters(&pane.host, WindowShape::default(), pane.words);
     let left_edge = match is_editor_open {
         true => Splitter::Editor,
         false => Splitter::Console,

@@ -16,7 +16,7 @@ use session::{
     view::ShellState,
 };
 use ui_base::{
-    command::{CommandExt as _, UiCommand},
+    command::UiCommand,
     components::{Button, progress_bar},
     drawing::{
         command::render_command,
@@ -35,7 +35,7 @@ use ui_features::{
 };
 use ui_host::{
     PanelProps, active_shell,
-    host::{Host, Session, StableHost},
+    host::{GuideControls, Host, Session, StableHost},
 };
 use ui_store::store::callouts::LessonPresentation;
 
@@ -162,7 +162,6 @@ impl Tour<'_> {
         let (strings, back) = (self.pane.words.learn(), self.player_callback(Player::back));
         html! {
             if !self.is_first_screen() {
-                { UiCommand::PreviousSlide.bind(&back) }
                 { render_tool(strings.back, Some(back.reform(drop))) }
                 <span class="tour-replay">{ render_tool(strings.replay, Some(self.player_callback(Player::replay).reform(drop))) }</span>
             }
@@ -215,6 +214,20 @@ impl Tour<'_> {
         }
     }
 
+    /// `proceed` is what the main button does.
+    fn controls(&self, proceed: &Callback<()>) -> GuideControls {
+        let host = self.pane.host.clone();
+        let has_begun = host.staged_player().is_some();
+        GuideControls {
+            on_continue: Some(proceed.clone()),
+            on_next_slide: (!self.player.is_at_end()).then(|| proceed.clone()),
+            on_previous_slide: (!self.is_first_screen())
+                .then(|| self.player_callback(Player::back)),
+            on_stay: (!has_begun)
+                .then(|| Callback::from(move |()| tab::stay_on_first_screen(&host))),
+        }
+    }
+
     fn render_foot(&self, note: Option<(&'static str, String)>) -> Html {
         let (strings, stage) = (self.pane.words.learn(), self.stage());
         let has_commands = stage.runs_commands() && *self.player.standing() != Standing::OwnWay;
@@ -252,6 +265,7 @@ impl Tour<'_> {
                 self.player_callback(Player::press),
             ),
         };
+        let controls = self.controls(&proceed);
         let main = MainButton {
             label: &label,
             glyph,
@@ -263,11 +277,11 @@ impl Tour<'_> {
             test_id: "tour-button",
             is_finished: false,
             has_clicker: !self.player.is_at_end(),
-            bindings: html! { <>{ UiCommand::Continue.bind(&proceed) }if !self.player.is_at_end() { { UiCommand::NextSlide.bind(&proceed) } }</> },
             on_press: proceed,
         };
         let lead = html! {
             <>
+                { controls.render(&self.pane.host) }
                 if let Some((kind, text)) = note { { guide::render_note(kind, "tour-note", render_prose(&text)) } }
                 if is_off_script {
                     <p class="text-caption">{ self.pane.words.player().kept_as_branch }</p>
@@ -304,8 +318,7 @@ impl Tour<'_> {
         let title = self.localize(&stage.title);
         let mut paragraphs: Vec<String> =
             stage.says.iter().map(|text| self.localize(text)).collect();
-        let host = self.pane.host.clone();
-        if tab::has_typed_on_first_screen(&host) {
+        if tab::has_typed_on_first_screen(&self.pane.host) {
             paragraphs = vec![strings.kept_in_playground.to_owned()];
         }
         let note = detour_note(
@@ -314,7 +327,6 @@ impl Tour<'_> {
             self.player.has_rewound(),
         )
         .filter(|_| !self.player.is_playing());
-        let stay = Callback::from(move |()| tab::stay_on_first_screen(&host));
         let announcement = strip_markup(&format!(
             "{} {title}. {}",
             note.as_ref().map_or("", |(_, text)| text),
@@ -332,7 +344,6 @@ impl Tour<'_> {
                     if self.has_run_no_commands() { { render_tour_preview(strings) } }
                 </div>
                 { self.render_foot(note) }
-                if self.pane.host.staged_player().is_none() { { UiCommand::StayInTour.bind(&stay) } }
                 <Announcement text={announcement} />
             </section>
         }
@@ -351,7 +362,7 @@ pub(super) fn use_enter_to_continue(host: &Host) {
         let listener = browser::window().map(|window| {
             EventListener::new_with_options(&window, "keydown", options, move |event| {
                 if is_enter_at_empty_prompt(&host, event.unchecked_ref())
-                    && UiCommand::Continue.send()
+                    && host.try_dispatch(UiCommand::Continue)
                 {
                     event.prevent_default();
                     event.stop_propagation();

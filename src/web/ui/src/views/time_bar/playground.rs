@@ -128,15 +128,18 @@ fn use_picture_switch(pane: &PanelProps, marks: &[Mark]) -> Html {
         true => PhonePicture::Cluster,
         false => PhonePicture::Store,
     };
-    use_effect_with(suggested, |picture| {
-        _ = UiCommand::SuggestPicture(*picture).send();
+    let [suggesting, withdrawing, choosing] = std::array::from_fn(|_| host.clone());
+    use_effect_with(suggested, move |picture| {
+        suggesting.dispatch(UiCommand::SuggestPicture(*picture));
     });
-    use_effect_with(host.input_count(), |_| {
-        _ = UiCommand::ChoosePicture(None).send();
+    use_effect_with(host.input_count(), move |_| {
+        withdrawing.dispatch(UiCommand::ChoosePicture(None));
     });
     let shown = use_host_value(host, |host| host.ui().playground().picture());
-    let onselect = Callback::from(|index: usize| {
-        UiCommand::ChoosePicture(PhonePicture::ALL.get(index).copied()).send();
+    let onselect = Callback::from(move |index: usize| {
+        choosing.dispatch(UiCommand::ChoosePicture(
+            PhonePicture::ALL.get(index).copied(),
+        ));
     });
     let options =
         [Picture::Store, Picture::Cluster].map(|picture| (strings.title)(picture).to_owned());

@@ -4,12 +4,12 @@
 use yew::prelude::*;
 
 use ui_base::{
-    command::{CommandExt as _, UiCommand},
+    command::UiCommand,
     components::{Button, Variant},
     drawing::icon::Glyph,
     i18n::Strings,
 };
-use ui_host::host::{Host, PlaybackClock, Session};
+use ui_host::host::{Host, PlaybackClock};
 
 /// Renders the three playback buttons. `playing` is whether virtual time is advancing, either
 /// normally or toward a jump's goal.
@@ -28,21 +28,7 @@ pub(super) fn render_playback_buttons(
     };
     let toggle = {
         let host = host.clone();
-        Callback::from(move |()| host.set_clock(set_state))
-    };
-    let step = {
-        let host = host.clone();
-        Callback::from(move |()| {
-            if host.read(Session::is_in_past) {
-                host.step_through_history(true);
-            } else {
-                host.step();
-            }
-        })
-    };
-    let back = {
-        let host = host.clone();
-        Callback::from(move |()| host.step_through_history(false))
+        Callback::from(move |_| host.set_clock(set_state))
     };
     let (name, glyph) = if playing {
         (strings.pause, Glyph::Pause)
@@ -52,11 +38,11 @@ pub(super) fn render_playback_buttons(
     html! {
         <>
             <Button variant={Variant::Quiet} icon={Glyph::StepBack} label={strings.back} title={strings.back_title}
-                shortcut={UiCommand::StepBack.shortcut()} onclick={back.reform(drop)}>{ UiCommand::StepBack.bind(&back) }</Button>
+                shortcut={UiCommand::StepBack.shortcut()} onclick={host.on_click(UiCommand::StepBack)} />
             <Button icon={glyph} label={name} title={name}
-                shortcut={UiCommand::TogglePlayback.shortcut()} onclick={toggle.reform(drop)}>{ UiCommand::TogglePlayback.bind(&toggle) }</Button>
+                shortcut={UiCommand::TogglePlayback.shortcut()} onclick={toggle} />
             <Button variant={Variant::Quiet} icon={Glyph::Step} label={strings.step} title={strings.step_title}
-                shortcut={UiCommand::StepForward.shortcut()} onclick={step.reform(drop)}>{ UiCommand::StepForward.bind(&step) }</Button>
+                shortcut={UiCommand::StepForward.shortcut()} onclick={host.on_click(UiCommand::StepForward)} />
         </>
     }
 }

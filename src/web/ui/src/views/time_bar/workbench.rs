@@ -29,7 +29,7 @@ pub(crate) fn WorkbenchTimeBar(props: &Props) -> Html {
             }
             if !host.read(Session::is_guided) { { render_undo_buttons(host, words) } }
             { render_playback_buttons(host, host.clock().is_running(), words) }
-            { render_jump_buttons(host, &host.cluster(), words) }
+            { render_jump_buttons(host, words) }
             { render_time_label(host, words, true) }
             { render_skip_button(host, None, words) }
             { render_speed_menu(host, words) }

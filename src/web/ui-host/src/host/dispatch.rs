@@ -1,0 +1,275 @@
+//! The one place that handles a [`UiCommand`].
+//!
+//! A handler decides from the host's state whether its command applies, changes that state, and
+//! returns the [`Effect`]s that it leaves to components. No handler uses the DOM, so native tests reach
+//! all of them.
+
+#![warn(clippy::wildcard_enum_match_arm)]
+
+use yew::prelude::*;
+
+use super::{Host, Input, Seek, Session, Speed, active_shell::select_shell};
+use crate::{
+    effect::{
+        AppEffect, ClusterEffect, Effect, GuideAction, Owner, PromptEffect, StoreEffect,
+        WorkbenchEffect,
+    },
+    faults,
+};
+use session::view::Landmark;
+use ui_base::{
+    command::{InspectorTab, LayoutCommand, PanelId, Splitter, UiCommand, UiState, WindowShape},
+    platform::route::Mode,
+};
+
+/// A handler's effects, or `None` if its command does not apply in the current state.
+pub type Outcome = Option<Vec<Effect>>;
+
+/// The outcome of a command that leaves nothing to a component.
+const DONE: Outcome = Some(Vec::new());
+
+impl Host {
+    /// Handles a command, and has its effects performed.
+    pub fn dispatch(&self, command: impl Into<UiCommand>) {
+        self.try_dispatch(command.into());
+    }
+
+    /// Like [`Self::dispatch`], and returns whether the command applied. If it did not, the key that
+    /// sent it can have another meaning.
+    pub fn try_dispatch(&self, command: UiCommand) -> bool {
+        let Some(effects) = self.handle(command) else {
+            return false;
+        };
+        for effect in effects {
+            self.perform(effect);
+        }
+        true
+    }
+
+    /// Returns a click handler that dispatches the command.
+    pub fn on_click(&self, command: impl Into<UiCommand>) -> Callback<MouseEvent> {
+        let (host, command) = (self.clone(), command.into());
+        Callback::from(move |_| host.dispatch(command.clone()))
+    }
+
+    /// Runs a command's handler, and returns the effects without performing them.
+    pub fn handle(&self, command: UiCommand) -> Outcome {
+        match command {
+            UiCommand::SetMode(mode) => self.change_ui(|ui| ui.set_mode(mode)),
+            UiCommand::SwitchSession => self.change_ui(UiState::leave_session),
+            UiCommand::Select(subject) => self.change_ui(|ui| ui.select(subject)),
+            UiCommand::SelectPrevious => self.change_ui(|ui| ui.move_in_selection_history(-1)),
+            UiCommand::SelectNext => self.change_ui(|ui| ui.move_in_selection_history(1)),
+            UiCommand::SelectMember(member) => self.change_ui(|ui| ui.select_member(member)),
+            UiCommand::ShowEditor(is_open) => self.show_editor(is_open),
+            UiCommand::SuggestPicture(picture) => self.change_ui(|ui| ui.suggest_picture(picture)),
+            UiCommand::ChoosePicture(picture) => self.change_ui(|ui| ui.choose_picture(picture)),
+            UiCommand::MoveEdge(splitter, shape, size) => self.move_edge(splitter, shape, size),
+            UiCommand::SetEdges(edges) => self.change_ui(|ui| ui.set_edges(edges)),
+            UiCommand::Layout(command) => self.change_layout(&command),
+            UiCommand::SelectTabAt(index) => self.select_tab_at(index),
+            UiCommand::ShowShell(shell) => self.show_shell(shell),
+            UiCommand::FocusPrompt => self.focus_prompt(),
+            UiCommand::FillPrompt(text) => self.edit_prompt(PromptEffect::Fill(text)),
+            UiCommand::ProposeCommand(command) => self.edit_prompt(PromptEffect::Propose(command)),
+            UiCommand::RunProposedCommand(command) => {
+                self.edit_prompt(PromptEffect::RunOrPropose(command))
+            }
+            UiCommand::PreviewDraft(text) => {
+                self.delegate(Effect::Store(StoreEffect::Preview(text)))
+            }
+            UiCommand::LeaveFuture => self.leave_future(),
+            UiCommand::OpenGoProgram(text) => self.open_go_program(text),
+            UiCommand::ShowCompileErrors => self.delegate(Effect::MarkCompileErrors),
+            UiCommand::ShowShortcuts => {
+                self.delegate(Effect::Workbench(WorkbenchEffect::ToggleShortcutsDialog))
+            }
+            UiCommand::TogglePlayback => self.toggle_playback(),
+            UiCommand::StepForward => self.step_forward(),
+            UiCommand::StepBack => self.step_back(),
+            UiCommand::JumpToNext(landmark) => self.jump_to_next(landmark),
+            UiCommand::JumpToPrevious(landmark) => self.jump_to_previous(landmark),
+            UiCommand::ChangeSpeed(stops) => self.change_speed(stops),
+            UiCommand::Fork => self.fork_here(),
+            UiCommand::CutLinks => self.cut_links(),
+            UiCommand::Heal => self.heal(),
+            UiCommand::StayInTour => self.guide(GuideAction::Stay),
+            UiCommand::Continue => self.guide(GuideAction::Continue),
+            UiCommand::NextSlide => self.guide(GuideAction::NextSlide),
+            UiCommand::PreviousSlide => self.guide(GuideAction::PreviousSlide),
+        }
+    }
+
+    /// Handles a command that changes only the [`UiState`]. It applies if it makes a difference.
+    fn change_ui(&self, change: impl FnOnce(&mut UiState)) -> Outcome {
+        self.update_ui(change).then(Vec::new)
+    }
+
+    /// Handles a command that only a component can carry out. It applies if that is on the screen.
+    fn delegate(&self, effect: Effect) -> Outcome {
+        self.is_shown(effect.owner()).then(|| vec![effect])
+    }
+
+    /// Returns `None` unless the Workbench is on the screen. The mode does not tell, because an embedded
+    /// app can show only pictures, and a new mode is rendered later.
+    fn require_workbench(&self) -> Option<()> {
+        (self.ui().mode() == Mode::Workbench && self.is_shown(Owner::Workbench)).then_some(())
+    }
+
+    fn show_editor(&self, is_open: bool) -> Outcome {
+        self.set_editor_open(is_open).then(Vec::new)
+    }
+
+    fn save_edges(&self) -> Effect {
+        Effect::App(AppEffect::SaveEdges(self.ui().edges().clone()))
+    }
+
+    fn move_edge(&self, splitter: Splitter, shape: WindowShape, size: Option<u32>) -> Outcome {
+        self.update_ui(|ui| ui.move_edge(splitter, shape, size))
+            .then(|| vec![self.save_edges()])
+    }
+
+    fn change_layout(&self, command: &LayoutCommand) -> Outcome {
+        self.require_workbench()?;
+        let (before, edges) = (self.ui().workbench(), self.ui().edges().clone());
+        let mut effects = self.change_ui(|ui| ui.change_layout(command))?;
+        let after = self.ui().workbench();
+        if *self.ui().edges() != edges {
+            effects.push(self.save_edges());
+        }
+        // A URL's view is not the user's choice.
+        if after.panels != before.panels && !matches!(command, LayoutCommand::ShowView(_)) {
+            effects.push(Effect::Workbench(WorkbenchEffect::SavePanels(after.panels)));
+        }
+        if after != before {
+            effects.push(Effect::Workbench(WorkbenchEffect::ShowPanels(after)));
+        }
+        Some(effects)
+    }
+
+    /// Returns the effects of a layout command, if it applies, followed by `effect`.
+    fn change_layout_then(&self, command: &LayoutCommand, effect: Effect) -> Vec<Effect> {
+        let mut effects = self.change_layout(command).unwrap_or_default();
+        effects.push(effect);
+        effects
+    }
+
+    fn select_and_focus_tab(&self, tab: InspectorTab) -> Outcome {
+        self.require_workbench()?;
+        let focus = Effect::Workbench(WorkbenchEffect::FocusTab(tab));
+        Some(self.change_layout_then(&LayoutCommand::SelectTab(tab), focus))
+    }
+
+    fn select_tab_at(&self, index: usize) -> Outcome {
+        let tabs = InspectorTab::available(self.read(Session::has_redis));
+        self.select_and_focus_tab(*tabs.get(index)?)
+    }
+
+    /// A lesson's client is opened when the user first chooses it.
+    fn show_shell(&self, shell: Option<String>) -> Outcome {
+        if let Some(name) = &shell {
+            if self.read(|session| session.shell_state(name)).is_none() {
+                self.apply(Input::OpenShell { name: name.clone() });
+            }
+            select_shell(self, name);
+        }
+        let alone = shell.filter(|_| !self.is_learn_view());
+        Some(vec![Effect::FilterConsole(alone)])
+    }
+
+    fn focus_prompt(&self) -> Outcome {
+        let reveal = LayoutCommand::RevealPanel(PanelId::Terminal);
+        Some(self.change_layout_then(&reveal, Effect::App(AppEffect::FocusPrompt)))
+    }
+
+    fn edit_prompt(&self, effect: PromptEffect) -> Outcome {
+        self.delegate(Effect::Prompt(effect))
+    }
+
+    fn leave_future(&self) -> Outcome {
+        self.is_looking_ahead()
+            .then(|| vec![Effect::Store(StoreEffect::LeaveFuture)])
+    }
+
+    /// The Learn view opens the program in the playground, where it cannot disturb a lesson.
+    fn open_go_program(&self, text: String) -> Outcome {
+        if self.is_learn_view() {
+            return Some(vec![Effect::App(AppEffect::OpenInPlayground(text))]);
+        }
+        let mut effects = self.select_and_focus_tab(InspectorTab::Program)?;
+        effects.insert(0, Effect::Workbench(WorkbenchEffect::ImportProgram(text)));
+        Some(effects)
+    }
+
+    fn toggle_playback(&self) -> Outcome {
+        self.require_workbench()?;
+        self.set_clock(|clock| match clock.is_running() {
+            true => clock.pause(),
+            false => clock.play(),
+        });
+        DONE
+    }
+
+    fn step_forward(&self) -> Outcome {
+        self.require_workbench()?;
+        if self.read(Session::is_in_past) {
+            self.step_through_history(true);
+        } else {
+            self.step();
+        }
+        DONE
+    }
+
+    fn step_back(&self) -> Outcome {
+        self.require_workbench()?;
+        self.step_through_history(false);
+        DONE
+    }
+
+    /// Seeks to a recorded event, or in the present fast-forwards to the one that is expected.
+    fn jump_to_next(&self, which: Landmark) -> Outcome {
+        self.require_workbench()?;
+        if self.read(Session::is_in_past) {
+            let forward = true;
+            self.seek(Seek::Landmark { which, forward });
+        } else if let Some((goal, timeout)) = self.jump_goal(which, self.next_expiry()) {
+            self.fast_forward_to(goal, timeout);
+        }
+        DONE
+    }
+
+    fn jump_to_previous(&self, which: Landmark) -> Outcome {
+        self.require_workbench()?;
+        let forward = false;
+        self.seek(Seek::Landmark { which, forward });
+        DONE
+    }
+
+    fn change_speed(&self, stops: isize) -> Outcome {
+        self.set_clock(|clock| {
+            let stop = clock.speed.preset_index().saturating_add_signed(stops);
+            clock.speed = Speed::from_preset(stop);
+        });
+        DONE
+    }
+
+    fn fork_here(&self) -> Outcome {
+        self.fork();
+        DONE
+    }
+
+    fn cut_links(&self) -> Outcome {
+        self.delegate(Effect::Cluster(ClusterEffect::OpenPartitionDialog))
+            .filter(|_| self.cluster().members.len() > 1)
+    }
+
+    fn heal(&self) -> Outcome {
+        self.delegate(Effect::Cluster(ClusterEffect::Heal))
+            .filter(|_| faults::can_heal(&self.cluster()))
+    }
+
+    fn guide(&self, action: GuideAction) -> Outcome {
+        self.guide_callback(action)
+            .map(|_| vec![Effect::Guide(action)])
+    }
+}
