@@ -59,9 +59,7 @@ pub(super) struct Scroll {
 }
 
 /// The inputs that determine the scroll position.
-pub(super) struct ScrollInput<'a> {
-    pub scroller: &'a NodeRef,
-    pub content: &'a NodeRef,
+pub(super) struct ScrollInput {
     /// The key and the ID of the last command.
     pub command: Option<(String, u64)>,
     /// The key of the first row.
@@ -77,7 +75,7 @@ pub(super) struct ScrollInput<'a> {
 
 /// Keeps the right part of the transcript in view as it changes.
 #[hook]
-pub(super) fn use_scroll(input: &ScrollInput<'_>) -> Scroll {
+pub(super) fn use_scroll(scroller: &NodeRef, content: &NodeRef, input: &ScrollInput) -> Scroll {
     let (key, id) = input.command.clone().unzip();
     let state = use_mut_ref(|| State {
         command: key.clone(),
@@ -103,14 +101,14 @@ pub(super) fn use_scroll(input: &ScrollInput<'_>) -> Scroll {
         }
     }
     let scroll = Scroll {
-        scroller: input.scroller.clone(),
+        scroller: scroller.clone(),
         state,
         redraw: use_force_update(),
     };
     // Observed rather than read here, which would force a layout in the middle of rendering.
     let sizes = (
-        use_size(input.content, Size::default()).h,
-        use_size(input.scroller, Size::default()).h,
+        use_size(content, Size::default()).h,
+        use_size(scroller, Size::default()).h,
     );
     let first_key = input.first_key.clone();
     let (is_idle, is_held) = (input.is_idle, input.is_held);
