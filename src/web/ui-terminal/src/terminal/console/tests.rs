@@ -12,7 +12,7 @@ use session::{
     view::{LineKind, ShellState},
 };
 use ui_base::i18n::Language;
-use ui_host::host::{Action, Host, Session};
+use ui_host::host::{Host, Input, Session};
 use units::Micros;
 
 const OTHER: &str = "other";
@@ -20,7 +20,7 @@ const OTHER: &str = "other";
 /// Returns a host with two shells, in which each line was submitted and given 500 ms to run.
 fn host_after(lines: &[(&str, &str)]) -> Host {
     let host = Host::new(Session::with_ready_cluster(sim::Config::tutorial()));
-    host.apply(Action::OpenShell {
+    host.apply(Input::OpenShell {
         name: OTHER.to_owned(),
     });
     for (shell, line) in lines {
