@@ -155,7 +155,7 @@ pub const TIME_MAX: Micros = Micros::from_secs(1_000 * 365 * 86_400);
 /// A state hash, together with the engine edition that computed it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RecordedHash {
-    /// The value of [`Session::hash`].
+    /// The value of [`crate::Session::hash`].
     pub state: u64,
     /// The [`EDITION`] of the engine that computed the hash, or `None` if the script does not
     /// specify it.
