@@ -10,6 +10,7 @@ use prost::Message as _;
 use super::{
     Caller, World,
     event_queue::{Event, Process},
+    facts::{ClientFact, ClientMessage, Reply},
     node::Power,
 };
 use etcd::{
@@ -113,7 +114,7 @@ pub(super) struct Call {
     /// The process that is handling the call or is about to receive it.
     pub(super) at: Option<Process>,
     /// The member that the call was last sent to.
-    last_member: Option<usize>,
+    pub(super) last_member: Option<usize>,
     pub(super) caller: Caller,
 }
 
@@ -242,16 +243,23 @@ impl World {
             self.event_queue
                 .schedule(now + backoff, Event::CallRetry { call: key, attempt });
         }
+        self.note_call(key, |request| match to {
+            Some(_) => Some(ClientFact::Sent(Box::new(ClientMessage::Call(
+                request?.clone(),
+            )))),
+            None => Some(ClientFact::Unreachable),
+        });
     }
 
     pub(super) fn on_call_arrived(&mut self, call: CallKey, attempt: u32, to: Process) {
+        if !self.is_current_attempt(call, attempt) {
+            return;
+        }
+        self.note_call(call, |_| Some(ClientFact::Received));
         let lacks_leader = self.lacks_leader(to.member);
         let Some(pending) = self.calls.get_mut(&call) else {
             return;
         };
-        if pending.attempt != attempt {
-            return;
-        }
         let is_rpc = !pending.request.as_ref().is_some_and(Request::is_monitoring);
         if lacks_leader && is_rpc && pending.caller.requires_leader() {
             return self.send_response(call, Err(Error::NoLeader));
@@ -276,12 +284,13 @@ impl World {
         }
     }
 
+    fn is_current_attempt(&self, call: CallKey, attempt: u32) -> bool {
+        let pending = self.calls.get(&call);
+        pending.is_some_and(|pending| pending.attempt == attempt)
+    }
+
     pub(super) fn retry_call(&mut self, call: CallKey, attempt: u32) {
-        if self
-            .calls
-            .get(&call)
-            .is_some_and(|pending| pending.attempt == attempt)
-        {
+        if self.is_current_attempt(call, attempt) {
             self.attempt_call(call);
         }
     }
@@ -314,6 +323,19 @@ impl World {
     }
 
     pub(super) fn send_response(&mut self, call: CallKey, result: Result<api::Response, Error>) {
+        self.note_call(call, |_| {
+            Some(ClientFact::Replied(Reply::of_result(&result)))
+        });
+        self.schedule_response_now(call, result);
+    }
+
+    /// Fails a call because its connection broke. The member sends nothing.
+    pub(super) fn break_call(&mut self, call: CallKey, error: Error) {
+        self.note_call(call, |_| Some(ClientFact::Broke));
+        self.schedule_response_now(call, Err(error));
+    }
+
+    fn schedule_response_now(&mut self, call: CallKey, result: Result<api::Response, Error>) {
         let Some(attempt) = self.calls.get(&call).map(|pending| pending.attempt) else {
             return;
         };
@@ -348,6 +370,9 @@ impl World {
         attempt: u32,
         result: Result<api::Response, Error>,
     ) {
+        if self.is_current_attempt(call, attempt) {
+            self.note_call(call, |_| Some(ClientFact::Heard(Reply::of_result(&result))));
+        }
         let Some(pending) = self
             .calls
             .get_mut(&call)
@@ -415,6 +440,9 @@ impl World {
     }
 
     fn complete_call(&mut self, call: CallKey, result: Result<api::Response, Error>) {
+        self.note_call(call, |_| {
+            Some(ClientFact::Returned(Box::new(result.clone())))
+        });
         let Some(pending) = self.calls.remove(&call) else {
             return;
         };
@@ -452,7 +480,7 @@ impl World {
             } else {
                 &Error::CONNECTION_BROKEN
             };
-            self.send_response(call, Err(error.clone()));
+            self.break_call(call, error.clone());
         }
     }
 

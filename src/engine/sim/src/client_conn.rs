@@ -179,7 +179,7 @@ impl World {
         let calls =
             calls.filter(|(_, call)| call.caller.persistent_client_key(call.owner) == Some(client));
         for call in calls.map(|(key, _)| *key).collect::<Vec<_>>() {
-            self.send_response(call, Err(Error::CONNECTION_BROKEN));
+            self.break_call(call, Error::CONNECTION_BROKEN);
         }
         let streams = self.streams.iter();
         let streams = streams.filter(|(_, stream)| stream.at == Some(process));

@@ -1,7 +1,7 @@
 //! Tracks uncommitted entries that a member dropped from its log: the request each belonged to, and
 //! the leader that overwrote it. This is only for diagrams and never affects the simulation.
 
-use super::{Owner, Payload, World};
+use super::{Owner, Payload, World, facts::Fact};
 use etcd::{
     CallKey,
     api::{Code, Error, Response},
@@ -148,13 +148,15 @@ impl World {
     ) {
         let at = self.now;
         for entry in entries {
-            self.trails.record_dropped_entry(DroppedLogEntry {
+            let dropped = DroppedLogEntry {
                 request: request_id_of(entry.kind, &entry.data),
                 member,
                 at,
                 entry: (entry.term, entry.index),
                 by,
-            });
+            };
+            self.note(|| Fact::Dropped(dropped));
+            self.trails.record_dropped_entry(dropped);
         }
     }
 }

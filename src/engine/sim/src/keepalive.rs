@@ -94,7 +94,7 @@ impl World {
                     .get(&call)
                     .is_some_and(|call| call.at == Some(process))
                 {
-                    self.send_response(call, Err(Error::CONNECTION_BROKEN));
+                    self.break_call(call, Error::CONNECTION_BROKEN);
                 }
             }
         }

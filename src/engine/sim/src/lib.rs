@@ -46,6 +46,8 @@ mod endpoints;
 mod event_queue;
 mod exit;
 mod external_calls;
+#[doc(hidden)]
+pub mod facts;
 mod failover;
 mod fault;
 mod force_new_cluster;

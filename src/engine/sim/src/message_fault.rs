@@ -60,6 +60,7 @@ impl World {
                 let packet = packet.clone();
                 let latency = (self.config.delays.peer_link, &mut self.rng);
                 let copy = self.network.send_copy(&packet, now, latency);
+                self.note_sent(&copy);
                 self.event_queue
                     .schedule(copy.arrives, Event::Deliver(copy));
             }

@@ -7,6 +7,7 @@ use super::{
     Delay, Exit, Packet, Payload, World,
     disk::{BATCH_INTERVAL, BATCH_LIMIT},
     event_queue::{Event, Process},
+    facts::{Fact, PacketFact},
 };
 use etcd::{
     Output, PeerMessage, Server,
@@ -116,15 +117,19 @@ impl World {
             let packet = self
                 .network
                 .new_packet((from, to), self.now, payload, latency);
+            self.note_sent(&packet);
             return self.stall_packet(*packet);
         }
-        match self.network.send((from, to), self.now, payload, latency) {
+        let sent = self.network.send((from, to), self.now, payload, latency);
+        self.note_sent(sent.as_ref().unwrap_or_else(|lost| lost));
+        match sent {
             Ok(packet) => {
                 let latency = (delay, &mut self.rng);
                 let duplicate = self.network.maybe_duplicate(&packet, self.now, latency);
                 self.event_queue
                     .schedule(packet.arrives, Event::Deliver(packet));
                 if let Some(duplicate) = duplicate {
+                    self.note_sent(&duplicate);
                     self.event_queue
                         .schedule(duplicate.arrives, Event::Deliver(duplicate));
                 }
@@ -152,6 +157,11 @@ impl World {
     /// notified.
     pub(super) fn lose_packet(&mut self, packet: Packet, at: Micros) {
         self.report_snapshot_status(&packet, false);
+        self.record_loss(packet, at);
+    }
+
+    pub(super) fn record_loss(&mut self, packet: Packet, at: Micros) {
+        self.note_packet(packet.id, PacketFact::Lost);
         self.network.record_loss(packet, at);
     }
 
@@ -179,6 +189,12 @@ impl World {
     fn write_wal(&mut self, process: Process, write: raft::Write) {
         let member = process.member;
         let must_sync = write.must_sync;
+        if !write.entries.is_empty() {
+            self.note(|| Fact::Logged {
+                member,
+                entries: write.entries.clone(),
+            });
+        }
         if must_sync && self.lacks_space_for_wal_write(member, &write) {
             // Only writes that need a sync fail. The others stay in etcd's own buffer and never
             // touch the disk.
@@ -225,6 +241,8 @@ impl World {
             let state = Arc::new(server.state().clone());
             node.store_backend_state(state);
         }
+        let index = node.disk.synced_index();
+        self.note(|| Fact::Synced { member, index });
         if self.count_crash_point_and_check_exit(member) {
             return self.end_process_if_exiting(member);
         }

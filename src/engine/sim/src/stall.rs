@@ -10,7 +10,7 @@
 
 use std::sync::Arc;
 
-use super::{Exit, Packet, Payload, Power, World, event_queue::Event};
+use super::{Exit, Packet, Payload, Power, World, event_queue::Event, facts::PacketFact};
 use raft::Body;
 use units::{List, Map, Micros, StateHash};
 
@@ -123,7 +123,7 @@ impl World {
         let (from, to, now) = (packet.from, packet.to, self.now);
         let is_open = self.is_connection_open(from, to);
         let Payload::Raft(messages) = &mut packet.payload else {
-            return self.network.record_loss(packet, now);
+            return self.record_loss(packet, now);
         };
         let sender = self.nodes[from].process(from);
         if messages.iter().any(|(_, snapshot)| snapshot.is_some()) {
@@ -139,12 +139,14 @@ impl World {
         let count = messages.len();
         let link = self.stalled.0.get_mut(&(from, to));
         match link.filter(|link| is_open && link.messages + count <= STALLED_MESSAGES_MAX) {
-            Some(_) if count == 0 => {}
+            Some(_) if count == 0 => self.note_packet(packet.id, PacketFact::Lost),
             Some(link) => {
                 link.messages += count;
+                let id = packet.id;
                 link.packets.push_back(Arc::new(packet));
+                self.note_packet(id, PacketFact::Stalled);
             }
-            None => self.network.record_loss(packet, now),
+            None => self.record_loss(packet, now),
         }
     }
 
@@ -207,6 +209,8 @@ impl World {
                 }
                 _ => packets.push(Packet::clone(packet)),
             }
+            let carrier = packets.last().map_or(packet.id, |last| last.id);
+            self.note_packet(packet.id, PacketFact::Resumed(carrier));
         }
         for mut packet in packets {
             let latency = (self.config.delays.peer_link, &mut self.rng);
@@ -240,6 +244,9 @@ impl World {
         for (from, to) in closed.collect::<Vec<_>>() {
             if let Some(link) = self.stalled.0.remove(&(from, to)) {
                 self.network.count_lost(from, to, link.packets.len());
+                for packet in &link.packets {
+                    self.note_packet(packet.id, PacketFact::Lost);
+                }
             }
         }
     }

@@ -6,6 +6,7 @@
 
 use std::collections::VecDeque;
 
+use super::facts::{ClientFact, ClientMessage, Reply};
 use super::{
     Caller, Notice, Owner, World,
     client::reconnect_backoff,
@@ -48,7 +49,7 @@ impl WatchState {
 #[derive(Clone, Debug)]
 pub(super) struct Stream {
     pub(super) owner: Owner,
-    number: u32,
+    pub(super) number: u32,
     pub(super) endpoints: Vec<String>,
     pub(super) caller: Caller,
     pub(super) at: Option<Process>,
@@ -203,6 +204,9 @@ impl World {
         } else {
             self.pick_reachable_process(client, &stream.caller, &stream.endpoints, 0)
         };
+        if to.is_none() {
+            self.note_stream(key, || ClientFact::Unreachable);
+        }
         let now = self.now;
         let Some(stream) = self.streams.get_mut(&key) else {
             return;
@@ -250,9 +254,12 @@ impl World {
         };
         let Some(to) = stream.at else { return };
         stream.last_request_arrival = (now + delay).max(stream.last_request_arrival);
-        let request = Box::new(request);
+        let (at, request) = (stream.last_request_arrival, Box::new(request));
+        self.note_stream(key, || {
+            ClientFact::Sent(Box::new(ClientMessage::Stream(*request.clone())))
+        });
         self.event_queue.schedule(
-            stream.last_request_arrival,
+            at,
             Event::StreamUp {
                 stream: key,
                 to,
@@ -276,6 +283,7 @@ impl World {
             };
             return self.event_queue.schedule(until, event);
         }
+        self.note_stream(stream, || ClientFact::Received);
         let Some(known) = self.streams.get_mut(&stream) else {
             return;
         };
@@ -336,9 +344,15 @@ impl World {
             return;
         }
         stream.last_response_arrival = (now + delay).max(stream.last_response_arrival);
-        let event = event(stream.connection);
-        self.event_queue
-            .schedule(stream.last_response_arrival, event);
+        let (at, event) = (stream.last_response_arrival, event(stream.connection));
+        self.note_stream(key, || {
+            ClientFact::Replied(Box::new(match &event {
+                Event::StreamDown { response, .. } => Reply::Stream(*response.clone()),
+                Event::StreamClosed { error, .. } => Reply::Error(error.clone()),
+                _ => unreachable!("a member sends a response or closes the stream"),
+            }))
+        });
+        self.event_queue.schedule(at, event);
     }
 
     pub(super) fn deliver_stream_response(
@@ -347,13 +361,20 @@ impl World {
         connection: u32,
         response: StreamResponse,
     ) {
+        if self
+            .streams
+            .get(&key)
+            .is_none_or(|stream| stream.connection != connection)
+        {
+            return;
+        }
+        self.note_stream(key, || {
+            ClientFact::Heard(Box::new(Reply::Stream(response.clone())))
+        });
         let (quirks, now) = (self.config.flags.quirks(), self.now);
         let Some(stream) = self.streams.get_mut(&key) else {
             return;
         };
-        if stream.connection != connection {
-            return;
-        }
         stream.record_watch_response(&response, now);
         let (owner, number) = (stream.owner, stream.number);
         if let Some(message) = stream.process_response(response, quirks) {
@@ -375,7 +396,11 @@ impl World {
             known.number,
             known.caller.moves_on_after_failure(),
         );
-        if self.record_member_failure((owner, stream), known.last_member, &error) && moves_on {
+        let last_member = known.last_member;
+        self.note_stream(key, || {
+            ClientFact::Heard(Box::new(Reply::Error(error.clone())))
+        });
+        if self.record_member_failure((owner, stream), last_member, &error) && moves_on {
             return self.reopen_at_next_endpoint(key);
         }
         self.streams.remove(&key);
@@ -407,6 +432,7 @@ impl World {
         let is_final =
             known.caller.plain || known.caller.client.is_some() && known.watches.is_empty();
         let connection = known.connection;
+        self.note_stream(stream, || ClientFact::Broke);
         let at = self.now + self.config.delays.client_link.sample(&mut self.rng);
         let error = error.clone();
         let event = if is_final {

@@ -2,7 +2,7 @@
 //! events. Also records the recent choices of Raft and the server, such as refusing a vote, with
 //! their reasons.
 
-use super::{DroppedLogEntry, Owner, ProtocolEventKind, World};
+use super::{DroppedLogEntry, Owner, ProtocolEventKind, World, facts::Fact};
 use etcd::{CallKey, TraceEvent};
 use units::{Arrange, Index, List, Map, Micros, Term, sentences};
 
@@ -176,6 +176,11 @@ impl World {
             TraceEvent::Revokes { request, lease } => {
                 self.protocol_events
                     .add(member, ProtocolEventKind::Revokes { lease });
+                self.note(|| Fact::Revoking {
+                    member,
+                    request,
+                    lease,
+                });
                 self.begin_trail(member, (Owner::UNTRACED, 0), request);
             }
             TraceEvent::Applied {
@@ -186,6 +191,12 @@ impl World {
                 events,
             } => {
                 let now = self.now;
+                self.note(|| Fact::Applied {
+                    member,
+                    request,
+                    index,
+                    revision,
+                });
                 if request == 0 || self.trails.order.is_empty() {
                     return;
                 }
@@ -204,11 +215,17 @@ impl World {
     }
 
     fn record_decision(&mut self, member: usize, decision: Decision) {
+        let packet = self.delivering;
+        self.note(|| Fact::Decided {
+            member,
+            packet,
+            decision,
+        });
         let decision = DecisionRecord {
             number: self.trails.decision_count,
             at: self.now,
             member,
-            packet: self.delivering,
+            packet,
             decision,
         };
         self.trails.push_decision(decision);
@@ -221,8 +238,14 @@ impl World {
         if call.owner == Owner::UNTRACED {
             return;
         }
-        let job_call = (call.owner, call.number);
-        self.begin_trail(member, job_call, request);
+        let (owner, call) = (call.owner, call.number);
+        self.note(|| Fact::Named {
+            member,
+            owner,
+            call,
+            request,
+        });
+        self.begin_trail(member, (owner, call), request);
     }
 
     fn begin_trail(&mut self, member: usize, (owner, call): (Owner, u32), request: u64) {

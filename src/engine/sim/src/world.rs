@@ -11,6 +11,7 @@ use super::{
     event_queue::{Event, EventQueue, Happened, Process},
     exit::CrashPoints,
     external_calls::ExternalCalls,
+    facts::{Fact, PacketFact},
     failover::MemberFailure,
     members::{self, member_addresses},
     network::Network,
@@ -64,6 +65,8 @@ pub struct World {
     pub(super) next_deadline: Micros,
     pub(super) last_key: u64,
     pub(super) trails: Trails,
+    /// The facts that have not been taken yet, or `None` if none are recorded.
+    pub(super) facts: Option<Vec<Fact>>,
     /// The ID of the packet that is currently being delivered, if any.
     pub(super) delivering: Option<u64>,
     pub(super) notices: Vec<Notice>,
@@ -123,6 +126,7 @@ impl World {
             next_deadline: Micros::MAX,
             last_key: 0,
             trails: Trails::default(),
+            facts: None,
             delivering: None,
             notices: Vec::new(),
             member_failures: Vec::new(),
@@ -425,6 +429,7 @@ impl World {
         {
             return self.lose_packet(packet, self.now);
         }
+        self.note_packet(packet.id, PacketFact::Delivered);
         self.record_vote_requests(to, &packet.payload);
         self.report_snapshot_status(&packet, true);
         let process = self.nodes[to].process(to);
