@@ -69,6 +69,8 @@ pub use terminal::shell::{
     FIRST_SHELL, REPL_SHELL, SCRIPT_SHELL, UNNUMBERED_LINE, notice_to_event,
 };
 pub use terminal::transcript::replace_control_chars;
+#[doc(hidden)]
+pub use time::ReplayedStep;
 pub use time::{Navigation, Position, Seek};
 
 use inputs::journal::JournalEntry;

@@ -12,6 +12,7 @@ use crate::{
     event_log::{Delivery, Observation, Observer, Source},
     inputs::external::{ExternalClient, ExternalJob},
     kubelet::Kubelet,
+    model::EntryRequest,
     requests::{
         exchange::{Exchanges, StartedProgram, request_number},
         outcomes::Outcomes,
@@ -22,7 +23,7 @@ use crate::{
         shell::{self, FIRST_SHELL, RunningCommand, Shell, Submission},
         transcript::{Transcript, Written},
     },
-    view::{CommandSummary, FaultEvent, Line, LineKind, RequestKey, Waiting},
+    view::{CommandSummary, FaultEvent, Line, LineKind, Waiting},
 };
 use ctl::job::{Effect, Event, Output, YIELD_INTERVAL};
 use etcd::tls::NODE;
@@ -113,7 +114,7 @@ pub(super) enum TimelineEvent {
     /// A fault was injected or repaired, by the input with this index if any.
     Fault(FaultEvent, Option<usize>),
     /// The command with this run ID sent a request, or received a response to it.
-    Request(u64, RequestKey),
+    Request(u64, EntryRequest),
     /// A shell echoed this command line, whether or not it starts a program.
     Typed(Arc<CommandRecord>, Arc<Line>),
     /// A command received a response, which explains its next output.
@@ -485,8 +486,9 @@ impl Scene {
             let (run, number) = (running.run, request_number(&effect));
             let sender = number.and_then(|number| running.program.sender_of(number));
             self.record_request(run, &effect, sender.unwrap_or_default());
-            let request =
-                number.map(|number| TimelineEvent::Request(run, RequestKey::Call(run, number)));
+            let request = number.map(|number| {
+                TimelineEvent::Request(run, self.entry_request((run, number), self.world.now()))
+            });
             self.timeline_events.extend(request);
         }
         let Some(running) = &mut Arc::make_mut(&mut self.shells[shell_index]).running else {

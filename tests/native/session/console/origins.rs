@@ -24,6 +24,11 @@ fn input_of(session: &Session, id: u64) -> Option<Input> {
     session.inputs().nth(at.inputs).cloned()
 }
 
+fn requests_of(session: &Session, id: u64) -> Vec<RequestKey> {
+    let requests = session.requests_of_entry(id);
+    requests.iter().map(|request| request.key).collect()
+}
+
 fn typed(line: &str) -> Option<Input> {
     let (shell, line) = (SHELL.to_owned(), line.to_owned());
     Some(Input::Submit { shell, line })
@@ -55,7 +60,7 @@ fn a_fault_belongs_to_the_input_that_injected_it() {
 fn a_command_has_the_requests_that_it_has_sent_so_far() {
     let mut session = session_after(&["get x", "put a 1 >/dev/null; sleep 0.3; get a"]);
     let id = id_of(&session, "put a 1");
-    let requests = session.requests_of_entry(id);
+    let requests = requests_of(&session, id);
     let shown = session.requests(&TraceTarget::Nothing).calls;
     assert_eq!(
         requests,
@@ -65,7 +70,7 @@ fn a_command_has_the_requests_that_it_has_sent_so_far() {
 
     let during_sleep = session.now().since(Micros::from_ms(400));
     assert_eq!(session.seek(Seek::To(during_sleep)), Ok(()));
-    assert_eq!(session.requests_of_entry(id), requests[..1]);
+    assert_eq!(requests_of(&session, id), requests[..1]);
     assert_eq!(session.navigate(Navigation::Fork { name: None }), Ok(()));
     assert_eq!(
         session.apply_input(Input::Interrupt {
@@ -74,13 +79,13 @@ fn a_command_has_the_requests_that_it_has_sent_so_far() {
         Ok(())
     );
     advance(&mut session, Micros::from_secs(1));
-    assert_eq!(session.requests_of_entry(id), requests[..1]);
+    assert_eq!(requests_of(&session, id), requests[..1]);
 }
 
 #[test]
 fn a_watch_event_has_the_revision_that_it_shows() {
     let session = session_after(&["put other 1", "watch a", "put a 1"]);
-    let requests = session.requests_of_entry(id_of(&session, "PUT"));
+    let requests = requests_of(&session, id_of(&session, "PUT"));
     assert!(
         matches!(requests[..], [RequestKey::Event(_, _, 3)]),
         "{requests:?}"
@@ -94,7 +99,7 @@ fn an_expiry_has_its_log_entry_and_no_input() {
     let id = id_of(&session, "expired");
     assert_eq!(input_of(&session, id), None);
     assert_eq!(
-        session.requests_of_entry(id),
+        requests_of(&session, id),
         [RequestKey::Entry(session.commit_index())]
     );
 }
@@ -109,8 +114,8 @@ fn a_discarded_write_belongs_to_its_command() {
     let id = id_of(&session, "discard");
     assert_eq!(input_of(&session, id), typed(put));
     assert_eq!(
-        session.requests_of_entry(id),
-        session.requests_of_entry(id_of(&session, put))
+        requests_of(&session, id),
+        requests_of(&session, id_of(&session, put))
     );
 }
 

@@ -6,9 +6,11 @@ use super::console_rows::{exact_rows, folded_rows};
 use crate::{
     Position, Session,
     event_log::{Body, EventLog, LogEntry, Output},
-    model::{CommandOutput, Console, ConsoleEntry, ConsoleQuery, EntryContent, OutputRow},
+    model::{
+        CommandOutput, Console, ConsoleEntry, ConsoleQuery, EntryContent, EntryRequest, OutputRow,
+    },
     terminal::shell::RunningCommand,
-    view::{Line, LineKind, RequestKey},
+    view::{Line, LineKind},
 };
 
 /// Longer output is always folded.
@@ -86,6 +88,16 @@ impl Session {
         }
     }
 
+    #[doc(hidden)]
+    pub fn console_entry_with_id(&self, id: u64) -> Option<ConsoleEntry> {
+        let mut query = ConsoleQuery::latest(1);
+        (query.first_id, query.end_id) = (id, id.saturating_add(1));
+        self.console(&query)
+            .entries
+            .into_iter()
+            .find(|entry| entry.id == id)
+    }
+
     /// Returns the ID of the first console entry after the playhead.
     #[doc(hidden)]
     pub fn next_entry_id(&self) -> u64 {
@@ -96,7 +108,7 @@ impl Session {
     /// Returns the requests that a console entry has sent, or whose responses it shows, up to the playhead.
     /// For an event, it is the request that the event happened to.
     #[doc(hidden)]
-    pub fn requests_of_entry(&self, id: u64) -> Vec<RequestKey> {
+    pub fn requests_of_entry(&self, id: u64) -> Vec<EntryRequest> {
         let entry = self.event_log().entry_with_id(id);
         entry.map_or_else(Vec::new, |entry| {
             entry.origin.requests_up_to(self.position()).collect()
@@ -198,6 +210,11 @@ impl Session {
             at: entry.at,
             is_later,
             revision,
+            has_requests: entry
+                .origin
+                .requests_up_to(self.position())
+                .next()
+                .is_some(),
             content,
         }
     }

@@ -2,10 +2,13 @@
 
 use bytes::Bytes;
 
-use super::output::{PrintedLine, Role};
+use super::{
+    origin::REQUESTS_MAX,
+    output::{PrintedLine, Role},
+};
 use crate::{
-    analysis::comparisons::comparisons_of,
-    model::Comparison,
+    analysis::{comparisons::comparisons_of, newest_state},
+    model::{Comparison, EntryRequest},
     replace_control_chars,
     scene::{Scene, TimelineEvent},
     view::RequestKey,
@@ -135,29 +138,54 @@ impl Scene {
     }
 
     fn observe_answered_requests(&mut self, run: u64, notice: &Notice) {
-        let mut report = |request| {
-            self.timeline_events
-                .push(TimelineEvent::Request(run, request));
+        let now = self.world.now();
+        let of_call = |number, since, ends_stream| EntryRequest {
+            ends_stream,
+            ..self.entry_request((run, number), since)
         };
-        match notice {
+        let requests = match notice {
+            Notice::Response { call, took, .. } => vec![of_call(*call, now.since(*took), false)],
+            Notice::Closed { stream, .. } => vec![of_call(*stream, now, true)],
+            Notice::Message {
+                stream,
+                message: StreamResponse::LeaseKeepAlive(renewal),
+                ..
+            } => {
+                let exchange = self.exchanges.get(&(run, *stream));
+                let since = exchange.map_or(now, |exchange| exchange.last_sent_at);
+                vec![of_call(*stream, since, renewal.ttl <= 0)]
+            }
             Notice::Message {
                 stream,
                 message: StreamResponse::Watch(watch),
                 ..
-            } if !watch.events.is_empty() => {
-                for pair in watch.events.iter().filter_map(|event| event.kv.as_ref()) {
-                    report(RequestKey::Event(
-                        run,
-                        *stream,
-                        pair.mod_revision.unsigned_abs(),
-                    ));
-                }
+            } if watch.canceled => {
+                vec![of_call(*stream, now, true)]
             }
-            Notice::Response { call: number, .. } | Notice::Message { stream: number, .. } => {
-                report(RequestKey::Call(run, *number));
+            Notice::Message {
+                stream,
+                message: StreamResponse::Watch(watch),
+                ..
+            } => {
+                let of_event = |pair: &KeyValue| {
+                    let revision = pair.mod_revision.unsigned_abs();
+                    let origin = newest_state(self).and_then(|state| state.origin(revision));
+                    let trail = origin.and_then(|origin| self.world.trail(origin.request));
+                    let since = trail.map_or(now, |trail| trail.named);
+                    EntryRequest {
+                        key: RequestKey::Event(run, *stream, revision),
+                        ..of_call(*stream, since, false)
+                    }
+                };
+                let pairs = watch.events.iter().filter_map(|event| event.kv.as_ref());
+                pairs.take(REQUESTS_MAX).map(of_event).collect()
             }
-            _ => {}
-        }
+            Notice::Timer { .. } | Notice::Redis { .. } => return,
+        };
+        let events = requests
+            .into_iter()
+            .map(|request| TimelineEvent::Request(run, request));
+        self.timeline_events.extend(events);
     }
 
     /// Returns the false comparisons of a transaction that the user typed. Locks make their own.

@@ -21,11 +21,7 @@ pub(crate) use output::{Chunk, Output, PendingOutput, PrintedLine, Source, push_
 
 use std::sync::Arc;
 
-use crate::{
-    Position,
-    play::narration::Event,
-    view::{FaultEvent, RequestKey},
-};
+use crate::{Position, model::EntryRequest, play::narration::Event, view::FaultEvent};
 use output::Role;
 use units::{List, Micros};
 
@@ -180,7 +176,7 @@ impl EventLog {
     }
 
     /// Adds a request to its command's latest entry, if that can still grow.
-    pub(crate) fn add_request(&mut self, at: Position, run: u64, request: RequestKey) {
+    pub(crate) fn add_request(&mut self, at: Position, run: u64, request: EntryRequest) {
         if let Some(index) = self.find_recent(|entry| entry.is_output_of(run), |_| true) {
             self.change_entry(index, |entry| entry.origin.add_request(at, request));
         }

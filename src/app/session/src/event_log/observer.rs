@@ -6,10 +6,11 @@ use std::sync::Arc;
 use super::elections::Elections;
 use crate::{
     analysis::reachability::can_serve_requests,
+    model::EntryRequest,
     play::narration::Event,
     scene::{Scene, TimelineEvent},
     time::LeaseEvent,
-    view::{FaultEvent, RecordKind, RequestKey},
+    view::{FaultEvent, RecordKind},
 };
 use sim::{Happened, MembershipState, Node};
 use units::{Index, LeaseId, Micros, NodeId, Term};
@@ -20,7 +21,7 @@ pub(crate) enum Observation {
     /// An event that happened to a request, which the input with the index `input` caused.
     RequestEvent {
         event: Event,
-        request: RequestKey,
+        request: EntryRequest,
         input: Option<usize>,
     },
     /// The cluster has a new leader, with this term and member index, or none.
@@ -44,10 +45,10 @@ pub(crate) enum Observation {
         request: u64,
         ends_lease: bool,
     },
-    /// The log entry at `index` expired a lease. `revision` deleted `keys`, if it had any.
+    /// A lease expired. `revision` deleted `keys`, if it had any.
     Expiry {
         lease: LeaseId,
-        index: Index,
+        request: EntryRequest,
         keys: String,
         revision: Option<u64>,
     },

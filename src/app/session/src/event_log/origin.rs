@@ -1,10 +1,12 @@
 //! What a log entry belongs to: the input that caused it, and its requests.
 
-use crate::{Position, view::RequestKey};
-use units::List;
+use crate::{Position, model::EntryRequest, scene::Scene, view::RequestKey};
+use etcd::api::Rpc;
+use forms::ClientRequest;
+use units::{List, Micros};
 
 /// The number of requests that one entry records. A loop can send any number of them.
-const REQUESTS_MAX: usize = 256;
+pub(super) const REQUESTS_MAX: usize = 256;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Origin {
@@ -12,7 +14,7 @@ pub(crate) struct Origin {
     /// to a request, it is the input that started the request's command.
     pub(crate) input: Option<usize>,
     /// Each request, with the position at which it joined the entry.
-    requests: List<(Position, RequestKey)>,
+    requests: List<(Position, EntryRequest)>,
 }
 
 impl Origin {
@@ -21,26 +23,26 @@ impl Origin {
         Self { input, requests }
     }
 
-    pub(crate) fn of_request(at: Position, request: RequestKey, input: Option<usize>) -> Self {
+    pub(crate) fn of_request(at: Position, request: EntryRequest, input: Option<usize>) -> Self {
         let mut origin = Self::of_input(input);
         origin.add_request(at, request);
         origin
     }
 
-    pub(super) fn add_request(&mut self, at: Position, request: RequestKey) {
-        if self.requests.len() < REQUESTS_MAX
-            && self
+    pub(super) fn add_request(&mut self, at: Position, request: EntryRequest) {
+        let is_new = request.ends_stream
+            || self
                 .requests
                 .iter()
                 .rev()
-                .all(|(_, known)| *known != request)
-        {
+                .all(|(_, known)| known.key != request.key);
+        if self.requests.len() < REQUESTS_MAX && is_new {
             self.requests.push_back((at, request));
         }
     }
 
     /// Returns the requests that had joined the entry by `here`, oldest first.
-    pub(crate) fn requests_up_to(&self, here: Position) -> impl Iterator<Item = RequestKey> {
+    pub(crate) fn requests_up_to(&self, here: Position) -> impl Iterator<Item = EntryRequest> {
         let known = self.requests.iter().take_while(move |(at, _)| *at <= here);
         known.map(|(_, request)| *request)
     }
@@ -50,6 +52,21 @@ impl Origin {
     }
 
     pub(super) fn bytes(&self) -> usize {
-        self.requests.len() * size_of::<(Position, RequestKey)>()
+        self.requests.len() * size_of::<(Position, EntryRequest)>()
+    }
+}
+
+impl Scene {
+    /// Describes a command's call or stream, which is given by the command's run ID and its number.
+    pub(crate) fn entry_request(&self, (run, number): (u64, u32), since: Micros) -> EntryRequest {
+        let exchange = self.exchanges.get(&(run, number));
+        EntryRequest {
+            rpc: exchange.map(|exchange| match &exchange.request {
+                ClientRequest::Call(request) => request.rpc(),
+                ClientRequest::Watch(_) => Rpc::Watch,
+                ClientRequest::KeepAlive(_) => Rpc::LeaseKeepAlive,
+            }),
+            ..EntryRequest::new(RequestKey::Call(run, number), since)
+        }
     }
 }

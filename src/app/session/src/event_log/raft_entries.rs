@@ -3,6 +3,7 @@
 use super::{Observation, Observer};
 use crate::{
     analysis::{MemberLog, newest_state},
+    model::EntryRequest,
     play::narration::{Event, describe_write, member_names, shorten},
     scene::{Scene, TimelineEvent},
     time::LeaseEvent,
@@ -46,9 +47,12 @@ impl Scene {
 
     fn request_event(&self, trail: &Trail, event: Event) -> Observation {
         let command = self.command_of_run(trail.owner.0);
+        let exchange = self.exchanges.get(&(trail.owner.0, trail.call));
+        let sent_at = exchange.map(|exchange| exchange.sent_at);
         Observation::RequestEvent {
             event,
-            request: RequestKey::Call(trail.owner.0, trail.call),
+            request: self
+                .entry_request((trail.owner.0, trail.call), sent_at.unwrap_or(trail.named)),
             input: command.map(|command| command.submission.input),
         }
     }
@@ -165,7 +169,12 @@ impl Scene {
             return Some(Observation::Reconfigured);
         }
         let request = InternalRequest::from_bytes(&entry.data)?;
-        let owner = || Some(self.world.trail(request.header.as_ref()?.id)?.owner);
+        let trail = || self.world.trail(request.header.as_ref()?.id);
+        let owner = || Some(trail()?.owner);
+        let of_entry = || {
+            let since = trail().map_or(self.world.now(), |trail| trail.named);
+            EntryRequest::new(RequestKey::Entry(entry.index), since)
+        };
         Some(match request.act.as_ref()? {
             Act::LeaseRevoke(revoke) if owner() == Some(Owner::UNTRACED) => {
                 let changes = revision.into_iter().flat_map(|revision| {
@@ -178,7 +187,7 @@ impl Scene {
                 let (lease, keys) = (LeaseId(revoke.id), shorten(&keys.join(", ")));
                 Observation::Expiry {
                     lease,
-                    index: entry.index,
+                    request: of_entry(),
                     keys,
                     revision,
                 }
@@ -192,7 +201,7 @@ impl Scene {
             {
                 Observation::RequestEvent {
                     event: Event::AutoCompacted(compact.revision),
-                    request: RequestKey::Entry(entry.index),
+                    request: of_entry(),
                     input: None,
                 }
             }

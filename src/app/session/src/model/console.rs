@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use bytes::Bytes;
+use etcd::api::Rpc;
 
 use super::JobKind;
 use units::Micros;
@@ -10,7 +11,7 @@ use units::Micros;
 use crate::{
     Position,
     play::narration::Event,
-    view::{FaultEvent, Line},
+    view::{FaultEvent, Line, RequestKey},
 };
 
 /// The part of the transcript to return.
@@ -74,6 +75,8 @@ pub struct ConsoleEntry {
     pub is_later: bool,
     /// The revision that the command or the event created. For a loop, it is the last one.
     pub revision: Option<u64>,
+    /// Whether a request belongs to the entry by the playhead.
+    pub has_requests: bool,
     pub content: EntryContent,
 }
 
@@ -139,4 +142,28 @@ pub struct Comparison {
     /// `None` for the value of a missing key. Its other fields count as 0.
     pub found: Option<Bytes>,
     pub holds: bool,
+}
+
+/// A request that belongs to a console entry.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct EntryRequest {
+    pub key: RequestKey,
+    /// When it was sent. For a watch event, when a member received the write. For the end of a stream, when
+    /// the client heard of it.
+    pub since: Micros,
+    pub ends_stream: bool,
+    /// `None` for a request that etcd made itself, or that is no longer stored.
+    pub rpc: Option<Rpc>,
+}
+
+impl EntryRequest {
+    pub(crate) const fn new(key: RequestKey, since: Micros) -> Self {
+        Self {
+            key,
+            since,
+            ends_stream: false,
+            rpc: None,
+        }
+    }
 }

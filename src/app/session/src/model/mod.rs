@@ -9,7 +9,8 @@ mod store;
 
 pub use crate::analysis::comparisons::has_written;
 pub use console::{
-    CommandOutput, Comparison, Console, ConsoleEntry, ConsoleQuery, EntryContent, OutputRow,
+    CommandOutput, Comparison, Console, ConsoleEntry, ConsoleQuery, EntryContent, EntryRequest,
+    OutputRow,
 };
 pub use jobs::{Job, JobKind, Renewal};
 pub use marks::{ClusterNews, Mark, MarkKind};

@@ -11,7 +11,7 @@ use crate::{
     event_log::{Body, Delivery, EventLog, Observation, Origin, PendingOutput, Source},
     play::narration::Event,
     scene::{CommandRecord, Scene, TimelineEvent},
-    view::{FaultEvent, Landmark, RecordKind, RequestKey},
+    view::{FaultEvent, Landmark, RecordKind},
 };
 use units::{Index, LeaseId, List, Map, Micros, Term};
 
@@ -180,7 +180,7 @@ impl Chronicle {
             Observation::Lease(lease, what) => self.record_lease_event(at, lease, what),
             Observation::Expiry {
                 lease,
-                index,
+                request,
                 keys,
                 revision,
             } => {
@@ -189,7 +189,7 @@ impl Chronicle {
                     Some(_) => Event::LeaseExpired(self.lease_letter(lease), keys),
                     None => Event::EmptyLeaseExpired(self.lease_letter(lease)),
                 };
-                let origin = Origin::of_request(at, RequestKey::Entry(index), None);
+                let origin = Origin::of_request(at, request, None);
                 self.log.push_event(at, event, revision, origin);
             }
             Observation::Leader {

@@ -10,6 +10,7 @@
 
 mod branch;
 mod chronicle;
+mod facts;
 mod keyframes;
 mod other_release;
 mod position;
@@ -20,6 +21,7 @@ mod waterfall;
 
 pub(super) use branch::{Branch, Fork, INPUTS_MAX};
 pub(super) use chronicle::{Chronicle, CommitRecord, LeaseEvent, partition_point};
+pub use facts::ReplayedStep;
 pub use position::Position;
 pub(super) use replay::{BranchReplay, Replay, ReplayTarget, Stop};
 pub(super) use undo::Undone;
