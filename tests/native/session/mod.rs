@@ -16,6 +16,7 @@ mod elections;
 mod error_catalog;
 mod etcd_command;
 mod exercises;
+mod explanations;
 mod external_clients;
 mod found_programs;
 mod go_variables;

@@ -1,0 +1,114 @@
+//! Shows how a linearizable read learns that its member is up to date (`ReadIndex`).
+
+use raft::{Body, Decision, ReadContext};
+
+use crate::{
+    Answer, Step,
+    recording::{Sent, raft_decision},
+    story::Story,
+};
+
+/// One request for a read index, which several reads can share.
+#[derive(Clone, Copy)]
+pub(crate) struct ReadRound {
+    pub(crate) member: usize,
+    pub(crate) context: ReadContext,
+    /// The moment in which the read joined the round, and the first in which it was no longer part of it.
+    pub(crate) start: usize,
+    pub(crate) end: Option<usize>,
+}
+
+/// Adds the rows of a round. Returns the answer for a read that this round has allowed.
+pub(crate) fn add_round(story: &mut Story<'_>, round: ReadRound) -> Option<Answer> {
+    let recording = story.recording;
+    let is_own = |context: &ReadContext| *context == round.context;
+    let asked = recording.sent(&|packet, message| {
+        packet.from == round.member
+            && matches!(&message.body, Body::ReadIndex { context } if is_own(context))
+    });
+    let told = recording.sent(&|packet, message| {
+        packet.to == round.member
+            && matches!(&message.body, Body::ReadIndexAnswer { context, .. } if is_own(context))
+    });
+    let (start, end) = match asked.first() {
+        Some(sent) => {
+            let leader = recording.name(sent.packet.to);
+            story.message(*sent, move |who| {
+                Step::AskedForReadIndex(who, leader.clone())
+            });
+            (
+                recording.delivery(sent.packet.id)?.0,
+                told.first().map(|sent| sent.at.0),
+            )
+        }
+        None => (round.start, round.end),
+    };
+    let mut heartbeats = recording.sent(&|_, message| {
+        matches!(
+            message.body,
+            Body::Heartbeat {
+                context: Some(_),
+                ..
+            }
+        )
+    });
+    heartbeats.retain(|sent| sent.at.0 == start);
+    if let Some(first) = heartbeats.first() {
+        let arrows = story.arrows(&heartbeats);
+        story
+            .member(first.at, first.packet.from, Step::CheckedLeadership)
+            .arrows(arrows);
+    }
+    if recording.facts_in(start).any(|(_, fact)| {
+        matches!(
+            raft_decision(fact),
+            Some((_, _, Decision::ReadDropped { .. }))
+        )
+    }) {
+        let member = asked.first().map_or(round.member, |sent| sent.packet.to);
+        story.member((start, usize::MAX), member, Step::DroppedRead);
+    }
+    let answer = add_confirmation(story, end?, heartbeats.first())?;
+    if let Some(sent) = told.first()
+        && let Body::ReadIndexAnswer { index, .. } = sent.message.body
+    {
+        let to = recording.name(round.member);
+        story.message(*sent, move |who| {
+            Step::ToldReadIndex(who, to.clone(), index.0)
+        });
+    }
+    Some(answer)
+}
+
+/// Adds the decision in `moment` that allows reads, and the responses that led to it.
+pub(crate) fn add_confirmation(
+    story: &mut Story<'_>,
+    moment: usize,
+    heartbeat: Option<&Sent<'_>>,
+) -> Option<Answer> {
+    let recording = story.recording;
+    recording.facts_in(moment).find_map(|(at, fact)| match raft_decision(fact)? {
+        (leader, cause, Decision::ReadConfirmed { acks, voters, .. }) => {
+            let asked = heartbeat.and_then(|sent| match sent.message.body {
+                Body::Heartbeat { context, .. } => context,
+                _ => None,
+            });
+            let responses = recording.sent(&|packet, message| {
+                matches!(message.body, Body::HeartbeatAnswer { context: Some(round) } if Some(round) == asked || Some(packet.id) == cause)
+                    && packet.to == leader
+                    && heartbeat.is_none_or(|sent| packet.id > sent.packet.id)
+                    && recording.delivery(packet.id).is_some_and(|delivered| delivered < at)
+            });
+            for sent in responses {
+                story.message(sent, Step::StillFollowed);
+            }
+            story.member(at, leader, move |who| Step::ConfirmedLeadership(who, acks, voters));
+            Some(Answer::ReadConfirmed(recording.name(leader), acks, voters))
+        }
+        (leader, _, Decision::ReadUnconfirmed { .. }) => {
+            story.member(at, leader, Step::SkippedCheck);
+            Some(Answer::ReadUnconfirmed(recording.name(leader)))
+        }
+        _ => None,
+    })
+}
