@@ -35,7 +35,7 @@ earlier_editions! {
     "config" 1 2;
     "core-elections" 1 2;
     "core-go" 1;
-    "core-leases" 1 2;
+    "core-leases" 1 2 3;
     "core-locks" 1;
     "core-partitions" 1 2;
     "core-redis" 1 2;

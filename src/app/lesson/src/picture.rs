@@ -13,8 +13,10 @@ pub enum Picture {
     Log,
     /// The latest vote requests and their responses.
     Votes,
-    /// The path of the last request through the members.
+    /// The explanation of the last request.
     Request,
+    /// The explanation of the latest cluster event or failed command. It appears once the step has finished.
+    Why,
     /// The leader's WAL, tree index and bbolt bucket.
     Storage,
     /// The pages of the database file.
@@ -28,13 +30,14 @@ pub enum Picture {
 }
 
 impl Picture {
-    const NAMES: [(&str, Self); 12] = [
+    const NAMES: [(&str, Self); 13] = [
         ("store", Self::Store),
         ("heap", Self::Heap),
         ("cluster", Self::Cluster),
         ("log", Self::Log),
         ("votes", Self::Votes),
         ("request", Self::Request),
+        ("why", Self::Why),
         ("storage", Self::Storage),
         ("pages", Self::Pages),
         ("program", Self::Program),

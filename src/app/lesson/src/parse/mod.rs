@@ -14,6 +14,7 @@ use task::{CommandList, FeedbackOwner, find_task_error};
 /// The newest version of the lesson format. Each version extends the previous one.
 const FORMAT: u32 = 8;
 const FIRST_FORMAT_WITH_QUESTION_STEPS: u32 = 8;
+const FIRST_FORMAT_WITH_EXPLANATIONS: u32 = 8;
 const FIRST_FORMAT_WITH_OWN_PROGRAMS: u32 = 7;
 const FIRST_FORMAT_WITH_TASKS: u32 = 4;
 const FIRST_FORMAT_WITH_PLACEHOLDERS: u32 = 3;
@@ -313,7 +314,14 @@ impl LessonParser {
     fn parse_diagram_line(&mut self, keyword: &str, rest: &str) -> Result<bool, LessonErrorKind> {
         let at = self.at;
         match (keyword, rest) {
-            ("show", _) => self.current_step()?.0.shown = Picture::parse_list(rest)?,
+            ("show", _) => {
+                let pictures = Picture::parse_list(rest)?;
+                if pictures.contains(&Picture::Why) && self.format < FIRST_FORMAT_WITH_EXPLANATIONS
+                {
+                    return Err(LessonErrorKind::NeedsFormat(FIRST_FORMAT_WITH_EXPLANATIONS));
+                }
+                self.current_step()?.0.shown = pictures;
+            }
             ("filter", _) => rest.clone_into(&mut self.current_step()?.0.filter),
             ("highlight", _) => {
                 let (highlight, (step, _)) = (Highlight::parse(rest, at)?, self.current_step()?);

@@ -177,7 +177,7 @@ released! {
         #[default] Store, Heap, Cluster, Log, Votes, Request, Storage, Pages, Program, Redis,
         Terminal,
     } else {
-        model::Picture::Majorities => Self::Cluster,
+        model::Picture::Majorities | model::Picture::Why => Self::Cluster,
     }
 }
 
